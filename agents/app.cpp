@@ -18,7 +18,7 @@
 #include "agents/guardian/descriptors.h"
 #include "agents/local/check_config.h"
 #include "agents/local/preflight.h"
-#include "scenarios/daemon/log.h"
+#include "base/daemon/log.h"
 #include "scenarios/loader/load_message.h"
 #include "scenarios/loader/trusted_file.h"
 

@@ -6,7 +6,7 @@
 
 #include "cli/io.h"
 #include "cli/render/reading.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -1,8 +1,8 @@
 #pragma once
-// How a run's outcome becomes an exit code; errors have theirs in scenarios/base/exit.h.
+// How a run's outcome becomes an exit code; errors have theirs in base/exit.h.
 
+#include "base/exit.h"
 #include "chokepoint/v1/record.pb.h"
-#include "scenarios/base/exit.h"
 
 namespace chokepoint::cli {
 

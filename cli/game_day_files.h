@@ -4,10 +4,10 @@
 
 #include <string>
 
+#include "base/result.h"
 #include "chokepoint/v1/game_day.pb.h"
 #include "chokepoint/v1/record.pb.h"
 #include "controller/compare/comparison.h"
-#include "scenarios/base/result.h"
 #include "scenarios/loader/load.h"
 
 namespace chokepoint::cli {

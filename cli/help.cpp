@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "scenarios/base/nearest.h"
+#include "scenarios/model/nearest.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::cli {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "base/result.h"
 #include "cli/render/paint.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::cli {
 

@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "cli/signals.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::cli {
 

@@ -12,7 +12,7 @@
 #include <sstream>
 
 #include "controller/export/cluster.h"
-#include "scenarios/import/facts.h"
+#include "import/facts.h"
 #include "scenarios/loader/text_file.h"
 
 namespace chokepoint::cli {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::cli {
 

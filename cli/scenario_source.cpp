@@ -2,11 +2,11 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/base/nearest.h"
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/sorted.h"
-#include "scenarios/base/steady.h"
+#include "base/sorted.h"
 #include "scenarios/loader/text_file.h"
+#include "scenarios/model/nearest.h"
+#include "scenarios/model/quantity.h"
+#include "scenarios/model/steady.h"
 #include "sim/users/demand.h"
 
 namespace chokepoint::cli {

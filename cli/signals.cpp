@@ -7,7 +7,7 @@
 #include <cstdio>
 #include <string_view>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <vector>
 
+#include "base/result.h"
 #include "chokepoint/v1/sweep.pb.h"
-#include "scenarios/base/result.h"
 #include "scenarios/loader/load_sweep.h"
 
 namespace chokepoint::cli {

@@ -6,8 +6,8 @@
 #include <memory>
 #include <string_view>
 
+#include "base/result.h"
 #include "cli/signals.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::cli {
 

@@ -9,11 +9,11 @@
 
 #include <CLI/CLI.hpp>
 
+#include "base/daemon/log.h"
+#include "base/exit.h"
 #include "controller/api/authorizer.h"
 #include "controller/api/server.h"
 #include "controller/http/http_server.h"
-#include "scenarios/base/exit.h"
-#include "scenarios/daemon/log.h"
 #include "scenarios/loader/load_message.h"
 #include "scenarios/loader/trusted_file.h"
 

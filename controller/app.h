@@ -3,7 +3,7 @@
 
 namespace chokepoint::controller {
 
-// Gives the exit code (scenarios/base/exit.h).
+// Gives the exit code (base/exit.h).
 int main_of(int argc, char** argv);
 
 }  // namespace chokepoint::controller

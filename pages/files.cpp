@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 
 namespace chokepoint {
 

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint {
 

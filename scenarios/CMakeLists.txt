@@ -81,18 +81,8 @@ if(CHOKEPOINT_QUICK)
 endif()
 
 find_package(nlohmann_json 3.11 REQUIRED)
-chokepoint_layer(scenarios BUSY PUBLIC chokepoint::schema
-  PRIVATE fmt::fmt nlohmann_json::nlohmann_json yaml-cpp FOLDERS base loader)
-find_package(OpenSSL REQUIRED)
-chokepoint_layer(services
-  PUBLIC chokepoint::scenarios chokepoint_calls PRIVATE fmt::fmt OpenSSL::Crypto FOLDERS services)
-
-find_package(ICU REQUIRED COMPONENTS i18n uc)
-chokepoint_layer(import PUBLIC chokepoint::scenarios nlohmann_json::nlohmann_json
-  PRIVATE fmt::fmt yaml-cpp ICU::i18n ICU::uc FOLDERS import)
-
-# What daemons have in common: how they speak to whoever runs them.
-chokepoint_layer(daemon PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json FOLDERS daemon)
+chokepoint_layer(scenarios BUSY PUBLIC chokepoint::base chokepoint::schema
+  PRIVATE fmt::fmt nlohmann_json::nlohmann_json yaml-cpp FOLDERS model loader)
 
 # Files that the program carries with it.
 embed(chokepoint_scenarios ${descriptors} descriptor_bytes)

@@ -6,7 +6,7 @@
 #include <functional>
 #include <string>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::sim {
 

@@ -6,8 +6,8 @@
 #include <memory>
 #include <set>
 
-#include "scenarios/base/assert.h"
-#include "scenarios/base/sorted.h"
+#include "base/assert.h"
+#include "base/sorted.h"
 #include "sim/actors/fault.h"
 #include "sim/actors/team.h"
 #include "sim/in_children.h"

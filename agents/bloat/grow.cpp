@@ -10,7 +10,7 @@
 
 #include "agents/bloat/confined.h"
 #include "agents/system/failure.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::agents {
 namespace {

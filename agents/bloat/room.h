@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "base/result.h"
 #include "chokepoint/v1/agent.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::agents {
 

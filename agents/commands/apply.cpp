@@ -11,8 +11,8 @@
 
 #include "agents/core/outcome.h"
 #include "agents/system/ending_signals.h"
-#include "scenarios/base/quantity.h"
 #include "scenarios/loader/load.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::agents {
 namespace {

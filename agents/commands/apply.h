@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "agents/commands/connection.h"
+#include "base/exit.h"
 #include "chokepoint/v1/primitive_fault.pb.h"
-#include "scenarios/base/exit.h"
 
 namespace chokepoint::agents {
 

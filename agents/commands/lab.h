@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/base/exit.h"
+#include "base/exit.h"
 
 namespace chokepoint::agents {
 

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "agents/journal/journal.h"
+#include "base/result.h"
 #include "chokepoint/v1/agent.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::agents {
 

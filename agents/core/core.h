@@ -7,7 +7,7 @@
 
 #include "agents/core/setup.h"
 #include "agents/system/descriptor.h"
-#include "scenarios/base/exit.h"
+#include "base/exit.h"
 
 namespace chokepoint::agents {
 

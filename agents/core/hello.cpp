@@ -1,7 +1,7 @@
 #include "agents/core/hello.h"
 
 #include "agents/local/preflight.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
 
 namespace chokepoint::agents {
 namespace {

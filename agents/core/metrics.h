@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace prometheus {
 class Registry;

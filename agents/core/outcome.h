@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "agents/faults/driver.h"
+#include "base/result.h"
 #include "chokepoint/v1/agent_link.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::agents {
 

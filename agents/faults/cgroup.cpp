@@ -14,7 +14,7 @@
 #include "agents/system/step.h"
 #include "agents/system/wait.h"
 #include "agents/targets/containers.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::agents {
 namespace {

@@ -7,7 +7,7 @@
 #include "agents/bloat/grow.h"
 #include "agents/faults/cover.h"
 #include "agents/system/process.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::agents {
 namespace {

@@ -1,6 +1,6 @@
 #include "agents/faults/driver.h"
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 
 namespace chokepoint::agents {
 

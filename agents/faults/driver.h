@@ -12,10 +12,10 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "chokepoint/v1/agent.pb.h"
 #include "chokepoint/v1/journal.pb.h"
 #include "chokepoint/v1/primitive_fault.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::agents {
 

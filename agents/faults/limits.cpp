@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "agents/system/network.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::agents {
 namespace {

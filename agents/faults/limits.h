@@ -1,9 +1,9 @@
 #pragma once
 // Whether the owner of the host allows a fault.
 
+#include "base/result.h"
 #include "chokepoint/v1/agent.pb.h"
 #include "chokepoint/v1/primitive_fault.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::agents {
 

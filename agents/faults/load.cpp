@@ -18,7 +18,7 @@
 #include "agents/system/companion.h"
 #include "agents/system/process.h"
 #include "agents/system/replace_file.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::agents {
 namespace {

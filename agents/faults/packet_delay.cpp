@@ -12,7 +12,7 @@
 #include "agents/system/nftables.h"
 #include "agents/system/queue_rule.h"
 #include "agents/system/queueing.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::agents {
 namespace {

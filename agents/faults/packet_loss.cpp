@@ -5,7 +5,7 @@
 
 #include "agents/faults/counted_rules.h"
 #include "agents/system/nftables.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::agents {
 namespace {

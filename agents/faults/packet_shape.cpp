@@ -13,7 +13,7 @@
 #include "agents/system/nftables.h"
 #include "agents/system/queueing.h"
 #include "agents/system/wait.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::agents {
 namespace {

@@ -15,7 +15,7 @@
 #include "agents/system/privilege.h"
 #include "agents/system/replace_file.h"
 #include "agents/system/wait.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::agents {
 namespace {

@@ -6,7 +6,7 @@
 #include "agents/faults/driver.h"
 #include "agents/faults/timed_rules.h"
 #include "agents/system/network.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::agents {
 namespace {

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "agents/proxy/rule.h"
+#include "base/result.h"
 #include "chokepoint/v1/agent.pb.h"
 #include "chokepoint/v1/primitive_fault.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::agents {
 

@@ -4,9 +4,9 @@
 
 #include <string>
 
+#include "base/result.h"
 #include "chokepoint/v1/agent.pb.h"
 #include "chokepoint/v1/journal.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::agents {
 

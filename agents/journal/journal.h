@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "agents/system/descriptor.h"
+#include "base/result.h"
 #include "chokepoint/v1/journal.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::agents {
 

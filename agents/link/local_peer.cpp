@@ -13,7 +13,7 @@
 #include <optional>
 
 #include "agents/system/wait.h"
-#include "scenarios/services/socket_owner.h"
+#include "rpc/socket_owner.h"
 
 namespace chokepoint::agents {
 namespace {

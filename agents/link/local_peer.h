@@ -4,7 +4,7 @@
 #include <string>
 
 #include "agents/system/descriptor.h"
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::agents {
 

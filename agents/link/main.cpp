@@ -27,7 +27,7 @@
 #include "agents/system/resident.h"
 #include "chokepoint/v1/agent.pb.h"
 #include "chokepoint/v1/agent_link.pb.h"
-#include "scenarios/services/certificate.h"
+#include "rpc/certificate.h"
 
 namespace chokepoint::agents {
 namespace {

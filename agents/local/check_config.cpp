@@ -9,7 +9,7 @@
 
 #include "agents/faults/limits.h"
 #include "agents/system/network.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
 #include "scenarios/loader/trusted_file.h"
 
 namespace chokepoint::agents {

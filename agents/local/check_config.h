@@ -1,8 +1,8 @@
 #pragma once
 // What the schema cannot say about an agent's configuration.
 
+#include "base/result.h"
 #include "chokepoint/v1/agent.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::agents {
 

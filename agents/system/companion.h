@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::agents {
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "agents/system/companion.h"
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::agents {
 

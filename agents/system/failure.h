@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::agents {
 

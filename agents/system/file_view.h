@@ -2,8 +2,8 @@
 // The files that another process sees: those of the host, or of a container.
 
 #include "agents/system/descriptor.h"
+#include "base/result.h"
 #include "chokepoint/v1/journal.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::agents {
 

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "agents/system/descriptor.h"
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::agents {
 

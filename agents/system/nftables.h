@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 struct nft_ctx;
 

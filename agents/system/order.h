@@ -4,7 +4,7 @@
 #include <string>
 
 #include "agents/proxy/rule.h"
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::agents {
 

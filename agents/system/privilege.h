@@ -1,7 +1,7 @@
 #pragma once
 // What this process is allowed to do.
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::agents {
 

@@ -4,8 +4,8 @@
 
 #include <sys/types.h>
 
+#include "base/result.h"
 #include "chokepoint/v1/journal.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::agents {
 

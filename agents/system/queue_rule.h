@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::agents {
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::agents {
 

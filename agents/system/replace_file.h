@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <string>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::agents {
 

@@ -5,8 +5,8 @@
 #include <string>
 
 #include "agents/targets/container.h"
+#include "base/result.h"
 #include "chokepoint/v1/agent.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::agents {
 

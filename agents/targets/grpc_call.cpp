@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 
 namespace chokepoint::agents {
 namespace {

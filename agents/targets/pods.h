@@ -6,8 +6,8 @@
 #include <string>
 
 #include "agents/targets/container.h"
+#include "base/result.h"
 #include "chokepoint/v1/agent.pb.h"
-#include "scenarios/base/result.h"
 
 namespace google::protobuf {
 class MessageLite;

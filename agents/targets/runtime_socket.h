@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "agents/system/descriptor.h"
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::agents {
 

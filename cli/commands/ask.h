@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "cli/scenario_source.h"
-#include "scenarios/import/questions.h"
+#include "import/questions.h"
 
 namespace chokepoint::cli {
 

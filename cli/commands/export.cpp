@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "base/sorted.h"
 #include "cli/fail.h"
 #include "cli/scenario_source.h"
 #include "cli/unfinished_file.h"
-#include "scenarios/base/sorted.h"
 #include "scenarios/loader/text_file.h"
 #include "sim/run.h"
 

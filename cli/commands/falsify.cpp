@@ -6,9 +6,9 @@
 #include <thread>
 #include <vector>
 
+#include "base/sorted.h"
 #include "cli/fail.h"
 #include "cli/render/table.h"
-#include "scenarios/base/sorted.h"
 #include "sim/run.h"
 
 namespace chokepoint::cli {

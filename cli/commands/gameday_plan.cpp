@@ -7,13 +7,13 @@
 #include <filesystem>
 #include <thread>
 
+#include "base/wall_clock.h"
 #include "cli/fail.h"
 #include "cli/render/gameday_plan.h"
 #include "cli/render/json.h"
 #include "cli/scenario_source.h"
 #include "cli/unfinished_file.h"
 #include "controller/plan/make_plan.h"
-#include "scenarios/base/wall_clock.h"
 #include "scenarios/loader/load_deployment.h"
 #include "sim/run.h"
 

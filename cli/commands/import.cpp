@@ -14,8 +14,8 @@
 #include "cli/fail.h"
 #include "cli/scenario_source.h"
 #include "cli/unfinished_file.h"
-#include "scenarios/import/draft.h"
-#include "scenarios/import/import.h"
+#include "import/draft.h"
+#include "import/import.h"
 
 namespace chokepoint::cli {
 namespace {

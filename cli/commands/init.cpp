@@ -8,14 +8,14 @@
 #include <map>
 #include <vector>
 
+#include "base/sorted.h"
 #include "cli/commands/init_cluster.h"
 #include "cli/fail.h"
 #include "cli/running.h"
 #include "cli/unfinished_file.h"
-#include "scenarios/base/needs.h"
-#include "scenarios/base/sorted.h"
 #include "scenarios/loader/document_writer.h"
 #include "scenarios/loader/text_file.h"
+#include "scenarios/model/needs.h"
 
 namespace chokepoint::cli {
 namespace {

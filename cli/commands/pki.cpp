@@ -6,14 +6,14 @@
 #include <chrono>
 #include <optional>
 
+#include "base/assert.h"
+#include "base/instant.h"
+#include "base/wall_clock.h"
 #include "cli/fail.h"
 #include "cli/shell.h"
 #include "cli/signals.h"
 #include "controller/pki/pki.h"
-#include "scenarios/base/assert.h"
-#include "scenarios/base/instant.h"
-#include "scenarios/base/nearest.h"
-#include "scenarios/base/wall_clock.h"
+#include "scenarios/model/nearest.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -7,6 +7,7 @@
 #include <optional>
 #include <thread>
 
+#include "base/sorted.h"
 #include "cli/fail.h"
 #include "cli/progress.h"
 #include "cli/render/json.h"
@@ -17,7 +18,6 @@
 #include "cli/scenario_source.h"
 #include "cli/shell.h"
 #include "cli/signals.h"
-#include "scenarios/base/sorted.h"
 #include "sim/run.h"
 
 namespace chokepoint::cli {

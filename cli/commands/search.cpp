@@ -10,7 +10,7 @@
 #include "cli/render/json.h"
 #include "cli/render/search.h"
 #include "cli/scenario_source.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 #include "sim/search/search.h"
 
 namespace chokepoint::cli {

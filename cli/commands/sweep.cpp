@@ -17,8 +17,8 @@
 #include "cli/render/sweep.h"
 #include "cli/shell.h"
 #include "cli/sweep_folder.h"
-#include "scenarios/base/quantity.h"
 #include "scenarios/loader/sweep_points.h"
+#include "scenarios/model/quantity.h"
 #include "sim/sweep/run_shard.h"
 #include "sim/sweep/summary.h"
 

@@ -4,8 +4,8 @@
 #include <grpcpp/grpcpp.h>
 
 #include "chokepoint/v1/game_days.grpc.pb.h"
-#include "scenarios/services/credentials.h"
-#include "scenarios/services/status.h"
+#include "rpc/credentials.h"
+#include "rpc/status.h"
 
 namespace chokepoint::cli {
 namespace {

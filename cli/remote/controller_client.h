@@ -5,15 +5,15 @@
 #include <memory>
 #include <string>
 
+#include "base/result.h"
 #include "chokepoint/v1/agent.pb.h"
 #include "chokepoint/v1/game_days.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::cli {
 
 class ControllerClient {
  public:
-  // Errors: those of credentials_of (scenarios/services/credentials.h), and unavailable when nobody
+  // Errors: those of credentials_of (rpc/credentials.h), and unavailable when nobody
   // answers there.
   static Result<std::unique_ptr<ControllerClient>> dial(const v1::ControllerAddress& address);
   ~ControllerClient();

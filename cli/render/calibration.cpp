@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/render/table.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -5,8 +5,8 @@
 #include <array>
 #include <cmath>
 
-#include "scenarios/base/instant.h"
-#include "scenarios/base/quantity.h"
+#include "base/instant.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::cli {
 namespace {

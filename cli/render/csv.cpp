@@ -8,7 +8,7 @@
 #include <iterator>
 #include <map>
 
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
 #include "scenarios/loader/sweep_points.h"
 
 namespace chokepoint::cli {

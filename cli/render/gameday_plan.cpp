@@ -9,7 +9,7 @@
 
 #include "cli/render/reading.h"
 #include "cli/render/table.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::cli {
 namespace {

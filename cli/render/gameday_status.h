@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "chokepoint/v1/game_days.pb.h"
 #include "cli/render/paint.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::cli {
 

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 
 namespace chokepoint::cli {
 namespace {

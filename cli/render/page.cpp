@@ -6,9 +6,9 @@
 #include <set>
 #include <string_view>
 
+#include "base/assert.h"
 #include "cli/render/json.h"
 #include "pages/files.h"
-#include "scenarios/base/assert.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "base/result.h"
 #include "chokepoint/v1/page.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::cli {
 

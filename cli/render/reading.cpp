@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "cli/render/clock.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::cli {
 namespace {

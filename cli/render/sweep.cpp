@@ -9,7 +9,7 @@
 
 #include "cli/render/reading.h"
 #include "cli/render/table.h"
-#include "scenarios/base/bounds.h"
+#include "scenarios/model/bounds.h"
 
 namespace chokepoint::cli {
 namespace {

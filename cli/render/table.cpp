@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 
 namespace chokepoint::cli {
 namespace {

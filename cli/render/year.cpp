@@ -7,7 +7,7 @@
 
 #include "cli/render/reading.h"
 #include "cli/render/table.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 #include "sim/users/demand.h"
 
 namespace chokepoint::cli {

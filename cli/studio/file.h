@@ -3,8 +3,8 @@
 
 #include <filesystem>
 
+#include "base/result.h"
 #include "chokepoint/v1/page.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::cli {
 

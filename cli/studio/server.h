@@ -10,8 +10,8 @@
 #include <memory>
 #include <string>
 
+#include "base/result.h"
 #include "cli/studio/workers.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::cli {
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "controller/gate/allowance.h"
-#include "scenarios/services/status.h"
+#include "rpc/status.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -7,9 +7,9 @@
 #include <chrono>
 #include <utility>
 
+#include "base/wall_clock.h"
 #include "controller/probes/one_line.h"
-#include "scenarios/base/wall_clock.h"
-#include "scenarios/services/status.h"
+#include "rpc/status.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "controller/plan/states.h"
 #include "controller/registry/agents_reply.h"
-#include "scenarios/services/credentials.h"
-#include "scenarios/services/status.h"
+#include "rpc/credentials.h"
+#include "rpc/status.h"
 
 namespace chokepoint::controller {
 namespace {

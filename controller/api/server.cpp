@@ -10,14 +10,14 @@
 
 #include <algorithm>
 
+#include "base/sorted.h"
 #include "controller/api/agent_link_service.h"
 #include "controller/api/game_days_service.h"
 #include "controller/gate/grpc_gate.h"
 #include "controller/identity/verifier.h"
 #include "controller/probes/asker.h"
-#include "scenarios/base/sorted.h"
+#include "rpc/credentials.h"
 #include "scenarios/loader/trusted_file.h"
-#include "scenarios/services/credentials.h"
 
 namespace chokepoint::controller {
 namespace {

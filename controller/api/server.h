@@ -3,9 +3,9 @@
 
 #include <memory>
 
+#include "base/result.h"
 #include "chokepoint/v1/controller.pb.h"
 #include "controller/run/game_days.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller {
 

@@ -4,9 +4,9 @@
 
 #include <cmath>
 
+#include "base/assert.h"
 #include "controller/calibrate/search.h"
 #include "controller/compare/comparison.h"
-#include "scenarios/base/assert.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "chokepoint/v1/scenario.pb.h"
-#include "scenarios/base/range.h"
+#include "scenarios/model/range.h"
 
 namespace chokepoint::controller {
 

@@ -4,7 +4,7 @@
 #include <array>
 #include <cmath>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 
 namespace chokepoint::controller {
 namespace {

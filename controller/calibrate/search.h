@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::controller {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "controller/plan/service.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -6,8 +6,8 @@
 #include "controller/compare/compare.h"
 #include "controller/compare/score.h"
 #include "controller/plan/bands.h"
-#include "scenarios/base/measures.h"
-#include "scenarios/base/needs.h"
+#include "scenarios/model/measures.h"
+#include "scenarios/model/needs.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::controller {
 

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "controller/export/objects.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <cmath>
 
-#include "scenarios/base/needs.h"
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {
 

@@ -7,7 +7,7 @@
 
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
-#include "scenarios/base/names.h"
+#include "scenarios/model/names.h"
 
 namespace chokepoint::controller {
 

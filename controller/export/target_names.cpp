@@ -7,8 +7,8 @@
 #include <set>
 
 #include "controller/export/objects.h"
-#include "scenarios/base/names.h"
-#include "scenarios/base/nearest.h"
+#include "scenarios/model/names.h"
+#include "scenarios/model/nearest.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -9,9 +9,9 @@
 #include <memory>
 #include <string>
 
+#include "base/result.h"
 #include "controller/gate/connection.h"
 #include "controller/gate/server_tls.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller {
 

@@ -5,7 +5,7 @@
 #include <cstring>
 
 #include "controller/pki/certificates.h"
-#include "scenarios/services/certificate.h"
+#include "rpc/certificate.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -11,10 +11,10 @@
 #include <mutex>
 #include <string>
 
+#include "base/result.h"
 #include "chokepoint/v1/controller.pb.h"
 #include "controller/identity/file_stamp.h"
 #include "controller/identity/x509.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller {
 

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/services/status.h"
+#include "rpc/status.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -5,8 +5,8 @@
 
 #include <string>
 
+#include "base/result.h"
 #include "controller/http/request.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller {
 

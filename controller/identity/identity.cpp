@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <array>
 
-#include "scenarios/base/assert.h"
-#include "scenarios/base/nearest.h"
+#include "base/assert.h"
 #include "scenarios/loader/read_scalar.h"
+#include "scenarios/model/nearest.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint::controller {
 

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <array>
 
+#include "base/assert.h"
 #include "controller/plan/sha256.h"
-#include "scenarios/base/assert.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -1,8 +1,8 @@
 #pragma once
 // Why OpenSSL does not believe a certificate, in words that say what to do.
 
+#include "base/result.h"
 #include "controller/identity/x509.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller {
 

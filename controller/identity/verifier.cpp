@@ -9,10 +9,10 @@
 #include <utility>
 #include <vector>
 
+#include "base/assert.h"
 #include "controller/identity/file_stamp.h"
 #include "controller/identity/refusal.h"
 #include "controller/identity/x509.h"
-#include "scenarios/base/assert.h"
 #include "scenarios/loader/text_file.h"
 
 namespace chokepoint::controller {

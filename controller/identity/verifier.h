@@ -7,8 +7,8 @@
 #include <mutex>
 #include <string>
 
+#include "base/result.h"
 #include "controller/identity/identity.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller {
 

@@ -7,9 +7,9 @@
 #include <chrono>
 #include <ctime>
 
+#include "base/assert.h"
+#include "base/instant.h"
 #include "controller/identity/identity.h"
-#include "scenarios/base/assert.h"
-#include "scenarios/base/instant.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -8,8 +8,8 @@
 #include <cmath>
 #include <initializer_list>
 
+#include "base/assert.h"
 #include "controller/pki/address.h"
-#include "scenarios/base/assert.h"
 
 namespace chokepoint::controller::pki {
 namespace {

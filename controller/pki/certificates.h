@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "controller/identity/identity.h"
 #include "controller/identity/x509.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller::pki {
 

@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
+#include "base/result.h"
 #include "controller/pki/certificates.h"
 #include "controller/pki/files.h"
 #include "controller/pki/index.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller::pki {
 

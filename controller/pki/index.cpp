@@ -7,7 +7,7 @@
 #include <chrono>
 #include <optional>
 
-#include "scenarios/base/instant.h"
+#include "base/instant.h"
 
 namespace chokepoint::controller::pki {
 namespace {

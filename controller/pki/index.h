@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "base/result.h"
 #include "controller/identity/identity.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller::pki {
 

@@ -12,7 +12,7 @@
 
 #include "controller/pki/address.h"
 #include "controller/pki/folder.h"
-#include "scenarios/base/nearest.h"
+#include "scenarios/model/nearest.h"
 
 namespace chokepoint::controller::pki {
 namespace {

@@ -24,8 +24,8 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "controller/identity/identity.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller::pki {
 

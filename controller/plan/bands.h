@@ -9,7 +9,7 @@
 
 namespace chokepoint::controller {
 
-// What is compared: measures of capabilities (scenarios/base/measures.h), and those of service.h.
+// What is compared: measures of capabilities (scenarios/model/measures.h), and those of service.h.
 inline constexpr const char* kComparedMeasures[] = {
     "onset",        "outage",       "longest_outage", "recovery_time", "outages",
     "availability", "response_p50", "response_p95",   "success_ratio"};

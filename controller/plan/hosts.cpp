@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "base/sorted.h"
 #include "controller/plan/primitives.h"
-#include "scenarios/base/sorted.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -13,8 +13,8 @@
 #include "controller/plan/service.h"
 #include "controller/plan/sha256.h"
 #include "controller/plan/work.h"
-#include "scenarios/base/quantity.h"
 #include "scenarios/loader/digest.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {
 namespace {

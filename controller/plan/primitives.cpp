@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {
 namespace {

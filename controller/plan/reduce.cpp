@@ -7,7 +7,7 @@
 #include "controller/plan/hosts.h"
 #include "controller/plan/primitives.h"
 #include "controller/plan/stretches.h"
-#include "scenarios/base/names.h"
+#include "scenarios/model/names.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -7,9 +7,9 @@
 #include <set>
 #include <string>
 
-#include "scenarios/base/needs.h"
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -5,9 +5,9 @@
 #include <memory>
 #include <string>
 
+#include "base/result.h"
 #include "chokepoint/v1/controller.pb.h"
 #include "chokepoint/v1/deployment.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller {
 

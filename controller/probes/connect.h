@@ -9,10 +9,10 @@
 #include <optional>
 #include <vector>
 
+#include "base/result.h"
 #include "controller/probes/address.h"
 #include "controller/probes/deadline.h"
 #include "controller/probes/descriptor.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller {
 

@@ -8,7 +8,7 @@
 
 #include "controller/probes/asker.h"
 #include "controller/probes/one_line.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {
 

@@ -1,8 +1,8 @@
 #include <fmt/format.h>
 
+#include "base/assert.h"
 #include "controller/probes/asker.h"
 #include "controller/probes/kinds.h"
-#include "scenarios/base/assert.h"
 #include "scenarios/loader/within_rules.h"
 
 namespace chokepoint::controller {

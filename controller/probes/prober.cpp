@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 
 namespace chokepoint::controller {
 

@@ -7,13 +7,13 @@
 #include <map>
 #include <optional>
 
+#include "base/instant.h"
+#include "base/sorted.h"
 #include "controller/compare/compare.h"
 #include "controller/plan/sha256.h"
 #include "controller/plan/states.h"
 #include "controller/record/latest_service.h"
-#include "scenarios/base/instant.h"
-#include "scenarios/base/measures.h"
-#include "scenarios/base/sorted.h"
+#include "scenarios/model/measures.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -12,8 +12,8 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "chokepoint/v1/agent_link.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller {
 

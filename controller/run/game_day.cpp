@@ -6,13 +6,13 @@
 #include <algorithm>
 #include <limits>
 
+#include "base/sorted.h"
 #include "controller/compare/compare.h"
 #include "controller/plan/make_plan.h"
 #include "controller/plan/states.h"
 #include "controller/record/make_record.h"
 #include "controller/run/guards.h"
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/sorted.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {
 namespace {

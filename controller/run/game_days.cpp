@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <random>
 
+#include "base/sorted.h"
+#include "base/wall_clock.h"
 #include "controller/compare/comparison.h"
 #include "controller/plan/make_plan.h"
 #include "controller/plan/states.h"
@@ -13,9 +15,7 @@
 #include "controller/probes/one_line.h"
 #include "controller/record/make_record.h"
 #include "controller/run/handed_in.h"
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/sorted.h"
-#include "scenarios/base/wall_clock.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {
 namespace {

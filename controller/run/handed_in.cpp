@@ -8,8 +8,8 @@
 
 #include "controller/plan/make_plan.h"
 #include "controller/run/progress.h"
-#include "scenarios/base/quantity.h"
 #include "scenarios/loader/within_rules.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {
 namespace {

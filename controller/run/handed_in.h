@@ -2,8 +2,8 @@
 // Whether a plan that somebody handed in can be carried out at all. Over the wire anybody who may
 // submit can send anything: what gets past here is safe to look at, to keep and to run.
 
+#include "base/result.h"
 #include "chokepoint/v1/game_day.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller {
 

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "base/sorted.h"
 #include "controller/plan/service.h"
 #include "controller/plan/states.h"
-#include "scenarios/base/sorted.h"
 
 namespace chokepoint::controller {
 

@@ -5,7 +5,7 @@
 
 #include <cerrno>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -17,10 +17,10 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "chokepoint/v1/game_day.pb.h"
 #include "controller/store/audit.h"
 #include "controller/store/database.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::controller {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "base/assert.h"
 #include "chokepoint/v1/state.pb.h"
-#include "scenarios/base/assert.h"
 
 namespace chokepoint {
 

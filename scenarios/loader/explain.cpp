@@ -9,11 +9,11 @@
 #include <vector>
 
 #include "chokepoint/v1/scenario.pb.h"
-#include "scenarios/base/measures.h"
-#include "scenarios/base/nearest.h"
-#include "scenarios/base/spellings.h"
 #include "scenarios/loader/field_words.h"
 #include "scenarios/loader/types.h"
+#include "scenarios/model/measures.h"
+#include "scenarios/model/nearest.h"
+#include "scenarios/model/spellings.h"
 
 namespace chokepoint {
 

@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <vector>
 
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/spellings.h"
 #include "scenarios/loader/patterns.h"
 #include "scenarios/loader/read_scalar.h"
+#include "scenarios/model/quantity.h"
+#include "scenarios/model/spellings.h"
 
 namespace chokepoint {
 namespace {

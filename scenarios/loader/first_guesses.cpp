@@ -8,11 +8,11 @@
 #include <charconv>
 #include <cmath>
 
-#include "scenarios/base/measures.h"
-#include "scenarios/base/nearest.h"
-#include "scenarios/base/products.h"
-#include "scenarios/base/quantity.h"
 #include "scenarios/loader/types.h"
+#include "scenarios/model/measures.h"
+#include "scenarios/model/nearest.h"
+#include "scenarios/model/products.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint {
 namespace {
@@ -121,7 +121,7 @@ std::string as_fault(std::string_view availability, std::string_view name) {
       format_duration(every));
 }
 
-// Other words for types, besides the products of scenarios/base/products.h.
+// Other words for types, besides the products of scenarios/model/products.h.
 struct OtherWords {
   std::string_view type;
   std::string_view words;  // separated by blanks

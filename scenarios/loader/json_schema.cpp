@@ -9,13 +9,13 @@
 #include <vector>
 
 #include "chokepoint/v1/scenario.pb.h"
-#include "scenarios/base/measures.h"
-#include "scenarios/base/quantity.h"
 #include "scenarios/loader/comments.h"
 #include "scenarios/loader/patterns.h"
 #include "scenarios/loader/read_scalar.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/types.h"
+#include "scenarios/model/measures.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint {
 namespace {

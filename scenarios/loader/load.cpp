@@ -8,7 +8,6 @@
 #include <set>
 #include <utility>
 
-#include "scenarios/base/nearest.h"
 #include "scenarios/loader/digest.h"
 #include "scenarios/loader/merge.h"
 #include "scenarios/loader/overrides.h"
@@ -18,6 +17,7 @@
 #include "scenarios/loader/text_file.h"
 #include "scenarios/loader/types.h"
 #include "scenarios/loader/validation.h"
+#include "scenarios/model/nearest.h"
 
 namespace chokepoint {
 namespace {

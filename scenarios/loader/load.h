@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
+#include "base/result.h"
 #include "chokepoint/v1/scenario.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint {
 

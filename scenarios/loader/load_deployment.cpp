@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
-#include "scenarios/base/names.h"
-#include "scenarios/base/nearest.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
 #include "scenarios/loader/read_message.h"
 #include "scenarios/loader/text_file.h"
+#include "scenarios/model/names.h"
+#include "scenarios/model/nearest.h"
 
 namespace chokepoint {
 namespace {

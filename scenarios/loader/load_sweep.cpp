@@ -4,14 +4,14 @@
 
 #include <algorithm>
 
-#include "scenarios/base/names.h"
-#include "scenarios/base/nearest.h"
-#include "scenarios/base/range.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
 #include "scenarios/loader/digest.h"
 #include "scenarios/loader/sweep_points.h"
 #include "scenarios/loader/text_file.h"
 #include "scenarios/loader/validation.h"
+#include "scenarios/model/names.h"
+#include "scenarios/model/nearest.h"
+#include "scenarios/model/range.h"
 
 namespace chokepoint {
 namespace {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "chokepoint/v1/component.pb.h"
-#include "scenarios/base/nearest.h"
 #include "scenarios/loader/rules.h"
+#include "scenarios/model/nearest.h"
 
 namespace chokepoint {
 namespace {

@@ -6,12 +6,12 @@
 #include <deque>
 
 #include "chokepoint/v1/scenario.pb.h"
-#include "scenarios/base/nearest.h"
 #include "scenarios/loader/document_writer.h"
 #include "scenarios/loader/load.h"
 #include "scenarios/loader/merge.h"
 #include "scenarios/loader/overrides.h"
 #include "scenarios/loader/spell_out.h"
+#include "scenarios/model/nearest.h"
 
 namespace chokepoint {
 namespace {

@@ -7,12 +7,12 @@
 #include <vector>
 
 #include "chokepoint/v1/scenario.pb.h"
-#include "scenarios/base/measures.h"
-#include "scenarios/base/nearest.h"
 #include "scenarios/loader/first_guesses.h"
 #include "scenarios/loader/merge.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/spell_out.h"
+#include "scenarios/model/measures.h"
+#include "scenarios/model/nearest.h"
 
 namespace chokepoint {
 namespace {

@@ -5,10 +5,10 @@
 
 #include <vector>
 
-#include "scenarios/base/assert.h"
-#include "scenarios/base/spellings.h"
+#include "base/assert.h"
 #include "scenarios/loader/read_scalar.h"
 #include "scenarios/loader/rules.h"
+#include "scenarios/model/spellings.h"
 
 namespace chokepoint {
 namespace {

@@ -7,9 +7,9 @@
 #include <map>
 #include <memory>
 
+#include "base/assert.h"
+#include "base/instant.h"
 #include "chokepoint/v1/scenario.pb.h"
-#include "scenarios/base/assert.h"
-#include "scenarios/base/instant.h"
 #include "scenarios/loader/first_guesses.h"
 #include "scenarios/loader/read_scalar.h"
 #include "scenarios/loader/rules.h"

@@ -8,10 +8,10 @@
 #include <cmath>
 #include <optional>
 
-#include "scenarios/base/assert.h"
-#include "scenarios/base/instant.h"
-#include "scenarios/base/nearest.h"
+#include "base/assert.h"
+#include "base/instant.h"
 #include "scenarios/loader/rules.h"
+#include "scenarios/model/nearest.h"
 
 namespace chokepoint {
 namespace {

@@ -8,9 +8,9 @@
 #include <string_view>
 #include <variant>
 
+#include "base/result.h"
 #include "chokepoint/v1/rule.pb.h"
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/result.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint {
 

@@ -8,9 +8,9 @@
 #include <map>
 #include <set>
 
-#include "scenarios/base/needs.h"
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint {
 namespace {

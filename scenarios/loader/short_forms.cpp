@@ -5,8 +5,8 @@
 #include <unordered_set>
 
 #include "chokepoint/v1/values.pb.h"
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/spellings.h"
+#include "scenarios/model/quantity.h"
+#include "scenarios/model/spellings.h"
 
 namespace chokepoint {
 namespace {

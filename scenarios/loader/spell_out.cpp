@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "scenarios/base/measures.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/short_forms.h"
+#include "scenarios/model/measures.h"
 
 namespace chokepoint {
 namespace {

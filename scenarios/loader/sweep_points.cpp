@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <limits>
 
-#include "scenarios/base/assert.h"
-#include "scenarios/base/range.h"
-#include "scenarios/base/sorted.h"
+#include "base/assert.h"
+#include "base/sorted.h"
+#include "scenarios/model/range.h"
 
 namespace chokepoint {
 namespace {

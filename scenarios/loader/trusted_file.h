@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <string>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint {
 

@@ -6,13 +6,13 @@
 #include <string>
 #include <vector>
 
+#include "base/assert.h"
 #include "chokepoint/v1/scenario.pb.h"
-#include "scenarios/base/assert.h"
-#include "scenarios/base/nearest.h"
 #include "scenarios/loader/first_guesses.h"
 #include "scenarios/loader/merge.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/spell_out.h"
+#include "scenarios/model/nearest.h"
 
 namespace chokepoint {
 

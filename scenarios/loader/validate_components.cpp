@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
-#include "scenarios/base/nearest.h"
-#include "scenarios/base/quantity.h"
 #include "scenarios/loader/validation.h"
+#include "scenarios/model/nearest.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint {
 namespace {

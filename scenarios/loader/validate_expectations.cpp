@@ -1,11 +1,11 @@
 #include <fmt/format.h>
 
-#include "scenarios/base/measures.h"
-#include "scenarios/base/nearest.h"
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/spellings.h"
 #include "scenarios/loader/overrides.h"
 #include "scenarios/loader/validation.h"
+#include "scenarios/model/measures.h"
+#include "scenarios/model/nearest.h"
+#include "scenarios/model/quantity.h"
+#include "scenarios/model/spellings.h"
 
 namespace chokepoint {
 namespace {

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <array>
 
-#include "scenarios/base/nearest.h"
-#include "scenarios/base/needs.h"
-#include "scenarios/base/spellings.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/validation.h"
+#include "scenarios/model/nearest.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/model/spellings.h"
 
 namespace chokepoint {
 namespace {

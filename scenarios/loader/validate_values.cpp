@@ -2,9 +2,9 @@
 
 #include <cmath>
 
-#include "scenarios/base/quantity.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/validation.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint {
 

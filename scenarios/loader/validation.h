@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "chokepoint/v1/scenario.pb.h"
-#include "scenarios/base/names.h"
 #include "scenarios/loader/read_message.h"
+#include "scenarios/model/names.h"
 
 namespace chokepoint {
 

@@ -6,9 +6,9 @@
 #include <cmath>
 #include <vector>
 
-#include "scenarios/base/quantity.h"
 #include "scenarios/loader/read_scalar.h"
 #include "scenarios/loader/rules.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <google/protobuf/message.h>
 
-#include "scenarios/base/result.h"
+#include "base/result.h"
 
 namespace chokepoint {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
 #include "sim/components/component.h"
 #include "sim/world/states.h"
 

@@ -5,8 +5,8 @@
 #include <limits>
 #include <utility>
 
-#include "scenarios/base/assert.h"
-#include "scenarios/base/sorted.h"
+#include "base/assert.h"
+#include "base/sorted.h"
 #include "sim/components/features.h"
 #include "sim/components/order.h"
 

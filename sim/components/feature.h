@@ -39,7 +39,7 @@ struct Ability {
   void fail(double share) { status.errors += (1 - status.errors - status.silence) * share; }
 };
 
-// A measure in the base unit of scenarios/base/measures.h.
+// A measure in the base unit of scenarios/model/measures.h.
 struct OwnMeasure {
   std::string_view name;
   double value;

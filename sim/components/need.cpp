@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "scenarios/base/needs.h"
+#include "scenarios/model/needs.h"
 #include "sim/components/component.h"
 #include "sim/components/features/standby.h"
 

@@ -3,8 +3,8 @@
 #include <set>
 #include <utility>
 
-#include "scenarios/base/needs.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
+#include "scenarios/model/needs.h"
 
 namespace chokepoint::sim {
 

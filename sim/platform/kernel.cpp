@@ -6,7 +6,7 @@
 #include <simgrid/s4u.hpp>
 #include <utility>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 
 namespace chokepoint::sim {
 namespace {

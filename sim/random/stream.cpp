@@ -3,7 +3,7 @@
 #include <cmath>
 #include <numbers>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 
 namespace chokepoint::sim {
 namespace {

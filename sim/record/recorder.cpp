@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 
 namespace chokepoint::sim {
 

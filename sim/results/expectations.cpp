@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <optional>
 
-#include "scenarios/base/bounds.h"
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
+#include "scenarios/model/bounds.h"
+#include "scenarios/model/quantity.h"
 #include "sim/world/watch.h"
 #include "sim/world/world.h"
 

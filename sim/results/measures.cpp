@@ -5,9 +5,9 @@
 #include <optional>
 #include <string_view>
 
-#include "scenarios/base/assert.h"
-#include "scenarios/base/measures.h"
-#include "scenarios/base/sorted.h"
+#include "base/assert.h"
+#include "base/sorted.h"
+#include "scenarios/model/measures.h"
 
 namespace chokepoint::sim {
 namespace {

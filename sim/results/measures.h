@@ -1,5 +1,5 @@
 #pragma once
-// The numbers about the whole run. What each means stands in scenarios/base/measures.h.
+// The numbers about the whole run. What each means stands in scenarios/model/measures.h.
 
 #include <memory>
 #include <vector>

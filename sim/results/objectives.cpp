@@ -6,10 +6,10 @@
 #include <optional>
 #include <set>
 
-#include "scenarios/base/bounds.h"
-#include "scenarios/base/needs.h"
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
+#include "scenarios/model/bounds.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/model/quantity.h"
 #include "sim/components/component.h"
 
 namespace chokepoint::sim {

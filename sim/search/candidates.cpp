@@ -4,9 +4,9 @@
 #include <map>
 #include <set>
 
-#include "scenarios/base/names.h"
-#include "scenarios/base/sorted.h"
-#include "scenarios/base/steady.h"
+#include "base/sorted.h"
+#include "scenarios/model/names.h"
+#include "scenarios/model/steady.h"
 #include "sim/users/demand.h"
 
 namespace chokepoint::sim {

@@ -7,9 +7,9 @@
 #include <optional>
 #include <set>
 
-#include "scenarios/base/nearest.h"
-#include "scenarios/base/quantity.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
+#include "scenarios/model/nearest.h"
+#include "scenarios/model/quantity.h"
 #include "sim/in_children.h"
 #include "sim/run.h"
 #include "sim/search/candidates.h"

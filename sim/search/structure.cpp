@@ -5,8 +5,8 @@
 #include <map>
 #include <set>
 
-#include "scenarios/base/needs.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
+#include "scenarios/model/needs.h"
 #include "sim/components/features/standby.h"
 #include "sim/components/order.h"
 #include "sim/limits.h"

@@ -7,7 +7,7 @@
 #include <cmath>
 #include <numeric>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 
 namespace chokepoint::sim {
 namespace {

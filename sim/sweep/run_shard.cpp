@@ -5,7 +5,7 @@
 #include <map>
 #include <tuple>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 #include "scenarios/loader/sweep_points.h"
 #include "sim/in_children.h"
 #include "sim/random/stream.h"

@@ -5,9 +5,9 @@
 #include <map>
 #include <optional>
 
-#include "scenarios/base/bounds.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
 #include "scenarios/loader/sweep_points.h"
+#include "scenarios/model/bounds.h"
 #include "sim/statistics/estimate.h"
 #include "sim/sweep/run_shard.h"
 

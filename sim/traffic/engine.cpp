@@ -5,7 +5,7 @@
 #include <functional>
 #include <utility>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 #include "sim/traffic/state.h"
 
 namespace chokepoint::sim::traffic {

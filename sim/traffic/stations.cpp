@@ -3,7 +3,7 @@
 #include <functional>
 #include <numeric>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 #include "sim/random/stream.h"
 #include "sim/traffic/state.h"
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "scenarios/base/needs.h"
+#include "scenarios/model/needs.h"
 #include "sim/components/component.h"
 
 namespace chokepoint::sim {

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <set>
 
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
 #include "sim/world/curve.h"
 
 namespace chokepoint::sim {

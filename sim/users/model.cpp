@@ -1,8 +1,8 @@
 // What the components, their needs and the users are for the traffic engine.
 #include <algorithm>
 
-#include "scenarios/base/needs.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
+#include "scenarios/model/needs.h"
 #include "sim/users/demand.h"
 #include "sim/users/requests.h"
 #include "sim/world/curve.h"

@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
 #include "sim/components/features/standby.h"
 #include "sim/world/curve.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 #include "sim/world/world.h"
 
 namespace chokepoint::sim {

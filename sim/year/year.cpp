@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/base/needs.h"
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
+#include "scenarios/model/needs.h"
 #include "sim/random/stream.h"
 #include "sim/results/objectives.h"
 #include "sim/run.h"

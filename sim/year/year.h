@@ -8,9 +8,9 @@
 #include <cstdint>
 #include <functional>
 
+#include "base/result.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "chokepoint/v1/year.pb.h"
-#include "scenarios/base/result.h"
 
 namespace chokepoint::sim {
 

@@ -1,14 +1,11 @@
-chokepoint_tests(base/tests FILES base/instant_test base/names_test base/nearest_test
-  base/products_test base/quantity_test base/range_test
+chokepoint_tests(model/tests FILES model/names_test model/nearest_test
+  model/products_test model/quantity_test model/range_test
   LINKS chokepoint::scenarios LABELS unit)
 chokepoint_tests(loader/tests LINKS chokepoint::scenarios LABELS unit
   FILES loader/digest_test loader/document_test loader/explain_test loader/json_schema_test loader/load_test
         loader/load_deployment_test loader/load_sweep_test loader/new_variant_test loader/overrides_test
         loader/first_guesses_test loader/read_message_test loader/remarks_test loader/starter_test
         loader/trusted_file_test loader/types_test loader/variants_test)
-chokepoint_tests(import/tests LINKS chokepoint::import LABELS unit
-  FILES import/compose_test import/configuration_test import/diagram_test import/kubernetes_test
-        import/traces_test import/update_test)
 chokepoint_test(loader/limits_test LINKS chokepoint::scenarios fmt::fmt LABELS slow)
 chokepoint_test(golden_test LINKS chokepoint::scenarios LABELS unit)
 add_subdirectory(fuzz)

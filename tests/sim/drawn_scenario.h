@@ -11,10 +11,10 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/base/measures.h"
-#include "scenarios/base/names.h"
 #include "scenarios/loader/load.h"
 #include "scenarios/loader/rules.h"
+#include "scenarios/model/measures.h"
+#include "scenarios/model/names.h"
 #include "sim/random/stream.h"
 
 namespace chokepoint::sim {

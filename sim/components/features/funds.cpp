@@ -2,7 +2,7 @@
 // that pause, and a bounty for those who report a flaw instead of using it.
 #include <algorithm>
 
-#include "scenarios/base/sorted.h"
+#include "base/sorted.h"
 #include "sim/components/features.h"
 #include "sim/components/features/council.h"
 #include "sim/components/features/money.h"

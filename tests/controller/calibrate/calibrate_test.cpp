@@ -5,7 +5,7 @@
 #include <map>
 
 #include "controller/calibrate/new_design.h"
-#include "scenarios/base/quantity.h"
+#include "scenarios/model/quantity.h"
 #include "tests/controller/compare/game_day_record.h"
 
 namespace chokepoint::controller {

@@ -7,7 +7,7 @@
 #include <thread>
 
 #include "controller/pki/files.h"
-#include "scenarios/services/certificate.h"
+#include "rpc/certificate.h"
 #include "tests/controller/pki/issued.h"
 
 namespace chokepoint::controller {

@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/base/assert.h"
-#include "scenarios/import/draft.h"
-#include "scenarios/import/import.h"
+#include "base/assert.h"
+#include "import/draft.h"
+#include "import/import.h"
 #include "scenarios/loader/load.h"
 
 namespace chokepoint {

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "scenarios/base/assert.h"
+#include "base/assert.h"
 #include "scenarios/loader/load.h"
 
 namespace chokepoint {

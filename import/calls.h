@@ -1,0 +1,71 @@
+#pragma once
+// From traces to facts: who calls whom, how often for each journey, and how long each takes.
+
+#include "import/facts.h"
+#include "import/spans.h"
+
+namespace chokepoint::import {
+
+// The requests that did the same: the same first operation, and the same components called by it.
+struct Pattern {
+  TextId service = 0;
+  TextId name = 0;
+  std::set<TextId> callees = {};
+  auto operator<=>(const Pattern&) const = default;
+};
+
+// Of all requests of one pattern.
+struct Counts {
+  struct Between {  // one component and another
+    std::uint64_t calls = 0;
+    std::uint64_t errors = 0;
+    std::uint64_t at_once = 0;  // while the caller waited for another call too
+    std::uint64_t late = 0;     // the caller did not wait
+    double rank = 0;            // sum of the places in the order of the caller's calls
+  };
+  std::uint64_t requests = 0;
+  std::uint64_t errors = 0;
+  double sent = 0;  // requests, with those that sampling left out
+  Spread durations = {};
+  std::map<TextId, std::uint64_t> visits = {};  // by service
+  std::map<std::pair<TextId, TextId>, Between> between = {};
+  std::map<TextId, std::uint64_t> operations = {};                 // that its first service called
+  std::map<std::pair<TextId, TextId>, std::uint64_t> leaves = {};  // by service and operation
+
+  void add(const Counts& other);
+};
+
+// Thread rule: one thread.
+class Calls {
+ public:
+  explicit Calls(Spans& spans) : spans_(spans), queue_(spans.id_of("queue")) {}
+
+  // All spans of one trace, or what there is of them.
+  void add(const std::vector<Span>& trace);
+  Facts facts() const;
+
+ private:
+  class Walk;
+  struct Service {
+    Spread work = {};
+    std::map<TextId, Spread> leaves = {};  // operations without calls, by name
+    std::set<TextId> instances = {};
+  };
+  struct Peer {  // known only from its callers
+    TextId type = 0;
+    Spread work = {};
+  };
+
+  const Spans& spans_;
+  TextId queue_;  // the component type
+  std::map<Pattern, Counts> patterns_ = {};
+  Counts others_ = {};  // of no request that users wait for: messages, and parts of cut traces
+  std::map<TextId, Service> services_ = {};
+  std::map<TextId, Peer> peers_ = {};
+  std::set<std::pair<TextId, TextId>> consumers_ = {};  // of queues: queue, consumer
+  std::int64_t first_ns_ = 0;
+  std::int64_t last_ns_ = 0;
+  std::uint64_t cut_ = 0;  // traces whose first span is missing
+};
+
+}  // namespace chokepoint::import

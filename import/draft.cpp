@@ -1,0 +1,301 @@
+#include "import/draft.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cctype>
+#include <cmath>
+#include <optional>
+#include <set>
+
+#include "scenarios/model/quantity.h"
+
+namespace chokepoint::import {
+namespace {
+
+constexpr double kSame = 0.15;  // numbers of calls that differ by less are written as one
+constexpr double kAssumedRate = 10;
+constexpr const char* kAssumedWork = "1ms";
+
+std::string origin_of(const Fact& fact) {
+  std::string text;
+  switch (fact.witness) {
+    case Witness::assumed:
+      return "assumed";
+    case Witness::ordered:
+      return "start order";
+    case Witness::hinted:
+      text = "at least";
+      break;
+    case Witness::configured:
+      text = "configured";
+      break;
+    case Witness::measured:
+      text = "metrics";
+      break;
+    case Witness::traced:
+      text = "traces";
+      break;
+  }
+  return fact.samples == 0 ? text : fmt::format("{}, n = {}", text, fact.samples);
+}
+
+// 2x, 40%; two digits are enough.
+std::string factor(double value) {
+  if (value < 1)
+    return format_quantity(std::max(std::round(value * 100) / 100, 0.01), v1::UNIT_RATIO);
+  const double rounded = value < 10 ? std::round(value * 10) / 10 : std::round(value);
+  return fmt::format("{:g}x", std::min(rounded, 1000.0));
+}
+
+std::string duration(double seconds) {
+  const double digits = std::pow(10, 1 - std::floor(std::log10(std::max(seconds, 1e-6))));
+  return format_duration(std::max(std::round(seconds * digits) / digits, 1e-6));
+}
+
+class Writer {
+ public:
+  Writer(const Facts& facts, Draft& draft) : facts_(facts), draft_(draft) {}
+
+  void write(const std::string& name) {
+    add({"scenario"}, plain_name(name), {});
+    add_places();
+    add_types();
+    for (const auto& [component, about] : facts_.components) add_component(component, about);
+    for (const auto& [journey, about] : facts_.journeys) {
+      std::string origin = about.about;
+      if (about.median_s > 0) {
+        origin += fmt::format("; median response time {}", duration(about.median_s));
+      }
+      add({"capabilities", journey, "needs"}, about.enters, origin);
+    }
+    add_users();
+    add_first_fault();
+    draft_.components = facts_.components.size();
+    draft_.capabilities = facts_.journeys.size();
+  }
+
+ private:
+  void add(std::vector<std::string> path, std::string value, std::string origin) {
+    // Operations in traces may have names of several lines, such as SQL. This is a comment.
+    std::ranges::replace_if(
+        origin, [](unsigned char one) { return std::iscntrl(one) != 0; }, ' ');
+    draft_.entries.push_back({std::move(path), std::move(value), std::move(origin)});
+  }
+
+  void add_fact(std::vector<std::string> path, const Fact& fact) {
+    ++(fact.witness == Witness::assumed ? draft_.assumed : draft_.found);
+    add(std::move(path), fact.value, origin_of(fact));
+  }
+
+  bool has_places() const { return !facts_.places.empty(); }
+
+  void add_places() {
+    for (const std::string& place : facts_.places) add({"places", place}, "{}", "configured");
+    // Measured times contain the network.
+    if (has_places()) return;
+    add_fact({"places", "zone-1"}, {"{latency: 0s}"});
+    const bool is_spread = std::ranges::any_of(
+        facts_.components, [](const auto& one) { return one.second.fields.contains("in"); });
+    if (is_spread) add_fact({"places", "zone-2"}, {"{latency: 0s}"});
+  }
+
+  // What nobody knows stands in one place, where it is easy to change.
+  void add_types() {
+    std::map<std::string, bool> types;  // whether the replicas of some component are unknown
+    for (const auto& [name, component] : facts_.components) {
+      types[type_of(component)] |= !component.fields.contains("replicas");
+    }
+    for (const auto& [type, has_unknown_replicas] : types) {
+      if (type == "external") continue;
+      if (!has_places()) add_fact({"types", type, "in"}, {"zone-1"});
+      if (has_unknown_replicas) add_fact({"types", type, "replicas"}, {"1"});
+      add_fact({"types", type, "timeout"}, {"30s"});
+    }
+  }
+
+  static std::string type_of(const Component& component) {
+    const auto found = component.fields.find("type");
+    return found == component.fields.end() ? "service" : found->second.value;
+  }
+
+  void add_component(const std::string& name, const Component& component) {
+    const std::vector<std::string> path = {"components", name};
+    const auto under = [&](const std::string& field) {
+      std::vector<std::string> longer = path;
+      longer.push_back(field);
+      return longer;
+    };
+    const std::size_t before = draft_.entries.size();
+    for (const char* field : {"type", "external", "in", "replicas", "load", "quorum", "startup",
+                              "health_check", "fail_open"}) {
+      const auto found = component.fields.find(field);
+      if (found != component.fields.end()) add_fact(under(field), found->second);
+    }
+    const bool is_external = type_of(component) == "external";
+    if (component.work.count() > 0) {
+      add_fact(under("takes"), {work(component.work), Witness::traced, component.work.count()});
+    } else if (is_in_work_of_callers(name)) {
+      add_fact(under("takes"), {"0s", Witness::traced});
+    } else if (!is_external) {
+      add_fact(under("takes"), {kAssumedWork});
+    }
+    if (draft_.entries.size() == before) add(path, "{}", {});
+    add_calls(path, component);
+  }
+
+  // Traces know its callers only: what they take includes it.
+  bool is_in_work_of_callers(const std::string& name) const {
+    bool has_callers = false;
+    for (const auto& [caller, about] : facts_.components) {
+      if (!about.calls.contains(name)) continue;
+      if (about.work.count() == 0) return false;
+      has_callers = true;
+    }
+    return has_callers;
+  }
+
+  static std::string work(const Spread& spread) {
+    const double median = spread.quantile(0.5);
+    const double p95 = spread.quantile(0.95);
+    if (p95 < median * 1.1) return duration(median);
+    return fmt::format("{{median: {}, p95: {}}}", duration(median), duration(p95));
+  }
+
+  void add_calls(const std::vector<std::string>& path, const Component& component) {
+    std::vector<std::pair<std::string, const Call*>> calls;
+    for (const auto& [callee, call] : component.calls) calls.emplace_back(callee, &call);
+    std::ranges::stable_sort(calls, {}, [](const auto& one) { return one.second->position; });
+    for (const auto& [callee, call] : calls) {
+      std::vector<std::string> settings = calls_per_request(*call);
+      for (const auto& [field, fact] : call->fields) settings.push_back(field + ": " + fact.value);
+      std::vector<std::string> longer = path;
+      longer.insert(longer.end(), {"needs", callee});
+      Fact fact = call->seen;
+      fact.value = fmt::format("{{{}}}", fmt::join(settings, ", "));
+      add_fact(std::move(longer), fact);
+      ++draft_.calls;
+    }
+  }
+
+  // How often a request calls it. Journeys that never do are not named.
+  std::vector<std::string> calls_per_request(const Call& call) const {
+    if (call.per_request.empty()) return {};
+    const auto all = call.per_request.find("");
+    if (all != call.per_request.end()) return setting(all->second);
+    std::vector<std::string> each;
+    std::vector<std::string> names;
+    double least = 1e9;
+    double most = 0;
+    for (const auto& [journey, times] : call.per_request) {
+      if (!facts_.journeys.contains(journey) || times < 0.005) continue;
+      names.push_back(journey);
+      each.push_back(fmt::format("{}: {}", journey, factor(times)));
+      least = std::min(least, times);
+      most = std::max(most, times);
+    }
+    if (names.empty()) return {"calls: 1%"};
+    const bool is_same = most <= least * (1 + kSame);
+    std::vector<std::string> settings;
+    if (is_same) settings = setting((least + most) / 2);
+    if (names.size() == facts_.journeys.size() && is_same) return settings;
+    settings.push_back(is_same ? fmt::format("only_for: [{}]", fmt::join(names, ", "))
+                               : fmt::format("only_for: {{{}}}", fmt::join(each, ", ")));
+    return settings;
+  }
+
+  static std::vector<std::string> setting(double calls) {
+    const std::string text = factor(calls);
+    if (text == "1x" || text == "100%") return {};
+    return {"calls: " + text};
+  }
+
+  void add_users() {
+    double rate = 0;
+    std::uint64_t samples = 0;
+    for (const auto& [name, journey] : facts_.journeys) {
+      rate += journey.rate;
+      samples += journey.samples;
+    }
+    const bool is_known = rate > 0;
+    const Witness witness = samples > 0 ? Witness::traced : Witness::measured;
+    const double digits = is_known ? std::pow(10, 2 - std::floor(std::log10(rate))) : 1;
+    add_fact({"users", "everyone", "rate"},
+             is_known ? Fact{format_quantity(std::round(rate * digits) / digits, v1::UNIT_RATE),
+                             witness, samples}
+                      : Fact{fmt::format("{}/s", kAssumedRate)});
+    // Shares in thousandths that add up to one.
+    std::vector<std::pair<std::string, int>> shares;
+    int left = 1000;
+    for (const auto& [name, journey] : facts_.journeys) {
+      const double share =
+          is_known ? journey.rate / rate : 1 / static_cast<double>(facts_.journeys.size());
+      shares.emplace_back(name, std::max(1, static_cast<int>(std::lround(share * 1000))));
+      left -= shares.back().second;
+    }
+    if (shares.empty()) return;
+    std::ranges::max_element(shares, {}, [](const auto& one) { return one.second; })->second +=
+        left;
+    std::vector<std::string> uses;
+    for (const auto& [name, share] : shares)
+      uses.push_back(fmt::format("{}: {:g}%", name, share / 10.0));
+    add({"users", "everyone", "uses"}, fmt::format("{{{}}}", fmt::join(uses, ", ")), {});
+  }
+
+  // Something to look at in the first run: what most others cannot do without, of all that users
+  // need.
+  void add_first_fault() {
+    std::set<std::string> entries;
+    for (const auto& [name, journey] : facts_.journeys) entries.insert(journey.enters);
+    std::vector<std::string> needed(entries.begin(), entries.end());
+    std::map<std::string, std::size_t> callers;
+    std::string most = needed.empty() ? "" : needed.front();
+    for (std::size_t next = 0; next < needed.size(); ++next) {
+      const auto caller = facts_.components.find(needed[next]);
+      if (caller == facts_.components.end()) continue;
+      for (const auto& [callee, call] : caller->second.calls) {
+        if (call.fields.contains("optional")) continue;
+        if (++callers[callee] == 1) needed.push_back(callee);
+        if (is_dispensable(facts_.components.at(callee))) continue;
+        if (callers[callee] > callers[most]) most = callee;
+      }
+    }
+    if (most.empty()) return;
+    add({"faults", most + "-down"}, fmt::format("{{at: 5min, for: 10min, down: {}}}", most),
+        "an example; `chokepoint search` finds the worst ones");
+  }
+
+  const Facts& facts_;
+  Draft& draft_;
+};
+
+}  // namespace
+
+Draft draft_of(const Facts& facts, const std::string& name) {
+  Draft draft;
+  draft.notes = facts.notes;
+  Writer(facts, draft).write(name);
+  return draft;
+}
+
+std::string text_of(const std::vector<Entry>& entries) {
+  std::string text;
+  std::vector<std::string> open;  // mappings that the next line may belong to
+  for (const Entry& entry : entries) {
+    const std::size_t last = entry.path.size() - 1;
+    std::size_t same = 0;
+    while (same < std::min(open.size(), last) && open[same] == entry.path[same]) ++same;
+    open.resize(same);
+    for (; same < last; ++same) {
+      text += fmt::format("{:{}}{}:\n", "", 2 * same, entry.path[same]);
+      open.push_back(entry.path[same]);
+    }
+    text += fmt::format("{:{}}{}: {}", "", 2 * last, entry.path.back(), entry.value);
+    if (!entry.origin.empty()) text += "  # " + entry.origin;
+    text += '\n';
+  }
+  return text;
+}
+
+}  // namespace chokepoint::import

@@ -1,0 +1,55 @@
+#pragma once
+// Writes a scenario from facts: it runs at once, and each value says where it comes from.
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "import/facts.h"
+
+namespace chokepoint::import {
+
+// One line of the scenario: `value` at `path`, with its origin as a comment.
+struct Entry {
+  std::vector<std::string> path = {};  // components, web, takes
+  std::string value = {};
+  std::string origin = {};  // "traces, n = 447"; may be empty
+  bool operator==(const Entry&) const = default;
+};
+
+struct Draft {
+  std::vector<Entry> entries = {};  // in the order of the text
+  std::vector<std::string> notes = {};
+  std::size_t components = 0;
+  std::size_t calls = 0;
+  std::size_t capabilities = 0;
+  std::size_t found = 0;    // values with evidence
+  std::size_t assumed = 0;  // values without
+};
+
+// Completes and corrects the facts: leaves out what is around the system, turns unexplained work
+// into calls that a configuration knows, and removes the weakest call of each circle, because
+// requests cannot run in circles.
+void settle(Facts& facts);
+
+// The scenario for settled facts.
+Draft draft_of(const Facts& facts, const std::string& name);
+
+std::string text_of(const std::vector<Entry>& entries);
+
+// What became of an earlier draft.
+struct Updated {
+  std::string text = {};
+  std::vector<std::string> changed = {};  // "components.web.takes: 5ms, was 8ms"
+  std::vector<std::string> added = {};    // paths
+  std::vector<std::string> kept = {};     // paths where a person wrote another value
+};
+
+// Whether the text is a draft, which `update` can change.
+bool is_draft(std::string_view text);
+
+// The earlier draft with the values of the new one. Stays as it is: what a person changed, added or
+// removed, and what the new draft says nothing about.
+Updated update(std::string_view earlier, const Draft& draft);
+
+}  // namespace chokepoint::import

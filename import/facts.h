@@ -1,0 +1,115 @@
+#pragma once
+// What the imported files say about a system: one table of facts, whatever file they come from.
+// Each source adds its own table, tables are merged, and draft.h writes a scenario from the result.
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "import/spread.h"
+
+namespace chokepoint::import {
+
+// Where a value comes from; a later one is better evidence than an earlier one.
+enum class Witness {
+  assumed,     // nobody said it
+  ordered,     // only the start order of the components says it
+  hinted,      // a lower bound, or a name that fits
+  configured,  // a manifest, a Compose file or a mesh
+  measured,    // metrics
+  traced,      // traces
+};
+
+struct Fact {
+  std::string value;  // as a scenario writes it; may be empty for facts that are only there
+  Witness witness = Witness::assumed;
+  std::uint64_t samples = 0;  // observations behind it; 0 when it was not counted
+};
+
+using Fields = std::map<std::string, Fact>;  // by the name of the field in a scenario
+
+// How one component calls another.
+struct Call {
+  Fact seen = {};  // that the call exists
+  // Calls per request of the caller: for each journey, or under "" when journeys are not known.
+  std::map<std::string, double> per_request = {};
+  double position = 1e9;  // among the calls of the caller, earliest first
+  Fields fields = {};     // timeout, retries, parallel, ...
+};
+
+// Work that may be a call whose other side was not recorded. It becomes a call when another source
+// knows the call.
+struct Unexplained {
+  std::map<std::string, double> per_request = {};  // operations, by journey
+  Spread durations = {};
+};
+
+struct Component {
+  Fields fields = {};
+  Fields for_callers = {};                 // timeout and retries of all calls to it
+  std::map<std::string, Call> calls = {};  // by the name of the called component
+  Spread work = {};  // for one request, without its calls; as its caller sees it
+  std::map<std::string, Unexplained> unexplained = {};  // by the name of the operation
+};
+
+// Something that users do: the requests that enter the system in the same way.
+struct Journey {
+  std::string enters = {};    // the component that gets the requests
+  double rate = 0;            // requests per second; 0 when unknown
+  std::uint64_t samples = 0;  // requests
+  double errors = 0;          // share of the requests
+  double median_s = 0;        // response time; 0 when unknown
+  std::string about = {};     // for readers: what distinguishes it
+  bool is_published = false;  // a manifest opens its component to users
+};
+
+// A setting that may lead to a component: its address is not in the files, or it may be that of the
+// system itself.
+struct Clue {
+  std::string caller = {};
+  std::string setting = {};  // its name
+  std::string type = {};     // of the component that it leads to
+  std::string origin = {};   // of the address; the same origin means the same component
+  std::string callee = {};   // empty while it is unknown
+};
+
+struct Facts {
+  std::map<std::string, Component> components = {};
+  std::map<std::string, Journey> journeys = {};
+  std::set<std::string> places = {};
+  std::vector<Clue> clues = {};
+  std::vector<std::string> notes = {};  // what was left out, and what looked wrong
+
+  // Keeps the better evidence; between equals, the first.
+  static void add(Fields& fields, const std::string& name, Fact fact);
+};
+
+// Adds the facts of another source. Components are the same when they have the same name, or names
+// that differ only in case, punctuation or the word "service". Calls that only one side knows stay.
+void merge(Facts& facts, Facts other);
+
+// Whether it is a database, a cache or a queue.
+bool is_store(const Component& component);
+
+// Whether callers are assumed to answer without it: a cache, unless it holds the only copy.
+bool is_dispensable(const Component& component);
+
+// Other alphabets in letters of ASCII: `订单` becomes `ding dan`, and `→` becomes `->`.
+std::string in_ascii(std::string_view text);
+
+// The name as a scenario writes it: lower-case letters, digits and dashes.
+std::string plain_name(std::string_view name);
+
+// What is left of a name when case, punctuation and the word "service" do not count.
+std::string key_of(std::string_view name);
+
+// Telemetry and load generators: they are around a system, not a part of it.
+bool is_surroundings(std::string_view name);
+
+// A service of feature flags: clients keep the last values while it is down.
+bool has_flags(std::string_view name);
+
+}  // namespace chokepoint::import

@@ -1,0 +1,85 @@
+#include <fmt/format.h>
+#include <unicode/translit.h>
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <memory>
+
+#include "import/facts.h"
+#include "scenarios/model/products.h"
+
+namespace chokepoint::import {
+
+std::string in_ascii(std::string_view text) {
+  const auto is_ascii = [](char one) { return static_cast<unsigned char>(one) < 128; };
+  if (std::ranges::all_of(text, is_ascii)) return std::string(text);
+  static const std::unique_ptr<icu::Transliterator> kToAscii = [] {
+    UErrorCode error = U_ZERO_ERROR;
+    return std::unique_ptr<icu::Transliterator>(
+        icu::Transliterator::createInstance("Any-Latin; Latin-ASCII", UTRANS_FORWARD, error));
+  }();
+  icu::UnicodeString letters =
+      icu::UnicodeString::fromUTF8({text.data(), static_cast<std::int32_t>(text.size())});
+  if (kToAscii) kToAscii->transliterate(letters);
+  std::string ascii;
+  return letters.toUTF8String(ascii);
+}
+
+std::string plain_name(std::string_view written_name) {
+  const std::string name = in_ascii(written_name);
+  std::string plain;
+  char before = '-';
+  std::size_t word = 0;  // where it begins
+  for (std::size_t at = 0; at < name.size(); ++at) {
+    const char written = name[at];
+    const auto character = static_cast<unsigned char>(written);
+    const bool is_capital =
+        std::isupper(character) != 0 && std::islower(static_cast<unsigned char>(before)) != 0;
+    const bool begins_word = is_capital && !is_inside_product(name, word, at);
+    if (begins_word && !plain.empty()) plain += '-';
+    if (begins_word || std::isalnum(static_cast<unsigned char>(before)) == 0) word = at;
+    if (std::isalnum(character) != 0 && character < 128) {
+      plain += static_cast<char>(std::tolower(character));
+    } else if (!plain.empty() && plain.back() != '-') {
+      plain += '-';
+    }
+    before = written;
+  }
+  plain.resize(std::min<std::size_t>(plain.size(), 60));
+  while (!plain.empty() && plain.back() == '-') plain.pop_back();
+  const bool is_missing = plain.empty() || plain == "null";  // as YAML reads it
+  return is_missing ? "unnamed" : plain;
+}
+
+std::string key_of(std::string_view name) {
+  std::string key;
+  for (const char character : in_ascii(name)) {
+    if (std::isalnum(static_cast<unsigned char>(character)) == 0) continue;
+    key += static_cast<char>(std::tolower(static_cast<unsigned char>(character)));
+  }
+  for (const std::string_view ending : {"service", "svc", "server"}) {
+    if (key.size() > ending.size() && key.ends_with(ending)) key.erase(key.size() - ending.size());
+  }
+  return key;
+}
+
+bool is_surroundings(std::string_view name) {
+  static constexpr std::array<std::string_view, 18> kAround = {
+      "loadgenerator", "loadgen",       "locust",        "k6",
+      "jmeter",        "otelcol",       "otelcollector", "opentelemetrycollector",
+      "jaeger",        "zipkin",        "prometheus",    "grafana",
+      "tempo",         "loki",          "fluentbit",     "promtail",
+      "alertmanager",  "otelcolcontrib"};
+  const std::string key = key_of(name);
+  return std::ranges::any_of(kAround, [&](std::string_view one) { return key == one; });
+}
+
+bool has_flags(std::string_view name) {
+  static constexpr std::array<std::string_view, 7> kFlags = {
+      "flagd", "unleash", "flipt", "launchdarkly", "featureflag", "featureflags", "growthbook"};
+  const std::string key = key_of(name);
+  return std::ranges::any_of(kFlags, [&](std::string_view one) { return key == one; });
+}
+
+}  // namespace chokepoint::import

@@ -1,0 +1,138 @@
+// JSON, as a stream of records: the elements of the long lists that exports have at their top.
+#include <algorithm>
+#include <array>
+#include <optional>
+
+#include "import/build_json.h"
+#include "import/read_text.h"
+
+namespace chokepoint::import {
+namespace {
+
+// Lists at the top of a document whose elements are records of their own. `data` is Jaeger's.
+constexpr std::array<std::string_view, 5> kLongLists = {"resourceSpans", "batches", "data", "items",
+                                                        "resource_spans"};
+// Jaeger's pages repeat the whole parent in each reference.
+constexpr std::string_view kRepeated = "span";
+
+class JsonEvents final : public nlohmann::json_sax<Json> {
+ public:
+  explicit JsonEvents(const std::function<void(Record)>& take) : take_(take) {}
+
+  // What is wrong with the text; empty when it is JSON.
+  const std::string& mistake() const { return mistake_; }
+
+  bool null() override { return scalar(nullptr); }
+  bool boolean(bool value) override { return scalar(value); }
+  bool number_integer(number_integer_t value) override { return scalar(value); }
+  bool number_unsigned(number_unsigned_t value) override { return scalar(value); }
+  bool number_float(number_float_t value, const string_t& /*text*/) override {
+    return scalar(value);
+  }
+  bool string(string_t& value) override { return scalar(std::move(value)); }
+  bool binary(binary_t& /*value*/) override { return false; }
+
+  bool start_object(std::size_t /*elements*/) override { return open(Json::object()); }
+  bool start_array(std::size_t /*elements*/) override { return open(Json::array()); }
+  bool end_object() override { return close(); }
+  bool end_array() override { return close(); }
+
+  bool key(string_t& name) override {
+    if (ignored_ > 0) return true;
+    is_ignoring_next_ = name == kRepeated;
+    if (level_ == 1) list_ = name;
+    (level_ == 1 ? document_ : current()).key(std::move(name));
+    return true;
+  }
+
+  bool parse_error(std::size_t /*position*/, const std::string& /*last_token*/,
+                   const nlohmann::detail::exception& error) override {
+    const std::string_view what = error.what();  // [json.exception...] parse error at line 1, ...
+    mistake_ = what.substr(std::min(what.find("at line"), what.size()));
+    return false;
+  }
+
+ private:
+  // A record is being read, in a long list; otherwise, the document.
+  JsonBuilder& current() { return is_in_list_ ? record_ : document_; }
+
+  bool is_long_list() const {
+    return level_ == 1 && std::ranges::find(kLongLists, list_) != kLongLists.end();
+  }
+
+  bool scalar(Json value) {
+    if (ignored_ > 0) return true;
+    if (std::exchange(is_ignoring_next_, false)) return true;
+    current().value(std::move(value));
+    if (is_in_list_ && record_.is_empty()) (void)record_.take();  // a bare value in a long list
+    return true;
+  }
+
+  bool open(Json container) {
+    if (ignored_ > 0 || std::exchange(is_ignoring_next_, false)) {
+      ++ignored_;
+      return true;
+    }
+    const bool is_array = container.is_array();
+    if (!is_in_list_ && is_array && (level_ == 0 || is_long_list())) {
+      if (level_ == 0) list_.clear();
+      document_.open(std::move(container));
+      is_in_list_ = true;
+      list_level_ = ++level_;
+      return true;
+    }
+    current().open(std::move(container));
+    ++level_;
+    return true;
+  }
+
+  bool close() {
+    if (ignored_ > 0) {
+      --ignored_;
+      return true;
+    }
+    if (is_in_list_ && level_ == list_level_) {
+      is_in_list_ = false;
+      --level_;
+      if (document_.close()) take_({.list = {}, .value = document_.take()});
+      return true;
+    }
+    --level_;
+    if (!current().close()) return true;
+    take_({.list = is_in_list_ ? list_ : std::string(), .value = current().take()});
+    return true;
+  }
+
+  const std::function<void(Record)>& take_;
+  JsonBuilder document_;
+  JsonBuilder record_;
+  std::string list_ = {};
+  std::string mistake_ = {};
+  bool is_in_list_ = false;
+  bool is_ignoring_next_ = false;
+  int ignored_ = 0;  // containers that are open and left out
+  int level_ = 0;
+  int list_level_ = 0;
+};
+
+}  // namespace
+
+Status read_json(std::istream& input, const std::function<void(Record)>& take) {
+  while ((input >> std::ws) && input.peek() != std::istream::traits_type::eof()) {
+    JsonEvents events(take);
+    bool is_read = false;
+    try {
+      is_read = Json::sax_parse(input, &events, Json::input_format_t::json, false);
+    } catch (const Refused& refused) {
+      return Error{.code = Code::invalid_input, .message = refused.what(), .hint = {}};
+    }
+    if (!is_read) {
+      return Error{.code = Code::invalid_input,
+                   .message = "not valid JSON: " + events.mistake(),
+                   .hint = "if the file is cut off, export it again"};
+    }
+  }
+  return Ok{};
+}
+
+}  // namespace chokepoint::import

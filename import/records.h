@@ -1,0 +1,34 @@
+#pragma once
+// Reads JSON and YAML files piece by piece, so that a file of any size needs little memory.
+
+#include <functional>
+#include <istream>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <string_view>
+
+#include "base/result.h"
+
+namespace chokepoint::import {
+
+using Json = nlohmann::json;
+
+// One element of a long list, or a whole document without its long lists.
+struct Record {
+  std::string list = {};  // the list that it is from: "resourceSpans", "items", "" for a document
+  Json value = {};
+};
+
+// Calls `take` for each record, in the order of the file. JSON documents may follow one another, as
+// collectors write them; so may YAML documents. Errors (Code::invalid_input), with line and column
+// where they are known: the text is neither JSON nor YAML, it ends too early, it is nested too
+// deeply, one record is too large. Records before the error have been taken.
+Status read_records(std::istream& input, const std::function<void(Record)>& take);
+
+// Accessors for files that anybody wrote: a missing or strange value gives an empty one.
+const Json& at(const Json& value, std::string_view key);
+const Json& at(const Json& value, std::initializer_list<std::string_view> keys);
+std::string text(const Json& value);
+double number(const Json& value, double otherwise = 0);
+
+}  // namespace chokepoint::import

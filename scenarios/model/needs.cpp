@@ -1,0 +1,68 @@
+#include "scenarios/model/needs.h"
+
+#include <algorithm>
+#include <unordered_set>
+
+namespace chokepoint {
+namespace {
+
+constexpr std::string_view kStartup = "startup";
+
+bool names(const v1::Need& need, std::string_view capability) {
+  return std::ranges::find(need.only_for(), capability, &v1::OnlyFor::name) !=
+         need.only_for().end();
+}
+
+}  // namespace
+
+bool is_for(const v1::Need& need, std::string_view capability) {
+  return need.only_for().empty() || names(need, capability);
+}
+
+bool is_only_for_startup(const v1::Need& need) {
+  return need.only_for_size() == 1 && need.only_for(0).name() == kStartup;
+}
+
+double timeout_of(const v1::Component& caller, const v1::Need& need) {
+  return need.has_timeout() ? need.timeout() : caller.timeout();
+}
+
+std::vector<std::string> needed_by(const v1::Component& component) {
+  std::vector<std::string> names;
+  std::unordered_set<std::string_view> known;
+  const auto add = [&](const std::string& name) {
+    if (!name.empty() && known.insert(name).second) names.push_back(name);
+  };
+  for (const v1::Need& need : component.needs()) add(need.name());
+  for (const v1::Choice& choice : component.one_of()) add(choice.name());
+  for (const v1::Party& member : component.members()) {
+    add(member.name());
+    add(member.needs());
+  }
+  add(component.funds().released_by());
+  return names;
+}
+
+std::set<std::string> needed_for(const std::string& capability, const v1::Scenario& scenario) {
+  std::set<std::string> found;
+  std::vector<std::string> open;
+  for (const v1::Need& need : scenario.capabilities().at(capability).needs()) {
+    open.push_back(need.name());
+  }
+  while (!open.empty()) {
+    const std::string name = std::move(open.back());
+    open.pop_back();
+    const auto component = scenario.components().find(name);
+    if (component == scenario.components().end() || !found.insert(name).second) continue;
+    std::set<std::string_view> not_asked;
+    for (const v1::Need& need : component->second.needs()) {
+      if (!is_for(need, capability) && !names(need, kStartup)) not_asked.insert(need.name());
+    }
+    for (std::string& needed : needed_by(component->second)) {
+      if (!not_asked.contains(needed)) open.push_back(std::move(needed));
+    }
+  }
+  return found;
+}
+
+}  // namespace chokepoint

@@ -1,0 +1,68 @@
+#include <gmock/gmock.h>
+
+#include "tests/import/imported.h"
+
+namespace chokepoint::import {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::Not;
+
+Draft draft(const std::string& takes, bool has_ads = false) {
+  Draft draft;
+  draft.entries = {{{"scenario"}, "shop", {}},
+                   {{"components", "web", "replicas"}, "2", "configured"},
+                   {{"components", "web", "takes"}, takes, "traces, n = 9"}};
+  if (has_ads) draft.entries.push_back({{"components", "ads", "takes"}, "1ms", "assumed"});
+  return draft;
+}
+
+std::string replaced(std::string text, const std::string& from, const std::string& to) {
+  const std::size_t at = text.find(from);
+  EXPECT_NE(at, std::string::npos) << from;
+  return at == std::string::npos ? text : text.replace(at, from.size(), to);
+}
+
+TEST(ImportAgain, ChangesItsOwnValues) {
+  const std::string first = update("", draft("5ms")).text;
+  const Updated second = update(first, draft("8ms"));
+  EXPECT_THAT(second.text, HasSubstr("    takes: 8ms  # traces, n = 9\n"));
+  EXPECT_THAT(second.changed, ElementsAre("components.web.takes: 8ms, was 5ms"));
+  EXPECT_EQ(update(second.text, draft("8ms")).text, second.text) << "nothing is new";
+}
+
+TEST(ImportAgain, KeepsWhatAPersonChanged) {
+  const std::string edited = replaced(update("", draft("5ms")).text, "takes: 5ms", "takes: 30ms");
+  Updated again = update(edited, draft("8ms"));
+  EXPECT_THAT(again.text, HasSubstr("takes: 30ms"));
+  EXPECT_THAT(again.kept, ElementsAre("components.web.takes"));
+  again = update(again.text, draft("9ms"));
+  EXPECT_THAT(again.text, HasSubstr("takes: 30ms")) << "and the time after that";
+}
+
+TEST(ImportAgain, KeepsWhatAPersonAddedAndRemoved) {
+  std::string edited = update("", draft("5ms")).text;
+  edited = replaced(edited, "    takes: 5ms  # traces, n = 9\n", "    capacity: 50/s\n");
+  edited = replaced(edited, "components:\n", "# our shop\ncomponents:\n");
+  const std::string again = update(edited, draft("8ms")).text;
+  EXPECT_THAT(again, HasSubstr("    capacity: 50/s\n"));
+  EXPECT_THAT(again, HasSubstr("# our shop\n"));
+  EXPECT_THAT(again, Not(HasSubstr("takes")));
+}
+
+TEST(ImportAgain, AddsWhatIsNewWhereItBelongs) {
+  std::string first = update("", draft("5ms")).text;
+  first = replaced(first, "# What", "users:\n  all: {rate: 5/s, uses: buy}\n# What");
+  const Updated second = update(first, draft("5ms", true));
+  EXPECT_THAT(second.added, ElementsAre("components.ads.takes"));
+  EXPECT_THAT(second.text, HasSubstr("  ads:\n    takes: 1ms  # assumed\nusers:\n"));
+}
+
+TEST(ImportAgain, KnowsADraft) {
+  EXPECT_TRUE(is_draft(update("", draft("5ms")).text));
+  EXPECT_FALSE(is_draft("scenario: shop\n"));
+}
+
+}  // namespace
+}  // namespace chokepoint::import
