@@ -6,10 +6,10 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "analysis/sweep/summary.h"
 #include "cli/game_day_files.h"
 #include "cli/sweep_folder.h"
 #include "scenarios/loader/text_file.h"
-#include "sim/sweep/summary.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <thread>
 
+#include "analysis/search/search.h"
 #include "cli/counted.h"
 #include "cli/fail.h"
 #include "cli/render/json.h"
 #include "cli/render/search.h"
 #include "cli/scenario_source.h"
 #include "scenarios/model/quantity.h"
-#include "sim/search/search.h"
 
 namespace chokepoint::cli {
 

@@ -9,6 +9,8 @@
 #include <filesystem>
 #include <thread>
 
+#include "analysis/sweep/run_shard.h"
+#include "analysis/sweep/summary.h"
 #include "cli/counted.h"
 #include "cli/fail.h"
 #include "cli/render/csv.h"
@@ -19,8 +21,6 @@
 #include "cli/sweep_folder.h"
 #include "scenarios/loader/sweep_points.h"
 #include "scenarios/model/quantity.h"
-#include "sim/sweep/run_shard.h"
-#include "sim/sweep/summary.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <thread>
 
+#include "analysis/year/year.h"
 #include "cli/counted.h"
 #include "cli/fail.h"
 #include "cli/render/json.h"
 #include "cli/render/year.h"
 #include "cli/scenario_source.h"
-#include "sim/year/year.h"
 
 namespace chokepoint::cli {
 

@@ -8,6 +8,8 @@
 #include <sstream>
 #include <thread>
 
+#include "analysis/search/candidates.h"
+#include "analysis/search/search.h"
 #include "chokepoint/v1/page.pb.h"
 #include "cli/render/json.h"
 #include "cli/render/mistakes.h"
@@ -16,8 +18,6 @@
 #include "import/draft.h"
 #include "import/import.h"
 #include "sim/run.h"
-#include "sim/search/candidates.h"
-#include "sim/search/search.h"
 
 namespace chokepoint::cli {
 namespace {

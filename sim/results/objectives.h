@@ -1,6 +1,6 @@
 #pragma once
 // Compares a run with the objectives of capabilities that one run alone can miss: `p95`, `rto` and
-// `rpo`. The target is a matter of many runs: see sim/year.
+// `rpo`. The target is a matter of many runs: see analysis/year.
 
 #include <string>
 #include <string_view>

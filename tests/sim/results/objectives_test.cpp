@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "sim/year/year.h"
+#include "analysis/year/year.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {

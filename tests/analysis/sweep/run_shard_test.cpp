@@ -1,10 +1,10 @@
-#include "sim/sweep/run_shard.h"
+#include "analysis/sweep/run_shard.h"
 
 #include <gmock/gmock.h>
 
 #include <set>
 
-#include "tests/sim/sweep/swept.h"
+#include "tests/analysis/sweep/swept.h"
 
 namespace chokepoint::sim {
 namespace {

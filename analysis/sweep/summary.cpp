@@ -1,15 +1,15 @@
-#include "sim/sweep/summary.h"
+#include "analysis/sweep/summary.h"
 
 #include <algorithm>
 #include <cmath>
 #include <map>
 #include <optional>
 
+#include "analysis/sweep/run_shard.h"
 #include "base/sorted.h"
 #include "scenarios/loader/sweep_points.h"
 #include "scenarios/model/bounds.h"
 #include "sim/statistics/estimate.h"
-#include "sim/sweep/run_shard.h"
 
 namespace chokepoint::sim {
 namespace {

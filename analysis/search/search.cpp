@@ -1,4 +1,4 @@
-#include "sim/search/search.h"
+#include "analysis/search/search.h"
 
 #include <fmt/format.h>
 
@@ -7,13 +7,13 @@
 #include <optional>
 #include <set>
 
+#include "analysis/search/candidates.h"
+#include "analysis/search/structure.h"
 #include "base/sorted.h"
 #include "scenarios/model/nearest.h"
 #include "scenarios/model/quantity.h"
 #include "sim/in_children.h"
 #include "sim/run.h"
-#include "sim/search/candidates.h"
-#include "sim/search/structure.h"
 
 namespace chokepoint::sim {
 namespace {

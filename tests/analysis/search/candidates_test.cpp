@@ -1,4 +1,4 @@
-#include "sim/search/candidates.h"
+#include "analysis/search/candidates.h"
 
 #include <gmock/gmock.h>
 

@@ -1,4 +1,4 @@
-#include "sim/search/structure.h"
+#include "analysis/search/structure.h"
 
 #include <algorithm>
 #include <iterator>

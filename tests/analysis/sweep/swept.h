@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "analysis/sweep/run_shard.h"
 #include "scenarios/loader/load_sweep.h"
-#include "sim/sweep/run_shard.h"
 #include "tests/cli/temporary_folder.h"
 
 namespace chokepoint::sim {

@@ -1,8 +1,8 @@
-#include "sim/sweep/summary.h"
+#include "analysis/sweep/summary.h"
 
 #include <gmock/gmock.h>
 
-#include "tests/sim/sweep/swept.h"
+#include "tests/analysis/sweep/swept.h"
 
 namespace chokepoint::sim {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/sweep/run_shard.h"
+#include "analysis/sweep/run_shard.h"
 
 #include <algorithm>
 #include <limits>

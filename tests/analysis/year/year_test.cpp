@@ -1,5 +1,5 @@
 // The time that a fault costs in a year, where demand changes during the day.
-#include "sim/year/year.h"
+#include "analysis/year/year.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "sim/year/year.h"
+#include "analysis/year/year.h"
 
 #include <algorithm>
 #include <cmath>
@@ -8,14 +8,14 @@
 #include <string>
 #include <vector>
 
+#include "analysis/year/dates.h"
+#include "analysis/year/windows.h"
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
 #include "sim/random/stream.h"
 #include "sim/results/objectives.h"
 #include "sim/run.h"
 #include "sim/world/states.h"
-#include "sim/year/dates.h"
-#include "sim/year/windows.h"
 
 namespace chokepoint::sim {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/search/search.h"
+#include "analysis/search/search.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,10 +1,10 @@
-#include "sim/search/structure.h"
+#include "analysis/search/structure.h"
 
 #include <gmock/gmock.h>
 
 #include <set>
 
-#include "sim/search/candidates.h"
+#include "analysis/search/candidates.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {

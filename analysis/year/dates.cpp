@@ -1,4 +1,4 @@
-#include "sim/year/dates.h"
+#include "analysis/year/dates.h"
 
 #include <algorithm>
 #include <cmath>

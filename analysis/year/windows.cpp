@@ -1,4 +1,4 @@
-#include "sim/year/windows.h"
+#include "analysis/year/windows.h"
 
 #include <algorithm>
 #include <cmath>

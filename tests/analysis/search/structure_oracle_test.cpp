@@ -4,10 +4,10 @@
 #include <fmt/ranges.h>
 #include <gmock/gmock.h>
 
+#include "analysis/search/candidates.h"
+#include "analysis/search/structure.h"
 #include "sim/in_children.h"
 #include "sim/random/stream.h"
-#include "sim/search/candidates.h"
-#include "sim/search/structure.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {

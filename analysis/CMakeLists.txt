@@ -1,0 +1,2 @@
+# Questions that take many runs: search, year and sweeps.
+chokepoint_layer(analysis BUSY PUBLIC chokepoint::sim PRIVATE chokepoint::statistics chokepoint::traffic fmt::fmt)

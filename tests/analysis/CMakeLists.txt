@@ -1,0 +1,3 @@
+add_subdirectory(search)
+add_subdirectory(sweep)
+add_subdirectory(year)

@@ -1,0 +1,1 @@
+chokepoint_tests(tests FILES candidates_test search_test structure_oracle_test structure_test LINKS chokepoint::analysis LABELS sim TIMEOUT 200)

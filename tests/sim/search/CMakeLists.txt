@@ -1,1 +1,0 @@
-chokepoint_tests(tests FILES candidates_test search_test structure_oracle_test structure_test LINKS chokepoint::sim LABELS sim TIMEOUT 200)
