@@ -7,7 +7,7 @@
 #include "base/result.h"
 #include "chokepoint/v1/game_day.pb.h"
 #include "chokepoint/v1/record.pb.h"
-#include "controller/compare/comparison.h"
+#include "gameday/compare/comparison.h"
 #include "scenarios/loader/load.h"
 
 namespace chokepoint::cli {

@@ -11,7 +11,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "controller/export/cluster.h"
+#include "gameday/export/cluster.h"
 #include "import/facts.h"
 #include "scenarios/loader/text_file.h"
 

@@ -1,4 +1,4 @@
-# Plans, gates, watches and records game days.
+# Gates, watches and records game days.
 find_package(OpenSSL REQUIRED)
 find_package(nlohmann_json 3.11 REQUIRED)
 find_package(Boost 1.74 REQUIRED)
@@ -31,9 +31,9 @@ target_include_directories(chokepoint_health SYSTEM PUBLIC ${health_generated} $
 target_link_libraries(chokepoint_health PUBLIC protobuf::libprotobuf chokepoint::grpc)
 
 chokepoint_layer(controller
-  PUBLIC chokepoint::scenarios
+  PUBLIC chokepoint::gameday
   PRIVATE fmt::fmt OpenSSL::Crypto nlohmann_json::nlohmann_json
-  FOLDERS calibrate compare export plan identity pki)
+  FOLDERS identity pki)
 
 # What serves: the daemon, and the program's own tests of it.
 chokepoint_layer(game_days

@@ -7,7 +7,7 @@
 
 #include "cli/exit.h"
 #include "cli/io.h"
-#include "controller/export/export.h"
+#include "gameday/export/export.h"
 
 namespace chokepoint::cli {
 

@@ -10,8 +10,8 @@
 #include "cli/render/observed.h"
 #include "cli/run_folder.h"
 #include "cli/watching.h"
-#include "controller/plan/sha256.h"
-#include "controller/plan/states.h"
+#include "gameday/plan/sha256.h"
+#include "gameday/plan/states.h"
 #include "scenarios/loader/digest.h"
 #include "scenarios/loader/text_file.h"
 

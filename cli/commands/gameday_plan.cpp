@@ -13,7 +13,7 @@
 #include "cli/render/json.h"
 #include "cli/scenario_source.h"
 #include "cli/unfinished_file.h"
-#include "controller/plan/make_plan.h"
+#include "gameday/plan/make_plan.h"
 #include "scenarios/loader/load_deployment.h"
 #include "sim/run.h"
 

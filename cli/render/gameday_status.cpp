@@ -4,8 +4,8 @@
 
 #include "cli/render/reading.h"
 #include "cli/render/table.h"
-#include "controller/plan/service.h"
-#include "controller/plan/states.h"
+#include "gameday/plan/service.h"
+#include "gameday/plan/states.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -8,7 +8,7 @@
 #include "cli/render/comparison.h"
 #include "cli/render/reading.h"
 #include "cli/render/table.h"
-#include "controller/plan/bands.h"
+#include "gameday/plan/bands.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "cli/unfinished_file.h"
-#include "controller/plan/sha256.h"
+#include "gameday/plan/sha256.h"
 #include "scenarios/loader/text_file.h"
 
 namespace chokepoint::cli {

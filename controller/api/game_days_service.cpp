@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "controller/plan/states.h"
 #include "controller/registry/agents_reply.h"
+#include "gameday/plan/states.h"
 #include "rpc/credentials.h"
 #include "rpc/status.h"
 

@@ -3,8 +3,8 @@
 #include <map>
 
 #include "controller/http/response.h"
-#include "controller/plan/states.h"
 #include "controller/registry/agents_reply.h"
+#include "gameday/plan/states.h"
 #include "pages/files.h"
 
 namespace chokepoint::controller {

@@ -7,7 +7,7 @@
 #include <array>
 
 #include "base/assert.h"
-#include "controller/plan/sha256.h"
+#include "gameday/plan/sha256.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -9,10 +9,10 @@
 
 #include "base/instant.h"
 #include "base/sorted.h"
-#include "controller/compare/compare.h"
-#include "controller/plan/sha256.h"
-#include "controller/plan/states.h"
 #include "controller/record/latest_service.h"
+#include "gameday/compare/compare.h"
+#include "gameday/plan/sha256.h"
+#include "gameday/plan/states.h"
 #include "scenarios/model/measures.h"
 
 namespace chokepoint::controller {

@@ -7,11 +7,11 @@
 #include <limits>
 
 #include "base/sorted.h"
-#include "controller/compare/compare.h"
-#include "controller/plan/make_plan.h"
-#include "controller/plan/states.h"
 #include "controller/record/make_record.h"
 #include "controller/run/guards.h"
+#include "gameday/compare/compare.h"
+#include "gameday/plan/make_plan.h"
+#include "gameday/plan/states.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {

@@ -8,13 +8,13 @@
 
 #include "base/sorted.h"
 #include "base/wall_clock.h"
-#include "controller/compare/comparison.h"
-#include "controller/plan/make_plan.h"
-#include "controller/plan/states.h"
 #include "controller/probes/asker.h"
 #include "controller/probes/one_line.h"
 #include "controller/record/make_record.h"
 #include "controller/run/handed_in.h"
+#include "gameday/compare/comparison.h"
+#include "gameday/plan/make_plan.h"
+#include "gameday/plan/states.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {

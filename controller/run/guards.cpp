@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "controller/plan/service.h"
+#include "gameday/plan/service.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {

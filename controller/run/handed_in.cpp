@@ -6,8 +6,8 @@
 #include <set>
 #include <string>
 
-#include "controller/plan/make_plan.h"
 #include "controller/run/progress.h"
+#include "gameday/plan/make_plan.h"
 #include "scenarios/loader/within_rules.h"
 #include "scenarios/model/quantity.h"
 

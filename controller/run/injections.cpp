@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <set>
 
-#include "controller/plan/states.h"
 #include "controller/probes/one_line.h"
+#include "gameday/plan/states.h"
 #include "scenarios/loader/load_message.h"
 
 namespace chokepoint::controller {

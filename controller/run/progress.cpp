@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "base/sorted.h"
-#include "controller/plan/service.h"
-#include "controller/plan/states.h"
+#include "gameday/plan/service.h"
+#include "gameday/plan/states.h"
 
 namespace chokepoint::controller {
 

@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "controller/plan/sha256.h"
+#include "gameday/plan/sha256.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -4,13 +4,6 @@ find_package(nlohmann_json 3.11 REQUIRED)
 find_package(OpenSSL REQUIRED)
 set(certificates chokepoint::controller chokepoint_cli_testing OpenSSL::Crypto)
 
-chokepoint_tests(plan/tests LINKS chokepoint::controller LABELS unit
-  FILES plan/bands_test plan/make_plan_test plan/reduce_test plan/work_test)
-chokepoint_tests(compare/tests FILES compare/compare_test compare/comparison_test compare/score_test
-  LINKS chokepoint::controller LABELS unit)
-chokepoint_tests(calibrate/tests
-  FILES calibrate/calibrate_test calibrate/parameter_test calibrate/search_test
-  LINKS chokepoint::controller LABELS unit)
 # Each against a real server or program of the test's own.
 chokepoint_tests(probes/tests
   LINKS chokepoint::game_days chokepoint::health chokepoint::services PkgConfig::HTTPLIB

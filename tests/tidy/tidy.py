@@ -38,7 +38,7 @@ PRIVATE = {
     "grpcpp": ["rpc", "agents/link", "controller", "cli/remote", "tests", "bench/many_agents.cpp"],
     "httplib.h": ["cli/studio", "tests/controller"],
     "nftables": ["agents/system"],
-    "openssl": ["rpc", "controller/gate/server_tls.h", "controller/plan/sha256.cpp",
+    "openssl": ["rpc", "controller/gate/server_tls.h", "gameday/plan/sha256.cpp",
                 "controller/identity", "controller/pki", "tests/controller"],
     "prometheus": ["agents/core", "controller/http"],
     "sqlite3.h": ["controller/store"],

@@ -2,7 +2,7 @@
 #include <map>
 #include <set>
 
-#include "controller/plan/make_plan.h"
+#include "gameday/plan/make_plan.h"
 #include "tests/controller/api/served.h"
 
 namespace chokepoint::controller::testing {

@@ -1,8 +1,8 @@
 // Plans that were changed, are too old, come twice, or were never made by us.
 #include <limits>
 
-#include "controller/plan/make_plan.h"
-#include "controller/plan/states.h"
+#include "gameday/plan/make_plan.h"
+#include "gameday/plan/states.h"
 #include "tests/controller/api/served.h"
 #include "tests/controller/run/staged.h"
 

@@ -1,6 +1,6 @@
 # libFuzzer is part of clang; what is fuzzed is instrumented together with the target.
 if(CHOKEPOINT_FUZZ)
-  foreach(layer IN ITEMS chokepoint_controller chokepoint_game_days)
+  foreach(layer IN ITEMS chokepoint_gameday chokepoint_controller chokepoint_game_days)
     target_compile_options(${layer} PRIVATE -fsanitize=fuzzer-no-link,address)
   endforeach()
   foreach(target IN ITEMS answer_fuzz game_day_fuzz)

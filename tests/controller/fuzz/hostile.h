@@ -9,10 +9,10 @@
 #include <string>
 #include <string_view>
 
-#include "controller/plan/make_plan.h"
 #include "controller/run/handed_in.h"
 #include "controller/run/injections.h"
 #include "controller/run/progress.h"
+#include "gameday/plan/make_plan.h"
 #include "tests/controller/fuzz/read_bytes.h"
 #include "tests/controller/run/two_faults.h"
 

@@ -1,0 +1,319 @@
+// Faults as experiments of Chaos Mesh 2 (https://chaos-mesh.org/docs/).
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "gameday/export/chaos_mesh_documents.h"
+#include "gameday/export/objects.h"
+
+namespace chokepoint::controller {
+namespace {
+
+constexpr const char* kWriteTime = "write the fault with a time, such as 'by: 200ms'";
+
+class ChaosMesh {
+ public:
+  ChaosMesh(const v1::Scenario& scenario, const TargetNames& names)
+      : scenario_(scenario), names_(names) {}
+
+  Objects run(const Occurrences& occurrences) {
+    Experiments all;
+    for (const Occurrence& one : occurrences) {
+      Result<Experiments> made = experiments_of(one);
+      if (!made) {
+        objects_.leave_out(one, made.error());
+        continue;
+      }
+      for (Experiment& experiment : *made) {
+        experiment.of = one;
+        all.push_back(std::move(experiment));
+      }
+    }
+    if (all.empty()) return std::move(objects_);
+    const std::string where = names_.home().empty() ? " -n NAMESPACE" : "";
+    objects_.start = {fmt::format("kubectl apply{} -f FILE", where)};
+    objects_.stop = fmt::format("kubectl delete{} -f FILE", where);
+    objects_.documents = documents_of(std::move(all), scenario_.scenario(), names_.home());
+    return std::move(objects_);
+  }
+
+ private:
+  Result<Experiments> experiments_of(const Occurrence& one) {
+    if (const Status checked = check_any_tool(one, scenario_); !checked) return checked.error();
+    switch (one.named.kind) {
+      case Kind::place:
+        return in_a_place(one);
+      case Kind::need:
+        return between(one, one.named.part, {one.named.whole});
+      case Kind::component:
+      case Kind::software:
+        break;
+      default:
+        return on_pods(one, {one.target});
+    }
+    const std::vector<std::string> components = components_of(one.named, scenario_);
+    if (one.named.kind == Kind::component && is_external(one.target, scenario_)) {
+      return between(one, one.target, callers_of(one.target, scenario_).components);
+    }
+    if (scenario_.components().at(components.front()).called()) return on_pods(one, components);
+    // Nobody calls a configuration. A bad version of it stops the components that load it.
+    const Callers readers = callers_of(one.target, scenario_);
+    if (one.state != v1::STATE_BAD_VERSION || readers.components.empty()) {
+      return cannot("it has no pods", "write the fault for a component that needs it");
+    }
+    return on_pods(one, readers.components);
+  }
+
+  Result<Experiments> on_pods(const Occurrence& one, const std::vector<std::string>& components) {
+    Experiments all;
+    for (const std::string& component : components) {
+      Result<Experiment> made = on_pods_of(one, component);
+      if (!made) return made.error();
+      all.push_back(*std::move(made));
+    }
+    return all;
+  }
+
+  Result<Experiment> on_pods_of(const Occurrence& one, const std::string& component) {
+    const Result<Object> pods = selector({component});
+    if (!pods) return pods.error();
+    switch (one.state) {
+      case v1::STATE_DOWN:
+      case v1::STATE_BAD_VERSION:
+        return pod_chaos("pod-failure", *pods, one.share);
+      case v1::STATE_EMPTY:
+        if (scenario_.components().at(one.named.whole).has_queue()) {
+          return cannot("a queue keeps its messages when its pods restart", "delete them by hand");
+        }
+        objects_.assume(fmt::format("{} keeps its content only in memory.", component));
+        return pod_chaos("pod-kill", *pods, one.share);
+      case v1::STATE_CUT_OFF:
+        return network_chaos("partition", *pods, one.share, "both");
+      case v1::STATE_SLOW:
+        return slow(one, component, *pods);
+      case v1::STATE_FAILING:
+        return failing(one, component, *pods);
+      default:
+        return cannot("Chaos Mesh has no such fault", "only simulate it");
+    }
+  }
+
+  // Delays what its pods send to their callers, but not what they send to others.
+  Result<Experiment> slow(const Occurrence& one, const std::string& component, const Object& pods) {
+    if (one.amount <= 0) return cannot("Chaos Mesh cannot slow down by a factor", kWriteTime);
+    Experiment made = network_chaos("delay", pods, one.share, "to");
+    made.spec["delay"] = {{"latency", whole_duration(one.amount)}};
+    const Callers callers = callers_of(component, scenario_);
+    if (!callers.users && !callers.components.empty()) {
+      if (const Result<Object> there = selector(callers.components)) set_target(made, *there);
+    }
+    if (!made.spec.contains("target")) {
+      objects_.assume(fmt::format("The calls of {} to others may become slow too.", component));
+    }
+    objects_.assume("Callers keep their connections open: a new connection waits one time more.");
+    return made;
+  }
+
+  // Some pods answer only errors, so that the wanted share of all answers are errors.
+  Result<Experiment> failing(const Occurrence& one, const std::string& component,
+                             const Object& pods) {
+    const Result<Pods> target = names_.pods_of(component);
+    if (!target) return target.error();
+    if (target->port == 0) {
+      return cannot("Chaos Mesh needs its port",
+                    fmt::format("add --name {}={}:PORT", component, names_.of(component)));
+    }
+    const double share = one.amount > 0 ? one.amount * one.share : one.share;
+    Object spec = who(pods, share);
+    spec["target"] = "Response";
+    spec["port"] = target->port;
+    spec["path"] = "*";
+    spec["replace"] = {{"code", 503}};
+    if (share < 1) {
+      objects_.assume(fmt::format("All pods of {} get equally many requests.", component));
+    }
+    objects_.assume(fmt::format("{} speaks HTTP without TLS.", component));
+    return Experiment{"HTTPChaos", std::move(spec)};
+  }
+
+  // What callers exchange with a component, which can be outside the cluster.
+  Result<Experiments> between(const Occurrence& one, const std::string& component,
+                              const std::vector<std::string>& callers) {
+    const bool is_slow = one.state == v1::STATE_SLOW && one.amount > 0;
+    if (!is_slow && one.state != v1::STATE_DOWN && one.state != v1::STATE_CUT_OFF) {
+      return cannot("Chaos Mesh only delays or cuts such connections", "use --as istio");
+    }
+    if (callers.empty()) {
+      return cannot("only users call it, and they have no pods", "stop their load generator");
+    }
+    const Result<Object> from = selector(callers);
+    if (!from) return from.error();
+    const bool is_outside = is_external(component, scenario_);
+    Experiment made = network_chaos(is_slow ? "delay" : "partition", *from, 1,
+                                    is_outside || is_slow ? "to" : "both");
+    if (is_slow) made.spec["delay"] = {{"latency", whole_duration(one.amount)}};
+    if (is_outside) {
+      const std::string host = names_.of(component);
+      if (host.find('.') == std::string::npos) {
+        return cannot("it runs outside the cluster",
+                      fmt::format("add --name {}=HOST, with the name that callers use", component));
+      }
+      made.spec["externalTargets"] = {host};
+    } else {
+      const Result<Object> to = selector({component});
+      if (!to) return to.error();
+      set_target(made, *to);
+    }
+    return Experiments{std::move(made)};
+  }
+
+  Result<Experiments> in_a_place(const Occurrence& one) {
+    const std::vector<std::string> here = zones_in(one.target, scenario_);
+    Experiments all;
+    for (const std::string& place : here) {
+      const Result<Object> zone = nodes(place);
+      if (!zone) return zone.error();
+      if (one.state == v1::STATE_DOWN) {
+        all.push_back(pod_chaos("pod-failure", *zone, one.share));
+      } else if (one.state == v1::STATE_CUT_OFF && one.towards.empty()) {
+        all.push_back(network_chaos("partition", *zone, one.share, "both"));
+      } else {
+        const Status added = add_connections(one, here, *zone, all);
+        if (!added) return added.error();
+      }
+    }
+    objects_.assume(
+        fmt::format("Nodes have the label `{}` with the name of their place.", kZoneLabel));
+    objects_.assume("The fault hits only pods in the namespace of the experiment.");
+    return all;
+  }
+
+  // The connections of a place with another one, or with all others.
+  Status add_connections(const Occurrence& one, const std::vector<std::string>& here,
+                         const Object& zone, Experiments& all) {
+    const bool is_slow = one.state == v1::STATE_SLOW;
+    if (is_slow && one.amount <= 0) {
+      return cannot("Chaos Mesh cannot slow down by a factor", kWriteTime);
+    }
+    const std::vector<std::string> others =
+        one.towards.empty() ? places_with_components() : zones_in(one.towards, scenario_);
+    for (const std::string& other : others) {
+      if (std::find(here.begin(), here.end(), other) != here.end()) continue;
+      const Result<Object> there = nodes(other);
+      if (!there) return there.error();
+      Experiment made = network_chaos(is_slow ? "delay" : "partition", zone, 1, "both");
+      if (is_slow) made.spec["delay"] = {{"latency", whole_duration(one.amount)}};
+      set_target(made, *there);
+      all.push_back(std::move(made));
+    }
+    if (all.empty()) {
+      return cannot("no other place has pods", "write the fault for a component instead");
+    }
+    return Ok{};
+  }
+
+  std::vector<std::string> places_with_components() const {
+    std::vector<std::string> all;
+    for (const std::string& place : zones_in_all()) {
+      const auto is_used = [&](const auto& component) {
+        const auto& in = component.second.in();
+        return std::any_of(in.begin(), in.end(), [&](const std::string& one) {
+          return place == one || place.starts_with(one + "/");
+        });
+      };
+      const auto& components = scenario_.components();
+      if (std::any_of(components.begin(), components.end(), is_used)) all.push_back(place);
+    }
+    return all;
+  }
+
+  std::vector<std::string> zones_in_all() const {
+    std::vector<std::string> all;
+    for (const auto& [name, place] : scenario_.places()) all.push_back(name);
+    std::sort(all.begin(), all.end());
+    return all;
+  }
+
+  Result<Object> nodes(const std::string& place) const {
+    const Result<std::string> zone = names_.zone_of(place);
+    if (!zone) return zone.error();
+    return Object{{"nodeSelectors", {{kZoneLabel, *zone}}}};
+  }
+
+  // Selects the pods of all these components. Several need a label in common.
+  Result<Object> selector(const std::vector<std::string>& components) {
+    std::vector<Pods> pods;
+    for (const std::string& component : components) {
+      if (is_external(component, scenario_)) continue;
+      const Result<Pods> one = names_.pods_of(component);
+      if (!one) return one.error();
+      pods.push_back(*one);
+    }
+    if (pods.empty()) return cannot("no pods are involved", "ask its provider for a test");
+    Object made;
+    if (!pods[0].in.empty() && pods[0].in != names_.home()) made["namespaces"] = {pods[0].in};
+    if (!names_.has_cluster()) {
+      objects_.assume(fmt::format("Pods have the label `{}` with the name of their component.",
+                                  names_.label()));
+    }
+    if (pods.size() == 1) {
+      made["labelSelectors"] = pods[0].labels;
+      return made;
+    }
+    Object values = Object::array();
+    const std::string& key = pods[0].labels.begin()->first;
+    for (const Pods& one : pods) {
+      if (one.in != pods[0].in || one.labels.size() != 1 || !one.labels.contains(key)) {
+        return cannot("its callers have no label in common", "give them one, and add --label KEY");
+      }
+      values.push_back(one.labels.at(key));
+    }
+    made["expressionSelectors"] = {{{"key", key}, {"operator", "In"}, {"values", values}}};
+    return made;
+  }
+
+  static Object who(const Object& selector, double share) {
+    Object spec;
+    if (share < 1) {
+      spec["mode"] = "fixed-percent";
+      spec["value"] = fmt::format("{}", std::max(1L, std::lround(share * 100)));
+    } else {
+      spec["mode"] = "all";
+    }
+    spec["selector"] = selector;
+    return spec;
+  }
+
+  static Experiment pod_chaos(const char* action, const Object& selector, double share) {
+    Object spec{{"action", action}};
+    spec.update(who(selector, share));
+    return {"PodChaos", std::move(spec)};
+  }
+
+  static Experiment network_chaos(const char* action, const Object& selector, double share,
+                                  const char* direction) {
+    Object spec{{"action", action}};
+    spec.update(who(selector, share));
+    spec["direction"] = direction;
+    return {"NetworkChaos", std::move(spec)};
+  }
+
+  static void set_target(Experiment& made, const Object& selector) {
+    made.spec["target"] = who(selector, 1);
+  }
+
+  const v1::Scenario& scenario_;
+  const TargetNames& names_;
+  Objects objects_;
+};
+
+}  // namespace
+
+Objects chaos_mesh_objects(const Occurrences& occurrences, const v1::Scenario& scenario,
+                           const TargetNames& names) {
+  return ChaosMesh(scenario, names).run(occurrences);
+}
+
+}  // namespace chokepoint::controller

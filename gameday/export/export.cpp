@@ -1,0 +1,59 @@
+#include "gameday/export/export.h"
+
+#include <fmt/format.h>
+
+#include "gameday/export/objects.h"
+#include "gameday/export/occurrences.h"
+#include "gameday/export/target_names.h"
+
+namespace chokepoint::controller {
+namespace {
+
+Objects objects_of(ChaosTool tool, const Occurrences& occurrences, const v1::Scenario& scenario,
+                   const TargetNames& names) {
+  switch (tool) {
+    case ChaosTool::chaos_mesh:
+      return chaos_mesh_objects(occurrences, scenario, names);
+    case ChaosTool::aws_fis:
+      return aws_fis_objects(occurrences, scenario, names);
+    case ChaosTool::istio:
+      return istio_objects(occurrences, scenario, names);
+  }
+  return {};
+}
+
+std::string list_of(const char* title, const std::vector<std::string>& lines) {
+  if (lines.empty()) return "";
+  std::string text = fmt::format("#\n# {}\n", title);
+  for (const std::string& line : lines) text += "# - " + line + "\n";
+  return text;
+}
+
+std::string text_of(const Objects& objects, const v1::RunRecord& record) {
+  std::string name = record.scenario();
+  if (!record.variant().empty()) name += ", " + record.variant();
+  std::string text = fmt::format("# Faults of {}, as `chokepoint export` wrote them.\n", name);
+  for (const std::string& command : objects.start) text += fmt::format("# Start: {}\n", command);
+  text += fmt::format("# Stop early: {}\n", objects.stop);
+  text += list_of("What must be true:", objects.assumed);
+  text += list_of("Left out:", objects.left_out);
+  for (const Object& document : objects.documents) {
+    text += (objects.documents.size() > 1 ? "---\n" : "") + yaml_text(document);
+  }
+  return text;
+}
+
+}  // namespace
+
+Result<Exported> export_faults(const v1::RunRecord& record, const v1::Scenario& scenario,
+                               const ExportOptions& options) {
+  const Result<TargetNames> names = TargetNames::make(scenario, options);
+  if (!names) return names.error();
+  const Objects objects =
+      objects_of(options.tool, occurrences_of(record, scenario), scenario, *names);
+  Exported exported{.left_out = objects.left_out};
+  if (!objects.documents.empty()) exported.text = text_of(objects, record);
+  return exported;
+}
+
+}  // namespace chokepoint::controller

@@ -1,0 +1,114 @@
+#include "gameday/export/objects.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "base/sorted.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/model/quantity.h"
+
+namespace chokepoint::controller {
+
+void Objects::assume(std::string sentence) {
+  if (std::find(assumed.begin(), assumed.end(), sentence) == assumed.end()) {
+    assumed.push_back(std::move(sentence));
+  }
+}
+
+void Objects::leave_out(const Occurrence& occurrence, const Error& reason) {
+  std::string line = fmt::format("{} ({}): {}; {}", occurrence.fault, words_of(occurrence),
+                                 reason.message, reason.hint);
+  if (std::find(left_out.begin(), left_out.end(), line) == left_out.end()) {
+    left_out.push_back(std::move(line));
+  }
+}
+
+std::string whole_duration(double seconds) {
+  const auto milliseconds = std::max(1L, std::lround(seconds * 1000));
+  struct Unit {
+    long size;
+    const char* name;
+  };
+  for (const Unit unit : {Unit{3'600'000, "h"}, {60'000, "m"}, {1000, "s"}}) {
+    if (milliseconds % unit.size == 0)
+      return fmt::format("{}{}", milliseconds / unit.size, unit.name);
+  }
+  return fmt::format("{}ms", milliseconds);
+}
+
+std::string words_of(const Occurrence& occurrence) {
+  const google::protobuf::EnumDescriptor* states = v1::State_descriptor();
+  std::string state = states->FindValueByNumber(occurrence.state)->name().substr(sizeof("STATE"));
+  std::transform(state.begin(), state.end(), state.begin(),
+                 [](char c) { return c == '_' ? c : static_cast<char>(c | 0x20); });
+  const std::string share =
+      occurrence.share < 1 ? format_quantity(occurrence.share, v1::UNIT_RATIO) + " of " : "";
+  return fmt::format("{}: {}{}", state, share, occurrence.target);
+}
+
+Callers callers_of(const std::string& component, const v1::Scenario& scenario) {
+  Callers callers;
+  for (const std::string& name : sorted_names(scenario.components())) {
+    const std::vector<std::string> needed = needed_by(scenario.components().at(name));
+    if (std::find(needed.begin(), needed.end(), component) != needed.end()) {
+      callers.components.push_back(name);
+    }
+  }
+  for (const auto& [name, capability] : scenario.capabilities()) {
+    for (const v1::Need& need : capability.needs()) callers.users |= need.name() == component;
+  }
+  return callers;
+}
+
+std::vector<std::string> zones_in(const std::string& place, const v1::Scenario& scenario) {
+  std::vector<std::string> zones;
+  for (const std::string& name : sorted_names(scenario.places())) {
+    if (name == place || name.starts_with(place + "/")) zones.push_back(name);
+  }
+  return zones;
+}
+
+std::vector<std::string> components_of(const Named& named, const v1::Scenario& scenario) {
+  if (named.kind != Kind::software) return {named.whole};
+  std::vector<std::string> all;
+  for (const std::string& name : sorted_names(scenario.components())) {
+    const v1::Component& component = scenario.components().at(name);
+    if (component.software() == named.whole && component.called()) all.push_back(name);
+  }
+  return all;
+}
+
+bool is_external(const std::string& component, const v1::Scenario& scenario) {
+  const auto found = scenario.components().find(component);
+  return found != scenario.components().end() && found->second.external();
+}
+
+Error cannot(std::string why, std::string instead) {
+  return {.message = std::move(why), .hint = std::move(instead)};
+}
+
+Status check_any_tool(const Occurrence& occurrence, const v1::Scenario& scenario) {
+  if (occurrence.named.kind == Kind::team) {
+    return cannot("no tool keeps people away", "ask them not to help");
+  }
+  if (components_of(occurrence.named, scenario).empty()) {
+    return cannot("nothing that runs it gets requests", "only simulate it");
+  }
+  switch (occurrence.state) {
+    case v1::STATE_HOT:
+      return cannot("no tool switches off cooling",
+                    "the other faults switch off what gets too hot");
+    case v1::STATE_BUSY:
+      return cannot("no chaos tool sends requests", "send them with a load generator");
+    case v1::STATE_LYING:
+      return cannot("no tool changes answers", "use an agent of Chokepoint: `gameday plan`");
+    case v1::STATE_ROBBED:
+      return cannot("a staging system holds no money", "only simulate it");
+    default:
+      return Ok{};
+  }
+}
+
+}  // namespace chokepoint::controller

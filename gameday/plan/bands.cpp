@@ -1,0 +1,103 @@
+#include "gameday/plan/bands.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+
+#include "gameday/plan/service.h"
+
+namespace chokepoint::controller {
+namespace {
+
+struct Values {
+  std::vector<double> all;
+  v1::Unit unit = v1::UNIT_NONE;
+};
+
+double median_of(const std::vector<double>& sorted) {
+  const std::size_t middle = sorted.size() / 2;
+  return sorted.size() % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
+}
+
+}  // namespace
+
+std::vector<v1::Band> bands_of(const std::vector<v1::RunRecord>& records) {
+  std::set<std::string> capabilities;
+  std::map<std::pair<std::string, std::string>, Values> values;
+  for (const v1::RunRecord& record : records) {
+    for (const v1::Measure& measure : record.measures()) {
+      if (measure.scope() != "capability") continue;
+      capabilities.insert(measure.subject());
+      Values& all = values[{measure.subject(), measure.name()}];
+      all.all.push_back(measure.value());
+      all.unit = measure.unit();
+    }
+  }
+  for (const v1::RunRecord& record : records) {
+    for (const std::string& capability : capabilities) {
+      const auto add = [&](const char* measure, std::optional<double> value, v1::Unit unit) {
+        if (!value) return;
+        Values& all = values[{capability, measure}];
+        all.all.push_back(*value);
+        all.unit = unit;
+      };
+      add(kDepth, depth_of(record, capability), v1::UNIT_RATIO);
+      add(kSlowTime, slow_time_of(record, capability), v1::UNIT_DURATION);
+    }
+  }
+  std::vector<std::string> names(std::begin(kComparedMeasures), std::end(kComparedMeasures));
+  names.insert(names.end(), {kSlowTime, kDepth});
+  std::vector<v1::Band> bands;
+  for (const std::string& capability : capabilities) {
+    for (const std::string& measure : names) {
+      const auto found = values.find({capability, measure});
+      if (found == values.end()) continue;
+      std::vector<double>& sorted = found->second.all;
+      std::sort(sorted.begin(), sorted.end());
+      v1::Band& band = bands.emplace_back();
+      band.set_capability(capability);
+      band.set_measure(measure);
+      band.set_low(sorted.front());
+      band.set_median(median_of(sorted));
+      band.set_high(sorted.back());
+      band.set_share(static_cast<double>(sorted.size()) / static_cast<double>(records.size()));
+      band.set_unit(found->second.unit);
+    }
+  }
+  return bands;
+}
+
+std::vector<v1::DownWindow> down_windows(const std::vector<v1::RunRecord>& records) {
+  std::map<std::string, std::map<double, int>> changes;  // runs more, or less, that have it down
+  for (const v1::RunRecord& record : records) {
+    for (const v1::Interval& interval : record.intervals()) {
+      if (interval.scope() != "capability" || interval.state() != "down") continue;
+      ++changes[interval.subject()][interval.from_s()];
+      --changes[interval.subject()][interval.to_s()];
+    }
+  }
+  std::vector<v1::DownWindow> windows;
+  for (const auto& [capability, by_time] : changes) {
+    int down = 0;
+    for (auto change = by_time.begin(); change != by_time.end(); ++change) {
+      down += change->second;
+      const auto next = std::next(change);
+      if (down == 0 || next == by_time.end()) continue;
+      const double share = static_cast<double>(down) / static_cast<double>(records.size());
+      if (!windows.empty() && windows.back().capability() == capability &&
+          windows.back().to_s() == change->first && windows.back().share() == share) {
+        windows.back().set_to_s(next->first);
+        continue;
+      }
+      v1::DownWindow& window = windows.emplace_back();
+      window.set_capability(capability);
+      window.set_from_s(change->first);
+      window.set_to_s(next->first);
+      window.set_share(share);
+    }
+  }
+  return windows;
+}
+
+}  // namespace chokepoint::controller

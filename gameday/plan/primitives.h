@@ -1,0 +1,28 @@
+#pragma once
+// How agents imitate the states of a scenario.
+
+#include <string>
+#include <vector>
+
+#include "chokepoint/v1/deployment.pb.h"
+#include "chokepoint/v1/record.pb.h"
+#include "chokepoint/v1/scenario.pb.h"
+#include "gameday/plan/stretches.h"
+#include "scenarios/model/names.h"
+
+namespace chokepoint::controller {
+
+struct Primitives {
+  std::vector<BoundFault> faults = {};
+  std::string why_none = {};  // only if there are no faults
+};
+
+// The faults that imitate what was injected, for as long as it lasts. Equal for an injection and
+// its revert. Not for places and racks that are down: see Hosts.
+Primitives primitives_of(const v1::Injection& injection, const Names& names,
+                         const v1::Scenario& scenario, const v1::Deployment& deployment);
+
+// As YAML writes a text.
+std::string in_quotes(const std::string& text);
+
+}  // namespace chokepoint::controller
