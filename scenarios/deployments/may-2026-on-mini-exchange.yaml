@@ -3,7 +3,7 @@
 # after 7 min 49 s, when its rack is.
 #
 # In the incident people rebuilt the engine and opened the market long before, after 481 minutes: 4 min 14 s here. The plan
-# lists that as their work; `team` of scenarios/staging does it in time, or people in its place. If nobody does, trading stays
+# lists that as their work; `team` of staging does it in time, or people in its place. If nobody does, trading stays
 # down for longer than predicted, and the record says so. Nothing here stands for consumer products or the event log.
 deployment: may-2026-on-mini-exchange
 places:

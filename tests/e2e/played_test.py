@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Compares game days that were played on scenarios/staging with today's predictions: calibrated on one, the model
+"""Compares game days that were played on staging with today's predictions: calibrated on one, the model
 predicts the other, and a wrong model is flagged. Usage: played_test.py CHOKEPOINT
 
 The records in `played` are of the slow zone in the library. Each names its design of that day; the test replaces it by

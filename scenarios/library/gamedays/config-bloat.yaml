@@ -4,12 +4,12 @@
 # ("Cannot allocate memory"), again and again, and users are refused. After a reload it logs the same error, keeps the file
 # that it has, and nobody notices.
 #
-# To be run on scenarios/staging: base with scenarios/deployments/mini-exchange-edge.yaml, which restarts nginx; variant
+# To be run on staging: base with scenarios/deployments/mini-exchange-edge.yaml, which restarts nginx; variant
 # `reload` with scenarios/deployments/mini-exchange-edge-reloaded.yaml, which reloads it.
 #
 # Numbers: a bad version has 240,000 entries, a thousand times as many as in the incident, since nginx limits bytes and not
 # entries. With 48 MB of address space it accepted 138,700 of the lines that the deployments write, and refused 139,100
-# (`nginx -t`, nginx 1.22.1 on amd64, the configuration of scenarios/staging). Guesses are marked G.
+# (`nginx -t`, nginx 1.22.1 on amd64, the configuration of staging). Guesses are marked G.
 scenario: config-bloat
 horizon: 80s
 places:
@@ -21,7 +21,7 @@ components:
   features:
     type: config
     in: internet
-    rollout: 700ms # one trial on scenarios/staging: 0.6 s to write and exchange the file; the restart is G
+    rollout: 700ms # one trial on staging: 0.6 s to write and exchange the file; the restart is G
   edge:
     in: internet
     replicas: 1

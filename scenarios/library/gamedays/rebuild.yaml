@@ -2,11 +2,11 @@
 # 2026 (scenarios/library/incidents/coinbase-use1-az4-2026.yaml). A team rebuilds them in another zone, and then opens the
 # market in two steps. The zone returns long after that.
 #
-# Run it on scenarios/staging with scenarios/deployments/mini-exchange.yaml. Agents inject the fault. Operators do the manual
-# steps of the plan, or `team` of scenarios/staging does them.
+# Run it on staging with scenarios/deployments/mini-exchange.yaml. Agents inject the fault. Operators do the manual
+# steps of the plan, or `team` of staging does them.
 #
 # Numbers are as in zone-loss.yaml. The times of people are not predictions but guesses (G), and the plan says when each step is
-# due. On scenarios/staging, etcd's part of the rebuild took 1.3 s. Finding the lost members took 3 s more.
+# due. On staging, etcd's part of the rebuild took 1.3 s. Finding the lost members took 3 s more.
 scenario: rebuild
 horizon: 60s
 places:

@@ -6,7 +6,7 @@
 # - A leader in the slow zone fails deep health checks long before users notice. At 200 ms, each lane removes all members, also
 #   the healthy ones. It refuses trades that would have taken 0.9 s.
 #
-# Run it on scenarios/staging with scenarios/deployments/mini-exchange.yaml. The variants need
+# Run it on staging with scenarios/deployments/mini-exchange.yaml. The variants need
 # scenarios/deployments/mini-exchange-balanced.yaml, and `balanced-pre-vote` also needs etcd's --pre-vote.
 #
 # Numbers are etcd's defaults: 100 ms between heartbeats, and an election timeout of 1 s to 2 s

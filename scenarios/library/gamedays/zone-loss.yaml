@@ -1,12 +1,12 @@
 # A game day in which one of three zones fails for half a minute. The order book of the exchange is an etcd with five members. With
 # three members in this zone, trading stops and viewing continues. With two members, trading only waits for an election.
 #
-# Run it on scenarios/staging with scenarios/deployments/mini-exchange.yaml. The variant `balanced` needs
+# Run it on staging with scenarios/deployments/mini-exchange.yaml. The variant `balanced` needs
 # scenarios/deployments/mini-exchange-balanced.yaml, because its members run on other hosts.
 #
 # Numbers are etcd's defaults: 100 ms between heartbeats, and an election timeout of 1 s to 2 s
-# (https://etcd.io/docs/v3.4/tuning/). Timeouts and retries are those of nginx and HAProxy in scenarios/staging. Guesses are marked
-# G; next to some of them are the values that we measured on scenarios/staging.
+# (https://etcd.io/docs/v3.4/tuning/). Timeouts and retries are those of nginx and HAProxy in staging. Guesses are marked
+# G; next to some of them are the values that we measured on staging.
 scenario: zone-loss
 horizon: 90s
 places:
@@ -66,7 +66,7 @@ variants:
     expect:
       trading-stops: null
       trading-comes-back: null
-      # On scenarios/staging with etcd's defaults, the outage took 3.3-6.0 s in 5 trials. Most of it came after the return of
+      # On staging with etcd's defaults, the outage took 3.3-6.0 s in 5 trials. Most of it came after the return of
       # the zone, because the higher term of its members ended the leader's. With `up --pre-vote`, it took 0-2.1 s in 5 trials.
       trading-rides-through: {outage: trade, is: ..3s}
   # The same game day as agents inject it: they cut off the zone, and its members continue to run. In etcd 3.4, members without a

@@ -16,7 +16,7 @@ sys.dont_write_bytecode = True  # as in mini_exchange.py
 import hosts
 import yaml
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 SCENARIO = ROOT / "scenarios/library/gamedays/compose-shop.yaml"
 DEPLOYMENT = ROOT / "scenarios/deployments/compose-shop.yaml"
 FRONT = f"http://{hosts.HOSTS['host-1']}:8080"

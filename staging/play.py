@@ -13,7 +13,7 @@ import tempfile
 
 sys.dont_write_bytecode = True  # as in mini_exchange.py
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+ROOT = pathlib.Path(__file__).resolve().parents[1]
 GAMEDAYS = ROOT / "scenarios/library/gamedays"
 DEPLOYMENTS = ROOT / "scenarios/deployments"
 MAY = ROOT / "scenarios/library/incidents/coinbase-use1-az4-2026.yaml"
@@ -44,7 +44,7 @@ class Play:
         self.record = pathlib.Path(options.out or folder) / name
 
     def command(self, verb, *words):
-        return [sys.executable, str(ROOT / "scenarios/staging/mini_exchange.py"), verb, "--state", str(self.state),
+        return [sys.executable, str(ROOT / "staging/mini_exchange.py"), verb, "--state", str(self.state),
                 "--bin", str(self.bin), *words]
 
     def staging(self, verb, *words):

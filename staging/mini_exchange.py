@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """A small exchange to practise game days on, on one machine: three zones of two hosts behind an edge, with a controller
-and an agent on every host. scenarios/staging/README.md says what stands where.
+and an agent on every host. staging/README.md says what stands where.
 """
 
 import argparse
@@ -22,7 +22,7 @@ import servers
 from layout import CONTROLLER_HTTP, EDGE, EDGE_ADDRESS, EDGE_PORT, HOSTS, Refused, State, address, default_state
 from placement import read_members
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+ROOT = pathlib.Path(__file__).resolve().parents[1]
 DEPLOYMENT = ROOT / "scenarios/deployments/mini-exchange.yaml"
 HERE = pathlib.Path(__file__).resolve()
 
