@@ -12,7 +12,7 @@ find_package(nlohmann_json 3.11 REQUIRED)
 pkg_check_modules(HTTPLIB REQUIRED IMPORTED_TARGET cpp-httplib)
 
 # Commands; everything with a decision in it is in the layers below.
-file(GLOB cli_sources CONFIGURE_DEPENDS *.cpp commands/*.cpp remote/*.cpp studio/*.cpp)
+file(GLOB cli_sources CONFIGURE_DEPENDS *.cpp commands/*.cpp files/*.cpp remote/*.cpp studio/*.cpp terminal/*.cpp)
 list(FILTER cli_sources EXCLUDE REGEX "/cli/main\\.cpp$")
 add_library(chokepoint_cli STATIC ${cli_sources})
 add_library(chokepoint::cli ALIAS chokepoint_cli)

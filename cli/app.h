@@ -1,7 +1,7 @@
 #pragma once
 // The command line of `chokepoint`.
 
-#include "cli/io.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 

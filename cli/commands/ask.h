@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/scenario_source.h"
+#include "cli/files/scenario_source.h"
 #include "import/questions.h"
 
 namespace chokepoint::cli {

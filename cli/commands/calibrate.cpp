@@ -6,12 +6,12 @@
 #include <set>
 #include <thread>
 
-#include "cli/fail.h"
-#include "cli/game_day_files.h"
+#include "cli/files/game_day_files.h"
+#include "cli/files/unfinished_file.h"
 #include "cli/render/calibration.h"
 #include "cli/render/json.h"
-#include "cli/tries.h"
-#include "cli/unfinished_file.h"
+#include "cli/terminal/fail.h"
+#include "cli/terminal/tries.h"
 #include "gameday/calibrate/calibrate.h"
 #include "gameday/calibrate/new_design.h"
 #include "scenarios/loader/load.h"

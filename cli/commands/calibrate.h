@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "cli/commands/run.h"
-#include "cli/exit.h"
-#include "cli/io.h"
+#include "cli/terminal/exit.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 

@@ -8,10 +8,10 @@
 #include <string_view>
 
 #include "cli/commands/falsify.h"
-#include "cli/fail.h"
+#include "cli/files/scenario_source.h"
 #include "cli/render/json.h"
 #include "cli/render/mistakes.h"
-#include "cli/scenario_source.h"
+#include "cli/terminal/fail.h"
 #include "scenarios/loader/load_deployment.h"
 
 namespace chokepoint::cli {

@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <thread>
 
-#include "cli/fail.h"
-#include "cli/game_day_files.h"
+#include "cli/files/game_day_files.h"
+#include "cli/files/scenario_source.h"
 #include "cli/render/comparison.h"
 #include "cli/render/designs.h"
 #include "cli/render/json.h"
 #include "cli/render/observed.h"
-#include "cli/scenario_source.h"
+#include "cli/terminal/fail.h"
 #include "scenarios/loader/digest.h"
 #include "sim/run.h"
 

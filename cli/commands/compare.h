@@ -8,10 +8,10 @@
 
 #include "chokepoint/v1/record.pb.h"
 #include "cli/commands/run.h"
-#include "cli/exit.h"
-#include "cli/fail.h"
-#include "cli/io.h"
-#include "cli/scenario_source.h"
+#include "cli/files/scenario_source.h"
+#include "cli/terminal/exit.h"
+#include "cli/terminal/fail.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "cli/fail.h"
-#include "cli/scenario_source.h"
+#include "cli/files/scenario_source.h"
+#include "cli/terminal/fail.h"
 #include "scenarios/loader/explain.h"
 
 namespace chokepoint::cli {

@@ -4,9 +4,9 @@
 #include <fmt/ranges.h>
 
 #include "base/sorted.h"
-#include "cli/fail.h"
-#include "cli/scenario_source.h"
-#include "cli/unfinished_file.h"
+#include "cli/files/scenario_source.h"
+#include "cli/files/unfinished_file.h"
+#include "cli/terminal/fail.h"
 #include "scenarios/loader/text_file.h"
 #include "sim/run.h"
 

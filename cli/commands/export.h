@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/exit.h"
-#include "cli/io.h"
+#include "cli/terminal/exit.h"
+#include "cli/terminal/io.h"
 #include "gameday/export/export.h"
 
 namespace chokepoint::cli {

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "base/sorted.h"
-#include "cli/fail.h"
 #include "cli/render/table.h"
+#include "cli/terminal/fail.h"
 #include "sim/run.h"
 
 namespace chokepoint::cli {

@@ -2,9 +2,9 @@
 // chokepoint check --falsify: an expectation that is met whatever happens says nothing. So each can
 // name changes that must make it fail, and here they are tried.
 
-#include "cli/exit.h"
-#include "cli/io.h"
-#include "cli/scenario_source.h"
+#include "cli/files/scenario_source.h"
+#include "cli/terminal/exit.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 

@@ -2,14 +2,14 @@
 
 #include <fmt/format.h>
 
-#include "cli/fail.h"
-#include "cli/game_day_files.h"
+#include "cli/files/game_day_files.h"
+#include "cli/files/run_folder.h"
 #include "cli/remote/controller_client.h"
 #include "cli/render/gameday_status.h"
 #include "cli/render/json.h"
 #include "cli/render/observed.h"
-#include "cli/run_folder.h"
-#include "cli/watching.h"
+#include "cli/terminal/fail.h"
+#include "cli/terminal/watching.h"
 #include "gameday/plan/sha256.h"
 #include "gameday/plan/states.h"
 #include "scenarios/loader/digest.h"

@@ -5,8 +5,8 @@
 
 #include "chokepoint/v1/agent.pb.h"
 #include "cli/commands/run.h"
-#include "cli/exit.h"
-#include "cli/io.h"
+#include "cli/terminal/exit.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 

@@ -8,11 +8,11 @@
 #include <thread>
 
 #include "base/wall_clock.h"
-#include "cli/fail.h"
+#include "cli/files/scenario_source.h"
+#include "cli/files/unfinished_file.h"
 #include "cli/render/gameday_plan.h"
 #include "cli/render/json.h"
-#include "cli/scenario_source.h"
-#include "cli/unfinished_file.h"
+#include "cli/terminal/fail.h"
 #include "gameday/plan/make_plan.h"
 #include "scenarios/loader/load_deployment.h"
 #include "sim/run.h"

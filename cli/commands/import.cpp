@@ -11,9 +11,9 @@
 #include <sstream>
 
 #include "cli/commands/ask.h"
-#include "cli/fail.h"
-#include "cli/scenario_source.h"
-#include "cli/unfinished_file.h"
+#include "cli/files/scenario_source.h"
+#include "cli/files/unfinished_file.h"
+#include "cli/terminal/fail.h"
 #include "import/draft.h"
 #include "import/import.h"
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/exit.h"
-#include "cli/io.h"
+#include "cli/terminal/exit.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 

@@ -10,9 +10,9 @@
 
 #include "base/sorted.h"
 #include "cli/commands/init_cluster.h"
-#include "cli/fail.h"
-#include "cli/running.h"
-#include "cli/unfinished_file.h"
+#include "cli/commands/running.h"
+#include "cli/files/unfinished_file.h"
+#include "cli/terminal/fail.h"
 #include "scenarios/loader/document_writer.h"
 #include "scenarios/loader/text_file.h"
 #include "scenarios/model/needs.h"

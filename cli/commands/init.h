@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "cli/exit.h"
-#include "cli/io.h"
+#include "cli/terminal/exit.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 

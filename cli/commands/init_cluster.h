@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "cli/running.h"
+#include "cli/commands/running.h"
 
 namespace chokepoint::cli {
 

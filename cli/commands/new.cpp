@@ -4,8 +4,8 @@
 
 #include <filesystem>
 
-#include "cli/fail.h"
-#include "cli/unfinished_file.h"
+#include "cli/files/unfinished_file.h"
+#include "cli/terminal/fail.h"
 #include "scenarios/loader/starter.h"
 
 namespace chokepoint::cli {

@@ -9,9 +9,9 @@
 #include "base/assert.h"
 #include "base/instant.h"
 #include "base/wall_clock.h"
-#include "cli/fail.h"
-#include "cli/shell.h"
-#include "cli/signals.h"
+#include "cli/terminal/fail.h"
+#include "cli/terminal/shell.h"
+#include "cli/terminal/signals.h"
 #include "controller/pki/pki.h"
 #include "scenarios/model/nearest.h"
 

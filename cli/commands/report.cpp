@@ -9,11 +9,11 @@
 #include "cli/commands/compare.h"
 #include "cli/commands/search.h"
 #include "cli/commands/year.h"
-#include "cli/fail.h"
+#include "cli/files/report_input.h"
+#include "cli/files/scenario_source.h"
+#include "cli/files/unfinished_file.h"
 #include "cli/render/page.h"
-#include "cli/report_input.h"
-#include "cli/scenario_source.h"
-#include "cli/unfinished_file.h"
+#include "cli/terminal/fail.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -8,16 +8,16 @@
 #include <thread>
 
 #include "base/sorted.h"
-#include "cli/fail.h"
-#include "cli/progress.h"
+#include "cli/files/run_folder.h"
+#include "cli/files/scenario_source.h"
 #include "cli/render/json.h"
 #include "cli/render/seeds.h"
 #include "cli/render/story.h"
 #include "cli/render/timeline.h"
-#include "cli/run_folder.h"
-#include "cli/scenario_source.h"
-#include "cli/shell.h"
-#include "cli/signals.h"
+#include "cli/terminal/fail.h"
+#include "cli/terminal/progress.h"
+#include "cli/terminal/shell.h"
+#include "cli/terminal/signals.h"
 #include "sim/run.h"
 
 namespace chokepoint::cli {

@@ -1,6 +1,6 @@
 #include "cli/commands/schema.h"
 
-#include "cli/fail.h"
+#include "cli/terminal/fail.h"
 #include "scenarios/loader/json_schema.h"
 
 namespace chokepoint::cli {

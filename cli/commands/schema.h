@@ -1,8 +1,8 @@
 #pragma once
 // chokepoint schema: the JSON Schema of scenario files, for editors.
 
-#include "cli/exit.h"
-#include "cli/io.h"
+#include "cli/terminal/exit.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 

@@ -6,11 +6,11 @@
 #include <thread>
 
 #include "analysis/search/search.h"
-#include "cli/counted.h"
-#include "cli/fail.h"
+#include "cli/files/scenario_source.h"
 #include "cli/render/json.h"
 #include "cli/render/search.h"
-#include "cli/scenario_source.h"
+#include "cli/terminal/counted.h"
+#include "cli/terminal/fail.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint::cli {

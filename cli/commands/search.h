@@ -7,8 +7,8 @@
 
 #include "chokepoint/v1/search.pb.h"
 #include "cli/commands/compare.h"
-#include "cli/exit.h"
-#include "cli/io.h"
+#include "cli/terminal/exit.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 

@@ -5,10 +5,10 @@
 #include <csignal>
 #include <thread>
 
-#include "cli/fail.h"
 #include "cli/studio/answers.h"
 #include "cli/studio/file.h"
 #include "cli/studio/server.h"
+#include "cli/terminal/fail.h"
 
 namespace chokepoint::cli {
 

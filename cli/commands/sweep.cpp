@@ -11,14 +11,14 @@
 
 #include "analysis/sweep/run_shard.h"
 #include "analysis/sweep/summary.h"
-#include "cli/counted.h"
-#include "cli/fail.h"
+#include "cli/files/sweep_folder.h"
 #include "cli/render/csv.h"
 #include "cli/render/json.h"
 #include "cli/render/reading.h"
 #include "cli/render/sweep.h"
-#include "cli/shell.h"
-#include "cli/sweep_folder.h"
+#include "cli/terminal/counted.h"
+#include "cli/terminal/fail.h"
+#include "cli/terminal/shell.h"
 #include "scenarios/loader/sweep_points.h"
 #include "scenarios/model/quantity.h"
 

@@ -4,11 +4,11 @@
 #include <thread>
 
 #include "analysis/year/year.h"
-#include "cli/counted.h"
-#include "cli/fail.h"
+#include "cli/files/scenario_source.h"
 #include "cli/render/json.h"
 #include "cli/render/year.h"
-#include "cli/scenario_source.h"
+#include "cli/terminal/counted.h"
+#include "cli/terminal/fail.h"
 
 namespace chokepoint::cli {
 

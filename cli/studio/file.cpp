@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/unfinished_file.h"
+#include "cli/files/unfinished_file.h"
 #include "gameday/plan/sha256.h"
 #include "scenarios/loader/text_file.h"
 

@@ -1,4 +1,4 @@
-#include "cli/complete.h"
+#include "cli/terminal/complete.h"
 
 #include <gmock/gmock.h>
 

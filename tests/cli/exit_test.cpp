@@ -1,4 +1,4 @@
-#include "cli/exit.h"
+#include "cli/terminal/exit.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "cli/run_folder.h"
+#include "cli/files/run_folder.h"
 
 #include <gtest/gtest.h>
 #include <sched.h>

@@ -1,4 +1,4 @@
-#include "cli/game_day_files.h"
+#include "cli/files/game_day_files.h"
 
 #include <fmt/format.h>
 #include <google/protobuf/util/json_util.h>

@@ -1,10 +1,10 @@
-#include "cli/pki_options.h"
+#include "cli/commands/pki_options.h"
 
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 
-#include "cli/help.h"
+#include "cli/terminal/help.h"
 #include "controller/pki/pki.h"
 
 namespace chokepoint::cli {

@@ -1,4 +1,4 @@
-#include "cli/run_folder.h"
+#include "cli/files/run_folder.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -8,9 +8,9 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "cli/files/unfinished_file.h"
 #include "cli/render/csv.h"
 #include "cli/render/json.h"
-#include "cli/unfinished_file.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "cli/unfinished_file.h"
+#include "cli/files/unfinished_file.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>

@@ -3,8 +3,8 @@
 
 #include <utility>
 
-#include "cli/exit.h"
-#include "cli/io.h"
+#include "cli/terminal/exit.h"
+#include "cli/terminal/io.h"
 #include "scenarios/loader/load.h"
 
 namespace chokepoint::cli {

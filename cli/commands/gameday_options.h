@@ -6,8 +6,8 @@
 
 #include "cli/commands/gameday.h"
 #include "cli/commands/gameday_plan.h"
-#include "cli/exit.h"
-#include "cli/io.h"
+#include "cli/terminal/exit.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 

@@ -1,4 +1,4 @@
-#include "cli/shell.h"
+#include "cli/terminal/shell.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
-#include "cli/complete.h"
+#include "cli/terminal/complete.h"
 
 #include <algorithm>
 
-#include "cli/scenario_source.h"
+#include "cli/files/scenario_source.h"
 
 namespace chokepoint::cli {
 namespace {

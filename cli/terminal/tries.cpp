@@ -1,8 +1,8 @@
-#include "cli/tries.h"
+#include "cli/terminal/tries.h"
 
 #include <fmt/format.h>
 
-#include "cli/io.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "base/result.h"
-#include "cli/signals.h"
+#include "cli/terminal/signals.h"
 
 namespace chokepoint::cli {
 

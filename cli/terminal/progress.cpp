@@ -1,12 +1,12 @@
-#include "cli/progress.h"
+#include "cli/terminal/progress.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <string>
 
-#include "cli/io.h"
 #include "cli/render/clock.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "cli/running.h"
+#include "cli/commands/running.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

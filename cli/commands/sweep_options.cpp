@@ -1,6 +1,6 @@
-#include "cli/sweep_options.h"
+#include "cli/commands/sweep_options.h"
 
-#include "cli/help.h"
+#include "cli/terminal/help.h"
 
 namespace chokepoint::cli {
 namespace {

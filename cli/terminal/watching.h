@@ -6,7 +6,7 @@
 #include <string>
 
 #include "chokepoint/v1/game_day.pb.h"
-#include "cli/io.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 

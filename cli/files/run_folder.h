@@ -11,7 +11,7 @@
 #include "base/result.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
-#include "cli/signals.h"
+#include "cli/terminal/signals.h"
 
 namespace chokepoint::cli {
 

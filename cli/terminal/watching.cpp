@@ -1,9 +1,9 @@
-#include "cli/watching.h"
+#include "cli/terminal/watching.h"
 
 #include <fmt/format.h>
 
-#include "cli/io.h"
 #include "cli/render/gameday_status.h"
+#include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
 

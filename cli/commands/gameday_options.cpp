@@ -1,11 +1,11 @@
-#include "cli/gameday_options.h"
+#include "cli/commands/gameday_options.h"
 
 #include <fmt/format.h>
 
 #include <cstdlib>
 
-#include "cli/fail.h"
-#include "cli/help.h"
+#include "cli/terminal/fail.h"
+#include "cli/terminal/help.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "cli/sweep_folder.h"
+#include "cli/files/sweep_folder.h"
 
 #include <fmt/format.h>
 #include <google/protobuf/util/json_util.h>
@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "cli/files/unfinished_file.h"
 #include "cli/render/json.h"
-#include "cli/unfinished_file.h"
 #include "scenarios/loader/digest.h"
 #include "scenarios/loader/sweep_points.h"
 #include "scenarios/loader/text_file.h"

@@ -1,4 +1,4 @@
-#include "cli/scenario_source.h"
+#include "cli/files/scenario_source.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "cli/report_input.h"
+#include "cli/files/report_input.h"
 
 #include <fmt/format.h>
 #include <google/protobuf/util/json_util.h>
@@ -7,8 +7,8 @@
 #include <nlohmann/json.hpp>
 
 #include "analysis/sweep/summary.h"
-#include "cli/game_day_files.h"
-#include "cli/sweep_folder.h"
+#include "cli/files/game_day_files.h"
+#include "cli/files/sweep_folder.h"
 #include "scenarios/loader/text_file.h"
 
 namespace chokepoint::cli {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/io.h"
+#include "cli/terminal/io.h"
 #include "scenarios/loader/load.h"
 
 namespace chokepoint::cli {

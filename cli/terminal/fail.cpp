@@ -1,4 +1,4 @@
-#include "cli/fail.h"
+#include "cli/terminal/fail.h"
 
 #include <tuple>
 

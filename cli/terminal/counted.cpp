@@ -1,11 +1,11 @@
-#include "cli/counted.h"
+#include "cli/terminal/counted.h"
 
 #include <fmt/format.h>
 
 #include <cmath>
 
-#include "cli/io.h"
 #include "cli/render/reading.h"
+#include "cli/terminal/io.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint::cli {
