@@ -19,8 +19,8 @@
 #include <exception>
 #include <vector>
 
-#include "agents/system/descriptor.h"
 #include "agents/system/failure.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "agents/core/setup.h"
-#include "agents/system/descriptor.h"
+#include "base/descriptor.h"
 #include "base/exit.h"
 
 namespace chokepoint::agents {

@@ -12,9 +12,9 @@
 
 #include <filesystem>
 
-#include "agents/system/descriptor.h"
 #include "agents/system/failure.h"
 #include "agents/system/open_exactly.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 namespace {

@@ -8,12 +8,12 @@
 #include <fstream>
 
 #include "agents/faults/driver.h"
-#include "agents/system/descriptor.h"
 #include "agents/system/failure.h"
 #include "agents/system/replace_file.h"
 #include "agents/system/step.h"
 #include "agents/system/wait.h"
 #include "agents/targets/containers.h"
+#include "base/descriptor.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint::agents {

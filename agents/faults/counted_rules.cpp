@@ -8,8 +8,8 @@
 #include <regex>
 #include <thread>
 
-#include "agents/system/descriptor.h"
 #include "agents/system/nftables.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 namespace {

@@ -10,7 +10,7 @@
 #include <string>
 
 #include "agents/faults/driver.h"
-#include "agents/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 

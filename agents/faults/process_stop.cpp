@@ -11,11 +11,11 @@
 #include <optional>
 
 #include "agents/faults/driver.h"
-#include "agents/system/descriptor.h"
 #include "agents/system/process.h"
 #include "agents/system/process_settings.h"
 #include "agents/system/replace_file.h"
 #include "agents/system/wait.h"
+#include "base/descriptor.h"
 #include "scenarios/loader/trusted_file.h"
 
 namespace chokepoint::agents {

@@ -16,8 +16,8 @@
 #include <thread>
 
 #include "agents/proxy/dns.h"
-#include "agents/system/descriptor.h"
 #include "agents/system/order.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 namespace {

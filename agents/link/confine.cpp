@@ -10,7 +10,7 @@
 
 #include <cstdint>
 
-#include "agents/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "agents/system/descriptor.h"
+#include "base/descriptor.h"
 #include "base/result.h"
 
 namespace chokepoint::agents {

@@ -254,7 +254,7 @@ int main(int argc, char** argv) {
     controller.set_certificate(argv[3]);
     controller.set_key(argv[4]);
   }
-  agents::MessageSocket core{agents::Descriptor(agents::kCore)};
+  agents::MessageSocket core{chokepoint::Descriptor(agents::kCore)};
   fmt::print(stderr, "{}\n", agents::serve(controller, core));
   return 0;
 }

@@ -16,13 +16,13 @@
 #include <sstream>
 
 #include "agents/faults/cover.h"
-#include "agents/system/descriptor.h"
 #include "agents/system/nftables.h"
 #include "agents/system/privilege.h"
 #include "agents/system/process.h"
 #include "agents/system/queue_rule.h"
 #include "agents/system/queueing.h"
 #include "agents/system/trial.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 namespace {

@@ -17,8 +17,8 @@ ErrorCode last_error() { return {errno, boost::system::system_category()}; }
 Pipe::Pipe() {
   int ends[2];
   if (::pipe2(ends, O_NONBLOCK | O_CLOEXEC) != 0) return;
-  out_ = agents::Descriptor(ends[0]);
-  in_ = agents::Descriptor(ends[1]);
+  out_ = Descriptor(ends[0]);
+  in_ = Descriptor(ends[1]);
   (void)::fcntl(in_.number(), F_SETPIPE_SZ, kWanted);
   size_ = static_cast<std::size_t>(std::max(::fcntl(in_.number(), F_GETPIPE_SZ), 1));
 }

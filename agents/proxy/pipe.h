@@ -3,7 +3,7 @@
 // holds back: they are not copied to the proxy and out of it again.
 
 #include "agents/proxy/connection.h"
-#include "agents/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::proxy {
 
@@ -19,8 +19,8 @@ class Pipe {
   awaitable<bool> carry(tcp::socket& from, tcp::socket& to, ErrorCode& error);
 
  private:
-  agents::Descriptor out_;
-  agents::Descriptor in_;
+  Descriptor out_;
+  Descriptor in_;
   std::size_t size_ = 0;  // bytes that it takes
 };
 

@@ -9,10 +9,10 @@
 
 #include <array>
 
-#include "agents/system/descriptor.h"
 #include "agents/system/failure.h"
 #include "agents/system/process.h"
 #include "agents/system/step.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 namespace {

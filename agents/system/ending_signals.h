@@ -1,7 +1,7 @@
 #pragma once
 // SIGINT, SIGTERM and SIGHUP, which tell a program to end.
 
-#include "agents/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 

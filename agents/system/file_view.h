@@ -1,7 +1,7 @@
 #pragma once
 // The files that another process sees: those of the host, or of a container.
 
-#include "agents/system/descriptor.h"
+#include "base/descriptor.h"
 #include "base/result.h"
 #include "chokepoint/v1/journal.pb.h"
 

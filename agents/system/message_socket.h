@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 
-#include "agents/system/descriptor.h"
+#include "base/descriptor.h"
 #include "base/result.h"
 
 namespace chokepoint::agents {

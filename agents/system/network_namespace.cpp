@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "agents/system/descriptor.h"
+#include "base/descriptor.h"
 
 #ifndef SO_NETNS_COOKIE
 #define SO_NETNS_COOKIE 71

@@ -10,12 +10,12 @@
 #include <cerrno>
 #include <filesystem>
 
-#include "agents/system/descriptor.h"
 #include "agents/system/failure.h"
 #include "agents/system/process.h"
 #include "agents/system/replace_file.h"
 #include "agents/system/step.h"
 #include "agents/system/wait.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 namespace {

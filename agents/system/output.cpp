@@ -8,8 +8,8 @@
 
 #include <array>
 
-#include "agents/system/descriptor.h"
 #include "agents/system/failure.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 

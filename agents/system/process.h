@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "agents/system/descriptor.h"
+#include "base/descriptor.h"
 #include "base/result.h"
 #include "chokepoint/v1/journal.pb.h"
 

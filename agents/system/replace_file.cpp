@@ -6,9 +6,9 @@
 
 #include <cerrno>
 
-#include "agents/system/descriptor.h"
 #include "agents/system/failure.h"
 #include "agents/system/step.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 

@@ -7,7 +7,7 @@
 
 #include <array>
 
-#include "agents/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 

@@ -10,11 +10,11 @@
 #include <fstream>
 
 #include "agents/faults/driver.h"
-#include "agents/system/descriptor.h"
 #include "agents/system/failure.h"
 #include "agents/system/process.h"
 #include "agents/targets/docker.h"
 #include "agents/targets/pods.h"
+#include "base/descriptor.h"
 
 namespace chokepoint::agents {
 namespace {

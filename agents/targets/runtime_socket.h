@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "agents/system/descriptor.h"
+#include "base/descriptor.h"
 #include "base/result.h"
 
 namespace chokepoint::agents {

@@ -6,8 +6,8 @@
 #include <set>
 #include <thread>
 
+#include "base/atomic_file.h"
 #include "cli/files/game_day_files.h"
-#include "cli/files/unfinished_file.h"
 #include "cli/render/calibration.h"
 #include "cli/render/json.h"
 #include "cli/terminal/fail.h"
@@ -87,7 +87,7 @@ class Calibration {
       return text ? Status(Ok{}) : Status(text.error());
     }
     if (const Result<std::string> text = with_variant(text_, empty); !text) return text.error();
-    Result<UnfinishedFile> file = UnfinishedFile::create(arguments_.out);
+    Result<AtomicFile> file = AtomicFile::create(arguments_.out);
     if (!file) return file.error();
     file_.emplace(*std::move(file));
     return Ok{};
@@ -247,15 +247,15 @@ class Calibration {
 
   Status write(const std::string& text) {
     if (Status written = file_->write(text); !written) return written;
-    return file_->finish();
+    return file_->commit();
   }
 
   const CalibrateArguments& arguments_;
   const Io& io_;
   std::optional<Tries> tries_;
-  std::optional<UnfinishedFile> file_;  // for the scenario with the new variant
-  std::string text_;                    // of the scenario
-  std::string scenario_;                // its name
+  std::optional<AtomicFile> file_;  // for the scenario with the new variant
+  std::string text_;                // of the scenario
+  std::string scenario_;            // its name
   Calibrating calibrating_;
   std::vector<Design> designs_;
   std::ptrdiff_t recorded_ = 0;  // how many of them, from the first on, there are records of

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "base/atomic_file.h"
 #include "base/sorted.h"
 #include "cli/files/scenario_source.h"
-#include "cli/files/unfinished_file.h"
 #include "cli/terminal/fail.h"
 #include "scenarios/loader/text_file.h"
 #include "sim/run.h"

@@ -7,9 +7,9 @@
 #include <filesystem>
 #include <thread>
 
+#include "base/atomic_file.h"
 #include "base/wall_clock.h"
 #include "cli/files/scenario_source.h"
-#include "cli/files/unfinished_file.h"
 #include "cli/render/gameday_plan.h"
 #include "cli/render/json.h"
 #include "cli/terminal/fail.h"

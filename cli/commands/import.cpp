@@ -10,9 +10,9 @@
 #include <optional>
 #include <sstream>
 
+#include "base/atomic_file.h"
 #include "cli/commands/ask.h"
 #include "cli/files/scenario_source.h"
-#include "cli/files/unfinished_file.h"
 #include "cli/terminal/fail.h"
 #include "import/draft.h"
 #include "import/import.h"

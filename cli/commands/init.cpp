@@ -8,10 +8,10 @@
 #include <map>
 #include <vector>
 
+#include "base/atomic_file.h"
 #include "base/sorted.h"
 #include "cli/commands/init_cluster.h"
 #include "cli/commands/running.h"
-#include "cli/files/unfinished_file.h"
 #include "cli/terminal/fail.h"
 #include "scenarios/loader/document_writer.h"
 #include "scenarios/loader/text_file.h"

@@ -4,7 +4,7 @@
 
 #include <filesystem>
 
-#include "cli/files/unfinished_file.h"
+#include "base/atomic_file.h"
 #include "cli/terminal/fail.h"
 #include "scenarios/loader/starter.h"
 

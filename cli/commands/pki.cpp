@@ -8,9 +8,9 @@
 
 #include "base/assert.h"
 #include "base/instant.h"
+#include "base/shell.h"
 #include "base/wall_clock.h"
 #include "cli/terminal/fail.h"
-#include "cli/terminal/shell.h"
 #include "cli/terminal/signals.h"
 #include "controller/pki/pki.h"
 #include "scenarios/model/nearest.h"

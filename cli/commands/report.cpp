@@ -6,12 +6,12 @@
 #include <filesystem>
 #include <map>
 
+#include "base/atomic_file.h"
 #include "cli/commands/compare.h"
 #include "cli/commands/search.h"
 #include "cli/commands/year.h"
 #include "cli/files/report_input.h"
 #include "cli/files/scenario_source.h"
-#include "cli/files/unfinished_file.h"
 #include "cli/render/page.h"
 #include "cli/terminal/fail.h"
 

@@ -7,6 +7,7 @@
 #include <optional>
 #include <thread>
 
+#include "base/shell.h"
 #include "base/sorted.h"
 #include "cli/files/run_folder.h"
 #include "cli/files/scenario_source.h"
@@ -16,7 +17,6 @@
 #include "cli/render/timeline.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/progress.h"
-#include "cli/terminal/shell.h"
 #include "cli/terminal/signals.h"
 #include "sim/run.h"
 

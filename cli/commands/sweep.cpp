@@ -11,6 +11,7 @@
 
 #include "analysis/sweep/run_shard.h"
 #include "analysis/sweep/summary.h"
+#include "base/shell.h"
 #include "cli/files/sweep_folder.h"
 #include "cli/render/csv.h"
 #include "cli/render/json.h"
@@ -18,7 +19,6 @@
 #include "cli/render/sweep.h"
 #include "cli/terminal/counted.h"
 #include "cli/terminal/fail.h"
-#include "cli/terminal/shell.h"
 #include "scenarios/loader/sweep_points.h"
 #include "scenarios/model/quantity.h"
 

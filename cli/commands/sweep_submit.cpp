@@ -7,10 +7,10 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "base/atomic_file.h"
+#include "base/shell.h"
 #include "cli/files/sweep_folder.h"
-#include "cli/files/unfinished_file.h"
 #include "cli/terminal/fail.h"
-#include "cli/terminal/shell.h"
 #include "scenarios/loader/sweep_points.h"
 
 namespace chokepoint::cli {

@@ -1,14 +1,14 @@
 #include "cli/files/run_folder.h"
 
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
+#include <ranges>
 
-#include "cli/files/unfinished_file.h"
+#include "base/atomic_file.h"
 #include "cli/render/csv.h"
 #include "cli/render/json.h"
 
@@ -18,14 +18,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr mode_t kFolderMode = 0755;
-
-// Renames last only once the folder itself is on the disk.
-void sync_folder(const fs::path& path) {
-  const int descriptor = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (descriptor < 0) return;
-  fsync(descriptor);
-  close(descriptor);
-}
 
 // A rename over something that is no file would fail half-way.
 Status check_place(const fs::path& path) {
@@ -52,10 +44,10 @@ std::uintmax_t least_bytes(const v1::Scenario& scenario) {
 }
 
 Result<RunFolder> RunFolder::open(const fs::path& path, std::uintmax_t bytes) {
-  RunFolder folder(fs::absolute(path).lexically_normal());
+  RunFolder folder(fs::absolute(path));
   if (Status created = folder.create(); !created) return created.error();
 
-  Result<UnfinishedFile> probe = UnfinishedFile::create(folder.path_ / "record.json");
+  Result<AtomicFile> probe = AtomicFile::create(folder.path_ / "record.json");
   if (!probe) return probe.error();
   if (Status reserved = probe->reserve(bytes); !reserved) return reserved.error();
   return folder;
@@ -82,20 +74,17 @@ RunFolder::~RunFolder() {
 }
 
 Status RunFolder::write(const std::vector<RunFile>& files) {
-  std::vector<UnfinishedFile> unfinished;
-  for (const RunFile& file : files) {
+  std::vector<AtomicFile> unfinished;
+  // The first file, the record, appears last: a new folder that has it is complete.
+  for (const RunFile& file : files | std::views::reverse) {
     if (Status free = check_place(path_ / file.name); !free) return free;
-    Result<UnfinishedFile> next = UnfinishedFile::create(path_ / file.name);
+    Result<AtomicFile> next = AtomicFile::create(path_ / file.name);
     if (!next) return next.error();
     unfinished.push_back(*std::move(next));
     if (Status written = unfinished.back().write(file.content); !written) return written;
   }
 
-  const InterruptsHeld until_all_are_there;
-  for (UnfinishedFile& file : unfinished) {
-    if (Status finished = file.finish(); !finished) return finished;
-  }
-  sync_folder(path_);
+  if (Status committed = AtomicFile::commit_all(unfinished); !committed) return committed;
   created_.clear();
   removed_on_interrupt_.clear();
   return Ok{};

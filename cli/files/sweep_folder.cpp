@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "cli/files/unfinished_file.h"
+#include "base/atomic_file.h"
 #include "cli/render/json.h"
 #include "scenarios/loader/digest.h"
 #include "scenarios/loader/sweep_points.h"

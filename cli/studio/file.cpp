@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/files/unfinished_file.h"
+#include "base/atomic_file.h"
 #include "gameday/plan/sha256.h"
 #include "scenarios/loader/text_file.h"
 
@@ -28,11 +28,7 @@ Result<v1::StudioFile> save_file(const fs::path& path, const v1::StudioFile& fil
                  .message = fmt::format("{} has changed on disk", path.filename().string()),
                  .hint = "copy your text, then reload the page"};
   }
-  std::error_code none;
-  const fs::path target = fs::canonical(path, none);  // a link stays a link
-  const fs::perms permissions = fs::status(target, none).permissions();
-  if (Status written = write_file(target, file.text()); !written) return written.error();
-  fs::permissions(target, permissions, none);
+  if (Status written = write_file(path, file.text()); !written) return written.error();
   return open_file(path);
 }
 

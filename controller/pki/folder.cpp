@@ -9,6 +9,8 @@
 #include <system_error>
 #include <tuple>
 
+#include "base/atomic_file.h"
+#include "base/shell.h"
 #include "scenarios/loader/text_file.h"
 
 namespace chokepoint::controller::pki {
@@ -17,12 +19,12 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::string_view kCertificateAside = ".pem.new";
-constexpr std::string_view kAnyAside = ".new";
 
 Error missing(const fs::path& folder) {
   return {.code = Code::not_found,
           .message = fmt::format("there is no certificate authority in '{}'", folder.string()),
-          .hint = fmt::format("make one: chokepoint pki init --folder {}", folder.string())};
+          .hint = fmt::format("make one: chokepoint pki init --folder {}",
+                              shell_quoted(folder.string()))};
 }
 
 Error about(const fs::path& path, const std::string& what) {
@@ -43,6 +45,11 @@ Result<std::string> text_in(const fs::path& path) {
   return about(path, "is missing");
 }
 
+// Where a key or certificate waits until the index lists it.
+fs::path aside(const fs::path& path) {
+  return path.parent_path() / fmt::format(".{}.new", path.filename().string());
+}
+
 // "maria" for ".maria.pem.new".
 std::optional<std::string> name_aside(const std::string& file) {
   if (!file.starts_with('.') || !file.ends_with(kCertificateAside)) return std::nullopt;
@@ -56,7 +63,10 @@ Result<std::vector<std::string>> files_aside(const fs::path& folder) {
   for (fs::directory_iterator entry(folder, error), end; !error && entry != end;
        entry.increment(error)) {
     const std::string file = entry->path().filename().string();
-    if (file.starts_with('.') && file.ends_with(kAnyAside)) files.push_back(file);
+    const bool is_ours = file.ends_with(kCertificateAside) || file.ends_with(".key.new") ||
+                         file == aside(kIssued).string() ||
+                         file.ends_with(AtomicFile::kTemporarySuffix);
+    if (file.starts_with('.') && is_ours) files.push_back(file);
   }
   if (error) return system_error(error.value(), "list", folder);
   return files;
@@ -75,6 +85,15 @@ bool is_issued(const fs::path& certificate, const Index& index) {
 Status drop(const fs::path& path) {
   if (::unlink(path.c_str()) != 0 && errno != ENOENT) return system_error(errno, "remove", path);
   return Ok{};
+}
+
+// Moves the content of aside(path) to `path`. A rename would lose the links and the mode of a
+// renewed file. Safe to repeat after a crash.
+Status install(const fs::path& path, mode_t mode) {
+  const Result<std::string> text = read_text_file(aside(path));
+  if (!text) return text.error().code == Code::not_found ? Status(Ok{}) : text.error();
+  if (Status written = write_file(path, *text, {.mode = mode}); !written) return written;
+  return drop(aside(path));
 }
 
 }  // namespace
@@ -154,7 +173,7 @@ Status Folder::settle() const {
   for (const std::string& file : *files) {
     if (Status removed = drop(path_ / file); !removed) return removed;
   }
-  return files->empty() ? Status(Ok{}) : sync_folder(path_);
+  return files->empty() ? Status(Ok{}) : sync_directory(path_);
 }
 
 Status Folder::add(const Entry& entry, const Pair& pair) {
@@ -162,7 +181,8 @@ Status Folder::add(const Entry& entry, const Pair& pair) {
   index.push_back(entry);
   Status added = put_aside(entry.name, pair);
   if (added)
-    added = replace(path_ / kIssued, text_of(index), kForAll);  // from here on it is issued
+    added = write_file(path_ / kIssued, text_of(index),
+                       {.mode = kForAll});  // from here on it is issued
   if (added) index_ = std::move(index);
   if (added) added = finish(entry.name);
   // Whatever went wrong, what the index on the disk says is made true now, or by the next command.
@@ -171,28 +191,26 @@ Status Folder::add(const Entry& entry, const Pair& pair) {
 }
 
 Status Folder::put_aside(const std::string& name, const Pair& pair) const {
-  Status put = write_new(aside(key_path(path_, name)), pem_of(*pair.key), kForUs);
+  Status put = write_file(aside(key_path(path_, name)), pem_of(*pair.key), {.mode = kForUs});
   if (put) {
-    put = write_new(aside(certificate_path(path_, name)), pem_of(*pair.certificate), kForAll);
+    put = write_file(aside(certificate_path(path_, name)), pem_of(*pair.certificate),
+                     {.mode = kForAll});
   }
-  if (put) put = sync_folder(path_);
+  if (put) put = sync_directory(path_);
   return put;
 }
 
 // The key first: a certificate that is still aside says that there is something to finish.
 Status Folder::finish(std::string_view name) const {
-  const fs::path key = key_path(path_, name);
-  Status taken = take_name(key);
-  const bool was_taken_before = !taken && taken.error().code == Code::not_found;
-  if (!taken && !was_taken_before) return taken;
-  taken = take_name(certificate_path(path_, name));
-  return taken ? sync_folder(path_) : taken;
+  Status taken = install(key_path(path_, name), kForUs);
+  if (taken) taken = install(certificate_path(path_, name), kForAll);
+  return taken ? sync_directory(path_) : taken;
 }
 
 Status Folder::revoke(const std::vector<std::string>& serials, double now) {
   Result<Owned<X509_CRL>> list = make_list(authority_, list_.get(), serials, now);
   if (!list) return list.error();
-  Status replaced = replace(path_ / kRevoked, pem_of(**list), kForAll);
+  Status replaced = write_file(path_ / kRevoked, pem_of(**list), {.mode = kForAll});
   if (replaced) list_ = *std::move(list);
   return replaced;
 }

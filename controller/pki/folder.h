@@ -8,7 +8,7 @@
 
 #include "base/result.h"
 #include "controller/pki/certificates.h"
-#include "controller/pki/files.h"
+#include "controller/pki/folder_lock.h"
 #include "controller/pki/index.h"
 
 namespace chokepoint::controller::pki {

@@ -10,6 +10,7 @@
 #include <cstdlib>
 #include <system_error>
 
+#include "base/atomic_file.h"
 #include "controller/pki/address.h"
 #include "controller/pki/folder.h"
 #include "scenarios/model/nearest.h"
@@ -76,7 +77,7 @@ class FolderAside {
       return is_taken ? taken(folder) : system_error(errno, "make the folder", folder);
     }
     place_.clear();
-    return sync_folder(folder.parent_path());
+    return sync_directory(folder.parent_path());
   }
 
  private:
@@ -90,11 +91,12 @@ Status fill(const fs::path& folder, const InitOptions& options, double valid_unt
   if (!authority) return authority.error();
   const Result<Owned<X509_CRL>> list = make_list(*authority, nullptr, {}, options.now);
   if (!list) return list.error();
-  Status filled = write_new(folder / kAuthorityKey, pem_of(*authority->key), kForUs);
-  if (filled) filled = write_new(folder / kAuthority, pem_of(*authority->certificate), kForAll);
-  if (filled) filled = write_new(folder / kRevoked, pem_of(**list), kForAll);
-  if (filled) filled = write_new(folder / kIssued, text_of(Index{}), kForAll);
-  if (filled) filled = sync_folder(folder);
+  Status filled = write_file(folder / kAuthorityKey, pem_of(*authority->key), {.mode = kForUs});
+  if (filled)
+    filled = write_file(folder / kAuthority, pem_of(*authority->certificate), {.mode = kForAll});
+  if (filled) filled = write_file(folder / kRevoked, pem_of(**list), {.mode = kForAll});
+  if (filled) filled = write_file(folder / kIssued, text_of(Index{}), {.mode = kForAll});
+  if (filled) filled = sync_directory(folder);
   return filled;
 }
 

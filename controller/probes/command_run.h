@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "base/descriptor.h"
 #include "controller/probes/deadline.h"
-#include "controller/probes/descriptor.h"
 
 namespace chokepoint::controller {
 

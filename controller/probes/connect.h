@@ -9,10 +9,10 @@
 #include <optional>
 #include <vector>
 
+#include "base/descriptor.h"
 #include "base/result.h"
 #include "controller/probes/address.h"
 #include "controller/probes/deadline.h"
-#include "controller/probes/descriptor.h"
 
 namespace chokepoint::controller {
 

@@ -1,4 +1,4 @@
-#include "cli/terminal/shell.h"
+#include "base/shell.h"
 
 #include <gtest/gtest.h>
 

@@ -6,7 +6,7 @@
 #include <set>
 #include <thread>
 
-#include "controller/pki/files.h"
+#include "controller/pki/folder_lock.h"
 #include "rpc/certificate.h"
 #include "tests/controller/pki/issued.h"
 

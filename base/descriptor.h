@@ -5,13 +5,13 @@
 
 #include <utility>
 
-namespace chokepoint::agents {
+namespace chokepoint {
 
 class Descriptor {
  public:
   Descriptor() = default;
   explicit Descriptor(int number) : number_(number) {}
-  Descriptor(Descriptor&& other) noexcept : number_(std::exchange(other.number_, -1)) {}
+  Descriptor(Descriptor&& other) noexcept : number_(other.release()) {}
   Descriptor& operator=(Descriptor&& other) noexcept {
     std::swap(number_, other.number_);
     return *this;
@@ -20,13 +20,13 @@ class Descriptor {
 
   int number() const { return number_; }
   bool is_open() const { return number_ >= 0; }
+  int release() { return std::exchange(number_, -1); }
   void reset() {
-    if (number_ >= 0) ::close(number_);
-    number_ = -1;
+    if (is_open()) ::close(release());
   }
 
  private:
   int number_ = -1;
 };
 
-}  // namespace chokepoint::agents
+}  // namespace chokepoint

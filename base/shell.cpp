@@ -1,8 +1,8 @@
-#include "cli/terminal/shell.h"
+#include "base/shell.h"
 
 #include <algorithm>
 
-namespace chokepoint::cli {
+namespace chokepoint {
 namespace {
 
 // What no POSIX shell gives a meaning to inside a word.
@@ -20,4 +20,4 @@ std::string shell_quoted(std::string_view word) {
   return quoted + "'";
 }
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint
