@@ -25,6 +25,7 @@
 #include "cli/terminal/complete.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/help.h"
+#include "cli/terminal/hidden_alias.h"
 #include "cli/terminal/signals.h"
 
 namespace chokepoint::cli {
@@ -87,6 +88,7 @@ void add_run(CLI::App& app, Request& request) {
                    "Seed for placements and failures (--seed)")
       ->type_name("SEED")
       ->check(CLI::NonNegativeNumber);
+  add_hidden_alias(*command, "--circumstances-of", "--fault-seed");
   add_faults(*command, arguments.faults);
   add_details(*command, request.is_detailed);
   command->add_flag("--at-random", arguments.at_random,
@@ -178,6 +180,9 @@ void add_search(CLI::App& app, Request& request) {
       ->add_option("--max-runs", arguments.max_runs,
                    "Maximum number of simulated runs (fewer for larger designs)")
       ->check(CLI::PositiveNumber);
+  add_hidden_alias(*command, "--most", "--max-failures");
+  add_hidden_alias(*command, "--let-pass", "--min-outage");
+  add_hidden_alias(*command, "--most-runs", "--max-runs");
 }
 
 void add_year(CLI::App& app, Request& request) {

@@ -87,11 +87,15 @@ def library(name):
                           "or install the Debian package")
 
 
-def simulate(scenario, variant=None, seed=1, **changes):
+def simulate(scenario=None, variant=None, seed=1, **changes):
     """Runs one design of a scenario: the path of a file, or its text. Changes name single values by their path:
 
     simulate(path, **{"faults.chillers-fail.at": "3min"})
     """
+    if scenario is None:
+        if "path" not in changes:
+            raise TypeError("simulate() needs a scenario")
+        scenario = changes.pop("path")  # the name of this argument in 0.1
     with tempfile.TemporaryDirectory() as folder:
         if "\n" in str(scenario):
             text, scenario = scenario, pathlib.Path(folder) / "scenario.yaml"

@@ -83,6 +83,7 @@ std::vector<Offer> flags_of(const CLI::App& command) {
   std::vector<Offer> flags;
   for (const CLI::App* app = &command; app != nullptr; app = app->get_parent()) {
     for (const CLI::Option* option : app->get_options()) {
+      if (option->get_group().empty()) continue;  // hidden
       for (const std::string& name : option->get_lnames()) {
         flags.push_back({.word = "--" + name, .about = first_line(option->get_description())});
       }

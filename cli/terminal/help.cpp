@@ -33,6 +33,7 @@ const CLI::App& reached(const CLI::App& app) {
 std::vector<std::string> known_flags(const CLI::App& app) {
   std::vector<std::string> flags;
   for (const CLI::Option* option : app.get_options()) {
+    if (option->get_group().empty()) continue;  // hidden
     for (const std::string& name : option->get_lnames()) flags.push_back("--" + name);
   }
   return flags;
