@@ -1,0 +1,147 @@
+"""Runs the linters on the given files or folders, or on the whole tree. Exits 1 if any has a finding."""
+
+import argparse
+import json
+import os
+import re
+import shlex
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Iterator, NamedTuple
+
+import exempt
+
+ROOT = Path(__file__).resolve().parents[2]
+NEVER_EXEMPT = {"dev", ".ci/run", "staging/kubernetes/play.sh"}
+LANGUAGES = {".cpp": "c++", ".h": "c++", ".py": "python", ".sh": "shell",
+             ".ts": "script", ".tsx": "script", ".js": "script", ".mjs": "script"}
+
+
+class Check(NamedTuple):
+    title: str
+    command: list[str]
+
+
+def language_of(path: str) -> str | None:
+    file = Path(path)
+    if file.is_symlink() or not file.is_file():
+        return None
+    if file.suffix:
+        return LANGUAGES.get(file.suffix)
+    with file.open("rb") as stream:
+        shebang = re.match(rb"#!.*\b(bash|sh|python3)\b", stream.readline(200))
+    if not shebang:
+        return None
+    return "python" if shebang[1] == b"python3" else "shell"
+
+
+def run(command: list[str]) -> subprocess.CompletedProcess[str]:
+    return subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+
+
+def prepare(*command: str) -> None:
+    result = run(list(command))
+    if result.returncode != 0:
+        sys.exit(f"{result.stdout}lint: '{' '.join(command)}' failed")
+
+
+def npm_program(folder: str, name: str) -> str:
+    installed = Path(folder, "node_modules/.package-lock.json")
+    if not installed.exists() or installed.stat().st_mtime < Path(folder, "package-lock.json").stat().st_mtime:
+        prepare("npm", "ci", "--prefix", folder, "--no-audit", "--no-fund")
+    return f"{folder}/node_modules/.bin/{name}"
+
+
+def merged_flags(commands: list[str]) -> list[str]:
+    """The include paths and macros of all targets, for files that no target compiles, such as headers."""
+    flags = {word.split("=")[0]: word for command in commands
+             for word in shlex.split(command.replace("-isystem ", "-isystem"))
+             if word.startswith(("-I", "-isystem", "-D", "-std="))}
+    return ["-xc++", "-Wno-pragma-once-outside-header", *flags.values()]
+
+
+def clang_tidy_checks(files: list[str], new_headers: list[str]) -> Iterator[Check]:
+    if not Path("build/lint/build.ninja").exists():
+        prepare("cmake", "--preset", "lint")
+    prepare("cmake", "--build", "--preset", "lint")
+    database = json.loads(Path("build/lint/compile_commands.json").read_text(encoding="utf-8"))
+    commands = {Path(entry["file"]).resolve(): entry["command"] for entry in database}
+    fallback = ["--", *merged_flags(list(commands.values()))]
+    header_filter = f"/({'|'.join(map(re.escape, new_headers))})$" if new_headers else "^$"
+    # A header is checked with a file that includes it, and by itself only if there is none.
+    included = {header for file in files if file.endswith(".cpp")
+                for header in re.findall(r'^#include "(.+?)"', Path(file).read_text(encoding="utf-8"), re.M)}
+    for file in files:
+        if file not in included:
+            flags = ["-p", "build/lint"] if ROOT / file in commands else fallback
+            yield Check(f"clang-tidy {file}", ["clang-tidy-19", "--quiet", "--warnings-as-errors=*",
+                                               f"--header-filter={header_filter}", file, *flags])
+
+
+def python_checks(files: list[str]) -> Iterator[Check]:
+    yield Check("flake8", [sys.executable, "-m", "flake8", "--config=tools/lint/python.ini", *files])
+    sources = [file for file in files if not file.startswith("tests/")]
+    # One run per folder, because scripts in different folders may have the same module name.
+    for folder in sorted({Path(file).parent for file in sources}):
+        yield Check(f"mypy {folder}", [sys.executable, "-m", "mypy", "--config-file=tools/lint/python.ini",
+                                       f"--cache-dir=build/mypy/{folder}",
+                                       *(file for file in sources if Path(file).parent == folder)])
+
+
+def checks(files: list[str], new_files: set[str]) -> Iterator[Check]:
+    def every(language: str) -> list[str]:
+        return [file for file in files if language_of(file) == language]
+
+    def new(language: str) -> list[str]:
+        return [file for file in every(language) if file in new_files]
+
+    if chosen := every("c++"):
+        yield Check("clang-format", ["clang-format", "--dry-run", "-Werror", *chosen])
+    if chosen := new("shell"):
+        yield Check("shellcheck", ["shellcheck", *chosen])
+    if chosen := new("python"):
+        yield from python_checks(chosen)
+    if chosen := new("script"):
+        yield Check("ESLint", [npm_program("tools/lint", "eslint"), "--config", "tools/lint/eslint.config.mjs",
+                               "--max-warnings=0", *chosen])
+    if any(file.endswith((".ts", ".tsx")) for file in files):
+        yield Check("tsc", [npm_program("pages", "tsc"), "--project", "pages"])
+    if chosen := new("c++"):
+        yield from clang_tidy_checks(chosen, sorted(file for file in new_files if file.endswith(".h")))
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="./dev lint", description=__doc__)
+    parser.add_argument("paths", nargs="*", metavar="FILE", type=lambda path: Path(path).resolve())
+    parser.add_argument("--update-exempt", action="store_true", help=f"follow moves and deletions in {exempt.LIST}")
+    options = parser.parse_args()
+    for path in options.paths:
+        if not path.exists() or not path.is_relative_to(ROOT):
+            parser.error(f"{path} is not a file or folder of this project")
+    os.chdir(ROOT)
+
+    sources = {file for file in exempt.git(ROOT, "ls-files", "-zco", "--exclude-standard") if language_of(file)}
+    listed = exempt.read_list(ROOT)
+    old = (listed | exempt.from_history(ROOT)) & (sources - NEVER_EXEMPT)
+    if options.update_exempt:
+        exempt.write_list(ROOT, old)
+        return 0
+    if old != listed:
+        print(f"note: {exempt.LIST} is out of date; run ./dev lint --update-exempt")
+
+    files = sorted(file for file in sources if any(map((ROOT / file).is_relative_to, options.paths or [ROOT])))
+    planned = list(checks(files, sources - old))
+    failures = 0
+    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        for check, result in zip(planned, pool.map(run, [check.command for check in planned])):
+            print(f"FAILED {check.title}\n{result.stdout}" if result.returncode else f"ok     {check.title}", flush=True)
+            failures += result.returncode != 0
+    print(f"{failures} of {len(planned)} checks failed. Of {len(files)} files, {len(old.intersection(files))} "
+          "are from version 0.2 and get only clang-format and tsc.")
+    return 1 if failures else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
