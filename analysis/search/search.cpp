@@ -13,6 +13,7 @@
 #include "scenarios/model/nearest.h"
 #include "scenarios/model/quantity.h"
 #include "sim/in_children.h"
+#include "sim/limits.h"
 #include "sim/run.h"
 
 namespace chokepoint::sim {
