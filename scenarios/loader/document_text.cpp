@@ -17,8 +17,12 @@ Position position(const Source& source, std::size_t offset, std::size_t length) 
           static_cast<std::uint32_t>(std::max<std::size_t>(length, 1))};
 }
 
-std::string_view rest_of_line(const Source& source, std::size_t offset) {
-  std::string_view rest = source.text().substr(std::min(offset, source.text().size()));
+// Only as much as a value of this size can take, with escapes and an anchor. Otherwise a file on
+// one line, as generators of JSON write it, would take quadratic time.
+std::string_view rest_of_line(const Source& source, std::size_t offset,
+                              std::size_t value_size = 0) {
+  const std::size_t window = 512 + 10 * value_size;
+  std::string_view rest = source.text().substr(std::min(offset, source.text().size()), window);
   rest = rest.substr(0, rest.find_first_of("\r\n"));
   return rest;
 }
@@ -106,7 +110,7 @@ constexpr std::array kTranslations = {
 }  // namespace
 
 Position position_of_scalar(const Source& source, std::size_t offset, const std::string& value) {
-  std::string_view rest = rest_of_line(source, offset);
+  std::string_view rest = rest_of_line(source, offset, value.size());
   while (!rest.empty() && (rest[0] == '&' || rest[0] == '!')) {
     const std::size_t blank = rest.find_first_of(" \t");
     const std::size_t next =
