@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "chokepoint/v1/values.pb.h"
 #include "scenarios/loader/patterns.h"
 #include "scenarios/loader/read_scalar.h"
 #include "scenarios/model/quantity.h"
@@ -31,11 +32,10 @@ std::string referent(const v1::FieldRule& rule) {
   return word_for(rule.refers_to());
 }
 
-// Without limits that are clear from the unit, or so far away that nobody reaches them.
+// Without limits that are clear from the unit.
 std::string limits_of(const v1::FieldRule& rule) {
-  constexpr double kFarAway = 1e5;
   const bool is_share = rule.unit() == v1::UNIT_RATIO && rule.max() == 1;
-  const bool is_open = !rule.has_max() || is_share || rule.max() >= kFarAway;
+  const bool is_open = !rule.has_max() || is_share;
   if (is_open && rule.min() == 0) return rule.above_min() ? "more than 0" : "";
   if (!is_open) return range_in_words(rule);
   v1::FieldRule open = rule;
@@ -105,6 +105,7 @@ std::string FieldWords::values_of(const FieldDescriptor* field) const {
   if (const Descriptor* settings = message_of(inner)) {
     words = in_words(settings);
     if (links_) words = fmt::format("[{}](#{})", words, with_dashes(words));
+    if (settings == v1::Count::descriptor()) words += ", " + limits_of(rule_of(settings->field(0)));
   }
   if (has_names(field)) return words + " by name";
   const bool is_list = field->is_repeated() || inner->is_repeated();

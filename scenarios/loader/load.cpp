@@ -18,6 +18,7 @@
 #include "scenarios/loader/types.h"
 #include "scenarios/loader/validation.h"
 #include "scenarios/model/nearest.h"
+#include "scenarios/model/work_limits.h"
 
 namespace chokepoint {
 namespace {
@@ -123,6 +124,7 @@ class ScenarioFile::Parts {
       return;
     }
     const NodePtr base = spelt_out(without(*root, "variants"), v1::Scenario::descriptor());
+    if (!check_variant_count(*root)) return;
     add_software(*base, software_);
     std::vector<std::pair<Problems::Scope, NodePtr>> designs;
     for (const Entry& variant : variants_of(*root)) {
@@ -140,6 +142,21 @@ class ScenarioFile::Parts {
       check(scope.variant, tree);
     }
     problems_.enter(std::nullopt);
+  }
+
+  // Each variant is merged, checked and kept as a whole scenario.
+  bool check_variant_count(const Node& root) {
+    const Entry* variants = root.find("variants");
+    const Entry* components = root.find("components");
+    if (variants == nullptr || components == nullptr) return true;
+    const auto count =
+        static_cast<double>(variants->value->entries.size() * components->value->entries.size());
+    if (count <= kMaxComponentsOfAllVariants) return true;
+    problems_.add(
+        {variants->at,
+         over_limit("all variants together have", count, "components", kMaxComponentsOfAllVariants),
+         "move variants to another file, or vary values in a sweep"});
+    return false;
   }
 
   std::vector<Entry> variants_of(const Node& root) {

@@ -3,6 +3,7 @@
 
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/validation.h"
+#include "scenarios/workload/workload.h"
 
 namespace chokepoint {
 namespace {
@@ -82,6 +83,10 @@ const v1::Component* Validation::component(const std::string& name) const {
 void validate(const Validation& v) {
   check_names(v);
   Walk(v).visit(v.scenario, Path());
+  if (!v.read.problems.empty()) return;
+  if (const std::optional<Excess> excess = find_excess(v.scenario)) {
+    v.read.refuse(Path{excess->path}, {}, {excess->message, excess->hint});
+  }
 }
 
 }  // namespace chokepoint

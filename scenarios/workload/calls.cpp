@@ -1,0 +1,240 @@
+// The work of one request: calls and retries multiply along each chain of needs.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "base/sorted.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/model/work_limits.h"
+#include "scenarios/workload/estimates.h"
+
+namespace chokepoint::workload {
+namespace {
+
+// Kahn's algorithm: needed components come first.
+std::vector<std::string> topological_order(const v1::Scenario& scenario) {
+  std::vector<std::string> order;
+  std::unordered_map<std::string, std::vector<std::string>> callers;
+  std::unordered_map<std::string, int> open_needs;
+  for (const std::string& name : sorted_names(scenario.components())) {
+    for (const std::string& needed : needed_by(scenario.components().at(name))) {
+      if (!scenario.components().contains(needed)) continue;  // a member
+      callers[needed].push_back(name);
+      ++open_needs[name];
+    }
+    if (open_needs[name] == 0) order.push_back(name);
+  }
+  for (std::size_t next = 0; next < order.size(); ++next) {
+    for (const std::string& caller : callers[order[next]]) {
+      if (--open_needs[caller] == 0) order.push_back(caller);
+    }
+  }
+  return order;
+}
+
+// Calls along the edge for each visit of its caller.
+double calls_per_visit(const Vertex& caller, const Edge& edge, const std::string& capability) {
+  if (edge.need == nullptr) return 1.0 / caller.spec->one_of_size();
+  for (const v1::OnlyFor& only : edge.need->only_for()) {
+    if (only.name() == capability) return only.has_calls() ? only.calls() : edge.need->calls();
+  }
+  return edge.need->only_for().empty() ? edge.need->calls() : 0;
+}
+
+// How often one request for the capability visits each vertex.
+std::vector<double> visits_of(const v1::Scenario& scenario, const NeedGraph& graph,
+                              const std::string& capability) {
+  std::vector<double> visits(graph.vertices.size(), 0);
+  for (const v1::Need& need : scenario.capabilities().at(capability).needs()) {
+    visits[graph.index.at(need.name())] = 1;
+  }
+  for (std::size_t i = visits.size(); i-- > 0;) {
+    const Vertex& caller = graph.vertices[i];
+    if (visits[i] <= 0 || caller.spec->hits() >= 1) continue;
+    for (const Edge& edge : caller.calls) {
+      const double calls = calls_per_visit(caller, edge, capability) * (1 - caller.spec->hits());
+      if (calls > 0) visits[edge.to] += visits[i] * calls;
+    }
+  }
+  return visits;
+}
+
+// Attempts of a call that always fails. A budget or a breaker stops the growth.
+double attempts_on_failure(const v1::Retry& retry) {
+  const double retries = retry.attempts();
+  return 1 + (retry.has_budget() ? std::min(retries, retry.budget()) : retries);
+}
+
+double attempts_on_failure(const v1::Component& caller, const v1::Need& need) {
+  if (need.has_breaker() || caller.has_breaker()) return 1;
+  return attempts_on_failure(need.has_retries() ? need.retries() : caller.retries());
+}
+
+// The cost of one visit of a vertex, with all that it calls.
+struct VisitCost {
+  double seconds = 0;  // without parallel calls and waiting
+  double calls = 0;
+  double instant_calls = 0;  // made in a row while no time passes
+  double attempts = 0;       // that reach a failed component, on the worst path
+};
+
+// `costs` has the vertices before the caller.
+VisitCost cost_of(const Vertex& caller, const std::string& capability,
+                  const std::vector<VisitCost>& costs) {
+  VisitCost cost{.seconds =
+                     caller.spec->one_of().empty() ? typical_seconds(caller.spec->takes()) : 0};
+  for (const Edge& edge : caller.calls) {
+    double calls = calls_per_visit(caller, edge, capability);
+    if (calls <= 0) continue;
+    const VisitCost& below = costs[edge.to];
+    const bool is_parallel = edge.need != nullptr && edge.need->parallel();
+    const double timeout =
+        edge.need == nullptr ? below.seconds : timeout_of(*caller.spec, *edge.need);
+    // A series of calls ends at its first timeout.
+    if (!is_parallel && below.seconds > timeout) calls = std::min(1.0, calls);
+    cost.calls += calls * (1 + below.calls);
+    if (!is_parallel)
+      cost.seconds += calls * (1 - caller.spec->hits()) * std::min(below.seconds, timeout);
+    if (below.seconds <= 0 && (!is_parallel || calls <= 1))
+      cost.instant_calls += calls * (1 + below.instant_calls);
+    if (edge.need == nullptr || edge.need->optional()) continue;
+    const double attempts = std::min(1.0, calls) * attempts_on_failure(*caller.spec, *edge.need);
+    cost.attempts = std::max(cost.attempts, attempts * below.attempts);
+  }
+  return cost;
+}
+
+std::optional<Excess> check_cost(const Vertex& vertex, const VisitCost& cost, double rate) {
+  // Above about this rate, requests travel in packets, and more of them cost no more.
+  constexpr double kPacketRate = 100;
+  const bool is_storm = cost.attempts > std::max(1.0, cost.calls);
+  const double calls = is_storm ? cost.attempts : cost.calls;
+  const char* unit = is_storm ? "calls by retries during a fault" : "calls";
+  const char* hint =
+      is_storm
+          ? "'retries' multiply along each chain of needs: lower them, or give them a 'budget'"
+          : "'calls' multiply along each chain of needs: lower them, or model a batch as one call";
+  const auto excess = [&](const char* when, double amount, const char* what, double limit,
+                          const char* next_step) {
+    return Excess{
+        {"components", vertex.name, "needs"},
+        over_limit(fmt::format("{}, '{}' causes", when, vertex.name), amount, what, limit),
+        next_step};
+  };
+  if (calls > kMaxCallsPerRequest)
+    return excess("for one request", calls, unit, kMaxCallsPerRequest, hint);
+  if (const double each_second = calls * std::min(rate, kPacketRate);
+      each_second > kMaxCallsPerSecond) {
+    return excess("each second", each_second, unit, kMaxCallsPerSecond, hint);
+  }
+  if (cost.instant_calls <= kMaxInstantCalls) return std::nullopt;
+  return excess("for one request", cost.instant_calls, "calls in a row that take no time",
+                kMaxInstantCalls, "lower 'calls', or give what it needs a 'takes' above 0s");
+}
+
+double peak_factor(const std::string& name, const v1::Users& users, const Schedule& schedule) {
+  double level = 1;
+  for (const v1::CurvePoint& point : users.demand().points())
+    level = std::max(level, point.level());
+  double surge = 1;
+  for (const ActiveFault& fault : schedule.faults) {
+    if (std::ranges::count(fault.spec->busy().of(), name) > 0)
+      surge = std::max(surge, fault.spec->by().value());
+  }
+  return level * surge;
+}
+
+struct CapabilityDemand {
+  Load load;
+  double retrying = 0;  // attempts of users per second while all of them fail
+};
+
+std::map<std::string, CapabilityDemand> demands_of(const v1::Scenario& scenario,
+                                                   const Schedule& schedule) {
+  std::map<std::string, CapabilityDemand> demands;
+  for (const auto& [name, capability] : scenario.capabilities()) demands[name] = {};
+  for (const std::string& name : sorted_names(scenario.users())) {
+    const v1::Users& users = scenario.users().at(name);
+    const double peak = peak_factor(name, users, schedule);
+    for (const v1::Use& use : users.uses()) {
+      const double rate = users.rate() * (use.has_share() ? use.share() : 1.0 / users.uses_size());
+      CapabilityDemand& demand = demands[use.name()];
+      demand.load.nominal += rate;
+      demand.load.peak += rate * peak;
+      demand.retrying += rate * attempts_on_failure(users.retries());
+    }
+  }
+  return demands;
+}
+
+}  // namespace
+
+NeedGraph::NeedGraph(const v1::Scenario& scenario) {
+  for (const std::string& name : topological_order(scenario)) {
+    const v1::Component& spec = scenario.components().at(name);
+    Vertex vertex{.name = name, .spec = &spec};
+    for (const std::string& needed : needed_by(spec)) {
+      const auto found = index.find(needed);
+      if (found != index.end())
+        vertex.depth = std::max(vertex.depth, 1 + vertices[found->second].depth);
+    }
+    for (const v1::Need& need : spec.needs()) {
+      const std::size_t to = index.at(need.name());
+      const bool is_called = vertices[to].spec->called() && !need.has_share() && !need.has_within();
+      if (is_called && !spec.has_queue()) vertex.calls.push_back({to, &need});
+    }
+    for (const v1::Choice& choice : spec.one_of()) {
+      vertex.calls.push_back({index.at(choice.name()), nullptr});
+    }
+    index[name] = vertices.size();
+    vertices.push_back(std::move(vertex));
+  }
+}
+
+std::vector<Load> offered_loads(const v1::Scenario& scenario, const NeedGraph& graph,
+                                const Schedule& schedule) {
+  std::vector<Load> loads(graph.vertices.size());
+  for (const auto& [capability, demand] : demands_of(scenario, schedule)) {
+    if (demand.load.nominal <= 0) continue;
+    const std::vector<double> visits = visits_of(scenario, graph, capability);
+    for (std::size_t i = 0; i < loads.size(); ++i) {
+      loads[i].nominal += demand.load.nominal * visits[i];
+      loads[i].peak += demand.load.peak * visits[i];
+    }
+  }
+  return loads;
+}
+
+std::optional<Excess> check_calls(const v1::Scenario& scenario, const NeedGraph& graph,
+                                  const Schedule& schedule) {
+  std::vector<bool> is_failed;
+  for (const Vertex& vertex : graph.vertices) {
+    is_failed.push_back(std::ranges::any_of(schedule.faults, [&](const ActiveFault& fault) {
+      const bool only_errors = fault.spec->share() >= 1 &&
+                               std::ranges::count(fault.spec->failing().of(), vertex.name) > 0;
+      return only_errors || share_lost(scenario, *fault.spec, vertex) >= 1;
+    }));
+  }
+  for (const auto& [capability, demand] : demands_of(scenario, schedule)) {
+    const double rate = demand.load.nominal;
+    const std::vector<double> visits = visits_of(scenario, graph, capability);
+    std::vector<VisitCost> costs(visits.size());
+    for (std::size_t i = 0; i < visits.size(); ++i) {
+      if (visits[i] <= 0) continue;
+      costs[i] = cost_of(graph.vertices[i], capability, costs);
+      if (is_failed[i]) costs[i].attempts = 1;  // it calls nothing
+      if (auto excess = check_cost(graph.vertices[i], costs[i], rate * std::min(1.0, visits[i])))
+        return excess;
+    }
+    if (rate <= 0) continue;
+    for (const v1::Need& need : scenario.capabilities().at(capability).needs()) {
+      const std::size_t entry = graph.index.at(need.name());
+      const VisitCost with_users{.attempts = costs[entry].attempts * demand.retrying / rate};
+      if (auto excess = check_cost(graph.vertices[entry], with_users, rate)) return excess;
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace chokepoint::workload

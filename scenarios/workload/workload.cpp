@@ -1,0 +1,35 @@
+#include "scenarios/workload/workload.h"
+
+#include "scenarios/model/work_limits.h"
+#include "scenarios/workload/estimates.h"
+
+namespace chokepoint {
+namespace workload {
+
+void Estimate::add(double amount, std::initializer_list<std::string_view> path) {
+  total_ += amount;
+  if (amount <= largest_) return;
+  largest_ = amount;
+  path_ = std::vector<std::string>(path.begin(), path.end());
+}
+
+std::optional<Excess> Estimate::above(double limit, std::string_view subject, std::string_view unit,
+                                      std::string_view hint) const {
+  if (total_ <= limit) return std::nullopt;
+  return Excess{path_, over_limit(subject, total_, unit, limit), std::string(hint)};
+}
+
+}  // namespace workload
+
+std::optional<Excess> find_excess(const v1::Scenario& scenario, bool at_random) {
+  const workload::NeedGraph graph(scenario);
+  const workload::Schedule schedule(scenario, at_random);
+  // Size comes first: it bounds the cost of the other checks.
+  for (const auto check : {workload::check_size, workload::check_time, workload::check_calls,
+                           workload::check_replicas}) {
+    if (std::optional<Excess> excess = check(scenario, graph, schedule)) return excess;
+  }
+  return std::nullopt;
+}
+
+}  // namespace chokepoint
