@@ -8,8 +8,11 @@
 
 #include "base/assert.h"
 #include "base/sorted.h"
+#include "scenarios/model/quantity.h"
+#include "scenarios/workload/workload.h"
 #include "sim/actors/fault.h"
 #include "sim/actors/team.h"
+#include "sim/child_status.h"
 #include "sim/in_children.h"
 #include "sim/results/expectations.h"
 #include "sim/results/measures.h"
@@ -78,8 +81,11 @@ class Run {
   v1::RunRecord go() {
     world_.kernel.spawn("start", [this] { start(); });
     v1::RunRecord record;
-    world_.kernel.run(
-        horizon_, [this] { return world_.settle(); }, [&] { record = finish(); });
+    const auto settle = [this] {
+      report_clock(world_.now(), scenario_.horizon());
+      return world_.settle();
+    };
+    world_.kernel.run(horizon_, settle, [&] { record = finish(); });
     return record;
   }
 
@@ -114,10 +120,9 @@ class Run {
   void sample_at(std::uint64_t number) {
     const double time = static_cast<double>(number) * step_;
     if (time >= horizon_) return;
-    world_.kernel.at(time, [this, number, time] {
+    world_.kernel.at(time, [this, number] {
       requests_.advance();
       sample();
-      if (options_.progress) options_.progress(time / horizon_);
       sample_at(number + 1);
     });
   }
@@ -222,6 +227,19 @@ class Run {
   std::unique_ptr<Tally> tally_;
 };
 
+Result<v1::RunRecord> parse_record(const Result<std::string>& bytes,
+                                   const std::function<Job()>& job) {
+  v1::RunRecord record;
+  if (bytes && record.ParseFromString(*bytes)) return record;
+  Error error = bytes ? Error{.code = Code::unavailable, .message = "left no readable record"}
+                      : bytes.error();
+  const Job failed = job();
+  error.message = fmt::format("the run of '{}' with seed {} {}", failed.scenario.scenario(),
+                              failed.options.seed, error.message);
+  if (error.hint.empty()) error.hint = "if no limit of this machine ended it, report it as a bug";
+  return error;
+}
+
 }  // namespace
 
 v1::RunRecord run(const v1::Scenario& scenario, const RunOptions& options) {
@@ -229,35 +247,59 @@ v1::RunRecord run(const v1::Scenario& scenario, const RunOptions& options) {
   CHOKEPOINT_ASSERT(!has_run, "one run per process: SimGrid's clock goes on in a second one");
   has_run = true;
   set_assert_context(options.seed);
+  // The loader has checked the file, but analyses add faults and horizons of their own.
+  if (const std::optional<Excess> excess = find_excess(scenario, options.at_random)) {
+    abort_run(fmt::format("is too large: {}: {}", fmt::join(excess->path, "."), excess->message),
+              excess->hint);
+  }
   // Actors still wait inside the run when the horizon comes, so it is never taken apart.
   static Run* the_run = new Run(scenario, options);
   return the_run->go();
 }
 
+Status check_results_fit(std::size_t bytes_each, std::size_t count) {
+  const double bytes = static_cast<double>(bytes_each) * static_cast<double>(count);
+  if (bytes <= kMaxMemoryBytes) return Ok{};
+  return Error{
+      .message = fmt::format("the results of {} runs need about {} of memory; the limit is {}",
+                             count, format_quantity(bytes, v1::UNIT_BYTES),
+                             format_quantity(kMaxMemoryBytes, v1::UNIT_BYTES)),
+      .hint = "use fewer seeds, runs or variants"};
+}
+
 std::vector<Result<v1::RunRecord>> run_forked(const std::vector<Job>& jobs, unsigned workers,
-                                              const std::function<void(std::size_t)>& progress) {
+                                              const OnProgress& progress) {
   std::vector<Result<v1::RunRecord>> records;
   const auto work = [&](std::size_t index) {
-    RunOptions options = jobs[index].options;
-    options.progress = nullptr;
-    return run(jobs[index].scenario, options).SerializeAsString();
+    return run(jobs[index].scenario, jobs[index].options).SerializeAsString();
   };
-  in_children(jobs.size(), workers, work, [&](std::size_t index, const Result<std::string>& bytes) {
-    if (progress) progress(index + 1);
-    v1::RunRecord record;
-    if (bytes && record.ParseFromString(*bytes)) {
-      records.push_back(std::move(record));
-      return true;
+  const auto keep = [&](std::size_t index, const Result<std::string>& bytes) {
+    if (const Status fits = check_results_fit(bytes ? bytes->size() : 0, jobs.size()); !fits) {
+      records.resize(jobs.size(), fits.error());
+      return false;
     }
-    records.push_back(
-        Error{.code = Code::unavailable,
-              .message = fmt::format("the run of '{}' with seed {} {}",
-                                     jobs[index].scenario.scenario(), jobs[index].options.seed,
-                                     bytes ? "left no readable record" : bytes.error().message),
-              .hint = "run this seed alone to see what it printed"});
+    records.push_back(parse_record(bytes, [&] { return jobs[index]; }));
     return true;
-  });
+  };
+  in_children(jobs.size(), workers, work, keep, progress);
   return records;
+}
+
+Status run_each(std::size_t count, unsigned workers, const std::function<Job(std::size_t)>& job_at,
+                const std::function<Status(std::size_t, v1::RunRecord)>& on_record,
+                const OnProgress& progress) {
+  const auto work = [&](std::size_t index) {
+    const Job job = job_at(index);
+    return run(job.scenario, job.options).SerializeAsString();
+  };
+  Status status = Ok{};
+  const auto pass_on = [&](std::size_t index, const Result<std::string>& bytes) {
+    Result<v1::RunRecord> record = parse_record(bytes, [&] { return job_at(index); });
+    status = record ? on_record(index, *std::move(record)) : Status(record.error());
+    return static_cast<bool>(status);
+  };
+  in_children(count, workers, work, pass_on, progress);
+  return status;
 }
 
 }  // namespace chokepoint::sim

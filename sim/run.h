@@ -10,6 +10,7 @@
 #include "base/result.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
+#include "sim/work_progress.h"
 
 namespace chokepoint::sim {
 
@@ -33,27 +34,34 @@ struct RunOptions {
   std::string variant = {};                 // only written into the record
   std::vector<std::string> overrides = {};  // only written into the record
   std::string digest = {};                  // only written into the record
-  // Called now and then with the simulated share of the horizon, 0..1. May be empty.
-  std::function<void(double)> progress = {};
 };
 
 // Runs to the horizon, or until all is well if there is none, and returns the record, verdicts
 // included. The scenario must come from the loader. Deterministic: equal scenario, seeds and
 // replication give equal bytes. A process can run one scenario only (SimGrid's engine is global): a
-// second call asserts. Use run_forked for more.
+// second call asserts. Use run_forked for more. A run that exceeds a limit ends the process
+// (abort_run).
 v1::RunRecord run(const v1::Scenario& scenario, const RunOptions& options);
 
 struct Job {
   v1::Scenario scenario;
-  RunOptions options;  // progress is ignored
+  RunOptions options;
 };
 
 // Runs every job in a process of its own, `workers` at a time, and returns the records in the order
 // of the jobs; the result does not depend on `workers`. A job whose process dies yields an error
-// (Code::unavailable) that names its seed and how it died; the others are not affected. `progress`
-// is told how many jobs are done.
-std::vector<Result<v1::RunRecord>> run_forked(
-    const std::vector<Job>& jobs, unsigned workers,
-    const std::function<void(std::size_t)>& progress = {});
+// (Code::unavailable) that names its seed and how it died; the others are not affected. If the
+// records would not fit into memory, all further jobs yield that error.
+std::vector<Result<v1::RunRecord>> run_forked(const std::vector<Job>& jobs, unsigned workers,
+                                              const OnProgress& progress = {});
+
+// Like run_forked, but holds only one job and one record at a time. Stops at the first error, of a
+// run or of `on_record`.
+Status run_each(std::size_t count, unsigned workers, const std::function<Job(std::size_t)>& job_at,
+                const std::function<Status(std::size_t, v1::RunRecord)>& on_record,
+                const OnProgress& progress = {});
+
+// An error if `count` results of this size exceed the memory limit.
+Status check_results_fit(std::size_t bytes_each, std::size_t count);
 
 }  // namespace chokepoint::sim

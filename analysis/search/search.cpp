@@ -12,6 +12,7 @@
 #include "base/sorted.h"
 #include "scenarios/model/nearest.h"
 #include "scenarios/model/quantity.h"
+#include "scenarios/model/work_limits.h"
 #include "sim/in_children.h"
 #include "sim/limits.h"
 #include "sim/run.h"
@@ -106,6 +107,12 @@ class FailureSearch {
                    .message = fmt::format("'{}' is not a possible failure", name),
                    .hint = hint_for_unknown(name, all, "there are")};
     }
+    const auto failures = static_cast<double>(candidates_.size());
+    if (options_.max_failures > 1 && failures > kMaxPairedFailures) {
+      return Error{.message = over_limit("the search would pair", failures, "possible failures",
+                                         kMaxPairedFailures),
+                   .hint = "use --max-failures 1"};
+    }
     for (const std::string& name : options_.capabilities.empty() ? known : options_.capabilities) {
       if (!scenario_.capabilities().contains(name)) {
         return Error{.code = Code::not_found,
@@ -113,8 +120,10 @@ class FailureSearch {
                      .hint = hint_for_unknown(name, known, "there are")};
       }
       Structure structure(scenario_, name, candidates_);
-      std::vector<Indices> cuts = structure.minimal_cuts(options_.max_failures);
-      capabilities_.emplace(name, Searched{std::move(structure), std::move(cuts)});
+      Result<std::vector<Indices>> cuts =
+          structure.minimal_cuts(options_.max_failures, options_.progress);
+      if (!cuts) return cuts.error();
+      capabilities_.emplace(name, Searched{std::move(structure), *std::move(cuts)});
     }
     return Ok{};
   }
@@ -130,6 +139,10 @@ class FailureSearch {
                    .hint = "correct the scenario, or ignore longer outages"};
     }
     return Ok{};
+  }
+
+  void report_progress(std::size_t done, std::size_t total, std::string_view unit) const {
+    if (options_.progress) options_.progress({.done = done, .total = total, .unit = unit});
   }
 
   bool is_fault(std::size_t candidate) const { return candidates_[candidate].kind() == "fault"; }
@@ -173,6 +186,7 @@ class FailureSearch {
     std::vector<Indices> sets;
     if (options_.max_failures < 2) return sets;
     for (std::size_t one = 0; one < candidates_.size(); ++one) {
+      report_progress(one, candidates_.size(), "failures paired");
       for (std::size_t other = one + 1; other < candidates_.size(); ++other) {
         const bool is_part = candidates_[other].name().starts_with(candidates_[one].name() + "/") &&
                              candidates_[one].kind() == "place";
@@ -195,6 +209,7 @@ class FailureSearch {
   void leave_out_too_many(std::vector<Indices>& sets) {
     const std::uint64_t left = (max_runs_ - std::min(max_runs_, report_.runs())) / options_.seeds;
     for (std::size_t i = left; i < sets.size(); ++i) {
+      report_progress(i - left, sets.size() - left, "sets");
       if (!is_expected(sets[i])) report_.set_sets_left_out(report_.sets_left_out() + 1);
     }
     if (sets.size() > left) sets.resize(left);
@@ -212,14 +227,15 @@ class FailureSearch {
     };
     std::optional<Error> broken;
     std::map<std::string, v1::CutSet> cuts;  // by capability, of one set
-    in_children(count, options_.workers, work, [&](std::size_t index, Result<std::string> bytes) {
+    const auto collect = [&](std::size_t index, Result<std::string> bytes) {
       const Indices& set = sets[index / options_.seeds];
       v1::SearchRun found;
       if (!bytes || !found.ParseFromString(*bytes)) {
         broken = Error{.code = Code::unavailable,
                        .message = fmt::format("a run of {} with seed {} {}", text_of(set),
                                               options_.seed + index % options_.seeds,
-                                              bytes ? "left no result" : bytes.error().message)};
+                                              bytes ? "left no result" : bytes.error().message),
+                       .hint = bytes ? "" : bytes.error().hint};
         return false;
       }
       for (const v1::SearchOutage& outage : found.outages()) add(outage, cuts);
@@ -228,9 +244,9 @@ class FailureSearch {
         cuts.clear();
       }
       report_.set_runs(before + index + 1);
-      if (options_.progress) options_.progress(report_.runs(), before + count);
       return true;
-    });
+    };
+    in_children(count, options_.workers, work, collect, options_.progress);
     if (broken) return *broken;
     return Ok{};
   }

@@ -3,13 +3,13 @@
 // them; simulations add what comes of load, of the time until something takes over, and of defects.
 
 #include <cstdint>
-#include <functional>
 #include <string>
 #include <vector>
 
 #include "base/result.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "chokepoint/v1/search.pb.h"
+#include "sim/work_progress.h"
 
 namespace chokepoint::sim {
 
@@ -22,8 +22,7 @@ struct SearchOptions {
   std::uint32_t seeds = 1;     // runs of each set
   std::uint64_t max_runs = 0;  // 0: fewer for larger designs
   unsigned workers = 1;
-  // Runs done, and planned as far as is known. May be empty.
-  std::function<void(std::uint64_t, std::uint64_t)> progress = {};
+  OnProgress progress = {};
 };
 
 // A set takes a capability down when the longest outage in one of its runs is longer than

@@ -1,5 +1,7 @@
 #include "analysis/search/structure.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <iterator>
 #include <map>
@@ -7,6 +9,7 @@
 
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
+#include "scenarios/model/work_limits.h"
 #include "sim/components/features/standby.h"
 #include "sim/components/order.h"
 #include "sim/limits.h"
@@ -135,13 +138,31 @@ Indices Structure::enough(Failed failed) const {
 
 // Whatever else takes it down as well must hit one of those that are enough, so no others are
 // tried.
-std::vector<Indices> Structure::minimal_cuts(std::size_t most) const {
+Result<std::vector<Indices>> Structure::minimal_cuts(std::size_t most,
+                                                     const OnProgress& progress) const {
+  const auto steps_per_set =
+      static_cast<double>(nodes_.size()) * static_cast<double>(std::ranges::count(touching_, true));
   std::vector<Indices> cuts;
   std::set<Indices> harmless = {{}};  // of the size before
   for (std::size_t size = 1; size <= most; ++size) {
     std::set<Indices> tried;
     std::set<Indices> next;
+    const std::string subject = fmt::format("a search for sets of {} needs", size);
+    const std::string hint =
+        size > 1
+            ? fmt::format("use --max-failures {}, or exclude failures with --without", size - 1)
+            : "exclude failures with --without";
+    const double steps = static_cast<double>(harmless.size()) * steps_per_set;
+    if (steps > kMaxSearchSteps) {
+      return Error{.message = over_limit(subject, steps, "steps", kMaxSearchSteps), .hint = hint};
+    }
+    std::size_t examined = 0;
     for (const Indices& set : harmless) {
+      if (const auto sets = static_cast<double>(tried.size()); sets > kMaxSearchSets) {
+        return Error{.message = over_limit(subject + " at least", sets, "sets", kMaxSearchSets),
+                     .hint = hint};
+      }
+      if (progress) progress({.done = examined++, .total = harmless.size(), .unit = "sets"});
       Failed failed(touching_.size());
       for (const std::size_t candidate : set) failed[candidate] = true;
       for (const std::size_t candidate : enough(failed)) {

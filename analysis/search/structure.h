@@ -7,8 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "chokepoint/v1/search.pb.h"
+#include "sim/work_progress.h"
 
 namespace chokepoint::sim {
 
@@ -27,7 +29,9 @@ class Structure {
   bool is_touched_by(std::size_t candidate) const { return touching_[candidate]; }
 
   // All minimal sets of at most so many candidates that take it down.
-  std::vector<Indices> minimal_cuts(std::size_t most) const;
+  // An error if there are too many sets to examine.
+  Result<std::vector<Indices>> minimal_cuts(std::size_t most,
+                                            const OnProgress& progress = {}) const;
 
  private:
   // Share of the requests that succeed: by its own work, and as callers see it, who may go past it.

@@ -117,16 +117,16 @@ v1::SweepShard run_shard(const v1::Sweep& sweep, const std::string& digest, Scen
   result.set_version(options.version);
   result.set_shard(static_cast<std::uint32_t>(shard));
   Columns columns(result);
-  in_children(count, options.workers, work, [&](std::size_t index, Result<std::string> bytes) {
+  const auto collect = [&](std::size_t index, Result<std::string> bytes) {
     v1::SweepShard alone;
     if (!bytes || !alone.ParseFromString(*bytes) || alone.runs_size() != 1) {
       alone = new_run(index);
       alone.mutable_runs(0)->set_error(bytes ? "left no readable result" : bytes.error().message);
     }
     columns.add(alone);
-    if (options.progress) options.progress(index + 1);
     return true;
-  });
+  };
+  in_children(count, options.workers, work, collect, options.progress);
   return result;
 }
 

@@ -3,11 +3,11 @@
 // whatever machine does it and with how many workers.
 
 #include <cstdint>
-#include <functional>
 #include <string>
 
 #include "chokepoint/v1/sweep.pb.h"
 #include "scenarios/loader/load.h"
+#include "sim/work_progress.h"
 
 namespace chokepoint::sim {
 
@@ -18,8 +18,8 @@ double drawn_share(std::uint64_t seed, const std::string& name);
 struct ShardOptions {
   unsigned workers = 1;
   std::string version = {};
-  // After each run, with how many of the shard are done. May be empty.
-  std::function<void(std::uint64_t)> progress = {};
+  // Counts the runs of this shard.
+  OnProgress progress = {};
 };
 
 // `sweep` and `digest` come from load_sweep, `file` holds its scenario; `shard` is below

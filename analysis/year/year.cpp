@@ -12,6 +12,7 @@
 #include "analysis/year/windows.h"
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
+#include "scenarios/model/work_limits.h"
 #include "sim/random/stream.h"
 #include "sim/results/objectives.h"
 #include "sim/run.h"
@@ -130,6 +131,11 @@ class Year {
                        "add one, for example 'payment-down: {every: 60d, for: 45min, down: "
                        "payment}'"};
     }
+    if (const auto faults = static_cast<double>(sets_.size()); faults > kMaxYearFaults) {
+      return Error{
+          .message = over_limit("the year has", faults, "faults with 'every'", kMaxYearFaults),
+          .hint = "merge faults that have the same effect"};
+    }
     if (Status done = simulate(sets_); !done) return done.error();
     const std::vector<FaultSet> pairs = pairs_that_meet();
     if (Status done = simulate(pairs); !done) return done.error();
@@ -188,29 +194,32 @@ class Year {
   }
 
   Status simulate(const std::vector<FaultSet>& sets) {
-    std::vector<Job> jobs;
+    const std::size_t runs_each =
+        !sets.empty() && sets.front().size() == 1 ? dates_.size() : options_.seeds;
+    if (const auto runs = static_cast<double>(sets.size() * runs_each); runs > kMaxYearRuns) {
+      return Error{.message = over_limit("the year needs", runs, "runs", kMaxYearRuns),
+                   .hint = "lower --seeds, or merge faults that have the same effect"};
+    }
     std::vector<std::pair<FaultSet, std::size_t>> turns;
     for (const auto& set : sets) {
-      const v1::Scenario scenario = with_only(scenario_, set);
       // Pairs matter less: fewer dates will do, spread as evenly.
       const std::size_t step = set.size() == 1 ? 1 : dates_.size() / options_.seeds;
       for (std::size_t turn = step / 2; turn < dates_.size(); turn += step) {
         turns.emplace_back(set, turn);
-        jobs.push_back({.scenario = scenario,
-                        .options = {.seed = options_.first_seed + turn % options_.seeds,
-                                    .demand_from = dates_[turn].at}});
       }
     }
-    const auto records = run_forked(jobs, options_.workers, [&](std::size_t done) {
-      if (options_.progress) options_.progress(runs_ + done, runs_ + jobs.size());
-    });
-    runs_ += jobs.size();
-    for (std::size_t index = 0; index < records.size(); ++index) {
-      if (!records[index]) return records[index].error();
+    const auto job_at = [&](std::size_t index) {
       const auto& [set, turn] = turns[index];
-      outcomes_[set][turn] = outcome_of(*records[index], set);
-    }
-    return Ok{};
+      return Job{.scenario = with_only(scenario_, set),
+                 .options = {.seed = options_.first_seed + turn % options_.seeds,
+                             .demand_from = dates_[turn].at}};
+    };
+    const auto keep = [&](std::size_t index, const v1::RunRecord& record) -> Status {
+      const auto& [set, turn] = turns[index];
+      outcomes_[set][turn] = outcome_of(record, set);
+      return Ok{};
+    };
+    return run_each(turns.size(), options_.workers, job_at, keep, options_.progress);
   }
 
   Outcome outcome_of(const v1::RunRecord& record, const FaultSet& set) const {
@@ -425,7 +434,6 @@ class Year {
   Demand demand_;
   std::vector<Date> dates_;
   std::map<FaultSet, std::map<std::size_t, Outcome>> outcomes_;  // by date
-  std::size_t runs_ = 0;
 };
 
 }  // namespace

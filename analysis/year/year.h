@@ -6,11 +6,11 @@
 // Pairs that could add less than 1 % all together are left out.
 
 #include <cstdint>
-#include <functional>
 
 #include "base/result.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "chokepoint/v1/year.pb.h"
+#include "sim/work_progress.h"
 
 namespace chokepoint::sim {
 
@@ -18,8 +18,7 @@ struct YearOptions {
   std::uint64_t first_seed = 1;
   std::uint32_t seeds = 5;
   unsigned workers = 1;
-  // Runs done, and planned as far as is known. May be empty.
-  std::function<void(std::uint64_t, std::uint64_t)> progress = {};
+  OnProgress progress = {};
 };
 
 // Of one design. An error if no fault says how often it happens, or a run dies.

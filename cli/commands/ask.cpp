@@ -35,7 +35,8 @@ double failed_share(const v1::RunRecord& record) {
 
 }  // namespace
 
-std::string ask(const ScenarioSource& source, const std::vector<import::Question>& questions) {
+std::string ask(const ScenarioSource& source, const std::vector<import::Question>& questions,
+                const sim::OnProgress& progress) {
   if (source.load({}).scenario.components_size() > kMostComponents) return {};
   std::vector<sim::Job> jobs;
   std::vector<const import::Question*> asked;
@@ -49,7 +50,8 @@ std::string ask(const ScenarioSource& source, const std::vector<import::Question
     jobs.push_back({.scenario = std::move(after.scenario), .options = {}});
     asked.push_back(&question);
   }
-  const auto records = sim::run_forked(jobs, std::max(1U, std::thread::hardware_concurrency()));
+  const auto records =
+      sim::run_forked(jobs, std::max(1U, std::thread::hardware_concurrency()), progress);
   std::vector<Weighed> weighed;
   for (std::size_t i = 0; i < asked.size(); ++i) {
     const auto& before = records[2 * i];

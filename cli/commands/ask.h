@@ -6,11 +6,13 @@
 
 #include "cli/files/scenario_source.h"
 #include "import/questions.h"
+#include "sim/work_progress.h"
 
 namespace chokepoint::cli {
 
 // At most five, as text: the most important one about each thing first, then the second ones.
 // Simulates a short time with and without each answer; empty when no answer would change anything.
-std::string ask(const ScenarioSource& source, const std::vector<import::Question>& questions);
+std::string ask(const ScenarioSource& source, const std::vector<import::Question>& questions,
+                const sim::OnProgress& progress = {});
 
 }  // namespace chokepoint::cli

@@ -11,7 +11,7 @@
 #include "cli/render/calibration.h"
 #include "cli/render/json.h"
 #include "cli/terminal/fail.h"
-#include "cli/terminal/tries.h"
+#include "cli/terminal/progress.h"
 #include "gameday/calibrate/calibrate.h"
 #include "gameday/calibrate/new_design.h"
 #include "scenarios/loader/load.h"
@@ -44,7 +44,7 @@ Design design_of(const v1::RunRecord& record) {
 class Calibration {
  public:
   Calibration(const CalibrateArguments& arguments, const Io& io)
-      : arguments_(arguments), io_(io), tries_(io.err) {}
+      : arguments_(arguments), io_(io), progress_(io.err) {}
 
   Exit go() {
     if (const Exit read = read_all_files(); read != Exit::met) return read;
@@ -52,12 +52,15 @@ class Calibration {
     calibrating_.simulate = [this](const std::vector<std::string>& changes) {
       return simulate({designs_.begin(), designs_.begin() + recorded_}, changes);
     };
-    calibrating_.progress = [this](std::size_t count, double best) { tries_->show(count, best); };
+    calibrating_.progress = [this](std::size_t count, double best) {
+      progress_.set_label(fmt::format("{} sets tried, best score {:.3f}", count, best));
+    };
     Result<Calibrated> calibrated = controller::calibrate(calibrating_);
-    tries_.reset();
+    progress_.clear();
     if (!calibrated) return fail(io_, calibrated.error());
     complete(*calibrated);
     const auto runs = simulate({designs_[target_]}, calibrated->changes);
+    progress_.clear();
     if (!runs) return fail(io_, runs.error());
     if (!*runs) {
       return fail(io_, load(designs_[target_], calibrated->changes).errors);
@@ -198,7 +201,7 @@ class Calibration {
     std::vector<Runs> all(designs.size());
     std::size_t number = 0;
     const unsigned workers = std::max(1U, std::thread::hardware_concurrency());
-    for (Result<v1::RunRecord>& record : sim::run_forked(jobs, workers)) {
+    for (Result<v1::RunRecord>& record : sim::run_forked(jobs, workers, progress_.callback())) {
       if (!record) return record.error();
       all[number++ / arguments_.seeds].push_back(*std::move(record));
     }
@@ -252,7 +255,7 @@ class Calibration {
 
   const CalibrateArguments& arguments_;
   const Io& io_;
-  std::optional<Tries> tries_;
+  Progress progress_;
   std::optional<AtomicFile> file_;  // for the scenario with the new variant
   std::string text_;                // of the scenario
   std::string scenario_;            // its name

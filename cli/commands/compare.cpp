@@ -12,6 +12,7 @@
 #include "cli/render/json.h"
 #include "cli/render/observed.h"
 #include "cli/terminal/fail.h"
+#include "cli/terminal/progress.h"
 #include "scenarios/loader/digest.h"
 #include "sim/run.h"
 
@@ -28,10 +29,10 @@ sim::Job job_of(std::uint64_t seed, const Selection& selection, LoadResult loade
                       .digest = std::move(loaded.digest)}};
 }
 
-Finding<Records> simulate(const std::vector<sim::Job>& jobs) {
+Finding<Records> simulate(const std::vector<sim::Job>& jobs, Progress& progress) {
   Records records;
   const unsigned workers = std::max(1U, std::thread::hardware_concurrency());
-  for (Result<v1::RunRecord>& result : sim::run_forked(jobs, workers)) {
+  for (Result<v1::RunRecord>& result : sim::run_forked(jobs, workers, progress.callback())) {
     if (!result) return result.error();
     records.push_back(*std::move(result));
   }
@@ -100,7 +101,8 @@ Exit compare_game_day(const CompareArguments& arguments, const Io& io) {
 
 }  // namespace
 
-Finding<Records> simulate_designs(const ScenarioSource& source, const CompareArguments& arguments) {
+Finding<Records> simulate_designs(const ScenarioSource& source, const CompareArguments& arguments,
+                                  const Io& io) {
   std::vector<sim::Job> jobs;
   std::vector<RunArguments> commands;  // that repeat them
   for (const std::string& variant : source.variants_or_all(arguments.variants)) {
@@ -116,12 +118,14 @@ Finding<Records> simulate_designs(const ScenarioSource& source, const CompareArg
     jobs.push_back(job_of(arguments.seed, selection, std::move(loaded)));
   }
 
-  Finding<Records> records = simulate(jobs);
+  Progress progress(io.err, "designs");
+  Finding<Records> records = simulate(jobs, progress);
   if (!records) return records;
   const std::vector<std::size_t> shorter = lengthen(jobs, records.value);
   std::vector<sim::Job> again;
   for (const std::size_t index : shorter) again.push_back(jobs[index]);
-  Finding<Records> longer = simulate(again);
+  progress.set_label("designs, to equal length");
+  Finding<Records> longer = simulate(again, progress);
   if (!longer) return longer;
   for (std::size_t i = 0; i < shorter.size(); ++i) {
     records.value[shorter[i]] = std::move(longer.value[i]);
@@ -142,7 +146,7 @@ Finding<Records> simulate_designs(const ScenarioSource& source, const CompareArg
 
 Exit compare(const CompareArguments& arguments, const Io& io) {
   if (!arguments.game_day.empty()) return compare_game_day(arguments, io);
-  const Finding<Records> runs = simulate_designs(ScenarioSource(arguments.file, io), arguments);
+  const Finding<Records> runs = simulate_designs(ScenarioSource(arguments.file, io), arguments, io);
   if (!runs) return fail(io, runs);
   if (Status printed = print(io.out, shown(runs.value, arguments.output, io)); !printed) {
     return fail(io, printed.error());

@@ -27,7 +27,8 @@ struct CompareArguments {
 
 // The runs of all designs, in their order. Those without a horizon are as long as the longest run.
 Finding<std::vector<v1::RunRecord>> simulate_designs(const ScenarioSource& source,
-                                                     const CompareArguments& arguments);
+                                                     const CompareArguments& arguments,
+                                                     const Io& io);
 
 // Exit::met when every design meets its expectations, else Exit::missed; as fail() says when a
 // design could not be loaded or its run died. With a game day: Exit::met when every measure that

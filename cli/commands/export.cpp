@@ -7,6 +7,7 @@
 #include "base/sorted.h"
 #include "cli/files/scenario_source.h"
 #include "cli/terminal/fail.h"
+#include "cli/terminal/progress.h"
 #include "scenarios/loader/text_file.h"
 #include "sim/run.h"
 
@@ -52,7 +53,8 @@ Exit export_faults(const ExportArguments& arguments, const Io& io) {
 
   const sim::Job job{.scenario = loaded.scenario,
                      .options = {.seed = arguments.seed, .variant = selection.variant}};
-  const Result<v1::RunRecord> record = sim::run_forked({job}, 1).front();
+  const Result<v1::RunRecord> record =
+      sim::run_forked({job}, 1, Progress(io.err).callback()).front();
   if (!record) return fail(io, record.error());
   if (record->injections().empty()) return fail(io, nothing_happens(loaded.scenario));
   const Result<controller::Exported> exported =

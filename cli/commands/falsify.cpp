@@ -9,6 +9,7 @@
 #include "base/sorted.h"
 #include "cli/render/table.h"
 #include "cli/terminal/fail.h"
+#include "cli/terminal/progress.h"
 #include "sim/run.h"
 
 namespace chokepoint::cli {
@@ -50,7 +51,7 @@ Exit falsify(const ScenarioSource& source, const Io& io) {
   }
 
   const unsigned workers = std::max(1U, std::thread::hardware_concurrency());
-  const auto records = sim::run_forked(jobs, workers);
+  const auto records = sim::run_forked(jobs, workers, Progress(io.err).callback());
   for (const auto& record : records) {
     if (!record) return fail(io, record.error());
   }

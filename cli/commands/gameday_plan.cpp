@@ -13,6 +13,7 @@
 #include "cli/render/gameday_plan.h"
 #include "cli/render/json.h"
 #include "cli/terminal/fail.h"
+#include "cli/terminal/progress.h"
 #include "gameday/plan/make_plan.h"
 #include "scenarios/loader/load_deployment.h"
 #include "sim/run.h"
@@ -23,8 +24,8 @@ namespace {
 namespace fs = std::filesystem;
 
 Result<std::vector<v1::RunRecord>> predictions(const GameDayPlanArguments& arguments,
-                                               const Selection& selection,
-                                               const LoadResult& loaded) {
+                                               const Selection& selection, const LoadResult& loaded,
+                                               const Io& io) {
   std::vector<sim::Job> jobs;
   for (std::uint32_t i = 0; i < arguments.seeds; ++i) {
     jobs.push_back({.scenario = loaded.scenario,
@@ -36,7 +37,8 @@ Result<std::vector<v1::RunRecord>> predictions(const GameDayPlanArguments& argum
   }
   std::vector<v1::RunRecord> records;
   const unsigned workers = std::max(1U, std::thread::hardware_concurrency());
-  for (Result<v1::RunRecord>& record : sim::run_forked(jobs, workers)) {
+  for (Result<v1::RunRecord>& record :
+       sim::run_forked(jobs, workers, Progress(io.err).callback())) {
     if (!record) return record.error();
     records.push_back(*std::move(record));
   }
@@ -77,7 +79,7 @@ Exit gameday_plan(const GameDayPlanArguments& arguments, const Io& io) {
   const LoadedDeployment bound = load_deployment(arguments.deployment, loaded.scenario);
   if (!bound.errors.empty()) return fail(io, bound.errors);
 
-  const Result<std::vector<v1::RunRecord>> records = predictions(arguments, selection, loaded);
+  const Result<std::vector<v1::RunRecord>> records = predictions(arguments, selection, loaded, io);
   if (!records) return fail(io, records.error());
   v1::GameDayPlan plan = controller::make_plan({.scenario = loaded.scenario,
                                                 .predictions = *records,

@@ -12,8 +12,10 @@
 
 #include "base/atomic_file.h"
 #include "cli/commands/ask.h"
+#include "cli/files/progress_file.h"
 #include "cli/files/scenario_source.h"
 #include "cli/terminal/fail.h"
+#include "cli/terminal/progress.h"
 #include "import/draft.h"
 #include "import/import.h"
 
@@ -25,6 +27,7 @@ namespace fs = std::filesystem;
 constexpr std::size_t kMostNames = 8;  // in a list
 
 Result<import::Facts> read_all_facts(const std::vector<std::string>& files, const Io& io) {
+  Progress progress(io.err, "reading");
   std::vector<std::unique_ptr<std::istream>> streams;
   std::vector<import::Input> inputs;
   for (const std::string& file : files) {
@@ -33,7 +36,7 @@ Result<import::Facts> read_all_facts(const std::vector<std::string>& files, cons
       if (!text) return text.error();
       streams.push_back(std::make_unique<std::istringstream>(*std::move(text)));
     } else {
-      streams.push_back(std::make_unique<std::ifstream>(file, std::ios::binary));
+      streams.push_back(std::make_unique<ProgressFile>(file, progress.callback()));
       if (!*streams.back() || fs::is_directory(file)) {
         return Error{.code = Code::not_found,
                      .message = fmt::format("cannot read '{}'", file),
@@ -112,7 +115,8 @@ Exit import_system(const ImportArguments& arguments, const Io& io) {
   if (!written) return fail(io, written.error());
   std::string text = summary(draft);
   if (*earlier) text += changes(updated);
-  text += ask(source, import::questions_of(*facts));
+  text +=
+      ask(source, import::questions_of(*facts), Progress(io.err, "ranking questions").callback());
   if (!is_printed)
     text += fmt::format("next: chokepoint search {0}, chokepoint run {0}\n", arguments.out);
   (void)print(is_printed ? io.err : io.out, text);

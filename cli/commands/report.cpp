@@ -1,6 +1,7 @@
 #include "cli/commands/report.h"
 
 #include <fmt/format.h>
+#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -62,13 +63,14 @@ Exit simulate(const std::string& file, const ReportArguments& arguments, v1::Rep
   }
   const auto runs = simulate_designs(
       source,
-      {.file = file, .variants = arguments.variants, .faults = faults, .seed = arguments.seed});
+      {.file = file, .variants = arguments.variants, .faults = faults, .seed = arguments.seed}, io);
   if (!runs) return fail(io, runs);
   for (const v1::RunRecord& run : runs.value) *report.add_runs() = run;
   if (loaded.scenario.capabilities().empty()) return Exit::met;
   const auto found = search_designs(
       source, {.variants = {runs.value.front().variant()}, .seed = arguments.seed}, io);
   // Without a healthy start there is nothing to search, and the rest is worth a page.
+  if (!found) spdlog::warn("the page has no search: {}", found.errors.front().message);
   for (const v1::SearchReport& search : found.value) *report.add_searches() = search;
   return Exit::met;
 }

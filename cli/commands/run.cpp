@@ -17,25 +17,10 @@
 #include "cli/render/timeline.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/progress.h"
-#include "cli/terminal/signals.h"
 #include "sim/run.h"
 
 namespace chokepoint::cli {
 namespace {
-
-// When the simulator's engine starts, it takes SIGINT for itself. Interruptions wait until it runs,
-// and are ours from then on.
-class SignalsTakenBack {
- public:
-  void take_back() {
-    if (!held_) return;
-    handle_signals();
-    held_.reset();
-  }
-
- private:
-  std::optional<InterruptsHeld> held_{std::in_place};
-};
 
 sim::RunOptions options_of(const RunArguments& arguments, const Selection& selection,
                            const std::string& digest) {
@@ -52,18 +37,6 @@ void complete(v1::RunRecord& record, const RunArguments& arguments, const v1::Sc
   record.set_version(CHOKEPOINT_VERSION);
   record.set_reproduce(reproduce_command(arguments));
   *record.mutable_design() = design;
-}
-
-v1::RunRecord simulate(const v1::Scenario& scenario, sim::RunOptions options, const Io& io) {
-  Progress progress(io.err, scenario.horizon());
-  SignalsTakenBack signals;
-  options.progress = [&](double share) {
-    signals.take_back();
-    if (scenario.has_horizon()) progress.show(share);
-  };
-  v1::RunRecord record = sim::run(scenario, options);
-  signals.take_back();
-  return record;
 }
 
 Status write_files(RunFolder& folder, const v1::RunRecord& record, const std::string& path) {
@@ -101,19 +74,25 @@ void hint_at_faults(const v1::Scenario& scenario, const RunArguments& arguments)
 
 Exit run_seeds(const LoadResult& loaded, const RunArguments& arguments,
                const sim::RunOptions& options, const Io& io) {
-  std::vector<sim::Job> jobs(arguments.seeds, {.scenario = loaded.scenario, .options = options});
-  for (std::uint32_t i = 0; i < arguments.seeds; ++i) jobs[i].options.seed = arguments.seed + i;
+  const auto job_at = [&](std::size_t index) {
+    sim::Job job{.scenario = loaded.scenario, .options = options};
+    job.options.seed += index;
+    return job;
+  };
   std::vector<v1::RunRecord> records;
   Exit worst = Exit::met;
   const unsigned workers = std::max(1U, std::thread::hardware_concurrency());
-  for (Result<v1::RunRecord>& record : sim::run_forked(jobs, workers)) {
-    if (!record) return fail(io, record.error());
+  const auto keep = [&](std::size_t /*index*/, v1::RunRecord record) {
     RunArguments one = arguments;
-    one.seed = record->seed();
-    complete(*record, one, loaded.scenario);
-    worst = std::max(worst, exit_of(record->outcome()));
-    records.push_back(*std::move(record));
-  }
+    one.seed = record.seed();
+    complete(record, one, loaded.scenario);
+    worst = std::max(worst, exit_of(record.outcome()));
+    records.push_back(std::move(record));
+    return sim::check_results_fit(records.back().SpaceUsedLong(), arguments.seeds);
+  };
+  const Status done =
+      sim::run_each(arguments.seeds, workers, job_at, keep, Progress(io.err).callback());
+  if (!done) return fail(io, done.error());
   const std::string text =
       arguments.output == Output::json ? records_json(records) : seeds(records, colour_for(io.out));
   if (Status printed = print(io.out, text); !printed) return fail(io, printed.error());
@@ -156,7 +135,10 @@ Exit run(const RunArguments& given, const Io& io) {
     folder.emplace(*std::move(opened));
   }
 
-  v1::RunRecord record = simulate(loaded.scenario, options, io);
+  auto records = sim::run_forked({{.scenario = loaded.scenario, .options = options}}, 1,
+                                 Progress(io.err).callback());
+  if (!records.front()) return fail(io, records.front().error());
+  v1::RunRecord& record = *records.front();
   complete(record, arguments, loaded.scenario);
   const Status written = folder ? write_files(*folder, record, arguments.folder) : Status(Ok{});
   const Status printed = print(io.out, shown(record, arguments.output, io));

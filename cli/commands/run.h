@@ -29,8 +29,7 @@ struct RunArguments {
 };
 
 // Exit::met or Exit::missed after a run, with several seeds the worst of them. As fail() says when
-// there was no run, or when its files could not be written. With one seed it runs at most once in a
-// process, as sim::run does.
+// there was no run, or when its files could not be written.
 Exit run(const RunArguments& arguments, const Io& io);
 
 // The command that does the same again, quoted for a shell. Without --seeds, --out and --json: they

@@ -9,8 +9,8 @@
 #include "cli/files/scenario_source.h"
 #include "cli/render/json.h"
 #include "cli/render/search.h"
-#include "cli/terminal/counted.h"
 #include "cli/terminal/fail.h"
+#include "cli/terminal/progress.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint::cli {
@@ -29,17 +29,16 @@ Finding<std::vector<v1::SearchReport>> search_designs(const ScenarioSource& sour
   for (const std::string& variant : variants) {
     const LoadResult loaded = source.load({.variant = variant, .overrides = arguments.overrides});
     if (!loaded.errors.empty()) return loaded.errors;
-    Counted counted(io.err);
-    const sim::SearchOptions options{
-        .capabilities = arguments.capabilities,
-        .without = arguments.without,
-        .max_failures = arguments.max_failures,
-        .min_outage = min_outage->value,
-        .seed = arguments.seed,
-        .seeds = arguments.seeds,
-        .max_runs = arguments.max_runs,
-        .workers = std::max(1U, std::thread::hardware_concurrency()),
-        .progress = [&](std::uint64_t done, std::uint64_t all) { counted.show(done, all); }};
+    Progress progress(io.err, "search of " + (variant.empty() ? "base" : variant));
+    const sim::SearchOptions options{.capabilities = arguments.capabilities,
+                                     .without = arguments.without,
+                                     .max_failures = arguments.max_failures,
+                                     .min_outage = min_outage->value,
+                                     .seed = arguments.seed,
+                                     .seeds = arguments.seeds,
+                                     .max_runs = arguments.max_runs,
+                                     .workers = std::max(1U, std::thread::hardware_concurrency()),
+                                     .progress = progress.callback()};
     Result<v1::SearchReport> report = sim::search(loaded.scenario, options);
     if (!report) return report.error();
     report->set_variant(variant == "base" ? "" : variant);

@@ -17,10 +17,11 @@
 #include "cli/render/json.h"
 #include "cli/render/reading.h"
 #include "cli/render/sweep.h"
-#include "cli/terminal/counted.h"
 #include "cli/terminal/fail.h"
+#include "cli/terminal/progress.h"
 #include "scenarios/loader/sweep_points.h"
 #include "scenarios/model/quantity.h"
+#include "sim/run.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -69,29 +70,54 @@ class Shards {
     const Result<SweepFolder> folder = SweepFolder::open(path, loaded_);
     if (!folder) return fail(io_, folder.error());
     const std::uint64_t first = arguments_.shard.value_or(0);
-    const std::uint64_t end = arguments_.shard ? first + 1 : all;
-    if (const Exit done = work(*folder, first, end); done != Exit::met) return done;
+    const std::uint64_t stride = arguments_.shard ? arguments_.stride.value_or(all) : 1;
+    if (Status done = work(*folder, first, stride); !done) return fail(io_, done.error());
     if (!arguments_.shard) return show(*folder, arguments_, io_);
     spdlog::info("shard {} of {} is in {}", first, all, path);
     return Exit::met;
   }
 
  private:
-  Exit work(const SweepFolder& folder, std::uint64_t first, std::uint64_t end) {
+  // Runs that this call will make: finished shards do not count.
+  std::uint64_t pending_runs(const SweepFolder& folder, std::uint64_t first, std::uint64_t stride,
+                             Progress& progress) const {
     const std::uint64_t size = loaded_.sweep.shard_runs();
-    const std::uint64_t runs = std::min(count_runs(loaded_.sweep), end * size) - first * size;
-    Counted counted(io_.err);
-    for (std::uint64_t shard = first; shard < end; ++shard) {
+    const std::uint64_t all_runs = count_runs(loaded_.sweep);
+    const std::uint64_t shards = count_shards(loaded_.sweep);
+    std::uint64_t runs = 0;
+    for (std::uint64_t shard = first; shard < shards; shard += stride) {
+      progress.show({.done = shard, .total = shards, .unit = "shards looked up"});
+      if (arguments_.is_repeated || !folder.has(shard))
+        runs += std::min(size, all_runs - shard * size);
+    }
+    return runs;
+  }
+
+  Status work(const SweepFolder& folder, std::uint64_t first, std::uint64_t stride) {
+    Progress progress(io_.err);
+    const std::uint64_t total =
+        is_terminal(io_.err) ? pending_runs(folder, first, stride, progress) : 0;
+    std::uint64_t done = 0;
+    const auto show_overall = [&](sim::WorkProgress of_shard) {
+      of_shard.done += done;
+      of_shard.total = total;
+      progress.show(of_shard);
+    };
+    for (std::uint64_t shard = first; shard < count_shards(loaded_.sweep); shard += stride) {
       if (folder.has(shard) && !arguments_.is_repeated) continue;
       const auto result = sim::run_shard(loaded_.sweep, loaded_.digest, *loaded_.scenario, shard,
                                          {.workers = workers_of(arguments_),
                                           .version = CHOKEPOINT_VERSION,
-                                          .progress = [&](std::uint64_t done) {
-                                            counted.show((shard - first) * size + done, runs);
-                                          }});
-      if (Status written = folder.write(result); !written) return fail(io_, written.error());
+                                          .progress = show_overall});
+      if (Status written = folder.write(result); !written) return written;
+      done += static_cast<std::uint64_t>(result.runs_size());
+      // The report holds all runs in memory.
+      if (Status fits =
+              sim::check_results_fit(result.runs(0).SpaceUsedLong(), count_runs(loaded_.sweep));
+          !fits && !arguments_.shard)
+        return fits;
     }
-    return Exit::met;
+    return Ok{};
   }
 
   LoadedSweep& loaded_;
@@ -107,7 +133,8 @@ Exit sweep_plan(const SweepArguments& arguments, const Io& io) {
   v1::Sweep one = loaded.sweep;
   one.set_shard_runs(1);
   const auto begun = std::chrono::steady_clock::now();
-  const auto tried = sim::run_shard(one, loaded.digest, *loaded.scenario, 0, {});
+  const auto tried = sim::run_shard(one, loaded.digest, *loaded.scenario, 0,
+                                    {.progress = Progress(io.err).callback()});
   const std::chrono::duration<double> took = std::chrono::steady_clock::now() - begun;
   if (!tried.runs(0).error().empty()) {
     return fail(

@@ -12,12 +12,13 @@
 namespace chokepoint::cli {
 
 struct SweepArguments {
-  std::string file = {};                    // of the sweep
-  std::string folder = {};                  // of its results
-  std::optional<std::uint64_t> shard = {};  // only this one, and no report
-  unsigned workers = 0;                     // 0: as many as the machine has
-  bool is_repeated = false;                 // does what is there again, and compares
-  bool is_csv = false;                      // a line for each run
+  std::string file = {};                     // of the sweep
+  std::string folder = {};                   // of its results
+  std::optional<std::uint64_t> shard = {};   // only this one, and no report
+  std::optional<std::uint32_t> stride = {};  // also shard + stride, shard + 2 * stride, ...
+  unsigned workers = 0;                      // 0: as many as the machine has
+  bool is_repeated = false;                  // does what is there again, and compares
+  bool is_csv = false;                       // a line for each run
   Output output = Output::text;
 };
 

@@ -38,6 +38,10 @@ void add_submit(CLI::App& sweep, SubmitArguments& arguments) {
       ->add_option("--claim", arguments.claim,
                    "For Kubernetes: volume claim for the results (chokepoint)")
       ->type_name("NAME");
+  submit
+      ->add_option("--max-tasks", arguments.max_tasks,
+                   "Maximum number of array tasks or pods; they share the shards (1000)")
+      ->check(CLI::Range(1U, kMaxTasks));
   submit->add_flag("--print", arguments.is_printed, "Print the job and do not submit it");
   submit->add_option("ARGUMENT", arguments.more,
                      "After --: further arguments of sbatch or kubectl");
@@ -65,6 +69,10 @@ void add_sweep(CLI::App& app, SweepRequest& request, bool& is_json) {
   run->add_option("--shard", arguments.shard,
                   "Run only this shard, counted from 0; print no report")
       ->type_name("NUMBER");
+  run->add_option("--stride", arguments.stride, "With --shard: also run every Nth shard after it")
+      ->type_name("N")
+      ->check(CLI::PositiveNumber)
+      ->needs("--shard");
   run->add_option("--workers", arguments.workers,
                   "Number of runs at the same time (one per processor)")
       ->check(CLI::Range(1, 1024));

@@ -7,8 +7,8 @@
 #include "cli/files/scenario_source.h"
 #include "cli/render/json.h"
 #include "cli/render/year.h"
-#include "cli/terminal/counted.h"
 #include "cli/terminal/fail.h"
+#include "cli/terminal/progress.h"
 
 namespace chokepoint::cli {
 
@@ -22,13 +22,12 @@ Finding<v1::YearReport> year_of_designs(const ScenarioSource& source,
     if (!loaded.errors.empty()) return loaded.errors;
     report.set_scenario(loaded.scenario.scenario());
     report.set_currency(loaded.scenario.currency());
-    Counted counted(io.err);
-    Result<v1::YearOfDesign> design = sim::year_of(
-        loaded.scenario,
-        {.first_seed = arguments.seed,
-         .seeds = arguments.seeds,
-         .workers = std::max(1U, std::thread::hardware_concurrency()),
-         .progress = [&](std::uint64_t done, std::uint64_t all) { counted.show(done, all); }});
+    Progress progress(io.err, "year of " + (variant.empty() ? "base" : variant));
+    Result<v1::YearOfDesign> design =
+        sim::year_of(loaded.scenario, {.first_seed = arguments.seed,
+                                       .seeds = arguments.seeds,
+                                       .workers = std::max(1U, std::thread::hardware_concurrency()),
+                                       .progress = progress.callback()});
     if (!design) return design.error();
     design->set_variant(variant == "base" ? "" : variant);
     *report.add_designs() = *std::move(design);

@@ -50,13 +50,18 @@ std::string run(const v1::StudioRun& question, const std::string& name) {
                                               question.failures().end());
     loaded.scenario = sim::with_failures(loaded.scenario, failures, sim::kFailureLasts);
   }
+  const sim::RunOptions options{.seed = std::max<std::uint64_t>(1, question.seed()),
+                                .most_samples = loaded.scenario.has_horizon() ? kSamples : 1500,
+                                .demand_from = demand_from,
+                                .variant = question.variant(),
+                                .digest = loaded.digest};
+  auto records = sim::run_forked({{.scenario = loaded.scenario, .options = options}}, 1);
+  if (!records.front()) {
+    const Error& error = records.front().error();
+    return error_json(fmt::format("{}: {}", error.message, error.hint));
+  }
   v1::RunRecord& record = *answer.mutable_record();
-  record =
-      sim::run(loaded.scenario, {.seed = std::max<std::uint64_t>(1, question.seed()),
-                                 .most_samples = loaded.scenario.has_horizon() ? kSamples : 1500,
-                                 .demand_from = demand_from,
-                                 .variant = question.variant(),
-                                 .digest = loaded.digest});
+  record = *std::move(records.front());
   record.set_version(CHOKEPOINT_VERSION);
   *record.mutable_design() = std::move(loaded.scenario);
   shorten(record);

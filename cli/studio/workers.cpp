@@ -11,6 +11,8 @@
 #include <string_view>
 #include <utility>
 
+#include "base/child_process.h"
+
 namespace chokepoint::cli {
 namespace {
 
@@ -84,7 +86,7 @@ void write_all(int socket, std::string_view text) {
   std::signal(SIGINT, SIG_IGN);  // meant for the program in front, which then closes the channel
   std::signal(SIGCHLD, SIG_IGN);
   for (int socket = take_over(channel); socket >= 0; socket = take_over(channel)) {
-    if (fork() == 0) {
+    if (fork_tied_child() == 0) {
       close(channel);
       std::signal(SIGCHLD, SIG_DFL);
       write_all(socket, work(read_to_end(socket)));

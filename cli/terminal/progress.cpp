@@ -1,47 +1,80 @@
 #include "cli/terminal/progress.h"
 
 #include <fmt/format.h>
+#include <sys/ioctl.h>
 
-#include <algorithm>
-#include <string>
+#include <cmath>
 
 #include "cli/render/clock.h"
+#include "cli/render/reading.h"
 #include "cli/terminal/io.h"
+#include "scenarios/model/quantity.h"
 
 namespace chokepoint::cli {
 namespace {
 
-using namespace std::chrono_literals;
+constexpr std::chrono::milliseconds kFirstDraw{500};
+constexpr std::chrono::milliseconds kDrawInterval{100};
 
-constexpr auto kFirst = 500ms;
-constexpr auto kBetween = 100ms;
-constexpr double kSlots = 40;
+std::size_t terminal_columns(std::FILE* stream) {
+  constexpr std::size_t kDefaultColumns = 80;
+  winsize size{};
+  const bool is_known = ioctl(fileno(stream), TIOCGWINSZ, &size) == 0 && size.ws_col > 0;
+  return is_known ? size.ws_col : kDefaultColumns;
+}
+
+// A run without a horizon has no known end, so it gets no percentage.
+std::string clock_text(const sim::WorkProgress& work) {
+  const std::string simulated = "simulated " + length_of(work.simulated_s);
+  if (work.horizon_s <= 0) return simulated;
+  return fmt::format("{:.0f}%  {} of {}", std::floor(100 * work.simulated_s / work.horizon_s),
+                     simulated, length_of(work.horizon_s));
+}
+
+std::string progress_text(const sim::WorkProgress& work, double stage_s) {
+  const bool is_first_run = work.unit == "runs" && work.done == 0;
+  if (is_first_run && work.total == 1) return clock_text(work);
+  const auto done = static_cast<double>(work.done);
+  const auto total = static_cast<double>(work.total);
+  std::string text = fmt::format("{} of {} {}", reading(done, v1::UNIT_NONE),
+                                 reading(total, v1::UNIT_NONE), work.unit);
+  if (is_first_run) {
+    text += ", first: " + clock_text(work);
+  } else if (done > 0 && done < total) {
+    text += fmt::format(", about {} left", length_of(std::ceil(stage_s * (total - done) / done)));
+  }
+  return text;
+}
+
 }  // namespace
 
-Progress::Progress(std::FILE* stream, double horizon_s)
+Progress::Progress(std::FILE* stream, std::string label)
     : stream_(stream),
-      horizon_s_(horizon_s),
+      label_(std::move(label)),
       is_shown_(is_terminal(stream)),
-      next_(WallClock::now() + kFirst) {}
+      next_draw_(started_ + kFirstDraw) {}
 
-Progress::~Progress() {
-  if (!is_drawn_) return;
+void Progress::clear() {
+  if (!std::exchange(is_drawn_, false)) return;
   std::fputs(kClearLine, stream_);
   std::fflush(stream_);
 }
 
-void Progress::show(double share) {
-  if (!is_shown_ || WallClock::now() < next_) return;
-  const auto full = static_cast<std::size_t>(std::clamp(share, 0.0, 1.0) * kSlots);
-  std::string bar;
-  for (std::size_t i = 0; i < static_cast<std::size_t>(kSlots); ++i) bar += i < full ? "█" : "░";
-  const std::string line = fmt::format("{}  {} {:3.0f}%  simulated {} of {}", kClearLine,
-                                       paint(bar, Tone::good, colour_for(stream_)), share * 100,
-                                       length_of(share * horizon_s_), length_of(horizon_s_));
-  std::fputs(line.c_str(), stream_);
+void Progress::show(const sim::WorkProgress& work) {
+  if (!is_shown_) return;
+  const WallClock::time_point now = WallClock::now();
+  if (work.done < previous_.done || work.total != previous_.total) stage_started_ = now;
+  previous_ = work;
+  if (now < next_draw_) return;
+  next_draw_ = now + kDrawInterval;
+  using Seconds = std::chrono::duration<double>;
+  const std::string line = fmt::format(
+      "  [{}] {}{}{}", format_duration(std::floor(Seconds(now - started_).count())), label_,
+      label_.empty() ? "" : ": ", progress_text(work, Seconds(now - stage_started_).count()));
+  // A line that wraps could not be erased.
+  std::fputs((kClearLine + line.substr(0, terminal_columns(stream_) - 1)).c_str(), stream_);
   std::fflush(stream_);
   is_drawn_ = true;
-  next_ = WallClock::now() + kBetween;
 }
 
 }  // namespace chokepoint::cli

@@ -3,7 +3,10 @@
 #include <unistd.h>
 
 #include <cstdio>
+#include <new>
 #include <string_view>
+
+#include "base/exit.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -20,6 +23,14 @@ extern "C" void on_interruption(int signal) {
 // Returns, and lets abort() go on.
 extern "C" void on_abort(int) { remove_unfinished(); }
 
+[[noreturn]] void on_out_of_memory() {
+  remove_unfinished();
+  constexpr std::string_view kMessage =
+      "error: out of memory\n  use smaller files, fewer runs, or a machine with more memory\n";
+  [[maybe_unused]] const ssize_t count = write(STDERR_FILENO, kMessage.data(), kMessage.size());
+  _exit(static_cast<int>(Exit::aborted));
+}
+
 }  // namespace
 
 void handle_signals() {
@@ -28,6 +39,7 @@ void handle_signals() {
   action.sa_mask = interruptions();
   for (const int signal : kInterruptions) sigaction(signal, &action, nullptr);
   std::signal(SIGABRT, on_abort);
+  std::set_new_handler(on_out_of_memory);
   std::signal(SIGXFSZ, SIG_IGN);
 }
 

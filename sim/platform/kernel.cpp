@@ -1,5 +1,7 @@
 #include "sim/platform/kernel.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cmath>
 #include <simgrid/Exception.hpp>
@@ -7,6 +9,9 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "scenarios/model/quantity.h"
+#include "scenarios/model/work_limits.h"
+#include "sim/child_status.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -41,9 +46,20 @@ void add_hosts(sg4::NetZone* zone, NetPoint* router, const std::string& place,
   sg4::Link* fabric = make_link(zone, place + "/fabric", kFabricBandwidth, kFabricLatency / 2);
   fabric->set_sharing_policy(sg4::Link::SharingPolicy::FATPIPE);
   fabric->seal();
-  for (const std::string& name : names) {
-    sg4::Host* host = zone->create_host(name, kCoreSpeed);
-    connect(zone, host->get_netpoint(), router, fabric);
+  // SimGrid scans all edges of a router for each new one. Further routers, behind links that
+  // neither delay nor limit, keep that from taking quadratic time.
+  constexpr std::size_t kHostsPerRouter = 256;
+  NetPoint* nearest = router;
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    if (i > 0 && i % kHostsPerRouter == 0) {
+      const std::string row = fmt::format("{}/(row {})", place, i / kHostsPerRouter);
+      sg4::Link* link = make_link(zone, row, kFabricBandwidth, 0);
+      link->set_sharing_policy(sg4::Link::SharingPolicy::FATPIPE)->seal();
+      nearest = zone->create_router(row);
+      connect(zone, nearest, router, link);
+    }
+    sg4::Host* host = zone->create_host(names[i], kCoreSpeed);
+    connect(zone, host->get_netpoint(), nearest, fabric);
     host->seal();
     into.push_back(host);
   }
@@ -124,12 +140,15 @@ struct Kernel::Impl {
   }
 
   void conduct(double horizon, const std::function<bool()>& settle) {
-    constexpr int kTooMany = 100'000;
     int rounds = 0;  // at one date
     while (now < horizon) {
       run_due();
       if (settle() || has_new_waiting) {
-        CHOKEPOINT_ASSERT(++rounds < kTooMany, "the consequences of a change come to an end");
+        if (++rounds > kMaxChangesAtOnce) {
+          abort_run(fmt::format("loops at {}: changes cause each other while no time passes",
+                                format_duration(now)),
+                    "give teams a 'detection', steps a 'takes' and faults a 'for' above 0s");
+        }
         resume_waiting();
         continue;
       }
@@ -202,7 +221,9 @@ Kernel::~Kernel() = default;
 
 void Kernel::run(double horizon, std::function<bool()> settle, std::function<void()> at_end) {
   bool is_done = false;
-  sg4::Actor::create("conductor", impl_->outside, [&] {
+  // Calls that take no time recurse, up to kMaxInstantCalls deep. Unused pages cost no memory.
+  constexpr unsigned kStackKiB = 128 * 1024;
+  sg4::Actor::init("conductor", impl_->outside)->set_stacksize(kStackKiB)->start([&] {
     impl_->conduct(horizon, settle);
     sg4::Actor::kill_all();  // nobody acts after the end, nor at it
     at_end();
@@ -224,6 +245,11 @@ void Kernel::at(double time, std::function<void()> action) {
 }
 
 void Kernel::spawn(const std::string& name, std::function<void()> body) {
+  if (static_cast<double>(impl_->engine.get_actor_count()) > kMaxActors) {
+    abort_run(fmt::format("has more than {} faults, steps and copies of data at once, at '{}'",
+                          kMaxActors, name),
+              "use fewer of them, or fewer 'replicas' with 'data'");
+  }
   const Baton start = sg4::Semaphore::create(0);
   sg4::Actor::create(name, impl_->outside, [this, start, body = std::move(body)] {
     start->acquire();

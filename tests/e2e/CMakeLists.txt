@@ -46,6 +46,14 @@ add_test(NAME Init.DraftsAGameDayForEveryScenario
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/init_test.py ${PROJECT_BINARY_DIR}/bin)
 set_tests_properties(Init.DraftsAGameDayForEveryScenario PROPERTIES LABELS e2e TIMEOUT 120)
 
+# Too much work is refused, long work can be watched and stopped, and large sweeps fit batch systems.
+foreach(name IN ITEMS limits limits_page long_work sweep_submit)
+  add_test(NAME LargeWork.${name}
+    COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
+  set_tests_properties(LargeWork.${name} PROPERTIES
+    LABELS e2e TIMEOUT 300 ENVIRONMENT "CHOKEPOINT=$<TARGET_FILE:chokepoint>;PYTHONDONTWRITEBYTECODE=1")
+endforeach()
+
 # Other chaos tools accept what is exported for them.
 add_test(NAME Export.WritesWhatOtherToolsAccept
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/export_test.py $<TARGET_FILE:chokepoint>)

@@ -22,6 +22,7 @@ draw: {repair: {set: faults.crash.for, range: 10s..80s}}
 runs: 12
 shard_runs: 2
 """
+OUT = "it's 100%a #1"
 NODES = ("one", "two")
 CONFIG = """ClusterName=test
 SlurmctldHost=localhost(127.0.0.1)
@@ -40,6 +41,7 @@ ProctrackType=proctrack/linuxproc
 TaskPlugin=task/none
 SelectType=select/cons_tres
 SelectTypeParameters=CR_Core
+MaxArraySize=4
 MailProg=/bin/true
 ReturnToService=1
 TaskProlog={folder}/prolog
@@ -130,14 +132,14 @@ def test(chokepoint, folder):
     cluster = Cluster(folder)
     try:
         cluster.begin()
-        told = run(chokepoint, "sweep", "submit", sweep, "--out", folder / "cluster", "--to", "slurm", "--",
-                   "--partition=all")
+        told = run(chokepoint, "sweep", "submit", sweep, "--out", folder / OUT, "--to", "slurm",
+                   "--max-tasks", "4", "--", "--partition=all")
         assert told.startswith("Submitted batch job"), told
         wait("node two has a shard", (folder / "spool-two" / "busy").exists)
         cluster.kill("two")
-        wait("all shards are done", lambda: results(folder / "cluster").keys() == expected.keys())
-        assert results(folder / "cluster") == expected
-        assert "12 runs" in run(chokepoint, "sweep", "report", folder / "cluster")
+        wait("all shards are done", lambda: results(folder / OUT).keys() == expected.keys())
+        assert results(folder / OUT) == expected
+        assert "12 runs" in run(chokepoint, "sweep", "report", folder / OUT)
     finally:
         cluster.stop()
 

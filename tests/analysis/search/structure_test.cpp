@@ -19,7 +19,8 @@ std::vector<Names> cuts(const std::string& components, std::size_t most = 2) {
                                      components + "capabilities: {work: top}\n");
   const std::vector<v1::Candidate> candidates = candidates_of(scenario);
   std::vector<Names> sets;
-  for (const Indices& set : Structure(scenario, "work", candidates).minimal_cuts(most)) {
+  const auto minimal = Structure(scenario, "work", candidates).minimal_cuts(most);
+  for (const Indices& set : *minimal) {
     Names& names = sets.emplace_back();
     for (const std::size_t one : set) names.insert(candidates[one].name());
   }
