@@ -124,10 +124,11 @@ bool Structure::is_down(const Indices& failed) const {
 }
 
 // Candidates that keep it up although all others fail; without any one of them, it would be down.
-Indices Structure::enough(Failed failed) const {
+Indices Structure::enough(Failed failed, const std::function<void()>& on_step) const {
   Indices kept;
   for (std::size_t candidate = 0; candidate < failed.size(); ++candidate) {
     if (failed[candidate] || !touching_[candidate]) continue;
+    on_step();
     failed[candidate] = true;
     if (!is_down(failed)) continue;
     failed[candidate] = false;
@@ -162,10 +163,13 @@ Result<std::vector<Indices>> Structure::minimal_cuts(std::size_t most,
         return Error{.message = over_limit(subject + " at least", sets, "sets", kMaxSearchSets),
                      .hint = hint};
       }
-      if (progress) progress({.done = examined++, .total = harmless.size(), .unit = "sets"});
+      const auto report = [&, done = examined++] {
+        if (progress) progress({.done = done, .total = harmless.size(), .unit = "sets"});
+      };
       Failed failed(touching_.size());
       for (const std::size_t candidate : set) failed[candidate] = true;
-      for (const std::size_t candidate : enough(failed)) {
+      for (const std::size_t candidate : enough(failed, report)) {
+        report();
         Indices larger = set;
         larger.insert(std::ranges::upper_bound(larger, candidate), candidate);
         const bool is_known = std::ranges::any_of(cuts, [&](const Indices& cut) {

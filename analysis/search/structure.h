@@ -74,7 +74,7 @@ class Structure {
   Level level(const Node& node, const Failed& failed, const Levels& levels) const;
   double own_level(const Node& node, const Failed& failed, const Levels& levels) const;
   double met(const std::vector<Link>& needs, const Levels& levels) const;
-  Indices enough(Failed failed) const;
+  Indices enough(Failed failed, const std::function<void()>& on_step) const;
 
   std::vector<Node> nodes_;  // what others need comes first
   std::vector<Link> needs_;  // of the capability

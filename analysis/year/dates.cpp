@@ -11,9 +11,11 @@ constexpr int kDateSteps = 5000;  // of a period: two minutes in a week
 
 // How many times the usual requests come in each step, for the capability that gets most.
 std::vector<double> levels_of(const Demand& demand, const std::vector<std::string>& capabilities,
-                              double length) {
+                              double length, const OnProgress& progress) {
   std::vector<double> levels(kDateSteps, 0);
+  std::size_t done = 0;
   for (const std::string& name : capabilities) {
+    if (progress) progress({.done = done++, .total = capabilities.size(), .unit = "demand curves"});
     const double usual = demand.usual_rate(name);
     if (usual <= 0) continue;
     for (int step = 0; step < kDateSteps; ++step) {
@@ -27,10 +29,10 @@ std::vector<double> levels_of(const Demand& demand, const std::vector<std::strin
 }  // namespace
 
 std::vector<Date> dates_of(const Demand& demand, const std::vector<std::string>& capabilities,
-                           double lasts, std::size_t count) {
+                           double lasts, std::size_t count, const OnProgress& progress) {
   if (demand.is_constant() || capabilities.empty()) return {count, {.at = 0, .weight = 1}};
   const double length = demand.period() / kDateSteps;
-  const std::vector<double> levels = levels_of(demand, capabilities, length);
+  const std::vector<double> levels = levels_of(demand, capabilities, length, progress);
   // The peak that a fault meets, as a power of two.
   const int window = static_cast<int>(std::clamp(std::ceil(lasts / length), 1., kDateSteps / 10.));
   std::vector<int> peaks;

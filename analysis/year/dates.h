@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/users/demand.h"
+#include "sim/work_progress.h"
 
 namespace chokepoint::sim {
 
@@ -16,6 +17,6 @@ struct Date {
 
 // `lasts`: how long faults last, seconds.
 std::vector<Date> dates_of(const Demand& demand, const std::vector<std::string>& capabilities,
-                           double lasts, std::size_t count);
+                           double lasts, std::size_t count, const OnProgress& progress = {});
 
 }  // namespace chokepoint::sim

@@ -115,7 +115,7 @@ class Year {
         options_(options),
         demand_(scenario),
         dates_(dates_of(demand_, sorted_names(scenario.capabilities()), usual_length(scenario),
-                        runs_of(demand_, options))) {
+                        runs_of(demand_, options), options.progress)) {
     std::vector<std::string> names;
     for (const std::string& name : sorted_names(scenario.faults())) {
       if (scenario.faults().at(name).has_every()) names.push_back(name);

@@ -26,7 +26,8 @@ std::string outcome_within(const ChildLimits& limits,
 TEST(ChildLimits, EndAChildThatNeedsTooMuchMemory) {
   const auto work = [](std::size_t) {
     report_clock(300, 0);
-    std::string large(220'000'000, 'x');
+    std::string large;
+    large.resize(220'000'000, 'x');
     pause();
     return large;
   };
