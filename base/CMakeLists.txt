@@ -7,4 +7,4 @@ target_link_libraries(chokepoint_base PRIVATE fmt::fmt chokepoint::warnings)
 
 # Logging of the daemons.
 find_package(nlohmann_json 3.11 REQUIRED)
-chokepoint_layer(daemon PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json FOLDERS daemon)
+chokepoint_layer(daemon PRIVATE chokepoint::base fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json FOLDERS daemon)

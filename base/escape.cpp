@@ -44,7 +44,7 @@ std::string escape(std::string_view text, bool keep_line_ends) {
       result += fmt::format("\\x{:02x}", static_cast<unsigned char>(text.front()));
     } else if (!is_control(next.value) ||
                (keep_line_ends && (next.value == '\n' || text.starts_with("\r\n")))) {
-      result.append(text.data(), next.bytes);
+      result += text.substr(0, next.bytes);
     } else {
       result += next.value == '\n' ? "\\n" : fmt::format("\\u{:04x}", next.value);
     }

@@ -19,7 +19,7 @@ add_library(chokepoint::cli ALIAS chokepoint_cli)
 target_compile_definitions(chokepoint_cli PRIVATE CHOKEPOINT_VERSION="${PROJECT_VERSION}")
 target_link_libraries(chokepoint_cli
   PUBLIC chokepoint::render chokepoint::analysis chokepoint::controller
-  PRIVATE chokepoint::import chokepoint::services fmt::fmt spdlog::spdlog CLI11::CLI11 nlohmann_json::nlohmann_json
+  PRIVATE chokepoint::daemon chokepoint::import chokepoint::services fmt::fmt spdlog::spdlog CLI11::CLI11 nlohmann_json::nlohmann_json
           PkgConfig::HTTPLIB
           chokepoint::warnings)
 chokepoint_quick(chokepoint_cli)

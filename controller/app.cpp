@@ -10,6 +10,7 @@
 #include <CLI/CLI.hpp>
 
 #include "base/daemon/log.h"
+#include "base/escape.h"
 #include "base/exit.h"
 #include "controller/api/authorizer.h"
 #include "controller/api/server.h"
@@ -21,8 +22,8 @@ namespace chokepoint::controller {
 namespace {
 
 Exit report(const Error& error) {
-  fmt::print(stderr, "error: {}\n", error.message);
-  if (!error.hint.empty()) fmt::print(stderr, " hint: {}\n", error.hint);
+  fmt::print(stderr, "error: {}\n", escape_line(error.message));
+  if (!error.hint.empty()) fmt::print(stderr, " hint: {}\n", escape_line(error.hint));
   return exit_of(error.code);
 }
 

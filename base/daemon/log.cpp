@@ -9,6 +9,8 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
+#include "base/escape.h"
+
 namespace chokepoint {
 namespace {
 
@@ -27,12 +29,31 @@ class JsonMessage : public spdlog::custom_flag_formatter {
   }
 };
 
+// The message without control characters.
+class EscapedMessage : public spdlog::custom_flag_formatter {
+ public:
+  void format(const spdlog::details::log_msg& message, const std::tm& /*time*/,
+              spdlog::memory_buf_t& to) override {
+    const std::string text = escape_line({message.payload.data(), message.payload.size()});
+    to.append(text.data(), text.data() + text.size());
+  }
+  std::unique_ptr<custom_flag_formatter> clone() const override {
+    return std::make_unique<EscapedMessage>();
+  }
+};
+
 }  // namespace
+
+void set_log_pattern(const std::string& pattern) {
+  auto formatter = std::make_unique<spdlog::pattern_formatter>();
+  formatter->add_flag<EscapedMessage>('v').set_pattern(pattern);
+  spdlog::set_formatter(std::move(formatter));
+}
 
 void log_to_standard_error(const std::string& program) {
   if (::isatty(STDERR_FILENO) != 0) {
     spdlog::set_default_logger(spdlog::stderr_color_mt(program));
-    spdlog::set_pattern("%H:%M:%S %^%l%$ %v");
+    set_log_pattern("%H:%M:%S %^%l%$ %v");
     return;
   }
   spdlog::set_default_logger(spdlog::stderr_logger_mt(program));

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <charconv>
 #include <cmath>
 #include <iterator>
 #include <map>
@@ -14,8 +15,19 @@
 namespace chokepoint::cli {
 namespace {
 
-std::string quoted(const std::string& text) {
-  if (text.find_first_of(",\"\r\n") == std::string::npos) return text;
+// Whether a spreadsheet would evaluate the cell. Signed numbers are data.
+bool is_formula(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
+  if (text.starts_with('=') || text.starts_with('@')) return true;
+  if (!text.starts_with('+') && !text.starts_with('-')) return false;
+  double value = 0;
+  const char* const end = text.data() + text.size();
+  return std::from_chars(text.data() + 1, end, value).ptr != end;
+}
+
+std::string quoted(const std::string& cell) {
+  const std::string text = is_formula(cell) ? "'" + cell : cell;
+  if (text.find_first_of(",;\t\"\r\n") == std::string::npos) return text;
   std::string result = "\"";
   for (const char c : text) result += c == '"' ? "\"\"" : std::string(1, c);
   return result + "\"";
@@ -38,9 +50,9 @@ class SweepTable {
     std::vector<std::string> header = {"variant"};
     const std::vector<std::string> axes = sorted_names(sweep_.vary());
     const std::vector<std::string> drawn = sorted_names(sweep_.draw());
-    header.insert(header.end(), axes.begin(), axes.end());
+    for (const std::string& name : axes) header.push_back(quoted(name));
     header.emplace_back("seed");
-    header.insert(header.end(), drawn.begin(), drawn.end());
+    for (const std::string& name : drawn) header.push_back(quoted(name));
     for (const std::string& name : measures_) header.push_back(quoted(name));
     for (const std::string& name : expectations_) header.push_back(quoted("expect." + name));
     header.insert(header.end(), {"fingerprint", "error"});
@@ -48,7 +60,7 @@ class SweepTable {
     for (const v1::SweepShard& shard : shards_) {
       for (const v1::SweepRun& run : shard.runs()) {
         const SweepPoint point = point_of(sweep_, run.point());
-        std::vector<std::string> row = {point.variant.empty() ? "base" : point.variant};
+        std::vector<std::string> row = {point.variant.empty() ? "base" : quoted(point.variant)};
         for (const std::string& value : point.values) row.push_back(quoted(value));
         row.push_back(fmt::format("{}", run.seed()));
         for (const std::string& name : drawn) {
@@ -83,7 +95,7 @@ class SweepTable {
       verdicts[shard.expectations(i)] = run.verdicts(i) == v1::SWEEP_VERDICT_MET ? "1" : "0";
     }
     for (const std::string& name : expectations_) row.push_back(verdicts[name]);
-    row.push_back(run.fingerprint());
+    row.push_back(quoted(run.fingerprint()));
     row.push_back(quoted(run.error()));
   }
 

@@ -3,6 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <vector>
+
+#include "base/escape.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -29,8 +32,32 @@ std::string_view sgr(Tone tone) {
 }  // namespace
 
 std::string paint(std::string_view text, Tone tone, Colour colour) {
-  if (colour == Colour::never || tone == Tone::plain || text.empty()) return std::string(text);
-  return fmt::format("\x1b[{}m{}\x1b[0m", sgr(tone), text);
+  if (colour == Colour::never || tone == Tone::plain || text.empty()) return escape_lines(text);
+  return fmt::format("\x1b[{}m{}\x1b[0m", sgr(tone), escape_lines(text));
+}
+
+std::string escape_unpainted(std::string_view text, Colour colour) {
+  if (colour == Colour::never) return escape_lines(text);
+  std::vector<std::size_t> open;
+  std::vector<std::size_t> kept;  // positions of ESC in the pairs that paint() writes
+  for (std::size_t at = text.find('\x1b'); at != text.npos; at = text.find('\x1b', at + 1)) {
+    const std::string_view rest = text.substr(at + 1);
+    if (rest.starts_with("[0m") && !open.empty()) {
+      kept.insert(kept.end(), {open.back(), at});
+      open.pop_back();
+    }
+    for (const Tone tone : {Tone::strong, Tone::dim, Tone::good, Tone::warning, Tone::bad}) {
+      if (rest.starts_with(fmt::format("[{}m", sgr(tone)))) open.push_back(at);
+    }
+  }
+  std::ranges::sort(kept);
+  std::string result;
+  std::size_t from = 0;
+  for (const std::size_t at : kept) {
+    result += escape_lines(text.substr(from, at - from)) + '\x1b';
+    from = at + 1;
+  }
+  return result + escape_lines(text.substr(from));
 }
 
 std::size_t width_of(std::string_view text) {

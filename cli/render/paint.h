@@ -14,6 +14,9 @@ enum class Tone { plain, strong, dim, good, warning, bad };
 
 std::string paint(std::string_view text, Tone tone, Colour colour);
 
+// Escapes all control characters except line ends, tabs and the colours of paint().
+std::string escape_unpainted(std::string_view text, Colour colour);
+
 // Columns that a UTF-8 text takes on a terminal; each code point counts as one.
 std::size_t width_of(std::string_view text);
 

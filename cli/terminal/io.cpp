@@ -31,7 +31,8 @@ Colour colour_for(std::FILE* stream) {
 }
 
 Status print(std::FILE* stream, std::string_view text) {
-  const bool is_written = std::fwrite(text.data(), 1, text.size(), stream) == text.size();
+  const std::string safe = escape_unpainted(text, colour_for(stream));
+  const bool is_written = std::fwrite(safe.data(), 1, safe.size(), stream) == safe.size();
   if (is_written && std::fflush(stream) == 0) return Ok{};
   return Error{.code = Code::unavailable,
                .message = fmt::format("cannot write the result to standard output: {}",

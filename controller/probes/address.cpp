@@ -6,6 +6,7 @@
 #include <charconv>
 #include <optional>
 
+#include "base/secrets.h"
 #include "controller/probes/one_line.h"
 
 namespace chokepoint::controller {
@@ -17,7 +18,7 @@ bool is_letter_or_digit(char c) {
 
 Error wrong(std::string_view text, std::string_view why, std::string hint = "") {
   return {.code = Code::invalid_input,
-          .message = fmt::format("'{}' {}", one_line(text), why),
+          .message = fmt::format("'{}' {}", one_line(mask_secrets(text)), why),
           .hint = std::move(hint)};
 }
 

@@ -37,16 +37,19 @@ class CommandAsker final : public Asker {
 
 Result<std::unique_ptr<Asker>> make_command_asker(const v1::CommandProbe& probe, double timeout) {
   const auto& words = probe.command();
+  // A whole command line in the first word may contain credentials.
+  const std::string program = words.Get(0).substr(0, words.Get(0).find(' '));
+  const std::string shown = program == words.Get(0) ? program : program + " ...";
   if (!words.Get(0).starts_with('/')) {
     return Error{.code = Code::invalid_input,
                  .message = fmt::format("the command must start with an absolute path, not {}",
-                                        one_line(words.Get(0))),
+                                        one_line(shown)),
                  .hint = "write the whole path: commands run without PATH and without a shell"};
   }
   if (::access(words.Get(0).c_str(), X_OK) != 0) {
-    return Error{.code = Code::not_found,
-                 .message = fmt::format("cannot run {}: {}", words.Get(0),
-                                        std::generic_category().message(errno))};
+    return Error{
+        .code = Code::not_found,
+        .message = fmt::format("cannot run {}: {}", shown, std::generic_category().message(errno))};
   }
   return std::unique_ptr<Asker>(std::make_unique<CommandAsker>(
       std::vector<std::string>(words.begin(), words.end()), timeout));

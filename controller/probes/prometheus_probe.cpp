@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "base/secrets.h"
 #include "controller/probes/http_exchange.h"
 #include "controller/probes/kinds.h"
 #include "controller/probes/prometheus_answer.h"
@@ -54,9 +55,10 @@ Result<std::unique_ptr<Asker>> make_prometheus_asker(const v1::PrometheusProbe& 
   Result<Url> url = parse_url(probe.url());
   if (!url) return url.error();
   if (url->target.find('?') != std::string::npos) {
-    return Error{.code = Code::invalid_input,
-                 .message = fmt::format("'{}' is a query already", one_line(probe.url())),
-                 .hint = "'url' is that of the server; the question goes into 'query'"};
+    return Error{
+        .code = Code::invalid_input,
+        .message = fmt::format("'{}' is a query already", one_line(mask_secrets(probe.url()))),
+        .hint = "'url' is that of the server; the question goes into 'query'"};
   }
   while (url->target.ends_with('/')) url->target.pop_back();
   url->target += "/api/v1/query?query=" + percent_encoded(probe.query());

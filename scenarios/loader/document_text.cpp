@@ -7,6 +7,7 @@
 #include <cctype>
 #include <string_view>
 
+#include "base/secrets.h"
 #include "scenarios/loader/document.h"
 
 namespace chokepoint {
@@ -183,7 +184,8 @@ Problem problem_of_syntax(const Source& source, int offset, const std::string& c
     if (!complaint.starts_with(t.theirs)) continue;
     return {position(source, at, 1), std::string(t.ours), std::string(t.hint)};
   }
-  return {position(source, at, 1), fmt::format("not YAML: {}", complaint), ""};
+  return {position(source, at, 1), fmt::format("not YAML: {}", without_quoted_input(complaint)),
+          ""};
 }
 
 }  // namespace chokepoint

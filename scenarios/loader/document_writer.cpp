@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "base/escape.h"
+
 namespace chokepoint {
 namespace {
 
@@ -34,7 +36,7 @@ std::string quoted(const std::string& text) {
       result += c;
     }
   }
-  return result + "\"";
+  return escape_line(result) + "\"";
 }
 
 std::string scalar(const std::string& text) { return is_plain(text) ? text : quoted(text); }
@@ -94,6 +96,8 @@ bool is_small(const Node& node, std::size_t indent) {
 }
 
 }  // namespace
+
+std::string yaml_scalar(const std::string& text) { return scalar(text); }
 
 std::string yaml_of(const Node& map, std::size_t indent) {
   std::string text;

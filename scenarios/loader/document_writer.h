@@ -11,4 +11,7 @@ namespace chokepoint {
 // in braces and brackets on one line. parse_document reads the same tree from it.
 std::string yaml_of(const Node& map, std::size_t indent);
 
+// The text as one YAML value, in quotes if it needs them.
+std::string yaml_scalar(const std::string& text);
+
 }  // namespace chokepoint

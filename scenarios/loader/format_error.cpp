@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include "base/escape.h"
 #include "scenarios/loader/load.h"
 #include "scenarios/loader/source.h"
 
@@ -8,12 +9,13 @@ namespace {
 
 // Blanks as wide as what stands before the column; tabs stay tabs, so that the caret is below it.
 std::string indent_to(std::string_view line, int column) {
+  std::size_t end = 0;
+  for (int at = 0; end < line.size(); ++end) {
+    if (begins_character(line[end]) && ++at >= column) break;
+  }
   std::string blanks;
-  int at = 0;
-  for (const char c : line) {
-    if (!begins_character(c)) continue;
-    if (++at >= column) break;
-    blanks += c == '\t' ? '\t' : ' ';
+  for (const char c : escape_line(line.substr(0, end))) {
+    if (begins_character(c)) blanks += c == '\t' ? '\t' : ' ';
   }
   return blanks;
 }
@@ -25,14 +27,14 @@ std::string format_as(std::string_view kind, const Error& error) {
   } else if (error.where) {
     text = fmt::format("{}: ", error.where->file);
   }
-  text += fmt::format("{}: {}\n", kind, error.message);
+  text = escape_line(fmt::format("{}{}: {}", text, kind, error.message)) + "\n";
   if (error.where && error.where->line > 0 && !error.source_line.empty()) {
     const Span& where = *error.where;
-    text += fmt::format("{:5} | {}\n", where.line, error.source_line);
+    text += fmt::format("{:5} | {}\n", where.line, escape_line(error.source_line));
     text += fmt::format("      | {}{}\n", indent_to(error.source_line, where.column),
                         std::string(static_cast<std::size_t>(where.length), '^'));
   }
-  if (!error.hint.empty()) text += fmt::format("   hint: {}\n", error.hint);
+  if (!error.hint.empty()) text += fmt::format("   hint: {}\n", escape_lines(error.hint));
   return text;
 }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <deque>
 
+#include "base/escape.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "scenarios/loader/document_writer.h"
 #include "scenarios/loader/load.h"
@@ -145,9 +146,17 @@ std::string block_of(const NewVariant& variant, const Node& tree, std::size_t in
   const std::string margin(indent, ' ');
   std::string text;
   for (const std::string& line : variant.comment) {
-    text += margin + (line.empty() ? "#" : "# " + line) + "\n";
+    text += margin + (line.empty() ? "#" : "# " + escape_line(line)) + "\n";
   }
-  return text + margin + variant.name + ":\n" + yaml_of(tree, indent + kIndent);
+  return text + margin + yaml_scalar(variant.name) + ":\n" + yaml_of(tree, indent + kIndent);
+}
+
+// `block` with the line ends that `text` has.
+std::string with_line_ends_of(std::string_view text, const std::string& block) {
+  if (!text.substr(0, text.find('\n')).ends_with('\r')) return block;
+  std::string result;
+  for (const char c : block) result += c == '\n' ? "\r\n" : std::string(1, c);
+  return result;
 }
 
 }  // namespace
@@ -165,8 +174,9 @@ Result<std::string> with_variant(std::string_view scenario, const NewVariant& va
   if (!tree) return tree.error();
   std::string text(variants.text());
   if (!variants.is_there()) {
-    if (!text.ends_with('\n')) text += '\n';
-    text += std::string(kVariants) + ":\n" + block_of(variant, **tree, kIndent);
+    if (!text.ends_with('\n')) text += with_line_ends_of(text, "\n");
+    text += with_line_ends_of(text,
+                              std::string(kVariants) + ":\n" + block_of(variant, **tree, kIndent));
   } else if (variants.is_in_braces()) {
     return Error{.code = Code::conflict,
                  .message =
@@ -177,8 +187,9 @@ Result<std::string> with_variant(std::string_view scenario, const NewVariant& va
     const std::size_t at = variants.end();
     std::string block = block_of(variant, **tree, variants.indent());
     if (at == text.size() && !text.ends_with('\n')) block = "\n" + block;
-    text.insert(at, block);
+    text.insert(at, with_line_ends_of(text, block));
   }
+  text.insert(0, scenario.substr(0, scenario.size() - variants.text().size()));  // byte order mark
   const LoadResult loaded =
       load_scenario_text(text, "with the new variant", {.variant = variant.name});
   if (!loaded.errors.empty()) return loaded.errors.front();

@@ -5,6 +5,8 @@
 #include <iterator>
 #include <tuple>
 
+#include "scenarios/loader/redact.h"
+
 namespace chokepoint {
 
 bool Problems::InOrder::operator()(const Problem& a, const Problem& b) const {
@@ -37,11 +39,12 @@ Errors Problems::take() {
 
 Error error_from(const Problem& problem) {
   const Position& at = problem.at;
-  return {.code = problem.code,
-          .message = problem.message,
-          .where = at.source->span(at.offset, at.length),
-          .hint = problem.hint,
-          .source_line = std::string(at.source->line_at(at.offset))};
+  return redacted({.code = problem.code,
+                   .message = problem.message,
+                   .where = at.source->span(at.offset, at.length),
+                   .hint = problem.hint,
+                   .source_line = std::string(at.source->line_at(at.offset))},
+                  at);
 }
 
 }  // namespace chokepoint

@@ -1,1 +1,2 @@
-chokepoint_tests(tests FILES instant_test LINKS chokepoint::scenarios LABELS unit)
+chokepoint_tests(tests FILES atomic_file_test instant_test user_text_test
+  LINKS chokepoint::scenarios chokepoint_cli_testing LABELS unit)

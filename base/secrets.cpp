@@ -1,0 +1,99 @@
+#include "base/secrets.h"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+
+namespace chokepoint {
+namespace {
+
+constexpr std::array kCredentialSuffixes = {
+    "password", "passwd",     "passphrase",  "_pass",         "pwd",       "secret",     "token",
+    "_key",     "-key",       "apikey",      "accesskey",     "secretkey", "privatekey", "key-data",
+    "cookie",   "credential", "credentials", "authorization", "bearer"};
+// Anything below these keys can be a credential.
+constexpr std::array kOpaqueKeys = {"command", "env", "environment", "headers", "dsn", "webhook"};
+
+std::string lower_case(std::string_view text) {
+  std::string lower;
+  for (const unsigned char c : text) lower += static_cast<char>(std::tolower(c));
+  return lower;
+}
+
+std::size_t first_of(std::string_view line, std::string_view characters, std::size_t from) {
+  return std::min(line.find_first_of(characters, from), line.size());
+}
+
+std::size_t skip(std::string_view line, std::string_view characters, std::size_t from) {
+  return std::min(line.find_first_not_of(characters, from), line.size());
+}
+
+void add_url_secrets(std::string_view line, std::vector<std::string_view>& secrets) {
+  for (std::size_t at = 0; at < line.size();) {
+    const std::size_t end = first_of(line, " \t\"", at);
+    std::string_view word = line.substr(at, end - at);
+    at = end + 1;
+    const std::size_t scheme = word.find("://");
+    if (scheme != word.npos) word.remove_prefix(scheme + 3);
+    const std::size_t host = word.rfind('@');
+    if (host != word.npos && (scheme != word.npos || word.find(':') < host)) {
+      secrets.push_back(word.substr(0, host));
+    }
+    const std::size_t query = word.find('?');
+    if (word.find('=', query) != word.npos) secrets.push_back(word.substr(query + 1));
+  }
+}
+
+// The line has an error, so its quotes and brackets cannot be trusted to end the value: the secret
+// is the rest of the line.
+std::string_view named_secret(std::string_view line) {
+  for (std::size_t at = 0; at < line.size(); ++at) {
+    const std::size_t end = first_of(line, " \t\"':=,{[", at);
+    const std::string name = lower_case(line.substr(at, end - at));
+    at = end;
+    const bool is_opaque = std::ranges::find(kOpaqueKeys, name) != kOpaqueKeys.end();
+    if (!is_opaque && !is_credential_name(name)) continue;
+    const std::size_t next = skip(line, " \t\"'", end);
+    if (next == line.size()) break;
+    if (name.starts_with("--") || name == "bearer") return line.substr(skip(line, "=, \"'", next));
+    if (line[next] != ':' && line[next] != '=') continue;
+    const std::string_view value = line.substr(skip(line, " \t", next + 1));
+    // `token: {replicas: 2}` is a component.
+    if (is_opaque || !value.starts_with('{')) return value;
+  }
+  return {};
+}
+
+}  // namespace
+
+bool is_credential_name(std::string_view name) {
+  const std::string lower = lower_case(name);
+  return std::ranges::any_of(kCredentialSuffixes,
+                             [&](const char* suffix) { return lower.ends_with(suffix); });
+}
+
+std::vector<std::string_view> find_secrets(std::string_view line) {
+  std::vector<std::string_view> secrets = {named_secret(line)};
+  add_url_secrets(line, secrets);
+  std::erase(secrets, std::string_view());
+  return secrets;
+}
+
+std::string mask_secrets(std::string_view line) {
+  std::vector<bool> is_secret(line.size());
+  for (const std::string_view secret : find_secrets(line)) {
+    std::fill_n(is_secret.begin() + (secret.data() - line.data()), secret.size(), true);
+  }
+  std::string masked;
+  for (std::size_t at = 0; at < line.size(); ++at) {
+    const bool continues_character = (static_cast<unsigned char>(line[at]) & 0xc0U) == 0x80;
+    if (!is_secret[at] || !continues_character) masked += is_secret[at] ? '*' : line[at];
+  }
+  return masked;
+}
+
+std::string without_quoted_input(std::string_view complaint) {
+  return std::string(complaint.substr(0, complaint.find(':')));
+}
+
+}  // namespace chokepoint

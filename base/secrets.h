@@ -1,0 +1,23 @@
+#pragma once
+// Finds credentials in a line of text, so that messages can leave them out.
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace chokepoint {
+
+// Such as DB_PASSWORD, api_key or --token.
+bool is_credential_name(std::string_view name);
+
+// Views into `line`: the user information and query of URLs, the values of keys and flags that are
+// named like credentials, and the values of `command`, `env` and `headers`. They may overlap.
+std::vector<std::string_view> find_secrets(std::string_view line);
+
+// The line with an asterisk for each character of a secret, so that columns stay.
+std::string mask_secrets(std::string_view line);
+
+// A complaint of a parser without the input that it quotes after a colon.
+std::string without_quoted_input(std::string_view complaint);
+
+}  // namespace chokepoint

@@ -1,0 +1,64 @@
+#include "base/atomic_file.h"
+
+#include <gmock/gmock.h>
+#include <sys/stat.h>
+#include <sys/xattr.h>
+
+#include "tests/cli/temporary_folder.h"
+
+namespace chokepoint {
+namespace {
+
+namespace fs = std::filesystem;
+using cli::testing::content_of;
+using cli::testing::names_in;
+using cli::testing::TemporaryFolder;
+using cli::testing::write_text;
+
+TEST(AtomicFile, WritesThroughADanglingLinkAndRefusesALoop) {
+  const TemporaryFolder folder;
+  fs::create_symlink("target", folder / "link");
+  fs::create_symlink("loop", folder / "loop");
+  EXPECT_TRUE(write_file(folder / "link", "new"));
+  EXPECT_FALSE(write_file(folder / "loop", "new"));
+  EXPECT_EQ(content_of(folder / "target"), "new");
+  EXPECT_TRUE(fs::is_symlink(folder / "link") && fs::is_symlink(folder / "loop"));
+}
+
+TEST(AtomicFile, KeepsOwnerAndExtendedAttributes) {
+  const TemporaryFolder folder;
+  const fs::path path = folder / std::string(255, 'a');
+  write_text(path, "old");
+  if (::setxattr(path.c_str(), "user.note", "mine", 4, 0) != 0)
+    GTEST_SKIP() << "no attributes here";
+  const uid_t owner = ::chown(path.c_str(), 1234, 1234) == 0 ? 1234 : ::geteuid();
+  ASSERT_TRUE(write_file(path, "new"));
+  struct stat status = {};
+  ASSERT_EQ(::stat(path.c_str(), &status), 0);
+  EXPECT_EQ(status.st_uid, owner);
+  EXPECT_EQ(::getxattr(path.c_str(), "user.note", nullptr, 0), 4);
+}
+
+TEST(AtomicFile, RollsAGroupBackWhenItsLastFileFails) {
+  const TemporaryFolder folder;
+  write_text(folder / "plain", "old plain");
+  write_text(folder / "linked", "old linked");
+  fs::create_hard_link(folder / "linked", folder / "twin");
+  std::vector<AtomicFile> files;
+  for (const std::string name : {"fresh", "plain", "linked", "taken"}) {
+    files.push_back(*AtomicFile::create(folder / name, {.exclusive = name == "taken"}));
+    ASSERT_TRUE(files.back().write("new"));
+  }
+  write_text(folder / "taken", "saved meanwhile");
+
+  EXPECT_EQ(AtomicFile::commit_all(files).error().code, Code::conflict);
+
+  files.clear();
+  EXPECT_THAT(names_in(folder.path()), ::testing::ElementsAre("linked", "plain", "taken", "twin"));
+  EXPECT_EQ(content_of(folder / "plain"), "old plain");
+  EXPECT_EQ(content_of(folder / "twin"), "old linked");
+  EXPECT_EQ(content_of(folder / "taken"), "saved meanwhile");
+}
+
+}  // namespace
+}  // namespace chokepoint

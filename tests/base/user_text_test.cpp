@@ -1,0 +1,38 @@
+#include <gtest/gtest.h>
+
+#include <random>
+
+#include "base/escape.h"
+#include "base/secrets.h"
+
+namespace chokepoint {
+namespace {
+
+TEST(Escape, ShowsControlCharactersAndKeepsText) {
+  EXPECT_EQ(escape_line("größe\t…\x1b[2J\n\xc2\x9b\x9b"), "größe\t…\\u001b[2J\\n\\u009b\\x9b");
+  EXPECT_EQ(escape_lines("a\r\nb\rc\n"), "a\r\nb\\u000dc\n");
+}
+
+TEST(Secrets, AreMaskedInPlace) {
+  EXPECT_EQ(mask_secrets("http: https://me:p@ss@shop/?k=v"), "http: https://*******@shop/?***");
+  EXPECT_EQ(mask_secrets("DB_PASSWORD=größe"), "DB_PASSWORD=*****");
+  EXPECT_EQ(mask_secrets("curl --token abc"), "curl --token ***");
+  for (const char* line :
+       {"token: {replicas: 2}", "key: pki/a.key", "bypass: web", "needs: [token, db]"}) {
+    EXPECT_EQ(mask_secrets(line), line);
+  }
+}
+
+TEST(Secrets, KeepTheColumnsOfAnyLine) {
+  const std::vector<std::string> pieces = {"://", "@", "?",  "=",     ":",   " ",
+                                           "\"",  "{", "--", "token", "env", "a"};
+  std::mt19937 random(1);
+  for (int round = 0; round < 5000; ++round) {
+    std::string line;
+    for (int i = 0; i < round % 12; ++i) line += pieces[random() % pieces.size()];
+    ASSERT_EQ(mask_secrets(line).size(), line.size()) << line;
+  }
+}
+
+}  // namespace
+}  // namespace chokepoint
