@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "base/secrets.h"
 #include "scenarios/model/products.h"
 
 namespace chokepoint::import {
@@ -22,6 +23,20 @@ bool is_host_character(char character) {
          character == '.' || character == '_';
 }
 
+// The length of "user:password" if the text begins with it and an '@'; otherwise 0. Passwords may
+// contain '/' and '@', but "host/@name" and "host:80/@name" are paths.
+std::size_t login_length(std::string_view text) {
+  constexpr std::size_t kMaxLogin = 1024;
+  text = text.substr(0, kMaxLogin);
+  text = text.substr(0, std::min(text.find_first_of(" \t\n,;\""), text.find("://")));
+  const std::size_t at = text.rfind('@');
+  if (at == text.npos) return 0;
+  std::size_t next = text.find_first_of(":/?@");
+  if (text[next] == ':') next = text.find_first_not_of("0123456789", next + 1);
+  if (text[next] == '/' || text[next] == '?') return 0;
+  return text.substr(0, text.find('?', text.find('@'))).rfind('@');
+}
+
 // Words of the text that may be host names, with what stands around them.
 std::vector<Address> addresses_in(std::string_view text) {
   std::vector<Address> found;
@@ -31,10 +46,18 @@ std::vector<Address> addresses_in(std::string_view text) {
       ++next;
       continue;
     }
+    // Credentials must not become the names of components.
+    if (const std::size_t login = login_length(text.substr(next))) {
+      next += login;
+      continue;
+    }
     std::size_t end = next;
     while (end < text.size() && is_host_character(text[end])) ++end;
-    const bool is_login = end < text.size() && text[end] == '@';
-    const bool is_url = next >= 3 && text.substr(next - 3, 3) == "://" && !is_login;
+    if (text.substr(end).starts_with('=') && is_credential_name(text.substr(next, end - next))) {
+      next = text.find_first_of(" \n,;&", end);
+      continue;
+    }
+    const bool is_url = next >= 3 && text.substr(next - 3, 3) == "://";
     const bool is_after_login = next >= 1 && text[next - 1] == '@';
     const bool has_port = end + 1 < text.size() && text[end] == ':' &&
                           std::isdigit(static_cast<unsigned char>(text[end + 1])) != 0;
@@ -172,7 +195,7 @@ void add_addressed_calls(const std::string& component, const std::vector<Setting
                          Facts& facts) {
   double position = 0;
   for (const Setting& setting : settings) {
-    const bool is_address = names_address(setting.name);
+    const bool is_address = names_address(setting.name) && !is_credential_name(setting.name);
     bool is_clear = false;
     for (const Address& address : addresses_in(setting.value)) {
       if (!is_address && !address.has_port && !address.is_url) continue;

@@ -9,6 +9,8 @@
 #include <optional>
 #include <set>
 
+#include "base/escape.h"
+#include "base/secrets.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint::import {
@@ -17,29 +19,6 @@ namespace {
 constexpr double kSame = 0.15;  // numbers of calls that differ by less are written as one
 constexpr double kAssumedRate = 10;
 constexpr const char* kAssumedWork = "1ms";
-
-std::string origin_of(const Fact& fact) {
-  std::string text;
-  switch (fact.witness) {
-    case Witness::assumed:
-      return "assumed";
-    case Witness::ordered:
-      return "start order";
-    case Witness::hinted:
-      text = "at least";
-      break;
-    case Witness::configured:
-      text = "configured";
-      break;
-    case Witness::measured:
-      text = "metrics";
-      break;
-    case Witness::traced:
-      text = "traces";
-      break;
-  }
-  return fact.samples == 0 ? text : fmt::format("{}, n = {}", text, fact.samples);
-}
 
 // 2x, 40%; two digits are enough.
 std::string factor(double value) {
@@ -81,7 +60,8 @@ class Writer {
     // Operations in traces may have names of several lines, such as SQL. This is a comment.
     std::ranges::replace_if(
         origin, [](unsigned char one) { return std::iscntrl(one) != 0; }, ' ');
-    draft_.entries.push_back({std::move(path), std::move(value), std::move(origin)});
+    draft_.entries.push_back(
+        {std::move(path), std::move(value), escape_line(mask_secrets(origin))});
   }
 
   void add_fact(std::vector<std::string> path, const Fact& fact) {
@@ -272,9 +252,32 @@ class Writer {
 
 }  // namespace
 
+std::string origin_of(const Fact& fact) {
+  std::string text;
+  switch (fact.witness) {
+    case Witness::assumed:
+      return "assumed";
+    case Witness::ordered:
+      return "start order";
+    case Witness::hinted:
+      text = "at least";
+      break;
+    case Witness::configured:
+      text = "configured";
+      break;
+    case Witness::measured:
+      text = "metrics";
+      break;
+    case Witness::traced:
+      text = "traces";
+      break;
+  }
+  return fact.samples == 0 ? text : fmt::format("{}, n = {}", text, fact.samples);
+}
+
 Draft draft_of(const Facts& facts, const std::string& name) {
   Draft draft;
-  draft.notes = facts.notes;
+  for (const std::string& note : facts.notes) draft.notes.push_back(escape_line(note));
   Writer(facts, draft).write(name);
   return draft;
 }

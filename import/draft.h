@@ -32,6 +32,9 @@ struct Draft {
 // requests cannot run in circles.
 void settle(Facts& facts);
 
+// The comment that says where a value comes from, such as "traces, n = 447".
+std::string origin_of(const Fact& fact);
+
 // The scenario for settled facts.
 Draft draft_of(const Facts& facts, const std::string& name);
 

@@ -1,12 +1,16 @@
 #include "import/marks.h"
 
-#include <fmt/format.h>
+#include <optional>
+#include <set>
+#include <sstream>
+
+#include "import/draft_editor.h"
 
 namespace chokepoint::import {
 namespace {
 
 constexpr std::string_view kBegin =
-    "# What was imported, for the next import: it keeps all values that you change.\n";
+    "# What was imported, for the next import: it keeps all values that you change.";
 constexpr std::string_view kLetters =
     "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ+-";
 constexpr int kPathLetters = 5;
@@ -38,25 +42,48 @@ std::optional<std::uint32_t> hash_in(std::string_view text) {
   return hash;
 }
 
-}  // namespace
+struct MarkLine {
+  std::map<std::uint32_t, std::uint32_t> values = {};
+  bool has_other_text = true;
+};
 
-std::optional<Marks> Marks::find(std::string_view text) {
-  const std::size_t begin = text.rfind(kBegin);
-  if (begin == std::string_view::npos) return {};
-  Marks marks;
-  std::string_view left = text.substr(begin + kBegin.size());
-  constexpr std::size_t kLength = kPathLetters + kValueLetters;
-  while (left.size() >= kLength) {
-    const auto path = hash_in(left.substr(0, kPathLetters));
-    const auto value = hash_in(left.substr(kPathLetters, kValueLetters));
-    if (path && value) marks.values_[*path] = *value;
-    left.remove_prefix(path && value ? kLength : 1);
+// The marks at the start of a comment line. An import writes them in ascending order.
+MarkLine parse_marks(const std::string& line) {
+  MarkLine parsed;
+  std::istringstream words(line);
+  std::string word;
+  if (!(words >> word) || word != "#") return parsed;
+  while (words >> word) {
+    if (word.size() != kPathLetters + kValueLetters || parsed.values.size() == kWidth)
+      return parsed;
+    const auto path = hash_in(word.substr(0, kPathLetters));
+    const auto value = hash_in(word.substr(kPathLetters));
+    if (!path || !value || parsed.values.lower_bound(*path) != parsed.values.end()) return parsed;
+    parsed.values[*path] = *value;
   }
-  return marks;
+  parsed.has_other_text = false;
+  return parsed;
 }
 
-std::string_view Marks::without(std::string_view text) {
-  return text.substr(0, std::min(text.rfind(kBegin), text.size()));
+}  // namespace
+
+bool Marks::are_in(std::string_view text) { return text.find(kBegin) != text.npos; }
+
+Marks Marks::extract(std::string& text, const std::vector<std::string>& paths) {
+  std::set<std::uint32_t> known;
+  for (const std::string& path : paths) known.insert(hash_of(path, kPathLetters));
+  Marks marks;
+  std::string rest;
+  for (const std::string& line : split_lines(text)) {
+    const MarkLine parsed = parse_marks(line);
+    bool has_marks = parsed.values.size() == kWidth;
+    for (const auto& [path, value] : parsed.values) has_marks = has_marks || known.contains(path);
+    // The first mark of a path wins: lines that stay for their other text come after newer ones.
+    if (has_marks) marks.values_.insert(parsed.values.begin(), parsed.values.end());
+    if (!has_marks || parsed.has_other_text) rest += line;
+  }
+  text = std::move(rest);
+  return marks;
 }
 
 void Marks::set(std::string_view path, std::string_view value) {
@@ -72,15 +99,19 @@ bool Marks::has(std::string_view path, std::string_view value) const {
   return found != values_.end() && found->second == hash_of(value, kValueLetters);
 }
 
-std::string Marks::text() const {
-  std::string text(kBegin);
+std::string Marks::inserted_into(std::string text) const {
+  const std::string line_end = line_end_of(text);
+  std::string lines;
   std::size_t count = 0;
   for (const auto& [path, value] : values_) {
-    text += count % kWidth == 0 ? (count == 0 ? "# " : "\n# ") : " ";
-    text += letters_of(path, kPathLetters) + letters_of(value, kValueLetters);
+    lines += count % kWidth == 0 ? "# " : " ";
+    lines += letters_of(path, kPathLetters) + letters_of(value, kValueLetters);
     ++count;
+    if (count % kWidth == 0 || count == values_.size()) lines += line_end;
   }
-  return text + '\n';
+  if (!text.empty() && !text.ends_with('\n')) text += line_end;
+  if (!are_in(text)) text += std::string(kBegin) + line_end;
+  return text.insert(text.find('\n', text.rfind(kBegin)) + 1, lines);
 }
 
 }  // namespace chokepoint::import

@@ -4,25 +4,27 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace chokepoint::import {
 
 class Marks {
  public:
-  // The marks at the end of a text, if it has any.
-  static std::optional<Marks> find(std::string_view text);
-  // The text in front of them.
-  static std::string_view without(std::string_view text);
+  static bool are_in(std::string_view text);
+  // Reads the marks and removes their lines from the text; their heading stays. `paths` are those
+  // of the new draft. They tell marks from comments that look alike, such as "# capacity planning".
+  static Marks extract(std::string& text, const std::vector<std::string>& paths);
 
   void set(std::string_view path, std::string_view value);
   bool has(std::string_view path) const;
   bool has(std::string_view path, std::string_view value) const;
 
-  // Lines of comments.
-  std::string text() const;
+  // The text with the marks below their heading. Without one, both are appended.
+  std::string inserted_into(std::string text) const;
+
+  bool operator==(const Marks&) const = default;
 
  private:
   std::map<std::uint32_t, std::uint32_t> values_ = {};  // hashes: path, value

@@ -45,10 +45,13 @@ class JsonEvents final : public nlohmann::json_sax<Json> {
     return true;
   }
 
-  bool parse_error(std::size_t /*position*/, const std::string& /*last_token*/,
+  bool parse_error(std::size_t position, const std::string& /*last_token*/,
                    const nlohmann::detail::exception& error) override {
-    const std::string_view what = error.what();  // [json.exception...] parse error at line 1, ...
-    mistake_ = what.substr(std::min(what.find("at line"), what.size()));
+    std::string_view what = error.what();  // [json.exception...] parse error at line 1, ...
+    what = what.substr(0, what.find("; last read"));  // the token may be a secret
+    const std::size_t place = what.find("at line");
+    mistake_ = place == what.npos ? "a number is too large at byte " + std::to_string(position)
+                                  : std::string(what.substr(place));
     return false;
   }
 

@@ -6,6 +6,7 @@
 #include <iterator>
 #include <sstream>
 
+#include "base/secrets.h"
 #include "import/build_json.h"
 #include "import/read_text.h"
 
@@ -102,11 +103,12 @@ Status read_yaml(std::istream& input, const std::function<void(Record)>& take) {
       take({.list = {}, .value = builder.take()});
     }
   } catch (const YAML::Exception& exception) {
-    return Error{.message = fmt::format("not valid YAML: {} at line {}", exception.msg,
-                                        exception.mark.line + 1),
-                 .hint = text.find("{{") == std::string::npos
-                             ? ""
-                             : "templates (Helm, Kustomize) must be rendered first"};
+    return Error{
+        .message = fmt::format("not valid YAML: {} at line {}", without_quoted_input(exception.msg),
+                               exception.mark.line + 1),
+        .hint = text.find("{{") == std::string::npos
+                    ? ""
+                    : "templates (Helm, Kustomize) must be rendered first"};
   } catch (const Refused& refused) {
     return Error{.message = refused.what()};
   }

@@ -21,6 +21,7 @@ export function Drop({ studio, view }: DropProps) {
         const files = await Promise.all(dropped.map(async (file) => ({ name: file.name, text: await file.text() })));
         const now = view.state.doc.toString();
         const { text } = await import_files(now, files);
+        if (view.state.doc.toString() !== now) throw new Error('The text changed during the import. Drop the files again.');
         change_once(view, [{ from: 0, to: now.length, insert: text }]);
       } catch (error) {
         studio.trouble.value = (error as Error).message;

@@ -32,6 +32,20 @@ services:
   EXPECT_THAT(text, Not(HasSubstr("mailer: {}  # start order")));
 }
 
+TEST(ImportCompose, TakesNoCredentialForAHost) {
+  for (const std::string value :
+       {"postgres://badger.me:badger.one@x/y@db.example.com:5432/a",
+        "me:badger.one@tcp(db.example.com:3306)/a", "Password=badger.one;Host=db.example.com",
+        "postgres://me:badger@db.example.com/a?user=me@x", "http://db.example.com:80/@me"}) {
+    const std::string compose =
+        "services: {web: {environment: {DB_SERVER_PASSWORD: badger.two, DATABASE_URL: '" + value +
+        "'}}}";
+    const std::string text = scenario_from({compose}) + questions_about(compose);
+    EXPECT_THAT(text, HasSubstr("db-example-com")) << value;
+    EXPECT_THAT(text, Not(HasSubstr("badger"))) << value;
+  }
+}
+
 TEST(ImportCompose, ShortensLongLists) {
   std::string needed;
   std::string services;

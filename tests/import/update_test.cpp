@@ -59,6 +59,18 @@ TEST(ImportAgain, AddsWhatIsNewWhereItBelongs) {
   EXPECT_THAT(second.text, HasSubstr("  ads:\n    takes: 1ms  # assumed\nusers:\n"));
 }
 
+TEST(ImportAgain, KeepsAPersonsValueThatOneImportAgreedWith) {
+  const std::string edited = replaced(update("", draft("5ms")).text, "takes: 5ms", "takes: 8ms");
+  EXPECT_THAT(update(update(edited, draft("8ms")).text, draft("9ms")).text,
+              HasSubstr("takes: 8ms"));
+}
+
+TEST(ImportAgain, UpdatesItsOwnComments) {
+  Draft later = draft("5ms", true);
+  later.entries[2].origin = later.entries[3].origin = "traces, n = 70";
+  EXPECT_EQ(update(update("", draft("5ms", true)).text, later).text, update("", later).text);
+}
+
 TEST(ImportAgain, KnowsADraft) {
   EXPECT_TRUE(is_draft(update("", draft("5ms")).text));
   EXPECT_FALSE(is_draft("scenario: shop\n"));
