@@ -19,6 +19,7 @@
 #include "agents/local/check_config.h"
 #include "agents/local/preflight.h"
 #include "base/daemon/log.h"
+#include "base/escape.h"
 #include "scenarios/loader/load_message.h"
 #include "scenarios/loader/trusted_file.h"
 
@@ -86,7 +87,8 @@ Exit ask_all(const Arguments& arguments, const v1::ToAgent& command, Otherwise o
     }
     if (active.empty()) fmt::print("no active faults\n");
     for (const v1::StandingFault& fault : active) {
-      fmt::print("{}  {}  {}\n", fault.id(), fault.object(), text_of(seen_in(fault.seen())));
+      fmt::print("{}  {}  {}\n", fault.id(), escape_line(fault.object()),
+                 text_of(seen_in(fault.seen())));
     }
     return Exit::met;
   });

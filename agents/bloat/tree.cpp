@@ -6,6 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
+#include "base/secrets.h"
+
 namespace chokepoint::agents {
 namespace {
 
@@ -125,7 +127,8 @@ Result<Room> yaml_room(const std::string& original, const v1::FileTarget& file, 
     return around_mark(text, mark, is_nested && !is_map ? "" : entry, between, file.format(),
                        is_nested);
   } catch (const YAML::Exception& wrong) {
-    return not_of("yaml", wrong.what());
+    return not_of(
+        "yaml", fmt::format("{} at line {}", without_quoted_input(wrong.msg), wrong.mark.line + 1));
   }
 }
 

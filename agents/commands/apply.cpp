@@ -11,6 +11,7 @@
 
 #include "agents/core/outcome.h"
 #include "agents/system/ending_signals.h"
+#include "base/escape.h"
 #include "scenarios/loader/load.h"
 #include "scenarios/model/quantity.h"
 
@@ -31,7 +32,7 @@ Clock::time_point in(double seconds) {
 }
 
 void say(const std::string& line) {
-  fmt::print("{}\n", line);
+  fmt::print("{}\n", escape_line(line));
   std::fflush(stdout);
 }
 
@@ -175,7 +176,7 @@ Exit apply(Connection& agent, const std::vector<v1::PrimitiveFault>& faults, boo
     fmt::print("{}{}, for {}:\n",
                after > 0 ? format_quantity(after, v1::UNIT_DURATION) + " later, " : "", object,
                format_quantity(fault.duration(), v1::UNIT_DURATION));
-    for (const std::string& line : planned->plan()) fmt::print("  {}\n", line);
+    for (const std::string& line : planned->plan()) fmt::print("  {}\n", escape_line(line));
   }
   std::fflush(stdout);
   if (is_dry_run) return Exit::met;

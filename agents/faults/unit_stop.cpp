@@ -2,8 +2,11 @@
 // with its own settings.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "agents/faults/driver.h"
 #include "agents/faults/target_process.h"
+#include "agents/faults/unit_dependents.h"
 #include "agents/system/output.h"
 #include "agents/system/step.h"
 
@@ -28,6 +31,14 @@ std::string state_of_unit(const std::string& unit) {
   return state ? *state : "";
 }
 
+Seen look_at_one_unit(const std::string& unit) {
+  const std::string state = state_of_unit(unit);
+  if (state == "active" || state == "reloading") return Seen::baseline;
+  return state == "inactive" || state == "failed" ? Seen::injected : Seen::unknown;
+}
+
+bool is_unit_active(const std::string& unit) { return look_at_one_unit(unit) == Seen::baseline; }
+
 class UnitStopDriver : public Driver {
  public:
   UnitStopDriver(const v1::AgentConfig& config, const v1::ProcessStop& fault)
@@ -40,6 +51,13 @@ class UnitStopDriver : public Driver {
     prepared.object = "process " + name_;
     prepared.undo.mutable_start_unit()->set_unit(unit_);
     prepared.plan = {fmt::format("kill {} (process {}), and keep it down", unit_, process->pid())};
+    const Result<std::vector<std::string>> dependents = active_dependents(unit_);
+    if (!dependents) return dependents.error();
+    for (const std::string& dependent : *dependents) {
+      prepared.undo.mutable_start_unit()->add_dependents(dependent);
+      prepared.plan.push_back(
+          fmt::format("systemd also stops {}; the revert starts it again", dependent));
+    }
     return prepared;
   }
 
@@ -49,7 +67,7 @@ class UnitStopDriver : public Driver {
   }
 
   Result<double> advance(const v1::Undo& undo) override {
-    if (look_at_unit(undo.start_unit()) != Seen::baseline) return kAskAgain;
+    if (!is_unit_active(undo.start_unit().unit())) return kAskAgain;
     return Error{.code = Code::conflict, .message = fmt::format("somebody started {}", unit_)};
   }
 
@@ -66,14 +84,26 @@ std::unique_ptr<Driver> make_unit_stop(const v1::AgentConfig& config,
 }
 
 Status revert_unit(const v1::StartUnit& undo) {
-  if (look_at_unit(undo) == Seen::baseline) return Ok{};
-  return systemctl({"start"}, undo.unit());
+  // Active units are started too: that cancels a stop job that still waits.
+  std::vector<std::string> pending = {undo.unit()};
+  pending.insert(pending.end(), undo.dependents().begin(), undo.dependents().end());
+  // A unit with Requisite= fails until that other unit runs, so repeat while there is progress.
+  while (true) {
+    Status first_failure = Ok{};
+    const std::size_t started = std::erase_if(pending, [&](const std::string& unit) {
+      const Status status = systemctl({"start"}, unit);
+      if (status || is_unit_active(unit)) return true;
+      if (first_failure) first_failure = status;
+      return false;
+    });
+    if (pending.empty() || started == 0) return first_failure;
+  }
 }
 
 Seen look_at_unit(const v1::StartUnit& undo) {
-  const std::string state = state_of_unit(undo.unit());
-  if (state == "active" || state == "reloading") return Seen::baseline;
-  return state == "inactive" || state == "failed" ? Seen::injected : Seen::unknown;
+  const Seen target = look_at_one_unit(undo.unit());
+  if (target != Seen::baseline) return target;
+  return std::ranges::all_of(undo.dependents(), is_unit_active) ? Seen::baseline : Seen::unknown;
 }
 
 }  // namespace chokepoint::agents

@@ -1,9 +1,11 @@
 #include "agents/targets/docker.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <charconv>
 #include <nlohmann/json.hpp>
+#include <vector>
 
 #include "agents/system/process.h"
 #include "agents/targets/runtime_socket.h"
@@ -79,9 +81,20 @@ Result<std::string> Docker::find(const v1::ComposeTarget& target) const {
   const auto answer = ask("GET", "/containers/json?all=true&filters=" + encoded(filters.dump()));
   if (!answer) return answer.error();
   const Json containers = Json::parse(answer->body, nullptr, false);
-  const std::string id =
-      containers.is_array() && !containers.empty() ? text_in(member(containers[0], "Id")) : "";
-  if (!id.empty()) return id;
+  std::vector<std::string> ids;
+  for (const Json& container : containers.is_array() ? containers : Json::array()) {
+    // `docker compose run` gives its containers the labels of the service.
+    if (member(member(container, "Labels"), "com.docker.compose.oneoff") == "True") continue;
+    if (std::string id = text_in(member(container, "Id")); !id.empty())
+      ids.push_back(std::move(id));
+  }
+  if (ids.size() == 1) return ids.front();
+  if (ids.size() > 1) {
+    return Error{.code = Code::conflict,
+                 .message = fmt::format("several containers are number {} of '{}': {:.12}",
+                                        target.number(), name, fmt::join(ids, ", ")),
+                 .hint = "remove those that are left over; nothing was changed"};
+  }
   return Error{.code = Code::not_found,
                .message = fmt::format("Docker has no container {} of '{}'", target.number(), name),
                .hint = "start the Compose project, or correct the configuration of the agent"};

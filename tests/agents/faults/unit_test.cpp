@@ -45,6 +45,68 @@ TEST_F(Unit, ThatSomebodyStartsEndsTheFault) {
   EXPECT_TRUE(agent_.revert(*injected));
 }
 
+// Without a process, so that nothing outlives the test.
+void write_unit(const std::string& name, const std::string& relation) {
+  std::ofstream("/run/units/" + name + ".service")
+      << "[Unit]\nDefaultDependencies=no\n"
+      << relation
+      << "\n[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/usr/bin/test ! -e "
+         "/run/broken\n";
+}
+
+TEST_F(Unit, ComesBackWithAllUnitsThatStoppedWithIt) {
+  const std::vector<std::pair<std::string, std::string>> units = {
+      {"web", "Requires=practice.service"},
+      {"bound", "BindsTo=web.service"},
+      {"a\\x2dpart", "PartOf=bound.service"},
+      {"follower", "StopPropagatedFrom=practice.service"},
+      {"early", "Requisite=practice.service web.service\nAfter=web.service"}};
+  write_unit("idle", "Requires=practice.service");
+  write_unit("bystander", "Wants=practice.service\nAfter=idle.service");
+  for (const auto& [name, relation] : units) write_unit(name, relation);
+  for (const auto& unit : units) ASSERT_TRUE(Systemd::systemctl({"start", unit.first}));
+  ASSERT_TRUE(Systemd::systemctl({"start", "bystander"}));
+  const v1::PrimitiveFault fault = fault_of(kStopUnit);
+
+  Result<Injected> injected = agent_.inject(fault);
+
+  ASSERT_TRUE(injected) << injected.error().message;
+  for (const auto& unit : units)
+    EXPECT_FALSE(Systemd::systemctl({"is-active", unit.first})) << unit.first;
+  ASSERT_TRUE(agent_.revert(*injected));
+  for (const auto& unit : units)
+    EXPECT_TRUE(Systemd::systemctl({"is-active", unit.first})) << unit.first;
+  EXPECT_FALSE(Systemd::systemctl({"is-active", "idle"}));
+}
+
+TEST_F(Unit, IsNotRevertedWhileADependentStaysDown) {
+  write_unit("web", "Requires=practice.service");
+  ASSERT_TRUE(Systemd::systemctl({"start", "web"}));
+  const v1::PrimitiveFault fault = fault_of(kStopUnit);
+  Result<Injected> injected = agent_.inject(fault);
+  ASSERT_TRUE(injected) << injected.error().message;
+  std::ofstream("/run/broken") << "";
+
+  const auto reverted = agent_.revert(*injected);
+
+  ASSERT_FALSE(reverted);
+  EXPECT_NE(reverted.error().message.find("web.service"), std::string::npos);
+  fs::remove("/run/broken");
+}
+
+TEST_F(Unit, IsRefusedIfADependentCouldNotBeStartedAgain) {
+  write_unit("web", "Requires=practice.service\nRefuseManualStart=yes");
+  write_unit("starter", "Wants=web.service\nAfter=web.service");
+  ASSERT_TRUE(Systemd::systemctl({"start", "starter"}));
+  const v1::PrimitiveFault fault = fault_of(kStopUnit);
+
+  const Result<Injected> injected = agent_.inject(fault);
+
+  ASSERT_FALSE(injected);
+  EXPECT_EQ(injected.error().code, Code::denied);
+  EXPECT_GT(Systemd::main_process(), 0);
+}
+
 TEST_F(Unit, CanBePaused) {
   const v1::PrimitiveFault fault = fault_of("{duration: 1min, process_pause: {process: service}}");
 

@@ -37,6 +37,16 @@ TEST(Docker, FindsAContainerOfAComposeService) {
   }
 }
 
+TEST(Docker, NeverGuessesBetweenContainers) {
+  FakeRuntime runtime(
+      {answer("200 OK",
+              R"([{"Id": "a", "Labels": {"com.docker.compose.oneoff": "True"}}, {"Id": "b"}])"),
+       answer("200 OK", R"([{"Id": "a"}, {"Id": "b"}])")});
+  const Docker docker(runtime.path());
+  EXPECT_EQ(*docker.find(cart()), "b");
+  EXPECT_THAT(docker.find(cart()).error().message, HasSubstr("'shop/cart': a, b"));
+}
+
 TEST(Docker, SaysWhatAContainerRuns) {
   const std::string pid = std::to_string(::getpid());
   FakeRuntime runtime({answer("200 OK", R"({"Id": "c", "State": {"Pid": )" + pid + "}}"),

@@ -1,0 +1,16 @@
+#pragma once
+// The units that systemd stops together with a unit.
+
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+
+namespace chokepoint::agents {
+
+// The active units that a stop of `unit` reaches through Requires=, Requisite=, BindsTo=, PartOf=
+// and StopPropagatedFrom=, transitively; nearest first. Errors: denied if one of them could not be
+// started again or runs this agent; conflict if one is starting; those of systemctl.
+Result<std::vector<std::string>> active_dependents(const std::string& unit);
+
+}  // namespace chokepoint::agents
