@@ -5,6 +5,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "base/daemon/log.h"
 #include "cli/commands/calibrate.h"
 #include "cli/commands/check.h"
 #include "cli/commands/compare.h"
@@ -285,6 +286,14 @@ void add_init(CLI::App& app, InitArguments& arguments) {
           "--cluster", arguments.cluster,
           "Find the components in this output of `kubectl get ... -o json`, not on this host")
       ->type_name("FILE");
+  command->add_option("--namespace", arguments.in_namespace, "Look only in this namespace")
+      ->type_name("NAME")
+      ->needs("--cluster");
+  command
+      ->add_option("--target", arguments.targets,
+                   "Choose where several things match a component; repeatable")
+      ->type_name("COMPONENT=CHOICE")
+      ->allow_extra_args(false);
   command->add_option("--out", arguments.folder, "Write the files there (gameday)")
       ->type_name("FOLDER");
 }
@@ -384,9 +393,9 @@ void set_up_log(const Request& request, const Io& io) {
       colour_for(io.err) == Colour::always ? spdlog::color_mode::always : spdlog::color_mode::never;
   const auto logger = std::make_shared<spdlog::logger>(
       "chokepoint", std::make_shared<spdlog::sinks::stderr_color_sink_mt>(mode));
-  logger->set_pattern("%^%l%$: %v");
   logger->set_level(request.is_quiet ? spdlog::level::err : spdlog::level::info);
   spdlog::set_default_logger(logger);
+  set_log_pattern("%^%l%$: %v");
 }
 
 Exit dispatch(const CLI::App& app, Request& request, const Io& io) {

@@ -8,6 +8,7 @@
 
 #include "base/atomic_file.h"
 #include "cli/files/game_day_files.h"
+#include "cli/files/output_guard.h"
 #include "cli/render/calibration.h"
 #include "cli/render/json.h"
 #include "cli/terminal/fail.h"
@@ -90,6 +91,11 @@ class Calibration {
       return text ? Status(Ok{}) : Status(text.error());
     }
     if (const Result<std::string> text = with_variant(text_, empty); !text) return text.error();
+    // The scenario itself may be the output: it only gains a variant.
+    if (!is_same_file(arguments_.out, arguments_.file)) {
+      Status allowed = check_output(arguments_.out, arguments_.game_days, "# Calibrated on ");
+      if (!allowed) return allowed;
+    }
     Result<AtomicFile> file = AtomicFile::create(arguments_.out);
     if (!file) return file.error();
     file_.emplace(*std::move(file));
@@ -249,6 +255,9 @@ class Calibration {
   }
 
   Status write(const std::string& text) {
+    if (is_same_file(arguments_.out, arguments_.file)) {
+      if (Status unchanged = check_unchanged(arguments_.out, text_); !unchanged) return unchanged;
+    }
     if (Status written = file_->write(text); !written) return written;
     return file_->commit();
   }

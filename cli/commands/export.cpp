@@ -5,6 +5,7 @@
 
 #include "base/atomic_file.h"
 #include "base/sorted.h"
+#include "cli/files/output_guard.h"
 #include "cli/files/scenario_source.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/progress.h"
@@ -43,6 +44,9 @@ Error nothing_happens(const v1::Scenario& scenario) {
 }  // namespace
 
 Exit export_faults(const ExportArguments& arguments, const Io& io) {
+  if (Status allowed = check_output(arguments.out, {arguments.file, arguments.cluster}); !allowed) {
+    return fail(io, allowed.error());
+  }
   const Result<controller::ExportOptions> options = options_of(arguments);
   if (!options) return fail(io, options.error());
   Selection selection{.variant = arguments.variant == "base" ? "" : arguments.variant,

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "cli/files/game_day_files.h"
+#include "cli/files/output_guard.h"
 #include "cli/files/run_folder.h"
 #include "cli/remote/controller_client.h"
 #include "cli/render/gameday_status.h"
@@ -73,6 +74,9 @@ Exit finish(ControllerClient& client, const GameDayArguments& arguments, const s
   const Result<v1::ShowReply> reply = client.show(id);
   if (!reply) return fail(io, reply.error());
   if (!arguments.folder.empty()) {
+    if (Status allowed = check_run_output(arguments.folder, {}); !allowed) {
+      return fail(io, allowed.error());
+    }
     Result<RunFolder> folder = RunFolder::open(arguments.folder, kRoom);
     if (!folder) return fail(io, folder.error());
     std::vector<RunFile> files = files_of(reply->record());
@@ -104,6 +108,9 @@ Exit watch_and_finish(ControllerClient& client, const GameDayArguments& argument
 }  // namespace
 
 Exit gameday_start(const GameDayArguments& arguments, const Io& io) {
+  if (Status allowed = check_run_output(arguments.folder, {arguments.plan}); !allowed) {
+    return fail(io, allowed.error());
+  }
   const Result<v1::GameDayPlan> plan = plan_in(arguments.plan);
   if (!plan) return fail(io, plan.error());
   v1::StartRequest request;

@@ -9,6 +9,7 @@
 
 #include "base/atomic_file.h"
 #include "base/wall_clock.h"
+#include "cli/files/output_guard.h"
 #include "cli/files/scenario_source.h"
 #include "cli/render/gameday_plan.h"
 #include "cli/render/json.h"
@@ -71,6 +72,10 @@ Result<double> pace_of(const std::string& text) {
 }
 
 Exit gameday_plan(const GameDayPlanArguments& arguments, const Io& io) {
+  if (Status allowed = check_output(arguments.out, {arguments.file, arguments.deployment});
+      !allowed) {
+    return fail(io, allowed.error());
+  }
   Selection selection{.variant = arguments.variant == "base" ? "" : arguments.variant,
                       .overrides = arguments.overrides};
   const LoadResult loaded =

@@ -11,7 +11,9 @@
 #include <sstream>
 
 #include "base/atomic_file.h"
+#include "base/shell.h"
 #include "cli/commands/ask.h"
+#include "cli/files/output_guard.h"
 #include "cli/files/progress_file.h"
 #include "cli/files/scenario_source.h"
 #include "cli/terminal/fail.h"
@@ -51,7 +53,7 @@ Result<import::Facts> read_all_facts(const std::vector<std::string>& files, cons
 // The earlier draft, if there is one.
 Result<std::optional<std::string>> earlier_draft(const std::string& path) {
   std::error_code error;
-  if (!fs::exists(fs::symlink_status(path, error))) return std::optional<std::string>();
+  if (!fs::is_regular_file(path, error)) return std::optional<std::string>();
   std::ifstream file(path, std::ios::binary);
   std::string text{std::istreambuf_iterator<char>(file), {}};
   if (import::is_draft(text)) return std::optional(std::move(text));
@@ -59,6 +61,12 @@ Result<std::optional<std::string>> earlier_draft(const std::string& path) {
       .code = Code::conflict,
       .message = fmt::format("'{}' exists, but 'chokepoint import' did not write it", path),
       .hint = "use a new file name"};
+}
+
+Status write_draft(const std::string& path, const std::optional<std::string>& earlier,
+                   const std::string& text) {
+  if (Status unchanged = check_unchanged(path, earlier.value_or("")); !unchanged) return unchanged;
+  return earlier == text ? Status(Ok{}) : write_file(path, text);
 }
 
 std::string list(std::vector<std::string> names) {
@@ -93,6 +101,9 @@ std::string summary(const import::Draft& draft) {
 
 Exit import_system(const ImportArguments& arguments, const Io& io) {
   const bool is_printed = arguments.out.empty() || arguments.out == "-";
+  if (Status allowed = check_not_input(arguments.out, arguments.files); !allowed) {
+    return fail(io, allowed.error());
+  }
   Result<std::optional<std::string>> earlier = std::optional<std::string>();
   if (!is_printed) earlier = earlier_draft(arguments.out);
   if (!earlier) return fail(io, earlier.error());
@@ -104,6 +115,9 @@ Exit import_system(const ImportArguments& arguments, const Io& io) {
                           .hint = "add traces, or manifests of the system itself"});
   }
   std::string name = arguments.name;
+  if (name.empty() && *earlier) {  // a draft keeps its name, also through a link
+    name = ScenarioSource(arguments.out, **earlier).load({}).scenario.scenario();
+  }
   if (name.empty()) name = is_printed ? "imported" : fs::path(arguments.out).stem().string();
   const import::Draft draft = import::draft_of(*facts, name);
   import::Updated updated = import::update(earlier->value_or(""), draft);
@@ -111,14 +125,15 @@ Exit import_system(const ImportArguments& arguments, const Io& io) {
   const LoadResult loaded = source.load({});
   if (!loaded.errors.empty()) return fail(io, loaded.errors);
   const Status written =
-      is_printed ? print(io.out, updated.text) : write_file(arguments.out, updated.text);
+      is_printed ? print(io.out, updated.text) : write_draft(arguments.out, *earlier, updated.text);
   if (!written) return fail(io, written.error());
   std::string text = summary(draft);
   if (*earlier) text += changes(updated);
   text +=
       ask(source, import::questions_of(*facts), Progress(io.err, "ranking questions").callback());
   if (!is_printed)
-    text += fmt::format("next: chokepoint search {0}, chokepoint run {0}\n", arguments.out);
+    text += fmt::format("next: chokepoint search {0}, chokepoint run {0}\n",
+                        shell_quoted(arguments.out));
   (void)print(is_printed ? io.err : io.out, text);
   return Exit::met;
 }

@@ -8,10 +8,13 @@
 #include <map>
 #include <vector>
 
-#include "base/atomic_file.h"
+#include "base/escape.h"
+#include "base/shell.h"
 #include "base/sorted.h"
 #include "cli/commands/init_cluster.h"
+#include "cli/commands/init_targets.h"
 #include "cli/commands/running.h"
+#include "cli/files/run_folder.h"
 #include "cli/terminal/fail.h"
 #include "scenarios/loader/document_writer.h"
 #include "scenarios/loader/text_file.h"
@@ -21,11 +24,6 @@ namespace chokepoint::cli {
 namespace {
 
 namespace fs = std::filesystem;
-
-struct Draft {
-  std::string name;
-  std::string text;
-};
 
 using Found = std::map<std::string, Running>;
 
@@ -65,7 +63,7 @@ std::string scenario_draft(const std::string& file, const std::string& text,
       "horizon: 2min\n"
       "faults:\n"
       "  harmless: {{at: 20s, for: 30s, slow: {1}, by: 20ms}}\n",
-      fs::path(file).filename().string(), component, without_faults(text));
+      escape_line(fs::path(file).filename().string()), component, without_faults(text));
 }
 
 std::string agent_draft(const std::string& component, const Found& found) {
@@ -84,7 +82,7 @@ std::string agent_draft(const std::string& component, const Found& found) {
     services += fmt::format("  {}: {{port: {}{}}} # {}\n", name, running.port,
                             is_inside ? ", container: " + name : "",
                             running.what.empty() ? "FILL IN: the port of " + name + " on this host"
-                                                 : "found: " + running.what);
+                                                 : "found: " + escape_line(running.what));
   }
   for (const auto& [section, targets] : sections) text += section + ":\n" + targets;
   return text + "services:\n" + services +
@@ -115,8 +113,8 @@ std::string controller_draft(const std::vector<std::string>& capabilities,
     const auto nearest = std::ranges::find_if(
         components, [&](const std::string& component) { return found.contains(component); });
     const std::string url = nearest == components.end() ? "" : found.at(*nearest).url;
-    text += fmt::format("  {}: {{http: \"{}\"}} # FILL IN: {}\n", name,
-                        url.empty() ? "http://127.0.0.1:8080/" : url,
+    text += fmt::format("  {}: {{http: {}}} # FILL IN: {}\n", name,
+                        yaml_scalar(url.empty() ? "http://127.0.0.1:8080/" : url),
                         url.empty() ? "a URL" : "the path");
   }
   return text;
@@ -147,24 +145,19 @@ std::string host_steps(const std::string& folder, const std::string& component) 
       "  chokepoint-agent run --config {0}/agent.yaml\n"
       "  chokepoint gameday plan {0}/first.yaml --deployment {0}/deployment.yaml --out plan.json\n"
       "  chokepoint gameday start plan.json\n",
-      folder, component);
+      shell_quoted(folder), component);
 }
 
-Status write_drafts(const fs::path& folder, const std::vector<Draft>& drafts) {
+Status write_drafts(const fs::path& folder, const std::vector<RunFile>& drafts) {
   std::error_code error;
-  for (const Draft& draft : drafts) {
+  for (const RunFile& draft : drafts) {
     if (!fs::exists(fs::symlink_status(folder / draft.name, error))) continue;
     return Error{.code = Code::conflict,
                  .message = fmt::format("'{}' exists already", (folder / draft.name).string()),
                  .hint = "choose another folder with --out"};
   }
-  fs::create_directories(folder, error);
-  for (const Draft& draft : drafts) {
-    if (Status written = write_file(fs::absolute(folder / draft.name), draft.text); !written) {
-      return written;
-    }
-  }
-  return Ok{};
+  Result<RunFolder> opened = RunFolder::open(folder, drafts.front().content.size());
+  return opened ? opened->write(drafts) : opened.error();
 }
 
 }  // namespace
@@ -186,9 +179,11 @@ Exit init(const InitArguments& arguments, const Io& io) {
                 Error{.message = "no capability needs a component on your own hosts",
                       .hint = "write under 'capabilities' what users can do, and what that needs"});
   }
-  const Result<Found> found = arguments.cluster.empty()
-                                  ? Result<Found>(running_here(components))
-                                  : running_in_cluster(components, arguments.cluster);
+  const Result<Candidates> candidates =
+      arguments.cluster.empty() ? running_here()
+                                : running_in_cluster(arguments.cluster, arguments.in_namespace);
+  if (!candidates) return fail(io, candidates.error());
+  const Result<Found> found = choose_targets(components, *candidates, arguments);
   if (!found) return fail(io, found.error());
   const bool is_cluster = !arguments.cluster.empty();
   if (is_cluster && found->empty()) {
@@ -213,7 +208,7 @@ Exit init(const InitArguments& arguments, const Io& io) {
   if (!written) return fail(io, written.error());
   std::string next = found->empty() ? "nothing runs here under the name of a component\n" : "";
   for (const auto& [name, running] : *found) {
-    next += fmt::format("found {}: {}\n", name, running.what);
+    next += fmt::format("found {}: {}\n", name, escape_line(running.what));
   }
   next += fmt::format("wrote first.yaml, deployment.yaml, controller.yaml and agent.yaml to {}\n\n",
                       arguments.folder);

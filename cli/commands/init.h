@@ -2,6 +2,7 @@
 // chokepoint init: the files of a first game day.
 
 #include <string>
+#include <vector>
 
 #include "cli/terminal/exit.h"
 #include "cli/terminal/io.h"
@@ -12,6 +13,8 @@ struct InitArguments {
   std::string file = {};           // of the scenario
   std::string folder = "gameday";  // of the drafts
   std::string cluster = {};        // output of `kubectl get ... -o json`; empty: look at this host
+  std::string in_namespace = {};   // empty: all namespaces
+  std::vector<std::string> targets = {};  // COMPONENT=CHOICE
 };
 
 // Drafts a harmless fault, and the configurations that it takes. They name the components that run

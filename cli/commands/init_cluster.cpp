@@ -5,6 +5,9 @@
 #include <algorithm>
 #include <string_view>
 
+#include "base/shell.h"
+#include "scenarios/loader/document_writer.h"
+
 namespace chokepoint {
 std::string_view agent_manifest();  // embedded
 }
@@ -52,9 +55,10 @@ std::string cluster_members(const std::string& component, const Running& running
   for (auto node = running.nodes.begin(); node != running.nodes.end(); ++node) {
     std::string agent = *node;
     std::ranges::replace(agent, '.', '-');  // as the agent does
-    members += fmt::format(
-        "{0}{{agent: nodes/{1}, service: {2}, interface: {2}}}", members.empty() ? "" : ", ", agent,
-        target_name(component, std::count(running.nodes.begin(), node + 1, *node)));
+    members +=
+        fmt::format("{0}{{agent: {1}, service: {2}, interface: {2}}}", members.empty() ? "" : ", ",
+                    yaml_scalar("nodes/" + agent),
+                    target_name(component, std::count(running.nodes.begin(), node + 1, *node)));
   }
   return members;
 }
@@ -74,7 +78,7 @@ std::string cluster_steps(const std::string& folder) {
       "  chokepoint gameday plan {0}/first.yaml --deployment {0}/deployment.yaml --out plan.json\n"
       "  chokepoint gameday start plan.json --controller ADDRESS:7443 --authority pki/ca.pem "
       "--certificate pki/you.pem --key pki/you.key\n",
-      folder);
+      shell_quoted(folder));
 }
 
 }  // namespace chokepoint::cli

@@ -5,6 +5,8 @@
 #include <filesystem>
 
 #include "base/atomic_file.h"
+#include "base/escape.h"
+#include "base/shell.h"
 #include "cli/terminal/fail.h"
 #include "scenarios/loader/starter.h"
 
@@ -23,12 +25,12 @@ Status write_starter(const fs::path& path) {
   // Its first lines are commands to try.
   constexpr std::string_view kName = "starter.yaml";
   std::string text(starter_scenario());
-  const std::string name = path.filename().string();
+  const std::string name = escape_line(shell_quoted(path.filename().string()));
   for (std::size_t at = text.find(kName); at != std::string::npos; at = text.find(kName, at)) {
     text.replace(at, kName.size(), name);
     at += name.size();
   }
-  return write_file(fs::absolute(path), text);
+  return write_file(fs::absolute(path), text, {.exclusive = true});
 }
 
 }  // namespace
@@ -40,8 +42,8 @@ Exit new_scenario(const NewArguments& arguments, const Io& io) {
     return Exit::met;
   }
   if (Status written = write_starter(arguments.file); !written) return fail(io, written.error());
-  const std::string next =
-      fmt::format("wrote {0}; next: chokepoint check {0}, chokepoint run {0}\n", arguments.file);
+  const std::string next = fmt::format(
+      "wrote {0}; next: chokepoint check {0}, chokepoint run {0}\n", shell_quoted(arguments.file));
   if (Status printed = print(io.out, next); !printed) return fail(io, printed.error());
   return Exit::met;
 }

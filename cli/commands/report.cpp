@@ -11,6 +11,7 @@
 #include "cli/commands/compare.h"
 #include "cli/commands/search.h"
 #include "cli/commands/year.h"
+#include "cli/files/output_guard.h"
 #include "cli/files/report_input.h"
 #include "cli/files/scenario_source.h"
 #include "cli/render/page.h"
@@ -86,6 +87,9 @@ std::string title_of(const v1::Report& report) {
 }  // namespace
 
 Exit report(const ReportArguments& arguments, const Io& io) {
+  if (Status allowed = check_output(arguments.out, arguments.inputs); !allowed) {
+    return fail(io, allowed.error());
+  }
   v1::Report report;
   for (const std::string& input : arguments.inputs) {
     if (is_scenario(input)) {

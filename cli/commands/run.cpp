@@ -9,6 +9,7 @@
 
 #include "base/shell.h"
 #include "base/sorted.h"
+#include "cli/files/output_guard.h"
 #include "cli/files/run_folder.h"
 #include "cli/files/scenario_source.h"
 #include "cli/render/json.h"
@@ -115,6 +116,9 @@ std::string reproduce_command(const RunArguments& arguments) {
 
 Exit run(const RunArguments& given, const Io& io) {
   RunArguments arguments = given;
+  if (Status allowed = check_run_output(arguments.folder, {arguments.file}); !allowed) {
+    return fail(io, allowed.error());
+  }
   if (arguments.variant == "base") arguments.variant.clear();
   Selection selection{.variant = arguments.variant, .overrides = arguments.overrides};
   const LoadResult loaded =

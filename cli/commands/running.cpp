@@ -3,16 +3,19 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <charconv>
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <sstream>
 
 #include "gameday/export/cluster.h"
 #include "import/facts.h"
+#include "scenarios/loader/document_writer.h"
 #include "scenarios/loader/text_file.h"
 
 namespace chokepoint::cli {
@@ -71,9 +74,12 @@ std::string unit_of(const fs::path& process) {
   return "";
 }
 
-using Named = std::map<std::string, Running>;  // by key_of the name
+// Workers of one server and replicas of one service have the same ID, and count once.
+void add_candidate(std::vector<Running>& candidates, const Running& running) {
+  if (std::ranges::count(candidates, running.id, &Running::id) == 0) candidates.push_back(running);
+}
 
-void add_processes(Named& found) {
+void add_processes(Candidates& found) {
   const std::map<std::string, int> ports = listening_ports();
   std::error_code error;
   for (fs::directory_iterator process("/proc", error), end; !error && process != end;
@@ -83,15 +89,16 @@ void add_processes(Named& found) {
     const int port = port_of(process->path(), ports);
     if (port == 0) continue;
     const std::string unit = unit_of(process->path());
-    Running running{.what = fmt::format("{}, port {}", unit.empty() ? name : unit, port),
+    Running running{.id = unit.empty() ? fmt::format("{}:{}", name, port) : unit,
+                    .what = fmt::format("{}, port {}", unit.empty() ? name : unit, port),
                     .port = port,
                     .url = url_of("127.0.0.1", port)};
     if (!unit.empty()) {
       running.section = "units";
-      running.target = fmt::format("{{unit: {}}}", unit);
-      found.emplace(import::key_of(unit.substr(0, unit.find_first_of("@."))), running);
+      running.target = fmt::format("{{unit: {}}}", yaml_scalar(unit));
+      add_candidate(found[import::key_of(unit.substr(0, unit.find_first_of("@.")))], running);
     }
-    found.emplace(import::key_of(name), running);
+    add_candidate(found[import::key_of(name)], running);
   }
 }
 
@@ -123,7 +130,7 @@ std::string label(const std::string& labels, const std::string& key) {
   return "";
 }
 
-void add_containers(Named& found) {
+void add_containers(Candidates& found) {
   const auto lines = lines_of("timeout 5 docker ps --no-trunc --format '{{json .}}' 2> /dev/null");
   for (const std::string& line : lines) {
     const auto container = nlohmann::json::parse(line, nullptr, /*allow_exceptions=*/false);
@@ -139,60 +146,78 @@ void add_containers(Named& found) {
     const int published =
         arrow == std::string::npos ? 0 : number_at(first.substr(first.rfind(':', arrow) + 1));
     if (port == 0) continue;
-    found.insert_or_assign(  // its published port is a process of this host, too
-        import::key_of(service),
-        Running{.what = fmt::format("container {}, port {}", container.value("Names", ""), port),
-                .port = port,
-                .section = "containers",
-                .target = fmt::format("{{compose: {}/{}}}", project, service),
-                .url = published == 0 ? "" : url_of("127.0.0.1", published)});
+    std::vector<Running>& candidates = found[import::key_of(service)];
+    std::erase_if(candidates, [&](const Running& other) {  // its published port is a process, too
+      return other.section != "containers" && other.port == published;
+    });
+    const std::string id = project + "/" + service;
+    add_candidate(candidates, Running{.id = id,
+                                      .what = fmt::format("container {}, port {}",
+                                                          container.value("Names", ""), port),
+                                      .port = port,
+                                      .section = "containers",
+                                      .target = fmt::format("{{compose: {}}}", yaml_scalar(id)),
+                                      .url = published == 0 ? "" : url_of("127.0.0.1", published)});
   }
 }
 
-std::map<std::string, Running> matching(const std::vector<std::string>& components,
-                                        const Named& named) {
-  std::map<std::string, Running> found;
-  for (const std::string& component : components) {
-    const auto running = named.find(import::key_of(component));
-    if (running != named.end()) found.emplace(component, running->second);
-  }
-  return found;
+// Such as those of the deployment `web` and of the service `web-service`.
+bool are_same_pods(const controller::Pods& one, const controller::Pods& other) {
+  return one.in == other.in && one.nodes == other.nodes &&
+         (std::ranges::includes(one.labels, other.labels) ||
+          std::ranges::includes(other.labels, one.labels));
+}
+
+Running candidate_of(const std::string& name, const controller::Pods& pods) {
+  std::vector<std::string> labels;
+  for (const auto& [key, value] : pods.labels) labels.push_back(yaml_scalar(key + "=" + value));
+  return {.id = pods.in + "/" + name,
+          .what = fmt::format("pods of {}, port {}, in namespace {}", name, pods.port, pods.in),
+          .port = pods.nodes.empty() ? 0 : pods.port,
+          .section = "containers",
+          .target = fmt::format("labels: [{}], namespace: {}", fmt::join(labels, ", "),
+                                yaml_scalar(pods.in)),
+          .nodes = pods.nodes,
+          .url = pods.address.empty() ? "" : fmt::format("http://{}/", pods.address)};
 }
 
 }  // namespace
 
-std::map<std::string, Running> running_here(const std::vector<std::string>& components) {
-  Named named;
-  add_processes(named);
-  add_containers(named);
-  return matching(components, named);
+Candidates running_here() {
+  Candidates found;
+  add_processes(found);
+  add_containers(found);
+  return found;
 }
 
-Result<std::map<std::string, Running>> running_in_cluster(
-    const std::vector<std::string>& components, const std::string& file) {
+Result<Candidates> running_in_cluster(const std::string& file, const std::string& in_namespace) {
   const Result<std::string> text = read_text_file(file);
   if (!text) return text.error();
   const Result<controller::Cluster> cluster = controller::Cluster::read(*text, file);
   if (!cluster) return cluster.error();
-  Named named;
+  Candidates found;
+  std::map<std::string, std::vector<controller::Pods>> seen;  // parallel to `found`
+  std::set<std::string> namespaces;
   for (const std::string& name : cluster->names()) {
-    const controller::Pods pods = cluster->find(name).front();
-    if (pods.port == 0 || pods.nodes.empty()) continue;
-    std::vector<std::string> labels;
-    for (const auto& [key, value] : pods.labels) {
-      labels.push_back(fmt::format("\"{}={}\"", key, value));
+    const std::string key = import::key_of(name);
+    for (controller::Pods& pods : cluster->find(name)) {
+      if (pods.in.empty()) pods.in = "default";
+      namespaces.insert(pods.in);
+      if (!in_namespace.empty() && pods.in != in_namespace) continue;
+      const auto same = std::ranges::find_if(
+          seen[key], [&](const auto& other) { return are_same_pods(pods, other); });
+      if (same == seen[key].end()) {
+        seen[key].push_back(pods);
+        found[key].push_back(candidate_of(name, pods));
+      } else if (Running& first = found[key][same - seen[key].begin()]; first.port == 0) {
+        first = candidate_of(name, pods);
+      }
     }
-    const std::string in = pods.in.empty() ? "default" : pods.in;
-    named.emplace(
-        import::key_of(name),
-        Running{.what = fmt::format("pods of {}, port {}", name, pods.port),
-                .port = pods.port,
-                .section = "containers",
-                .target = fmt::format("labels: [{}], namespace: {}", fmt::join(labels, ", "), in),
-                .nodes = pods.nodes,
-                .url = pods.address.empty() ? "" : fmt::format("http://{}/", pods.address)});
   }
-  return matching(components, named);
+  if (!found.empty()) return found;
+  return Error{.code = Code::not_found,
+               .message = fmt::format("{} has no namespace '{}'", file, in_namespace),
+               .hint = fmt::format("choose one of {}", fmt::join(namespaces, ", "))};
 }
 
 }  // namespace chokepoint::cli

@@ -12,6 +12,7 @@
 
 #include "base/atomic_file.h"
 #include "base/shell.h"
+#include "cli/files/output_guard.h"
 #include "cli/files/sweep_folder.h"
 #include "cli/terminal/fail.h"
 #include "gameday/plan/sha256.h"
@@ -219,6 +220,9 @@ Exit sweep_submit(const SubmitArguments& arguments, const Io& io) {
     return Exit::met;
   }
   const fs::path file = path / job.name;
+  if (Status allowed = check_output(file, {}); !allowed) {
+    return fail(io, allowed.error());
+  }
   if (Status written = write_file(file, job.text); !written) return fail(io, written.error());
   job.command.insert(job.command.end(), arguments.more.begin(), arguments.more.end());
   job.command.push_back(job.file_option + file.string());

@@ -53,8 +53,9 @@ Result<v1::GameDayPlan> plan_in(const std::string& path) {
   if (!text) return text.error();
   v1::GameDayPlan plan;
   if (!read_into(*text, plan) || !is_plan(plan)) {
-    return Error{.message = fmt::format("{} must be a plan", path),
-                 .hint = "make one: chokepoint gameday plan SCENARIO --deployment D --out " + path};
+    return Error{
+        .message = fmt::format("{} must be a plan", path),
+        .hint = "make one: chokepoint gameday plan SCENARIO --deployment D --out plan.json"};
   }
   return plan;
 }

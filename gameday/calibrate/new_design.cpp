@@ -8,6 +8,7 @@
 #include <map>
 
 #include "gameday/compare/comparison.h"
+#include "scenarios/loader/document_writer.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -119,10 +120,10 @@ class Writing {
     for (const auto& [capability, outage] : outages) {
       const double low = std::floor(outage.low / kRound) * kRound;
       const double high = std::ceil(outage.high / kRound) * kRound;
-      variant_.changes.push_back(fmt::format(
-          "expect.{}-of-{}={{outage: {}, is: {}..{}, basis: calibrated, source: \"{}\"}}",
-          made_.name, capability, capability, low > 0 ? format_duration(low) : "",
-          format_duration(high), fmt::join(names, ", ")));
+      variant_.changes.push_back(
+          fmt::format("expect.{}-of-{}={{outage: {}, is: {}..{}, basis: calibrated, source: {}}}",
+                      made_.name, capability, capability, low > 0 ? format_duration(low) : "",
+                      format_duration(high), yaml_scalar(fmt::to_string(fmt::join(names, ", ")))));
     }
   }
 

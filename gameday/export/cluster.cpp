@@ -144,8 +144,10 @@ std::vector<Pods> Cluster::find(const std::string& name) const {
   std::vector<Pods> found;
   for (const auto* all : {&services_, &workloads_}) {
     const auto [begin, end] = all->equal_range(name);
-    for (auto one = begin; one != end; ++one) found.push_back(one->second);
-    if (!found.empty()) break;
+    for (auto one = begin; one != end; ++one) {
+      const Pods& pods = one->second;
+      if (std::ranges::find(found, pods.in, &Pods::in) == found.end()) found.push_back(pods);
+    }
   }
   return found;
 }

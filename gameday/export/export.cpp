@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "base/escape.h"
 #include "gameday/export/objects.h"
 #include "gameday/export/occurrences.h"
 #include "gameday/export/target_names.h"
@@ -25,16 +26,18 @@ Objects objects_of(ChaosTool tool, const Occurrences& occurrences, const v1::Sce
 std::string list_of(const char* title, const std::vector<std::string>& lines) {
   if (lines.empty()) return "";
   std::string text = fmt::format("#\n# {}\n", title);
-  for (const std::string& line : lines) text += "# - " + line + "\n";
+  for (const std::string& line : lines) text += "# - " + escape_line(line) + "\n";
   return text;
 }
 
 std::string text_of(const Objects& objects, const v1::RunRecord& record) {
   std::string name = record.scenario();
   if (!record.variant().empty()) name += ", " + record.variant();
-  std::string text = fmt::format("# Faults of {}, as `chokepoint export` wrote them.\n", name);
-  for (const std::string& command : objects.start) text += fmt::format("# Start: {}\n", command);
-  text += fmt::format("# Stop early: {}\n", objects.stop);
+  std::string text =
+      fmt::format("# Faults of {}, as `chokepoint export` wrote them.\n", escape_line(name));
+  for (const std::string& command : objects.start)
+    text += fmt::format("# Start: {}\n", escape_line(command));
+  text += fmt::format("# Stop early: {}\n", escape_line(objects.stop));
   text += list_of("What must be true:", objects.assumed);
   text += list_of("Left out:", objects.left_out);
   for (const Object& document : objects.documents) {

@@ -1,6 +1,7 @@
 #include "gameday/export/target_names.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
@@ -67,7 +68,10 @@ Result<Pods> TargetNames::pods_of(const std::string& component) const {
     std::erase_if(found, [&](const Pods& pods) { return pods.in != options_.in; });
   }
   if (found.size() > 1) {
-    return cannot(fmt::format("several namespaces have '{}'", name), "add --namespace NAME");
+    std::set<std::string> choices;
+    for (const Pods& pods : found) choices.insert(pods.in);
+    return cannot(fmt::format("several namespaces have '{}' ({})", name, fmt::join(choices, ", ")),
+                  "add --namespace NAME");
   }
   if (found.empty()) {
     const std::string like = nearest(name, cluster_->names());

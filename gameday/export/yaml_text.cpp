@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <regex>
 
+#include "base/escape.h"
+
 namespace chokepoint::controller {
 namespace {
 
@@ -12,7 +14,9 @@ std::string scalar(const Object& value) {
   if (!value.is_string()) return value.dump();
   const auto& text = value.get_ref<const std::string&>();
   const bool is_plain = std::regex_match(text, kPlain) && !std::regex_match(text, kOther);
-  return is_plain ? text : value.dump();  // JSON texts are YAML texts
+  if (is_plain) return text;
+  // JSON texts are YAML texts.
+  return escape_line(value.dump(-1, ' ', false, Object::error_handler_t::replace));
 }
 
 bool is_short_list(const Object& value) {

@@ -54,6 +54,10 @@ foreach(name IN ITEMS limits limits_page long_work sweep_submit)
     LABELS e2e TIMEOUT 300 ENVIRONMENT "CHOKEPOINT=$<TARGET_FILE:chokepoint>;PYTHONDONTWRITEBYTECODE=1")
 endforeach()
 
+add_test(NAME UserFiles.AreNeitherLostNorLeaked
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/user_files_test.py $<TARGET_FILE:chokepoint>)
+set_tests_properties(UserFiles.AreNeitherLostNorLeaked PROPERTIES LABELS e2e TIMEOUT 240)
+
 # Other chaos tools accept what is exported for them.
 add_test(NAME Export.WritesWhatOtherToolsAccept
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/export_test.py $<TARGET_FILE:chokepoint>)

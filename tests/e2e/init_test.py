@@ -117,6 +117,33 @@ class Init(unittest.TestCase):
         self.assertEqual(members, [("nodes/a", "web"), ("nodes/b-internal", "web"), ("nodes/b-internal", "web-2")])
         self.assertIn("http://10.0.0.7:80/", (self.folder / "gameday/controller.yaml").read_text())
 
+    def refusal(self, *words):
+        (self.folder / "shop.yaml").write_text(SHOP)
+        done = self.run_program("init", "shop.yaml", *words)
+        self.assertEqual(done.returncode, 2, done.stdout)
+        self.assertFalse((self.folder / "gameday").exists())
+        return done.stderr
+
+    def test_never_guesses_a_namespace(self):
+        staging = json.loads(json.dumps(CLUSTER).replace('"shop"', '"staging"'))["items"]
+        for items in (staging[1:2], staging):  # also if staging is scaled to zero
+            (self.folder / "cluster.json").write_text(json.dumps({"items": CLUSTER["items"] + items}))
+            self.assertIn("shop/web-service or staging/web", self.refusal("--cluster", "cluster.json"))
+        self.assertIn("shop, staging", self.refusal("--cluster", "cluster.json", "--namespace", "stage"))
+        _, agent = self.drafts_of_shop("--cluster", "cluster.json", "--namespace", "staging")
+        self.assertIn("namespace: staging", agent)
+        self.assertNotIn("namespace: shop", agent)
+
+    def test_never_guesses_a_compose_project(self):
+        docker = self.folder / "bin/docker"
+        docker.parent.mkdir()
+        line = f"echo '{json.dumps(CONTAINER)}'\n"
+        docker.write_text("#!/bin/sh\n" + line + line + line.replace("shop", "trial"))
+        docker.chmod(0o755)
+        self.assertIn("'web' can be shop/web or trial/web", self.refusal())
+        self.assertIn("web=trial/web", self.refusal("--target", "web=trial"))
+        self.assertIn("web: {compose: trial/web}", self.drafts_of_shop("--target", "web=trial/web")[1])
+
     def test_needs_something_that_users_can_do(self):
         done = self.run_program("init", WITHOUT_USERS)
         self.assertEqual(done.returncode, 2)

@@ -1,0 +1,94 @@
+#include "cli/files/output_guard.h"
+
+#include <fmt/format.h>
+
+#include "cli/files/run_folder.h"
+#include "scenarios/loader/redact.h"
+#include "scenarios/loader/text_file.h"
+
+namespace chokepoint::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+Error would_replace(const fs::path& output, const std::string& what) {
+  return {.code = Code::conflict,
+          .message = fmt::format("the output '{}' would replace {}", output.string(), what),
+          .hint = "choose another name with --out; nothing was changed"};
+}
+
+std::vector<fs::path> input_files(const std::string& input) {
+  std::vector<fs::path> files = {input == "-" ? "/dev/stdin" : input};
+  std::error_code error;
+  for (fs::directory_iterator entry(input, error), end; !error && entry != end;
+       entry.increment(error)) {
+    const std::string type = entry->path().extension();
+    if (type == ".json" || type == ".jsonl" || type == ".csv" || type == ".pb") {
+      files.push_back(entry->path());
+    }
+  }
+  return files;
+}
+
+// Empty for anything but a readable regular file: reading a pipe would block.
+std::string existing_text(const fs::path& path) {
+  std::error_code ignored;
+  if (!fs::is_regular_file(path, ignored)) return {};
+  Result<std::string> text = read_text_file(path);
+  return text ? *std::move(text) : std::string();
+}
+
+}  // namespace
+
+bool is_same_file(const fs::path& one, const fs::path& other) {
+  std::error_code ignored;
+  return fs::is_regular_file(one, ignored) && fs::equivalent(one, other, ignored);
+}
+
+Status check_not_input(const fs::path& output, const std::vector<std::string>& inputs) {
+  for (const std::string& input : inputs) {
+    for (const fs::path& file : input_files(input)) {
+      if (is_same_file(output, file)) {
+        return would_replace(output, fmt::format("the input '{}'", file.string()));
+      }
+    }
+  }
+  return Ok{};
+}
+
+Status check_output(const fs::path& output, const std::vector<std::string>& inputs,
+                    std::string_view signature) {
+  if (Status distinct = check_not_input(output, inputs); !distinct) return distinct;
+  const std::string text = existing_text(output);
+  const bool is_earlier_output = !signature.empty() && text.find(signature) != text.npos;
+  if (is_earlier_output || text.starts_with("<!") || !is_chokepoint_yaml(text)) return Ok{};
+  return would_replace(output, "a scenario or a configuration");
+}
+
+Status check_run_output(const fs::path& folder, const std::vector<std::string>& inputs) {
+  if (folder.empty()) return Ok{};
+  const std::vector<RunFile> files = files_of(v1::RunRecord());
+  const auto contains = [&](const RunFile& file, std::string_view text) {
+    return existing_text(folder / file.name).find(text) != std::string::npos;
+  };
+  // The record or the header of the series identifies a run, even if the other one is damaged.
+  const bool has_run =
+      contains(files[0], "\"fingerprint\"") || contains(files[1], files[1].content);
+  for (const RunFile& file : files) {
+    const fs::path path = folder / file.name;
+    if (Status allowed = check_output(path, inputs); !allowed) return allowed;
+    if (!has_run && !existing_text(path).empty()) {
+      return would_replace(path, "a file that no run wrote");
+    }
+  }
+  return Ok{};
+}
+
+Status check_unchanged(const fs::path& path, std::string_view text) {
+  if (existing_text(path) == text) return Ok{};
+  return Error{.code = Code::conflict,
+               .message = fmt::format("'{}' was changed while this command ran", path.string()),
+               .hint = "run the command again; the file was left as it is"};
+}
+
+}  // namespace chokepoint::cli
