@@ -21,6 +21,7 @@
 
 #include "agents/system/failure.h"
 #include "base/descriptor.h"
+#include "base/sanitizers.h"
 
 namespace chokepoint::agents {
 namespace {
@@ -65,7 +66,7 @@ bool give_up_privileges(std::vector<int> kept, pid_t parent) {
   ::close_range(next, ~0U, 0);
   const rlimit time{.rlim_cur = kMostTime, .rlim_max = kMostTime};
   ::setrlimit(RLIMIT_CPU, &time);
-#if !__has_feature(address_sanitizer)  // which reserves much more
+#if !CHOKEPOINT_ASAN  // which reserves much more
   const rlimit memory{.rlim_cur = kMostMemory, .rlim_max = kMostMemory};
   ::setrlimit(RLIMIT_AS, &memory);
 #endif

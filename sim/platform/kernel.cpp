@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/sanitizers.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/work_limits.h"
 #include "sim/child_status.h"
@@ -68,7 +69,7 @@ void add_hosts(sg4::NetZone* zone, NetPoint* router, const std::string& place,
 sg4::Engine& start_engine() {
   static char name[] = "chokepoint";
   static char quiet[] = "--log=root.thresh:critical";
-#if __has_feature(address_sanitizer) || __has_feature(thread_sanitizer)
+#if CHOKEPOINT_ASAN || CHOKEPOINT_TSAN
   static char stacks[] = "--cfg=contexts/factory:thread";  // sanitizers know those of threads only
   static char* argv[] = {name, quiet, stacks, nullptr};
   static int argc = 3;

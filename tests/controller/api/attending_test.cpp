@@ -1,6 +1,7 @@
 // What an agent, or a program that says that it is one, can do to a controller.
 #include <cstdio>
 
+#include "base/sanitizers.h"
 #include "tests/controller/api/served.h"
 
 namespace chokepoint::controller::testing {
@@ -148,7 +149,7 @@ TEST_F(Attending, EndsForWhoeverReadsNothingAndMemoryIsBounded) {
   while (sent < 100'000 && registry_.order("a1", order)) ++sent;
 
   EXPECT_LT(sent, 10'000);
-#if !__has_feature(thread_sanitizer)  // whose own books grow with every byte
+#if !CHOKEPOINT_TSAN  // whose own books grow with every byte
   EXPECT_LT(resident_mb() - before, 60);
 #endif
   EXPECT_FALSE(is_here("a1")) << "nobody reaches an agent that stopped reading";
