@@ -29,6 +29,7 @@
 #include "agents/system/process.h"
 #include "scenarios/loader/load_message.h"
 #include "tests/agents/agent.h"
+#include "tests/agents/user_namespace.h"
 
 namespace chokepoint::agents {
 
@@ -70,8 +71,10 @@ class Host {
   // Whether the file system of the folder keeps attributes.
   bool has_attributes() const { return has_attributes_; }
 
-  // The control group that 'orders' stands for.
-  void use_group(const std::string& path) { group_ = path; }
+  // The control group that 'orders' stands for. An empty path keeps one that does not exist.
+  void use_group(const std::string& path) {
+    if (!path.empty()) group_ = path;
+  }
   std::string group() const { return group_; }
 
   // All processes of ours that work for this host, and their commands.
@@ -239,7 +242,7 @@ inline v1::PrimitiveFault fault_of(std::string_view text) {
 // Moves this process into a network namespace of its own, with lo up. False where that is not
 // allowed.
 inline bool enter_own_network() {
-  if (::unshare(CLONE_NEWNET) != 0 && ::unshare(CLONE_NEWUSER | CLONE_NEWNET) != 0) return false;
+  if (::unshare(CLONE_NEWNET) != 0) return false;
   const int socket = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   ifreq request{};
   std::string("lo").copy(request.ifr_name, IFNAMSIZ - 1);

@@ -13,6 +13,7 @@ class Systemd {
  public:
   // Hides /run of the host from this process, and shows it to systemctl as that of another machine.
   Systemd() {
+    if (::geteuid() != 0) return;  // it needs a control group of its own
     if (::unshare(CLONE_NEWNS) != 0 ||
         ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 ||
         ::mount("none", "/run", "tmpfs", 0, nullptr) != 0) {

@@ -94,6 +94,8 @@ class Init(unittest.TestCase):
         config.write_text(f"{agent}state: {self.folder}/state\n")
         planned = subprocess.run([BIN / "chokepoint-agent", "apply", fault, "--dry-run", "--config", config],
                                  capture_output=True, text=True, check=False)
+        if os.geteuid() != 0 and "needs CAP_NET_ADMIN" in planned.stderr:
+            self.skipTest("only root can plan a fault on a port of the host")
         self.assertIn(str(port), planned.stdout, planned.stderr)
 
     def test_finds_a_container_of_compose(self):

@@ -1,7 +1,7 @@
 // Objects for Kubernetes have only fields that exist, of the right types, and all required ones.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test from "node:test";
@@ -13,8 +13,9 @@ const manifest = readFileSync(new URL("../../packages/kubernetes/agent.yaml", im
 
 // What the compiler says about the objects, as literals of their types.
 function check(objects) {
-  const folder = mkdtempSync(join(pages, "node_modules/.manifest-"));
+  const folder = mkdtempSync(join(tmpdir(), "chokepoint-manifest-"));
   try {
+    symlinkSync(join(pages, "node_modules"), join(folder, "node_modules"));
     const file = join(folder, "manifest.ts");
     const lines = objects.map((one, i) => {
       const module = one.apiVersion.includes("/") ? one.apiVersion : `core/${one.apiVersion}`;

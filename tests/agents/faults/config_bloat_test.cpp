@@ -18,7 +18,9 @@ std::string text_of(const fs::path& path) {
   return text.str();
 }
 
-TEST(ConfigBloat, CoversTheFileWithALargerOneAndNeverChangesIt) {
+using ConfigBloat = MountingTest;
+
+TEST_F(ConfigBloat, CoversTheFileWithALargerOneAndNeverChangesIt) {
   const Host host;
   Agent agent = host.agent();
   const std::string before = host.snapshot();
@@ -47,7 +49,7 @@ TEST(ConfigBloat, CoversTheFileWithALargerOneAndNeverChangesIt) {
   EXPECT_EQ(host.snapshot(), before);
 }
 
-TEST(ConfigBloat, StaysWhenAnotherAgentOfThisMachineRevertsAFaultWithTheSameId) {
+TEST_F(ConfigBloat, StaysWhenAnotherAgentOfThisMachineRevertsAFaultWithTheSameId) {
   const Host host;
   Agent agent = host.agent();
   const std::string before = text_of(host.file());
@@ -68,7 +70,8 @@ TEST(ConfigBloat, StaysWhenAnotherAgentOfThisMachineRevertsAFaultWithTheSameId) 
   EXPECT_EQ(text_of(host.file()), before);
 }
 
-TEST(ConfigBloat, GivesTheCoverOwnerAndModeAndLetsNobodyWriteIt) {
+TEST_F(ConfigBloat, GivesTheCoverOwnerAndModeAndLetsNobodyWriteIt) {
+  if (::geteuid() != 0) GTEST_SKIP() << "only root can give a file away";
   const Host host;
   ASSERT_EQ(::chown(host.file().c_str(), kSomebody, kSomebody), 0);
   ASSERT_EQ(::chmod(host.file().c_str(), 0640), 0);
@@ -88,7 +91,7 @@ TEST(ConfigBloat, GivesTheCoverOwnerAndModeAndLetsNobodyWriteIt) {
   EXPECT_TRUE(agent.revert(*injected));
 }
 
-TEST(ConfigBloat, GrowsInStagesAndGivesTheFileBackFromEachOfThem) {
+TEST_F(ConfigBloat, GrowsInStagesAndGivesTheFileBackFromEachOfThem) {
   for (int taken = 0; taken <= 3; ++taken) {
     const Host host;
     Agent agent = host.agent();
@@ -109,7 +112,7 @@ TEST(ConfigBloat, GrowsInStagesAndGivesTheFileBackFromEachOfThem) {
 }
 
 // As a container does that restarts because of the fault, and has the folder mounted.
-TEST(ConfigBloat, GivesTheFileBackToThoseWhoMadeTheirOwnMountsMeanwhile) {
+TEST_F(ConfigBloat, GivesTheFileBackToThoseWhoMadeTheirOwnMountsMeanwhile) {
   const Host host;
   Agent agent = host.agent();
   const std::string before = text_of(host.file());
@@ -136,7 +139,7 @@ TEST(ConfigBloat, GivesTheFileBackToThoseWhoMadeTheirOwnMountsMeanwhile) {
   ::waitpid(other, nullptr, 0);
 }
 
-TEST(ConfigBloat, EndsWhenItsCoverIsGone) {
+TEST_F(ConfigBloat, EndsWhenItsCoverIsGone) {
   for (const char* const kind :
        {"config_bloat: {file: features, entries: 80, stages: 4}",
         "config_bloat: {file: features, entries: 80}", "file_denied: {file: features}"}) {
@@ -156,7 +159,7 @@ TEST(ConfigBloat, EndsWhenItsCoverIsGone) {
   }
 }
 
-TEST(ConfigBloat, LeavesAMountAloneThatSomebodyPutOverTheCover) {
+TEST_F(ConfigBloat, LeavesAMountAloneThatSomebodyPutOverTheCover) {
   const Host host;
   Agent agent = host.agent();
   const v1::PrimitiveFault fault = fault_of(kBloat);
@@ -176,7 +179,7 @@ TEST(ConfigBloat, LeavesAMountAloneThatSomebodyPutOverTheCover) {
   EXPECT_TRUE(agent.revert(*injected));
 }
 
-TEST(ConfigBloat, TellsTheReader) {
+TEST_F(ConfigBloat, TellsTheReader) {
   const Host host;
   v1::AgentConfig config = host.config();
   (*config.mutable_files())["features"].set_reload("sleeper");  // which SIGHUP ends
@@ -193,7 +196,7 @@ TEST(ConfigBloat, TellsTheReader) {
 }
 
 // Whoever can write a folder could otherwise choose any file of the host.
-TEST(ConfigBloat, FollowsNoLinkInAnyPartOfThePath) {
+TEST_F(ConfigBloat, FollowsNoLinkInAnyPartOfThePath) {
   const Host host;
   host.write("secret", "only root may read this\n");
   fs::create_directory(host.folder() / "theirs");
@@ -211,7 +214,7 @@ TEST(ConfigBloat, FollowsNoLinkInAnyPartOfThePath) {
 }
 
 // As Kubernetes mounts a ConfigMap: app.ini leads to ..data/app.ini, and ..data to a folder.
-TEST(ConfigBloat, FollowsLinksThatNobodyCanChange) {
+TEST_F(ConfigBloat, FollowsLinksThatNobodyCanChange) {
   const Host host;
   const fs::path mount = host.folder() / "config";
   fs::create_directories(mount / "..1");
@@ -234,7 +237,7 @@ TEST(ConfigBloat, FollowsLinksThatNobodyCanChange) {
 }
 
 // Owner, mode and contents come from one descriptor, whatever stands at the path meanwhile.
-TEST(ConfigBloat, CopiesTheFileThatItOpenedAndNoOther) {
+TEST_F(ConfigBloat, CopiesTheFileThatItOpenedAndNoOther) {
   const Host host;
   host.write("secret", "only root may read this\n");
   ::chmod((host.folder() / "secret").c_str(), 0600);
@@ -257,7 +260,7 @@ TEST(ConfigBloat, CopiesTheFileThatItOpenedAndNoOther) {
 }
 
 // A plan only counts: its memory does not depend on the size of the copy or the number of stages.
-TEST(ConfigBloat, PlansTheLargestCopyInLittleMemory) {
+TEST_F(ConfigBloat, PlansTheLargestCopyInLittleMemory) {
   const Host host;
   v1::AgentConfig config = host.config();
   (*config.mutable_files())["features"].set_largest(2e9);
@@ -279,7 +282,7 @@ TEST(ConfigBloat, PlansTheLargestCopyInLittleMemory) {
   EXPECT_LT(all.ru_maxrss, before.ru_maxrss + kMost);
 }
 
-TEST(ConfigBloat, ReadsTheFileInAProcessWithoutPrivileges) {
+TEST_F(ConfigBloat, ReadsTheFileInAProcessWithoutPrivileges) {
   const Host host;
   const Result<std::string> tried = confined({}, [&]() -> Result<std::string> {
     std::string could;

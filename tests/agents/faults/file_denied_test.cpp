@@ -5,7 +5,9 @@ namespace {
 
 const std::string kDenied = "{duration: 1min, file_denied: {file: features}}";
 
-TEST(FileDenied, KeepsEverybodyButRootOutAndGivesTheFileBack) {
+using FileDenied = MountingTest;
+
+TEST_F(FileDenied, KeepsEverybodyButRootOutAndGivesTheFileBack) {
   const Host host;
   Agent agent = host.agent();
   const std::string before = host.snapshot();
@@ -24,7 +26,7 @@ TEST(FileDenied, KeepsEverybodyButRootOutAndGivesTheFileBack) {
 }
 
 // The core refuses a second fault on the same object.
-TEST(FileDenied, HasTheSameObjectAsAnotherFaultOnTheFile) {
+TEST_F(FileDenied, HasTheSameObjectAsAnotherFaultOnTheFile) {
   const Host host;
   const Agent agent = host.agent();
 

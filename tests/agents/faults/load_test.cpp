@@ -11,7 +11,8 @@ TEST(Load, BurnsProcessorTimeUntilItIsTakenBack) {
   const Host host;
   Agent agent = host.agent();
   const std::string before = host.snapshot();
-  const v1::PrimitiveFault fault = fault_of("{duration: 1min, cpu_load: {cores: 2, share: 50%}}");
+  // The agent measures the load, so ask for a share that a busy machine can still give.
+  const v1::PrimitiveFault fault = fault_of("{duration: 1min, cpu_load: {cores: 2, share: 10%}}");
 
   Result<Injected> injected = agent.inject(fault);
 

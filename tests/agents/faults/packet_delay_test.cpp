@@ -68,6 +68,7 @@ TEST_F(PacketDelay, HoldsPacketsToTheNetworksAndNoOthers) {
 }
 
 TEST_F(PacketDelay, DeliversAtOnceWhatItHoldsWhenItIsReverted) {
+  if (::geteuid() != 0) GTEST_SKIP() << "only root can see which process owns a packet queue";
   constexpr int kSent = 200;  // as many as a socket takes
   Agent agent = host_.agent();
   const v1::PrimitiveFault fault =

@@ -74,7 +74,9 @@ TEST_F(PacketShape, LetsNoMoreThroughThanTheRate) {
   const timeval patience{.tv_sec = 2, .tv_usec = 0};
   ::setsockopt(receiver, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
   const int room = 1'000'000;  // for all packets, however late we read them
-  ::setsockopt(receiver, SOL_SOCKET, SO_RCVBUFFORCE, &room, sizeof room);
+  if (::setsockopt(receiver, SOL_SOCKET, SO_RCVBUFFORCE, &room, sizeof room) != 0) {
+    ::setsockopt(receiver, SOL_SOCKET, SO_RCVBUF, &room, sizeof room);  // as much as a user gets
+  }
   const int sender = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   sockaddr_in to = loopback(7801);
   ::inet_pton(AF_INET, "127.9.0.5", &to.sin_addr);

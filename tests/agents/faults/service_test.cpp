@@ -371,6 +371,7 @@ TEST_F(ServiceFault, OpensTheResolverToNobodyWhoDidNotReachItBefore) {
 }
 
 TEST_F(ServiceFault, RunsTheProxyAsAUserOfItsOwn) {
+  if (::geteuid() != 0) GTEST_SKIP() << "only root can become another user";
   Injected injected = inject("dns_answer: {service: names, answer: none}");
   int found = 0;
   for (const auto& entry : fs::directory_iterator("/proc")) {

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::uint16_t kPortOfAnotherUser = 17'443;
 
-class Attend : public testing::Test {
+class Attend : public MountingTest {
  protected:
   ~Attend() override {
     if (agent_ > 0) ::kill(agent_, SIGKILL);

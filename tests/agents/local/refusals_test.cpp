@@ -1,3 +1,6 @@
+#include <linux/capability.h>
+#include <sys/syscall.h>
+
 #include "tests/agents/host.h"
 
 namespace chokepoint::agents {
@@ -19,6 +22,7 @@ void expect_refused(const Host& host, std::string_view text, Code code, std::str
 }
 
 TEST(Refusal, OfTargetsThatAreNotAllowed) {
+  if (!may_mount()) GTEST_SKIP() << "no user namespace can be made here";
   const Host host;
   expect_refused(host, "{duration: 1s, process_pause: {process: init}}", Code::denied,
                  "no process 'init'");
@@ -40,11 +44,13 @@ TEST(Refusal, OfADurationAboveTheLongest) {
 }
 
 TEST(Refusal, OfAFileLargerThanTheLargest) {
+  if (!may_mount()) GTEST_SKIP() << "no user namespace can be made here";
   expect_refused(Host(), "{duration: 1s, config_bloat: {file: features, entries: 1000000}}",
                  Code::denied, "1MB");
 }
 
 TEST(Refusal, OfWhatIsNotThere) {
+  if (!may_mount()) GTEST_SKIP() << "no user namespace can be made here";
   const Host host;
   expect_refused(host, "{duration: 1s, config_bloat: {file: missing, entries: 1}}", Code::not_found,
                  "nothing");
@@ -91,6 +97,9 @@ bool is_refused_without_rights(const Host& host, std::string_view text) {
   const pid_t child = ::fork();
   if (child == 0) {
     if (::geteuid() == 0 && ::setresuid(65534, 65534, 65534) != 0) ::_exit(2);
+    __user_cap_header_struct header{.version = _LINUX_CAPABILITY_VERSION_3, .pid = 0};
+    __user_cap_data_struct none[2] = {};
+    if (::syscall(SYS_capset, &header, none) != 0) ::_exit(2);
     const v1::PrimitiveFault fault = fault_of(text);
     Agent agent = host.agent();
     const Result<Injected> injected = agent.inject(fault);
