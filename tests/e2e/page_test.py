@@ -2,7 +2,7 @@
 """Runs every command of a page, in one shell, as a reader does. Usage: page_test.py BIN_FOLDER PAGE
 
 The commands are the lines of `sh` blocks, and those after a $ in `console` blocks. Below these, the page shows what they print;
-`...` stands for omitted lines. A `yaml` block after "Add these lines" goes to the end of first.yaml. A comment such as `# exit code 3` names the exit code when it is neither 0 nor 1.
+`...` stands for omitted lines. A `yaml` block after "Add these lines" goes to the end of first.yaml. A comment such as `# exit code 3` names the exit code when it is not 0.
 Ports, processes and /var/lib are those of the test.
 """
 
@@ -66,7 +66,7 @@ def main():
             (folder / tree).symlink_to(ROOT / tree)
         script = PROLOGUE + "".join(
             f"{{\n{line}\n}} > {number}.out 2> {number}.err; echo $? > {number}.code\n"
-            + ("sleep 1  # as a reader, who types more slowly than programs start\n" if line.endswith("&") else "")
+            + ("sleep 1  # as a reader, who types more slowly than programs start\n" if re.search(r"&( \w+=\$!)?$", line) else "")
             for number, (line, _) in enumerate(steps))
         path = f"{BIN}:{os.environ['PATH']}"
         (folder / "page.sh").write_text(script, encoding="utf-8")
@@ -76,7 +76,7 @@ def main():
             printed, complaints = [(folder / f"{number}.{end}").read_text(encoding="utf-8") for end in ("out", "err")]
             code = (folder / f"{number}.code").read_text().strip()
             named = re.search(r"# exit code (\d+)", line)
-            assert code in ([named[1]] if named else ["0", "1"]), f"{line}: exit code {code}\n{printed}{complaints}"
+            assert code == (named[1] if named else "0"), f"{line}: exit code {code}\n{printed}{complaints}"
             for part in re.split(r"^\.\.\.\n", shown, flags=re.M):
                 assert part in printed, f"{PAGE} shows another output of '{line}', which prints:\n{printed}"
             print(f"{code}  {line}")

@@ -32,7 +32,7 @@ class Tidy(unittest.TestCase):
 
     def test_refuses_agents_and_controller_that_know_each_other_or_the_simulator(self):
         self.expect({"agents/a.cpp": '#include "sim/run.h"\n'}, "agents must not include sim")
-        self.expect({"agents/a.cpp": '#include "gameday/plan.h"\n'}, "must not include controller")
+        self.expect({"agents/a.cpp": '#include "controller/app.h"\n'}, "must not include controller")
         self.expect({"controller/a.cpp": '#include "agents/journal.h"\n'}, "must not include agents")
 
     def test_refuses_two_types_of_one_name(self):

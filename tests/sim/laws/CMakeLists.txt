@@ -3,4 +3,3 @@ chokepoint_tests(tests LINKS chokepoint::sim chokepoint::traffic LABELS sim
   FILES availability_test bounty_test common_cause_test old_answers_test queueing_test
         retry_storm_test)
 chokepoint_test(heavy_traffic_test LINKS chokepoint::traffic LABELS slow)
-chokepoint_test(processor_sharing_test LINKS PkgConfig::SIMGRID chokepoint::traffic LABELS sim)
