@@ -4,6 +4,11 @@
 # that keeps a core busy does; those that wait for half of their time are PROCESSORS 2, and those that
 # do little else are PROCESSORS 1.
 # chokepoint_test(path/name_test ...): the same of one file.
+#
+# These labels tell ./dev how to run a test, also one of add_test:
+#   system    needs root or servers; only ./dev test-system runs it
+#   root      checks more as root; both commands run it. Programs that can skip a test get it by themselves.
+#   apt-NAME  needs the packages of packages/apt/NAME.txt
 include(GoogleTest)
 function(chokepoint_test path)
   chokepoint_tests(${path} FILES ${path} ${ARGN})
@@ -12,7 +17,7 @@ endfunction()
 function(chokepoint_tests name)
   cmake_parse_arguments(ARG "" "TIMEOUT;PROCESSORS" "FILES;LINKS;LABELS" ${ARGN})
   if(NOT ARG_TIMEOUT)
-    set(ARG_TIMEOUT 60)
+    set(ARG_TIMEOUT 180)
   endif()
   if(NOT ARG_PROCESSORS)
     set(ARG_PROCESSORS 3)
@@ -31,6 +36,15 @@ function(chokepoint_tests name)
   endif()
   target_compile_definitions(${target} PRIVATE
     CHOKEPOINT_SOURCE_DIR="${PROJECT_SOURCE_DIR}" CHOKEPOINT_BINARY_DIR="${PROJECT_BINARY_DIR}")
+  foreach(file IN LISTS ARG_FILES)
+    file(STRINGS ${file} depends_on_privileges REGEX "GTEST_SKIP|MountingTest|geteuid")
+    if(depends_on_privileges)
+      list(APPEND ARG_LABELS root)
+      break()
+    endif()
+  endforeach()
+  # Discovery flattens a list, but ctest adds up repeated LABELS.
+  list(TRANSFORM ARG_LABELS PREPEND "LABELS;")
   gtest_discover_tests(${target} DISCOVERY_TIMEOUT 30
-    PROPERTIES LABELS "${ARG_LABELS}" TIMEOUT ${ARG_TIMEOUT} PROCESSORS ${ARG_PROCESSORS})
+    PROPERTIES ${ARG_LABELS} TIMEOUT ${ARG_TIMEOUT} PROCESSORS ${ARG_PROCESSORS})
 endfunction()

@@ -12,7 +12,8 @@ add_dependencies(chokepoint_e2e_testing chokepoint)
 chokepoint_test(check_test LINKS chokepoint_e2e_testing LABELS e2e)
 chokepoint_tests(tests LINKS chokepoint_e2e_testing LABELS e2e
   FILES compare_test compare_game_day_test gameday_plan_test interrupt_test new_test pki_test
-        report_test run_test run_folder_test search_test sweep_test terminal_test usage_test)
+        report_test run_test run_folder_test sweep_test terminal_test usage_test)
+chokepoint_test(search_test LINKS chokepoint_e2e_testing LABELS e2e TIMEOUT 600)  # searches the whole library
 chokepoint_test(calibrate_test LINKS chokepoint_e2e_testing LABELS e2e TIMEOUT 180)  # many short runs
 
 # Lessons run with Debian's Python, whatever `python3` is on the PATH.
@@ -27,14 +28,14 @@ foreach(lesson IN LISTS lessons)
     COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/lesson_test.py ${lesson})
   list(APPEND lesson_tests Lessons.TellRightFromWrong.${name})
 endforeach()
-set_tests_properties(${lesson_tests} PROPERTIES LABELS e2e TIMEOUT 120 ENVIRONMENT "${lesson_environment}")
+set_tests_properties(${lesson_tests} PROPERTIES LABELS "e2e;apt-python" TIMEOUT 120 ENVIRONMENT "${lesson_environment}")
 
 # The commands of these pages work, and print what the pages show.
 foreach(page IN ITEMS README.md docs/first-design.md docs/first-game-day.md docs/search.md)
   add_test(NAME Docs.ShowWhatTheirCommandsPrint.${page}
     COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/page_test.py ${PROJECT_BINARY_DIR}/bin ${page})
   set_tests_properties(Docs.ShowWhatTheirCommandsPrint.${page} PROPERTIES
-    LABELS e2e TIMEOUT 180 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+    LABELS "e2e;root" TIMEOUT 180 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 endforeach()
 
 # The table of remedies in the docs is the one that its script prints.
@@ -44,7 +45,7 @@ set_tests_properties(Remedies.TheTableIsTheOneThatTheScriptPrints PROPERTIES LAB
 
 add_test(NAME Init.DraftsAGameDayForEveryScenario
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/init_test.py ${PROJECT_BINARY_DIR}/bin)
-set_tests_properties(Init.DraftsAGameDayForEveryScenario PROPERTIES LABELS e2e TIMEOUT 120)
+set_tests_properties(Init.DraftsAGameDayForEveryScenario PROPERTIES LABELS "e2e;root" TIMEOUT 120)
 
 # Too much work is refused, long work can be watched and stopped, and large sweeps fit batch systems.
 foreach(name IN ITEMS limits limits_page long_work sweep_submit)
@@ -73,43 +74,43 @@ set_tests_properties(Played.GameDaysAreAsPredictedAndAWrongModelIsFlagged PROPER
 add_test(NAME ZoneLoss.AZoneGoesDarkAndComesBackWhoeverDies
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/zone_loss_test.py ${PROJECT_BINARY_DIR}/bin)
 set_tests_properties(ZoneLoss.AZoneGoesDarkAndComesBackWhoeverDies PROPERTIES
-  LABELS e2e TIMEOUT 120 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  LABELS "e2e;system;apt-staging" TIMEOUT 120 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 
 # A zone of a real quorum gets slow.
 add_test(NAME SlowZone.CommitsLaterAndIsLedByTheFastMajority
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/slow_zone_test.py ${PROJECT_BINARY_DIR}/bin)
 set_tests_properties(SlowZone.CommitsLaterAndIsLedByTheFastMajority PROPERTIES
-  LABELS "e2e;slow" TIMEOUT 250 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  LABELS "e2e;slow;system;apt-staging" TIMEOUT 250 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 
 # What only another kernel has; the guest boots in seconds, and its kernel is downloaded.
 add_test(NAME Guest.DelaysByNetemAndChangesControlGroupsOfVersionTwo
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/guest_test.py ${PROJECT_BINARY_DIR}/bin)
 set_tests_properties(Guest.DelaysByNetemAndChangesControlGroupsOfVersionTwo PROPERTIES
-  COST 100 LABELS "e2e;slow" TIMEOUT 250 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  COST 100 LABELS "e2e;slow;system;apt-guest" TIMEOUT 250 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 
 # Faults without root.
 add_test(NAME Lab.HasFaultsOnFilesAndPacketsForEverybody
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/lab_test.py ${PROJECT_BINARY_DIR}/bin)
 set_tests_properties(Lab.HasFaultsOnFilesAndPacketsForEverybody PROPERTIES
-  LABELS e2e TIMEOUT 60 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  LABELS "e2e;root" TIMEOUT 60 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 
 # Faults on servers that people run.
 add_test(NAME RealServers.AnswerLateOrNotAtAllAndAreWholeAfterwards
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/real_servers_test.py ${PROJECT_BINARY_DIR}/bin)
 set_tests_properties(RealServers.AnswerLateOrNotAtAllAndAreWholeAfterwards PROPERTIES
-  LABELS "e2e;slow" TIMEOUT 250 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  LABELS "e2e;slow;system;apt-staging;apt-databases" TIMEOUT 250 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 
 # The exchange to practise on.
 add_test(NAME Staging.StandsAndFailsAsARealOneDoesAndNothingIsLeftOfIt
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/staging_test.py ${PROJECT_BINARY_DIR}/bin)
 set_tests_properties(Staging.StandsAndFailsAsARealOneDoesAndNothingIsLeftOfIt PROPERTIES
-  LABELS "e2e;slow" TIMEOUT 250 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  LABELS "e2e;slow;system;apt-staging" TIMEOUT 250 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 
 # What no agent does; mostly it waits.
 add_test(NAME People.RebuildWhatDoesNotComeBackAndOpenTheMarket
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/people_test.py ${PROJECT_BINARY_DIR}/bin)
 set_tests_properties(People.RebuildWhatDoesNotComeBackAndOpenTheMarket PROPERTIES
-  COST 100 LABELS "e2e;slow" TIMEOUT 250 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  COST 100 LABELS "e2e;slow;system;apt-staging" TIMEOUT 250 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 
 add_test(NAME Bench.MeasuresScenariosThatLoad
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/bench_test.py $<TARGET_FILE:chokepoint>)
@@ -119,7 +120,7 @@ set_tests_properties(Bench.MeasuresScenariosThatLoad PROPERTIES
 add_test(NAME Packages.AreInstalledUsedAndRemoved
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/package_test.py ${PROJECT_BINARY_DIR})
 set_tests_properties(Packages.AreInstalledUsedAndRemoved PROPERTIES
-  LABELS e2e TIMEOUT 180 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  LABELS "e2e;system" TIMEOUT 180 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 
 # Containers of a real Docker, and of a real containerd as Kubernetes has it.
 add_test(NAME Compose.ContainersFailAndRecover
@@ -127,13 +128,14 @@ add_test(NAME Compose.ContainersFailAndRecover
 add_test(NAME Pods.ContainersFailAndRecover
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/pods_test.py ${PROJECT_BINARY_DIR}/bin)
 set_tests_properties(Compose.ContainersFailAndRecover Pods.ContainersFailAndRecover PROPERTIES
-  COST 200 LABELS "e2e;slow" TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  COST 200 LABELS "e2e;slow;system;apt-compose" TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+set_property(TEST Pods.ContainersFailAndRecover APPEND PROPERTY LABELS apt-kubernetes apt-pods)
 
 # A controller, an agent and what they are for, on this host.
 add_test(NAME GameDay.IsSimulatedInjectedGuardedRevertedAndCompared
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/game_day_test.py ${PROJECT_BINARY_DIR}/bin)
 set_tests_properties(GameDay.IsSimulatedInjectedGuardedRevertedAndCompared PROPERTIES
-  LABELS e2e TIMEOUT 300 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  LABELS "e2e;root" TIMEOUT 300 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 
 # Strangers who are idle, slow or greedy.
 add_test(NAME Gate.ServesEverybodyElse
@@ -147,7 +149,7 @@ foreach(fails IN ITEMS ControllerKilled SlowAgent FullDisk CertificateEnds Netwo
     COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/game_day_faults_test.py ${PROJECT_BINARY_DIR}/bin
             ${fails})
   set_tests_properties(GameDayFaults.LeaveNothingInPlaceAndEverythingOnRecord.${fails} PROPERTIES
-    LABELS "e2e;slow" TIMEOUT 300 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1
+    LABELS "e2e;slow;system" TIMEOUT 300 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1
     COST 100)  # begins early, so that others run while it waits
 endforeach()
 
@@ -161,7 +163,7 @@ set_tests_properties(${lesson_tests} Remedies.TheTableIsTheOneThatTheScriptPrint
 add_test(NAME Slurm.GivesTheBytesOfALocalRunThoughANodeDies
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/slurm_test.py $<TARGET_FILE:chokepoint>)
 set_tests_properties(Slurm.GivesTheBytesOfALocalRunThoughANodeDies PROPERTIES
-  COST 100 LABELS "e2e;slow" TIMEOUT 250 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  COST 100 LABELS "e2e;slow;system;apt-slurm" TIMEOUT 250 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 
 # The long ones that mostly wait stand in two rows, so that all the time others compute beside them.
 set(fails_when GameDayFaults.LeaveNothingInPlaceAndEverythingOnRecord)

@@ -113,4 +113,5 @@ def main():
         os.rmdir(folder)  # it is empty outside the namespace
 
 
-main()
+if __name__ == "__main__":
+    main()

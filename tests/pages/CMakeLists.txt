@@ -10,4 +10,9 @@ foreach(file IN LISTS pages_tests)
   set_tests_properties(Pages.${name} PROPERTIES
     ENVIRONMENT CHOKEPOINT=$<TARGET_FILE:chokepoint>
     LABELS e2e TIMEOUT 300 PROCESSORS 3)
+  file(STRINGS ${file} uses_browser REGEX "browser\\.mjs|chromium")
+  if(uses_browser)
+    set_property(TEST Pages.${name} APPEND PROPERTY LABELS apt-browser)
+  endif()
 endforeach()
+set_property(TEST Pages.site APPEND PROPERTY LABELS apt-python apt-site)

@@ -1,0 +1,86 @@
+"""tools/lint with the real linters and the project's settings, on a small repository with planted findings."""
+
+import json
+import runpy
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+PRESETS = {"version": 6,
+           "configurePresets": [{"name": "lint", "generator": "Ninja", "binaryDir": "build/lint", "cacheVariables": {
+               "CMAKE_CXX_COMPILER": "clang++-19", "CMAKE_EXPORT_COMPILE_COMMANDS": "ON"}}],
+           "buildPresets": [{"name": "lint", "configurePreset": "lint"}]}
+FINDING = "#pragma once\ninline int* none() { return 0; }\n"
+
+
+class Lint(unittest.TestCase):
+    def setUp(self):
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        shutil.copytree(ROOT / "tools/lint", self.root / "tools/lint", ignore=shutil.ignore_patterns("node_modules"))
+        for name in (".clang-tidy", ".clang-format"):
+            shutil.copy(ROOT / name, self.root)
+        self.write(".gitignore", "/build\n/tools\n")
+        self.write("tools/lint/exempt.txt", "base/old.h\n")
+        self.write("base/old.h", FINDING)
+        self.git("init")
+
+    def write(self, name, text):
+        (self.root / name).parent.mkdir(exist_ok=True)
+        (self.root / name).write_text(text)
+
+    def git(self, *arguments):
+        subprocess.run(["git", "-c", "user.name=test", "-c", "user.email=test@localhost", *arguments], cwd=self.root,
+                       env={"PATH": "/usr/bin"}, capture_output=True, check=True)
+
+    def commit(self):
+        self.git("add", "--all")
+        self.git("commit", "--message=change")
+
+    def lint(self, code, *files):
+        done = subprocess.run([sys.executable, "tools/lint/lint.py", *files], cwd=self.root, capture_output=True,
+                              text=True, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout
+
+    def test_a_finding_counts_in_a_new_header_but_not_in_an_old_one(self):
+        self.write("CMakePresets.json", json.dumps(PRESETS))
+        self.write("CMakeLists.txt", "project(small CXX)\ninclude_directories(.)\nadd_library(small base/user.cpp)\n")
+        self.write("base/user.cpp", '#include "base/old.h"\n')
+        self.lint(0)
+        self.write("base/new.h", FINDING)
+        self.assertRegex(self.lint(1), "base/new.h:2:.*use nullptr")
+        self.lint(0, "base/user.cpp")
+        self.write("base/user.cpp", '#include "base/new.h"\n')
+        self.assertRegex(self.lint(1), "base/new.h:2:.*use nullptr")
+
+    def test_scripts_are_linted_and_only_source_needs_types(self):
+        self.write("tests/untyped.py", "def same(value):\n    return value\n")
+        self.lint(0)
+        shutil.copy(self.root / "tests/untyped.py", self.root / "base")
+        self.write("tests/unused.py", "import os\n")
+        self.write("tests/script", "#!/bin/sh\nls $1\n")
+        output = self.lint(1)
+        for finding in ("no-untyped-def", "F401", "SC2086"):
+            self.assertIn(finding, output)
+
+    def test_a_missing_file_is_an_error(self):
+        self.lint(2, "base/nothing.h")
+
+    def test_a_moved_file_stays_old_when_it_is_rewritten(self):
+        self.commit()
+        self.git("tag", "release")
+        self.git("mv", "base/old.h", "base/moved.h")
+        self.commit()
+        self.write("base/moved.h", "// Nothing of the old text is left.\n")
+        self.write("base/new.h", FINDING)
+        self.commit()
+        old = runpy.run_path(ROOT / "tools/lint/exempt.py")["from_history"](self.root, "release")
+        self.assertEqual({path for path in old if path.startswith("base/")}, {"base/moved.h"})
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,75 @@
+"""tools/run_tests.py with the real ctest, a few small tests, and an installer that only prints its arguments."""
+
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+TESTS = """
+add_test(Plain /bin/sh -c "echo runs as $(id -un)")
+add_test(Browser /bin/true)
+add_test(Server /bin/true)
+add_test(Mount /bin/sh -c "echo skipped: cannot mount; exit 77")
+set_tests_properties(Plain PROPERTIES LABELS unit)
+set_tests_properties(Browser PROPERTIES LABELS "slow;apt-browser")
+set_tests_properties(Server PROPERTIES LABELS "system;apt-staging")
+set_tests_properties(Mount PROPERTIES LABELS root SKIP_RETURN_CODE 77)
+"""
+
+
+class RunTests(unittest.TestCase):
+    def run_tests(self, *arguments, tests=TESTS, installer_code=0, code=0):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        folder.chmod(0o755)
+        shutil.copy(ROOT / "tools/run_tests.py", folder)
+        installer = folder / "apt/install.sh"
+        installer.parent.mkdir()
+        installer.write_text(f'#!/bin/sh\necho "installs [$*]"\nexit {installer_code}\n')
+        installer.chmod(0o755)
+        (folder / "CTestTestfile.cmake").write_text(tests)
+        done = subprocess.run([sys.executable, folder / "run_tests.py", "--build", folder, *arguments],
+                              capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout
+
+    def test_names_skipped_tests_with_their_reasons(self):
+        output = self.run_tests()
+        self.assertIn("installs [browser]", output)
+        self.assertIn("Skipped 1: cannot mount\n  Mount\n", output)
+        self.assertIn("real servers\n  Server\n", output)
+        self.assertNotIn(": Server", output)
+
+    def test_installs_only_for_the_chosen_tests(self):
+        self.assertIn("installs []", self.run_tests("-L", "unit"))
+
+    def test_another_exclusion_does_not_let_system_tests_in(self):
+        output = self.run_tests("-LE", "slow")
+        self.assertIn(": Plain", output)
+        self.assertNotRegex(output, ": (Server|Browser)")
+
+    def test_skips_what_the_user_may_not_install(self):
+        self.assertIn("browser.txt are missing\n  Browser\n", self.run_tests(installer_code=77))
+
+    def test_fails_with_a_test_or_the_installer_or_without_tests(self):
+        self.run_tests(tests="add_test(Wrong /bin/false)", code=8)
+        self.run_tests(installer_code=100, code=100)
+        self.run_tests("-R", "Server", code=8)
+
+    @unittest.skipUnless(os.geteuid() == 0, "needs root")
+    def test_system_tests_include_those_that_check_more_as_root(self):
+        output = self.run_tests("--system")
+        for expected in ("installs [staging]", ": Server", ": Mount"):
+            self.assertIn(expected, output)
+        self.assertNotIn(": Plain", output)
+
+    @unittest.skipUnless(os.geteuid() == 0, "needs root")
+    def test_drops_privileges(self):
+        self.assertIn("runs as nobody", self.run_tests("--user", "nobody", "-V"))
+
+
+if __name__ == "__main__":
+    unittest.main()

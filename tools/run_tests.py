@@ -1,0 +1,124 @@
+"""Installs what the chosen tests need, runs them, and says what did not run. Other arguments go to ctest."""
+
+import argparse
+import json
+import os
+import pwd
+import re
+import subprocess
+import sys
+import tempfile
+from collections import defaultdict
+from pathlib import Path
+from xml.etree import ElementTree
+
+INSTALLER = Path(__file__).resolve().parent / "apt/install.sh"
+MAY_NOT_INSTALL = 77
+# As in the test presets. cmake/ChokepointTest.cmake explains the eight jobs and the labels.
+CTEST = ["ctest", "--parallel", "8", "--output-on-failure", "--no-tests=error"]
+
+
+def make_test_folder(build: Path, name: str) -> Path:
+    """A folder for ctest's logs, one per command and user, so that root leaves no files in another user's way."""
+    folder = build / "test-runs" / name
+    (folder / "Testing/Temporary").mkdir(parents=True, exist_ok=True)
+    (folder / "CTestTestfile.cmake").write_text(f"subdirs([==[{build}]==])\n", encoding="utf-8")
+    # Ordered by their last duration, the long tests would run one after the other with nothing beside them.
+    (folder / "Testing/Temporary/CTestCostData.txt").unlink(missing_ok=True)
+    return folder
+
+
+def labels_by_test(folder: Path, arguments: list[str]) -> dict[str, set[str]]:
+    listing = subprocess.run(["ctest", "--show-only=json-v1", *arguments], cwd=folder, stdout=subprocess.PIPE,
+                             text=True, check=False)
+    if listing.returncode != 0 or not listing.stdout.startswith("{"):
+        sys.exit(f"{listing.stdout}dev: ctest cannot list the tests with these arguments; see ctest --help")
+    return {test["name"]: {label for item in test.get("properties", []) if item["name"] == "LABELS"
+                           for label in item["value"]}
+            for test in json.loads(listing.stdout)["tests"]}
+
+
+def excluding(arguments: list[str], labels: list[str]) -> list[str]:
+    """ctest excludes a test only if it matches every -LE, so the labels are added to each of the user's."""
+    if not labels:
+        return arguments
+    pattern = f"^({'|'.join(labels)})$"
+    merged = [f"{word}|{pattern}" if flag in ("-LE", "--label-exclude") else word
+              for flag, word in zip(["", *arguments], arguments)]
+    return merged if merged != arguments else [*arguments, "-LE", pattern]
+
+
+def install(labels: list[str]) -> bool:
+    """False if packages are missing that this user may not install."""
+    code = subprocess.run([str(INSTALLER), *(label.removeprefix("apt-") for label in labels)], check=False).returncode
+    if code not in (0, MAY_NOT_INSTALL):
+        sys.exit(code)
+    return code == 0
+
+
+def as_user(user: pwd.struct_passwd, folder: Path, home: Path) -> list[str]:
+    """The prefix of a command that root runs as `user`, who gets `folder` and a new `home`."""
+    (home / ".gitconfig").write_text(f'[safe]\ndirectory = "{INSTALLER.parents[2]}"\n', encoding="utf-8")
+    subprocess.run(["chown", "-R", f"{user.pw_uid}:{user.pw_gid}", folder, home], check=True)
+    return ["setpriv", f"--reuid={user.pw_uid}", f"--regid={user.pw_gid}", "--clear-groups",
+            "env", "-i", f"HOME={home}", f"USER={user.pw_name}", "LANG=C.UTF-8", "PATH=/usr/local/bin:/usr/bin:/bin"]
+
+
+def skipped_by_reason(report: Path) -> dict[str, list[str]]:
+    skipped = defaultdict(list)
+    for case in ElementTree.parse(report).iterfind("testcase[skipped]"):
+        output = case.findtext("system-out", "").strip()
+        found = re.search(r"(?:: Skipped\n|^skipped: )(.+)", output, re.M)
+        skipped[found[1] if found else output.rpartition("\n")[2] or "no reason given"].append(case.attrib["name"])
+    return skipped
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="./dev test", description=__doc__, allow_abbrev=False)
+    parser.add_argument("--build", type=Path, default="build/dev", help="the build folder")
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--system", action="store_true", help="the same as ./dev test-system")
+    mode.add_argument("--user", help="as root: run the tests as this user")
+    options, arguments = parser.parse_known_args()
+    if options.user and (os.geteuid() != 0 or options.user not in {user.pw_name for user in pwd.getpwall()}):
+        parser.error("--user needs root and the name of an existing user")
+
+    user = pwd.getpwnam(options.user) if options.user else None
+    name = "system" if options.system else f"user-{user.pw_uid if user else os.geteuid()}"
+    folder = make_test_folder(options.build.resolve(), name)
+    if options.system:
+        arguments += ["-L", "^(system|root)$"]
+    matching = labels_by_test(folder, arguments)
+    excluded = {} if options.system else {"system": "they need root, Docker, Slurm or real servers"}
+    needed = sorted({label for labels in matching.values() if labels.isdisjoint(excluded)
+                     for label in labels if label.startswith("apt-")})
+    if "-N" not in arguments and not install(needed):
+        excluded |= {label: f"packages of packages/apt/{label.removeprefix('apt-')}.txt are missing"
+                     for label in needed if not install([label])}
+
+    report = folder / "junit.xml"
+    report.unlink(missing_ok=True)
+    with tempfile.TemporaryDirectory(prefix="chokepoint-home-") as home:
+        prefix = as_user(user, folder, Path(home)) if user else []
+        if options.system and os.geteuid() != 0:
+            prefix = ["sudo"]
+        code = subprocess.run([*prefix, "env", "PYTHONDONTWRITEBYTECODE=1", *CTEST, "--output-junit", str(report),
+                               *excluding(arguments, list(excluded))], cwd=folder, check=False).returncode
+
+    skipped = skipped_by_reason(report) if report.exists() else {}
+    for test, labels in matching.items():
+        if reasons := [reason for label, reason in excluded.items() if label in labels]:
+            skipped.setdefault(reasons[0], []).append(test)
+    for reason, tests in skipped.items():
+        print(f"\nSkipped {len(tests)}: {reason}", *sorted(tests), sep="\n  ")
+    if skipped and not options.system:
+        print("\n./dev test-system runs the tests that need root or servers.")
+    print("The tests FAILED; see above." if code else "No test failed.")
+    return code
+
+
+if __name__ == "__main__":
+    try:
+        sys.exit(main())
+    except KeyboardInterrupt:
+        sys.exit(130)
