@@ -95,6 +95,10 @@ Status verify(const v1::JournalEntry& entry) {
 Status revert(const Journal& journal, const v1::JournalEntry& entry) {
   go_where_it_was_made(entry);
   step("revert: begin");
+  // A cover is only a mount, and no mount survives a reboot.
+  const std::string boot = boot_identity();
+  const bool has_rebooted = !boot.empty() && !entry.boot().empty() && entry.boot() != boot;
+  if (has_rebooted && entry.undo().has_remove_cover()) return journal.remove(entry.id());
   if (Status reverted = revert(entry.undo()); !reverted) {
     return Error{.code = Code::not_reverted,
                  .message = fmt::format("{}: {}", entry.object(), reverted.error().message),
