@@ -8,9 +8,11 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "agents/journal/legacy_journal.h"
 #include "agents/system/failure.h"
 #include "agents/system/replace_file.h"
 #include "agents/system/step.h"
+#include "scenarios/loader/format_version.h"
 
 namespace chokepoint::agents {
 namespace {
@@ -58,7 +60,9 @@ Status Journal::write(const v1::JournalEntry& entry) const {
   const Descriptor file(::openat(folder(), unfinished.c_str(),
                                  O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600));
   if (!file.is_open()) return system_error("cannot write the journal");
-  const std::string bytes = entry.SerializeAsString();
+  v1::JournalEntry stored = entry;
+  stored.set_format_version(kFormatVersion);
+  const std::string bytes = stored.SerializeAsString();
   const bool is_written =
       ::write(file.number(), bytes.data(), bytes.size()) == static_cast<ssize_t>(bytes.size()) &&
       ::fsync(file.number()) == 0;
@@ -83,23 +87,31 @@ Status Journal::remove(const std::string& id) const {
   }
   ::fsync(folder());  // if it comes back after a power failure, it is reverted once more
   step("journal: removed");
-  return Ok{};
+  return close_legacy_fault(folder(), id);
 }
 
 std::optional<v1::JournalEntry> Journal::find(const std::string& id) const {
   const std::string name = file_of(kActive, id);
   const Descriptor file(::openat(folder(), name.c_str(), O_RDONLY | O_NOFOLLOW | O_CLOEXEC));
-  if (!file.is_open() && errno == ENOENT) return std::nullopt;
+  if (!file.is_open() && errno == ENOENT) {
+    for (const v1::JournalEntry& legacy : read_legacy_journal(folder())) {
+      if (legacy.id() == id) return legacy;
+    }
+    return std::nullopt;
+  }
   v1::JournalEntry entry;
-  if (entry.ParseFromFileDescriptor(file.number()) && entry.id() == id) return entry;
+  const bool is_parsed = entry.ParseFromFileDescriptor(file.number()) && entry.id() == id;
+  const Status known = check_format_version(entry.format_version(), name);
+  entry.clear_format_version();
+  if (is_parsed && known) return entry;
   entry.Clear();
   entry.set_id(id);
-  entry.set_object("unreadable journal entry " + name);
+  entry.set_object(known ? "unreadable journal entry " + name : known.error().message);
   return entry;
 }
 
 std::vector<v1::JournalEntry> Journal::entries() const {
-  std::vector<v1::JournalEntry> entries;
+  std::vector<v1::JournalEntry> entries = read_legacy_journal(folder());
   for (const std::string& name : names(kActive)) {
     if (auto entry = find(name.substr(kActive.size()))) entries.push_back(*std::move(entry));
   }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "base/assert.h"
+#include "scenarios/loader/format_version.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -29,14 +30,20 @@ class JsonText {
   void add(const Message& message) {
     const Reflection& reflection = *message.GetReflection();
     const auto& type = *message.GetDescriptor();
+    // Only the outermost message says the format of the text.
+    const FieldDescriptor* version =
+        text_.empty() ? type.FindFieldByName(kFormatVersionKey) : nullptr;
     text_ += '{';
     bool is_first = true;
     for (int index = 0; index < type.field_count(); ++index) {
       const FieldDescriptor& field = *type.field(index);
-      if (field.has_presence() && !reflection.HasField(message, &field)) continue;
+      if (&field != version && field.has_presence() && !reflection.HasField(message, &field))
+        continue;
       if (!std::exchange(is_first, false)) text_ += ',';
       text_.append("\"").append(field.name()).append("\":");
-      if (field.is_map()) {
+      if (&field == version) {
+        add_number(kFormatVersion);
+      } else if (field.is_map()) {
         add_map(message, field);
       } else if (field.is_repeated()) {
         add_list(message, field);

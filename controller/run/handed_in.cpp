@@ -8,6 +8,7 @@
 
 #include "controller/run/progress.h"
 #include "gameday/plan/make_plan.h"
+#include "scenarios/loader/format_version.h"
 #include "scenarios/loader/within_rules.h"
 #include "scenarios/model/quantity.h"
 
@@ -58,6 +59,7 @@ Status check_life(const v1::GameDayPlan& plan, double now) {
 }  // namespace
 
 Status check_handed_in(const v1::GameDayPlan& plan, double now) {
+  if (Status known = check_format_version(plan.format_version(), "the plan"); !known) return known;
   const bool is_as_made = digest_of_plan(plan) == plan.plan_sha256() &&
                           digest_of_prediction(plan) == plan.prediction_sha256();
   if (!is_as_made) {

@@ -125,6 +125,7 @@ std::string digest_of_prediction(const v1::GameDayPlan& plan) {
   whole.clear_scenario_file();
   whole.clear_deployment_file();
   whole.clear_plan_sha256();
+  whole.clear_format_version();
   return digest_of(whole);
 }
 
@@ -133,6 +134,7 @@ std::string digest_of_plan(const v1::GameDayPlan& plan) {
   whole.clear_scenario_file();
   whole.clear_deployment_file();
   whole.clear_plan_sha256();
+  whole.clear_format_version();
   return digest_of(whole);
 }
 

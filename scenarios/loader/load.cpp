@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "scenarios/loader/digest.h"
+#include "scenarios/loader/format_version.h"
 #include "scenarios/loader/merge.h"
 #include "scenarios/loader/overrides.h"
 #include "scenarios/loader/read_scalar.h"
@@ -112,7 +113,7 @@ class ScenarioFile::Parts {
   };
 
   void read() {
-    const NodePtr root = parse_document(source_, problems_);
+    const NodePtr root = accept_format(parse_document(source_, problems_), problems_);
     if (root == nullptr) return;
     if (root->kind == Node::Kind::null) {
       problems_.add(

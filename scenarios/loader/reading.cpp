@@ -1,3 +1,4 @@
+#include "scenarios/loader/format_version.h"
 #include "scenarios/loader/read_message.h"
 #include "scenarios/loader/spell_out.h"
 
@@ -37,7 +38,7 @@ bool Reading::is_written(const Path& path) const { return locate(*tree, path).va
 
 std::optional<Reading> read_source(const Source& source, google::protobuf::Message& message,
                                    std::string_view hint, Problems& problems) {
-  const NodePtr root = parse_document(source, problems);
+  const NodePtr root = accept_format(parse_document(source, problems), problems);
   if (root == nullptr) return std::nullopt;
   if (root->kind != Node::Kind::map) {
     problems.add({root->at, "expected a mapping", std::string(hint)});

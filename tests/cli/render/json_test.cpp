@@ -20,6 +20,8 @@ TEST(RecordJson, ReadsBackAsTheSameRecord) {
       google::protobuf::util::JsonStringToMessage(record_json(testing::hall_outage()), &read);
 
   ASSERT_TRUE(status.ok()) << status.ToString();
+  EXPECT_EQ(read.format_version(), 2);
+  read.clear_format_version();
   EXPECT_TRUE(google::protobuf::util::MessageDifferencer::Equals(read, testing::hall_outage()));
 }
 
