@@ -20,7 +20,7 @@ target_compile_definitions(chokepoint_cli PRIVATE CHOKEPOINT_VERSION="${PROJECT_
 target_link_libraries(chokepoint_cli
   PUBLIC chokepoint::render chokepoint::analysis chokepoint::controller
   PRIVATE chokepoint::daemon chokepoint::import chokepoint::services fmt::fmt spdlog::spdlog CLI11::CLI11 nlohmann_json::nlohmann_json
-          PkgConfig::HTTPLIB
+          PkgConfig::HTTPLIB chokepoint::upgrade
           chokepoint::warnings)
 chokepoint_quick(chokepoint_cli)
 embed(chokepoint_cli ${PROJECT_SOURCE_DIR}/packages/kubernetes/agent.yaml agent_manifest)

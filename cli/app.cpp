@@ -22,6 +22,7 @@
 #include "cli/commands/search.h"
 #include "cli/commands/studio.h"
 #include "cli/commands/sweep_options.h"
+#include "cli/commands/upgrade.h"
 #include "cli/commands/year.h"
 #include "cli/terminal/complete.h"
 #include "cli/terminal/fail.h"
@@ -47,6 +48,7 @@ struct Request {
   NewArguments new_scenario;
   ImportArguments import;
   InitArguments init;
+  UpgradeArguments upgrade;
   SweepRequest sweep;
   GameDayRequest gameday;
   PkiArguments pki;
@@ -345,6 +347,19 @@ void add_import(CLI::App& app, ImportArguments& arguments) {
   command->add_option("--name", arguments.name, "Name of the scenario (that of the file)");
 }
 
+void add_upgrade(CLI::App& app, UpgradeArguments& arguments) {
+  CLI::App* command = app.add_subcommand("upgrade", "Convert a file or results of version 0.1");
+  command->formatter(with_examples("  chokepoint upgrade old/shop.yaml --out shop.yaml\n"));
+  command
+      ->add_option("OLD", arguments.input, "Scenario, sweep, deployment, configuration or result")
+      ->required();
+  command->add_option("-o,--out", arguments.out, "New file or folder")
+      ->type_name("NEW")
+      ->required();
+  command->add_option("--scenario", arguments.scenario, "Old scenario of a deployment or sweep")
+      ->type_name("FILE");
+}
+
 // The title for all commands since the last group.
 void group(CLI::App& app, const std::string& title) {
   const std::string none = CLI::App().get_group();
@@ -369,6 +384,7 @@ void describe(CLI::App& app, Request& request) {
   add_check(app, request.check);
   add_explain(app, request.explain);
   add_schema(app);
+  add_upgrade(app, request.upgrade);
   group(app, "Scenarios");
   add_run(app, request);
   add_search(app, request);
@@ -419,6 +435,7 @@ Exit dispatch(const CLI::App& app, Request& request, const Io& io) {
   if (name == "init") return init(request.init, io);
   if (name == "schema") return schema(io);
   if (name == "import") return import_system(request.import, io);
+  if (name == "upgrade") return upgrade_files(request.upgrade, io);
   if (name == "pki") return pki(request.pki, io);
   if (name == "sweep") return run_sweep(command, request.sweep, output, io);
   if (name == "gameday") return run_gameday(command, request.gameday, output, io);

@@ -40,7 +40,7 @@ chokepoint_layer(game_days
   PUBLIC chokepoint::controller chokepoint::services
   PRIVATE chokepoint::pages fmt::fmt spdlog::spdlog OpenSSL::Crypto OpenSSL::SSL nlohmann_json::nlohmann_json
           Boost::headers Threads::Threads chokepoint::health prometheus-cpp::core PkgConfig::SQLITE
-          chokepoint::reflection
+          chokepoint::reflection chokepoint::upgrade
   FOLDERS api gate http probes record registry run store)
 
 target_compile_definitions(chokepoint_game_days PRIVATE CHOKEPOINT_VERSION="${PROJECT_VERSION}")

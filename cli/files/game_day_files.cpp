@@ -5,7 +5,7 @@
 
 #include <filesystem>
 
-#include "scenarios/loader/text_file.h"
+#include "upgrade/results/result.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -49,7 +49,7 @@ bool is_record(const v1::RunRecord& record) {
 }  // namespace
 
 Result<v1::GameDayPlan> plan_in(const std::string& path) {
-  const Result<std::string> text = read_text_file(path);
+  const Result<std::string> text = upgrade::read_result_file(path);
   if (!text) return text.error();
   v1::GameDayPlan plan;
   if (!read_into(*text, plan) || !is_plan(plan)) {
@@ -57,12 +57,13 @@ Result<v1::GameDayPlan> plan_in(const std::string& path) {
         .message = fmt::format("{} must be a plan", path),
         .hint = "make one: chokepoint gameday plan SCENARIO --deployment D --out plan.json"};
   }
+  plan.clear_format_version();  // controllers of 0.2 would hash it
   return plan;
 }
 
 Result<v1::RunRecord> record_in(const std::string& path) {
   const std::string file = file_in(path, kRecord);
-  const Result<std::string> text = read_text_file(file);
+  const Result<std::string> text = upgrade::read_result_file(file);
   if (!text) return text.error();
   v1::RunRecord record;
   if (!read_into(*text, record) || !is_record(record)) {

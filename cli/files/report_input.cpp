@@ -9,13 +9,12 @@
 #include "analysis/sweep/summary.h"
 #include "cli/files/game_day_files.h"
 #include "cli/files/sweep_folder.h"
-#include "scenarios/loader/text_file.h"
+#include "upgrade/results/result.h"
 
 namespace chokepoint::cli {
 namespace {
 
 namespace fs = std::filesystem;
-using Json = nlohmann::json;
 
 bool has(const fs::path& folder, const char* name) {
   std::error_code none;
@@ -50,14 +49,14 @@ Status add_record(const fs::path& folder, v1::Report& report) {
 }
 
 template <class Message>
-bool read_into(const Json& json, Message& message) {
+bool read_into(const nlohmann::json& json, Message& message) {
   google::protobuf::util::JsonParseOptions options;
   options.ignore_unknown_fields = true;
   return google::protobuf::util::JsonStringToMessage(json.dump(), &message, options).ok();
 }
 
 // Each kind of result has a field that no other has.
-bool add_message(const Json& json, v1::Report& report) {
+bool add_message(const nlohmann::json& json, v1::Report& report) {
   if (!json.is_object()) return false;
   if (json.contains("fingerprint")) {
     v1::RunRecord record;
@@ -82,12 +81,12 @@ Status add_results(const std::string& path, v1::Report& report) {
   if (fs::is_directory(path, none)) {
     return has(path, "sweep.json") ? add_sweep(path, report) : add_record(path, report);
   }
-  const Result<std::string> text = read_text_file(path);
+  const Result<std::string> text = upgrade::read_result_file(path);
   if (!text) return text.error();
-  const Json json = Json::parse(*text, nullptr, false);
+  const nlohmann::json json = nlohmann::json::parse(*text, nullptr, false);
   bool is_known = !json.is_discarded();
   if (json.is_array()) {
-    for (const Json& one : json) is_known = is_known && add_message(one, report);
+    for (const nlohmann::json& one : json) is_known = is_known && add_message(one, report);
   } else {
     is_known = is_known && add_message(json, report);
   }

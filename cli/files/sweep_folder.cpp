@@ -11,8 +11,10 @@
 #include "base/atomic_file.h"
 #include "cli/render/json.h"
 #include "scenarios/loader/digest.h"
+#include "scenarios/loader/format_version.h"
 #include "scenarios/loader/sweep_points.h"
-#include "scenarios/loader/text_file.h"
+#include "upgrade/results/folder.h"
+#include "upgrade/results/result.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -76,13 +78,15 @@ Result<SweepFolder> SweepFolder::open(const fs::path& path, const LoadedSweep& l
 }
 
 Result<SweepFolder> SweepFolder::read(const fs::path& path) {
-  const Result<std::string> text = read_text_file(path / kAbout);
+  const Result<std::string> text = upgrade::read_result_file(path / kAbout);
+  if (!text && text.error().code == Code::conflict) return text.error();
   if (!text) {
     return Error{.code = text.error().code,
                  .message = fmt::format("{} must be the folder of a sweep: {}: {}", path.string(),
                                         kAbout, text.error().message),
                  .hint = "name what `chokepoint sweep run --out` wrote"};
   }
+  if (upgrade::is_legacy_sweep_folder(*text)) return legacy_format_error(path);
   v1::SweepFolder what;
   const auto parsed = google::protobuf::util::JsonStringToMessage(*text, &what);
   if (!parsed.ok() || digest_of(what.sweep(), what.scenario_text()) != what.digest()) {
@@ -100,9 +104,13 @@ bool SweepFolder::has(std::uint64_t shard) const { return fs::exists(path_of(sha
 
 Status SweepFolder::write(const v1::SweepShard& shard) const {
   const fs::path path = path_of(shard.shard());
-  const std::string bytes = shard.SerializeAsString();  // no maps: always in this order
+  v1::SweepShard stored = shard;
+  stored.set_format_version(kFormatVersion);
+  const std::string bytes = stored.SerializeAsString();  // no maps: always in this order
   if (!fs::exists(path)) return write_file(path, bytes);
-  if (content_of(path) == bytes) return Ok{};
+  stored.clear_format_version();  // as 0.2.0 wrote it
+  const std::string existing = content_of(path);
+  if (existing == bytes || existing == stored.SerializeAsString()) return Ok{};
   const fs::path beside = path.string() + ".differs";
   if (Status written = write_file(beside, bytes); !written) return written;
   return Error{
@@ -123,6 +131,8 @@ Result<std::vector<v1::SweepShard>> SweepFolder::shards() const {
     const bool is_whole = shard.ParseFromString(content_of(entry->path())) &&
                           is_sound(shard, what_) &&
                           path_of(shard.shard()).filename() == entry->path().filename();
+    const Status known = check_format_version(shard.format_version(), entry->path());
+    if (!known) return known.error();
     if (!is_whole) {
       return Error{
           .message = fmt::format("{} is damaged, or of another sweep", entry->path().string()),

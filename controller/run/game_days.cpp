@@ -16,6 +16,7 @@
 #include "gameday/plan/make_plan.h"
 #include "gameday/plan/states.h"
 #include "scenarios/model/quantity.h"
+#include "upgrade/results/stored_plan.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -301,6 +302,10 @@ Result<v1::GameDayStatus> GameDays::start(const v1::StartRequest& request) {
                  .hint = "a plan runs once; submit it again"};
   }
   if (Status may = may_begin(); !may) return may.error();
+  if (upgrade::is_legacy_plan(plan)) {
+    return denied("the plan was made by Chokepoint 0.1",
+                  "convert its files with chokepoint upgrade, and make a new plan");
+  }
   if (request.scenario_sha256() != plan.scenario_sha256()) {
     return denied("the design in the scenario has changed since the plan was made",
                   "make a new plan");

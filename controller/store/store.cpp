@@ -9,6 +9,8 @@
 #include <cstring>
 #include <filesystem>
 
+#include "upgrade/results/stored_plan.h"
+
 namespace chokepoint::controller {
 namespace {
 
@@ -57,6 +59,20 @@ Status make_reserve(const std::string& folder) {
   ::unlink(path.c_str());
   errno = error;
   return failure("cannot keep 8 MB in " + folder);
+}
+
+// 0 for an empty database. Error: the schema is newer than this program.
+Result<std::int64_t> schema_version(Database& database, const std::string& folder) {
+  Statement version = database.prepare("PRAGMA user_version");
+  const Result<bool> read = version.step();
+  if (!read) return read.error();
+  const std::int64_t found = version.integer(0);
+  if (found > kVersion) {
+    return Error{.code = Code::unavailable,
+                 .message = fmt::format("{} was written by a newer controller", folder),
+                 .hint = "use that one, or name another 'state'"};
+  }
+  return found;
 }
 
 Result<AuditTrail> trail_in(Database& database) {
@@ -109,16 +125,9 @@ Store::Store(std::string folder, int lock, Database database)
 Store::~Store() { ::close(lock_); }
 
 Status Store::make_tables() {
-  Statement version = database_.prepare("PRAGMA user_version");
-  const Result<bool> read = version.step();
-  if (!read) return read.error();
-  const std::int64_t found = version.integer(0);
-  if (found > kVersion) {
-    return Error{.code = Code::unavailable,
-                 .message = fmt::format("{} was written by a newer controller", folder_),
-                 .hint = "use that one, or name another 'state'"};
-  }
-  if (found == 0) {
+  const Result<std::int64_t> found = schema_version(database_, folder_);
+  if (!found) return found.error();
+  if (*found == 0) {
     if (Status made = database_.execute(
             fmt::format("BEGIN; {} PRAGMA user_version = {}; COMMIT;", kTables, kVersion));
         !made) {
@@ -270,6 +279,7 @@ Result<std::vector<StoredGameDay>> Store::read_game_days(Statement rows) {
     one.by = rows.text(1);
     one.submitted_at = rows.real(2);
     one.plan.ParseFromString(rows.text(3));
+    upgrade::upgrade_plan(one.plan);
   }
 }
 
@@ -326,6 +336,7 @@ Result<AuditTrail> Store::read_audit(const std::string& folder) {
   }
   Result<Database> database = Database::open(path);
   if (!database) return database.error();
+  if (const auto version = schema_version(*database, folder); !version) return version.error();
   return trail_in(*database);
 }
 

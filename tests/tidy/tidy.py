@@ -19,13 +19,15 @@ MAY_INCLUDE = {
     "scenarios": {"scenarios", "base"},
     "rpc": {"rpc", "scenarios", "base"},
     "import": {"import", "scenarios", "base"},
+    "upgrade": {"upgrade", "scenarios", "base"},
     "pages": {"pages", "scenarios", "base"},
     "sim": {"sim", "scenarios", "base"},
     "analysis": {"analysis", "sim", "scenarios", "base"},
     "gameday": {"gameday", "scenarios", "base"},
     "agents": {"agents", "rpc", "scenarios", "base"},
-    "controller": {"controller", "gameday", "pages", "rpc", "scenarios", "base"},
-    "cli": {"cli", "controller", "agents", "gameday", "analysis", "sim", "pages", "import", "rpc", "scenarios", "base"},
+    "controller": {"controller", "gameday", "upgrade", "pages", "rpc", "scenarios", "base"},
+    "cli": {"cli", "controller", "agents", "gameday", "analysis", "sim", "pages", "import", "rpc", "scenarios", "base",
+            "upgrade"},
 }
 # third-party header prefix -> folders that may see it
 PRIVATE = {
