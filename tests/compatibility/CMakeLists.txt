@@ -1,0 +1,11 @@
+# The two promises of docs/compatibility.md.
+function(compatibility_test name script)
+  add_test(NAME Compatibility.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py)
+  set_tests_properties(Compatibility.${name} PROPERTIES
+    LABELS e2e TIMEOUT 600 ENVIRONMENT "CHOKEPOINT_BIN=${PROJECT_BINARY_DIR}/bin;PYTHONDONTWRITEBYTECODE=1")
+endfunction()
+
+compatibility_test(ReleasedInterfacesRemain interface_test)
+compatibility_test(StoredFilesOpen stored_files_test)
+compatibility_test(DatabasesAndJournalsOpen stored_state_test)
+compatibility_test(OldFilesAreUpgraded upgrade_test)
