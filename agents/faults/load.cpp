@@ -9,9 +9,9 @@
 #include <algorithm>
 #include <chrono>
 #include <cmath>
+#include <ctime>
 #include <filesystem>
 #include <fstream>
-#include <sstream>
 #include <thread>
 
 #include "agents/faults/driver.h"
@@ -62,19 +62,10 @@ std::vector<v1::ProcessIdentity> marked(const std::string& mark) {
 
 // Seconds of processor time that the process has used.
 double used_time(std::int32_t pid) {
-  std::ifstream file(fmt::format("/proc/{}/stat", pid));
-  std::string line;
-  std::getline(file, line);
-  const std::size_t end_of_name = line.rfind(')');
-  if (end_of_name == std::string::npos) return 0;
-  std::istringstream fields(line.substr(end_of_name + 1));
-  std::string skipped;
-  constexpr int kBetween = 11;  // from the name to the user's time, field 14
-  for (int i = 0; i < kBetween; ++i) fields >> skipped;
-  double user = 0;
-  double system = 0;
-  fields >> user >> system;
-  return (user + system) / static_cast<double>(::sysconf(_SC_CLK_TCK));
+  clockid_t clock = 0;
+  timespec used{};
+  if (::clock_getcpuclockid(pid, &clock) != 0 || ::clock_gettime(clock, &used) != 0) return 0;
+  return static_cast<double>(used.tv_sec) + static_cast<double>(used.tv_nsec) / 1e9;
 }
 
 // Bytes of memory that the process has in use.
@@ -91,9 +82,14 @@ bool burns(const std::vector<v1::ProcessIdentity>& processes, double share) {
     for (const auto& process : processes) used += used_time(process.pid());
     return used;
   };
-  const double before = sum();
-  std::this_thread::sleep_for(std::chrono::duration<double>(kWatched));
-  return sum() - before >= kEnough * share * kWatched * static_cast<double>(processes.size());
+  const double needed = kEnough * share * kWatched * static_cast<double>(processes.size());
+  constexpr int kAttempts = 3;  // a busy host can starve the processes for one window
+  for (int attempt = 0; attempt < kAttempts; ++attempt) {
+    const double before = sum();
+    std::this_thread::sleep_for(std::chrono::duration<double>(kWatched));
+    if (sum() - before >= needed) return true;
+  }
+  return false;
 }
 
 bool is_full(const std::string& folder, double leave) {

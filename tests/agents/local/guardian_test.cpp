@@ -219,7 +219,10 @@ TEST_F(GuardianTest, IsReplacedWithItsCoreWhenNeitherAnswers) {
   EXPECT_EQ(run({"apply", (host_.folder() / "fault.yaml").string(), "--dry-run"}), 0) << output();
 
   EXPECT_TRUE(is_whole_within(1)) << host_.snapshot();
-  EXPECT_EQ(exit_of_child(command), 4);
+  // When the guardian dies, the kernel continues the orphaned core, which may revert and report
+  // before it is killed too.
+  const int code = exit_of_child(command);
+  EXPECT_EQ(code, said("ended early") ? 3 : 4) << output();
 }
 
 // What has the rights speaks to no network.
