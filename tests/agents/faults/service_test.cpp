@@ -152,7 +152,7 @@ TEST_F(ServiceFault, TellsAWrongResultToTheReadersThatAreMeant) {
 
 TEST_F(ServiceFault, ResetsOpenConnectionsAndNewOnes) {
   const Server server(7710, repeat);
-  start_proxy("--temporary");  // any flag that leaves it at plain bytes
+  start_proxy("");  // plain bytes
   Client open(7701);
   open.ask("x");
 
