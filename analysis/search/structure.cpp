@@ -9,6 +9,7 @@
 
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
+#include "scenarios/model/placement.h"
 #include "scenarios/model/work_limits.h"
 #include "sim/components/features/standby.h"
 #include "sim/components/order.h"
@@ -36,6 +37,12 @@ double taking(const v1::Queue& queue, const std::vector<bool>& on, bool has_cont
     taking += is_led && left >= std::min<std::size_t>(queue.in_sync(), copies) ? 1 : 0;
   }
   return taking / static_cast<double>(on.size());
+}
+
+// It keeps working, or comes back, in any of its places.
+bool moves(const v1::Component& spec) {
+  return is_regional(spec) || (spec.replicas().is_fixed_group() && !spec.has_quorum() &&
+                               !spec.has_queue() && !spec.one_place());
 }
 
 }  // namespace
@@ -89,7 +96,7 @@ Structure::Level Structure::level(const Node& node, const Failed& failed,
     const bool has_copy =
         std::ranges::any_of(node.standby, [&](const Part& part) { return !part.is_lost(failed); });
     if (works <= 0 && node.spec->standby().automatic()) works = has_copy ? 1 : 0;
-    if (node.spec->standby().sync() && !has_copy) {
+    if (node.spec->standby().sync() && !node.spec->standby().optional() && !has_copy) {
       works = std::min(works, 1 - writes_of(*node.spec));
     }
   }
@@ -232,6 +239,13 @@ class Structure::Builder {
     for (const std::string& place : places_of_replicas(spec)) {
       node.replicas.push_back(part_at(place));
     }
+    if (is_in_unknown_place(spec) && !moves(spec)) {  // any of its places may be the one
+      Part anywhere;
+      for (const Part& place : node.replicas)
+        anywhere.lost_with.insert(anywhere.lost_with.end(), place.lost_with.begin(),
+                                  place.lost_with.end());
+      node.replicas.assign(spec.replicas().least(), anywhere);
+    }
     for (const std::string& written : spec.standby().in()) {
       for (const std::string& place : with_racks(written)) {
         node.standby.push_back(part_at(place, {name + "/standby", spec.software()}));
@@ -303,6 +317,11 @@ class Structure::Builder {
   std::vector<std::string> places_of_replicas(const v1::Component& spec) const {
     std::vector<std::vector<std::string>> ways;
     for (const std::string& written : spec.in()) ways.push_back(with_racks(written));
+    if (!ways.empty() && (moves(spec) || is_in_unknown_place(spec))) {
+      std::vector<std::string> all;
+      for (const auto& way : ways) all.insert(all.end(), way.begin(), way.end());
+      return all;
+    }
     std::vector<std::string> places(spec.replicas().least());
     for (std::size_t number = 0; number < places.size() && !ways.empty(); ++number) {
       places[number] = in_turn(ways, number);

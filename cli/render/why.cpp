@@ -13,6 +13,7 @@ namespace chokepoint::cli {
 namespace {
 
 constexpr std::size_t kMostChains = 3;
+constexpr int kMostLoops = 3;
 
 std::string name_of(const v1::Link& link) {
   return link.scope() == "place" ? shortened(link.subject(), 24) : link.subject();
@@ -147,6 +148,7 @@ struct Reason {
   std::string together_with;
   std::string aftermath;
   std::string chokepoint;
+  const v1::Outage* outage;
 };
 
 std::vector<Reason> reasons(const v1::RunRecord& record, const std::vector<Loss>& losses) {
@@ -169,7 +171,8 @@ std::vector<Reason> reasons(const v1::RunRecord& record, const std::vector<Loss>
                          .at_first = first,
                          .together_with = together_with(way, *outage),
                          .aftermath = after,
-                         .chokepoint = outage->chokepoint()});
+                         .chokepoint = outage->chokepoint(),
+                         .outage = outage});
     } else {
       same->capabilities.push_back(loss.capability);
       same->from_s = std::min(same->from_s, first_from(*outage, record));
@@ -195,6 +198,11 @@ std::string why(const v1::RunRecord& record, const std::vector<Loss>& losses, Co
          {reason.chain, reason.at_first, reason.together_with, reason.aftermath}) {
       if (part.empty()) continue;
       for (const std::string& line : wrap(part, kLineWidth - 4)) text += "    " + line + "\n";
+    }
+    const auto& loops = reason.outage->loops();
+    for (int number = 0; number < std::min(loops.size(), kMostLoops); ++number) {
+      for (const std::string& line : wrap("loop: " + loops[number].text(), kLineWidth - 4))
+        text += "    " + line + "\n";
     }
     if (reason.chokepoint.empty()) continue;
     text += fmt::format("    {} {}\n", paint("chokepoint:", Tone::dim, colour),

@@ -40,7 +40,12 @@ std::string bytes_of(const v1::Scenario& scenario) {
 }
 
 std::string digest_of(const v1::Scenario& scenario) {
-  return fmt::format("{:016x}", fnv1a(bytes_of(scenario)));
+  // Stored plans and records name scenarios by digests from before types could set `backlog: 0`.
+  v1::Scenario stable = scenario;
+  for (auto& [name, component] : *stable.mutable_components()) {
+    if (component.backlog() == 0 && component.type() != "service") component.clear_backlog();
+  }
+  return fmt::format("{:016x}", fnv1a(bytes_of(stable)));
 }
 
 std::string digest_of(const v1::Sweep& sweep, const std::string& scenario_text) {

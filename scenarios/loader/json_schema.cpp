@@ -236,6 +236,11 @@ class SchemaWriter {
     }
     if (!field->is_repeated()) return one;
     Json list = list_of(one);
+    if (is_counted(field)) {
+      const Json count = {{"type", "integer"}, {"minimum", 0}};
+      return any_of(
+          {list, one, {{"type", "object"}, {"additionalProperties", count}}, null_value()});
+    }
     if (!rule_of(field).required()) return any_of({list, one, null_value()});
     list["minItems"] = 1;
     return any_of({list, one});

@@ -46,7 +46,7 @@ void add_software(const Node& node, std::set<std::string>& software) {
 
 // Defaults that depend on other fields, unless the scenario or the type sets them: each place of a
 // component has a replica, and nobody calls a component for an answer that they keep.
-void fill_in(const Node& tree, v1::Scenario& scenario) {
+void fill_in(const Node& tree, const Node& without_types, v1::Scenario& scenario) {
   for (auto& [name, component] : *scenario.mutable_components()) {
     const Entry* written = tree.find("components")->value->find(name);
     if (written == nullptr) continue;
@@ -55,9 +55,27 @@ void fill_in(const Node& tree, v1::Scenario& scenario) {
     if (component.ttl() > 0 && !does_work && written->value->find("called") == nullptr) {
       component.set_called(false);
     }
-    if (written->value->find("replicas") != nullptr) continue;
     v1::Count& replicas = *component.mutable_replicas();
     const auto places = static_cast<std::uint32_t>(component.in_size());
+    const Entry* in = written->value->find("in");
+    const Entry* count = written->value->find("replicas");
+    const Node& own = *without_types.find("components")->value->find(name)->value;
+    const bool is_count_written =
+        count != nullptr && (own.find("replicas") != nullptr || own.find("in") == nullptr);
+    if (in != nullptr && in->value->is_short && !is_count_written) {
+      replicas.set_least(places);
+      replicas.set_most(places);
+      continue;
+    }
+    if (count != nullptr) {
+      const Entry* least = count->value->find("least");
+      const Entry* most = count->value->find("most");
+      const bool is_range =
+          least != nullptr && most != nullptr && least->at.offset != most->at.offset;
+      replicas.set_is_fixed_group(is_range && replicas.least() == replicas.most());
+      continue;
+    }
+    if (component.one_place()) continue;
     replicas.set_least(std::max(replicas.least(), places));
     replicas.set_most(std::max(replicas.most(), places));
   }
@@ -206,7 +224,7 @@ class ScenarioFile::Parts {
     v1::Scenario scenario;
     const Reading read = read_message(types_.applied_to(tree, problems), scenario, problems);
     scenario.clear_types();  // they have said it all
-    fill_in(*read.tree, scenario);
+    fill_in(*read.tree, *tree, scenario);
     add_other_software(scenario);
     validate({read, scenario, remarks == nullptr});
     if (problems.empty() && remarks != nullptr) *remarks = remarks_on(read, scenario);

@@ -10,6 +10,7 @@
 
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
+#include "scenarios/model/placement.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint {
@@ -43,7 +44,8 @@ bool holds_money(const v1::Component& component) {
 // How long a component waits for what it needs, retries included.
 double wait_for(const v1::Component& caller, const v1::Need& need) {
   const v1::Retry& retries = need.has_retries() ? need.retries() : caller.retries();
-  return timeout_of(caller, need) * (1 + retries.attempts());
+  const double attempts = timeout_of(caller, need) * (1 + retries.attempts());
+  return retries.has_deadline() ? std::min(attempts, retries.deadline()) : attempts;
 }
 
 // Requests wait for it. Otherwise it only has to be there.
@@ -67,10 +69,21 @@ class Remarks {
         }),
         "a single replica and no standby: {}", "write 'replicas: 2' or 'standby: ' and a place");
     add(having([](const v1::Component& c) {
-          return static_cast<int>(c.replicas().most()) < c.in_size() && c.one_of().empty();
+          return static_cast<int>(c.replicas().most()) < c.in_size() && c.one_of().empty() &&
+                 !is_regional(c) && !is_in_unknown_place(c);
         }),
         "fewer replicas than places, so the last places have none: {}",
         "write 'replicas: ' and at least the number of places");
+    add(having(is_in_unknown_place),
+        "in an unknown one of its places, so each run assumes the worst: {}",
+        "write only its place after 'in: ', if you know it");
+    add(having(
+            [](const v1::Component& c) { return c.standby().sync() && !c.standby().optional(); }),
+        "writes are assumed to fail while the standby is down: {}",
+        "if they continue, as in a Multi-AZ database, write 'optional: true' at the standby");
+    add(having([](const v1::Component& c) { return c.backlog() > 0 && !c.has_threads(); }),
+        "no request waits for a thread without 'threads', so 'backlog' changes nothing: {}",
+        "write how many requests one replica holds at once: 'threads: 50'");
     add(having([](const v1::Component& c) {
           return c.has_queue() && c.needs().empty() && !c.queue().has_inflow();
         }),
@@ -96,7 +109,9 @@ class Remarks {
         }),
         "nobody restarts it after a failure: {}",
         "write a step with 'restart' in the 'runbook' of a team, or remove 'restarts: false'");
-    add(having([](const v1::Component& c) { return c.queue_limit() > 0 && !c.has_capacity(); }),
+    add(having([](const v1::Component& c) {
+          return c.queue_limit() > 0 && !c.has_capacity() && (!c.has_threads() || c.has_backlog());
+        }),
         "no request waits without a 'capacity', so 'queue_limit' changes nothing: {}",
         "write what one replica can serve: 'capacity: 100/s'");
     answers_not_kept();

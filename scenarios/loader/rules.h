@@ -62,4 +62,9 @@ bool excludes(const google::protobuf::FieldDescriptor* one,
 std::vector<std::string> names_of_values(const google::protobuf::EnumDescriptor* type);
 std::string written(const google::protobuf::EnumValueDescriptor* value);
 
+// Whether a list of names can also be written with a count for each: `{a: 2, b: 1}`.
+inline bool is_counted(const google::protobuf::FieldDescriptor* field) {
+  return field->full_name() == "chokepoint.v1.Component.in";
+}
+
 }  // namespace chokepoint

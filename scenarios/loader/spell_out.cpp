@@ -1,6 +1,7 @@
 #include "scenarios/loader/spell_out.h"
 
 #include <algorithm>
+#include <charconv>
 
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/short_forms.h"
@@ -29,6 +30,29 @@ NodePtr part_of(const Node& scalar, std::size_t from, std::size_t length) {
   at.length = static_cast<std::uint32_t>(std::max<std::size_t>(length, 1));
   return finished(
       Node{.kind = Node::Kind::scalar, .at = at, .text = scalar.text.substr(from, length)});
+}
+
+// `{a: 2, b: 1}` as the list [a, b, a]. Null unless each value is a number of replicas.
+NodePtr counted_places(const Node& map) {
+  constexpr unsigned kMostCounted = 1000;
+  std::vector<unsigned> counts;
+  for (const Entry& entry : map.entries) {
+    const std::string& text = entry.value->text;
+    unsigned& count = counts.emplace_back(0);
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
+    if (error != std::errc() || end != text.data() + text.size() || count > kMostCounted)
+      return nullptr;
+  }
+  Node list{.kind = Node::Kind::list, .at = map.at, .is_short = true};
+  for (unsigned round = 0; round < kMostCounted; ++round) {
+    for (std::size_t index = 0; index < counts.size(); ++index) {
+      if (counts[index] <= round) continue;
+      const Entry& entry = map.entries[index];
+      list.items.push_back(
+          finished(Node{.kind = Node::Kind::scalar, .at = entry.at, .text = entry.key}));
+    }
+  }
+  return list.items.empty() ? nullptr : finished(std::move(list));
 }
 
 class Speller {
@@ -88,6 +112,9 @@ class Speller {
     const Descriptor* type = message_of(field);
     if (node->kind == Node::Kind::null) return node;
     if (has_names(field)) return type == nullptr ? node : names(node, field);
+    if (node->kind == Node::Kind::map && is_counted(field)) {
+      if (NodePtr counted = counted_places(*node)) return counted;
+    }
     if (field->is_repeated()) return list(node, type);
     const bool is_unset = node->kind == Node::Kind::scalar && !node->text.empty() &&
                           node->text == rule_of(field).unset();

@@ -25,6 +25,19 @@ class ComponentCheck {
       refuse_in("standby", {"behind", "sync"},
                 {"use 'sync' or 'behind', not both", "a copy in sync is never behind"});
     }
+    if (c_.standby().optional() && !c_.standby().sync()) {
+      refuse_in("standby", {"optional", "sync"},
+                {"'optional' only goes with 'sync'", "add 'sync: true', or leave it out"});
+    }
+    if (c_.hits() <= 0 && (c_.coalesce() || c_.stale_if_error() > 0)) {
+      refuse({"coalesce", "stale_if_error", "hits"},
+             {"'coalesce' and 'stale_if_error' are settings of a cache",
+              "add its share of hits: 'hits: 90%'"});
+    }
+    if (c_.one_place() && c_.in().empty()) {
+      refuse({"one_place", "in"},
+             {"'one_place' needs the places to choose from", "write 'in: [zone-a, zone-b]'"});
+    }
     check_agreement();
     check_renewal();
     if (c_.has_queue()) check_queue();

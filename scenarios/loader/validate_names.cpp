@@ -94,7 +94,7 @@ void check_names(const Validation& v) {
   }
   Waits waits;
   for (const auto& [name, component] : v.scenario.components()) {
-    waits[name] = needed_by(component);
+    waits[name] = needed_to_run(component);
   }
   const std::vector<std::string> circle = circle_in(waits);
   if (circle.empty()) return;

@@ -27,14 +27,10 @@ bool keeps_something(const v1::Component& c) {
 }
 bool has_money(const v1::Component& c) { return c.has_funds() || c.has_lending(); }
 bool has_queue(const v1::Component& c) { return c.has_queue(); }
-bool has_leases(const v1::Component& c) { return c.has_leases(); }
 bool has_standby(const v1::Component& c) { return c.has_standby(); }
 bool has_members(const v1::Component& c) { return !c.members().empty(); }
 bool has_replicas(const v1::Component& c) {
   return c.called() && c.one_of().empty() && c.members().empty();
-}
-bool can_pause(const v1::Component& c) {
-  return has_money(c) || has_members(c) || !c.one_of().empty();
 }
 
 // These are one thing, which a fault hits as a whole.
@@ -75,8 +71,7 @@ constexpr Fit kFits[] = {
     {v1::STATE_PROMOTED, 0, only(Kind::component), "a component with 'standby'", has_standby},
     {v1::STATE_DRAINED, 0, only(Kind::component), "a component with 'queue'", has_queue},
     {v1::STATE_BEHIND, 0, only(Kind::component), "a component with 'queue'", has_queue},
-    {v1::STATE_PAUSED, 0, only(Kind::component),
-     "a component with 'funds', 'lending', 'members' or 'one_of'", can_pause},
+    {v1::STATE_PAUSED, 0, only(Kind::component), "a component"},
     {v1::STATE_PENDING, 0, only(Kind::component), "a component with 'members'", has_members},
     {v1::STATE_DECEIVED, 0, only(Kind::component), "a component with 'members'", has_members},
     {v1::STATE_REPAIRED, 0, kWorks | only(Kind::fault) | only(Kind::users) | only(Kind::team),
@@ -85,7 +80,7 @@ constexpr Fit kFits[] = {
     {v1::STATE_REBUILT, 0, only(Kind::component), "a component"},
     {v1::STATE_FAILED_BACK, 0, only(Kind::component), "a component with 'standby'", has_standby},
     {v1::STATE_SCALED, 0, only(Kind::component), "a component"},
-    {v1::STATE_THROTTLED, 0, only(Kind::component), "a component with 'leases'", has_leases},
+    {v1::STATE_THROTTLED, 0, only(Kind::component), "a component"},
     {v1::STATE_BYPASSED, 0, only(Kind::need), "a need: COMPONENT/NEED"},
 };
 

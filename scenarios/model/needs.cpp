@@ -13,6 +13,24 @@ bool names(const v1::Need& need, std::string_view capability) {
          need.only_for().end();
 }
 
+std::vector<std::string> names_needed(const v1::Component& component, bool with_startup) {
+  std::vector<std::string> names;
+  std::unordered_set<std::string_view> known;
+  const auto add = [&](const std::string& name) {
+    if (!name.empty() && known.insert(name).second) names.push_back(name);
+  };
+  for (const v1::Need& need : component.needs()) {
+    if (with_startup || !is_only_for_startup(need)) add(need.name());
+  }
+  for (const v1::Choice& choice : component.one_of()) add(choice.name());
+  for (const v1::Party& member : component.members()) {
+    add(member.name());
+    add(member.needs());
+  }
+  add(component.funds().released_by());
+  return names;
+}
+
 }  // namespace
 
 bool is_for(const v1::Need& need, std::string_view capability) {
@@ -28,19 +46,11 @@ double timeout_of(const v1::Component& caller, const v1::Need& need) {
 }
 
 std::vector<std::string> needed_by(const v1::Component& component) {
-  std::vector<std::string> names;
-  std::unordered_set<std::string_view> known;
-  const auto add = [&](const std::string& name) {
-    if (!name.empty() && known.insert(name).second) names.push_back(name);
-  };
-  for (const v1::Need& need : component.needs()) add(need.name());
-  for (const v1::Choice& choice : component.one_of()) add(choice.name());
-  for (const v1::Party& member : component.members()) {
-    add(member.name());
-    add(member.needs());
-  }
-  add(component.funds().released_by());
-  return names;
+  return names_needed(component, true);
+}
+
+std::vector<std::string> needed_to_run(const v1::Component& component) {
+  return names_needed(component, false);
 }
 
 std::set<std::string> needed_for(const std::string& capability, const v1::Scenario& scenario) {

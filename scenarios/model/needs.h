@@ -25,6 +25,9 @@ double timeout_of(const v1::Component& caller, const v1::Need& need);
 // or not.
 std::vector<std::string> needed_by(const v1::Component& component);
 
+// The same without what only its start needs. These form no circle.
+std::vector<std::string> needed_to_run(const v1::Component& component);
+
 // Components that requests for the capability depend on, directly or through others. What replicas
 // need to start is among them.
 std::set<std::string> needed_for(const std::string& capability, const v1::Scenario& scenario);

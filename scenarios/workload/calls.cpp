@@ -18,7 +18,7 @@ std::vector<std::string> topological_order(const v1::Scenario& scenario) {
   std::unordered_map<std::string, std::vector<std::string>> callers;
   std::unordered_map<std::string, int> open_needs;
   for (const std::string& name : sorted_names(scenario.components())) {
-    for (const std::string& needed : needed_by(scenario.components().at(name))) {
+    for (const std::string& needed : needed_to_run(scenario.components().at(name))) {
       if (!scenario.components().contains(needed)) continue;  // a member
       callers[needed].push_back(name);
       ++open_needs[name];
@@ -180,6 +180,7 @@ NeedGraph::NeedGraph(const v1::Scenario& scenario) {
         vertex.depth = std::max(vertex.depth, 1 + vertices[found->second].depth);
     }
     for (const v1::Need& need : spec.needs()) {
+      if (is_only_for_startup(need)) continue;
       const std::size_t to = index.at(need.name());
       const bool is_called = vertices[to].spec->called() && !need.has_share() && !need.has_within();
       if (is_called && !spec.has_queue()) vertex.calls.push_back({to, &need});

@@ -90,8 +90,16 @@ bool Team::act(const Work& work) {
   // They look before they act: nobody promotes the standby of what is well.
   if (state == v1::STATE_PROMOTED && entity.is(v1::STATE_UP, 1)) return false;
   if (state == v1::STATE_REBUILT && entity.is(v1::STATE_REBUILT, 1)) return false;
+  auto* component = dynamic_cast<Component*>(&entity);
   if (state == v1::STATE_RESTARTED) {
+    const bool was_paused = entity.has(v1::STATE_PAUSED);
     for (const v1::State ended : {v1::STATE_DOWN, v1::STATE_PAUSED}) world_.repair(entity, ended);
+    // A component that is started again keeps its limit: that is what lets it come up.
+    const bool runs = component != nullptr &&
+                      component->replicas_on() == component->replicas().size() &&
+                      component->state() != "halted";
+    if (runs && !was_paused && !component->spec().has_leases())
+      world_.repair(entity, v1::STATE_THROTTLED);
   }
   world_.apply(entity,
                {.by = by,
@@ -100,8 +108,8 @@ bool Team::act(const Work& work) {
                 .in = {work.spec->in().begin(), work.spec->in().end()}});
   const bool stays = state == v1::STATE_PAUSED || state == v1::STATE_BYPASSED ||
                      state == v1::STATE_THROTTLED || state == v1::STATE_SCALED;
-  auto* component = dynamic_cast<Component*>(&entity);
-  wait_until([&] { return component == nullptr || !component->is_busy(); });
+  const bool is_immediate = state == v1::STATE_THROTTLED && !component->spec().has_leases();
+  wait_until([&] { return component == nullptr || is_immediate || !component->is_busy(); });
   if (!stays) world_.revert(by);
   return true;
 }

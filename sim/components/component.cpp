@@ -7,8 +7,13 @@
 
 #include "base/assert.h"
 #include "base/sorted.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/model/placement.h"
 #include "sim/components/features.h"
+#include "sim/components/features/answers.h"
+#include "sim/components/loops.h"
 #include "sim/components/order.h"
+#include "sim/components/unknown_place.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -30,11 +35,11 @@ Component::Component(World& world, Components& all, const std::string& name,
       draws_(world.streams.stream(name, "component")) {
   for (Entity* software : all.software(spec.software())) observe(*software);
   for (const v1::Need& need : spec.needs()) {
+    if (is_only_for_startup(need)) continue;  // see start
     needs_.push_back(std::make_unique<Need>(*this, all.find(need.name()), need));
   }
-  if (spec.health_check().deep()) {  // delays anywhere may be on the way to what it needs
-    for (const auto& place : places().all()) observe(*place);
-  }
+  if (spec.health_check().deep()) observe_answers(*this, Queues::measured);
+  if (checks_wait(spec)) monitor(spec.health_check().timeout());
   wanted_replicas_ = has_replicas(spec) ? spec.replicas().least() : 0;
   if (wanted_replicas_ > 0) place_replicas();
   features_ = make_features(*this);
@@ -59,6 +64,7 @@ void Component::place_replicas() {
       racks.try_emplace(place, std::move(order));
     }
   }
+  if (is_in_unknown_place(spec_) && !ways.empty()) ways = {{assumed_place(world_, ways, draws)}};
   const std::uint32_t to_a_rack = spec_.spread() == v1::SPREAD_PACK ? kReplicasOfAPackedRack : 1;
   std::map<const Place*, std::size_t> there;
   for (std::uint32_t number = 0; number < wanted_replicas_; ++number) {
@@ -88,7 +94,10 @@ Rack* Component::free_rack(const std::vector<std::string>& in) {
         return one->rack() != nullptr && &one->rack()->place() == place && one->is_powered();
       });
       std::vector<Rack*> free;
-      std::ranges::copy_if(place->racks(), std::back_inserter(free), &Rack::is_in_reach);
+      std::ranges::copy_if(place->racks(), std::back_inserter(free), [this](const Rack* rack) {
+        return rack->is_on() &&
+               places().round_trip(nullptr, rack) <= spec_.health_check().timeout();
+      });
       if (free.empty() || here >= fewest) continue;
       fewest = here;
       best = free[draws_.below(free.size())];
@@ -97,8 +106,14 @@ Rack* Component::free_rack(const std::vector<std::string>& in) {
   return best;
 }
 
+std::vector<std::string> Component::own_places() const {
+  const Rack* first = replicas_.empty() ? nullptr : replicas_.front()->rack();
+  if (spec_.one_place() && first != nullptr) return {first->place().name()};
+  return {spec_.in().begin(), spec_.in().end()};
+}
+
 bool Component::add_replica(std::vector<std::string> in) {
-  if (in.empty()) in = {spec_.in().begin(), spec_.in().end()};
+  if (in.empty()) in = own_places();
   Rack* rack = free_rack(in);
   if (rack == nullptr && !in.empty()) return false;
   if (rack != nullptr) observe(*rack);
@@ -141,19 +156,27 @@ bool Component::may_start(bool is_new) const {
 Causes Component::lacks_to_start() const {
   Causes causes;
   for (const auto& need : needs_) {
-    if (need->is_for_startup() && need->works() <= 0) causes.add(need->to().name());
+    if (need->is_for_startup() && need->works() <= 0) causes.add(need->causes());
   }
   return causes;
 }
 
 void Component::start() {
+  for (const v1::Need& need : spec_.needs()) {
+    if (is_only_for_startup(need))
+      needs_.push_back(std::make_unique<Need>(*this, all_.find(need.name()), need));
+  }
   for (const auto& feature : features_) feature->start();
 }
 
 void Component::refresh() {
   Ability now;
   for (const auto& feature : features_) feature->refine(now);
-  if (now == ability_) return;
+  ++version_;
+  const auto waits = [](const auto& replica) { return replica->is_powered() && !replica->is_on(); };
+  const bool is_blocked =
+      !lacks_to_start().empty() && (now.doing == "halted" || std::ranges::any_of(replicas_, waits));
+  if (std::exchange(is_blocked_, is_blocked) == is_blocked && now == ability_) return;
   ability_ = std::move(now);
   changed();
 }
@@ -162,7 +185,8 @@ std::string Component::state() const {
   if (!ability_.doing.empty()) return ability_.doing;
   if (works() <= 0) return "down";
   if (works() < 1 && !is_strained()) return "degraded";
-  const bool has_limit = ability_.status.servers < traffic::kUnlimited || spec_.has_queue_limit();
+  const bool has_limit = ability_.status.servers < traffic::kUnlimited || spec_.has_queue_limit() ||
+                         spec_.has_rate_limit() || ability_.status.throttle < kNever;
   if (is_strained() && has_limit && !is_slow()) return "overloaded";
   return is_strained() || is_slow() ? "slow" : "up";
 }
@@ -174,6 +198,13 @@ void Component::set_strain(double share, const Causes& causes) {
   if (is_news) changed();
 }
 
+void Component::set_measured(const Measured& measured) {
+  if (measured == measured_) return;
+  measured_ = measured;
+  world_.touch(*this);
+  changed();
+}
+
 void Component::note(const std::string& what, const std::string& cause) {
   world_.recorder.event(v1::EVENT_KIND_COMPONENT, name(), what, cause);
 }
@@ -181,7 +212,8 @@ void Component::note(const std::string& what, const std::string& cause) {
 void Component::publish() {
   const std::string is = state();
   Causes causes = this->causes();
-  if (is == "slow") causes.add(causes_of(v1::STATE_SLOW));
+  if (is == "slow") causes.add(active().causes_of(v1::STATE_SLOW));
+  if (is_blocked_) note_startup_circle(*this);
   const bool is_new = world_.recorder.state("component", name(), is, causes, now());
   if (is_new && now() > 0) note(is, causes.first());
 }
@@ -223,19 +255,6 @@ std::vector<const Rack*> Component::answers_from() const {
   return racks;
 }
 
-double Component::answer_time(const Rack* from) const {
-  double shortest = kNever;
-  if (works() <= 0) return shortest;
-  for (const Rack* there : answers_from()) {
-    if (places().reachable(from, there)) {
-      shortest = std::min(shortest, 2 * places().delay(from, there));
-    }
-  }
-  for (const auto& feature : features_) shortest += feature->answer_time();
-  for_each(v1::STATE_SLOW, [&](const Effect& effect) { shortest += effect.amount; });
-  return shortest;
-}
-
 bool Component::is_busy() const {
   return std::ranges::any_of(features_, [](const auto& feature) { return feature->is_busy(); });
 }
@@ -252,7 +271,11 @@ void Component::expect_load(double per_second) {
 }
 
 void Component::set_offered(double per_second) {
-  if (std::exchange(offered_, per_second) != per_second) world_.touch(*this);
+  const double before = std::exchange(offered_, per_second);
+  const bool matters = spec_.has_queue()
+                           ? before != per_second
+                           : replicas_for(spec_, before) != replicas_for(spec_, per_second);
+  if (matters) world_.touch(*this);
 }
 
 void Component::set_surge(double times) {
@@ -270,11 +293,25 @@ traffic::Station Component::station() const {
     station.service_time = mean > 0 ? scaled(spec_.takes(), busy / mean) : fixed(busy);
     station.answers_at = mean / busy;
   }
-  if (spec_.has_queue_limit()) station.queue_limit = replicas * spec_.queue_limit();
-  if (spec_.has_threads()) station.concurrency_limit = replicas * spec_.threads();
+  set_limits(station, spec_, replicas);
+  station.least_connections = spec_.balance() == v1::BALANCE_LEAST_CONN;
+  station.monitored_wait = monitored_wait_;
   if (spec_.has_shed_above()) station.shed_above = spec_.shed_above();
   for (const auto& feature : features_) feature->describe(station);
   return station;
+}
+
+void set_limits(traffic::Station& station, const v1::Component& spec, double replicas) {
+  if (spec.has_queue_limit()) station.queue_limit = replicas * spec.queue_limit();
+  if (spec.has_threads()) {
+    station.concurrency_limit = replicas * spec.threads();
+    station.backlog = spec.has_backlog() ? replicas * spec.backlog() : kNever;
+  }
+  if (!spec.has_rate_limit()) return;
+  const v1::RateLimit& limit = spec.rate_limit();
+  station.rate_limit = replicas * limit.rate();
+  // A bucket holds one token more than its burst.
+  station.burst = replicas * (1 + (limit.has_burst() ? limit.burst() : limit.rate())) - 1;
 }
 
 double workers_of(const v1::Component& spec) {

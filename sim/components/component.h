@@ -23,9 +23,27 @@ class Components;
 // The event when no other copy of its data is left.
 inline constexpr const char* kRestored = "restored from a backup";
 
+// What the traffic has measured at one pool of replicas.
+struct Congestion {
+  double wait = 0;     // seconds
+  double refused = 0;  // shares of the requests
+  double rate_limited = 0;
+  bool operator==(const Congestion&) const = default;
+};
+
+// What the traffic tells a component.
+struct Measured {
+  std::vector<Congestion> pools = {};  // empty: nobody waits
+  Causes causes = {};                  // of that
+  double fresh = 1;                    // share of the entries of a cache
+  double usable = 1;                   // the same with the stale ones
+  double delivery_limit = kNever;      // of a queue, as a multiple of its usual inflow
+  bool operator==(const Measured&) const = default;
+};
+
 class Component : public Entity {
  public:
-  // What it needs must exist.
+  // What it needs must exist, but for what only its start needs.
   Component(World& world, Components& all, const std::string& name, const v1::Component& spec);
 
   const v1::Component& spec() const { return spec_; }
@@ -50,7 +68,13 @@ class Component : public Entity {
   // Why it is not fully up.
   const Causes& causes() const { return is_strained() ? causes_of_strain_ : ability_.causes; }
   // A fault slows down all or some of it.
-  bool is_slow() const { return has(v1::STATE_SLOW) || ability_.status.late > 0; }
+  bool is_slow() const {
+    return active().has(v1::STATE_SLOW) ||
+           std::ranges::any_of(ability_.status.pools, &traffic::Pool::is_slow);
+  }
+  // The copy that serves: the component itself, or its standby.
+  const Entity& active() const { return *active_; }
+  void set_active(const Entity& copy) { active_ = &copy; }
   // up, overloaded, slow, degraded, down, or what it does instead.
   std::string state() const;
 
@@ -59,6 +83,7 @@ class Component : public Entity {
   // How many there should be; what it can do is a share of these.
   std::size_t wanted_replicas() const { return wanted_replicas_; }
   void want_replicas(std::size_t count) { wanted_replicas_ = count; }
+  std::vector<std::string> own_places() const;  // where new replicas go
   // One more, on a free rack of these places, or of its own. False if there is none.
   bool add_replica(std::vector<std::string> in);
   void remove_replica();  // the youngest that serves
@@ -87,8 +112,6 @@ class Component : public Entity {
   void lose_data(double seconds) { data_lost_ += seconds; }
   double data_lost() const { return data_lost_; }
   std::vector<const Rack*> answers_from() const;  // one null: from outside all places
-  // Until a question from there is answered, seconds; infinity: it is not.
-  double answer_time(const Rack* from) const;
   bool is_busy() const;
   bool goes_on() const;
 
@@ -99,9 +122,25 @@ class Component : public Entity {
   void set_offered(double per_second);
   // The same, before the start: as many replicas are there as it takes.
   void expect_load(double per_second);
-  // How many times as many requests as usual are sent to a queue or a cache now.
+  // Requests per second that users usually make callers send to a cache.
+  double usual_rate() const { return usual_rate_; }
+  void set_usual_rate(double per_second) { usual_rate_ = per_second; }
+  // How many times as many requests as usual are sent to a queue now.
   double surge() const { return surge_; }
   void set_surge(double times);
+  const Measured& measured() const { return measured_; }
+  void set_measured(const Measured& measured);
+  Congestion congestion(std::size_t pool) const {
+    return pool < measured_.pools.size() ? measured_.pools[pool] : Congestion{};
+  }
+  // Somebody compares its waits with this timeout, so the traffic must measure them.
+  void monitor(double timeout) { monitored_wait_ = std::max(monitored_wait_, timeout); }
+  bool is_monitored() const { return monitored_wait_ > 0; }
+  // The longest response time without faults, seconds; known where answers are observed.
+  double usual_response() const { return usual_response_; }
+  void set_usual_response(double seconds) { usual_response_ = seconds; }
+  // Counts its updates.
+  std::uint64_t version() const { return version_; }
   // Writes an event into the record.
   void note(const std::string& what, const std::string& cause = "");
 
@@ -127,14 +166,23 @@ class Component : public Entity {
   std::vector<std::unique_ptr<Feature>> features_;
   Ability ability_;
   double offered_ = 0;
+  double usual_rate_ = 0;
   double surge_ = 1;
   double strain_ = 0;
   Causes causes_of_strain_;
-  double data_lost_ = 0;  // seconds of writes
+  Measured measured_;
+  double monitored_wait_ = 0;
+  double usual_response_ = 0;
+  const Entity* active_ = this;
+  std::uint64_t version_ = 0;
+  bool is_blocked_ = false;  // a need keeps its replicas from starting
+  double data_lost_ = 0;     // seconds of writes
 };
 
 // Requests that one replica works on at once: as many as its capacity takes (Little's law).
 double workers_of(const v1::Component& spec);
+// Sets the limits of so many replicas.
+void set_limits(traffic::Station& station, const v1::Component& spec, double replicas);
 // Those that an autoscaler wants for so many requests per second.
 std::size_t replicas_for(const v1::Component& spec, double offered);
 

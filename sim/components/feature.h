@@ -25,6 +25,8 @@ struct Ability {
   std::string doing = {};  // when that is neither up nor down: electing, halted, starting
   Causes causes = {};      // why it does not work fully
   double delivers = 0;     // messages per second that a queue sends on
+  double attempts = 0;     // the same with those that its receivers cannot take
+  double hits = 0;         // share of the requests that its cache answers now
   bool operator==(const Ability&) const = default;
 
   // At most this share works, because of that.
@@ -36,7 +38,11 @@ struct Ability {
   }
   void limit(double share, const std::string& why) { limit(share, Causes(why)); }
   // This share of those who would answer give errors instead.
-  void fail(double share) { status.errors += (1 - status.errors - status.silence) * share; }
+  void fail(double share) {
+    const double more = (1 - status.errors - status.silence) * share;
+    status.errors += more;
+    status.faulty += more;
+  }
 };
 
 // A measure in the base unit of scenarios/model/measures.h.
@@ -60,12 +66,12 @@ class Feature {
   virtual void start() {}
   // What requests meet there, before the first one comes.
   virtual void describe(traffic::Station& /*station*/) const {}
+  // The same for the messages that a queue sends on.
+  virtual void describe_deliveries(traffic::Station& /*station*/) const {}
   // Whether the component is in this state; nothing: this feature cannot tell.
   virtual std::optional<bool> is(v1::State /*state*/, double /*amount*/) const { return {}; }
   // Where those are who answer requests; false: this feature cannot tell.
   virtual bool answers_from(std::vector<const Rack*>& /*racks*/) const { return false; }
-  // Seconds that it adds to the answer of a health check.
-  virtual double answer_time() const { return 0; }
   // Whether something that people have asked for is still going on.
   virtual bool is_busy() const { return false; }
   // Whether something has begun that will go on without any further fault or request.

@@ -23,6 +23,7 @@ std::vector<std::unique_ptr<Feature>> make_features(Component& component) {
   add(is_scalable, make_scale);
   add(has_replicas && component.has_data(), make_data_copies);
   add(spec.replicas().most() > spec.replicas().least(), make_autoscaler);
+  add(has_replicas && spec.replicas().is_fixed_group(), make_replacement);
   add(spec.one_of_size() > 0, make_choices);
   add(spec.members_size() > 0, make_members);
   add(spec.has_standby(), make_standby);
@@ -33,6 +34,7 @@ std::vector<std::unique_ptr<Feature>> make_features(Component& component) {
   add(spec.has_funds(), make_funds);
   add(spec.has_lending(), make_lending);
   add(spec.hits() > 0 || spec.fail_open(), make_cache);
+  add(!spec.has_queue(), make_traffic_control);
   return features;
 }
 

@@ -30,10 +30,12 @@ extern const MakeFeature make_members;
 extern const MakeFeature make_primary;
 extern const MakeFeature make_queue;
 extern const MakeFeature make_rebuild;
+extern const MakeFeature make_replacement;
 extern const MakeFeature make_replicas;
 extern const MakeFeature make_rollout;
 extern const MakeFeature make_scale;
 extern const MakeFeature make_standby;
+extern const MakeFeature make_traffic_control;
 
 // Those that the record of a component asks for, in the order in which they refine.
 std::vector<std::unique_ptr<Feature>> make_features(Component& component);

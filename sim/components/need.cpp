@@ -4,19 +4,22 @@
 
 #include "scenarios/model/needs.h"
 #include "sim/components/component.h"
+#include "sim/components/features/answers.h"
 #include "sim/components/features/standby.h"
 
 namespace chokepoint::sim {
 
-double met(const Component& to, const v1::Need& need) {
+double met(const Component& to, const v1::Need& need, double in_time) {
   if (need.has_within()) return to.is(v1::STATE_BEHIND, need.within()) ? 0 : 1;
-  if (need.has_share()) return to.gives() >= need.share() - kRounding ? 1 : 0;
-  return to.gives();
+  const double gives = std::min(to.gives(), in_time);
+  if (need.has_share()) return gives >= need.share() - kRounding ? 1 : 0;
+  return gives;
 }
 
 Need::Need(Component& owner, Component& to, const v1::Need& spec)
     : Entity(owner.world(), owner.name() + "/" + to.name()), owner_(owner), to_(to), spec_(spec) {
   observe(to);
+  if (!is_called() && !spec.has_within()) observe_answers(*this, to, timeout());
   const v1::Component& there = to.spec();
   // That of a cache is the life of its entries.
   const double ttl = spec.has_ttl() ? spec.ttl() : there.hits() > 0 ? 0 : there.ttl();
@@ -42,8 +45,9 @@ double Need::timeout() const { return timeout_of(owner_.spec(), spec_); }
 double Need::answer_time(const Rack* from) const {
   const bool is_asked = is_called() && spec_.only_for().empty() && !is_bypassed();
   if (!is_asked) return 0;
-  double time = works_ > 0 ? to_.answer_time(from) : kNever;
-  for_each(v1::STATE_SLOW, [&](const Effect& effect) { time += effect.amount; });
+  const double median =
+      works_ > 0 ? response_times(*this, {from}, Queues::measured).median() : kNever;
+  const double time = std::max(0.0, median - to_.usual_response());
   if (spec_.optional()) return time < kNever ? std::min(time, timeout()) : 0;
   return time <= timeout() ? time : kNever;
 }
@@ -52,13 +56,26 @@ Causes Need::delays(const Rack* from) const {
   if (answer_time(from) <= 0) return {};
   Causes causes = causes_of(v1::STATE_SLOW);
   causes.add(owner_.places().slow_between({from}, to_.answers_from()));
-  if (to_.is_slow() || works_ <= 0) causes.add(to_.name());
+  if (to_.is_slow() || to_.fails() > 0 || works_ <= 0) causes.add(to_.name());
+  causes.add(troubles_of_needs(to_));
+  return causes;
+}
+
+Causes Need::causes() const {
+  Causes causes(to_.name());
+  if (is_called() || to_.gives() < 1) return causes;
+  causes.add(causes_of(v1::STATE_SLOW));
+  causes.add(owner_.places().slow_between(owner_.answers_from(), to_.answers_from()));
+  causes.add(troubles_of_needs(to_));
   return causes;
 }
 
 double Need::look() {
   if (is_bypassed()) return 1;
-  double works = met(to_, spec_);
+  // Calls fail by themselves when they are late.
+  const bool is_cut = spared(v1::STATE_DOWN) * spared(v1::STATE_CUT_OFF) < 1;
+  const bool is_estimated = !is_called() && !spec_.has_within() && !is_cut;
+  double works = met(to_, spec_, is_estimated ? answered_share(*this) : 1);
   // Who has a valid answer needs no new one. Where only some get one, the others soon ask again.
   if (memory_ && !keeps_address_) {
     const Memory::Answer held =
@@ -96,9 +113,7 @@ traffic::Status Need::status() {
 
 void Need::update() {
   const double works = look();
-  const v1::Component& owner = owner_.spec();
-  const bool may_be_late = owner.health_check().deep() || owner.has_halts_after();
-  if (works != works_ || may_be_late) world_.touch(owner_);
+  if (works != works_ || notifies_owner_) world_.touch(owner_);
   works_ = works;
   changed();  // whoever sends requests for it may have to know
 }

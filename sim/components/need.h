@@ -15,13 +15,15 @@ class Component;
 class Rack;
 
 // Whether a need is met, or how far: of what works there, or that a queue is not too far behind.
-double met(const Component& to, const v1::Need& need);
+// At most the share `in_time` counts as working.
+double met(const Component& to, const v1::Need& need, double in_time = 1);
 
 class Need : public Entity {
  public:
   Need(Component& owner, Component& to, const v1::Need& spec);
 
   const v1::Need& spec() const { return spec_; }
+  const Component& owner() const { return owner_; }
   Component& to() const { return to_; }
   // Requests are sent for it. Otherwise it only has to be met.
   bool is_called() const;
@@ -31,6 +33,8 @@ class Need : public Entity {
   bool is_for_startup() const;
   // What the owner gets of it, 0..1.
   double works() const { return works_; }
+  // Why that is not all.
+  Causes causes() const;
   // How long the owner waits for an answer, seconds.
   double timeout() const;
   // Until a health check of the owner that asks it there goes on, seconds; infinity: it fails.
@@ -41,6 +45,8 @@ class Need : public Entity {
   bool has_own_state() const { return keeps_address_ || is_named_; }
   // What requests meet on the way to what it leads to, if it has a state of its own.
   traffic::Status status();
+  // From now on, the owner is updated with every fault of this need.
+  void notify_owner() { notifies_owner_ = true; }
   bool is_bypassed() const { return has(v1::STATE_BYPASSED); }
 
  protected:
@@ -55,6 +61,7 @@ class Need : public Entity {
   const v1::Need& spec_;
   bool keeps_address_;
   bool is_named_;
+  bool notifies_owner_ = false;
   std::optional<Memory> memory_ = {};
   double works_ = 1;
 };

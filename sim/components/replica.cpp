@@ -3,9 +3,16 @@
 #include <cmath>
 #include <utility>
 
+#include "scenarios/model/placement.h"
 #include "sim/components/component.h"
+#include "sim/components/loops.h"
 
 namespace chokepoint::sim {
+namespace {
+
+constexpr std::size_t kMostCheckedPools = 12;  // more replicas share queues and checks
+
+}  // namespace
 
 Part::Part(Component& component, const std::string& name, std::vector<Entity*> part_of)
     : Entity(component.world(), component.name() + "/" + name, std::move(part_of)),
@@ -19,8 +26,15 @@ Replica::Replica(Component& component, std::uint32_t number, const Rack* rack, b
       is_started_(is_started),
       is_new_(!is_started),
       has_data_(is_started || !component.has_data()),
-      is_left_out_(!is_started) {
-  phase_ = component.world().streams.stream(name(), "health check").uniform();
+      is_left_out_(!is_started),
+      first_pool_(checks_wait(component.spec()) && !component.spec().has_quorum()
+                      ? number % kMostCheckedPools
+                      : 0),
+      pool_(first_pool_) {
+  const std::size_t checked = checks_wait(component.spec()) ? number % kMostCheckedPools : number;
+  phase_ = component.world()
+               .streams.stream(component.name() + "/" + std::to_string(checked), "health check")
+               .uniform();
 }
 
 bool Replica::is_powered() const {
@@ -61,7 +75,7 @@ Causes Replica::causes() const {
     if (rack_ != nullptr) causes.add(rack_->place_with(state));
     if (!causes.empty()) break;
   }
-  if (causes.empty() && !is_started_ && !is_new_) causes = component_.lacks_to_start();
+  if (causes.empty() && !is_started_) causes = component_.lacks_to_start();
   if (causes.empty() && !is_started_) causes = why_stopped_;
   return causes;
 }
@@ -87,7 +101,7 @@ void Replica::move_to(const Rack* rack) {
   is_new_ = true;
   has_data_ = !component_.has_data();
   is_left_out_ = true;
-  startup_ = missed_ = answered_ = {};
+  startup_ = missed_ = answered_ = liveness_ = {};
   world_.touch(component_);
 }
 
@@ -113,6 +127,7 @@ void Replica::set_lacking(bool is_lacking) {
 
 void Replica::look() {
   const v1::Component& spec = component_.spec();
+  if (is_regional(spec)) follow_region();
   // A bad version ends what does not restart by itself.
   const bool is_up = is_powered() && (!is_broken_ || spec.restarts());
   if (!is_up) is_started_ = false;
@@ -126,30 +141,103 @@ void Replica::look() {
   }
   is_reachable_ = !has(v1::STATE_CUT_OFF) &&
                   (rack_ == nullptr || component_.places().reachable(nullptr, rack_));
-
-  // A single one is asked whatever checks say, if there is nobody to replace it.
-  const v1::HealthCheck& check = spec.health_check();
-  const bool is_alone = component_.replicas().size() < 2 && spec.replicas().most() < 2;
-  const bool answers = answer_time() <= check.timeout() || is_alone;
-  const auto until_next = [&] {
-    const double turns = now() / check.every() - phase_;
-    return (std::ceil(turns) - turns) * check.every();
-  };
-  is_left_out_ |= missed_.rings(*this, !answers && !is_left_out_, [&] {
-    return until_next() + (check.misses() - 1) * check.every() + check.timeout();
-  });
-  if (answered_.rings(*this, answers && is_left_out_, until_next)) is_left_out_ = false;
+  check_health();
   if (state() != written_state_) changed();
 }
 
-// Of a health check, seconds; infinity: there is no answer.
+// A regional service leaves a zone in trouble at once.
+void Replica::follow_region() {
+  const auto trouble = [](const Rack* rack) {
+    if (!rack->is_in_reach()) return 2;
+    return rack->has(v1::STATE_SLOW) || rack->has(v1::STATE_FAILING) || rack->has(v1::STATE_CUT_OFF)
+               ? 1
+               : 0;
+  };
+  if (trouble(rack_) == 0) return;
+  for (const std::string& path : component_.spec().in()) {
+    for (Rack* rack : component_.places().find(path).racks()) {
+      if (&rack->place() == &rack_->place() || trouble(rack) >= trouble(rack_)) continue;
+      component_.observe(*rack);
+      rack_ = rack;
+      written_state_ = "";
+    }
+  }
+}
+
+double Replica::until_next_check() const {
+  const double every = component_.spec().health_check().every();
+  const double turns = now() / every - phase_;
+  return (std::ceil(turns) - turns) * every;
+}
+
+// Lets a check meet the queue when its time has come. Returns whether that is now.
+bool Replica::sample_queue(double answer_time) {
+  const v1::HealthCheck& check = component_.spec().health_check();
+  const Congestion load = component_.congestion(pool_);
+  const bool is_late = load.wait > 0 && load.wait + answer_time > check.timeout();
+  if (!is_serving() || (!is_late && load.refused <= 0 && !is_overloaded_)) {
+    is_overloaded_ = false;
+    next_sample_ = kNever;
+    return false;
+  }
+  if (next_sample_ == kNever) next_sample_ = now() + until_next_check();
+  const bool is_due = now() >= next_sample_;
+  if (is_due) {
+    is_overloaded_ = is_late || (load.refused > 0 && component_.draws().uniform() < load.refused);
+    next_sample_ += check.every();
+  }
+  update_at(next_sample_);
+  return is_due;
+}
+
+void Replica::check_health() {
+  const v1::Component& spec = component_.spec();
+  const v1::HealthCheck& check = spec.health_check();
+  const double time = answer_time();
+  const bool is_checked_now = checks_wait(spec) && sample_queue(time);
+  const auto until_next = [&] { return is_checked_now ? 0 : until_next_check(); };
+  const auto until_missed = [&] {
+    return until_next() + (check.misses() - 1) * check.every() + check.timeout();
+  };
+  // A single one is asked whatever checks say, if there is nobody to replace it.
+  const bool is_alone = component_.replicas().size() < 2 && !replaces_replicas(spec);
+  const bool answers = (time <= check.timeout() && !is_overloaded_) || is_alone;
+  if (missed_.rings(*this, !answers && !is_left_out_, until_missed)) {
+    is_left_out_ = true;
+    if (is_overloaded_ && !check.restarts()) note_removal_loop(component_);
+  }
+  const auto until_back = [&] { return until_next() + (check.hits() - 1) * check.every(); };
+  if (answered_.rings(*this, answers && is_left_out_, until_back)) is_left_out_ = false;
+  // A liveness probe runs on the replica's host, so it does not see the network.
+  const bool hangs =
+      check.restarts() && is_on() && (is_overloaded_ || local_answer_time() > check.timeout());
+  if (!liveness_.rings(*this, hangs, until_missed)) return;
+  note_restart_loop(component_, is_overloaded_);
+  stop(causes_of_misses());
+}
+
+Causes Replica::causes_of_misses() const {
+  Causes causes = causes_of(v1::STATE_SLOW);
+  causes.add(component_.places().slow_between({nullptr}, {rack_}));
+  if (component_.spec().health_check().deep()) {
+    for (const auto& need : component_.needs()) causes.add(need->delays(rack_));
+  }
+  if (is_overloaded_) causes.add(component_.measured().causes);
+  return causes;
+}
+
 double Replica::answer_time() const {
   if (!is_serving()) return kNever;
   const v1::HealthCheck& check = component_.spec().health_check();
-  double time = 2 * component_.places().delay(nullptr, rack_);
-  if (check.has_connect_timeout() && time > check.connect_timeout()) return kNever;
+  const double path = 2 * component_.places().delay(nullptr, rack_);
+  return check.has_connect_timeout() && path > check.connect_timeout() ? kNever
+                                                                       : path + local_answer_time();
+}
+
+double Replica::local_answer_time() const {
+  double time = 0;
   for_each(v1::STATE_SLOW, [&](const Effect& effect) { time += effect.amount; });
-  if (!check.deep()) return time;
+  if (!component_.spec().health_check().deep()) return time;
   for (const auto& need : component_.needs()) time += need->answer_time(rack_);
   return time;
 }

@@ -2,7 +2,9 @@
 // Parts of a component that a fault can hit by themselves: above all its running copies.
 
 #include <cstdint>
+#include <utility>
 
+#include "chokepoint/v1/component.pb.h"
 #include "sim/world/causes.h"
 #include "sim/world/hold_timer.h"
 #include "sim/world/places.h"
@@ -10,6 +12,11 @@
 namespace chokepoint::sim {
 
 class Component;
+
+// Whether health checks wait behind the requests.
+inline bool checks_wait(const v1::Component& spec) {
+  return spec.health_check().queued() || spec.health_check().restarts();
+}
 
 // The component looks at it when it changes.
 class Part : public Entity {
@@ -38,6 +45,18 @@ class Replica : public Part {
   bool is_silent() const;
   // Health checks have left it out.
   bool is_left_out() const { return is_left_out_; }
+  // Its last health check waited too long, or was refused.
+  bool is_overloaded() const { return is_overloaded_; }
+  // Why it misses its health checks although it runs.
+  Causes causes_of_misses() const;
+  // Replicas of one pool share a queue. Where checks wait, they start in pools of their own.
+  std::size_t pool() const { return pool_; }
+  void set_pool(std::size_t pool) { pool_ = pool; }
+  void reset_pool() { pool_ = first_pool_; }
+  // Whether it has stopped serving since the last call.
+  bool take_crash() { return std::exchange(was_serving_, is_serving()) && !is_serving(); }
+  // Seconds until a health check from outside is answered, without waits; infinity: never.
+  double answer_time() const;
   // Share of its answers that are errors, besides those of the whole component.
   double errors() const;
   // Why it is not on, or late.
@@ -67,7 +86,11 @@ class Replica : public Part {
   void publish() override;
 
  private:
-  double answer_time() const;
+  double local_answer_time() const;
+  void follow_region();
+  void check_health();
+  bool sample_queue(double answer_time);
+  double until_next_check() const;
   const char* state() const;
 
   const Rack* rack_;
@@ -80,8 +103,14 @@ class Replica : public Part {
   bool is_reachable_ = true;
   bool is_left_out_;
   HoldTimer startup_ = {};
-  HoldTimer missed_ = {};           // until health checks leave it out
-  HoldTimer answered_ = {};         // until they take it in again
+  HoldTimer missed_ = {};    // until health checks leave it out
+  HoldTimer answered_ = {};  // until they take it in again
+  HoldTimer liveness_ = {};  // until they restart it
+  std::size_t first_pool_;
+  std::size_t pool_;
+  bool was_serving_ = false;
+  bool is_overloaded_ = false;
+  double next_sample_ = kNever;     // of its queue
   double phase_ = 0;                // of its health checks, 0..1
   const char* written_state_ = "";  // in the record
 };

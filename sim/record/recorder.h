@@ -28,6 +28,11 @@ struct Influences {
   std::vector<std::size_t> lasting = {};  // positions of those that have not ended
 };
 
+struct SeenLoop {
+  v1::Loop loop = {};
+  std::vector<double> times_s = {};  // ascending
+};
+
 class Recorder {
  public:
   explicit Recorder(const Kernel& kernel) : kernel_(kernel) {}
@@ -41,6 +46,14 @@ class Recorder {
   // stays the same. True if it is a new one. `rack`: only of a replica.
   bool state(const std::string& scope, const std::string& subject, const std::string& state,
              const Causes& causes, double since, const std::string& rack = "");
+
+  // A feedback loop is at work now.
+  void loop(const v1::Loop& loop) {
+    SeenLoop& seen = loops_[loop.text()];
+    seen.loop = loop;
+    seen.times_s.push_back(kernel_.now());
+  }
+  const std::map<std::string, SeenLoop>& loops() const { return loops_; }
 
   // It is in no state any more.
   void end(const std::string& scope, const std::string& subject);
@@ -70,6 +83,7 @@ class Recorder {
   v1::RunRecord record_;
   std::map<Key, int> open_;  // index of the last interval of (scope, subject)
   std::map<std::string, Influences> influences_;
+  std::map<std::string, SeenLoop> loops_;  // by text
   int next_column_ = 0;
   std::uint64_t hash_ = kFnvStart;
 };

@@ -352,6 +352,18 @@ Histories histories_of(const Recorder& recorder) {
   return histories;
 }
 
+// Those that were at work during the outage, in one of its causes.
+void add_loops(const Recorder& recorder, v1::Outage& outage) {
+  const auto is_cause = [&](const std::string& name) {
+    return std::ranges::find(outage.links(), name, &v1::Link::subject) != outage.links().end();
+  };
+  for (const auto& [text, seen] : recorder.loops()) {
+    const auto first = std::ranges::lower_bound(seen.times_s, outage.from_s() - kLongestCount);
+    if (first == seen.times_s.end() || *first > outage.to_s()) continue;
+    if (std::ranges::any_of(seen.loop.components(), is_cause)) *outage.add_loops() = seen.loop;
+  }
+}
+
 }  // namespace
 
 void add_outages(Recorder& recorder) {
@@ -366,6 +378,7 @@ void add_outages(Recorder& recorder) {
     outage.set_to_s(interval.to_s());
     outage.set_is_lasting(interval.to_s() >= record.horizon_s());
     Causality(histories, outage).trace();
+    add_loops(recorder, outage);
   }
   std::ranges::stable_sort(outages, std::less<>(), &v1::Outage::from_s);
   for (v1::Outage& outage : outages) *record.add_outages() = std::move(outage);

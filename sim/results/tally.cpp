@@ -15,8 +15,13 @@ void Tally::end_stretch(OfComponent& sums) const {
 }
 
 void Tally::update() {
-  for (const auto& [name, component] : components_.all()) {
-    OfComponent& sums = of_components_[name];
+  if (versions_.empty()) {
+    for (const auto& [name, component] : components_.all())
+      versions_.emplace_back(component.get(), 0);
+  }
+  for (auto& [component, version] : versions_) {
+    if (std::exchange(version, component->version()) == component->version()) continue;
+    OfComponent& sums = of_components_[component->name()];
     const auto off = static_cast<double>(component->replicas().size() - component->replicas_on());
     if (component->works() == sums.works && off == sums.off) continue;
     end_stretch(sums);

@@ -39,7 +39,8 @@ class Tally {
   const Places& places_;
   const Components& components_;
   std::map<std::string, OfComponent> of_components_;
-  std::map<std::string, double> racks_off_;  // most at once, by place
+  std::vector<std::pair<const Component*, std::uint64_t>> versions_;  // at the last update
+  std::map<std::string, double> racks_off_;                           // most at once, by place
 };
 
 }  // namespace chokepoint::sim

@@ -28,10 +28,48 @@ void Engine::State::make_calls(std::uint32_t visit) {
     return;
   }
   CallSite& site = *calls[next];
+  if (stations[site.spec.to].is_analytic && !waits && make_analytic_calls(visit)) return;
   const auto times = static_cast<std::uint32_t>(site.spec.per_request);
-  const std::uint32_t once_more = take(visit, site.spec.per_request - times, *station.draws);
+  const std::uint32_t once_more = take_callers(visit, site, site.spec.per_request - times);
   if (once_more != kNone) make_call(once_more, site, times + 1);
   if (once_more != visit) make_call(visit, site, times);
+}
+
+// Takes the requests that make an occasional call. Dividing at each of them would leave single
+// requests in a deep graph, so a small packet decides as a whole. The rounding error is carried to
+// the next packet; not that of a retry, which must be independent of the attempt before it.
+std::uint32_t Engine::State::take_callers(std::uint32_t visit, const CallSite& site,
+                                          double chance) {
+  if (chance <= 0) return kNone;
+  const Visit& caller = visits[visit];
+  Stream& draws = *station_of(caller).draws;
+  if (caller.count > undivided_limit) return take(visit, chance, draws);
+  if (caller.is_retry) return draws.uniform() < chance ? visit : kNone;
+  float& debt = call_debts[site.number * flows.size() + caller.flow];
+  const double packet =
+      std::max(caller.count, std::min(undivided_limit, flows[caller.flow].rate * grain));
+  const bool calls = draws.uniform() < chance + debt / packet;
+  debt += static_cast<float>(caller.count * (chance - (calls ? 1 : 0)));
+  return calls ? visit : kNone;
+}
+
+// Makes the next calls without visits, as far as they go to analytic stations one after the other.
+// The packet stays whole. Returns whether there were any.
+bool Engine::State::make_analytic_calls(std::uint32_t visit) {
+  Visit& caller = visits[visit];
+  const std::vector<CallSite*>& calls = calls_of(caller);
+  Stream& draws = *station_of(caller).draws;
+  const std::uint32_t first = caller.next_call;
+  double takes = 0;
+  for (; caller.next_call < calls.size(); ++caller.next_call) {
+    const CallSite& site = *calls[caller.next_call];
+    if (!stations[site.spec.to].is_analytic || site.spec.parallel) break;
+    analytic->count(site.spec.to, caller.flow, caller.count * site.spec.per_request);
+    takes += analytic->draw_calls(site, caller.flow, draws);
+  }
+  if (caller.next_call == first) return false;
+  schedule(visit, Step::calls, now + takes);
+  return true;
 }
 
 void Engine::State::make_call(std::uint32_t visit, CallSite& site, std::uint32_t times) {
@@ -103,7 +141,7 @@ void Engine::State::attempt(std::uint32_t visit) {
     site.first_attempts.add(visits[visit].count, now, kBudget);
   }
   if (site.spec.breaker && now < site.open_until) {
-    conclude(visit, CallResult::error);
+    conclude(visit, CallResult::refused);
     return;
   }
   FlowState& flow = flows[visits[visit].flow];
@@ -113,25 +151,43 @@ void Engine::State::attempt(std::uint32_t visit) {
     if (away != kNone) conclude(away, CallResult::error);
     if (away == visit) return;
   }
-  double left = 1;
-  for (const PathDelay& delay : site.delays) {
-    const bool is_last = &delay == &site.delays.back() || delay.share >= left;
-    const std::uint32_t taken = is_last ? visit : take(visit, delay.share / left, *flow.draws);
-    if (taken != kNone) send(taken, delay.round_trip);
+  visits[visit].segment = kAnySegment;
+  visits[visit].return_delay = 0;
+  site.delays.empty() ? send(visit, 0) : choose_path(visit);
+}
+
+// Of the paths that begin in the caller's segment; of all, while that is unknown.
+void Engine::State::choose_path(std::uint32_t visit) {
+  const std::vector<PathDelay>& paths = visits[visit].site->delays;
+  const std::uint32_t caller = visits[visit].caller;
+  const std::uint16_t from = caller == kNone ? kAnySegment : visits[caller].segment;
+  double left = 0;
+  for (const PathDelay& path : paths) left += path.from == from ? path.share : 0;
+  const bool is_known = left > 0;
+  if (!is_known) left = 1;
+  for (const PathDelay& path : paths) {
+    if (is_known && path.from != from) continue;
+    const bool is_last = &path == &paths.back() || path.share >= left - kRounding;
+    const std::uint32_t taken =
+        take(visit, is_last ? 1 : path.share / left, *flows[visits[visit].flow].draws);
+    left -= path.share;
+    if (taken == kNone) continue;
+    visits[taken].segment = path.to;
+    if (caller != kNone) visits[visits[taken].caller].segment = path.from;
+    send(taken, path.round_trip);
     if (taken == visit) return;
-    left -= delay.share;
   }
-  send(visit, 0);
 }
 
 void Engine::State::send(std::uint32_t visit, double round_trip) {
   const Call& call = visits[visit].site->spec;
-  if (call.connect_timeout && round_trip > *call.connect_timeout) {
-    set_deadline(visit, now + *call.connect_timeout);
+  const double latest = visits[visit].asked + call.retry.deadline;
+  if (round_trip == kNever || (call.connect_timeout && round_trip > *call.connect_timeout)) {
+    set_deadline(visit, std::min(latest, now + call.connect_timeout.value_or(call.timeout)));
     return;
   }
   const double connected = call.connect_timeout ? now + round_trip : now;
-  set_deadline(visit, connected + call.timeout);
+  set_deadline(visit, std::min(latest, connected + call.timeout));
   if (round_trip <= 0) {
     arrive(visit);
     return;
@@ -146,7 +202,10 @@ void Engine::State::time_out(std::uint32_t visit) {
     conclude(visit, CallResult::late);
     return;
   }
+  disconnect(visits[visit]);
   const std::uint32_t call = make_visit_like(visit);
+  visits[call].is_inside = visits[call].holds_thread = visits[call].has_missed = false;
+  visits[call].fetch = kNone;
   visits[call].next = Step::none;
   visits[call].first_child = kNone;
   visits[call].return_delay = 0;
@@ -161,6 +220,7 @@ void Engine::State::time_out(std::uint32_t visit) {
 // Nobody waits for the visit any more. What has reached a station, or is on its way, goes on.
 void Engine::State::abandon(std::uint32_t visit) {
   Visit& left = visits[visit];
+  disconnect(left);
   left.is_abandoned = true;
   left.deadline = kNever;
   const bool waits_to_retry = left.next == Step::attempt && left.attempt > 0;
@@ -176,9 +236,9 @@ void Engine::State::abandon_children(std::uint32_t visit) {
 }
 
 // The visit has an answer for its caller.
-void Engine::State::answer(std::uint32_t visit, bool is_ok) {
+void Engine::State::answer(std::uint32_t visit, CallResult result) {
   if (visits[visit].return_delay > 0) {
-    visits[visit].has_succeeded = is_ok;
+    visits[visit].result = result;
     const double arrives = now + visits[visit].return_delay;
     visits[visit].return_delay = 0;
     schedule(visit, Step::answer, arrives);
@@ -189,7 +249,7 @@ void Engine::State::answer(std::uint32_t visit, bool is_ok) {
     free_visit(visit);
     return;
   }
-  conclude(visit, is_ok ? CallResult::answered : CallResult::error);
+  conclude(visit, result);
 }
 
 // An attempt has come to an end, one way or another.
@@ -197,6 +257,7 @@ void Engine::State::conclude(std::uint32_t visit, CallResult result) {
   CallSite& site = *visits[visit].site;
   const bool is_ok = result == CallResult::answered;
   visits[visit].deadline = kNever;
+  disconnect(visits[visit]);
   if (site.spec.breaker) tell_breaker(site, visits[visit].count, is_ok);
   FlowState& flow = flows[visits[visit].flow];
   const bool is_users = &site == &flow.entry;
@@ -208,14 +269,14 @@ void Engine::State::conclude(std::uint32_t visit, CallResult result) {
     free_visit(visit);
     return;
   }
-  if (!is_ok && visits[visit].attempt < site.spec.retry.attempts) {
+  if (const std::optional<double> wait = is_ok ? std::nullopt : backoff(visit, result)) {
     const std::uint32_t again = take_within_budget(visit);
     if (again != kNone) {
       if (is_users && now - visits[again].asked >= kLong) {
         totals_of(visits[again]).long_failing += visits[again].count;
         add_to_row(flow, visits[again], false);
       }
-      retry(again, result);
+      retry(again, result, *wait);
     }
     if (again == visit) return;
   }
@@ -253,12 +314,21 @@ std::uint32_t Engine::State::take_within_budget(std::uint32_t visit) {
   return taken;
 }
 
-void Engine::State::retry(std::uint32_t visit, CallResult result) {
+// The wait before the next attempt, seconds; nothing if there is none.
+std::optional<double> Engine::State::backoff(std::uint32_t visit, CallResult result) {
+  const Visit& failed = visits[visit];
+  const Retry& retry = failed.site->spec.retry;
+  const bool is_final = result == CallResult::error && !retry.after_errors;
+  if (failed.attempt >= retry.attempts || is_final) return {};
+  double wait = std::min(retry.backoff_max, retry.backoff * std::pow(retry.factor, failed.attempt));
+  if (retry.jitter > 0 && wait > 0) wait *= 1 - retry.jitter * flows[failed.flow].draws->uniform();
+  if (now + wait >= failed.asked + retry.deadline - kRounding) return {};
+  return wait;
+}
+
+void Engine::State::retry(std::uint32_t visit, CallResult result, double wait) {
   const Retry& retry = visits[visit].site->spec.retry;
   Stream& draws = *flows[visits[visit].flow].draws;
-  double wait =
-      std::min(retry.backoff_max, retry.backoff * std::pow(retry.factor, visits[visit].attempt));
-  if (retry.jitter > 0 && wait > 0) wait *= 1 - retry.jitter * draws.uniform();
   ++visits[visit].attempt;
   visits[visit].is_retry = true;
   schedule(visit, Step::attempt, now + wait);

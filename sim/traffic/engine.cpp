@@ -12,6 +12,19 @@ namespace chokepoint::sim::traffic {
 namespace {
 
 constexpr double kAlonePerSecond = 250;  // up to that many, each request travels alone
+constexpr std::size_t kLargeSystem = 8;  // stations from which healthy ones are computed
+constexpr double kMinorChange = .05;     // of a rate
+
+double shortest_timeout_of(const StationState& station) {
+  double shortest = kNever;
+  for (const CallSite& site : station.calls) {
+    // A call that may fail matters less.
+    const double weight = site.spec.optional ? 5 : 1;
+    shortest = std::min(
+        {shortest, weight * site.timeout(), weight * site.spec.connect_timeout.value_or(kNever)});
+  }
+  return shortest;
+}
 
 }  // namespace
 
@@ -35,7 +48,7 @@ std::vector<StationId> in_call_order(const Model& model) {
 
 Engine::State::State(Model model, const Streams& streams)
     : is_exact(model.exact), arrivals(model.arrivals) {
-  in_call_order(model);  // asserts
+  const std::vector<StationId> order = in_call_order(model);
   double shortest = 10;
   double usual_rate = 0;
   stations.resize(model.stations.size());
@@ -43,20 +56,14 @@ Engine::State::State(Model model, const Streams& streams)
     StationState& station = stations[id];
     station.spec = std::move(model.stations[id]);
     station.draws = streams.stream(station.spec.name, "service");
-    for (const Call& call : station.spec.calls) {
-      station.calls.push_back({.spec = call});
-      // What a call that may fail takes too long is less important.
-      const double weight = call.optional ? 5 : 1;
-      shortest = std::min(
-          {shortest, weight * call.timeout, weight * call.connect_timeout.value_or(kNever)});
-    }
+    for (const Call& call : station.spec.calls) station.calls.push_back({.spec = call});
+    if (station.spec.cache) station.cache.emplace(*station.spec.cache);
+    station.patience = station.spec.monitored_wait;
     set_status(id, {.servers = station.spec.servers});
     double& queue_limit = station.spec.queue_limit;
-    if (queue_limit >= kNever) queue_limit = std::max(1.0, kLongestQueue * station.rate);
-    station.queue_limit = queue_limit;
-    const double limit =
-        std::min(station.spec.concurrency_limit, station.spec.queue_limit + station.status.servers);
-    shortest = std::min({shortest, 5 * limit / station.rate, 5 * station.spec.shed_above});
+    if (queue_limit >= kNever)
+      queue_limit = std::max(1.0, kLongestQueue * station.pools.front().rate);
+    if (station.spec.backlog >= kNever) station.spec.backlog = queue_limit;
   }
   flows.resize(model.flows.size());
   for (std::uint32_t id = 0; id < flows.size(); ++id) {
@@ -79,8 +86,28 @@ Engine::State::State(Model model, const Streams& streams)
     }
   }
   for (FlowState& flow : flows) sites.push_back(&flow.entry);
+  call_debts.resize(sites.size() * flows.size());
   for (std::uint32_t number = 0; number < sites.size(); ++number) sites[number]->number = number;
-  grain = is_exact || usual_rate <= kAlonePerSecond ? 0 : shortest / 12;
+  graph.emplace(stations, flows, order);
+  const auto add_caller = [this](const CallSite& site) {
+    double& patience = stations[site.spec.to].patience;
+    patience = std::max(patience, site.timeout());
+    has_retries |= site.spec.retry.attempts > 0;
+  };
+  for (const FlowState& flow : flows) add_caller(flow.entry);
+  for (const StationId id : graph->reached()) {
+    stations[id].is_reached = true;
+    std::ranges::for_each(stations[id].calls, add_caller);
+    shortest = std::min(shortest, shortest_timeout_of(stations[id]));
+  }
+  grain = largest_grain =
+      is_exact || usual_rate <= kAlonePerSecond ? 0 : shortest / kGrainsPerTimeout;
+  for (StationState& station : stations) set_limits(station, station.pools.front());
+  simulated = graph->reached();
+  if (!is_exact && arrivals == Arrivals::poisson && simulated.size() >= kLargeSystem) {
+    analytic.emplace(*graph, stations, flows, streams);
+    merged_totals.resize(stations.size());
+  }
 }
 
 // The next packet of a flow begins to gather.
@@ -122,7 +149,7 @@ void Engine::State::set_rate(std::uint32_t id, double rate) {
   const std::uint32_t sent = next.count > 1 ? take(visit, gathered, *flow.arrivals) : kNone;
   if (sent != visit) free_visit(visit);
   gather(id);
-  if (sent != kNone) begin_request(sent);
+  if (sent != kNone) schedule(sent, Step::flushed, now);
 }
 
 void Engine::State::begin_request(std::uint32_t visit) {
@@ -132,12 +159,18 @@ void Engine::State::begin_request(std::uint32_t visit) {
   totals_of(visits[visit]).requests += visits[visit].count;
   open_requests += visits[visit].count;
   attempt(visit);
+  if (is_exact) return;
+  if (analytic || largest_grain > 0) review_load();
   look_for_leap();
 }
 
 void Engine::State::handle(const Event& event) {
   if (event.visit == kNone) {
     check_timeouts(*sites[event.use]);
+    return;
+  }
+  if (event.visit == kWake) {
+    wake(event.use);
     return;
   }
   Visit& visit = visits[event.visit];
@@ -148,9 +181,24 @@ void Engine::State::handle(const Event& event) {
   }
   switch (std::exchange(visit.next, Step::none)) {
     case Step::none:
+    case Step::following:
+      return;
+    case Step::parked:  // for too long
+      pool_of(visit).parked -= visit.count;
+      request_wake(visit.site->spec.to);
+      shed(event.visit, 0);
+      return;
+    case Step::released:
+      finish(event.visit, visit.result == CallResult::answered);
+      return;
+    case Step::calls:
+      make_calls(event.visit);
       return;
     case Step::gathered:
       gather(visit.flow);
+      begin_request(event.visit);
+      return;
+    case Step::flushed:
       begin_request(event.visit);
       return;
     case Step::attempt:
@@ -166,21 +214,26 @@ void Engine::State::handle(const Event& event) {
       go_on(event.visit);
       return;
     case Step::answer:
-      answer(event.visit, visit.has_succeeded);
+      answer(event.visit, visit.result);
       return;
   }
 }
 
 void Engine::State::advance(double to) {
   CHOKEPOINT_ASSERT(to >= reached, "time goes forward");
+  if (to == reached) return;
+  if (!is_classified) classify();
   reached = to;
   while (true) {
     if (leap) {
       skip_to(std::min(to, leap->until));
       if (leap->until >= to) return;
       Totals seen = std::move(leap->like);  // the more is seen, the better rare failures are known
+      const bool is_stationary = leap->is_stationary;
       look_again();
       last_window = std::move(seen);
+      is_last_window_old = !is_stationary;
+      classify();
     }
     if (events.empty() || events.next_time() + skipped >= to) break;
     const Event event = events.take();
@@ -201,16 +254,16 @@ double Engine::now() const { return state_->reached; }
 
 void Engine::set_status(StationId station, const Status& status) {
   if (status == state_->stations[station].status) return;
-  state_->expect_change();
-  state_->set_status(station, status);
+  state_->update_status(station, status);
 }
 
 const Status& Engine::status(StationId station) const { return state_->stations[station].status; }
 
 void Engine::set_rate(FlowId flow, double per_second) {
   CHOKEPOINT_ASSERT(per_second >= 0, "rates are not negative");
-  if (per_second == state_->flows[flow].rate) return;
-  state_->expect_change();
+  const double old = state_->flows[flow].rate;
+  if (per_second == old) return;
+  state_->expect_change(std::abs(per_second - old) <= kMinorChange * old);
   state_->set_rate(flow, per_second);
 }
 
@@ -226,7 +279,7 @@ void Engine::set_call_delays(StationId station, std::uint32_t call,
                              const std::vector<PathDelay>& delays) {
   std::vector<PathDelay>& old = state_->stations[station].calls.at(call).delays;
   if (delays == old) return;
-  state_->expect_change();
+  if (state_->stations[station].is_reached) state_->expect_change();
   old = delays;
 }
 
@@ -241,11 +294,41 @@ const FlowTotals& Engine::flow(FlowId flow) const { return state_->flows[flow].t
 const Row& Engine::row(FlowId flow) const { return state_->flows[flow].row; }
 
 const StationTotals& Engine::station(StationId station) const {
-  return state_->stations[station].totals;
+  if (!state_->analytic) return state_->stations[station].totals;
+  StationTotals& totals = state_->merged_totals[station] = state_->stations[station].totals;
+  state_->analytic->add_to(totals, station, now());
+  return totals;
+}
+
+StationLoad Engine::load(StationId station) const {
+  const StationTotals& totals = state_->stations[station].totals;
+  const double computed = state_->analytic ? state_->analytic->arrived(station, now()) : 0;
+  return {.arrived = totals.arrived + computed,
+          .retried = totals.retried,
+          .in_vain = totals.refused + totals.wasted,
+          .rate_limited = state_->stations[station].rate_limited};
+}
+
+std::vector<PoolLoad> Engine::pools(StationId id) const {
+  const StationState& station = state_->stations[id];
+  std::vector<PoolLoad> loads;
+  for (const PoolState& pool : station.pools) {
+    loads.push_back({.wait = std::min(state_->wait_at(pool), station.spec.shed_above),
+                     .offered = pool.counts.offered,
+                     .refused = pool.counts.refused});
+  }
+  return loads;
+}
+
+CacheLevel Engine::cache(StationId station) const {
+  return state_->stations[station].cache->level_at(now());
 }
 
 double Engine::queue_length(StationId station) const {
-  return state_->waiting(state_->stations[station]);
+  double length = 0;
+  for (const PoolState& pool : state_->stations[station].pools)
+    length += state_->waiting(pool) + pool.parked;
+  return length;
 }
 
 Engine::Steady Engine::steady() const {

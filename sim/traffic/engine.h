@@ -4,7 +4,8 @@
 //
 // Requests travel in packets. A packet of one request is exact simulation; larger ones go through
 // the same code, and are small next to every time that matters (docs/traffic.md). Quiet time is
-// skipped: its totals follow from the time before.
+// skipped: its totals follow from the time before. Healthy parts of a large system are computed
+// instead of simulated.
 
 #include <cstdint>
 #include <memory>
@@ -45,6 +46,28 @@ struct StationTotals : Counts {
   double wait_sum = 0;               // time in queue over served requests, seconds
   Distribution response_times = {};  // from arriving to the answer, calls included, seconds
   void add(const StationTotals& other, double times);
+};
+
+// The totals of a station that are cheap to read.
+struct StationLoad {
+  double arrived = 0;
+  double retried = 0;
+  double in_vain = 0;       // refused, or done too late
+  double rate_limited = 0;  // simulated requests only
+};
+
+// What a request meets at a pool of replicas.
+struct PoolLoad {
+  double wait = 0;     // now, for a thread and a server, seconds
+  double offered = 0;  // simulated requests since the start
+  double refused = 0;
+};
+
+// Shares of the entries of a cache.
+struct CacheLevel {
+  double fresh = 1;
+  double usable = 1;           // fresh, or stale but good enough after an error
+  double changes_in = kNever;  // seconds until they differ noticeably
 };
 
 // The last requests of a flow that all had the same outcome.
@@ -91,6 +114,9 @@ class Engine {
   const Row& row(FlowId flow) const;
   const StationTotals& station(StationId station) const;
   double queue_length(StationId station) const;  // waiting now
+  StationLoad load(StationId station) const;
+  std::vector<PoolLoad> pools(StationId station) const;
+  CacheLevel cache(StationId station) const;  // the station must have one
 
   // While traffic is steady, all goes on as it did, until something is changed or `until` comes.
   // Not steady: both are now().

@@ -11,25 +11,10 @@ namespace {
 
 constexpr double kFewPackets = 300;     // that a window needs
 constexpr double kFewAlone = 1000;      // the same, where each packet is one request
-constexpr double kForWaits = 25000;     // requests at an idle station, to know its mean wait
-constexpr double kForRefusals = 1e5;    // requests at a full one, to know how many it refuses
 constexpr double kManyPackets = 20000;  // since the last change, to trust in mixed outcomes
 constexpr double kFewRequests = 5;      // that a window needs of each flow
 constexpr double kRarely = .002;        // a smaller share is none
-constexpr double kSame = .05;
-constexpr double kBusy = .9;
-
-// Whether two counts out of so many requests differ by chance only.
-bool is_same(double before, double after, double requests) {
-  const double missed = std::max(0.0, 1 - before / requests);
-  return std::abs(after - before) <= kSame * before + 3 * std::sqrt(2 * before * missed + 2);
-}
-
-double requests_in(const Totals& totals) {
-  double requests = 0;
-  for (const FlowTotals& flow : totals.flows) requests += flow.requests;
-  return requests;
-}
+constexpr double kShortestWindow = 1;   // seconds
 
 }  // namespace
 
@@ -60,17 +45,42 @@ void StationTotals::add(const StationTotals& other, double times) {
   response_times.add(other.response_times, times);
 }
 
+void PoolCounts::add(const PoolCounts& other, double times) {
+  offered += times * other.offered;
+  refused += times * other.refused;
+  started += times * other.started;
+  wait_sum += times * other.wait_sum;
+  thread_seconds += times * other.thread_seconds;
+  queued += times * other.queued;
+}
+
 void Totals::add(const Totals& other, double times) {
   for (std::size_t id = 0; id < flows.size(); ++id) flows[id].add(other.flows[id], times);
-  for (std::size_t id = 0; id < stations.size(); ++id) {
-    stations[id].add(other.stations[id], times);
+  for (std::size_t index = 0; index < stations.size(); ++index) {
+    StationWindow& sum = stations[index];
+    const StationWindow& more = other.stations[index];
+    sum.totals.add(more.totals, times);
+    sum.cache.calls += times * more.cache.calls;
+    sum.cache.answered += times * more.cache.answered;
+    for (std::size_t pool = 0; pool < sum.pools.size(); ++pool)
+      sum.pools[pool].add(more.pools[pool], times);
   }
+  inlets.resize(std::max(inlets.size(), other.inlets.size()));
+  for (std::size_t index = 0; index < other.inlets.size(); ++index)
+    inlets[index] += times * other.inlets[index];
   time += times * other.time;
+}
+
+double Totals::requests() const {
+  double sum = 0;
+  for (const FlowTotals& flow : flows) sum += flow.requests;
+  return sum;
 }
 
 // What was seen before says nothing about what comes. From here on, draws follow from the seed and
 // the time of the change: what was skipped before, or went otherwise, does not decide about it.
-void Engine::State::expect_change() {
+void Engine::State::expect_change(bool is_minor) {
+  is_classified = false;
   if (std::exchange(changed_at, reached) < reached) {
     constexpr double kPerSecond = 1e6;
     constexpr int kBlocksForEach = 18;  // binary digits
@@ -85,7 +95,11 @@ void Engine::State::expect_change() {
       schedule(flow.gathering, Step::gathered, now + flow.arrivals->exponential(1 / flow.rate));
     }
   }
-  packets = 0;
+  if (!is_minor) {
+    if (analytic && upset.outside_time < reached) analytic->reset_backoff();
+    upset = {.outside_time = reached, .time = now, .events_made = events_made};
+    packets = packets_to_start_with = 0;
+  }
   std::optional<Totals> usual;
   if (leap) usual = std::move(leap->like);
   if (!leap && is_last_window_old) usual = std::move(last_window);
@@ -97,7 +111,7 @@ void Engine::State::expect_change() {
 
 // First all requests must end that are open now.
 void Engine::State::look_again() {
-  leap.reset();
+  if (leap) end_leap();
   last_window.reset();
   is_last_window_old = false;
   packets_wanted = 0;
@@ -107,20 +121,15 @@ void Engine::State::look_again() {
 
 // Called when a packet has set off: looks whether the window is full, and what it says.
 void Engine::State::look_for_leap() {
-  if (is_exact) return;
   ++packets;
   if (++window_packets < packets_wanted || open_before > 0 || now < old_work_until) return;
-  if (packets_wanted > 0 && !has_seen_all_flows()) return;
-  Totals totals{.time = now, .flows = {}, .stations = {}};
-  for (const FlowState& flow : flows) {
-    totals.flows.push_back(flow.totals);
-    totals.flows.back().add(flow.early, 1);
-  }
-  for (const StationState& station : stations) totals.stations.push_back(station.totals);
+  if (packets_wanted > 0 && (now < window_start.time + kShortestWindow || !has_seen_all_flows()))
+    return;
+  Totals totals = snapshot();
   if (packets_wanted > 0) {
     Totals window = totals;
     window.add(window_start, -1);
-    if (last_window && look_alike(*last_window, window)) {
+    if (last_window && look_alike(*last_window, window) && !has_hanging_calls(window_start.time)) {
       Totals like = window;
       if (!is_last_window_old) like.add(*last_window, 1);
       if (begin_leap(std::move(like), totals)) return;
@@ -131,9 +140,30 @@ void Engine::State::look_for_leap() {
   }
   window_start = std::move(totals);
   window_packets = 0;
-  packets_wanted = std::max(packets_wanted, grain > 0 ? kFewPackets : kFewAlone);
+  packets_wanted =
+      std::max({packets_wanted, packets_to_start_with, grain > 0 ? kFewPackets : kFewAlone});
   open_before = open_requests;
   ++window_number;
+}
+
+Totals Engine::State::snapshot() {
+  Totals totals{.time = now};
+  for (const FlowState& flow : flows) {
+    totals.flows.push_back(flow.totals);
+    totals.flows.back().add(flow.early, 1);
+  }
+  totals.stations.reserve(simulated.size());
+  for (const StationId id : simulated) {
+    StationState& station = stations[id];
+    totals.stations.push_back({.totals = station.totals, .cache = station.cache_counts});
+    for (PoolState& pool : station.pools) {
+      change_threads(pool, 0);
+      pool.counts.queued = waiting(pool) + pool.parked;
+      totals.stations.back().pools.push_back(pool.counts);
+    }
+  }
+  if (analytic) totals.inlets = analytic->inlets();
+  return totals;
 }
 
 // Rare requests are not waited for: the next few come early.
@@ -157,70 +187,104 @@ bool Engine::State::has_seen_all_flows() {
   return has_seen_all;
 }
 
-bool Engine::State::look_alike(const Totals& before, const Totals& after) const {
-  const double requests = requests_in(after);
-  const double longer = requests / requests_in(before);
-  for (std::uint32_t id = 0; id < flows.size(); ++id) {
-    const FlowTotals& a = before.flows[id];
-    const FlowTotals& b = after.flows[id];
-    const double more = b.requests / std::max(1.0, a.requests);
-    if (!is_same(a.succeeded * more, b.succeeded, b.requests)) return false;
-    if (!is_same(a.attempts * more, b.attempts, b.requests)) return false;
-  }
-  for (const CallSite* site : sites) {
-    if (site->spec.breaker && site->open_until > window_start.time - before.time) return false;
-  }
-  for (std::uint32_t id = 0; id < stations.size(); ++id) {
-    const StationState& station = stations[id];
-    const StationTotals& a = before.stations[id];
-    const StationTotals& b = after.stations[id];
-    // What a slow station does for callers who gave up long ago must be counted, too.
-    const double takes =
-        station.mean_service / station.status.speed + station.status.delay + station.status.late_by;
-    if (a.arrived > 0 && before.time < takes) return false;
-    if (!is_same(a.arrived * longer, b.arrived, requests)) return false;
-    if (!is_same(a.served * longer, b.served, requests)) return false;
-    if (!is_same(a.wasted * longer, b.wasted, requests)) return false;
-    // Who is always full stays so; who is nearly full may fill up.
-    const bool refuses = b.refused > kSame * b.arrived;
-    if (refuses && grain <= 0 && b.arrived < kForRefusals) return false;
-    if (refuses && is_same(a.refused * longer, b.refused, requests)) continue;
-    const double admitted = b.arrived * station.status.answers();
-    const bool queue_grows = station.rate <= 0 && admitted > b.refused + 1;
-    if (queue_grows && now + skipped - changed_at < kLongestQueue) return false;
-    if (b.served <= 0 || station.rate >= kNever) continue;
-    const double step = std::max(grain, 1 / station.rate);
-    const double wait = b.wait_sum / b.served;
-    const double before_that = a.served > 0 ? a.wait_sum / a.served : 0;
-    if (std::abs(wait - before_that) > step / 5) return false;
-    // The mean wait settles the more slowly, the less of the capacity is free (M/M/1: its square).
-    const double idle = 1 - b.served / station.rate / after.time;
-    const bool has_queue = wait > .01 * station.mean_service;
-    if (grain <= 0 && has_queue && b.served * idle * idle < kForWaits) return false;
-    if (idle < 1 - kBusy) return false;
-    if (waiting(station) > 2 * step * station.rate) return false;
-  }
-  return true;
-}
-
 // True if time is skipped now, because it will go on as in `like`. Where some attempts fail and
 // others succeed, chance may still change the outcome: such a leap is only as long as that has
 // lasted.
 bool Engine::State::begin_leap(Totals like, const Totals& from) {
   const double begins = now + skipped;
-  double until = kNever;
-  for (FlowTotals& flow : like.flows) {
+  Leap planned{.from = begins, .until = kNever, .before = from, .like = std::move(like)};
+  double lasts = plan_drifts(planned);
+  bool is_uncertain = !planned.drifts.empty() || (is_over_budget() && has_queues(planned.like));
+  std::vector<double> per_second;
+  for (FlowId id = 0; id < flows.size(); ++id) {
+    FlowTotals& flow = planned.like.flows[id];
+    per_second.push_back(flow.requests > 0 ? flows[id].rate / flow.requests : 0);
     // So that sums hold, whatever was open when the window began or ended.
     flow.requests = flow.succeeded + flow.failed;
     flow.attempts = flow.succeeded + flow.rejected + flow.timed_out;
-    const double rarer = std::min(flow.succeeded, flow.rejected + flow.timed_out);
-    if (rarer <= kRarely * flow.requests) continue;
-    if (packets < kManyPackets) return false;
-    until = begins + std::max(begins - changed_at, like.time);
+    is_uncertain |=
+        std::min(flow.succeeded, flow.rejected + flow.timed_out) > kRarely * flow.requests;
+    planned.before.flows[id] = flows[id].totals;
   }
-  leap = Leap{.from = begins, .until = until, .before = from, .like = std::move(like)};
-  for (std::uint32_t id = 0; id < flows.size(); ++id) leap->before.flows[id] = flows[id].totals;
+  if (is_uncertain) {
+    if (packets < kManyPackets && !is_over_budget()) return false;
+    lasts = std::min(lasts, std::max(begins - upset.outside_time, planned.like.time));
+  }
+  lasts = std::min(lasts, plan_caches(planned));
+  planned.until = begins + lasts;
+  packets_to_start_with = is_uncertain ? packets_wanted / 2 : 0;
+  if (analytic) analytic->begin_skip(begins, planned.like.inlets, per_second);
+  leap = std::move(planned);
   return true;
+}
+
+// Finds the backlogs that grow or shrink. Returns for how many seconds they can go on so.
+double Engine::State::plan_drifts(Leap& planned) const {
+  const Totals& like = planned.like;
+  double rate = 0;
+  for (const FlowState& flow : flows) rate += flow.rate;
+  double lasts = kNever;
+  for (std::size_t index = 0; index < simulated.size(); ++index) {
+    const StationState& station = stations[simulated[index]];
+    for (std::size_t number = 0; number < station.pools.size(); ++number) {
+      const PoolState& pool = station.pools[number];
+      const PoolCounts& seen = like.stations[index].pools[number];
+      if (!is_hopeless(station, pool, seen, like.time)) continue;
+      // Counted for each request, so that the chance of the arrivals cancels.
+      const double arrives = seen.offered * rate / like.requests();
+      const double leaves = (seen.offered - seen.queued) / like.time;
+      const double drift = arrives - leaves;
+      if (drift == 0) continue;
+      const double limit =
+          std::min(pool.queue_limit, pool.rate > 0 ? station.spec.shed_above * pool.rate : kNever);
+      const double room = std::min(pool.concurrency_limit - pool.inside,
+                                   pool.has_threads() ? kNever : limit - pool.counts.queued);
+      const double surplus = pool.parked - 1.5 * station.patience * leaves;
+      lasts = std::min(lasts, std::max(0.0, drift > 0 ? room : surplus * .75) / std::abs(drift));
+      planned.drifts.push_back({simulated[index], number, drift});
+      planned.is_stationary = false;
+    }
+  }
+  return lasts;
+}
+
+// Lets the caches fill or expire as in the window. Returns the seconds until that is noticeable.
+double Engine::State::plan_caches(Leap& planned) {
+  constexpr double kLongestGuess = 10;  // times as long as the windows
+  double fewest_misses = kNever;
+  double lasts = kNever;
+  for (std::size_t index = 0; index < simulated.size(); ++index) {
+    std::optional<CacheState>& cache = stations[simulated[index]].cache;
+    if (!cache) continue;
+    const StationWindow& seen = planned.like.stations[index];
+    std::optional<double> success;
+    if (seen.cache.calls > 0) success = seen.cache.answered / seen.cache.calls;
+    if (success) fewest_misses = std::min(fewest_misses, seen.cache.calls);
+    cache->advance(planned.from);
+    cache->begin_skip(seen.totals.of_users.served / planned.like.time, success);
+    lasts = std::min(lasts, cache->level_at(planned.from).changes_in);
+  }
+  planned.is_stationary &= lasts == kNever;
+  // Few misses tell their share badly, so more windows are added.
+  const bool needs_more = !analytic && grain <= 0 && fewest_misses < kFewAlone &&
+                          planned.like.requests() < kManyPackets;
+  return needs_more ? std::min(lasts, kLongestGuess * planned.like.time) : lasts;
+}
+
+void Engine::State::end_leap() {
+  const double time = now + skipped;
+  for (const Drift& drift : leap->drifts) {
+    resize_backlog(stations[drift.station].pools[drift.pool],
+                   drift.per_second * (time - leap->from));
+  }
+  for (const StationId id : simulated) {
+    std::optional<CacheState>& cache = stations[id].cache;
+    if (!cache) continue;
+    cache->advance(time);
+    cache->end_skip();
+  }
+  if (analytic) analytic->end_skip(time);
+  leap.reset();
 }
 
 // Brings the totals of a leap up to date. They follow from its beginning, wherever it was looked
@@ -248,9 +312,9 @@ void Engine::State::skip_to(double time) {
     if (like.requests <= 0) continue;
     flow.totals.add(like, requests / like.requests);
   }
-  for (std::uint32_t id = 0; id < stations.size(); ++id) {
-    stations[id].totals = leap->before.stations[id];
-    if (seen > 0) stations[id].totals.add(leap->like.stations[id], came / seen);
+  for (std::size_t index = 0; index < simulated.size(); ++index) {
+    StationTotals& totals = stations[simulated[index]].totals = leap->before.stations[index].totals;
+    if (seen > 0) totals.add(leap->like.stations[index].totals, came / seen);
   }
 }
 

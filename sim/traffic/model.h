@@ -24,9 +24,11 @@ struct Retry {
   double backoff = 0;
   double factor = 2;
   double backoff_max = 60;
-  double jitter = 0;       // share of each wait that is drawn
-  double sticky = 1;       // share of the retries after an error that come to the same server
-  double budget = kNever;  // retries, at most, for each first attempt of late
+  double jitter = 0;         // share of each wait that is drawn
+  double sticky = 1;         // share of the retries after an error that come to the same server
+  double budget = kNever;    // retries, at most, for each first attempt of late
+  double deadline = kNever;  // for all attempts together
+  bool after_errors = true;  // false: only after timeouts and refusals
 };
 
 struct Breaker {
@@ -58,8 +60,25 @@ struct Call {
 // later (one and a half, with a connection of its own), and its answer takes the other half.
 struct PathDelay {
   double share = 1;
-  double round_trip = 0;
+  double round_trip = 0;  // infinity: the path is cut
+  // Network segments of the caller and of the callee. A request stays in its segment, so its
+  // retries and its other calls start there too.
+  std::uint16_t from = 0;
+  std::uint16_t to = 0;
   bool operator==(const PathDelay&) const = default;
+};
+
+// Replicas that behave alike and share one queue. A pool keeps its index for the whole run.
+struct Pool {
+  double running = 0;      // replicas
+  double in_rotation = 0;  // of those, the ones that get new requests
+  double servers = 0;      // requests served at once
+  double speed = 1;        // multiplies Status::speed
+  double delay = 0;        // adds to Status::delay
+  double crashes = 0;      // replicas lost with their requests since the start
+  bool operator==(const Pool&) const = default;
+
+  bool is_slow() const { return in_rotation > 0 && (speed < 1 || delay > 0); }
 };
 
 // What a station can do at the moment. Retries differ by the kind of failure: on a broken server
@@ -69,20 +88,32 @@ struct Status {
   double servers = 1;                       // requests served at once, over all replicas
   double speed = 1;                         // share of the full speed, > 0
   double delay = 0;                         // after its own work; keeps a thread, but no server
-  double late = 0;                          // share of the requests that slow replicas serve
-  double late_by = 0;                       // their mean delay, besides `delay`
   double errors = 0;                        // share of the servers that answer only with errors
+  double faulty = 0;                        // the part of `errors` that accepts connections
   double silence = 0;                       // share of the servers that never answer
   double failing = 0;                       // share of the other answers that are errors, by chance
   double impossible = 0;                    // share of the requests that no server can do
   bool ignores_impossible = false;          // they get no answer instead of an error
-  double hits = 0;                          // share of the requests answered without any call
+  double hits = 0;                          // share of the requests that a full cache answers
+  double renews = 1;                        // share of the expiring entries that can be renewed
+  double evicted = 0;                       // -ln of the share that all flushes so far have left
+  double throttle = kNever;                 // requests per second that are admitted
   std::optional<double> service_time = {};  // absent: drawn as the station says
   std::vector<double> routes = {};  // share of each call, for a station that picks one of them
+  std::vector<Pool> pools = {};     // empty: one pool of all servers
   bool operator==(const Status&) const = default;
 
   // Share of the first attempts that get an answer other than an error.
   double answers() const { return (1 - errors - silence) * (1 - failing) * (1 - impossible); }
+};
+
+// A cache of equally popular entries.
+struct CacheSpec {
+  double entries = 0;  // 0: no requests come, so it fills with time alone
+  double warm_up = 0;
+  double ttl = kNever;
+  double stale_if_error = 0;
+  bool coalesces = false;
 };
 
 struct Station {
@@ -92,8 +123,14 @@ struct Station {
   double answers_at = 1;                // the answer is there after this many times that time
   double queue_limit = kNever;          // waiting requests, over all replicas
   double concurrency_limit = kNever;    // requests inside, those waiting for calls included
-  double shed_above = kNever;           // refuse what would wait longer
-  std::vector<Call> calls = {};         // in this order; must not form a cycle
+  double backlog = 0;                   // that wait at that limit; infinity: as `queue_limit`
+  double rate_limit = kNever;           // of a token bucket
+  double burst = 0;
+  bool least_connections = false;  // false: round robin
+  std::optional<CacheSpec> cache = {};
+  double monitored_wait = 0;     // the longest wait that a health check compares with
+  double shed_above = kNever;    // refuse what would wait longer
+  std::vector<Call> calls = {};  // in this order; must not form a cycle
   // Makes only one of its calls for each request: the first, until Status::routes says otherwise.
   bool picks_one = false;
   // Then callers remember which, so a retry leads there again, until the shares change.

@@ -13,42 +13,35 @@
 #include <utility>
 #include <vector>
 
+#include "sim/traffic/analytic.h"
+#include "sim/traffic/call_graph.h"
 #include "sim/traffic/engine.h"
 #include "sim/traffic/event_queue.h"
+#include "sim/traffic/station_state.h"
 
 namespace chokepoint::sim::traffic {
 
-inline constexpr std::uint32_t kNone = ~std::uint32_t{0};
-inline constexpr double kAnyServer = -1;
-// Seconds of work that wait at a station without a limit. By then, nobody waits for the answers.
-inline constexpr double kLongestQueue = 900;
+inline constexpr std::uint32_t kWake = kNone - 1;  // in place of the visit of an event
+inline constexpr double kGrainsPerTimeout = 12;
+inline constexpr std::uint16_t kAnySegment = 0xffff;
 
-// A count that fades, to tell how much came lately.
-struct Recent {
-  double value = 0;
-  double as_of = 0;
-  double at(double time, double fades_in) const;
-  void add(double count, double time, double fades_in);
+enum class Step : std::uint8_t {
+  none,
+  gathered,
+  flushed,  // sent off early, because the rate has changed
+  attempt,
+  arrival,
+  parked,  // in a backlog
+  served,
+  delayed,
+  following,  // shares the call of another cache miss
+  released,   // that call has ended
+  calls,      // analytic calls have ended
+  answer,
 };
-
-// A call as it is made: by a station, or by the users of a flow (their attempts).
-struct CallSite {
-  Call spec = {};
-  std::vector<PathDelay> delays = {};
-  double window_from = 0;  // of the breaker
-  double calls = 0;
-  double failures = 0;
-  double open_until = -1;
-  Recent first_attempts = {};  // with a retry budget
-  Recent retries = {};
-  // Deadlines of its attempts, in order. Most are out of date before they come, so the event queue
-  // holds only an alarm for the first: an event without a visit.
-  std::deque<Event> timeouts = {};
-  std::uint32_t number = 0;  // among all calls
-  bool has_alarm = false;
-};
-
-enum class Step : std::uint8_t { none, gathered, attempt, arrival, served, delayed, answer };
+enum class CallResult : std::uint8_t { answered, error, refused, late };
+// Where a balancer counts a call as open.
+enum class Connection : std::uint8_t { none, pool, silent };
 
 struct Visit {
   double count = 0;          // requests
@@ -68,80 +61,53 @@ struct Visit {
   std::uint32_t next_sibling = kNone;
   std::uint32_t next_call = 0;
   std::uint32_t attempt = 0;
-  std::uint32_t repeats = 0;  // how often the call is still to be made after this one succeeds
-  std::uint32_t window = 0;   // in which the request began
-  std::uint32_t use = 0;      // counts the uses of this slot
-  // Of a user's attempt, a bit for each station: caches that did not have the answer, and stations
-  // that can do, or cannot do, what it wants. A retry wants the same.
-  std::uint64_t missed = 0;
-  std::uint64_t possible = 0;
-  std::uint64_t impossible = 0;
+  std::uint32_t repeats = 0;    // how often the call is still to be made after this one succeeds
+  std::uint32_t window = 0;     // in which the request began
+  std::uint32_t use = 0;        // counts the uses of this slot
+  std::uint32_t fetch = kNone;  // the shared call of a cache that it makes or follows
+  float missing = 0;            // entries that the cache lacked when it missed one of them
+  float backlog_wait = 0;       // seconds
+  std::uint16_t pool = 0;
+  std::uint16_t segment = kAnySegment;  // of the network, where it is served
+  Connection connection = Connection::none;
+  CallResult result = CallResult::answered;  // of an answer on its way
   Step next = Step::none;
   bool is_abandoned = false;  // its caller has given up
   bool is_retry = false;      // by itself, or because one of its callers tries again
-  bool has_succeeded = false;
-  bool is_inside = false;  // the station: counts for its limits
-  bool is_early = false;   // came before its time, to be seen: counts for windows only (leaps.cpp)
+  bool has_facts = false;
+  bool holds_thread = false;
+  bool has_missed = false;  // the cache of its station
+  bool is_inside = false;   // the station: counts for its limits
+  bool is_early = false;    // came before its time, to be seen: counts for windows only (leaps.cpp)
 
   // Nothing is done for it any more: only its deadline can end it.
   bool is_lost() const { return next == Step::none && first_child == kNone; }
 };
 
-// A range of the servers of a station, all of them being 0 to 1.
-struct Servers {
-  double from;
-  double to;
-};
+// What a station did with a user's request. A retry asks for the same, and meets the same.
+enum class Fact : std::uint8_t { none, uncacheable, missing, possible, impossible };
 
-struct StationState {
-  Station spec = {};
-  Status status = {};
-  double mean_service = 0;  // seconds at full speed
-  double rate = 0;          // requests per second
-  double lane_count = 0;    // whole servers
-  double concurrency_limit = kNever;
-  double queue_limit = kNever;
-  std::vector<CallSite> calls = {};
-  std::vector<double> lanes = {};  // heap: when each busy server is free (packets: when all are)
-  double inside = 0;               // requests, those waiting for calls included
-  double mean_inside = 0;          // lately
-  double inside_since = 0;
-  double admits = 1;   // share of the requests, by its concurrency limit
-  double present = 0;  // of those, the ones whose own work is not done
-  Recent came = {};
-  Recent went = {};
-  std::optional<Stream> draws = {};
+struct StationWindow {
   StationTotals totals = {};
-  Servers route(std::uint32_t call) const;
-};
-
-struct FlowState {
-  CallSite entry = {};
-  bool is_test = false;
-  double rate = 0;
-  double turned_away = 0;
-  std::uint32_t gathering = kNone;  // the packet that comes next
-  double gathering_since = 0;
-  std::optional<Stream> arrivals = {};  // of its own, so that they are the same whatever fails
-  std::optional<Stream> draws = {};
-  FlowTotals totals = {};
-  FlowTotals early = {};  // of visits that are
-  Row row = {};
-  // When requests began to fail, or to succeed again; in outside time.
-  double last_answer = 0;       // or the first change after it
-  bool is_last_answer = false;  // nothing has changed after it
-  double last_failed = -1;      // when the last request that failed was made
-  double first_after_it = 0;    // when the first request that succeeded after it was made
-  double answered_again = 0;    // when its answer came
-  double last_made = -1;        // when the last request that ended was made
+  CacheCounts cache = {};
+  std::vector<PoolCounts> pools = {};
 };
 
 // What happened up to a time, or in a stretch of time.
 struct Totals {
   double time = 0;
   std::vector<FlowTotals> flows = {};
-  std::vector<StationTotals> stations = {};
+  std::vector<StationWindow> stations = {};  // the simulated ones
+  std::vector<double> inlets = {};           // calls into the analytic part
   void add(const Totals& other, double times);
+  double requests() const;
+};
+
+// A backlog of abandoned requests that grows or shrinks while time is skipped.
+struct Drift {
+  StationId station;
+  std::size_t pool;
+  double per_second;
 };
 
 // Time that is skipped, because it goes on like the windows before. In outside time.
@@ -150,9 +116,9 @@ struct Leap {
   double until;
   Totals before;
   Totals like;
+  std::vector<Drift> drifts = {};
+  bool is_stationary = true;  // no cache or backlog changes meanwhile
 };
-
-enum class CallResult { answered, error, late };
 
 struct Engine::State {
   State(Model model, const Streams& streams);
@@ -163,6 +129,12 @@ struct Engine::State {
   void gather(std::uint32_t flow);
   void set_rate(std::uint32_t flow, double rate);
   void begin_request(std::uint32_t visit);
+
+  // resolution.cpp
+  void update_status(StationId station, const Status& status);
+  void review_load();
+  bool classify();
+  void choose_grain();
 
   // visits.cpp
   std::uint32_t make_visit();
@@ -178,6 +150,14 @@ struct Engine::State {
   std::uint32_t divide(std::uint32_t visit, double count);
   std::uint32_t copy(std::uint32_t visit, std::uint32_t caller, double count, std::uint32_t wanted,
                      std::uint32_t& found);
+  Waiter waiter_for(std::uint32_t visit) const {
+    return {visit, visits[visit].use, visits[visit].arrived};
+  }
+  bool is_waiting(const Waiter& waiter, Step step) const;
+  std::uint32_t origin_of(std::uint32_t visit) const;  // the user's attempt that it is made for
+  void remember(std::uint32_t visit, Fact fact);
+  // Which of the two facts an earlier attempt met at this station.
+  Fact recall(std::uint32_t visit, Fact one, Fact other) const;
 
   // calls.cpp
   const std::vector<CallSite*>& calls_of(const Visit& visit) const {
@@ -185,18 +165,22 @@ struct Engine::State {
   }
   void make_calls(std::uint32_t visit);
   void make_call(std::uint32_t visit, CallSite& site, std::uint32_t times);
+  bool make_analytic_calls(std::uint32_t visit);
+  std::uint32_t take_callers(std::uint32_t visit, const CallSite& site, double chance);
   void pick_call(std::uint32_t visit);
   std::uint32_t add_child(std::uint32_t caller, CallSite& site);
   std::uint32_t* link_to(std::uint32_t child);
   void remove_child(std::uint32_t child);
   void attempt(std::uint32_t visit);
+  void choose_path(std::uint32_t visit);
   void send(std::uint32_t visit, double round_trip);
   void time_out(std::uint32_t visit);
   void abandon(std::uint32_t visit);
   void abandon_children(std::uint32_t visit);
-  void answer(std::uint32_t visit, bool is_ok);
+  void answer(std::uint32_t visit, CallResult result);
   void conclude(std::uint32_t visit, CallResult result);
-  void retry(std::uint32_t visit, CallResult result);
+  std::optional<double> backoff(std::uint32_t visit, CallResult result);
+  void retry(std::uint32_t visit, CallResult result, double wait);
   void reconnect(std::uint32_t visit);
   void finish_request(std::uint32_t visit, bool is_ok);
   FlowTotals& totals_of(const Visit& visit) {
@@ -210,50 +194,116 @@ struct Engine::State {
 
   // stations.cpp
   StationState& station_of(const Visit& visit) { return stations[visit.site->spec.to]; }
+  PoolState& pool_of(const Visit& visit) { return station_of(visit).pools[visit.pool]; }
   void count(const Visit& visit, double Counts::*what);
   void arrive(std::uint32_t visit);
   // Answers with an error, or never. Returns whether that is all of `visit`.
-  bool refuse(std::uint32_t taken, std::uint32_t visit);
+  bool refuse(std::uint32_t taken, std::uint32_t visit, CallResult result = CallResult::error);
   bool ignore(std::uint32_t taken, std::uint32_t visit);
   // Takes those who are connected to these servers. Who is not connected yet gets one at random,
   // from those that begin at `from`; so ranges are asked in order.
   std::uint32_t take_connected(std::uint32_t visit, const Servers& servers);
-  double admitted(StationState& station, double count);
-  void change_inside(StationState& station, double count);
-  double start_of_next(StationState& station);
-  double waiting(const StationState& station) const;
-  double longest_wait(const StationState& station) const;
-  void serve(std::uint32_t visit, double longest_wait = kNever);
-  void complete(std::uint32_t visit);
-  void go_on(std::uint32_t visit);
-  std::uint32_t origin_of(std::uint32_t visit) const;  // the user's attempt that it is made for
-  std::uint32_t take_remembered(std::uint32_t visit);
   // Takes requests that cannot be done, whoever is asked: this share. Their retries cannot, either.
   std::uint32_t take_impossible(std::uint32_t visit, double share, Stream& draws);
+  void complete(std::uint32_t visit);
   void finish(std::uint32_t visit, bool is_ok);
   void leave(Visit& visit);
   void lose(std::uint32_t visit);
-  void set_status(std::uint32_t station, const Status& status);
-  std::vector<std::uint32_t> inside(std::uint32_t station) const;
+
+  // status.cpp
+  void set_status(StationId station, const Status& status);
+  void set_limits(const StationState& station, PoolState& pool) const;
+  struct PoolChange {
+    double old_servers;
+    double old_speed;
+    double gone;  // share of the servers that went away with their requests
+    bool loses_queue;
+  };
+  void reschedule(StationId station, std::size_t pool, const PoolChange& change);
+  std::vector<std::uint32_t> inside(StationId station, std::size_t pool) const;
   bool waits(const Visit& visit) const;  // for a server
 
+  // balancer.cpp
+  void round_robin(std::uint32_t visit);
+  void least_connections(std::uint32_t visit);
+  void disconnect(Visit& visit);
+
+  // admission.cpp
+  // Refuses all but this share. Returns whether that is all of `visit`.
+  bool shed(std::uint32_t visit, double admitted);
+  bool limit_rate(std::uint32_t visit);
+  double admitted_by_bucket(StationState& station, double count);
+  double admitted_inside(PoolState& pool, double count);
+  double admitted_to_queue(const StationState& station, PoolState& pool, double count);
+  double fair_share(Recent& came, double count, double room, double rate) const;
+  void change_inside(PoolState& pool, double count);
+
+  // pools.cpp
+  void enter(std::uint32_t visit, std::size_t pool);
+  void park(std::uint32_t visit);
+  void add_to_backlog(std::uint32_t visit);
+  std::uint32_t front_of(PoolState& pool);
+  void request_wake(StationId station);
+  void wake(StationId station);
+  std::uint32_t materialize(PoolState& pool, double most);
+  void resize_backlog(PoolState& pool, double by);
+  void start(std::uint32_t visit);
+  void change_threads(PoolState& pool, double count) const;
+  void release_threads(const Visit& visit);
+  void serve(std::uint32_t visit, double longest_wait = kNever);
+  double start_of_next(PoolState& pool) const;
+  double waiting(const PoolState& pool) const;  // for a server
+  double wait_at(const PoolState& pool) const;
+
+  // caches.cpp
+  void go_on(std::uint32_t visit);
+  void miss(std::uint32_t visit, Fact kind);
+  void coalesce(std::uint32_t visit);
+  bool end_miss(std::uint32_t visit, bool is_ok);
+  void end_fetch(Visit& visit, bool is_ok);
+  void release_followers(StationState& station);
+
   // leaps.cpp
-  void expect_change();
+  void expect_change(bool is_minor = false);
   void look_again();
   void look_for_leap();
+  Totals snapshot();
   bool has_seen_all_flows();
-  bool look_alike(const Totals& before, const Totals& after) const;
   bool begin_leap(Totals like, const Totals& from);
+  double plan_drifts(Leap& planned) const;
+  double plan_caches(Leap& planned);
   void skip_to(double time);
+  void end_leap();
+
+  // steadiness.cpp
+  bool is_over_budget() const;
+  bool look_alike(const Totals& before, const Totals& after) const;
+  bool has_queues(const Totals& window) const;
+  bool has_hanging_calls(double since);
+  bool is_hopeless(const StationState& station, const PoolState& pool, const PoolCounts& seen,
+                   double seconds) const;
+  struct PoolWindows {
+    const PoolCounts& before;
+    const PoolCounts& after;
+    double seconds;   // of the later one
+    double longer;    // than the earlier one
+    double requests;  // of all flows in the later one
+  };
+  bool is_steady(const StationState& station, const PoolState& pool, const PoolWindows& seen) const;
 
   bool is_exact;
   Arrivals arrivals;
   double grain = 0;  // seconds of arrivals that travel together
+  double largest_grain = 0;
+  double undivided_limit = 0;     // packets up to this size make an occasional call as a whole
+  std::vector<float> call_debts;  // [site * flows + flow]: calls that this has left out so far
+  bool has_retries = false;
   std::vector<StationState> stations;
   std::vector<FlowState> flows;
   std::vector<CallSite*> sites;                    // by number
   std::vector<std::vector<CallSite*>> calls_made;  // [station * flows + flow]
   std::vector<Visit> visits;
+  std::vector<std::vector<std::pair<StationId, Fact>>> facts;  // by visit
   std::vector<std::uint32_t> free;
   EventQueue events;
   std::uint64_t events_made = 0;
@@ -261,7 +311,21 @@ struct Engine::State {
   double skipped = 0;  // by leaps: outside time is now + skipped
   double reached = 0;  // outside time up to which the engine was told to run
 
+  std::optional<CallGraph> graph;
+  std::optional<AnalyticModel> analytic;  // only of large systems
+  std::vector<StationId> simulated;       // reached, and not analytic
+  bool is_classified = false;
+  double reviewed_at = 0;
+  double packets_since_review = 0;
+  std::vector<StationTotals> merged_totals;  // what Engine::station returns
+
   double changed_at = -1;  // outside time
+  // The last change that was more than a small step of the demand.
+  struct {
+    double outside_time = 0;
+    double time = 0;
+    std::uint64_t events_made = 0;
+  } upset;
 
   std::optional<Leap> leap;
   std::optional<Totals> last_window;
@@ -269,7 +333,8 @@ struct Engine::State {
   Totals window_start;
   double window_packets = 0;
   double packets_wanted = 0;
-  double packets = 0;  // since the last change
+  double packets_to_start_with = 0;  // for the first window
+  double packets = 0;                // since the last upset
   double open_requests = 0;
   double open_before = 0;     // of those, the ones that were open when the window began
   double old_work_until = 0;  // when servers end what they had begun before the last change

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <cmath>
 
 #include "sim/traffic/state.h"
@@ -19,6 +20,10 @@ std::uint32_t Engine::State::make_visit_like(std::uint32_t visit) {
   const std::uint32_t use = visits[made].use;
   visits[made] = visits[visit];
   visits[made].use = use;
+  if (visits[made].has_facts) {
+    facts.resize(visits.size());
+    facts[made] = facts[visit];
+  }
   return made;
 }
 
@@ -43,10 +48,15 @@ void Engine::State::set_deadline(std::uint32_t visit, double time) {
   if (time >= kNever) return;
   CallSite& site = *visits[visit].site;
   const Event event = event_at(time, visit, visits[visit].use);
-  if (!site.timeouts.empty() && time < site.timeouts.back().time) {
+  // Most attempts end in order, long before their deadline.
+  while (!site.timeouts.empty() &&
+         visits[site.timeouts.front().visit].use != site.timeouts.front().use)
+    site.timeouts.pop_front();
+  if (time < site.last_deadline && site.has_alarm) {
     events.push(event);
     return;
   }
+  site.last_deadline = time;
   site.timeouts.push_back(event);
   if (!site.has_alarm) events.push(event_at(time, kNone, site.number));
   site.has_alarm = true;
@@ -68,6 +78,7 @@ void Engine::State::check_timeouts(CallSite& site) {
 
 std::uint32_t Engine::State::take(std::uint32_t visit, double chance, Stream& draws) {
   if (chance <= 0) return kNone;
+  if (chance >= 1) return visit;
   const double count = visits[visit].count;
   const double expected = count * chance;
   double taken = std::floor(expected);
@@ -92,6 +103,10 @@ std::uint32_t Engine::State::copy(std::uint32_t visit, std::uint32_t caller, dou
   visits[made].caller = caller;
   if (visit == wanted) found = made;
   if (visits[made].next != Step::none) schedule(made, visits[made].next, visits[made].next_at);
+  if (visits[made].next == Step::parked) add_to_backlog(made);
+  if (visits[made].next == Step::following) {
+    station_of(visits[made]).fetches[visits[made].fetch].followers.push_back(waiter_for(made));
+  }
   set_deadline(made, visits[made].deadline);
   std::uint32_t last = kNone;
   for (std::uint32_t child = visits[visit].first_child; child != kNone;
@@ -101,6 +116,36 @@ std::uint32_t Engine::State::copy(std::uint32_t visit, std::uint32_t caller, dou
     last = copied;
   }
   return made;
+}
+
+bool Engine::State::is_waiting(const Waiter& waiter, Step step) const {
+  const Visit& visit = visits[waiter.visit];
+  return visit.use == waiter.use && visit.next == step && visit.arrived == waiter.arrived;
+}
+
+std::uint32_t Engine::State::origin_of(std::uint32_t visit) const {
+  while (visits[visit].caller != kNone) visit = visits[visit].caller;
+  return visit;
+}
+
+void Engine::State::remember(std::uint32_t visit, Fact fact) {
+  if (!has_retries) return;
+  const std::uint32_t user = origin_of(visit);
+  facts.resize(visits.size());
+  if (!std::exchange(visits[user].has_facts, true)) facts[user].clear();
+  const std::pair entry{visits[visit].site->spec.to, fact};
+  if (std::ranges::find(facts[user], entry) == facts[user].end()) facts[user].push_back(entry);
+}
+
+Fact Engine::State::recall(std::uint32_t visit, Fact one, Fact other) const {
+  if (!visits[visit].is_retry) return Fact::none;
+  const std::uint32_t user = origin_of(visit);
+  if (!visits[user].has_facts) return Fact::none;
+  for (const Fact fact : {one, other}) {
+    const std::pair entry{visits[visit].site->spec.to, fact};
+    if (std::ranges::find(facts[user], entry) != facts[user].end()) return fact;
+  }
+  return Fact::none;
 }
 
 }  // namespace chokepoint::sim::traffic

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
-#include <set>
 #include <string_view>
+#include <unordered_set>
 #include <utility>
 
 #include "scenarios/model/needs.h"
@@ -107,6 +107,7 @@ bool Capability::may_be_chance(const traffic::Row& row, double succeeded, double
 }
 
 void Capability::look_for_causes() {
+  if (success_ >= kDegradedBelow && causes_.empty()) return;
   Causes causes = find_causes();
   if (causes == causes_) return;
   causes_ = std::move(causes);
@@ -144,7 +145,8 @@ Causes Capability::find_causes() const {
     double share;  // of the requests
   };
   std::vector<Harm> harms;
-  std::set<const Component*> seen;
+  Causes paths;  // that are cut or slow
+  std::unordered_set<const Component*> seen;
   // `reached_by`: share of the requests that come that far, and are not answered from memory.
   const std::function<void(const Component&, double, bool)> look =
       [&](const Component& component, double reached_by, bool is_explained) {
@@ -153,8 +155,14 @@ Causes Capability::find_causes() const {
         if (share > 0 && !is_explained) harms.push_back({&component, share});
         for (const auto& need : component.needs()) {
           if (!is_for(need->spec(), name()) || need->spec().optional()) continue;
-          look(need->to(), reached_by * (1 - component.ability().status.hits),
+          look(need->to(), reached_by * (1 - component.ability().hits),
                need->spec().only_for().empty() && (is_explained || share > 0));
+          if (need->is_called() && component.places().has_delays())
+            paths.add(component.places().slow_between(component.answers_from(),
+                                                      need->to().answers_from()));
+        }
+        for (const v1::Choice& choice : component.spec().one_of()) {
+          look(component.others().find(choice.name()), reached_by, is_explained || share > 0);
         }
       };
   for (const Component* need : needs_) look(*need, 1, false);
@@ -169,6 +177,7 @@ Causes Capability::find_causes() const {
     if (harm.share >= harms.front().share / 2) causes.add(harm.by->name());
   }
   causes.add(late);
+  if (causes.empty()) causes = paths;
   return causes;
 }
 

@@ -96,6 +96,7 @@ void Requests::judge_at(double time) {
 void Requests::keep_judging() {
   keep_telling_load();
   const double now = world_.now();
+  if (engine_->steady().until <= now) monitor_at(now + kStep);
   if (capabilities_.empty() || next_judging_ <= now + kStep || engine_->steady().until > now) {
     return;
   }

@@ -3,6 +3,7 @@
 
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
+#include "sim/components/features/answers.h"
 #include "sim/users/demand.h"
 #include "sim/users/requests.h"
 #include "sim/world/curve.h"
@@ -41,7 +42,9 @@ traffic::Retry to_retry(const v1::Retry& retry, double sticky) {
           .backoff_max = retry.backoff_max(),
           .jitter = retry.jitter(),
           .sticky = retry.has_sticky() ? retry.sticky() : sticky,
-          .budget = retry.has_budget() ? retry.budget() : kNever};
+          .budget = retry.has_budget() ? retry.budget() : kNever,
+          .deadline = retry.has_deadline() ? retry.deadline() : kNever,
+          .after_errors = !retry.has_errors() || retry.errors()};
 }
 
 traffic::Call to_call(const v1::Component& owner, const v1::Need& need) {
@@ -70,6 +73,7 @@ traffic::Model Requests::build() {
   model.stations.push_back(traffic::instant_station(""));
   for (const auto& [name, component] : components_.all()) {
     stations_[component.get()] = static_cast<traffic::StationId>(model.stations.size());
+    nodes_.push_back({component.get(), stations_[component.get()]});
     model.stations.push_back(component->station());
   }
   add_flows(model);
@@ -150,6 +154,8 @@ void Requests::add_calls(traffic::Model& model, const Component& component) {
     add_call(model, between, &component, need->to(), {.timeout = calls.front().timeout});
     for (traffic::Call call : calls) {
       call.to = between;
+      const auto number = static_cast<std::uint32_t>(model.stations[station].calls.size());
+      call_sites_.push_back({&component, &need->to(), station, number, true});
       model.stations[station].calls.push_back(std::move(call));
     }
   }
@@ -185,6 +191,7 @@ void Requests::add_call(traffic::Model& model, traffic::StationId station, const
                          .number = static_cast<std::uint32_t>(calls.size())});
   calls.push_back(call);
   calls.back().to = stations_.at(&to);
+  node_of(to).callers.push_back(from);
 }
 
 // Each request is passed on to one of the choices, and waits as long as anybody does.
@@ -229,7 +236,14 @@ void Requests::add_entries(traffic::Model& model) {
                led_to(flow.capability, components_.find(other.name())).contains(&component);
       });
       const bool is_called = component.spec().called() && !need.has_share() && !need.has_within();
-      if (!is_called) flow.gates.push_back([&component, &need] { return met(component, need); });
+      if (!is_called) {
+        const double patience = model.flows[id].patience;
+        if (!need.has_within())
+          observe_answers(*capabilities_.at(flow.capability), component, patience);
+        flow.gates.push_back([&component, &need, patience] {
+          return met(component, need, answered_share(component, patience));
+        });
+      }
       if (is_led_to || !is_called) continue;
       asked.push_back(&need);
       asked_.merge(led_to(flow.capability, component));
@@ -238,6 +252,7 @@ void Requests::add_entries(traffic::Model& model) {
     if (asked.size() == 1) {
       flow.entry = &components_.find(asked.front()->name());
       model.flows[id].entry = stations_.at(flow.entry);
+      node_of(*flow.entry).callers.push_back(nullptr);
       continue;
     }
     for (const v1::Need* need : asked) {
@@ -249,7 +264,7 @@ void Requests::add_entries(traffic::Model& model) {
 
 // What autoscalers and queues have to know before the first request comes: how many replicas are
 // there at the start, and how many messages are usual.
-void Requests::tell_first_load(const traffic::Model& model) {
+void Requests::tell_first_load(traffic::Model& model) {
   std::vector<traffic::Status> statuses(model.stations.size());
   for (const auto& [component, station] : stations_)
     statuses[station] = component->ability().status;
@@ -305,8 +320,41 @@ void Requests::tell_first_load(const traffic::Model& model) {
   for (const Load& load : loads_)
     load.component->expect_load(arriving[stations_.at(load.component)]);
   for (const Sent& sent : sent_) {
-    if (sent.component->spec().has_queue()) sent.component->set_offered(sent.usual);
+    sent.component->set_usual_rate(sent.usual);
+    model.stations[stations_.at(sent.component)].cache = sent.component->station().cache;
   }
+  std::erase_if(sent_, [](const Sent& sent) { return !sent.component->spec().has_queue(); });
+  for (Sent& queue : sent_) {
+    queue.component->set_offered(queue.usual);
+    add_deliveries(model, queue);
+  }
+}
+
+// Messages become requests if they need a limited component that users need too.
+void Requests::add_deliveries(traffic::Model& model, Sent& queue) {
+  constexpr double kAckTimeout = 30;  // seconds beyond the usual time
+  constexpr double kBuffered = 100;   // messages, besides those of one second
+  const auto is_contested = [&](const Node& node) {
+    const v1::Component& spec = node.component->spec();
+    const bool is_limited = spec.has_capacity() || spec.has_threads() || spec.has_rate_limit();
+    return is_limited && queue.calls[node.station] > 0 && asked_.contains(node.component);
+  };
+  if (queue.usual <= 0 || std::ranges::none_of(nodes_, is_contested)) return;
+  const std::string name = queue.component->name() + "/deliveries";
+  const auto id = static_cast<traffic::StationId>(model.stations.size());
+  traffic::Station& station = model.stations.emplace_back(traffic::instant_station(name));
+  for (const auto& feature : queue.component->features()) feature->describe_deliveries(station);
+  station.backlog = kBuffered + queue.usual;
+  for (const auto& need : queue.component->needs()) {
+    if (!need->is_called() || !need->spec().only_for().empty()) continue;
+    traffic::Call call = to_call(queue.component->spec(), need->spec());
+    call.timeout = std::max(call.timeout, kAckTimeout + 10 * need->to().usual_response());
+    call.parallel = true;
+    add_call(model, id, queue.component, need->to(), call);
+  }
+  deliveries_.push_back({queue.component, static_cast<traffic::FlowId>(model.flows.size())});
+  model.flows.push_back({.name = name, .entry = id, .usual_rate = queue.usual});
+  std::ranges::fill(queue.calls, 0);  // autoscalers count them as requests
 }
 
 // Needs that are not called, and count only for some capabilities.

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "base/sorted.h"
-#include "sim/components/features/standby.h"
 #include "sim/world/curve.h"
 
 namespace chokepoint::sim {
@@ -16,51 +15,6 @@ constexpr double kLoadWindow = 60;  // seconds of requests that they go by
 
 constexpr std::array<std::pair<const char*, double>, 3> kResponseTimes = {
     {{"response_p50_s", .5}, {"response_p95_s", .95}, {"response_p99_s", .99}}};
-
-// One rack for each place in which some are, and how many are there. A fault that hits a rack by
-// itself makes it a place of its own.
-std::map<std::string, std::pair<const Rack*, double>> by_place(
-    const std::vector<const Rack*>& racks) {
-  std::map<std::string, std::pair<const Rack*, double>> counts;
-  for (const Rack* rack : racks) {
-    auto& entry = counts[rack == nullptr  ? ""
-                         : rack->is_hit() ? rack->name()
-                                          : rack->place().name()];
-    entry.first = rack;
-    entry.second += 1;
-  }
-  return counts;
-}
-
-// The delays on the paths from a group of racks to a component: an entry for each delay that some
-// of the requests meet; empty: none of them meets any. Each request goes to any of the racks `to`
-// with equal chance. Writes also wait for a standby.
-std::vector<traffic::PathDelay> path_delays(const Places& places,
-                                            const std::vector<const Rack*>& from,
-                                            const std::vector<const Rack*>& to,
-                                            const Component& asked) {
-  if (!places.has_delays()) return {};
-  const double pairs = static_cast<double>(from.size()) * static_cast<double>(to.size());
-  const auto sides = by_place(to);
-  const auto* standby = asked.feature<Standby>();
-  const double commit_time = standby == nullptr ? 0 : standby->commit_time();
-  const double writes = commit_time > 0 ? writes_of(asked.spec()) : 0;
-  std::map<double, double> shares;  // by round trip
-  for (const auto& [here, caller] : by_place(from)) {
-    for (const auto& [there, called] : sides) {
-      const double round_trip = 2 * places.delay(caller.first, called.first);
-      const double share = caller.second * called.second / pairs;
-      shares[round_trip] += share * (1 - writes);
-      if (writes > 0) shares[round_trip + commit_time] += share * writes;
-    }
-  }
-  if (shares.empty() || shares.rbegin()->first <= 0) return {};
-  std::vector<traffic::PathDelay> delays;
-  for (const auto& [round_trip, share] : shares) {
-    delays.push_back({.share = share, .round_trip = round_trip});
-  }
-  return delays;
-}
 
 }  // namespace
 
@@ -73,11 +27,13 @@ Requests::Requests(World& world, Components& components, bool exact, double dema
     capabilities_[name] = std::make_unique<Capability>(world, components, name,
                                                        world.scenario.capabilities().at(name));
   }
-  for (const auto& [name, component] : components.all()) {
-    const v1::Count& replicas = component->spec().replicas();
-    if (replicas.most() > replicas.least()) loads_.push_back({.component = component.get()});
-  }
   traffic::Model model = build();
+  for (Node& node : nodes_) {
+    const v1::Component& spec = node.component->spec();
+    if (spec.replicas().most() > spec.replicas().least())
+      loads_.push_back({node.component, node.station});
+    if (node.component->is_monitored() || spec.hits() > 0) monitored_.push_back(&node);
+  }
   model.exact = exact;
   tell_first_load(model);
   engine_ = std::make_unique<traffic::Engine>(std::move(model), world.streams);
@@ -93,9 +49,18 @@ void Requests::start() {
 
 void Requests::push() {
   set_rates();
-  for (const auto& [name, component] : components_.all()) {
-    engine_->set_status(stations_.at(component.get()), component->ability().status);
+  set_delays();
+  for (Node& node : nodes_) {
+    const std::uint64_t version = node.component->version();
+    if (std::exchange(node.pushed_version, version) == version) continue;
+    const traffic::Status& status = node.component->ability().status;
+    // A cache changes with time also where no request comes.
+    if (node.component->spec().hits() > 0 && status != engine_->status(node.station))
+      monitor_at(world_.now() + 1);
+    engine_->set_status(node.station, status);
   }
+  for (const Delivery& delivery : deliveries_)
+    engine_->set_rate(delivery.flow, delivery.queue->ability().attempts);
   for (const Connection& connection : connections_) {
     engine_->set_status(connection.station, connection.need->status());
   }
@@ -104,28 +69,7 @@ void Requests::push() {
     for (const auto& gate : flows_[id].gates) met_share = std::min(met_share, gate());
     engine_->set_turned_away(id, 1 - met_share);
   }
-  set_delays();
   keep_judging();
-}
-
-// While nobody answers, the delays stay: what is asked meanwhile waits there, as for a new leader.
-void Requests::set_delays() {
-  const Places& places = components_.places();
-  const bool was_slow = std::exchange(is_slow_, places.has_delays());
-  if (!is_slow_ && !was_slow) return;
-  const std::vector<const Rack*> outside = {nullptr};
-  for (const CallSite& site : call_sites_) {
-    const auto from = site.from == nullptr ? outside : site.from->answers_from();
-    const auto to = site.to->answers_from();
-    if (is_slow_ && (from.empty() || to.empty())) continue;
-    engine_->set_call_delays(site.station, site.number, path_delays(places, from, to, *site.to));
-  }
-  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
-    if (flows_[id].entry == nullptr) continue;
-    const auto to = flows_[id].entry->answers_from();
-    if (is_slow_ && to.empty()) continue;
-    engine_->set_entry_delays(id, path_delays(places, outside, to, *flows_[id].entry));
-  }
 }
 
 void Requests::follow_demand(const std::string& users) {
@@ -193,12 +137,12 @@ void Requests::tell_load() {
   const double now = world_.now();
   for (Sent& queue : sent_) queue.delivered = queue.component->ability().delivers;
   for (Load& load : loads_) {
-    const double arrived = of_component(load.component->name()).arrived;
+    const double arrived = engine_->load(load.station).arrived;
     const double lasts = now - load.since;
     if (lasts < kLoadEvery) continue;
     double messages = 0;
     for (const Sent& queue : sent_) {
-      messages += queue.delivered * queue.calls[stations_.at(load.component)];
+      messages += queue.delivered * queue.calls[load.station];
     }
     load.component->set_offered((arrived - load.arrived) / lasts + messages);
     if (lasts < kLoadWindow) continue;
@@ -224,7 +168,7 @@ void Requests::keep_telling_load() {
   if (next_load_ == kNever || next_load_ <= now + kLoadEvery) return;
   if (is_steady && engine_->steady().until > now) return;
   for (Load& load : loads_) {
-    load.arrived = of_component(load.component->name()).arrived;
+    load.arrived = engine_->load(load.station).arrived;
     load.since = now;
   }
   tell_load_at(now + kLoadEvery);

@@ -64,12 +64,13 @@ class Requests {
     const Component* to;
     traffic::StationId station;
     std::uint32_t number;
+    bool is_relayed = false;  // it only passes the caller's place on
   };
   struct Connection {
     Need* need;
     traffic::StationId station;
   };
-  // What users make callers send to a queue or a cache, if nothing fails.
+  // What users make callers send to a queue, if nothing fails.
   struct Sent {
     Component* component;
     std::vector<double> per_request = {};  // by flow
@@ -80,7 +81,44 @@ class Requests {
     double delivered = 0;
   };
 
+  // The messages of a queue as requests, where they compete with those of users.
+  struct Delivery {
+    Component* queue;
+    traffic::FlowId flow;
+    double since = 0;  // start of the window
+    double succeeded = 0;
+    double failed = 0;
+  };
+  // A component with its station.
+  struct Node {
+    Component* component;
+    traffic::StationId station;
+    std::uint64_t pushed_version = 0;
+    std::vector<const Component*> callers = {};  // null: users
+    traffic::StationLoad strain_window = {};
+    // The window in which refusals are counted.
+    double refusals_since = 0;
+    std::vector<traffic::PoolLoad> pools = {};
+    double rate_limited = 0;
+    unsigned idle_polls = 0;
+  };
+  Node& node_of(const Component& component) { return nodes_[stations_.at(&component) - 1]; }
+  const Node& node_of(const Component& component) const {
+    return nodes_[stations_.at(&component) - 1];
+  }
+
+  // monitor.cpp
+  void monitor();
+  void monitor_at(double time);
+  void measure_pools(Node& node, Measured& measured);
+  void measure_deliveries(Delivery& delivery);
+
+  // paths.cpp
+  void set_delays();
+  std::vector<const Rack*> calls_from(const Component* caller) const;
+
   // model.cpp
+  void add_deliveries(traffic::Model& model, Sent& queue);
   traffic::Model build();
   void add_flows(traffic::Model& model);
   void add_flow(traffic::Model& model, const Flow& flow, double patience, const v1::Retry* retry);
@@ -92,11 +130,12 @@ class Requests {
                 const Component& to, const traffic::Call& call);
   std::set<const Component*> led_to(const std::string& capability, const Component& from) const;
   void add_gates(Flow& flow) const;
-  void tell_first_load(const traffic::Model& model);
+  void tell_first_load(traffic::Model& model);
 
   // strain.cpp
   void start_strain_window();
   bool look_for_strain(double since);
+  void note_loops(const Component& strained) const;
   Causes causes_of_strain(const Component& component,
                           const std::map<const Component*, double>& strained) const;
 
@@ -110,7 +149,6 @@ class Requests {
 
   // requests.cpp
   void push();
-  void set_delays();
   void follow_demand(const std::string& users);
   void set_rates();
   double rate_of(const Sent& sent) const;
@@ -124,6 +162,11 @@ class Requests {
   std::map<std::string, std::unique_ptr<Entity>> groups_;  // of users
   std::map<std::string, std::unique_ptr<Capability>> capabilities_;
   std::unordered_map<const Component*, traffic::StationId> stations_;
+  std::vector<Node> nodes_;  // by station, without the first
+  std::vector<Node*> monitored_;
+  std::vector<Delivery> deliveries_;
+  double next_monitoring_ = kNever;
+  std::uint64_t places_version_ = 0;
   std::vector<Connection> connections_;
   std::vector<Flow> flows_;
   std::vector<CallSite> call_sites_;
@@ -144,6 +187,7 @@ class Requests {
   std::map<std::string, Gone> gone_;  // requests made to competitors, by group
   struct Load {
     Component* component;
+    traffic::StationId station;
     double arrived = 0;  // until `since`
     double since = 0;
   };
@@ -151,12 +195,6 @@ class Requests {
   std::vector<Sent> sent_;
   double next_load_ = kNever;
   double next_judging_ = kNever;
-  struct Strain {
-    double arrived = 0;
-    double retried = 0;
-    double in_vain = 0;  // refused, or done too late
-  };
-  std::unordered_map<const Component*, Strain> seen_before_;  // the strain window
   double strain_since_ = 0;
   std::unique_ptr<traffic::Engine> engine_;
 };

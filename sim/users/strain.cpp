@@ -2,6 +2,7 @@
 // callers who have given up. That is a cause like any other, and has causes of its own.
 #include <algorithm>
 
+#include "sim/components/loops.h"
 #include "sim/users/requests.h"
 
 namespace chokepoint::sim {
@@ -35,11 +36,7 @@ void add_late(Causes& causes, const Component& component,
 
 void Requests::start_strain_window() {
   strain_since_ = world_.now();
-  for (const auto& [component, station] : stations_) {
-    const traffic::StationTotals& seen = engine_->station(station);
-    seen_before_[component] = {
-        .arrived = seen.arrived, .retried = seen.retried, .in_vain = seen.refused + seen.wasted};
-  }
+  for (Node& node : nodes_) node.strain_window = engine_->load(node.station);
   for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
     flows_[id].failed_before = engine_->flow(id).failed;
   }
@@ -52,29 +49,46 @@ bool Requests::look_for_strain(double since) {
   for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
     is_any_failed |= engine_->flow(id).failed > flows_[id].failed_before;
   }
-  const auto is_strained = [](const auto& entry) { return entry.second->is_strained(); };
-  if (is_any_failed || std::ranges::any_of(components_.all(), is_strained)) {
+  // Who watches a component can fail because of its strain, although no request does.
+  const auto is_strained = [](const Node& node) {
+    return node.component->is_strained() || !node.component->measured().pools.empty();
+  };
+  if (is_any_failed || std::ranges::any_of(nodes_, is_strained)) {
     std::map<const Component*, double> strained;
-    for (const auto& [component, station] : stations_) {
-      const traffic::StationTotals& seen = engine_->station(station);
-      const Strain& before = seen_before_[component];
-      const double arrived = seen.arrived - before.arrived;
-      const double in_vain = seen.refused + seen.wasted - before.in_vain;
+    for (const Node& node : nodes_) {
+      const traffic::StationLoad seen = engine_->load(node.station);
+      const double arrived = seen.arrived - node.strain_window.arrived;
+      const double in_vain = seen.in_vain - node.strain_window.in_vain;
       const double share = arrived >= kEnoughToStrain ? std::min(1.0, in_vain / arrived) : 0;
-      if (share >= kStrained && lasts >= kStrainAfter) strained[component] = share;
+      if (share >= kStrained && lasts >= kStrainAfter) strained[node.component] = share;
     }
-    for (const auto& [name, component] : components_.all()) {
-      const auto found = strained.find(component.get());
+    for (const Node& node : nodes_) {
+      const auto found = strained.find(node.component);
       if (found != strained.end()) {
-        component->set_strain(found->second, causes_of_strain(*component, strained));
+        node.component->set_strain(found->second, causes_of_strain(*node.component, strained));
+        note_loops(*node.component);
       } else if (lasts >= kStrainWindow) {
-        component->set_strain(0, {});
+        node.component->set_strain(0, {});
       }
     }
   }
   const bool is_known = strain_since_ >= since && lasts >= kStrainWindow;
   if (lasts >= kStrainWindow) start_strain_window();
   return is_known;
+}
+
+void Requests::note_loops(const Component& strained) const {
+  constexpr double kMostlyInVain = .5;
+  if (strained.state() != "overloaded") return;
+  const Causes& causes = strained.causes();
+  const auto is_cause = [&](const auto& need) { return causes.contains(need->to().name()); };
+  if (causes.contains("retries") && std::ranges::none_of(strained.needs(), is_cause))
+    note_retry_storm(strained);
+  for (const Component* caller : node_of(strained).callers) {
+    const bool is_cold =
+        caller != nullptr && caller->ability().hits < caller->ability().status.hits;
+    if (is_cold && strained.fails() >= kMostlyInVain) note_cold_cache(*caller, strained);
+  }
 }
 
 // It lacks replicas, is slowed down, waits for others, or gets more requests than usual.
@@ -87,23 +101,29 @@ Causes Requests::causes_of_strain(const Component& component,
   for (const auto& need : component.needs()) {
     if (!need->is_called()) continue;
     causes.add(need->causes_of(v1::STATE_SLOW));
-    causes.add(
-        components_.places().slow_between(component.answers_from(), need->to().answers_from()));
+    if (components_.places().has_delays()) {
+      causes.add(
+          components_.places().slow_between(component.answers_from(), need->to().answers_from()));
+    }
     const bool occupies = component.spec().has_threads() && need->to().fails() > 0;
     if (occupies || need->to().is_slow()) causes.add(need->to().name());
   }
-  // Caches that let more requests through than usual.
-  for (const auto& [name, cache] : components_.all()) {
-    const bool forgets = cache->ability().status.hits < cache->spec().hits();
-    const auto leads_here = [&](const auto& need) { return &need->to() == &component; };
-    if (forgets && std::ranges::any_of(cache->needs(), leads_here)) causes.add(name);
-  }
-  for (const auto& [name, choice] : components_.all()) {  // alternatives whose work it has to do
-    const auto& all = choice->spec().one_of();
-    if (std::ranges::find(all, component.name(), &v1::Choice::name) == all.end()) continue;
-    for (const v1::Choice& other : all) {
+  for (const Component* caller : node_of(component).callers) {
+    if (caller == nullptr) continue;
+    // A cache that lets more requests through than usual.
+    if (caller->ability().hits < caller->spec().hits()) causes.add(caller->name());
+    for (const v1::Choice& other : caller->spec().one_of()) {  // whose work it has to do
       if (components_.find(other.name()).works() <= 0) causes.add(other.name());
     }
+  }
+  for (const Delivery& delivery : deliveries_) {  // a queue that catches up
+    const Component& queue = *delivery.queue;
+    const auto leads_here = [&](const auto& need) {
+      return led_to("", need->to()).contains(&component);
+    };
+    if (queue.ability().attempts > queue.offered() * queue.surge() + kRounding &&
+        std::ranges::any_of(queue.needs(), leads_here))
+      causes.add(queue.name());
   }
   if (causes.empty()) {  // it works, but the path to it may be slow
     for (const auto& replica : component.replicas()) causes.add(replica->causes());
@@ -113,8 +133,8 @@ Causes Requests::causes_of_strain(const Component& component,
     if (flow.users.empty() || !flow.reaches.contains(&component)) continue;
     causes.add(groups_.at(flow.users)->causes_of(v1::STATE_BUSY));
   }
-  const traffic::StationTotals& seen = engine_->station(stations_.at(&component));
-  const Strain& before = seen_before_.at(&component);
+  const traffic::StationLoad seen = engine_->load(stations_.at(&component));
+  const traffic::StationLoad& before = node_of(component).strain_window;
   const double retried = seen.retried - before.retried;
   if (retried > kRetryStorm * (seen.arrived - before.arrived)) causes.add("retries");
   if (component.replicas_on() < component.wanted_replicas()) causes.add(component.lacks_to_start());

@@ -249,9 +249,35 @@ double Places::delay(const Rack* from, const Rack* to) const {
   return sum_of_delays(from, to, true);
 }
 
+double Places::round_trip(const Rack* from, const Rack* to) const {
+  return reachable(from, to) ? 2 * delay(from, to) : kNever;
+}
+
+std::vector<Places::Segment> Places::segments(const std::vector<const Rack*>& racks) const {
+  look_at_borders();
+  std::vector<Segment> found;
+  std::vector<bool> sides;
+  for (const Rack* rack : racks) {
+    sides.clear();
+    for (const Border& border : borders_) {
+      sides.push_back(is_in(rack, *border.inside));
+      sides.push_back(border.other != nullptr && is_in(rack, *border.other));
+    }
+    const std::uint16_t id =
+        segment_ids_.try_emplace(sides, static_cast<std::uint16_t>(segment_ids_.size()))
+            .first->second;
+    auto same = std::ranges::find(found, id, &Segment::id);
+    if (same == found.end()) same = found.insert(same, {id, rack, 0});
+    ++same->share;
+  }
+  for (Segment& segment : found) segment.share /= static_cast<double>(racks.size());
+  return found;
+}
+
 bool Places::has_delays() const {
   look_at_borders();
-  return std::ranges::any_of(borders_, [](const Border& one) { return !one.is_cut; });
+  return std::ranges::any_of(borders_,
+                             [](const Border& one) { return !one.is_cut || one.other != nullptr; });
 }
 
 Causes Places::slow_between(const std::vector<const Rack*>& from,
@@ -259,7 +285,7 @@ Causes Places::slow_between(const std::vector<const Rack*>& from,
   look_at_borders();
   Causes causes;
   for (const Border& border : borders_) {
-    if (border.is_cut || border.is_usual) continue;
+    if ((border.is_cut && border.other == nullptr) || border.is_usual) continue;
     const bool is_crossed = std::ranges::any_of(from, [&](const Rack* here) {
       return std::ranges::any_of(to, [&](const Rack* there) {
         return is_between(here, there, *border.inside, border.other);

@@ -3,6 +3,7 @@
 // later.
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -88,15 +89,30 @@ class Places {
   // How much later something arrives, one way, seconds: the latency of distant places, and what
   // faults add. The latency of near places is part of the time that components take.
   double delay(const Rack* from, const Rack* to) const;
+  // Twice that; infinity across a cut.
+  double round_trip(const Rack* from, const Rack* to) const;
+  // Whether a path between two racks in reach is delayed or cut.
   bool has_delays() const;
-  // The places that are slow, on the way from any of these racks to any of those.
+  // Racks with no border between them.
+  struct Segment {
+    std::uint16_t id;
+    const Rack* rack;  // one of them
+    double share;
+  };
+  std::vector<Segment> segments(const std::vector<const Rack*>& racks) const;
+  // Changes whenever a path may have.
+  std::uint64_t version() const { return version_; }
+  // The places that are slow or cut off, on the way from any of these racks to any of those.
   Causes slow_between(const std::vector<const Rack*>& from,
                       const std::vector<const Rack*>& to) const;
   // The same with the latency of near places.
   double latency(const Rack* from, const Rack* to) const;
 
   // The effects on a place or rack have changed.
-  void forget_borders() { are_borders_known_ = false; }
+  void forget_borders() {
+    are_borders_known_ = false;
+    ++version_;
+  }
   // To be written into the record, once all racks are up to date.
   void write_later(const Place& place);
 
@@ -118,6 +134,8 @@ class Places {
   std::vector<std::unique_ptr<Rack>> racks_;    // by id
   std::set<std::string> to_write_;
   mutable std::vector<Border> borders_;
+  mutable std::map<std::vector<bool>, std::uint16_t> segment_ids_;  // by the sides of all borders
+  std::uint64_t version_ = 0;
   mutable bool are_borders_known_ = false;
 };
 

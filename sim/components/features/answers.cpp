@@ -1,64 +1,146 @@
 #include "sim/components/features/answers.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <set>
 
 namespace chokepoint::sim {
 namespace {
 
-using Known = std::map<const Component*, double>;  // many can call the same
-
-double time_for_one(const Component& component, Known& known);
-
-// What distance and faults add to a question and its answer.
-double added_delay(const Component& from, const Need& need) {
-  double delay = 0;
-  need.for_each(v1::STATE_SLOW, [&](const Effect& effect) { delay += effect.amount; });
-  const Places& places = from.places();
-  const auto here = from.answers_from();
-  const auto there = need.to().answers_from();
-  if (!places.has_delays() || here.empty() || there.empty()) return delay;
-  return delay + 2 * places.delay(here.front(), there.front());
-}
-
-// Infinity: it comes too late, or nobody answers, as when health checks have left out all replicas.
-double time_for_answer(const Component& component, const Need& need, Known& known) {
-  if (need.is_bypassed()) return 0;
-  const traffic::Status& status = need.to().ability().status;
-  if (status.answers() < kRounding) return kNever;
-  const double time = added_delay(component, need) + time_for_one(need.to(), known);
-  return time > need.timeout() ? kNever : time;
-}
-
-double time_for_one(const Component& component, Known& known) {
-  const auto before = known.find(&component);
-  if (before != known.end()) return before->second;
-  const traffic::Status& status = component.ability().status;
-  double time = work_of(component) + status.delay + status.late * status.late_by;
-  double together = 0;
-  for (const auto& need : component.needs()) {
-    if (!need->is_called() || !need->is_vital()) continue;
-    const double answer = time_for_answer(component, *need, known);
-    if (answer == kNever) return known[&component] = kNever;
-    const double waits = (1 - status.hits) * need->spec().calls() * answer;
-    need->spec().parallel() ? together = std::max(together, waits) : time += waits;
+ResponseTimes paths_between(const Places& places, const std::vector<const Rack*>& from,
+                            const std::vector<const Rack*>& to) {
+  if (!places.has_delays() || from.empty() || to.empty()) return ResponseTimes::fixed(0);
+  ResponseTimes paths;
+  for (const Places::Segment& here : places.segments(from)) {
+    for (const Places::Segment& there : places.segments(to)) {
+      paths.add(ResponseTimes::fixed(places.round_trip(here.rack, there.rack)),
+                here.share * there.share);
+    }
   }
-  const auto& choices = component.spec().one_of();
-  for (int choice = 0; choice < choices.size(); ++choice) {
-    const bool has_routes = static_cast<std::size_t>(choice) < status.routes.size();
-    const double share =
-        has_routes ? status.routes[static_cast<std::size_t>(choice)] : (choice == 0 ? 1 : 0);
-    if (share <= 0) continue;
-    time += share * time_for_one(component.others().find(choices[choice].name()), known);
-  }
-  return known[&component] = time + together;
+  return paths;
 }
+
+// Where its calls start. Replicas that wait to start call too.
+std::vector<const Rack*> calls_from(const Component& component) {
+  if (!component.places().has_delays()) return {};
+  std::vector<const Rack*> racks = component.answers_from();
+  if (!racks.empty()) return racks;
+  for (const auto& replica : component.replicas()) {
+    if (!replica->is_silent()) racks.push_back(replica->rack());
+  }
+  return racks;
+}
+
+// Follows calls down the graph; each component is computed once.
+class Estimator {
+ public:
+  explicit Estimator(Queues queues) : queues_(queues) {}
+
+  ResponseTimes call(const Component& to, const std::vector<const Rack*>& from) {
+    if (to.spec().one_of().empty()) {
+      if (!to.places().has_delays()) return of(to);
+      return paths_between(to.places(), from, to.answers_from()).then(of(to));
+    }
+    const std::vector<double>& routes = to.ability().status.routes;
+    ResponseTimes chosen;
+    for (std::size_t route = 0; route < routes.size(); ++route) {
+      if (routes[route] <= 0) continue;
+      chosen.add(call(to.others().find(to.spec().one_of(static_cast<int>(route)).name()), from),
+                 routes[route]);
+    }
+    return own(to).then(chosen);
+  }
+
+  ResponseTimes attempt(const Need& need, const std::vector<const Rack*>& from) {
+    if (need.is_bypassed()) return ResponseTimes::fixed(0);
+    double delay = 0;
+    need.for_each(v1::STATE_SLOW, [&](const Effect& effect) { delay += effect.amount; });
+    ResponseTimes connection;
+    connection.add(ResponseTimes::fixed(delay), need.spared(v1::STATE_DOWN) *
+                                                    need.spared(v1::STATE_CUT_OFF) *
+                                                    need.spared(v1::STATE_FAILING));
+    return connection.then(call(need.to(), from));
+  }
+
+  // All attempts. An error comes at once, and silence takes the whole timeout.
+  ResponseTimes attempts(const Need& need) {
+    const v1::Retry& retry =
+        need.spec().has_retries() ? need.spec().retries() : need.owner().spec().retries();
+    const double timeout = need.timeout() + (need.is_called() ? 0 : need.to().usual_response());
+    const ResponseTimes any = attempt(need, calls_from(need.owner()));
+    const ResponseTimes one = any.within(timeout);
+    const double fails = 1 - one.answered();
+    if (fails <= 0) return one;
+    const double hangs = any.answered() - one.answered() + need.to().ability().status.silence;
+    const double failure_takes = timeout * std::min(1.0, hangs / fails);
+    const double deadline = retry.has_deadline() ? retry.deadline() : kNever;
+    ResponseTimes all;
+    for (std::uint32_t failed = 0; failed <= retry.attempts(); ++failed) {
+      all.add(ResponseTimes::fixed(failed * failure_takes).then(one).within(deadline),
+              std::pow(fails, failed));
+    }
+    if (need.spec().optional()) {
+      all.add(ResponseTimes::fixed(std::min(deadline, (1 + retry.attempts()) * failure_takes)),
+              1 - all.answered());
+    }
+    return all;
+  }
+
+ private:
+  // Without its calls.
+  ResponseTimes own(const Component& component) const {
+    const traffic::Status& status = component.ability().status;
+    const double work =
+        status.service_time.value_or(mean_of(component.spec().takes())) / status.speed;
+    std::vector<traffic::Pool> pools = status.pools;
+    double replicas = 0;
+    for (const traffic::Pool& pool : pools) replicas += pool.in_rotation;
+    const bool is_any_asked = replicas > 0;
+    if (!is_any_asked) pools = {{.in_rotation = replicas = 1}};
+    // Of what is never called, `works` tells the failures. Replicas that work count also before
+    // their first health check.
+    const double in_rotation = status.servers > 0 ? status.answers() : 0;
+    const double answers = !component.spec().called()
+                               ? 1
+                               : std::max(in_rotation, is_any_asked ? 0 : component.works());
+    ResponseTimes times;
+    for (std::size_t index = 0; index < pools.size(); ++index) {
+      const traffic::Pool& pool = pools[index];
+      const Congestion load =
+          queues_ == Queues::measured ? component.congestion(index) : Congestion{};
+      times.add(
+          ResponseTimes::fixed(load.wait + work / pool.speed + pool.delay + status.delay),
+          answers * (1 - load.refused) * (1 - load.rate_limited) * pool.in_rotation / replicas);
+    }
+    return times;
+  }
+
+  const ResponseTimes& of(const Component& component) {
+    if (const auto found = known_.find(&component); found != known_.end()) return found->second;
+    ResponseTimes in_turn = ResponseTimes::fixed(0);
+    ResponseTimes together = in_turn;
+    const bool answers_alone = component.spec().has_queue() || component.spec().has_leases();
+    for (const auto& need : component.needs()) {
+      const v1::Need& spec = need->spec();
+      if (!need->is_called() || !spec.only_for().empty() || answers_alone) continue;
+      const ResponseTimes calls = attempts(*need).repeated(spec.calls(), spec.parallel());
+      spec.parallel() ? together = together.alongside(calls) : in_turn = in_turn.then(calls);
+    }
+    ResponseTimes calls;
+    calls.add(ResponseTimes::fixed(0), component.ability().hits);
+    calls.add(in_turn.then(together), 1 - component.ability().hits);
+    return known_[&component] = own(component).then(calls);
+  }
+
+  Queues queues_;
+  std::map<const Component*, ResponseTimes> known_;
+};
 
 void add_troubles(Causes& causes, const Component& component, std::set<const Component*>& seen) {
   const auto add = [&](const Component& asked) {
     if (!seen.insert(&asked).second) return;
-    if (asked.works() < 1 || asked.is_slow()) causes.add(asked.name());
+    if (asked.fails() > 0 || asked.is_slow()) causes.add(asked.name());
     add_troubles(causes, asked, seen);
   };
   for (const auto& need : component.needs()) {
@@ -73,16 +155,18 @@ void add_troubles(Causes& causes, const Component& component, std::set<const Com
   }
 }
 
-void observe_all(Component& observer, Component& component, std::set<const Component*>& seen) {
+void observe_all(Entity& observer, Component& component, double timeout,
+                 std::set<const Component*>& seen) {
   if (!seen.insert(&component).second) return;
   observer.observe(component);
+  component.monitor(timeout);
   for (const auto& need : component.needs()) {
-    if (!need->is_called()) continue;
+    if (!need->is_called() || component.spec().has_queue()) continue;
     observer.observe(*need);
-    observe_all(observer, need->to(), seen);
+    observe_all(observer, need->to(), timeout, seen);
   }
   for (const v1::Choice& choice : component.spec().one_of()) {
-    observe_all(observer, component.others().find(choice.name()), seen);
+    observe_all(observer, component.others().find(choice.name()), timeout, seen);
   }
 }
 
@@ -94,17 +178,30 @@ double work_of(const Component& component) {
   return work / status.speed;
 }
 
-double time_for_one(const Component& component) {
-  Known known;
-  return time_for_one(component, known);
+ResponseTimes response_times(const Need& need, const std::vector<const Rack*>& from,
+                             Queues queues) {
+  return Estimator(queues).attempt(need, from);
 }
 
-bool waits_in_vain(const Component& component) {
-  Known known;
-  return std::ranges::any_of(component.needs(), [&](const auto& need) {
-    return need->is_called() && need->is_vital() &&
-           time_for_answer(component, *need, known) == kNever;
-  });
+double answered_share(const Need& need, Queues queues) {
+  return Estimator(queues).attempts(need).answered();
+}
+
+double answered_share_of_needs(const Component& component, Queues queues) {
+  Estimator estimator(queues);
+  double least = 1;
+  for (const auto& need : component.needs()) {
+    if (need->is_called() && need->is_vital())
+      least = std::min(least, estimator.attempts(*need).answered());
+  }
+  return least;
+}
+
+double answered_share(const Component& component, double timeout) {
+  return Estimator(Queues::measured)
+      .call(component, {nullptr})
+      .within(timeout + component.usual_response())
+      .answered();
 }
 
 Causes troubles_of_needs(const Component& component) {
@@ -114,10 +211,19 @@ Causes troubles_of_needs(const Component& component) {
   return causes;
 }
 
-void observe_answers(Component& component) {
-  for (const auto& place : component.places().all()) component.observe(*place);
+void observe_answers(Entity& observer, Component& asked, double timeout) {
+  for (const auto& place : asked.places().all()) observer.observe(*place);
   std::set<const Component*> seen;
-  for (const auto& need : component.needs()) observe_all(component, need->to(), seen);
+  observe_all(observer, asked, timeout, seen);
+  asked.set_usual_response(Estimator(Queues::ignored).call(asked, {}).longest());
+}
+
+void observe_answers(Component& component, Queues queues) {
+  for (const auto& need : component.needs()) {
+    if (!need->is_called()) continue;
+    observe_answers(component, need->to(), queues == Queues::measured ? need->timeout() : 0);
+    need->notify_owner();
+  }
 }
 
 }  // namespace chokepoint::sim

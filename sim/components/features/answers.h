@@ -1,24 +1,37 @@
 #pragma once
-// When components have the answers that they wait for. This follows from faults and settings alone,
-// also where no requests come: it does not know of overload.
+// Which share of the calls to a component is answered in time now. Health checks, halts, standbys,
+// starts, renewals, caches and queues all ask here. The answer combines faults, network paths and
+// the waits and refusals that the traffic has measured, so it is known also where no requests come.
 
 #include "sim/components/component.h"
+#include "sim/components/response_times.h"
 
 namespace chokepoint::sim {
 
-// Seconds until a component has done one request at its usual load: its own work, and what it waits
-// for. Infinity: it never succeeds, because it gives up before.
-double time_for_one(const Component& component);
-// Its own work alone.
-double work_of(const Component& component);
+// Who gets a smaller share of answers treats the other side as failed.
+inline constexpr double kHealthyShare = .5;
 
-// Whether it gives up before one of its needs has answered.
-bool waits_in_vain(const Component& component);
+enum class Queues { ignored, measured };
+
+// Of one attempt at a need from these racks, without a timeout.
+ResponseTimes response_times(const Need& need, const std::vector<const Rack*>& from, Queues queues);
+// Share of the owner's calls for a need that succeed, with its timeout and retries.
+double answered_share(const Need& need, Queues queues = Queues::measured);
+// The least of the needs that every request calls.
+double answered_share_of_needs(const Component& component, Queues queues = Queues::measured);
+// Share of the calls from outside that take at most `timeout` seconds longer than usual.
+double answered_share(const Component& component, double timeout);
+
+// Seconds that one request keeps a worker busy.
+double work_of(const Component& component);
 
 // What is slow or fails in its needs, and in all that they wait for.
 Causes troubles_of_needs(const Component& component);
 
-// From now on, it is updated when that may change for one of its needs.
-void observe_answers(Component& component);
+// From now on, the observer is updated when the answers of `asked` may change. With a `timeout`
+// above zero, the traffic measures its queues. Call it before the first fault.
+void observe_answers(Entity& observer, Component& asked, double timeout);
+// The same for all needs of the component that it calls.
+void observe_answers(Component& component, Queues queues);
 
 }  // namespace chokepoint::sim

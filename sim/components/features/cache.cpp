@@ -1,62 +1,48 @@
-// Answers from memory. While what it needs works, the memory fills with what it is asked for; while
-// that is down, what is in it gets too old, one entry after the other. A cache that stops forgets
-// everything, unless its standby has a copy; callers may go past it meanwhile.
+// Answers from memory. The traffic fills it (sim/traffic/cache_state.h); this feature says when it
+// is emptied, and whether entries can be renewed. A cache that stops forgets everything, unless its
+// standby has a copy; callers may go past it meanwhile.
 #include <algorithm>
 #include <cmath>
 
 #include "sim/components/component.h"
 #include "sim/components/features.h"
+#include "sim/components/features/answers.h"
 #include "sim/components/features/content.h"
 #include "sim/components/features/standby.h"
 
 namespace chokepoint::sim {
 namespace {
 
-constexpr double kSteps = 20;  // in which the memory fills or gets too old
-constexpr double kFull = .99;
 constexpr double kUsualLife = 3600;  // of an entry, seconds
 
 class Cache : public Feature {
  public:
-  using Feature::Feature;
+  // With few misses, its own calls would not show an overload.
+  explicit Cache(Component& component)
+      : Feature(component),
+        queues_(component.spec().hits() > .99 ? Queues::measured : Queues::ignored) {
+    if (component.spec().hits() > 0) observe_answers(component, queues_);
+  }
 
   void refine(Ability& now) override {
-    const double time = component_.now();
     const auto* standby = component_.feature<Standby>();
     const int address = standby == nullptr ? 0 : standby->address();
     const bool is_running = works_at(address);
-    const bool is_kept = is_running || works_at(1 - address);
-    const bool can_fill = is_running && component_.needs_met() > 0;
-    const double left = content_.left_in(component_);
-    const bool is_emptied = left < 1;
-    if (is_emptied || !is_kept) {
-      why_empty_ = is_emptied ? component_.causes_of(v1::STATE_EMPTY) : now.causes;
-    }
-    const bool has_moved = address != address_;
-    const bool has_new_pace = component_.surge() != pace_;
-    if (can_fill != can_fill_ || !is_kept || is_emptied || has_moved || has_new_pace) {
-      from_ = is_kept ? left * filled_after(time - since_) : 0;
-      if (has_moved) from_ *= 1 - std::min(1.0, component_.spec().standby().behind() / life());
-      since_ = time;
-      can_fill_ = can_fill;
-      pace_ = component_.surge();
-      address_ = address;
-    }
-    const double share = filled(time);
-    now.status.hits = is_running ? component_.spec().hits() * (share > kFull ? 1 : share) : 0;
-    now.works = std::max(now.works, now.status.hits);
-    if (share > kFull) why_empty_ = {};
-    if (is_running && !why_empty_.empty()) {
-      now.causes.add(why_empty_);
-      if (now.works >= 1) now.doing = "empty";
-    }
-    if (now.works <= 0 && component_.spec().fail_open() && !is_running) {
-      now.status = {.servers = traffic::kUnlimited};  // callers go past it
-    }
-    const bool is_changing = can_fill_ ? share <= kFull : share > 0;
-    if (is_kept && is_changing && length() > 0 && length() < kNever) {
-      component_.update_at(date_of(steps(time) + 1));
-    }
+    if (component_.spec().hits() > 0) refine_hits(now, address, is_running);
+    if (now.works > 0 || !component_.spec().fail_open() || is_running) return;
+    // Callers go past it.
+    now.status = {.servers = traffic::kUnlimited, .renews = 0, .evicted = evicted_};
+  }
+
+  void describe(traffic::Station& station) const override {
+    const v1::Component& spec = component_.spec();
+    if (spec.hits() <= 0) return;
+    const double entries = spec.warm_up() * component_.usual_rate() * spec.hits();
+    station.cache = {.entries = entries > 0 ? std::max(1.0, entries) : 0,
+                     .warm_up = spec.warm_up(),
+                     .ttl = life(),
+                     .stale_if_error = spec.stale_if_error(),
+                     .coalesces = spec.coalesce()};
   }
 
  private:
@@ -72,36 +58,42 @@ class Cache : public Feature {
   // Of an entry, seconds.
   double life() const { return component_.spec().ttl() > 0 ? component_.spec().ttl() : kUsualLife; }
 
-  // Infinity: nobody asks it.
-  double length() const {
-    if (!can_fill_) return life();
-    return pace_ > 0 ? component_.spec().warm_up() / pace_ : kNever;
+  void refine_hits(Ability& now, int address, bool is_running) {
+    const v1::Component& spec = component_.spec();
+    const bool is_kept = is_running || works_at(1 - address);
+    double left = content_.left_in(component_);
+    if (left < 1 || !is_kept)
+      why_empty_ = left < 1 ? component_.causes_of(v1::STATE_EMPTY) : now.causes;
+    if (std::exchange(was_kept_, is_kept) && !is_kept) left = 0;
+    if (std::exchange(address_, address) != address)
+      left *= 1 - std::min(1.0, spec.standby().behind() / life());
+    if (left < 1) evict(left);
+
+    const Measured& level = component_.measured();
+    const bool can_renew = is_running && component_.needs_met() > 0;
+    now.status.renews = can_renew ? answered_share_of_needs(component_, queues_) : 0;
+    now.status.evicted = evicted_;
+    now.status.hits = is_running ? spec.hits() : 0;
+    now.hits = now.status.hits * level.usable;
+    now.works = std::max(now.works, now.hits);
+    if (level.fresh >= 1) why_empty_ = {};
+    if (is_running && !why_empty_.empty()) {
+      now.causes.add(why_empty_);
+      if (now.works >= 1) now.doing = "empty";
+    }
   }
 
-  double date_of(double step) const { return since_ + step * length() / kSteps; }
-
-  // Those whose date has come.
-  double steps(double time) const {
-    const double about = std::round((time - since_) / length() * kSteps);
-    return date_of(about) <= time ? about : about - 1;
+  void evict(double left) {
+    evicted_ -= std::log(std::max(left, kRounding));
+    Measured level = component_.measured();
+    level.fresh *= left;
+    level.usable *= left;
+    component_.set_measured(level);
   }
 
-  // Share of its usual hits that it has at a time, in whole steps.
-  double filled(double time) const {
-    const bool has_steps = length() > 0 && length() < kNever;
-    return filled_after(has_steps ? steps(time) * length() / kSteps : 0);
-  }
-
-  double filled_after(double lasts) const {
-    if (length() <= 0) return can_fill_ ? 1 : from_;
-    if (can_fill_) return 1 - (1 - from_) * std::exp(-lasts / length());
-    return std::max(0.0, from_ - lasts / length());
-  }
-
-  bool can_fill_ = true;
-  double pace_ = 1;  // at which it fills: requests, as a multiple of the usual ones
-  double from_ = 1;
-  double since_ = 0;
+  Queues queues_;
+  double evicted_ = 0;  // see traffic::Status
+  bool was_kept_ = true;
   Content content_;
   Causes why_empty_;  // until it is full again
   int address_ = 0;   // of the copy that answers

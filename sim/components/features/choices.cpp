@@ -6,6 +6,7 @@
 
 #include "sim/components/component.h"
 #include "sim/components/features.h"
+#include "sim/components/features/answers.h"
 #include "sim/components/memory.h"
 
 namespace chokepoint::sim {
@@ -20,7 +21,7 @@ class Choices : public Feature {
         draws_(component.world().streams.stream(component.name(), "questions that are answered")) {
     for (const v1::Choice& choice : spec_.one_of()) {
       Component& one = component.others().find(choice.name());
-      component.observe(one);
+      observe_answers(component, one, check_.timeout());
       Stream phases =
           component.world().streams.stream(component.name() + "/" + choice.name(), "health check");
       choices_.push_back({.component = &one, .phase = phases.uniform() * check_.every()});
@@ -80,8 +81,7 @@ class Choices : public Feature {
 
   // The share of its checks that are answered in time.
   double answers(const Choice& choice) const {
-    const double time = choice.component->answer_time(nullptr);  // kNever: gives() says why
-    return time < kNever && time > check_.timeout() ? 0 : choice.component->gives();
+    return std::min(choice.component->gives(), answered_share(*choice.component, check_.timeout()));
   }
 
   Causes causes(const Effect* fault) const {

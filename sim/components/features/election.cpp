@@ -140,16 +140,13 @@ class Election : public Feature {
   }
 
   void describe(traffic::Station& station) const override {
-    const v1::Component& spec = component_.spec();  // only the leader serves requests
-    if (spec.has_queue_limit()) station.queue_limit = spec.queue_limit();
-    if (spec.has_threads()) station.concurrency_limit = spec.threads();
+    set_limits(station, component_.spec(), 1);  // only the leader serves requests
   }
 
   bool answers_from(std::vector<const Rack*>& racks) const override {
     if (is_led()) racks = {voters_.replica(term_->leader()).rack()};
     return true;
   }
-  double answer_time() const override { return commit_time_; }  // a read of what is committed
 
   std::vector<OwnMeasure> measures() const override {
     return {{"elections", elections_}, {"commit_time", commit_time_}};

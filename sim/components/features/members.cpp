@@ -7,6 +7,7 @@
 
 #include "sim/components/component.h"
 #include "sim/components/features.h"
+#include "sim/components/features/answers.h"
 #include "sim/components/features/council.h"
 
 namespace chokepoint::sim {
@@ -58,7 +59,7 @@ class Member : public Part {
     for (const std::string& source : {spec.name(), spec.needs()}) {
       if (!component.others().contains(source)) continue;
       sources_.push_back(&component.others().find(source));
-      component.observe(component.others().find(source));
+      observe_answers(component, component.others().find(source), component.spec().timeout());
     }
     for (const std::string& path : spec.in()) {
       for (Rack* rack : component.places().find(path).racks()) {
@@ -74,7 +75,10 @@ class Member : public Part {
   // How much of it takes part, 0..1.
   double share_on() const {
     for (const Component* source : sources_) {
-      if (answer_of(*source, name()) == Answer::none) return 0;
+      const Answer answer = answer_of(*source, name());
+      const bool is_late = answer == Answer::truth && source->works() > 0 &&
+                           answered_share(*source, component_.spec().timeout()) <= 0;
+      if (answer == Answer::none || is_late) return 0;
     }
     return share_present();
   }

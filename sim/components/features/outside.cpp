@@ -16,6 +16,13 @@ bool halts_by_replica(const Component& component) {
   return spec.has_halts_after() && !spec.restarts() && !component.replicas().empty();
 }
 
+// After a halt, each replica draws its own time to start, as after a crash.
+bool starts_one_by_one(const Component& component) {
+  const v1::DrawnDuration& startup = component.spec().startup();
+  return component.replicas().size() > 1 && mean_of(startup) > startup.from() &&
+         component.may_start();
+}
+
 // What faults do to the answers of a component as a whole: errors, delays, silence.
 class Impairments : public Feature {
  public:
@@ -29,11 +36,12 @@ class Impairments : public Feature {
       now.limit(spared, component_.find(v1::STATE_DOWN)->why());
       now.fail(1 - spared);
     }
-    give_errors(now, v1::STATE_FAILING, 1 - component_.spared(v1::STATE_FAILING));
+    const Entity& active = component_.active();
+    give_errors(now, active.find(v1::STATE_FAILING), 1 - active.spared(v1::STATE_FAILING));
     // A false answer is no answer, to those who need it. Who believes it: members.cpp.
     const Effect* lie = component_.find(v1::STATE_LYING);
     if (lie != nullptr && lie->towards.empty() && component_.spec().members().empty()) {
-      give_errors(now, v1::STATE_LYING, lie->amount);
+      give_errors(now, lie, lie->amount);
     }
     if (component_.replicas().empty() && component_.has(v1::STATE_CUT_OFF)) {
       const double reached = component_.spared(v1::STATE_CUT_OFF);
@@ -42,7 +50,7 @@ class Impairments : public Feature {
       now.status.silence = 1 - reached * (1 - now.status.silence);
     }
     double factor = 1;
-    component_.for_each(v1::STATE_SLOW, [&](const Effect& effect) {
+    active.for_each(v1::STATE_SLOW, [&](const Effect& effect) {
       now.status.delay += effect.amount;
       factor *= effect.factor;
     });
@@ -51,9 +59,9 @@ class Impairments : public Feature {
 
  private:
   // This share of the answers, by chance: the next one may be right.
-  void give_errors(Ability& now, v1::State state, double share) {
+  void give_errors(Ability& now, const Effect* effect, double share) {
     if (share <= 0) return;
-    now.limit(1 - share, component_.find(state)->why());
+    now.limit(1 - share, effect->why());
     now.status.failing += (1 - now.status.failing) * share;
   }
 };
@@ -68,7 +76,7 @@ class Dependencies : public Feature {
     double met = 1;  // of the needs that are not called
     for (const auto& need : component_.needs()) {
       if (!need->is_vital()) continue;
-      now.limit(need->works(), need->to().name());
+      if (need->works() < 1) now.limit(need->works(), need->causes());
       if (!need->is_called()) met = std::min(met, need->works());
     }
     if (halts_by_replica(component_)) {  // those that have halted are off already
@@ -87,7 +95,9 @@ class Dependencies : public Feature {
 // market that must not trade at stale prices, a cluster that lost its state.
 class Halt : public Feature {
  public:
-  explicit Halt(Component& component) : Feature(component) { observe_answers(component); }
+  explicit Halt(Component& component) : Feature(component) {
+    observe_answers(component, Queues::measured);
+  }
 
   void refine(Ability& now) override {
     const v1::Component& spec = component_.spec();
@@ -97,7 +107,7 @@ class Halt : public Feature {
       patience_ = startup_ = {};
       return;
     }
-    const bool is_late = now.works > 0 && waits_in_vain(component_);
+    const bool is_late = now.works > 0 && answered_share_of_needs(component_) < kHealthyShare;
     const bool lacks = now.works <= 0 || is_late;
     if (!is_halted_) {
       // When health checks have left out slow replicas, nothing shows any more that they are slow.
@@ -107,7 +117,8 @@ class Halt : public Feature {
     is_halted_ |=
         patience_.rings(component_, !is_halted_ && lacks, [&] { return spec.halts_after(); });
     // People may rebuild only some replicas. The others wait for them.
-    if (is_halted_ && !lacks && component_.has(v1::STATE_REBUILT) && halts_by_replica(component_)) {
+    const bool is_rebuilt = component_.has(v1::STATE_REBUILT) && halts_by_replica(component_);
+    if (is_halted_ && !lacks && (is_rebuilt || starts_one_by_one(component_))) {
       for (const auto& replica : component_.replicas()) replica->stop(causes_);
       now.limit(0, causes_);
       is_halted_ = false;

@@ -108,7 +108,8 @@ class Queue : public Feature {
     partitions_.move_leaders();
     const double left = content_.left_in(component_);
     if (left < 1) component_.lose_data((1 - left) * latest(time));
-    const double delivers = receivers_.take();
+    const double attempts = std::min(receivers_.take(), allowed());
+    const double delivers = std::min(attempts, component_.measured().delivery_limit);
     const double comes = component_.surge();
     double taking = 0;     // groups that take messages
     double accepting = 0;  // of these, without what is too much for full ones
@@ -132,6 +133,10 @@ class Queue : public Feature {
       component_.update_at(passes.ends);
       component_.update_at(backlog.next_change(time));
     }
+    const bool is_held_back = delivers < attempts && (delivers < comes || is_behind(0));
+    now.attempts = is_held_back ? attempts * component_.offered() * taking /
+                                      static_cast<double>(backlogs_.size())
+                                : now.delivers;
     tell_observers();
     const double share = accepting / static_cast<double>(backlogs_.size());
     now.status.errors = 1 - taking / static_cast<double>(backlogs_.size());
@@ -142,6 +147,11 @@ class Queue : public Feature {
     if (is_any_full || (share >= 1 && is_behind(0) && delivers <= 1)) receivers_.add_to(now.causes);
     if (is_any_full && share <= 0) now.doing = "full";
     if (share >= 1 && is_behind(0)) now.doing = delivers > 1 ? "draining" : "behind";
+    if (share >= 1 && component_.has(v1::STATE_PAUSED)) now.doing = "paused";
+  }
+
+  void describe_deliveries(traffic::Station& station) const override {
+    station.concurrency_limit = receivers_.prefetch();
   }
 
   std::optional<bool> is(v1::State state, double amount) const override {
@@ -159,6 +169,15 @@ class Queue : public Feature {
   }
 
  private:
+  // What teams let it deliver, as a multiple of the usual inflow.
+  double allowed() const {
+    if (component_.has(v1::STATE_PAUSED)) return 0;
+    const Effect* throttle = component_.newest(v1::STATE_THROTTLED);
+    return throttle == nullptr || component_.offered() <= 0
+               ? kNever
+               : throttle->amount / component_.offered();
+  }
+
   // Of the messages that it holds, seconds.
   double latest(double time) const {
     double latest = 0;

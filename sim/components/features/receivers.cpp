@@ -1,6 +1,7 @@
 #include "sim/components/features/receivers.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 
 #include "sim/components/features/answers.h"
@@ -16,7 +17,19 @@ using Known = std::map<const Component*, double>;
 double own_capacity(const Component& component) {
   const traffic::Status& status = component.ability().status;
   const double work = work_of(component);
-  return status.servers < traffic::kUnlimited && work > 0 ? status.servers / work : kNever;
+  double servers = status.servers;
+  double replicas = 0;
+  double speeds = 0;
+  for (const traffic::Pool& pool : status.pools) {
+    replicas += pool.in_rotation;
+    speeds += pool.in_rotation * pool.speed;
+  }
+  if (replicas > 0) servers *= speeds / replicas;
+  const v1::Component& spec = component.spec();
+  const double limit =
+      spec.has_rate_limit() ? spec.rate_limit().rate() * std::max(1.0, replicas) : kNever;
+  return std::min({status.throttle, limit,
+                   status.servers < traffic::kUnlimited && work > 0 ? servers / work : kNever});
 }
 
 // The same for all that it calls; `grown`: when autoscalers have started all that they may.
@@ -27,7 +40,7 @@ double capacity_behind(const Component& component, bool grown, Known& known) {
   for (const auto& need : component.needs()) {
     const Component& to = need->to();
     if (!need->is_called() || !need->is_vital() || to.spec().has_queue()) continue;
-    const double calls = (1 - component.ability().status.hits) * need->spec().calls();
+    const double calls = (1 - component.ability().hits) * need->spec().calls();
     if (calls <= 0) continue;
     const double replicas = std::max(1.0, static_cast<double>(to.replicas().size()));
     const double growth = grown ? std::max(1.0, to.spec().replicas().most() / replicas) : 1;
@@ -42,14 +55,29 @@ double capacity_of(const Component& component, bool grown = false) {
   return std::min(own_capacity(component), capacity_behind(component, grown, known));
 }
 
+struct Delivery {
+  double takes;     // seconds that a message keeps a receiver busy
+  double succeeds;  // share
+};
+
+Delivery delivery_of(const Need& need) {
+  const Component& to = need.to();
+  const traffic::Status& status = to.ability().status;
+  const ResponseTimes times = response_times(need, need.owner().answers_from(), Queues::ignored);
+  const double answers_after =
+      status.service_time.value_or(mean_of(to.spec().takes())) / status.speed;
+  return {.takes = std::max(work_of(to), times.mean() + work_of(to) - answers_after),
+          .succeeds = times.answered()};
+}
+
 }  // namespace
 
 Receivers::Receivers(Component& queue) : queue_(queue) {
-  observe_answers(queue);
+  observe_answers(queue, Queues::ignored);
   for (const auto& need : queue.needs()) {
     if (!need->is_vital() || need->is_for_startup()) continue;
     const Component& to = need->to();
-    const double time = time_for_one(to);
+    const double time = delivery_of(*need).takes;
     const double capacity = capacity_of(to);
     const double threads =
         to.spec().has_threads() ? to.spec().threads() * static_cast<double>(to.replicas_on()) : 0;
@@ -64,18 +92,20 @@ Receivers::Receivers(Component& queue) : queue_(queue) {
 // While it waits for an answer, a receiver can work on a few other messages, and on no more.
 double Receivers::rate(const Receiver& receiver) const {
   const Component& to = receiver.need->to();
-  const double time = time_for_one(to);
+  const auto [time, succeeds] = delivery_of(*receiver.need);
   if (time == kNever) return 0;
-  if (receiver.at_once == kNever) return kNever;
+  if (receiver.at_once == kNever) return to.ability().status.servers > 0 ? capacity_of(to) : kNever;
   const double left = to.ability().status.servers / receiver.usual_servers;
-  return std::min(capacity_of(to), left * receiver.at_once / time);
+  return succeeds * std::min(capacity_of(to), left * receiver.at_once / time);
 }
 
 double Receivers::take(const Receiver& receiver) const {
   const double works = receiver.need->works();
   const double rate = this->rate(receiver);
   if (works <= 0 || rate <= 0) return 0;
-  const double left = rate < kNever ? std::min(works, rate / receiver.usual_rate) : works;
+  const double left = rate < kNever && receiver.usual_rate < kNever
+                          ? std::min(works, rate / receiver.usual_rate)
+                          : works;
   const v1::Queue& spec = queue_.spec().queue();
   const double most = spec.has_catches_up() ? spec.catches_up() * left : kNever;
   if (rate < kNever && queue_.offered() > 0) return std::min(most, rate / queue_.offered());
@@ -88,6 +118,19 @@ double Receivers::take() const {
                  : receivers_.empty()  ? kUsualMost
                                        : kNever;
   for (const Receiver& receiver : receivers_) least = std::min(least, take(receiver));
+  return least;
+}
+
+double Receivers::prefetch() const {
+  double least = kNever;
+  for (const Receiver& receiver : receivers_) {
+    const v1::Component& spec = receiver.need->to().spec();
+    if (spec.has_threads()) {
+      least = std::min(least, static_cast<double>(spec.threads()) * spec.replicas().most());
+    } else if (!spec.has_capacity() && !queue_.spec().queue().has_catches_up()) {
+      least = std::min(least, std::ceil(receiver.at_once) + 1);
+    }
+  }
   return least;
 }
 

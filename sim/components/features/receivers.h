@@ -15,6 +15,8 @@ class Receivers {
 
   // The highest delivery rate now, as a multiple of the usual inflow.
   double take() const;
+  // The most messages that are under way at once; infinity: only the rate is limited.
+  double prefetch() const;
   // Why that is too little.
   void add_to(Causes& causes) const;
 

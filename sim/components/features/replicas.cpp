@@ -5,6 +5,7 @@
 
 #include "sim/components/component.h"
 #include "sim/components/features.h"
+#include "sim/components/features/replica_pools.h"
 #include "sim/components/features/standby.h"
 
 namespace chokepoint::sim {
@@ -15,19 +16,15 @@ namespace {
 class Replicas : public Feature {
  public:
   explicit Replicas(Component& component)
-      : Feature(component),
-        workers_(workers_of(component.spec())),
-        takes_(mean_of(component.spec().takes())) {}
+      : Feature(component), workers_(workers_of(component.spec())), pools_(component) {}
 
   void refine(Ability& now) override {
     double serving = 0;
     double answering = 0;  // of those that are asked
-    double power = 0;      // of these, in replicas at full speed
-    double slow = 0;
-    double delays = 0;  // of the slow ones, seconds
     double refusing = 0;
     double silent = 0;
     bool is_left = false;
+    bool is_overloaded = false;
     Causes lost;
     Causes late;  // why health checks have left out those that serve
     for (const auto& replica : component_.replicas()) {
@@ -36,31 +33,27 @@ class Replicas : public Feature {
       serving += replica->is_serving() ? 1 : 0;
       if (!replica->is_serving()) lost.add(replica->causes());
       if (replica->is_left_out()) {
-        late.add(replica->causes_of(v1::STATE_SLOW));
-        late.add(component_.places().slow_between({nullptr}, {replica->rack()}));
-        if (component_.spec().health_check().deep()) {
-          for (const auto& need : component_.needs()) late.add(need->delays(replica->rack()));
-        }
+        late.add(replica->causes_of_misses());
+        is_overloaded |= replica->is_overloaded();
         continue;
       }
       ++(replica->is_serving() ? answering : replica->is_silent() ? silent : refusing);
       if (!replica->is_serving()) continue;
-      const double factor = replica->own_factor();
-      const double delay = replica->own_delay() + (factor - 1) * takes_;
-      power += 1 / factor;
-      if (delay <= 0 || component_.spec().has_quorum()) continue;  // see Voters
-      ++slow;
-      delays += delay;
+      const bool is_slow = replica->own_delay() > 0 || replica->own_factor() > 1;
+      if (!is_slow || component_.spec().has_quorum()) continue;  // see Voters
       now.causes.add(replica->causes_of(v1::STATE_SLOW));
     }
     const double asked = answering + refusing + silent;
-    now.status.servers = power * workers_;
-    now.status.late = slow > 0 ? slow / answering : 0;
-    now.status.late_by = slow > 0 ? delays / slow : 0;
+    now.status.servers = answering * workers_;
+    if (!component_.spec().has_quorum()) now.status.pools = pools_.update();
     now.status.errors = asked > 0 ? refusing / asked : 1;
     now.status.silence = asked > 0 ? silent / asked : 0;
     if (serving <= 0 && is_left) now.doing = "waiting for a restart";
-    if (asked <= 0 && !late.empty()) {
+    if (is_overloaded) {
+      now.doing = "overloaded";
+      now.causes.add(late);
+    }
+    if (asked <= 0 && (!late.empty() || is_overloaded)) {
       now.limit(0, late);
       if (serving > 0) now.doing = "removed by health checks";
     }
@@ -84,7 +77,7 @@ class Replicas : public Feature {
 
  private:
   double workers_;  // of one
-  double takes_;    // seconds for an answer
+  ReplicaPools pools_;
 };
 
 // Replicas that a fault makes answer with errors, by themselves or with their place. Health checks

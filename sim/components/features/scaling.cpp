@@ -35,6 +35,39 @@ class Scale : public Feature {
 
 constexpr double kCalm = 300;  // seconds of less load before replicas are taken away
 
+// Health checks have removed it, and it does not come back by itself.
+bool is_written_off(const Component& component, const Replica& replica) {
+  const bool is_out_of_reach = component.places().round_trip(nullptr, replica.rack()) >
+                               component.spec().health_check().timeout();
+  return replica.is_left_out() && (replica.is_lost() || replica.is_silent() || is_out_of_reach);
+}
+
+// A fault that hits the whole component also hits new replicas.
+bool hits_new_replicas(const Component& component) {
+  return component.has(v1::STATE_DOWN) || component.has(v1::STATE_CUT_OFF);
+}
+
+// A group of fixed size replaces the replicas that it loses.
+class Replacement : public Feature {
+ public:
+  using Feature::Feature;
+
+  void refine(Ability& now) override {
+    const v1::Component& spec = component_.spec();
+    // A new member cannot join a cluster that has stopped.
+    const bool has_stopped = (spec.has_quorum() || spec.has_queue()) && now.works <= 0;
+    if (has_stopped || hits_new_replicas(component_)) return;
+    for (const auto& replica : component_.replicas()) {
+      if (!is_written_off(component_, *replica)) continue;
+      Rack* rack = component_.free_rack(component_.own_places());
+      if (rack == nullptr && !spec.in().empty()) return;
+      if (rack != nullptr) component_.observe(*rack);
+      replica->move_to(rack);
+      component_.note(replica->name() + " is replaced");
+    }
+  }
+};
+
 // Keeps as many replicas as the load needs, and replaces those that are lost.
 class Autoscaler : public Feature {
  public:
@@ -45,13 +78,12 @@ class Autoscaler : public Feature {
     const bool is_calm =
         calm_.rings(component_, wanted < component_.wanted_replicas(), [] { return kCalm; });
     if (is_calm || wanted > component_.wanted_replicas()) component_.want_replicas(wanted);
-    const auto lost = std::ranges::count_if(component_.replicas(), [](const auto& replica) {
-      return replica->is_left_out() && (replica->is_lost() || replica->is_silent());
+    const auto lost = std::ranges::count_if(component_.replicas(), [this](const auto& replica) {
+      return is_written_off(component_, *replica);
     });
     const std::size_t there = component_.replicas().size() - static_cast<std::size_t>(lost);
-    // A fault that hits the whole component also hits new replicas.
-    const bool is_hit = component_.has(v1::STATE_DOWN) || component_.has(v1::STATE_CUT_OFF);
-    if (there < component_.wanted_replicas() && !is_hit) component_.add_replica({});
+    if (there < component_.wanted_replicas() && !hits_new_replicas(component_))
+      component_.add_replica({});
     const bool are_too_many = there > component_.wanted_replicas();
     if (surplus_.rings(component_, are_too_many, [] { return kCalm; })) component_.remove_replica();
   }
@@ -64,6 +96,7 @@ class Autoscaler : public Feature {
 }  // namespace
 
 const MakeFeature make_scale = make_feature<Scale>;
+const MakeFeature make_replacement = make_feature<Replacement>;
 const MakeFeature make_autoscaler = make_feature<Autoscaler>;
 
 }  // namespace chokepoint::sim

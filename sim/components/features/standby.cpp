@@ -4,6 +4,7 @@
 
 #include "sim/components/component.h"
 #include "sim/components/features.h"
+#include "sim/components/features/answers.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -94,8 +95,10 @@ class StandbyFeature : public Standby {
     copy_.look();
     does_own_work_ = now.works > 0;
     const bool is_told = component_.has(v1::STATE_PROMOTED);
-    const bool is_lost = is_promoted_ ? !copy_.is_ready() : !does_own_work_;
-    const bool can_replace = is_promoted_ ? does_own_work_ : copy_.is_ready();
+    const bool is_own_healthy = does_own_work_ && own_passes_checks();
+    const bool is_copy_healthy = copy_.is_ready() && copy_passes_checks();
+    const bool is_lost = is_promoted_ ? !is_copy_healthy : !is_own_healthy;
+    const bool can_replace = is_promoted_ ? is_own_healthy : is_copy_healthy;
     const bool takes_over = is_lost && can_replace && (spec_.automatic() || is_told);
     if (takeover_.rings(component_, takes_over, [&] {
           return (is_told ? 0 : detection()) + component_.draws().duration(spec_.takes());
@@ -103,6 +106,11 @@ class StandbyFeature : public Standby {
       switch_over();
     }
     if (is_promoted_ && does_own_work_ && component_.has(v1::STATE_FAILED_BACK)) switch_over();
+    const bool stalls_writes =
+        spec_.optional() && (!copy_.is_ready() || replication_time() > check_timeout());
+    is_dropped_ = stalls_writes && is_dropped_;
+    is_dropped_ |=
+        drop_.rings(component_, stalls_writes && !is_dropped_, [&] { return detection(); });
 
     if (is_promoted_) {
       const auto replicas = static_cast<double>(component_.wanted_replicas());
@@ -111,7 +119,7 @@ class StandbyFeature : public Standby {
         now.limit(0, copy_.causes());
         now.status = {.servers = 0, .errors = 1};
       }
-    } else if (spec_.sync() && !copy_.is_ready() && now.works > 0) {
+    } else if (spec_.sync() && !is_dropped_ && !copy_.is_ready() && now.works > 0) {
       const double writes = writes_of(component_.spec());
       now.limit(1 - writes, copy_.causes());
       now.status.impossible = writes;
@@ -151,13 +159,46 @@ class StandbyFeature : public Standby {
   }
 
   double commit_time() const override {
-    const std::vector<const Rack*> there = copy_.racks();
-    const auto& replicas = component_.replicas();
-    if (!spec_.sync() || there.empty() || replicas.empty() || !does_own_work_) return 0;
-    return 2 * component_.places().delay(replicas.front()->rack(), there.front());
+    const double time = replication_time();
+    return is_dropped_ || (is_promoted_ && time > check_timeout()) ? 0 : time;
   }
 
  private:
+  double check_timeout() const { return component_.spec().health_check().timeout(); }
+
+  // A check of a copy is a request: it sees errors, and work that takes many times as long.
+  bool passes_checks(const Entity& copy, double delay, double answered) const {
+    double factor = 1;
+    copy.for_each(v1::STATE_SLOW, [&](const Effect& effect) { factor *= effect.factor; });
+    const double longer = delay + (factor - 1) * mean_of(component_.spec().takes());
+    return longer <= check_timeout() && answered >= kHealthyShare;
+  }
+
+  bool own_passes_checks() const {
+    const auto& replicas = component_.replicas();
+    return replicas.empty() || std::ranges::any_of(replicas, [this](const auto& replica) {
+             const double answered = (1 - replica->errors()) * component_.spared(v1::STATE_FAILING);
+             const bool is_overloaded = replica->is_overloaded() && !is_promoted_;
+             return !is_overloaded && passes_checks(*replica, replica->answer_time(), answered);
+           });
+  }
+
+  bool copy_passes_checks() const {
+    double delay = 0;
+    copy_.for_each(v1::STATE_SLOW, [&](const Effect& effect) { delay += effect.amount; });
+    return std::ranges::any_of(copy_.racks(), [&](const Rack* rack) {
+      return passes_checks(copy_, delay + component_.places().round_trip(nullptr, rack),
+                           copy_.spared(v1::STATE_FAILING) * rack->spared(v1::STATE_FAILING));
+    });
+  }
+
+  double replication_time() const {
+    const std::vector<const Rack*> there = copy_.racks();
+    const auto& replicas = component_.replicas();
+    if (!spec_.sync() || there.empty() || replicas.empty() || !does_own_work_) return 0;
+    return component_.places().round_trip(replicas.front()->rack(), there.front());
+  }
+
   // Until health checks know that nobody answers, counted from now.
   double detection() {
     const v1::HealthCheck& check = component_.spec().health_check();
@@ -167,6 +208,7 @@ class StandbyFeature : public Standby {
 
   void switch_over() {
     is_promoted_ = !is_promoted_;
+    component_.set_active(is_promoted_ ? static_cast<const Entity&>(copy_) : component_);
     if (is_promoted_) component_.lose_data(spec_.behind());
     component_.note(is_promoted_ ? "standby serves" : "own replicas serve again");
   }
@@ -176,6 +218,8 @@ class StandbyFeature : public Standby {
   bool is_promoted_ = false;
   bool does_own_work_ = true;
   HoldTimer takeover_;
+  bool is_dropped_ = false;  // writes no longer wait for the standby
+  HoldTimer drop_;
   double split_since_ = -1;
   double split_time_ = 0;
 };

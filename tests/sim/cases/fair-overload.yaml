@@ -2,7 +2,7 @@
 scenario: fair-overload
 horizon: 10min
 places: [zone]
-components: {web: {in: zone, replicas: 16, takes: 50ms, capacity: 160/s, threads: 50}}
+components: {web: {in: zone, replicas: 16, takes: 50ms, capacity: 160/s, threads: 50, backlog: 0}}
 capabilities: {browse: web, checkout: web}
 users: {shoppers: {rate: 3000/s, uses: {browse: 90%, checkout: 10%}}}
 expect:

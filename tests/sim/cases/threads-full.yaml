@@ -4,7 +4,7 @@ scenario: threads-full
 horizon: 20min
 places: [out]
 components:
-  web: {replicas: 24, takes: 50ms, capacity: 160/s, threads: 50, needs: [payment: {timeout: 60s, only_for: buy}]}
+  web: {replicas: 24, takes: 50ms, capacity: 160/s, threads: 50, backlog: 0, needs: [payment: {timeout: 60s, only_for: buy}]}
   payment: {in: out, takes: 400ms}
 capabilities: {browse: web, buy: web}
 users: {shoppers: {rate: 3000/s, uses: {browse: 97%, buy: 3%}}}

@@ -29,32 +29,51 @@ def draw_service(draws, rate, next_name):
     workers = max(1, round(rate * takes_ms / 1000 / busy / 4))
     service = {"in": ["a", "b"], "replicas": 4, "startup": "10s", "takes": f"{takes_ms}ms",
                "capacity": f"{1000 * workers / takes_ms:.3f}/s"}
-    limit = draws.choice(["", "", "threads", "queue_limit", "shed_above"])
+    limit = draws.choice(["", "", "threads", "threads", "pool", "queue_limit", "shed_above", "rate_limit"])
     if limit == "threads":
         service[limit] = draws.choice([20, 100]) * workers
+        service.update(draws.choice([{}, {"backlog": 0}, {"backlog": 50 * workers}, {"shed_above": "500ms"}]))
+    elif limit == "pool":
+        del service["capacity"]
+        service.update(threads=max(2, round(rate * (0.15 if next_name else takes_ms / 1000) / busy / 4)),
+                       backlog=draws.choice([100, 2048]))
+    elif limit == "rate_limit":
+        service[limit] = {"rate": f"{900 * workers / takes_ms:.3f}/s", "burst": draws.choice([20, 200])}
     elif limit == "queue_limit":
         service[limit] = draws.choice([10, 50, 200])
     elif limit == "shed_above":
         service[limit] = f"{draws.choice([100, 1000])}ms"
+    if draws.random() < 0.3:
+        service["balance"] = "least_conn"
+    if draws.random() < 0.2:
+        service["health_check"] = {"every": "5s", "timeout": "1s", draws.choice(["queued", "restarts"]): True}
     if next_name:
         need = {"timeout": f"{draws.choice([500, 1000, 3000])}ms"}
         if draws.random() < 0.5:
-            need["retries"] = {"attempts": draws.choice([1, 2]), "backoff": "100ms"}
+            need["retries"] = {"attempts": draws.choice([1, 2]), "backoff": "100ms",
+                               **draws.choice([{}, {}, {"deadline": need["timeout"]}, {"errors": False}])}
         service["needs"] = {next_name: need}
     return service
 
 
-def draw(seed):
+def draw(seed, highest_rate):
     draws = random.Random(seed)
-    rate = draws.choice([60, 200, 500, 1000])  # more than 250/s travel in packets
+    rate = min(highest_rate, draws.choice([60, 200, 500, 500, 1000, 1000, 1000, 4000, 4000, 20000]))  # more than 250/s travel in packets
     names = [f"s{number}" for number in range(draws.randint(1, 3))]
     hit = draws.choice(names)
     fault = draws.choice([{"down": "a"}, {"down": hit}, {"slow": hit, "by": f"{draws.choice([1.3, 2, 4])}x"},
+                        {"slow": f"{hit}/0", "by": draws.choice(["5x", "500ms"])}, {"failing": f"{hit}/0"},
+                        {"slow": hit, "by": "800ms"}, {"cut_off": "a", "towards": "b"},
                         {"busy": "people", "by": f"{draws.choice([1.5, 2, 3])}x"}])
     people = {"rate": f"{rate}/s", "uses": {"buy": "20%", "look": "80%"}, "patience": f"{draws.choice([1, 3, 10])}s"}
     if draws.random() < 0.5:
         people["retries"] = {"attempts": draws.choice([1, 2, 3]), "backoff": "1s", "jitter": draws.choice(["0%", "100%"])}
     components = {name: draw_service(draws, rate, after) for name, after in zip(names, names[1:] + [None])}
+    if len(names) > 1 and draws.random() < 0.3:  # a cache in front of a smaller last service
+        components[names[-2]].update(hits="80%", ttl="2min", warm_up=draws.choice(["5s", "30s"]),
+                                     coalesce=draws.random() < 0.5, stale_if_error=draws.choice(["0s", "1min"]))
+        components[names[-1]] = draw_service(draws, rate * 0.3, None)
+        fault = draws.choice([fault, {"empty": names[-2]}])
     return {"scenario": f"system-{seed}", "horizon": "12min", "places": ["a", "b"], "components": components,
             "capabilities": {name: names[0] for name in CAPABILITIES}, "users": {"people": people},
             "faults": {"trouble": {"at": "3min", "for": "4min", **fault}}}
@@ -93,6 +112,7 @@ def main():
     parser.add_argument("--systems", type=int, default=150)
     parser.add_argument("--first", type=int, default=1)
     parser.add_argument("--exact-seeds", type=int, default=3)
+    parser.add_argument("--highest-rate", type=int, default=20000, help="requests per second")
     parser.add_argument("--keep", type=pathlib.Path, help="write the systems there")
     args = parser.parse_args()
     wrong = 0
@@ -101,7 +121,7 @@ def main():
         folder.mkdir(exist_ok=True)
         for seed in range(args.first, args.first + args.systems):
             path = folder / f"system-{seed}.yaml"
-            path.write_text(json.dumps(draw(seed), indent=1), encoding="utf-8")
+            path.write_text(json.dumps(draw(seed, args.highest_rate), indent=1), encoding="utf-8")
             usual = run(args.program, path)
             exact = []
             for other in range(1, args.exact_seeds + 1):

@@ -131,7 +131,7 @@ TEST(Overload, TheUsualAnswerIsThatOfExactTraffic) {
     wrong = still_wrong;
   }
 
-  EXPECT_LE(wrong.size(), 2) << DrawnSystem(wrong.back()).text();
+  EXPECT_EQ(wrong, std::vector<std::uint64_t>()) << DrawnSystem(wrong.back()).text();
 }
 
 // Everybody waits almost as long as they are patient, so a little more changes the verdict.

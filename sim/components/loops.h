@@ -1,0 +1,15 @@
+#pragma once
+// The feedback loops that keep a system down, in the words of the record.
+
+#include "sim/components/component.h"
+
+namespace chokepoint::sim {
+
+void note_retry_storm(const Component& overloaded);
+void note_cold_cache(const Component& cache, const Component& overloaded);
+void note_removal_loop(const Component& overloaded);
+void note_restart_loop(const Component& component, bool is_overloaded);
+// Notes nothing unless what the component lacks to start waits for the component in turn.
+void note_startup_circle(const Component& component);
+
+}  // namespace chokepoint::sim

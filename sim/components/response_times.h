@@ -1,0 +1,39 @@
+#pragma once
+// A coarse distribution of response times. Requests that get no answer have no entry.
+
+#include <vector>
+
+namespace chokepoint::sim {
+
+class ResponseTimes {
+ public:
+  ResponseTimes() = default;  // nothing is answered
+  static ResponseTimes fixed(double seconds);
+
+  // Mixes in this share of other requests.
+  void add(const ResponseTimes& other, double share);
+  ResponseTimes then(const ResponseTimes& next) const;
+  ResponseTimes alongside(const ResponseTimes& other) const;
+  // So many of them in a row, or at once; a fraction is the probability of one more.
+  ResponseTimes repeated(double times, bool is_parallel) const;
+  // Without the answers that come later.
+  ResponseTimes within(double seconds) const;
+
+  double answered() const;  // share
+  // Seconds; infinity if there are too few answers for it.
+  double mean() const;
+  double median() const;
+  double longest() const;  // 0 if there is no answer
+
+ private:
+  struct Point {
+    double seconds;
+    double share;
+  };
+  ResponseTimes combined(const ResponseTimes& other, bool is_parallel) const;
+  void compress();
+
+  std::vector<Point> points_;  // ascending
+};
+
+}  // namespace chokepoint::sim

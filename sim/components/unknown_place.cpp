@@ -1,0 +1,34 @@
+#include "sim/components/unknown_place.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "sim/world/states.h"
+
+namespace chokepoint::sim {
+
+Place* assumed_place(const World& world, const std::vector<std::vector<Place*>>& candidates,
+                     Stream& draws) {
+  std::vector<Place*> places;
+  for (const auto& some : candidates) places.insert(places.end(), some.begin(), some.end());
+  const auto hits = [](const v1::Fault& fault, const Place* place) {
+    return std::ranges::any_of(state_of(fault).of->of(), [&](const std::string& target) {
+      return place->name() == target || place->name().starts_with(target + "/");
+    });
+  };
+  const auto first_hit = [&](const Place* place) {
+    double first = kNever;
+    for (const auto& entry : world.scenario.faults()) {
+      const v1::Fault& fault = entry.second;
+      const auto is_hit = [&](const Place* one) { return hits(fault, one); };
+      if (!is_hit(place) || std::ranges::all_of(places, is_hit)) continue;
+      if (fault.has_at()) first = std::min(first, fault.at());
+      if (fault.has_when()) first = std::min(first, std::numeric_limits<double>::max());
+    }
+    return first;
+  };
+  draws.shuffle(places);
+  return std::ranges::min(places, {}, first_hit);
+}
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,108 @@
+// Which requests the limits of a station admit. A single request is admitted if there is room. Of a
+// packet, the admitted share is the room over the recent arrivals, so that all flows and retries
+// have the same chance.
+#include <algorithm>
+#include <cmath>
+
+#include "sim/traffic/state.h"
+
+namespace chokepoint::sim::traffic {
+namespace {
+
+constexpr double kLookBack = 3;  // grains over which arrivals are averaged
+constexpr double kFillGain = 6;  // the higher, the sooner free room is used; too high: oscillation
+constexpr double kFarFromLimit = 1. / 16;
+
+bool is_far_from_limit(const PoolState& pool, double count) {
+  return std::max(pool.inside + count, pool.mean_inside) < kFarFromLimit * pool.concurrency_limit;
+}
+
+}  // namespace
+
+bool Engine::State::shed(std::uint32_t visit, double admitted) {
+  if (admitted >= 1) return false;
+  const std::uint32_t refused = take(visit, 1 - admitted, *station_of(visits[visit]).draws);
+  if (refused == kNone) return false;
+  count(visits[refused], &Counts::refused);
+  pool_of(visits[refused]).counts.refused += visits[refused].count;
+  leave(visits[refused]);
+  answer(refused, CallResult::refused);
+  return refused == visit;
+}
+
+// Refuses those that get no token. Returns whether that is all of `visit`.
+bool Engine::State::limit_rate(std::uint32_t visit) {
+  StationState& station = station_of(visits[visit]);
+  const std::uint32_t over =
+      take(visit, 1 - admitted_by_bucket(station, visits[visit].count), *station.draws);
+  if (over != visit && !flows[visits[visit].flow].is_test)
+    station.tokens_used += visits[visit].count;
+  if (over == kNone) return false;
+  count(visits[over], &Counts::refused);
+  station.rate_limited += visits[over].count;
+  answer(over, CallResult::refused);
+  return over == visit;
+}
+
+// For a buffer with so much `room` that empties at `rate`.
+double Engine::State::fair_share(Recent& came, double count, double room, double rate) const {
+  const double fades_in = kLookBack * grain;
+  came.add(count, now, fades_in);
+  return std::clamp((room + rate * (grain / 2 + fades_in)) / came.value, 0.0, 1.0);
+}
+
+double Engine::State::admitted_by_bucket(StationState& station, double count) {
+  const double rate = station.rate_limit;
+  if (rate <= 0) return 0;
+  const double refilled = rate * (now - std::exchange(station.tokens_as_of, now));
+  // A packet may use the tokens of the time in which it gathered.
+  station.tokens_used = std::max(-rate * grain, station.tokens_used - refilled);
+  const double room = station.burst - station.tokens_used;
+  if (grain <= 0) return room >= 0 ? 1 : 0;
+  return fair_share(station.came_to_bucket, count, room + 1, rate);
+}
+
+double Engine::State::admitted_to_queue(const StationState& station, PoolState& pool,
+                                        double count) {
+  const double shed_above = station.spec.shed_above;
+  const double parked = pool.has_threads() ? 0 : pool.parked;
+  if (grain <= 0) {
+    if (pool.present + parked >= pool.lane_count + pool.queue_limit) return 0;
+    if (shed_above == kNever) return 1;
+    return start_of_next(pool) + (parked > 0 ? parked / pool.rate : 0) > now + shed_above ? 0 : 1;
+  }
+  const double limit =
+      shed_above < kNever ? std::min(pool.queue_limit, shed_above * pool.rate) : pool.queue_limit;
+  const double queue = waiting(pool) + parked;
+  if (queue <= limit / 2) return 1;
+  return fair_share(pool.came_to_queue, count, limit - queue, pool.rate);
+}
+
+double Engine::State::admitted_inside(PoolState& pool, double count) {
+  if (grain <= 0) return pool.inside < pool.concurrency_limit ? 1 : 0;
+  if (is_far_from_limit(pool, count)) return pool.admits = 1;
+  // The mean tells whether a pool is full: a large packet comes when the one before has left.
+  const double fades_in = kLookBack * grain;
+  pool.came.add(count, now, fades_in);
+  change_inside(pool, 0);
+  const double room =
+      kFillGain * (pool.concurrency_limit - pool.mean_inside) + pool.went.at(now, fades_in);
+  const double came = pool.came.value;
+  return pool.admits += (std::clamp(room / came, 0.0, 1.0) - pool.admits) * count / came;
+}
+
+void Engine::State::change_inside(PoolState& pool, double count) {
+  if (grain > 0 && pool.concurrency_limit < kNever) {
+    if (is_far_from_limit(pool, 0)) {
+      pool.mean_inside = pool.inside;
+    } else {
+      const double old = std::exp((pool.inside_since - now) / (kLookBack * grain));
+      pool.mean_inside = old * pool.mean_inside + (1 - old) * pool.inside;
+      if (count < 0) pool.went.add(-count, now, kLookBack * grain);
+    }
+    pool.inside_since = now;
+  }
+  pool.inside += count;
+}
+
+}  // namespace chokepoint::sim::traffic

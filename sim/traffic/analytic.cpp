@@ -1,0 +1,244 @@
+#include "sim/traffic/analytic.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace chokepoint::sim::traffic {
+namespace {
+
+constexpr double kHighestLoad = .9;     // of the capacity or of a rate limit
+constexpr double kLongestResponse = 5;  // seconds; a crash loses no analytic request
+constexpr std::size_t kSamples = 256;   // of each response time
+constexpr double kResampleAt = .05;     // relative change of the mean
+constexpr double kFirstBackoff = 2;     // seconds until a congested station may be analytic again
+constexpr double kMostDrawnCalls = 32;  // of one site; the others take as long on average
+
+double round_trips(const CallSite& site) { return site.spec.connect_timeout ? 2 : 1; }
+
+Moments path_of(const CallSite& site) {
+  Moments path;
+  for (const PathDelay& delay : site.delays) {
+    if (delay.round_trip > site.spec.connect_timeout.value_or(kLongestResponse))
+      return {.mean = kNever};
+    path.mean += delay.share * delay.round_trip;
+  }
+  for (const PathDelay& delay : site.delays) {
+    path.variance += delay.share * (delay.round_trip - path.mean) * (delay.round_trip - path.mean);
+    path.tail = std::max(path.tail, delay.round_trip - path.mean);
+  }
+  return path.scaled(round_trips(site));
+}
+
+double draw_path(const CallSite& site, Stream& draws) {
+  if (site.delays.empty()) return 0;
+  double left = draws.uniform();
+  for (const PathDelay& delay : site.delays) {
+    left -= delay.share;
+    if (left <= 0) return round_trips(site) * delay.round_trip;
+  }
+  return 0;
+}
+
+// A rare timeout of an optional call changes no outcome.
+bool is_in_time(const CallSite& site, Moments response) {
+  if (!site.delays.empty()) response.add(path_of(site));
+  const bool is_harmless = site.spec.optional && site.spec.retry.attempts == 0;
+  return (is_harmless ? response.likely_bound() : response.safe_bound()) < site.timeout();
+}
+
+bool never_fails(const StationState& station) {
+  const bool has_route =
+      !station.spec.picks_one ||
+      station.route(static_cast<std::uint32_t>(station.calls.size() - 1)).to > 1 - kRounding;
+  return station.status.answers() >= 1 && has_route &&
+         (!station.cache || station.status.hits <= 0 || station.cache->is_settled());
+}
+
+const PoolState& first_in_rotation(const StationState& station) {
+  const auto found =
+      std::ranges::find_if(station.pools, [](const PoolState& pool) { return pool.replicas > 0; });
+  return found == station.pools.end() ? station.pools.front() : *found;
+}
+
+}  // namespace
+
+AnalyticModel::AnalyticModel(const CallGraph& graph, std::vector<StationState>& stations,
+                             const std::vector<FlowState>& flows, const Streams& streams)
+    : graph_(graph),
+      stations_(stations),
+      flows_(flows),
+      nodes_(graph.nodes().size()),
+      inlet_index_(stations.size() * flows.size(), kNone),
+      pending_(nodes_.size()) {
+  for (const StationState& station : stations) {
+    models_.push_back({.draws = streams.stream(station.spec.name, "response times"),
+                       .service = moments_of(station.spec.service_time)});
+  }
+  for (std::uint32_t node = 0; node < nodes_.size(); ++node) {
+    StationModel& model = models_[graph.nodes()[node].station];
+    if (model.end_node == 0) model.first_node = node;
+    model.end_node = node + 1;
+  }
+  for (const StationId id : graph.reached()) {
+    for (const CallSite& site : stations[id].calls) models_[site.spec.to].callers.push_back(&site);
+  }
+  for (const FlowState& flow : flows) models_[flow.entry.spec.to].callers.push_back(&flow.entry);
+}
+
+void AnalyticModel::reset_backoff() {
+  for (StationModel& model : models_) model.backoff = 0;
+}
+
+void AnalyticModel::classify(double now, const IsQueueing& is_queueing) {
+  const std::vector<StationId>& reached = graph_.reached();
+  for (auto id = reached.rbegin(); id != reached.rend(); ++id) {
+    StationState& station = stations_[*id];
+    StationModel& model = models_[*id];
+    const bool was_uncongested = station.is_uncongested;
+    const bool was_analytic = station.is_analytic;
+    const bool may_return = now >= model.congested_until;
+    station.is_uncongested =
+        (was_uncongested || may_return) && update_wait(*id) &&
+        (was_analytic || !is_queueing(station, model.wait_moments.safe_bound()));
+    station.is_analytic =
+        station.is_uncongested && (was_analytic || may_return) && update_response(*id, now);
+    if ((was_uncongested && !station.is_uncongested) || (was_analytic && !station.is_analytic)) {
+      model.backoff = std::max(kFirstBackoff, 2 * model.backoff);
+      model.congested_until = now + model.backoff;
+    }
+    for (std::uint32_t node = model.first_node; station.is_analytic && node < model.end_node;
+         ++node) {
+      const NodeModel& one = nodes_[node];
+      const bool is_stale =
+          std::abs(one.response.mean - one.sampled_mean) > kResampleAt * one.sampled_mean;
+      if (is_stale || one.samples.empty()) resample(*id, node);
+    }
+  }
+}
+
+// False if requests may queue for long, or be refused.
+bool AnalyticModel::update_wait(StationId id) {
+  const StationState& station = stations_[id];
+  const Status& status = station.status;
+  StationModel& model = models_[id];
+  const PoolState& first = first_in_rotation(station);
+  double queue_limit = 0;
+  for (const PoolState& pool : station.pools) {
+    if (pool.replicas <= 0) continue;
+    if (pool.speed != first.speed || pool.delay != first.delay) return false;
+    queue_limit += pool.queue_limit;
+  }
+  const double answered = station.spec.least_connections ? 1 : status.answers();
+  model.rate = std::max(graph_.rate(id), model.observed_rate) * answered;
+  const Moments service =
+      (status.service_time ? Moments{.mean = *status.service_time} : model.service)
+          .scaled(1 / first.speed);
+  if (model.rate * service.mean >= kHighestLoad * status.servers) return false;
+  if (const std::array inputs = {model.rate, status.servers, service.mean};
+      inputs != model.wait_inputs) {
+    model.wait_inputs = inputs;
+    model.wait = QueueWait::of(model.rate, status.servers, service);
+    model.wait_moments = model.wait.moments();
+  }
+  model.own = service.scaled(station.answers_at());
+  model.own.add(model.wait_moments);
+  model.own.mean += first.delay;
+  const double longest = model.wait_moments.tail;
+  return longest <= 0 || (longest < station.spec.shed_above &&
+                          longest * status.servers / service.mean < queue_limit);
+}
+
+// False if a request may fail.
+bool AnalyticModel::update_response(StationId id, double now) {
+  const StationState& station = stations_[id];
+  const StationModel& model = models_[id];
+  if (!never_fails(station)) return false;
+  if (station.rate_limit < kNever) {  // a token bucket is an M/D/1 queue
+    if (model.rate >= kHighestLoad * station.rate_limit) return false;
+    if (QueueWait::of(model.rate / station.rate_limit, 1, {.mean = 1}).moments().tail >
+        station.burst)
+      return false;
+  }
+  const double threads =
+      station.spec.concurrency_limit * station.status.servers / station.spec.servers;
+  for (std::uint32_t index = model.first_node; index < model.end_node; ++index) {
+    const CallGraph::Node& node = graph_.nodes()[index];
+    Moments calls;
+    for (const CallGraph::Edge& edge : node.edges) {
+      if (edge.calls <= 0 || node.misses <= 0) continue;
+      if (!stations_[edge.site->spec.to].is_analytic) return false;
+      Moments call = nodes_[edge.to].response;
+      if (!edge.site->delays.empty()) call.add(path_of(*edge.site));
+      calls.add(call.repeated(edge.calls));
+    }
+    Moments& response = nodes_[index].response = model.own;
+    response.add(calls.repeated(node.misses));
+    const double inside = model.rate * response.mean;
+    const double most_inside =
+        inside + 5 * std::sqrt(inside) + 2 + model.rate * model.wait_moments.tail;
+    if (response.mean > kLongestResponse || most_inside > threads) return false;
+    for (const CallSite* site : model.callers) {
+      if (site->open_until > now || !is_in_time(*site, response)) return false;
+    }
+  }
+  return true;
+}
+
+void AnalyticModel::resample(StationId id, std::uint32_t index) {
+  const StationState& station = stations_[id];
+  const PoolState& pool = first_in_rotation(station);
+  const CallGraph::Node& node = graph_.nodes()[index];
+  StationModel& model = models_[id];
+  NodeModel& result = nodes_[index];
+  model.response_times.add(result.distribution, std::exchange(result.requests, 0) / kSamples);
+  result.distribution = {};
+  result.sampled_mean = result.response.mean;
+  result.samples.resize(kSamples);
+  Stream& draws = model.draws;
+  for (std::size_t number = 0; number < kSamples; ++number) {
+    const std::optional<double>& fixed_time = station.status.service_time;
+    const double work = fixed_time ? *fixed_time : draws.duration(station.spec.service_time);
+    double time = model.wait.draw(draws) + work * station.answers_at() / pool.speed + pool.delay;
+    // Stratified, so that the samples have the right share of misses and of each route.
+    double position = (static_cast<double>(number) + .5) / kSamples / node.misses;
+    const bool is_miss = position < 1;
+    double together = 0;
+    for (const CallGraph::Edge& edge : node.edges) {
+      if (!is_miss) break;
+      const bool is_picked = position >= 0 && position < edge.calls;
+      position -= edge.calls;
+      const double times = !station.spec.picks_one ? edge.calls : is_picked ? 1 : 0;
+      const double takes = draw_calls(*edge.site, edge.to, times, draws);
+      edge.site->spec.parallel ? together = std::max(together, takes) : time += takes;
+    }
+    result.samples[number] = static_cast<float>(time + together);
+    result.distribution.add(time + together);
+  }
+}
+
+double AnalyticModel::draw_calls(const CallSite& site, std::uint32_t node, double times,
+                                 Stream& draws) const {
+  double calls = std::floor(times);
+  if (calls < times && draws.uniform() < times - calls) ++calls;
+  const int drawn = static_cast<int>(std::min(calls, kMostDrawnCalls));
+  double sum = 0;
+  double longest = 0;
+  for (int call = 0; call < drawn; ++call) {
+    const double response = nodes_[node].samples[draws.bits() % kSamples];
+    const double takes = std::min(site.timeout(), response + draw_path(site, draws));
+    sum += takes;
+    longest = std::max(longest, takes);
+  }
+  return site.spec.parallel || drawn <= 1 ? longest : sum * calls / drawn;
+}
+
+double AnalyticModel::draw_calls(const CallSite& site, FlowId flow, Stream& draws) const {
+  return draw_calls(site, graph_.node_of(site.spec.to, flow), site.spec.per_request, draws);
+}
+
+double AnalyticModel::draw_response(StationId station, FlowId flow, Stream& draws) const {
+  return nodes_[graph_.node_of(station, flow)].samples[draws.bits() % kSamples];
+}
+
+}  // namespace chokepoint::sim::traffic

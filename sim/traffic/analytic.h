@@ -1,0 +1,117 @@
+#pragma once
+// The healthy part of a large system, computed instead of simulated. A station is analytic while
+// nothing fails in it or below it, it is far from all its limits, and it answers well within the
+// timeouts of its callers. A call to it draws a response time; its load is passed down as a sum.
+
+#include <array>
+#include <cstdint>
+#include <functional>
+#include <vector>
+
+#include "sim/traffic/call_graph.h"
+#include "sim/traffic/queueing.h"
+
+namespace chokepoint::sim::traffic {
+
+class AnalyticModel {
+ public:
+  AnalyticModel(const CallGraph& graph, std::vector<StationState>& stations,
+                const std::vector<FlowState>& flows, const Streams& streams);
+
+  // analytic.cpp: which stations are analytic, and their response times.
+
+  // Sets `is_uncongested` and `is_analytic`. `is_queueing`: whether simulated requests wait longer
+  // than so many seconds.
+  using IsQueueing = std::function<bool(const StationState&, double)>;
+  void classify(double now, const IsQueueing& is_queueing);
+  // Stations that were congested may become analytic again soon.
+  void reset_backoff();
+  double draw_wait(StationId station, Stream& draws) const {
+    return models_[station].wait.draw(draws);
+  }
+  double draw_response(StationId station, FlowId flow, Stream& draws) const;
+  // Seconds for all calls that one request makes at this site.
+  double draw_calls(const CallSite& site, FlowId flow, Stream& draws) const;
+
+  // analytic_load.cpp: how many requests they get.
+
+  void count(StationId station, FlowId flow, double requests);
+  // Passes the calls down that were counted, or skipped up to this outside time.
+  void book(double time);
+  // Looks for stations that get more than the call graph says: retries, or a backlog that drains.
+  void observe(double now, double grain);
+  // Calls into the analytic part since the start, by station and flow. The list only grows.
+  const std::vector<double>& inlets() const { return inlet_counts_; }
+  // From `time` on, calls come as in a window with these inlets. `per_second`, by flow, turns its
+  // counts into rates.
+  void begin_skip(double time, const std::vector<double>& inlets,
+                  const std::vector<double>& per_second);
+  void end_skip(double time);
+  double arrived(StationId station, double time) const;
+  void add_to(StationTotals& totals, StationId station, double time) const;
+
+ private:
+  struct Amount {
+    double all = 0;
+    double of_users = 0;
+    void add(const Amount& other, double times) {
+      all += times * other.all;
+      of_users += times * other.of_users;
+    }
+  };
+  struct NodeModel {
+    Moments response = {};
+    std::vector<float> samples = {};  // of the response time
+    Distribution distribution = {};   // of the samples
+    double sampled_mean = 0;          // of `response` when they were drawn
+    double requests = 0;              // booked since then
+  };
+  struct StationModel {
+    std::uint32_t first_node = 0;
+    std::uint32_t end_node = 0;
+    std::vector<const CallSite*> callers = {};
+    Stream draws;
+    Moments service = {};
+    QueueWait wait = {};
+    Moments wait_moments = {};
+    std::array<double, 3> wait_inputs = {};  // rate, servers, mean service time
+    Moments own = {};                        // wait, work and delay
+    double rate = 0;                         // of the requests that it serves
+    double congested_until = -1;
+    double backoff = 0;
+    // Observed load.
+    double observed_rate = 0;  // 0: no more than expected
+    double observed_from = 0;
+    double arrived_before = 0;
+    // Totals.
+    Amount booked = {};
+    double wait_sum = 0;
+    Distribution response_times = {};
+  };
+  struct Inlet {
+    std::uint32_t node;
+    FlowId flow;
+  };
+
+  bool update_wait(StationId id);
+  bool update_response(StationId id, double now);
+  void resample(StationId id, std::uint32_t node);
+  double draw_calls(const CallSite& site, std::uint32_t node, double times, Stream& draws) const;
+  void pass_down(std::vector<Amount>& amounts) const;
+  double users_arrived(StationId id) const;
+
+  const CallGraph& graph_;
+  std::vector<StationState>& stations_;
+  const std::vector<FlowState>& flows_;
+  std::vector<StationModel> models_;
+  std::vector<NodeModel> nodes_;
+  std::vector<std::uint32_t> inlet_index_;  // [station * flows + flow]
+  std::vector<Inlet> inlets_;
+  std::vector<double> inlet_counts_;
+  std::vector<Amount> pending_;  // by node
+  bool has_pending_ = false;
+  std::vector<Amount> skip_rates_;  // by node; empty while time is simulated
+  double booked_until_ = 0;
+};
+
+}  // namespace chokepoint::sim::traffic

@@ -1,0 +1,260 @@
+// Waiting for a thread and for a server, both first come, first served.
+#include <algorithm>
+#include <cmath>
+#include <functional>
+
+#include "sim/traffic/state.h"
+
+namespace chokepoint::sim::traffic {
+namespace {
+
+constexpr double kPacketsPerPool = 8;  // larger packets are divided before they get threads
+constexpr std::size_t kLongestBacklog = 20000;  // entries; further abandoned ones are only counted
+
+double largest_packet(const PoolState& pool) {
+  return std::max(1.0, std::floor(pool.threads / kPacketsPerPool));
+}
+
+bool has_room(const PoolState& pool, double count) {
+  if (!pool.has_threads()) return pool.present < pool.scheduled_limit;
+  return pool.busy_threads + (pool.overdraft < 0 ? 0 : count - 1) < pool.threads - kRounding;
+}
+
+}  // namespace
+
+void Engine::State::enter(std::uint32_t visit, std::size_t index) {
+  StationState& station = station_of(visits[visit]);
+  PoolState& pool = station.pools[index];
+  visits[visit].pool = static_cast<std::uint16_t>(index);
+  pool.counts.offered += visits[visit].count;
+  double admitted = admitted_inside(pool, visits[visit].count);
+  if (!pool.has_threads()) {
+    admitted = std::min(admitted, admitted_to_queue(station, pool, visits[visit].count));
+  }
+  if (admitted < 1 && shed(visit, admitted)) return;
+  const double count = visits[visit].count;
+  change_inside(pool, count);
+  visits[visit].is_inside = true;
+  const bool fits = has_room(pool, count) && (count <= 1 || count <= largest_packet(pool));
+  pool.parked <= 0 && fits ? start(visit) : park(visit);
+}
+
+void Engine::State::park(std::uint32_t visit) {
+  const StationState& station = station_of(visits[visit]);
+  PoolState& pool = pool_of(visits[visit]);
+  const double shed_at = pool.has_threads() ? now + station.spec.shed_above : kNever;
+  pool.parked += visits[visit].count;
+  schedule(visit, Step::parked, shed_at);
+  add_to_backlog(visit);
+  if (has_room(pool, 1)) request_wake(visits[visit].site->spec.to);
+  const std::uint32_t first = front_of(pool);
+  if (pool.backlog.size() > kLongestBacklog && shed_at == kNever && visits[first].is_abandoned) {
+    pool.anonymous += visits[first].count;
+    free_visit(first);
+  }
+}
+
+// The part of a divided packet keeps its place.
+void Engine::State::add_to_backlog(std::uint32_t visit) {
+  std::deque<Waiter>& backlog = pool_of(visits[visit]).backlog;
+  const Waiter waiter = waiter_for(visit);
+  if (backlog.empty() || backlog.back().arrived <= waiter.arrived) return backlog.push_back(waiter);
+  backlog.insert(std::ranges::lower_bound(backlog, waiter.arrived, {}, &Waiter::arrived), waiter);
+}
+
+// The first visit of the backlog, or kNone.
+std::uint32_t Engine::State::front_of(PoolState& pool) {
+  for (; !pool.backlog.empty(); pool.backlog.pop_front()) {
+    const Waiter& first = pool.backlog.front();
+    if (is_waiting(first, Step::parked) && &pool_of(visits[first.visit]) == &pool)
+      return first.visit;
+  }
+  return kNone;
+}
+
+// By an event: waking divides trees of visits, which the caller may be changing.
+void Engine::State::request_wake(StationId id) {
+  if (!std::exchange(stations[id].has_wake_event, true)) events.push(event_at(now, kWake, id));
+}
+
+void Engine::State::wake(StationId id) {
+  StationState& station = stations[id];
+  station.has_wake_event = false;
+  release_followers(station);
+  for (PoolState& pool : station.pools) {
+    while (pool.parked > 0) {
+      std::uint32_t next = front_of(pool);
+      if (next == kNone) {
+        resize_backlog(pool, -pool.anonymous);
+        break;
+      }
+      const double most = largest_packet(pool);
+      if (!has_room(pool, std::min(visits[next].count, most))) break;
+      if (pool.anonymous > 0) {
+        next = materialize(pool, most);
+      } else if (visits[next].count > most) {
+        next = divide(next, most);
+      }
+      Visit& woken = visits[next];
+      woken.next = Step::none;
+      pool.parked -= woken.count;
+      station.totals.wait_sum += woken.count * (now - woken.arrived);
+      pool.counts.wait_sum += woken.count * (now - woken.arrived);
+      start(next);
+    }
+  }
+}
+
+// Makes a visit for some of the anonymous requests. The backlog must have a valid front.
+std::uint32_t Engine::State::materialize(PoolState& pool, double most) {
+  pool.next_template = (pool.next_template + 1) % pool.backlog.size();
+  const Waiter& some = pool.backlog[pool.next_template];
+  const bool is_valid = is_waiting(some, Step::parked) && &pool_of(visits[some.visit]) == &pool;
+  const std::uint32_t made = make_visit_like(is_valid ? some.visit : pool.backlog.front().visit);
+  Visit& visit = visits[made];
+  visit.count = std::min({visit.count, most, pool.anonymous});
+  visit.caller = visit.next_sibling = kNone;
+  visit.deadline = kNever;
+  visit.connection = Connection::none;
+  visit.is_abandoned = true;
+  visit.arrived = now - std::min(wait_at(pool), now + skipped);
+  pool.anonymous -= visit.count;
+  return made;
+}
+
+// Adds abandoned requests at the front, or removes them.
+void Engine::State::resize_backlog(PoolState& pool, double by) {
+  while (pool.anonymous < -by) {
+    const std::uint32_t first = front_of(pool);
+    if (first == kNone || !visits[first].is_abandoned || pool.backlog.size() < 2) break;
+    pool.anonymous += visits[first].count;
+    free_visit(first);
+  }
+  const double change = std::max(std::round(by), -pool.anonymous);
+  pool.anonymous += change;
+  pool.parked += change;
+  pool.inside += change;
+  pool.mean_inside = std::max(0.0, pool.mean_inside + change);
+}
+
+// Gives the visit its threads. Test requests wait like others, but keep nothing from anybody.
+void Engine::State::start(std::uint32_t visit) {
+  const StationState& station = station_of(visits[visit]);
+  PoolState& pool = pool_of(visits[visit]);
+  if (pool.has_threads()) {
+    if (shed(visit, admitted_to_queue(station, pool, visits[visit].count))) return;
+    if (pool.busy_threads <= 0) pool.last_release = now;
+    Visit& started = visits[visit];
+    started.backlog_wait = static_cast<float>(now - started.arrived);
+    started.holds_thread = !flows[started.flow].is_test;
+    if (started.holds_thread) change_threads(pool, started.count);
+  }
+  pool.counts.started += visits[visit].count;
+  if (station.mean_service > 0 || pool.rate <= 0) {
+    // Packets may overfill the queue for a moment; with single requests, nobody waits for that.
+    serve(visit,
+          grain > 0 ? std::min(pool.queue_limit / pool.rate, station.spec.shed_above) : kNever);
+  } else {
+    pool.present += visits[visit].count;
+    complete(visit);  // it takes no time
+  }
+}
+
+void Engine::State::change_threads(PoolState& pool, double count) const {
+  const double seconds = now - std::exchange(pool.busy_since, now);
+  pool.counts.thread_seconds += pool.busy_threads * seconds;
+  if (grain > 0 && pool.has_threads()) {
+    const double most = pool.threads / kPacketsPerPool * pool.mean_hold;
+    pool.overdraft =
+        std::clamp(pool.overdraft + (pool.busy_threads - pool.threads) * seconds, -most, most);
+  }
+  pool.busy_threads += count;
+}
+
+void Engine::State::release_threads(const Visit& visit) {
+  constexpr double kFewestAveraged = 16;  // requests
+  PoolState& pool = pool_of(visit);
+  const double held = std::max(0.0, now - visit.arrived - visit.backlog_wait);
+  const double weight = visit.count / (visit.count + std::max(kFewestAveraged, pool.threads));
+  pool.mean_hold += weight * (held - pool.mean_hold);
+  pool.last_release = now;
+  change_threads(pool, -visit.count);
+  if (pool.parked > 0) request_wake(visit.site->spec.to);
+}
+
+// Nobody who comes later changes when this visit is done, so that is known at once.
+void Engine::State::serve(std::uint32_t visit, double longest_wait) {
+  StationState& station = station_of(visits[visit]);
+  PoolState& pool = pool_of(visits[visit]);
+  const double count = visits[visit].count;
+  pool.present += count;
+  if (pool.rate <= 0) {
+    visits[visit].starts = kNever;
+    schedule(visit, Step::served, kNever);
+    return;
+  }
+  const Status& status = station.status;
+  const double drawn = status.service_time ? *status.service_time
+                                           : station.draws->duration(station.spec.service_time);
+  const double work = drawn / pool.speed;
+  const bool is_test = flows[visits[visit].flow].is_test;
+  const bool has_own_server = pool.threads <= pool.servers + kRounding && station.answers_at() >= 1;
+  const bool may_queue = pool.rate < kNever && !has_own_server;
+  std::vector<double>& lanes = pool.lanes;
+  double starts = now;
+  if (may_queue && grain <= 0) {
+    starts = start_of_next(pool);
+    if (starts > now && !is_test) {
+      std::ranges::pop_heap(lanes, std::greater<>());
+      lanes.pop_back();
+    }
+    if (!is_test) {
+      lanes.push_back(starts + work * pool.lane_count / pool.servers);
+      std::ranges::push_heap(lanes, std::greater<>());
+    }
+  } else if (may_queue && station.is_uncongested) {
+    starts += analytic->draw_wait(visits[visit].site->spec.to, *station.draws);
+  } else if (may_queue) {
+    // All servers together, at their common rate; what was idle while the packet gathered is used.
+    const double mean = station.mean_service / pool.speed;
+    const double busy = (count * mean + std::sqrt(count) * (work - mean)) / pool.servers;
+    if (lanes.empty()) lanes.push_back(0);
+    const double begins = std::max(lanes.front(), now - visits[visit].span);
+    if (!is_test) lanes.front() = begins + busy;
+    starts = std::clamp(begins + busy * (count - 1) / count, now, now + longest_wait);
+  }
+  visits[visit].starts = starts;
+  station.totals.wait_sum += count * (starts - now);
+  pool.counts.wait_sum += count * (starts - now);
+  schedule(visit, Step::served, starts + work * station.answers_at());
+}
+
+double Engine::State::start_of_next(PoolState& pool) const {
+  std::vector<double>& lanes = pool.lanes;
+  while (!lanes.empty() && lanes.front() <= now) {
+    std::ranges::pop_heap(lanes, std::greater<>());
+    lanes.pop_back();
+  }
+  if (static_cast<double>(lanes.size()) < pool.lane_count) return now;
+  return lanes.empty() ? kNever : lanes.front();
+}
+
+double Engine::State::waiting(const PoolState& pool) const {
+  if (grain <= 0) return std::max(0.0, pool.present - pool.lane_count);
+  if (pool.rate <= 0) return pool.present;
+  if (pool.rate >= kNever || pool.lanes.empty()) return 0;
+  return std::max(0.0, pool.lanes.front() - now) * pool.rate;
+}
+
+// Of a request that arrives now, seconds. While all threads hang, that is at least as long as they
+// have hung.
+double Engine::State::wait_at(const PoolState& pool) const {
+  const double queue = waiting(pool) + (pool.has_threads() ? 0 : pool.parked);
+  const double for_server = queue > 0 ? queue / pool.rate : 0;
+  if (!pool.has_threads() || has_room(pool, largest_packet(pool))) return for_server;
+  const double stalled = now - pool.last_release;
+  const double turns = pool.parked / pool.threads;
+  return for_server + std::max(stalled, turns * std::max(pool.mean_hold, stalled));
+}
+
+}  // namespace chokepoint::sim::traffic

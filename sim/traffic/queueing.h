@@ -1,0 +1,38 @@
+#pragma once
+// Closed forms for a station without overload.
+
+#include "chokepoint/v1/values.pb.h"
+#include "sim/random/stream.h"
+
+namespace chokepoint::sim::traffic {
+
+// Of a duration, in seconds.
+struct Moments {
+  double mean = 0;
+  double variance = 0;
+  double tail = 0;  // the most that a single term adds to the mean, but for one time in 100,000
+
+  // Of the sum of two independent durations.
+  void add(const Moments& other);
+  Moments scaled(double factor) const;
+  // Of the sum of so many of them; a fraction is the probability of one more.
+  Moments repeated(double times) const;
+  double likely_bound() const;  // rarely exceeded
+  double safe_bound() const { return likely_bound() + tail; }
+};
+
+Moments moments_of(const v1::DrawnDuration& law);
+
+// The wait in an M/G/c queue: Erlang's C formula with the Allen-Cunneen correction. It is exact for
+// M/M/c, and its mean also for M/G/1.
+struct QueueWait {
+  double probability = 0;
+  double conditional_mean = 0;  // of those who wait; exponentially distributed
+
+  // The load must be below the capacity.
+  static QueueWait of(double arrival_rate, double servers, const Moments& service);
+  Moments moments() const;
+  double draw(Stream& draws) const;
+};
+
+}  // namespace chokepoint::sim::traffic

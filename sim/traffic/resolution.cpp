@@ -1,0 +1,124 @@
+// Which stations are simulated, and in packets of what size.
+#include <algorithm>
+#include <iterator>
+
+#include "sim/traffic/state.h"
+
+namespace chokepoint::sim::traffic {
+namespace {
+
+// Whether the two differ only in the number of servers.
+bool is_resized(const Status& old, Status status) {
+  const auto is_plain = [](const Status& one) {
+    return std::ranges::none_of(one.pools, &Pool::is_slow);
+  };
+  if (!is_plain(old) || !is_plain(status)) return false;
+  status.servers = old.servers;
+  status.pools = old.pools;
+  return status == old;
+}
+
+}  // namespace
+
+// Returns whether the set of simulated stations has changed.
+bool Engine::State::classify() {
+  is_classified = true;
+  if (analytic) analytic->book(now + skipped);
+  graph->update();
+  bool has_changed = false;
+  if (analytic) {
+    analytic->classify(now, [this](const StationState& station, double usual_wait) {
+      return std::ranges::any_of(station.pools, [&](const PoolState& pool) {
+        return pool.parked > 0 || wait_at(pool) > usual_wait + grain;
+      });
+    });
+    std::vector<StationId> next;
+    std::ranges::copy_if(graph->reached(), std::back_inserter(next),
+                         [this](StationId id) { return !stations[id].is_analytic; });
+    has_changed = next != simulated;
+    if (has_changed) look_again();
+    simulated = std::move(next);
+  }
+  choose_grain();
+  return has_changed;
+}
+
+// Packets must be small next to a queue or a pool of threads, and frequent where a balancer or a
+// cache reacts to single answers.
+void Engine::State::choose_grain() {
+  constexpr double kSmallestGrain = .001;
+  constexpr double kPacketsAtOnce = 16;
+  if (largest_grain <= 0) return;
+  double finest = kNever;
+  double slowest = kNever;  // requests per second
+  double fewest_threads = kNever;
+  for (const StationId id : simulated) {
+    const StationState& station = stations[id];
+    const Status& status = station.status;
+    const double rate = graph->rate(id);
+    if (status.servers <= 0 || rate <= 0) continue;
+    const Station& spec = station.spec;
+    const double limit =
+        std::min(spec.concurrency_limit + spec.backlog, spec.queue_limit + spec.servers);
+    if (status.servers < kUnlimited && station.mean_service > 0) {
+      const double fills_in =
+          std::min(spec.shed_above, limit * station.mean_service / spec.servers);
+      finest = std::min(finest, 5 * fills_in / kGrainsPerTimeout);
+      if (!station.is_uncongested)
+        slowest = std::min(slowest, status.servers * status.speed / station.mean_service);
+    }
+    slowest = std::min(slowest, station.rate_limit);
+    fewest_threads =
+        std::min(fewest_threads, spec.concurrency_limit * status.servers / spec.servers);
+    if (station.pools.front().has_threads()) {
+      const double threads = station.spec.concurrency_limit * status.servers / station.spec.servers;
+      const double throughput = std::min(rate, status.servers / station.mean_service);
+      finest = std::min(finest, std::max(1.0, threads / kPacketsAtOnce) / throughput);
+    }
+    const bool is_uneven =
+        status.errors + status.silence > 0 || std::ranges::any_of(status.pools, &Pool::is_slow);
+    if (station.spec.least_connections && is_uneven) {
+      finest = std::min(finest, std::max(station.mean_service / 8, 1 / rate));
+    }
+    if (station.cache && !station.cache->is_settled() && station.spec.cache->entries > 0) {
+      finest = std::min(finest, station.spec.cache->warm_up / (2 * kPacketsAtOnce));
+    }
+  }
+  const double before = grain;
+  grain = std::min(largest_grain, std::max(finest, kSmallestGrain));
+  undivided_limit = analytic ? std::min(slowest * grain, fewest_threads / 4) : 0;
+  // Packets that have begun to gather would be too large.
+  for (FlowId id = 0; id < flows.size() && 2 * grain < before; ++id) set_rate(id, flows[id].rate);
+}
+
+// Called when a packet has set off.
+void Engine::State::review_load() {
+  constexpr double kEverySeconds = .5;
+  constexpr double kEveryPackets = 40;
+  if (++packets_since_review < kEveryPackets || now < reviewed_at + kEverySeconds) return;
+  packets_since_review = 0;
+  reviewed_at = now;
+  if (analytic) {
+    analytic->book(now + skipped);
+    analytic->observe(now, grain);
+  }
+  classify();
+}
+
+// More or fewer servers of a station that stays analytic change nothing for requests.
+void Engine::State::update_status(StationId id, const Status& status) {
+  const StationState& station = stations[id];
+  if (!station.is_reached) return set_status(id, status);
+  if (station.is_analytic && is_resized(station.status, status)) {
+    const bool shrinks = status.servers < station.status.servers;
+    set_status(id, status);
+    if (shrinks && is_classified && classify()) expect_change();
+    return;
+  }
+  expect_change();
+  const std::size_t pools = station.pools.size();
+  set_status(id, status);
+  if (station.pools.size() != pools) look_again();
+}
+
+}  // namespace chokepoint::sim::traffic

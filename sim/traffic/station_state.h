@@ -1,0 +1,192 @@
+#pragma once
+// The mutable state of stations, their pools and calls, and of flows.
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "sim/traffic/cache_state.h"
+#include "sim/traffic/engine.h"
+#include "sim/traffic/event_queue.h"
+
+namespace chokepoint::sim::traffic {
+
+inline constexpr std::uint32_t kNone = ~std::uint32_t{0};
+inline constexpr double kAnyServer = -1;
+// Seconds of work that wait at a station without a limit. By then, nobody waits for the answers.
+inline constexpr double kLongestQueue = 900;
+
+// A count that fades, to tell how much came lately.
+struct Recent {
+  double value = 0;
+  double as_of = 0;
+  double at(double time, double fades_in) const;
+  void add(double count, double time, double fades_in);
+};
+
+// A call as it is made: by a station, or by the users of a flow (their attempts).
+struct CallSite {
+  Call spec = {};
+  std::vector<PathDelay> delays = {};
+  double window_from = 0;  // of the breaker
+  double calls = 0;
+  double failures = 0;
+  double open_until = -1;
+  Recent first_attempts = {};  // with a retry budget
+  Recent retries = {};
+  // Deadlines of its attempts, in order. Most are out of date before they come, so the event queue
+  // holds only an alarm for the first: an event without a visit.
+  std::deque<Event> timeouts = {};
+  std::uint32_t number = 0;  // among all calls
+  double last_deadline = 0;
+  bool has_alarm = false;
+
+  // The longest that a caller waits for one attempt, seconds.
+  double timeout() const { return std::min(spec.timeout, spec.retry.deadline); }
+};
+
+// A range of the servers of a station, all of them being 0 to 1.
+struct Servers {
+  double from;
+  double to;
+};
+
+// An entry of a waiting list. It is stale when the visit has left or has come again.
+struct Waiter {
+  std::uint32_t visit;
+  std::uint32_t use;
+  double arrived;
+};
+
+// Simulated requests at a pool.
+struct PoolCounts {
+  double offered = 0;
+  double refused = 0;
+  double started = 0;
+  double wait_sum = 0;        // seconds, of those that started
+  double thread_seconds = 0;  // that threads were held
+  double queued = 0;          // requests that wait; in a window, their increase
+  void add(const PoolCounts& other, double times);
+};
+
+// A request first waits in the backlog for a thread, then in the queue for a server. It holds the
+// thread until it is answered. Without threads, the backlog holds the end of a long queue.
+struct PoolState {
+  double replicas = 1;  // in rotation
+  double servers = 0;
+  double speed = 1;
+  double delay = 0;
+  double rate = 0;                    // requests per second
+  double lane_count = 0;              // whole servers
+  double threads = kNever;            // infinity also where nobody waits for them
+  double concurrency_limit = kNever;  // threads and backlog
+  double queue_limit = kNever;
+  double scheduled_limit = kNever;  // of `present`; further requests wait in the backlog
+
+  std::vector<double> lanes = {};  // heap: when each busy server is free (packets: when all are)
+  double inside = 0;               // requests, those waiting for calls included
+  double present = 0;              // of those, the ones that wait for a server or use it
+  double busy_threads = 0;
+  double busy_since = 0;
+  double mean_hold = 0;  // seconds that threads were held lately
+  double last_release = 0;
+  std::deque<Waiter> backlog = {};
+  double parked = 0;  // requests in the backlog
+  // Of those, abandoned ones at the front that are only counted. They resemble the others.
+  double anonymous = 0;
+  std::size_t next_template = 0;  // the entry that the next anonymous request resembles
+  // Thread seconds beyond the limit. A packet that fits only in part starts while this is negative.
+  double overdraft = 0;
+
+  // Admission of packets.
+  double mean_inside = 0;
+  double inside_since = 0;
+  double admits = 1;
+  Recent came = {};
+  Recent went = {};
+  Recent came_to_queue = {};
+
+  double credit = 0;  // of weighted round robin
+  double open = 0;    // calls whose callers still wait
+  PoolCounts counts = {};
+
+  bool has_threads() const { return threads < kNever; }
+};
+
+// A call for missing cache entries, with the requests that share it.
+struct Fetch {
+  double open = 0;  // requests that make the call
+  std::vector<Waiter> followers = {};
+};
+
+struct EndedFetch {
+  std::uint32_t id;
+  double count;
+  bool is_ok;
+};
+
+struct CacheCounts {
+  double calls = 0;
+  double answered = 0;
+};
+
+struct StationState {
+  Station spec = {};
+  Status status = {};
+  double mean_service = 0;      // seconds at full speed
+  double patience = 0;          // the longest timeout of its callers and checks
+  bool is_reached = false;      // by some flow
+  bool is_uncongested = false;  // its waits follow from queueing theory
+  bool is_analytic = false;     // also all that it calls: it gets no visits
+  bool has_wake_event = false;
+  std::vector<CallSite> calls = {};
+  std::vector<PoolState> pools = {};
+  double open_to_silent = 0;  // calls to replicas that never answer
+
+  double rate_limit = kNever;
+  double burst = 0;
+  double tokens_used = 0;
+  double tokens_as_of = 0;
+  double rate_limited = 0;  // simulated requests since the start
+  Recent came_to_bucket = {};
+
+  std::optional<CacheState> cache = {};
+  CacheCounts cache_counts = {};
+  std::map<std::uint32_t, Fetch> fetches = {};
+  std::vector<EndedFetch> ended_fetches = {};
+  double fetching = 0;  // entries
+  std::uint32_t next_fetch = 0;
+
+  std::optional<Stream> draws = {};
+  StationTotals totals = {};  // of simulated and skipped requests
+
+  Servers route(std::uint32_t call) const;
+  double hits() const { return cache ? status.hits * cache->fresh() : status.hits; }
+  // Seconds until the answer of one request, for each second that it keeps a server busy.
+  double answers_at() const { return status.service_time ? 1 : spec.answers_at; }
+};
+
+struct FlowState {
+  CallSite entry = {};
+  bool is_test = false;
+  double rate = 0;
+  double turned_away = 0;
+  std::uint32_t gathering = kNone;  // the packet that comes next
+  double gathering_since = 0;
+  std::optional<Stream> arrivals = {};  // of its own, so that they are the same whatever fails
+  std::optional<Stream> draws = {};
+  FlowTotals totals = {};
+  FlowTotals early = {};  // of visits that came early
+  Row row = {};
+  // When requests began to fail, or to succeed again; in outside time.
+  double last_answer = 0;       // or the first change after it
+  bool is_last_answer = false;  // nothing has changed after it
+  double last_failed = -1;      // when the last request that failed was made
+  double first_after_it = 0;    // when the first request that succeeded after it was made
+  double answered_again = 0;    // when its answer came
+  double last_made = -1;        // when the last request that ended was made
+};
+
+}  // namespace chokepoint::sim::traffic

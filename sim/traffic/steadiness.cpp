@@ -1,0 +1,169 @@
+// Whether two windows in a row show a steady state. At first, every count must agree and the mean
+// waits must be known well. Once that has cost too much, it is enough that the outcomes agree and
+// that no queue has a trend.
+#include <algorithm>
+#include <cmath>
+
+#include "sim/traffic/state.h"
+
+namespace chokepoint::sim::traffic {
+namespace {
+
+constexpr double kForWaits = 25000;   // requests at an idle pool, to know its mean wait
+constexpr double kForRefusals = 1e5;  // requests at a full one, to know how many it refuses
+constexpr double kSameCount = .05;
+constexpr double kBusyPool = .9;
+constexpr double kFlatQueue = .005;  // growth for each request that comes
+// Events since the last upset.
+constexpr std::uint64_t kSmallSystemBudget = 1'000'000;
+constexpr std::uint64_t kLargeSystemBudget = 30'000;
+
+// Whether two counts out of so many requests differ by chance only.
+bool is_same(double before, double after, double requests) {
+  const double missed = std::max(0.0, 1 - before / requests);
+  return std::abs(after - before) <= kSameCount * before + 3 * std::sqrt(2 * before * missed + 2);
+}
+
+double utilization(const PoolState& pool, const PoolCounts& seen, double seconds) {
+  if (seen.started <= 0) return 0;
+  return std::max(seen.started / pool.rate, seen.thread_seconds / pool.threads) / seconds;
+}
+
+// A bucket that is neither full nor empty is on its way to one of them.
+bool is_bucket_steady(const StationState& station, const StationTotals& seen, double seconds,
+                      double grain) {
+  constexpr double kFewTokens = 20;
+  if (station.rate_limit == kNever || seen.refused > 0 || seen.of_users.arrived <= 0) return true;
+  return seen.of_users.arrived * station.status.answers() <= station.rate_limit * seconds &&
+         station.tokens_used <= kFewTokens + 3 * station.rate_limit * grain;
+}
+
+}  // namespace
+
+bool Engine::State::is_over_budget() const {
+  return events_made - upset.events_made > (analytic ? kLargeSystemBudget : kSmallSystemBudget);
+}
+
+// Whether every request that joins the backlog times out in it. Then its length changes no outcome.
+bool Engine::State::is_hopeless(const StationState& station, const PoolState& pool,
+                                const PoolCounts& seen, double seconds) const {
+  constexpr double kLongHold = 120;  // seconds
+  if (pool.parked <= 0 || seen.refused > 0) return false;
+  if (pool.has_threads()) {
+    // Threads that are held for long are released in waves.
+    const bool is_rate_known = seen.started >= 2 * pool.threads || seconds >= kLongHold;
+    if (!is_rate_known || station.spec.shed_above < kNever) return false;
+  }
+  const double shortest = pool.parked - std::max(0.0, seen.queued);
+  return shortest > 0 && shortest > 2 * station.patience * seen.started / seconds;
+}
+
+// Whether some pool is so busy that chance may fill it.
+bool Engine::State::has_queues(const Totals& window) const {
+  for (std::size_t index = 0; index < simulated.size(); ++index) {
+    const std::vector<PoolState>& pools = stations[simulated[index]].pools;
+    for (std::size_t pool = 0; pool < pools.size(); ++pool) {
+      if (utilization(pools[pool], window.stations[index].pools[pool], window.time) > kBusyPool)
+        return true;
+    }
+  }
+  return false;
+}
+
+// Calls with a long timeout keep piling up, and hold threads, after their users have left.
+bool Engine::State::has_hanging_calls(double since) {
+  for (const StationId id : simulated) {
+    if (stations[id].spec.concurrency_limit == kNever) continue;
+    for (CallSite& site : stations[id].calls) {
+      if (now - upset.time > 2 * site.timeout() * (1 + site.spec.retry.attempts)) continue;
+      const auto oldest = std::ranges::find_if(site.timeouts, [this](const Event& event) {
+        return visits[event.visit].use == event.use && visits[event.visit].deadline == event.time;
+      });
+      site.timeouts.erase(site.timeouts.begin(), oldest);
+      if (!site.timeouts.empty() && visits[site.timeouts.front().visit].asked < since) return true;
+    }
+  }
+  return false;
+}
+
+bool Engine::State::is_steady(const StationState& station, const PoolState& pool,
+                              const PoolWindows& seen) const {
+  const PoolCounts& a = seen.before;
+  const PoolCounts& b = seen.after;
+  const bool is_relaxed = is_over_budget();
+  if (is_hopeless(station, pool, b, seen.seconds)) {
+    // The leap takes the drift from both windows.
+    PoolCounts both = b;
+    if (!is_last_window_old) both.add(a, 1);
+    const double seconds = seen.seconds * (is_last_window_old ? 1 : 1 + 1 / seen.longer);
+    return is_hopeless(station, pool, both, seconds);
+  }
+  // A pool that is always full stays so; one that is nearly full may fill up.
+  const bool refuses = b.refused > kSameCount * b.offered;
+  if (refuses && grain <= 0 && b.offered < kForRefusals && !is_relaxed) return false;
+  if (refuses && is_same(a.refused * seen.longer, b.refused, seen.requests)) return true;
+  if (pool.rate <= 0) return b.offered <= b.refused + 1 || now - upset.time >= kLongestQueue;
+  if (b.started <= 0) return pool.counts.queued <= 0;
+  if (pool.rate >= kNever && b.thread_seconds <= 0) return true;
+  if (station.is_uncongested && b.thread_seconds < pool.threads * seen.seconds / 2) return true;
+
+  const double busy = utilization(pool, b, seen.seconds);
+  if (is_relaxed) {
+    const double packet = std::max(1.0, b.offered / seen.seconds * grain);
+    const double noise = busy < kBusyPool ? 3 * packet + 10 : packet;
+    return std::abs(b.queued) <= noise + kFlatQueue * b.offered;
+  }
+  const double capacity = b.started / seen.seconds / busy;
+  const double step = std::max(grain, 1 / capacity);
+  const double wait = b.wait_sum / b.started;
+  const double wait_before = a.started > 0 ? a.wait_sum / a.started : 0;
+  if (std::abs(wait - wait_before) > step / 5) return false;
+  // The mean wait settles the more slowly, the less of the capacity is free (M/M/1: its square).
+  const bool has_queue = wait > .01 * station.mean_service;
+  if (grain <= 0 && has_queue && b.started * (1 - busy) * (1 - busy) < kForWaits) return false;
+  return busy <= kBusyPool && pool.counts.queued <= 2 * step * capacity + kRounding;
+}
+
+bool Engine::State::look_alike(const Totals& before, const Totals& after) const {
+  const bool is_relaxed = is_over_budget();
+  const double requests = after.requests();
+  const double longer = requests / before.requests();
+  for (std::uint32_t id = 0; id < flows.size(); ++id) {
+    const FlowTotals& a = before.flows[id];
+    const FlowTotals& b = after.flows[id];
+    const bool never_fails = a.rejected + a.timed_out + b.rejected + b.timed_out <= kRounding;
+    if (never_fails && analytic) continue;
+    const double more = b.requests / std::max(1.0, a.requests);
+    if (!is_same(a.succeeded * more, b.succeeded, b.requests)) return false;
+    if (!is_same(a.attempts * more, b.attempts, b.requests)) return false;
+  }
+  for (std::size_t index = 0; index < simulated.size(); ++index) {
+    const StationState& station = stations[simulated[index]];
+    const StationTotals& a = before.stations[index].totals;
+    const StationTotals& b = after.stations[index].totals;
+    for (const CallSite& site : station.calls) {
+      if (!site.spec.breaker || site.open_until <= window_start.time - before.time) continue;
+      const double cycle = site.spec.breaker->cool_down + site.spec.breaker->window;
+      if (!is_relaxed || std::min(before.time, after.time) < 3 * cycle) return false;
+    }
+    const bool has_same_counts = is_same(a.arrived * longer, b.arrived, requests) &&
+                                 is_same(a.served * longer, b.served, requests) &&
+                                 is_same(a.wasted * longer, b.wasted, requests);
+    if (!has_same_counts && !is_relaxed && !station.is_uncongested) return false;
+    if (!is_bucket_steady(station, b, after.time, grain)) return false;
+    for (std::size_t number = 0; number < station.pools.size(); ++number) {
+      const PoolState& pool = station.pools[number];
+      const PoolCounts& earlier = before.stations[index].pools[number];
+      // What a slow pool does for callers who gave up long ago must be counted, too.
+      const double takes = station.mean_service / pool.speed + pool.delay;
+      if (earlier.offered > 0 && window_start.time - upset.time < takes && before.time < takes)
+        return false;
+      const PoolWindows seen{earlier, after.stations[index].pools[number], after.time, longer,
+                             requests};
+      if (!is_steady(station, pool, seen)) return false;
+    }
+  }
+  return true;
+}
+
+}  // namespace chokepoint::sim::traffic

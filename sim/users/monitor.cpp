@@ -1,0 +1,110 @@
+// Tells components what their requests meet: waits, refusals, the level of a cache, and how many
+// messages receivers take. Values are rounded, so that steady traffic changes nothing.
+#include <algorithm>
+#include <cmath>
+
+#include "sim/users/requests.h"
+
+namespace chokepoint::sim {
+namespace {
+
+constexpr double kPollEvery = .5;       // seconds
+constexpr double kShortestWait = .05;   // seconds; a shorter one counts as none
+constexpr double kEnoughRequests = 20;  // to know a share
+constexpr double kShareWindow = 5;      // seconds
+constexpr double kShareSteps = 20;
+
+double rounded_share(double share) { return std::round(share * kShareSteps) / kShareSteps; }
+
+// To eight steps for each doubling.
+double rounded_size(double value) { return std::exp2(std::round(8 * std::log2(value)) / 8); }
+
+double rounded_level(double share) { return share >= 1 ? 1 : std::min(rounded_share(share), .99); }
+
+}  // namespace
+
+void Requests::monitor_at(double time) {
+  if (time >= next_monitoring_ || (monitored_.empty() && deliveries_.empty())) return;
+  next_monitoring_ = time;
+  world_.kernel.at(time, [this, time] {
+    if (time == next_monitoring_) monitor();
+  });
+}
+
+// Rests while traffic is steady and no cache changes.
+void Requests::monitor() {
+  advance();
+  next_monitoring_ = kNever;
+  const double now = world_.now();
+  const traffic::Engine::Steady steady = engine_->steady();
+  double next = steady.until;
+  for (Node* node : monitored_) {
+    Measured measured = node->component->measured();
+    if (node->component->is_monitored() && now - steady.since <= kPollEvery)
+      measure_pools(*node, measured);
+    if (node->component->spec().hits() > 0) {
+      const traffic::CacheLevel level = engine_->cache(node->station);
+      measured.fresh = rounded_level(level.fresh);
+      measured.usable = rounded_level(level.usable);
+      next = std::min(next, now + level.changes_in);
+    }
+    node->component->set_measured(measured);
+  }
+  for (Delivery& delivery : deliveries_) measure_deliveries(delivery);
+  if (!deliveries_.empty() && now < steady.since + 2 * kShareWindow) next = now;
+  monitor_at(std::max(next, now + kPollEvery));
+}
+
+void Requests::measure_pools(Node& node, Measured& measured) {
+  const std::vector<traffic::PoolLoad> pools = engine_->pools(node.station);
+  node.pools.resize(pools.size());
+  measured.pools.resize(pools.size());
+  const double limited = engine_->load(node.station).rate_limited - node.rate_limited;
+  double offered = limited;
+  for (std::size_t index = 0; index < pools.size(); ++index)
+    offered += pools[index].offered - node.pools[index].offered;
+  const bool is_last_look = engine_->steady().until > world_.now();
+  const bool is_idle = offered <= 0 && node.idle_polls++ > 0;
+  if (offered > 0) node.idle_polls = 0;
+  const bool is_window_over =
+      offered >= kEnoughRequests * static_cast<double>(pools.size()) ||
+      (world_.now() >= node.refusals_since + kShareWindow && (offered > 0 || is_idle)) ||
+      (is_last_look && is_idle);
+  for (std::size_t index = 0; index < pools.size(); ++index) {
+    const traffic::PoolLoad& pool = pools[index];
+    Congestion& load = measured.pools[index];
+    load.wait = pool.wait < kShortestWait ? 0 : rounded_size(pool.wait);
+    if (!is_window_over) continue;
+    const traffic::PoolLoad& before = node.pools[index];
+    load.refused = std::min(1.0, rounded_share((pool.refused - before.refused) /
+                                               std::max(1.0, pool.offered - before.offered)));
+    load.rate_limited = rounded_share(limited / std::max(1.0, offered));
+  }
+  if (is_window_over) {
+    node.pools = pools;
+    node.rate_limited += limited;
+    node.refusals_since = world_.now();
+  }
+  if (std::ranges::all_of(measured.pools,
+                          [](const Congestion& load) { return load == Congestion{}; }))
+    measured.pools.clear();
+  const bool needs_causes = !measured.pools.empty() && checks_wait(node.component->spec());
+  measured.causes = needs_causes ? causes_of_strain(*node.component, {}) : Causes();
+}
+
+// While deliveries fail, the queue loses only the messages that succeed.
+void Requests::measure_deliveries(Delivery& delivery) {
+  const double seconds = world_.now() - delivery.since;
+  if (seconds < kShareWindow) return;
+  const traffic::FlowTotals& totals = engine_->flow(delivery.flow);
+  const double succeeded = totals.succeeded - delivery.succeeded;
+  const double failed = totals.failed - delivery.failed;
+  delivery = {delivery.queue, delivery.flow, world_.now(), totals.succeeded, totals.failed};
+  Measured measured = delivery.queue->measured();
+  const bool fails = rounded_share(failed / std::max(kEnoughRequests, succeeded + failed)) > 0;
+  measured.delivery_limit =
+      fails ? rounded_share(succeeded / seconds / delivery.queue->offered()) : kNever;
+  delivery.queue->set_measured(measured);
+}
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,90 @@
+// The delays and cuts that calls meet on the network.
+#include <algorithm>
+#include <utility>
+
+#include "sim/components/features/standby.h"
+#include "sim/users/requests.h"
+
+namespace chokepoint::sim {
+namespace {
+
+// Each call goes to any of the racks `to` with equal chance. Writes also wait for a standby. Empty:
+// the path does not matter.
+std::vector<traffic::PathDelay> path_delays(const Places& places,
+                                            const std::vector<const Rack*>& from,
+                                            const std::vector<const Rack*>& to,
+                                            const Component& asked) {
+  if (!places.has_delays()) return {};
+  const auto* standby = asked.feature<Standby>();
+  const double commit_time = standby == nullptr ? 0 : standby->commit_time();
+  const double writes = commit_time > 0 ? writes_of(asked.spec()) : 0;
+  const std::vector<Places::Segment> callees = places.segments(to);
+  std::vector<traffic::PathDelay> paths;
+  for (const Places::Segment& here : places.segments(from)) {
+    for (const Places::Segment& there : callees) {
+      const double round_trip = places.round_trip(here.rack, there.rack);
+      const double share = here.share * there.share;
+      if (writes < 1) paths.push_back({share * (1 - writes), round_trip, here.id, there.id});
+      if (writes > 0)
+        paths.push_back({share * writes, round_trip + commit_time, here.id, there.id});
+    }
+  }
+  if (std::ranges::all_of(paths, [](const auto& path) { return path.round_trip <= 0; })) return {};
+  return paths;
+}
+
+// To a station that stands nowhere, and makes its calls from where its caller is.
+std::vector<traffic::PathDelay> relayed(const Places& places,
+                                        const std::vector<const Rack*>& from) {
+  std::vector<traffic::PathDelay> paths;
+  if (!places.has_delays()) return paths;
+  for (const Places::Segment& here : places.segments(from))
+    paths.push_back({here.share, 0, here.id, here.id});
+  return paths;
+}
+
+}  // namespace
+
+// Alternatives are called from where their callers are.
+std::vector<const Rack*> Requests::calls_from(const Component* caller) const {
+  if (caller == nullptr) return {nullptr};
+  if (caller->spec().one_of().empty()) return caller->answers_from();
+  std::vector<const Rack*> racks;
+  for (const Component* before : node_of(*caller).callers) {
+    const std::vector<const Rack*> more = calls_from(before);
+    racks.insert(racks.end(), more.begin(), more.end());
+  }
+  return racks;
+}
+
+// While nobody answers, the delays stay: what is asked meanwhile waits there, as for a new leader.
+void Requests::set_delays() {
+  const Places& places = components_.places();
+  const bool was_slow = std::exchange(is_slow_, places.has_delays());
+  if (!is_slow_ && !was_slow) return;
+  const bool is_same_network = std::exchange(places_version_, places.version()) == places.version();
+  const auto is_same = [this](const Component* one) {
+    return one == nullptr ||
+           (one->spec().one_of().empty() && node_of(*one).pushed_version == one->version());
+  };
+  const auto paths = [&](const Component* caller, const Component& callee,
+                         bool is_relayed) -> std::optional<std::vector<traffic::PathDelay>> {
+    if (is_same_network && is_same(caller) && is_same(&callee)) return {};
+    const auto from = calls_from(caller);
+    const auto to = callee.answers_from();
+    if (is_slow_ && (from.empty() || to.empty())) return {};
+    if (is_relayed || !callee.spec().one_of().empty()) return relayed(places, from);
+    return path_delays(places, from, to, callee);
+  };
+  for (const CallSite& site : call_sites_) {
+    if (const auto found = paths(site.from, *site.to, site.is_relayed))
+      engine_->set_call_delays(site.station, site.number, *found);
+  }
+  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
+    if (flows_[id].entry == nullptr) continue;
+    if (const auto found = paths(nullptr, *flows_[id].entry, false))
+      engine_->set_entry_delays(id, *found);
+  }
+}
+
+}  // namespace chokepoint::sim
