@@ -1,19 +1,23 @@
-#include "cli/commands/gameday_options.h"
-
+// The command line of chokepoint gameday.
 #include <fmt/format.h>
 
 #include <cstdlib>
 
+#include "cli/commands/commands.h"
+#include "cli/commands/gameday.h"
+#include "cli/commands/gameday_plan.h"
+#include "cli/commands/shared_options.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/help.h"
 
 namespace chokepoint::cli {
 namespace {
 
-// CLI11 would read -1 as the largest number.
-std::string refuse_negative(const std::string& text) {
-  return text.starts_with('-') ? "must be a whole number, 0 or more" : "";
-}
+struct GameDayRequest {
+  GameDayPlanArguments plan;
+  std::string pace = "1x";
+  GameDayArguments others;
+};
 
 void add_controller(CLI::App& command, v1::ControllerAddress& address) {
   address.set_address("127.0.0.1:7443");
@@ -56,38 +60,33 @@ void add_plan(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
       ->type_name("FILE");
 }
 
+Exit run_gameday(const CLI::App& gameday, GameDayRequest& request, Output output, const Io& io) {
+  const std::string name = gameday.get_subcommands().front()->get_name();
+  request.plan.output = request.others.output = output;
+  if (name == "plan") {
+    const Result<double> pace = pace_of(request.pace);
+    if (!pace) return fail(io, pace.error());
+    request.plan.pace = *pace;
+    return gameday_plan(request.plan, io);
+  }
+  if (name == "start") return gameday_start(request.others, io);
+  if (name == "watch") return gameday_watch(request.others, io);
+  if (name == "abort") return gameday_abort(request.others, io);
+  if (name == "stop") return gameday_stop(request.others, io);
+  if (name == "lift") return gameday_lift(request.others, io);
+  if (name == "list") return gameday_list(request.others, io);
+  if (name == "show") return gameday_show(request.others, io);
+  if (name == "page") return gameday_page(request.others, io);
+  return gameday_agents(request.others, io);
+}
+
 }  // namespace
 
-void add_faults(CLI::App& command, std::vector<std::string>& faults) {
-  command
-      .add_option("--fault", faults,
-                  "Fault that happens once, after 10 minutes or a tenth of the horizon; repeatable")
-      ->type_name("NAME")
-      ->allow_extra_args(false);
-}
-
-void add_seed(CLI::App& command, std::uint64_t& seed) {
-  command.add_option("--seed", seed, "Random seed; the same seed repeats the run (1)")
-      ->check(refuse_negative);
-}
-
-void add_overrides(CLI::App& command, std::vector<std::string>& overrides) {
-  command
-      .add_option("--set", overrides,
-                  "Change one value, for example faults.chillers-fail.at=3min; repeatable")
-      ->type_name("PATH=VALUE")
-      ->allow_extra_args(false);
-}
-
-void add_common(CLI::App& command, std::string& file, std::vector<std::string>& overrides,
-                std::uint64_t& seed, bool& is_json) {
-  command.add_option("FILE", file, "Scenario; - is standard input")->required();
-  add_seed(command, seed);
-  add_overrides(command, overrides);
-  command.add_flag("--json", is_json, "Print only the result, as JSON");
-}
-
-void add_gameday(CLI::App& app, GameDayRequest& request, bool& is_json) {
+Subcommand add_gameday(CLI::App& app) {
+  const auto parsed = std::make_shared<GameDayRequest>();
+  GameDayRequest& request = *parsed;
+  const auto flags = std::make_shared<OutputFlags>();
+  bool& is_json = flags->is_json;
   CLI::App* gameday = app.add_subcommand("gameday", "Play a scenario on a staging system");
   gameday->require_subcommand(1);
   gameday->formatter(with_examples(
@@ -124,26 +123,9 @@ void add_gameday(CLI::App& app, GameDayRequest& request, bool& is_json) {
   add_out(add_id(add("show", "Compare a game day with its prediction")));
   add("agents", "List agents and their allowed targets");
   add("page", "Print a link that opens the controller's live page with your rights, once");
-}
-
-Exit run_gameday(const CLI::App& gameday, GameDayRequest& request, Output output, const Io& io) {
-  const std::string name = gameday.get_subcommands().front()->get_name();
-  request.plan.output = request.others.output = output;
-  if (name == "plan") {
-    const Result<double> pace = pace_of(request.pace);
-    if (!pace) return fail(io, pace.error());
-    request.plan.pace = *pace;
-    return gameday_plan(request.plan, io);
-  }
-  if (name == "start") return gameday_start(request.others, io);
-  if (name == "watch") return gameday_watch(request.others, io);
-  if (name == "abort") return gameday_abort(request.others, io);
-  if (name == "stop") return gameday_stop(request.others, io);
-  if (name == "lift") return gameday_lift(request.others, io);
-  if (name == "list") return gameday_list(request.others, io);
-  if (name == "show") return gameday_show(request.others, io);
-  if (name == "page") return gameday_page(request.others, io);
-  return gameday_agents(request.others, io);
+  return {gameday, [gameday, parsed, flags](const Io& io) {
+            return run_gameday(*gameday, *parsed, flags->output(), io);
+          }};
 }
 
 }  // namespace chokepoint::cli

@@ -1,9 +1,10 @@
-#include "cli/commands/pki_options.h"
-
+// The command line of chokepoint pki.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 
+#include "cli/commands/commands.h"
+#include "cli/commands/pki.h"
 #include "cli/terminal/help.h"
 #include "controller/pki/pki.h"
 
@@ -27,7 +28,9 @@ void add_days(CLI::App& command, int& days, const std::string& what) {
 
 }  // namespace
 
-void add_pki(CLI::App& app, PkiArguments& arguments) {
+Subcommand add_pki(CLI::App& app) {
+  const auto parsed = std::make_shared<PkiArguments>();
+  PkiArguments& arguments = *parsed;
   CLI::App* all =
       app.add_subcommand("pki", "Issue certificates for controllers, agents and operators");
   all->formatter(
@@ -67,6 +70,7 @@ void add_pki(CLI::App& app, PkiArguments& arguments) {
                               "Revoke all certificates issued to a name");
   revoke.formatter(with_examples("  chokepoint pki revoke maria\n"));
   revoke.add_option("NAME", arguments.name, "Name on the certificates")->required();
+  return {all, [parsed](const Io& io) { return pki(*parsed, io); }};
 }
 
 }  // namespace chokepoint::cli

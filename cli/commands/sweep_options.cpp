@@ -1,9 +1,17 @@
-#include "cli/commands/sweep_options.h"
-
+// The command line of chokepoint sweep.
+#include "cli/commands/commands.h"
+#include "cli/commands/shared_options.h"
+#include "cli/commands/sweep.h"
+#include "cli/commands/sweep_submit.h"
 #include "cli/terminal/help.h"
 
 namespace chokepoint::cli {
 namespace {
+
+struct SweepRequest {
+  SweepArguments sweep = {};
+  SubmitArguments submit = {};
+};
 
 void add_output(CLI::App& command, SweepArguments& arguments, bool& is_json) {
   CLI::Option* json = command.add_flag("--json", is_json, "Print only the report, as JSON");
@@ -47,9 +55,23 @@ void add_submit(CLI::App& sweep, SubmitArguments& arguments) {
                      "After --: further arguments of sbatch or kubectl");
 }
 
+Exit run_sweep(const CLI::App& sweep, SweepRequest& request, Output output, const Io& io) {
+  SweepArguments& arguments = request.sweep;
+  const std::string name = sweep.get_subcommands().front()->get_name();
+  arguments.output = output;
+  if (name == "plan") return sweep_plan(arguments, io);
+  if (name == "run") return sweep_run(arguments, io);
+  if (name == "submit") return sweep_submit(request.submit, io);
+  return sweep_report(arguments, io);
+}
+
 }  // namespace
 
-void add_sweep(CLI::App& app, SweepRequest& request, bool& is_json) {
+Subcommand add_sweep(CLI::App& app) {
+  const auto parsed = std::make_shared<SweepRequest>();
+  SweepRequest& request = *parsed;
+  const auto flags = std::make_shared<OutputFlags>();
+  bool& is_json = flags->is_json;
   SweepArguments& arguments = request.sweep;
   CLI::App* sweep =
       app.add_subcommand("sweep", "Run a scenario many times and summarise the results");
@@ -84,16 +106,9 @@ void add_sweep(CLI::App& app, SweepRequest& request, bool& is_json) {
   CLI::App* report = sweep->add_subcommand("report", "Report on the finished shards");
   report->add_option("FOLDER", arguments.folder, "Results folder")->required();
   add_output(*report, arguments, is_json);
-}
-
-Exit run_sweep(const CLI::App& sweep, SweepRequest& request, Output output, const Io& io) {
-  SweepArguments& arguments = request.sweep;
-  const std::string name = sweep.get_subcommands().front()->get_name();
-  arguments.output = output;
-  if (name == "plan") return sweep_plan(arguments, io);
-  if (name == "run") return sweep_run(arguments, io);
-  if (name == "submit") return sweep_submit(request.submit, io);
-  return sweep_report(arguments, io);
+  return {sweep, [sweep, parsed, flags](const Io& io) {
+            return run_sweep(*sweep, *parsed, flags->output(), io);
+          }};
 }
 
 }  // namespace chokepoint::cli

@@ -1,0 +1,36 @@
+// The command line of chokepoint compare.
+#include "cli/commands/commands.h"
+#include "cli/commands/compare.h"
+#include "cli/commands/shared_options.h"
+#include "cli/terminal/help.h"
+
+namespace chokepoint::cli {
+
+Subcommand add_compare(CLI::App& app) {
+  const auto parsed = std::make_shared<CompareArguments>();
+  CompareArguments& arguments = *parsed;
+  const auto flags = std::make_shared<OutputFlags>();
+  CLI::App* command =
+      app.add_subcommand("compare", "Compare designs, or a prediction with a game day");
+  command->formatter(
+      with_examples("  chokepoint compare shop.yaml --fault zone-lost\n"
+                    "  chokepoint compare shop.yaml --variant base --variant three-zones\n"
+                    "  chokepoint compare plan.json records/first\n"));
+  add_common(*command, arguments.file, arguments.overrides, arguments.seed, flags->is_json);
+  add_faults(*command, arguments.faults);
+  add_details(*command, flags->is_detailed);
+  command->add_option("GAMEDAY", arguments.game_day,
+                      "Record or folder of a game day; FILE is then a plan, a simulated run's "
+                      "record, or a folder with one of them");
+  command
+      ->add_option("--variant", arguments.variants,
+                   "Variants to compare; the first is the baseline (base and all variants)")
+      ->type_name("NAME")
+      ->allow_extra_args(false);
+  return {command, [parsed, flags](const Io& io) {
+            parsed->output = flags->output();
+            return compare(*parsed, io);
+          }};
+}
+
+}  // namespace chokepoint::cli

@@ -1,0 +1,54 @@
+// The command line of chokepoint export.
+#include "cli/commands/commands.h"
+#include "cli/commands/export.h"
+#include "cli/commands/shared_options.h"
+#include "cli/terminal/help.h"
+
+namespace chokepoint::cli {
+
+Subcommand add_export(CLI::App& app) {
+  const auto parsed = std::make_shared<ExportArguments>();
+  ExportArguments& arguments = *parsed;
+  CLI::App* command =
+      app.add_subcommand("export", "Write the faults for Chaos Mesh, AWS FIS or Istio");
+  command->formatter(with_examples(
+      "  chokepoint export shop.yaml --fault payment-slow --as istio\n"
+      "  kubectl get deploy,sts,svc,cm,hpa,ing,pods,nodes -A -o json > cluster.json\n"
+      "  chokepoint export shop.yaml --as chaos-mesh --cluster cluster.json -o faults.yaml\n"
+      "  chokepoint export shop.yaml --as aws-fis --name zone-a=eu-west-1a\n"));
+  using controller::ChaosTool;
+  controller::ExportOptions& options = arguments.options;
+  command->add_option("FILE", arguments.file, "Scenario; - is standard input")->required();
+  command->add_option("--as", options.tool, "chaos-mesh, aws-fis or istio")
+      ->type_name("TOOL")
+      ->required()
+      ->transform(CLI::CheckedTransformer(
+                      std::map<std::string, ChaosTool>{{"chaos-mesh", ChaosTool::chaos_mesh},
+                                                       {"aws-fis", ChaosTool::aws_fis},
+                                                       {"istio", ChaosTool::istio}})
+                      .description(""));
+  add_faults(*command, arguments.faults);
+  command->add_option("--variant", arguments.variant, "Variant (base)")->type_name("NAME");
+  add_overrides(*command, arguments.overrides);
+  add_seed(*command, arguments.seed);
+  command
+      ->add_option("--cluster", arguments.cluster,
+                   "Output of `kubectl get ... -o json`: it has labels, namespaces and ports")
+      ->type_name("FILE");
+  command
+      ->add_option("--name", arguments.names,
+                   "Name of a component or place there, if it is another one; repeatable")
+      ->type_name("NAME=THERE[:PORT]")
+      ->allow_extra_args(false);
+  command
+      ->add_option("--label", options.label,
+                   "Label or tag that contains the name of the component (app)")
+      ->type_name("KEY");
+  command->add_option("--namespace", options.in, "Namespace of the pods")->type_name("NAME");
+  command->add_option("--role", options.role, "For AWS FIS: role of the experiment")
+      ->type_name("ARN");
+  command->add_option("-o,--out", arguments.out, "Write to this file")->type_name("FILE");
+  return {command, [parsed](const Io& io) { return export_faults(*parsed, io); }};
+}
+
+}  // namespace chokepoint::cli

@@ -1,0 +1,19 @@
+// The command line of chokepoint new.
+#include "cli/commands/commands.h"
+#include "cli/commands/new.h"
+#include "cli/terminal/help.h"
+
+namespace chokepoint::cli {
+
+Subcommand add_new(CLI::App& app) {
+  const auto parsed = std::make_shared<NewArguments>();
+  NewArguments& arguments = *parsed;
+  CLI::App* command = app.add_subcommand("new", "Write a commented scenario to start from");
+  command->formatter(
+      with_examples("  chokepoint new outage.yaml\n"
+                    "  chokepoint new | less\n"));
+  command->add_option("FILE", arguments.file, "New file; without it, the scenario is printed");
+  return {command, [parsed](const Io& io) { return new_scenario(*parsed, io); }};
+}
+
+}  // namespace chokepoint::cli

@@ -1,0 +1,33 @@
+// The command line of chokepoint report.
+#include "cli/commands/commands.h"
+#include "cli/commands/report.h"
+#include "cli/commands/shared_options.h"
+#include "cli/terminal/help.h"
+
+namespace chokepoint::cli {
+
+Subcommand add_report(CLI::App& app) {
+  const auto parsed = std::make_shared<ReportArguments>();
+  ReportArguments& arguments = *parsed;
+  CLI::App* command = app.add_subcommand("report", "Write a page that explains results to others");
+  command->formatter(
+      with_examples("  chokepoint report shop.yaml -o shop.html\n"
+                    "  chokepoint report shop.yaml --fault zone-lost\n"
+                    "  chokepoint report records/first runs/late search.json\n"));
+  command
+      ->add_option("WHAT", arguments.inputs,
+                   "Scenarios to simulate; folders of runs, game days and sweeps; output of --json")
+      ->required();
+  command->add_option("-o,--out", arguments.out, "The page (report.html)")->type_name("FILE");
+  command->add_option("--title", arguments.title, "Title (the name of the scenario)");
+  command
+      ->add_option("--variant", arguments.variants,
+                   "Variant to simulate; repeatable (base and all variants)")
+      ->type_name("NAME")
+      ->allow_extra_args(false);
+  command->add_option("--seed", arguments.seed, "Random seed (1)")->check(CLI::NonNegativeNumber);
+  add_faults(*command, arguments.faults);
+  return {command, [parsed](const Io& io) { return report(*parsed, io); }};
+}
+
+}  // namespace chokepoint::cli

@@ -1,0 +1,47 @@
+// The command line of chokepoint run.
+#include "cli/commands/commands.h"
+#include "cli/commands/run.h"
+#include "cli/commands/shared_options.h"
+#include "cli/terminal/help.h"
+#include "cli/terminal/hidden_alias.h"
+
+namespace chokepoint::cli {
+
+Subcommand add_run(CLI::App& app) {
+  const auto parsed = std::make_shared<RunArguments>();
+  RunArguments& arguments = *parsed;
+  const auto flags = std::make_shared<OutputFlags>();
+  CLI::App* command = app.add_subcommand("run", "Simulate a scenario and show the result");
+  command->formatter(
+      with_examples("  chokepoint run shop.yaml --fault zone-lost\n"
+                    "  chokepoint run shop.yaml --fault zone-lost --variant three-zones\n"
+                    "  chokepoint run shop.yaml --fault zone-lost --set faults.zone-lost.for=1h\n"
+                    "  chokepoint run shop.yaml --fault zone-lost --json | jq .measures\n"));
+  add_common(*command, arguments.file, arguments.overrides, arguments.seed, flags->is_json);
+  command->add_option("--variant", arguments.variant, "Variant to simulate (base)")
+      ->type_name("NAME");
+  command
+      ->add_option("--fault-seed", arguments.fault_seed,
+                   "Seed for placements and failures (--seed)")
+      ->type_name("SEED")
+      ->check(CLI::NonNegativeNumber);
+  add_hidden_alias(*command, "--circumstances-of", "--fault-seed");
+  add_faults(*command, arguments.faults);
+  add_details(*command, flags->is_detailed);
+  command->add_flag("--at-random", arguments.at_random,
+                    "Faults with 'every' happen at random times, again and again");
+  CLI::Option* seeds = command->add_option("--seeds", arguments.seeds,
+                                           "Number of runs, each with the next seed (1)");
+  seeds->check(CLI::Range(1, 100000));
+  command->add_flag("--exact", arguments.exact,
+                    "Simulate each request by itself; slow, for checks of the simulator");
+  command->add_option("--out", arguments.folder, "Also write record and tables there")
+      ->type_name("FOLDER")
+      ->excludes(seeds);
+  return {command, [parsed, flags](const Io& io) {
+            parsed->output = flags->output();
+            return run(*parsed, io);
+          }};
+}
+
+}  // namespace chokepoint::cli

@@ -1,0 +1,46 @@
+#include "cli/commands/shared_options.h"
+
+namespace chokepoint::cli {
+namespace {
+
+// CLI11 would read -1 as the largest number.
+std::string refuse_negative(const std::string& text) {
+  return text.starts_with('-') ? "must be a whole number, 0 or more" : "";
+}
+
+}  // namespace
+
+void add_details(CLI::App& command, bool& is_detailed) {
+  command.add_flag("--details", is_detailed, "Show events, measures and expectations in tables");
+}
+
+void add_faults(CLI::App& command, std::vector<std::string>& faults) {
+  command
+      .add_option("--fault", faults,
+                  "Fault that happens once, after 10 minutes or a tenth of the horizon; repeatable")
+      ->type_name("NAME")
+      ->allow_extra_args(false);
+}
+
+void add_seed(CLI::App& command, std::uint64_t& seed) {
+  command.add_option("--seed", seed, "Random seed; the same seed repeats the run (1)")
+      ->check(refuse_negative);
+}
+
+void add_overrides(CLI::App& command, std::vector<std::string>& overrides) {
+  command
+      .add_option("--set", overrides,
+                  "Change one value, for example faults.chillers-fail.at=3min; repeatable")
+      ->type_name("PATH=VALUE")
+      ->allow_extra_args(false);
+}
+
+void add_common(CLI::App& command, std::string& file, std::vector<std::string>& overrides,
+                std::uint64_t& seed, bool& is_json) {
+  command.add_option("FILE", file, "Scenario; - is standard input")->required();
+  add_seed(command, seed);
+  add_overrides(command, overrides);
+  command.add_flag("--json", is_json, "Print only the result, as JSON");
+}
+
+}  // namespace chokepoint::cli

@@ -1,0 +1,37 @@
+#pragma once
+// Flags that several commands have.
+
+#include <CLI/CLI.hpp>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "cli/commands/run.h"
+
+namespace chokepoint::cli {
+
+struct OutputFlags {
+  bool is_json = false;
+  bool is_detailed = false;
+
+  Output output() const {
+    if (is_json) return Output::json;
+    return is_detailed ? Output::details : Output::text;
+  }
+};
+
+// --details.
+void add_details(CLI::App& command, bool& is_detailed);
+
+// --fault NAME.
+void add_faults(CLI::App& command, std::vector<std::string>& faults);
+
+// --seed, and --set PATH=VALUE.
+void add_seed(CLI::App& command, std::uint64_t& seed);
+void add_overrides(CLI::App& command, std::vector<std::string>& overrides);
+
+// FILE, --seed, --set and --json.
+void add_common(CLI::App& command, std::string& file, std::vector<std::string>& overrides,
+                std::uint64_t& seed, bool& is_json);
+
+}  // namespace chokepoint::cli

@@ -1,0 +1,31 @@
+// The command line of chokepoint year.
+#include "cli/commands/commands.h"
+#include "cli/commands/shared_options.h"
+#include "cli/commands/year.h"
+#include "cli/terminal/help.h"
+
+namespace chokepoint::cli {
+
+Subcommand add_year(CLI::App& app) {
+  const auto parsed = std::make_shared<YearArguments>();
+  YearArguments& arguments = *parsed;
+  const auto flags = std::make_shared<OutputFlags>();
+  CLI::App* command = app.add_subcommand(
+      "year", "Estimate availability, error budget and cost per year, with their causes");
+  command->formatter(
+      with_examples("  chokepoint year shop.yaml\n"
+                    "  chokepoint year shop.yaml --variant base --variant two-providers\n"
+                    "  chokepoint year shop.yaml --set faults.payment-down.every=30d\n"));
+  add_common(*command, arguments.file, arguments.overrides, arguments.seed, flags->is_json);
+  command
+      ->add_option("--variant", arguments.variants, "Variant; repeatable (base and all variants)")
+      ->type_name("NAME")
+      ->allow_extra_args(false);
+  command->add_option("--seeds", arguments.seeds, "Runs per fault (5)")->check(CLI::Range(1, 1000));
+  return {command, [parsed, flags](const Io& io) {
+            parsed->output = flags->output();
+            return year(*parsed, io);
+          }};
+}
+
+}  // namespace chokepoint::cli
