@@ -1,0 +1,1 @@
+"""Compares the predictions of the simulator with real servers. See README.md."""

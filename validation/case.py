@@ -1,0 +1,54 @@
+"""The files of one experiment in cases/."""
+import json
+from dataclasses import dataclass
+from pathlib import Path
+
+import yaml
+
+from .figures import Figures, Measurements
+
+
+@dataclass(frozen=True)
+class Case:
+    folder: Path
+
+    @property
+    def name(self) -> str:
+        return self.folder.name
+
+    @property
+    def scenario(self) -> Path:
+        return self.folder / "scenario.yaml"
+
+    def about(self) -> str:
+        return yaml.safe_load(self.scenario.read_text())["about"]
+
+    def recovery_start(self) -> int:
+        """The second at which the fault ends, or begins if it has no duration."""
+        (fault,) = yaml.safe_load(self.scenario.read_text())["faults"].values()
+        return sum(int(fault.get(key, "0s").removesuffix("s")) for key in ("at", "for"))
+
+    def measured(self) -> Measurements:
+        return self._read("measured.json")
+
+    def first_prediction(self) -> Figures:
+        """Empty for the experiments from which the simulator was designed."""
+        return self._read("first-prediction.json")
+
+    def save_measured(self, measured: Measurements) -> None:
+        self._write("measured.json", measured)
+
+    def save_first_prediction(self, predicted: Figures) -> None:
+        self._write("first-prediction.json", predicted)
+
+    def _read(self, name: str) -> dict:
+        path = self.folder / name
+        return json.loads(path.read_text()) if path.exists() else {}
+
+    def _write(self, name: str, values: Figures | Measurements) -> None:
+        lines = ",\n".join(f" {json.dumps(key)}: {json.dumps(value)}" for key, value in values.items())
+        (self.folder / name).write_text(f"{{\n{lines}\n}}\n")
+
+
+def all_cases() -> dict[str, Case]:
+    return {path.parent.name: Case(path.parent) for path in sorted(Path(__file__).parent.glob("cases/*/scenario.yaml"))}

@@ -1,0 +1,15 @@
+scenario: control-down
+about: gunicorn with 50 threads calls a payment service, which is killed.
+horizon: 110s
+types:
+  service: {replicas: 1, startup: 500ms}
+components:
+  web: {takes: 25ms..75ms, threads: 50, needs: [payment: {only_for: buy, timeout: 5s}]}
+  payment: {takes: 50ms..150ms, threads: 200}
+capabilities:
+  browse: {needs: web}
+  buy: {needs: web}
+users:
+  clients: {rate: 40/s, uses: {browse: 75%, buy: 25%}, patience: 5s}
+faults:
+  trouble: {at: 20s, for: 30s, down: payment}

@@ -1,0 +1,1 @@
+"""Plays experiments on real servers, on 127.0.0.1 only."""

@@ -1,0 +1,93 @@
+"""An open-loop load generator: Poisson arrivals that do not wait for earlier answers."""
+import asyncio
+import random
+import socket
+import time
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from ..figures import FAULT_END, FAULT_START, RUN_END, Request
+from .environment import HOST, LabError, Schedule
+
+
+@dataclass(frozen=True)
+class Traffic:
+    port: int
+    rates: dict[str, float]  # requests per second, by capability
+    patience: float
+    retries: int = 0
+    surge: float = 1  # factor of the rates during the fault
+    keys: int = 0  # 90 % of the requests ask for one of these keys, the others for a new one
+    prefetch: bool = False  # request all keys before the run
+    other_ports: dict[str, int] = field(default_factory=dict)  # by capability
+
+
+class Run(NamedTuple):
+    requests: list[Request]
+    lag: float  # 99 % of the requests were sent at most this late
+
+
+async def get(traffic: Traffic, capability: str, key: object, timeout: float) -> bool:
+    loop = asyncio.get_running_loop()
+    with socket.socket() as connection:
+        connection.setblocking(False)
+        try:
+            async with asyncio.timeout(timeout):
+                await loop.sock_connect(connection, (HOST, traffic.other_ports.get(capability, traffic.port)))
+                await loop.sock_sendall(connection, f"GET /{capability}/{key} HTTP/1.0\r\nHost: lab\r\n\r\n".encode())
+                response = b""
+                while chunk := await loop.sock_recv(connection, 4096):
+                    response += chunk
+                return response[9:12] == b"200"
+        except OSError:
+            return False
+
+
+async def warm_up(traffic: Traffic) -> None:
+    """Checks that each capability works, and fills the cache."""
+    for capability in traffic.rates:
+        keys = range(traffic.keys if traffic.prefetch else 1)
+        if not all(await asyncio.gather(*(get(traffic, capability, key, timeout=120) for key in keys))):
+            raise LabError(f"{capability} fails without a fault")
+
+
+def arrivals(traffic: Traffic, rng: random.Random) -> list[tuple[float, str, str]]:
+    """The time, capability and key of each request."""
+    plan: list[tuple[float, str, str]] = []
+    for capability, rate in traffic.rates.items():
+        second = rng.expovariate(rate)
+        while second < RUN_END:
+            key = str(rng.randrange(traffic.keys)) if traffic.keys and rng.random() < 0.9 else f"new{len(plan)}"
+            plan.append((second, capability, key))
+            second += rng.expovariate(rate * (traffic.surge if FAULT_START <= second < FAULT_END else 1))
+    return sorted(plan)
+
+
+async def generate(traffic: Traffic, schedule: Schedule, rng: random.Random) -> Run:
+    """Sends the traffic and runs the scheduled actions. An action that fails ends the run."""
+    requests, lags = [], []
+    origin = time.monotonic() + 3
+
+    def now() -> float:
+        return time.monotonic() - origin
+
+    async def request(capability: str, key: str) -> None:
+        start = now()
+        for _ in range(1 + traffic.retries):
+            if succeeded := await get(traffic, capability, key, traffic.patience):
+                break
+        requests.append(Request(capability, start, now(), succeeded))
+
+    async def act(second: float, action: Callable[[], object]) -> None:
+        await asyncio.sleep(second - now())
+        await asyncio.to_thread(action)
+
+    async with asyncio.TaskGroup() as tasks:
+        for second, action in schedule:
+            tasks.create_task(act(second, action))
+        for second, capability, key in arrivals(traffic, rng):
+            await asyncio.sleep(second - now())
+            lags.append(now() - second)
+            tasks.create_task(request(capability, key))
+    return Run(requests, sorted(lags)[len(lags) * 99 // 100])

@@ -1,0 +1,30 @@
+"""Runs the simulator and reads its figures."""
+import collections
+import csv
+import subprocess
+import tempfile
+from pathlib import Path
+
+from . import figures
+from .case import Case
+
+SEEDS = range(1, 10)
+
+
+def simulate(program: str, scenario: Path, recovery_start: int, seed: int, *options: str) -> figures.Figures:
+    rows: dict[tuple[float, str], dict[str, float]] = collections.defaultdict(dict)
+    with tempfile.TemporaryDirectory() as folder:
+        subprocess.run([program, "run", str(scenario), "--seed", str(seed), "--out", f"{folder}/run", *options],
+                       check=True, stdout=subprocess.DEVNULL)
+        with open(f"{folder}/run/series.csv") as series:
+            for row in csv.DictReader(series):
+                if row["scope"] == "capability":
+                    rows[float(row["t_s"]), row["subject"]][row["metric"]] = float(row["value"])
+    samples = [figures.Sample(*key, metrics["succeeded"], metrics["failed"], metrics["response_p50_s"], metrics["response_p95_s"])
+               for key, metrics in rows.items()]
+    return figures.from_samples(samples, recovery_start)
+
+
+def predict(program: str, case: Case) -> figures.Figures:
+    recovery_start = case.recovery_start()
+    return figures.median([simulate(program, case.scenario, recovery_start, seed) for seed in SEEDS])
