@@ -84,6 +84,6 @@ if __name__ == "__main__":
     try:
         sys.exit(main())
     except subprocess.CalledProcessError as error:
-        sys.exit(f"validate: {' '.join(error.cmd)} failed")
+        sys.exit(f"validate: {' '.join(error.cmd)} failed:\n{error.stderr}")
     except KeyboardInterrupt:
         sys.exit(130)

@@ -13,7 +13,7 @@ from .lab.environment import PORTS_PER_LAB
 
 MAX_LAG_SECONDS = 0.010  # of the load generator, at the 99th percentile
 STAGGER_SECONDS = 0.5  # keeps the faults and restarts of different experiments apart
-ATTEMPTS = 2
+SPARE_RUNS = 2
 
 
 def play(batch: Sequence[Case], seed: int, first_port: int, smoke: bool = False) -> list[str | None]:
@@ -31,7 +31,8 @@ def play(batch: Sequence[Case], seed: int, first_port: int, smoke: bool = False)
             assert lab.stdin
             lab.stdin.write(b"start\n")
             time.sleep(STAGGER_SECONDS)
-        return [lab.communicate()[0].decode() or None for lab in labs]
+        outputs = [lab.communicate()[0].decode() or None for lab in labs]
+    return outputs
 
 
 def evaluate(case: Case, output: str | None) -> figures.Figures | None:
@@ -50,7 +51,7 @@ def evaluate(case: Case, output: str | None) -> figures.Figures | None:
 def measure(cases: Sequence[Case], runs: int, jobs: int, first_port: int) -> dict[Case, figures.Measurements]:
     """Repeats invalid runs. Omits the cases that still have too few valid ones."""
     valid: dict[Case, list[figures.Figures]] = {case: [] for case in cases}
-    for seed in range(1, runs + ATTEMPTS):
+    for seed in range(1, 1 + runs + SPARE_RUNS):
         pending = [case for case in cases if len(valid[case]) < runs]
         for start in range(0, len(pending), jobs):
             batch = pending[start:start + jobs]

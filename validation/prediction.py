@@ -15,7 +15,7 @@ def simulate(program: str, scenario: Path, recovery_start: int, seed: int, *opti
     rows: dict[tuple[float, str], dict[str, float]] = collections.defaultdict(dict)
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run([program, "run", str(scenario), "--seed", str(seed), "--out", f"{folder}/run", *options],
-                       check=True, stdout=subprocess.DEVNULL)
+                       check=True, capture_output=True, text=True)
         with open(f"{folder}/run/series.csv") as series:
             for row in csv.DictReader(series):
                 if row["scope"] == "capability":

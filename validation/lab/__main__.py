@@ -34,8 +34,8 @@ def main() -> None:
             print("ready", flush=True)
             if not sys.stdin.readline():
                 return
-            rng = random.Random(f"{arguments.name} {arguments.seed}")
-            run = load.Run([], 0) if arguments.smoke else asyncio.run(load.generate(traffic, lab.schedule, rng))
+            generator = random.Random(f"{arguments.name} {arguments.seed}")
+            run = load.Run([], 0) if arguments.smoke else asyncio.run(load.generate(traffic, lab.schedule, generator))
         except (LabError, OSError) as error:
             sys.exit(f"{arguments.name}: {error}\n{lab.logs()}")
     print(json.dumps(run._asdict()))

@@ -52,19 +52,19 @@ async def warm_up(traffic: Traffic) -> None:
             raise LabError(f"{capability} fails without a fault")
 
 
-def arrivals(traffic: Traffic, rng: random.Random) -> list[tuple[float, str, str]]:
+def arrivals(traffic: Traffic, generator: random.Random) -> list[tuple[float, str, str]]:
     """The time, capability and key of each request."""
     plan: list[tuple[float, str, str]] = []
     for capability, rate in traffic.rates.items():
-        second = rng.expovariate(rate)
+        second = generator.expovariate(rate)
         while second < RUN_END:
-            key = str(rng.randrange(traffic.keys)) if traffic.keys and rng.random() < 0.9 else f"new{len(plan)}"
+            key = str(generator.randrange(traffic.keys)) if traffic.keys and generator.random() < 0.9 else f"new{len(plan)}"
             plan.append((second, capability, key))
-            second += rng.expovariate(rate * (traffic.surge if FAULT_START <= second < FAULT_END else 1))
+            second += generator.expovariate(rate * (traffic.surge if FAULT_START <= second < FAULT_END else 1))
     return sorted(plan)
 
 
-async def generate(traffic: Traffic, schedule: Schedule, rng: random.Random) -> Run:
+async def generate(traffic: Traffic, schedule: Schedule, generator: random.Random) -> Run:
     """Sends the traffic and runs the scheduled actions. An action that fails ends the run."""
     requests, lags = [], []
     origin = time.monotonic() + 3
@@ -86,7 +86,7 @@ async def generate(traffic: Traffic, schedule: Schedule, rng: random.Random) -> 
     async with asyncio.TaskGroup() as tasks:
         for second, action in schedule:
             tasks.create_task(act(second, action))
-        for second, capability, key in arrivals(traffic, rng):
+        for second, capability, key in arrivals(traffic, generator):
             await asyncio.sleep(second - now())
             lags.append(now() - second)
             tasks.create_task(request(capability, key))

@@ -1,0 +1,32 @@
+"""The figures and margins, on runs whose answers are known."""
+import unittest
+
+from validation import figures
+
+
+def outage(start, end):
+    return figures.from_requests([figures.Request("read", tick / 10 - 0.2, tick / 10, not start <= tick / 10 < end)
+                                  for tick in range(1100)], recovery_start=50)
+
+
+class Figures(unittest.TestCase):
+    def test_an_outage_counts_in_its_phases(self):
+        found = outage(35, 65)
+        self.assertEqual([found[f"read {phase} %"] for phase in figures.PHASES], [100, 50, 75])
+        self.assertEqual(found["read during p50 ms"], 200)
+        self.assertEqual(found["recovery s"], 15)
+
+    def test_an_endless_outage_has_no_response_time(self):
+        found = outage(20, 999)
+        self.assertNotIn("read after p50 ms", found)
+        self.assertEqual(found["recovery s"], 60)
+
+    def test_margins(self):
+        for name, runs, limit in [("a %", [50], 60), ("a %", [20, 80], 80), ("a ms", [200], 250), ("a ms", [1], 16),
+                                  ("recovery s", [0], 10), ("recovery s", [60], 75)]:
+            self.assertEqual(figures.misses({name: limit}, {name: runs}), [])
+            self.assertEqual(figures.misses({name: limit + 1}, {name: runs}), [name])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,40 @@
+"""At 100 times the size, requests travel in packets. The figures must still agree with those of --exact."""
+import os
+import re
+import tempfile
+import unittest
+from pathlib import Path
+
+from validation import figures, report
+from validation.case import all_cases
+from validation.prediction import SEEDS, simulate
+
+SIZES = re.compile(r"\d+(?=/s\b)|\b(?:threads|backlog|queue_limit|burst): \d+")
+# The timing of health checks decides these runs, so single seeds differ widely at any size.
+SEED_DEPENDENT = {"checks-overload", "restart-loop"}
+
+
+def scaled(scenario):
+    larger_default = scenario.replace("types:\n", "types:\n  database: {threads: 100}\n")
+    return SIZES.sub(lambda size: re.sub(r"\d+", lambda number: str(100 * int(number[0])), size[0]), larger_default)
+
+
+class Scaled(unittest.TestCase):
+    def test_only_sizes_grow(self):
+        self.assertEqual(scaled("rate: 3/s, threads: 4, backlog: 0, replicas: 3, takes: 5s"),
+                         "rate: 300/s, threads: 400, backlog: 0, replicas: 3, takes: 5s")
+
+    def test_the_default_agrees_with_exact(self):
+        for name, case in all_cases().items():
+            with self.subTest(name), tempfile.TemporaryDirectory() as folder:
+                file = Path(folder, "scenario.yaml")
+                file.write_text(scaled(case.scenario.read_text()))
+                run = os.environ["CHOKEPOINT"], file, case.recovery_start()
+                seeds = SEEDS if name in SEED_DEPENDENT else [1]
+                default = figures.median([simulate(*run, seed) for seed in seeds])
+                exact = figures.collect([simulate(*run, seed, "--exact") for seed in seeds])
+                self.assertFalse(figures.misses(default, exact), report.details(case, default, exact))
+
+
+if __name__ == "__main__":
+    unittest.main()
