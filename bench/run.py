@@ -18,21 +18,6 @@ ERLANG_C_WAIT = 0.204590  # M/M/10, rho 0.8, in units of the service time
 SHOP_DIVISOR = 30  # SimPy simulates 1/30 of the shop
 
 
-def chains(times):
-    """Eight hours, 50 services in five chains, 200 racks in three regions; 1e8 requests at times = 1."""
-    places = "".join(f"  region-{r}: {{racks: {67 if r < 2 else 66}}}\n" for r in range(3))
-    services, capabilities = "", ""
-    for chain in range(5):
-        for hop in range(10):
-            needs = f", needs: [s-{chain}-{hop + 1}: {{timeout: 2s}}]" if hop < 9 else ""
-            services += (f"  s-{chain}-{hop}: {{replicas: 4, in: [region-0, region-1, region-2], "
-                         f"capacity: {400 * times}/s, takes: 10ms{needs}}}\n")
-        capabilities += f"  c-{chain}: s-{chain}-0\n"
-    uses = ", ".join(f"c-{chain}: 20%" for chain in range(5))
-    return (f"scenario: chains\nhorizon: 8h\nplaces:\n{places}components:\n{services}capabilities:\n{capabilities}"
-            f"users: {{all: {{rate: {3472.2 * times}/s, uses: {{{uses}}}}}}}\n")
-
-
 def big_platform(racks):
     """As many racks over 100 places, and one service."""
     places = "".join(f"  p-{p}: {{racks: {racks // 100}}}\n" for p in range(100))
@@ -47,7 +32,7 @@ places: {edge: {racks: 10}, zone-a: {racks: 10}, zone-b: {racks: 10}, zone-c: {r
 types: {service: {startup: 0s, health_check: {every: 1s, misses: 5, timeout: 500ms}}}
 components:
   balancer: {replicas: 3, in: edge, capacity: 10000/s, takes: {mean: 1ms}, needs: [web: {timeout: 30s}]}
-  web: {replicas: 30, in: [zone-a, zone-b, zone-c], capacity: 120/s, takes: {mean: 50ms}, threads: 30,
+  web: {replicas: 30, in: [zone-a, zone-b, zone-c], capacity: 120/s, takes: {mean: 50ms}, threads: 30, backlog: 0,
         needs: [catalogue: {timeout: 5s}]}
   catalogue: {replicas: 30, in: [zone-a, zone-b, zone-c], capacity: 150/s, takes: {mean: 20ms},
               needs: [database: {timeout: 2s}]}
@@ -138,18 +123,6 @@ def shop(bench, rows):
                  f"the default run {ours / simpy:,.0f} x", ""))
 
 
-def many_services(bench, rows):
-    results = bench.interleave({
-        "once": [bench.bin / "bench_run", bench.scenario("chains", chains(1))],
-        "thousandfold": [bench.bin / "bench_run", bench.scenario("chains-1000", chains(1000))],
-    })
-    seconds = median(results["once"], "seconds")
-    growth = median(results["thousandfold"], "seconds") / seconds
-    rows.append((f"50 services on 200 racks: 8 h, {median(results['once'], 'requests') / 1e6:.0f} million requests",
-                 f"{seconds:.3f} s", "", "<= 0.15 s"))
-    rows.append(("- with 1,000 times the rate", "", f"{growth:.2f} x the time", "< 1.2 x"))
-
-
 def incident(bench, rows):
     results = bench.interleave({
         "run": [bench.bin / "bench_run", INCIDENT],
@@ -180,7 +153,7 @@ def main():
     rows = []
     with tempfile.TemporaryDirectory() as folder:
         bench = Bench(options.build, folder, options.runs)
-        for part in (queue, shop, many_services, incident, platforms):
+        for part in (queue, shop, incident, platforms):
             part(bench, rows)
     publish(rows, options.runs, "table", "end", options.write)
 

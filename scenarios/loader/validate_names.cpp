@@ -100,7 +100,7 @@ void check_names(const Validation& v) {
   if (circle.empty()) return;
   v.read.refuse(Path() / "components" / circle.back(), {"needs", "one_of", "members"},
                 {fmt::format("components need each other in a circle: {}", drawn(circle)),
-                 "one of them must be able to work without the others"});
+                 "one must work without the others, or need them with 'only_for: startup'"});
 }
 
 }  // namespace chokepoint

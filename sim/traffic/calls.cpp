@@ -152,6 +152,7 @@ void Engine::State::attempt(std::uint32_t visit) {
     if (away == visit) return;
   }
   visits[visit].segment = kAnySegment;
+  visits[visit].is_stalled = false;
   visits[visit].return_delay = 0;
   site.delays.empty() ? send(visit, 0) : choose_path(visit);
 }
@@ -179,10 +180,24 @@ void Engine::State::choose_path(std::uint32_t visit) {
   }
 }
 
+// When a cut ends, TCP delivers the calls whose callers still wait.
+void Engine::State::set_delays(CallSite& site, const std::vector<PathDelay>& delays) {
+  const auto is_cut = [](const PathDelay& path) { return path.round_trip == kNever; };
+  const bool heals =
+      std::ranges::any_of(site.delays, is_cut) && std::ranges::none_of(delays, is_cut);
+  site.delays = delays;
+  for (std::uint32_t id = 0; heals && id < visits.size(); ++id) {
+    Visit& visit = visits[id];
+    if (visit.site == &site && visit.is_lost() && std::exchange(visit.is_stalled, false))
+      schedule(id, Step::arrival, now);
+  }
+}
+
 void Engine::State::send(std::uint32_t visit, double round_trip) {
   const Call& call = visits[visit].site->spec;
   const double latest = visits[visit].asked + call.retry.deadline;
   if (round_trip == kNever || (call.connect_timeout && round_trip > *call.connect_timeout)) {
+    visits[visit].is_stalled = !call.connect_timeout;
     set_deadline(visit, std::min(latest, now + call.connect_timeout.value_or(call.timeout)));
     return;
   }

@@ -277,16 +277,16 @@ void Engine::set_turned_away(FlowId flow, double share) {
 
 void Engine::set_call_delays(StationId station, std::uint32_t call,
                              const std::vector<PathDelay>& delays) {
-  std::vector<PathDelay>& old = state_->stations[station].calls.at(call).delays;
-  if (delays == old) return;
+  CallSite& site = state_->stations[station].calls.at(call);
+  if (delays == site.delays) return;
   if (state_->stations[station].is_reached) state_->expect_change();
-  old = delays;
+  state_->set_delays(site, delays);
 }
 
 void Engine::set_entry_delays(FlowId flow, const std::vector<PathDelay>& delays) {
   if (delays == state_->flows[flow].entry.delays) return;
   state_->expect_change();
-  state_->flows[flow].entry.delays = delays;
+  state_->set_delays(state_->flows[flow].entry, delays);
 }
 
 const FlowTotals& Engine::flow(FlowId flow) const { return state_->flows[flow].totals; }

@@ -250,7 +250,7 @@ double Engine::State::plan_drifts(Leap& planned) const {
 
 // Lets the caches fill or expire as in the window. Returns the seconds until that is noticeable.
 double Engine::State::plan_caches(Leap& planned) {
-  constexpr double kLongestGuess = 10;  // times as long as the windows
+  constexpr double kLongestGuess = 2;  // times as long as the windows
   double fewest_misses = kNever;
   double lasts = kNever;
   for (std::size_t index = 0; index < simulated.size(); ++index) {

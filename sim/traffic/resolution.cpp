@@ -67,6 +67,8 @@ void Engine::State::choose_grain() {
       if (!station.is_uncongested)
         slowest = std::min(slowest, status.servers * status.speed / station.mean_service);
     }
+    if (spec.monitored_wait > 0 && status.servers < kUnlimited)
+      finest = std::min(finest, spec.monitored_wait / kGrainsPerTimeout);
     slowest = std::min(slowest, station.rate_limit);
     fewest_threads =
         std::min(fewest_threads, spec.concurrency_limit * status.servers / spec.servers);

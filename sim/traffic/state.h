@@ -75,6 +75,7 @@ struct Visit {
   bool is_abandoned = false;  // its caller has given up
   bool is_retry = false;      // by itself, or because one of its callers tries again
   bool has_facts = false;
+  bool is_stalled = false;  // sent into a cut
   bool holds_thread = false;
   bool has_missed = false;  // the cache of its station
   bool is_inside = false;   // the station: counts for its limits
@@ -173,6 +174,7 @@ struct Engine::State {
   void remove_child(std::uint32_t child);
   void attempt(std::uint32_t visit);
   void choose_path(std::uint32_t visit);
+  void set_delays(CallSite& site, const std::vector<PathDelay>& delays);
   void send(std::uint32_t visit, double round_trip);
   void time_out(std::uint32_t visit);
   void abandon(std::uint32_t visit);

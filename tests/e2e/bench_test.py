@@ -14,7 +14,8 @@ CHOKEPOINT = sys.argv.pop()
 
 class Bench(unittest.TestCase):
     def test_scenarios(self):
-        for text in (run.SHOP, run.chains(1), run.chains(1000), run.big_platform(10000)):
+        company = subprocess.check_output([sys.executable, run.ROOT / "bench/systems.py", "1000"], text=True)
+        for text in (run.SHOP, company, run.big_platform(10000)):
             checked = subprocess.run([CHOKEPOINT, "check", "-"], input=text, capture_output=True, text=True, check=False)
             self.assertEqual(checked.returncode, 0, checked.stderr)
 

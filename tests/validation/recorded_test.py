@@ -11,7 +11,6 @@ from validation.prediction import predict
 # docs/evidence.md gives the reasons. A miss that disappears fails the test too.
 KNOWN_MISSES = {
     "broker-backlog": ["order after %"],
-    "partition-database": ["browse after %", "buy after %", "recovery s"],
     "postgres-failover": ["order during %"],
     "restart-loop": ["read after %", "read after p50 ms", "recovery s"],
     "retry-deadline": ["read during %", "read during p50 ms"],

@@ -1,0 +1,89 @@
+#!/usr/bin/python3
+"""Measures the loss of a zone in the systems of systems.py, beside version 0.2; --write puts the table into the docs."""
+
+import argparse
+import json
+import os
+import statistics
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from typing import NamedTuple
+
+from table import publish
+
+ROOT = Path(__file__).resolve().parent.parent
+INCIDENT = ROOT / "scenarios/library/incidents/coinbase-use1-az4-2026.yaml"
+BASELINE_COMMIT = "3e461fb"
+SIZES = (10, 30, 90, 100, 300, 1000)
+COMPARED_SIZES = (10, 30, 100)  # 0.2 needs minutes for the others
+GOALS = {100: ">= 15 x as fast", 1000: "<= 12 x the time of 100, < 500 MB"}
+
+
+class Cost(NamedTuple):
+    seconds: float  # of processor time
+    megabytes: float
+    failed: float  # requests
+
+
+def build_baseline() -> Path:
+    folder = ROOT / "build/baseline"
+    program = folder / "build/release/bin/chokepoint"
+    if not program.exists():
+        source = subprocess.run(["git", "-C", ROOT, "archive", BASELINE_COMMIT], capture_output=True, check=False)
+        if source.returncode != 0:
+            sys.exit(f"this clone lacks commit {BASELINE_COMMIT}: name the program of 0.2 in CHOKEPOINT_BASELINE")
+        folder.mkdir(parents=True, exist_ok=True)
+        subprocess.run(["tar", "-x", "-C", folder], input=source.stdout, check=True)
+        for step in (["--preset", "release"], ["--build", "--preset", "demo"]):
+            subprocess.run(["cmake", *step], cwd=folder, stdout=sys.stderr, check=True)
+    return program
+
+
+def run_once(program: Path, arguments: list[str]) -> Cost:
+    with tempfile.TemporaryFile() as output:
+        process = subprocess.Popen([str(program), "run", "--json", *arguments], stdout=output)
+        _, status, usage = os.wait4(process.pid, 0)
+        if os.waitstatus_to_exitcode(status) not in (0, 1):
+            sys.exit(f"{program} failed on {arguments[0]}")
+        output.seek(0)
+        measures = json.load(output)["measures"]
+    failed = sum(one["value"] for one in measures if (one["scope"], one["name"]) == ("capability", "failed"))
+    return Cost(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024, failed)
+
+
+def measure(programs: list[Path], arguments: list[str], runs: int) -> list[Cost]:
+    """Runs the programs in turn, and returns the medians of each."""
+    rounds = [[run_once(program, arguments) for program in programs] for _ in range(runs)]
+    return [Cost(*(statistics.median(values) for values in zip(*costs))) for costs in zip(*rounds)]
+
+
+def speedup(new: Cost, old: Cost) -> str:
+    return f"0.2: {old.seconds:.2f} s; {old.seconds / new.seconds:.1f} x as fast"
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--build", type=Path, default=ROOT / "build/release")
+    parser.add_argument("--runs", type=int, default=3)
+    parser.add_argument("--write", action="store_true")
+    options = parser.parse_args()
+    both = [options.build / "bin/chokepoint", Path(os.environ.get("CHOKEPOINT_BASELINE") or build_baseline())]
+    new, old = measure(both, [str(INCIDENT)], options.runs)
+    rows = [("May 2026", f"{new.seconds:.2f} s", speedup(new, old), "no slower")]
+    costs = {}
+    with tempfile.TemporaryDirectory() as folder:
+        for size in SIZES:
+            file = Path(folder, f"{size}.yaml")
+            file.write_bytes(subprocess.check_output([sys.executable, ROOT / "bench/systems.py", str(size)]))
+            costs[size] = measure(both if size in COMPARED_SIZES else both[:1], [str(file), "--fault", "zone-lost"], options.runs)
+    for size, (new, *others) in costs.items():
+        compared = speedup(new, others[0]) if others else f"{new.seconds / costs[100][0].seconds:.1f} x the time of 100"
+        rows.append((f"{size:,} components; {new.failed:,.0f} requests fail", f"{new.seconds:.2f} s, {new.megabytes:.0f} MB",
+                     compared, GOALS.get(size, "")))
+    publish(rows, options.runs, "companies", "end of companies", options.write)
+
+
+if __name__ == "__main__":
+    main()
