@@ -87,6 +87,8 @@ export interface Outage {
   is_lasting: boolean;
   links: Link[];
   chokepoint: string;
+  /** Feedback loops that kept it going; absent in older records. */
+  loops?: { kind: string; components: string[]; text: string }[];
 }
 
 export interface Link {

@@ -193,12 +193,18 @@ export function Chain({ record, time }: ChainProps) {
     start_s: Math.max(shown.from_s, Math.min(...causes.map((cause) => beginning_of(cause, beginnings)))),
     beginnings,
   };
+  const loops = new Set(shown.outages.flatMap((outage) => outage.loops ?? []).map((loop) => loop.text));
   const is_wide = layout.columns > MOST_COLUMNS + 1;
   return (
     <section class={is_wide ? 'chain only-list' : 'chain'} aria-label="Causes">
       <EpisodeSwitch record={record} episodes={episodes} shown={shown} time={time} />
       {!is_wide && <Graph layout={layout} context={context} />}
       <List causes={causes} context={context} />
+      {[...loops].slice(0, 3).map((text) => (
+        <p key={text}>
+          <strong>Loop:</strong> {text}.
+        </p>
+      ))}
     </section>
   );
 }

@@ -40,10 +40,12 @@ std::string bytes_of(const v1::Scenario& scenario) {
 }
 
 std::string digest_of(const v1::Scenario& scenario) {
-  // Stored plans and records name scenarios by digests from before types could set `backlog: 0`.
+  // Stored plans and records name scenarios by digests from before types could set `backlog: 0`,
+  // and before `3..3` differed from `3`.
   v1::Scenario stable = scenario;
   for (auto& [name, component] : *stable.mutable_components()) {
     if (component.backlog() == 0 && component.type() != "service") component.clear_backlog();
+    if (component.has_replicas()) component.mutable_replicas()->clear_is_fixed_group();
   }
   return fmt::format("{:016x}", fnv1a(bytes_of(stable)));
 }

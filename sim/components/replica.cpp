@@ -75,7 +75,8 @@ Causes Replica::causes() const {
     if (rack_ != nullptr) causes.add(rack_->place_with(state));
     if (!causes.empty()) break;
   }
-  if (causes.empty() && !is_started_) causes = component_.lacks_to_start();
+  const bool is_missed = !is_new_ || component_.spec().replicas().is_fixed_group();
+  if (causes.empty() && !is_started_ && is_missed) causes = component_.lacks_to_start();
   if (causes.empty() && !is_started_) causes = why_stopped_;
   return causes;
 }

@@ -44,6 +44,20 @@ bool harms_itself(const Component& component) {
   });
 }
 
+// The places whose cut or delay makes calls time out.
+Causes broken_paths(const Component& caller, const Need& need) {
+  const Places& places = caller.places();
+  Causes causes;
+  if (!need.is_called() || !places.has_delays()) return causes;
+  for (const Places::Segment& from : places.segments(caller.answers_from())) {
+    for (const Places::Segment& to : places.segments(need.to().answers_from())) {
+      if (places.round_trip(from.rack, to.rack) >= need.timeout())
+        causes.add(places.slow_between({from.rack}, {to.rack}));
+    }
+  }
+  return causes;
+}
+
 }  // namespace
 
 Capability::Capability(World& world, const Components& components, const std::string& name,
@@ -157,9 +171,7 @@ Causes Capability::find_causes() const {
           if (!is_for(need->spec(), name()) || need->spec().optional()) continue;
           look(need->to(), reached_by * (1 - component.ability().hits),
                need->spec().only_for().empty() && (is_explained || share > 0));
-          if (need->is_called() && component.places().has_delays())
-            paths.add(component.places().slow_between(component.answers_from(),
-                                                      need->to().answers_from()));
+          paths.add(broken_paths(component, *need));
         }
         for (const v1::Choice& choice : component.spec().one_of()) {
           look(component.others().find(choice.name()), reached_by, is_explained || share > 0);

@@ -9,7 +9,8 @@
 namespace chokepoint::sim {
 namespace {
 
-constexpr double kNear = 1e-3;  // seconds to the place above
+constexpr double kNear = 1e-3;           // seconds to the place above
+constexpr double kConnectionLost = 900;  // seconds of delay; TCP gives up about then
 
 // Empty: it is at the top.
 std::string parent_of(const std::string& path) {
@@ -196,7 +197,8 @@ void Places::look_at_borders() const {
   }
   const auto add = [this](const Entity& inside) {
     for (const Effect& effect : inside.effects()) {
-      const bool is_cut = effect.state == v1::STATE_CUT_OFF;
+      const bool is_endless = effect.state == v1::STATE_SLOW && effect.amount >= kConnectionLost;
+      const bool is_cut = effect.state == v1::STATE_CUT_OFF || is_endless;
       if (!is_cut && effect.state != v1::STATE_SLOW) continue;
       borders_.push_back(
           {.inside = &inside,

@@ -321,7 +321,9 @@ TEST(Core, LeavesNobodyWhoCouldStillInjectAfterARevert) {
 
   EXPECT_EQ(reverted->code(), v1::OUTCOME_CODE_DONE) << reverted->message();
   EXPECT_FALSE(fs::exists(host.folder() / "state/fault-a"));
-  EXPECT_EQ(family_of(*identify_process(core.pid())).size(), 1U) << "a worker lives";
+  // The reverting worker may still be ending; the injecting one would stand still for ever.
+  EXPECT_TRUE(wait_until([&] { return family_of(*identify_process(core.pid())).size() == 1; }, 5))
+      << "a worker lives";
   EXPECT_EQ(sleeper_state(host), ProcessState::running);
 }
 

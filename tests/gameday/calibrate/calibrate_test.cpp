@@ -133,7 +133,7 @@ TEST(Calibrate, MakesADesignOfWhatItFound) {
   EXPECT_EQ(variant.name, "as-seen");
   EXPECT_THAT(variant.changes, Contains(HasSubstr("repair=")));
   EXPECT_THAT(variant.changes, Contains("expect.comes-back-soon.basis=calibrated"));
-  EXPECT_THAT(variant.changes, Contains(HasSubstr("basis: calibrated, source: \"gd-1\"")));
+  EXPECT_THAT(variant.changes, Contains(HasSubstr("basis: calibrated, source: gd-1")));
   EXPECT_THAT(variant.comment, Contains("Calibrated on gd-1 (base)."));
   EXPECT_THAT(variant.comment, Contains(HasSubstr("paint: not identifiable")));
 }

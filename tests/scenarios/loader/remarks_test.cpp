@@ -40,12 +40,14 @@ TEST(Remarks, NameASingleReplicaAndWhatNobodyNeeds) {
 
 TEST(Remarks, NameAQueueThatNobodyWaitsIn) {
   EXPECT_THAT(
-      remarks_of("  a: {in: z, threads: 5, queue_limit: 10}\n  b: {in: z}\n"),
+      remarks_of("  a: {in: z, threads: 5, backlog: 0, queue_limit: 10}\n  b: {in: z}\n"),
       HasSubstr("no request waits without a 'capacity', so 'queue_limit' changes nothing: a"));
 }
 
 TEST(Remarks, NamePlacesWithoutAReplica) {
   EXPECT_THAT(remarks_of("  a: {type: cache, in: [z, z], needs: b}\n  b: {in: z}\n"),
+              HasSubstr("in an unknown one of its places, so each run assumes the worst: a"));
+  EXPECT_THAT(remarks_of("  a: {replicas: 2, in: [z, z, z], needs: b}\n  b: {in: z}\n"),
               HasSubstr("fewer replicas than places, so the last places have none: a"));
 }
 

@@ -41,7 +41,7 @@ TEST_P(Equivalence, ACutEqualsAnEndlessDelay) {
   const v1::RunRecord cut = play("cut_off: a, towards: b");
 
   EXPECT_LT(failed_share(cut, 0, 60), .01);
-  EXPECT_NEAR(failed_share(cut), failed_share(play("slow: a, towards: b, by: 1h")), kFivePoints);
+  EXPECT_NEAR(failed_share(cut), failed_share(play("slow: a, towards: b, by: 10min")), kFivePoints);
   EXPECT_NEAR(failed_share(play("cut_off: a")), failed_share(play("slow: a, by: 1h")), kFivePoints)
       << company_.text("cut_off: a");
 }

@@ -166,8 +166,8 @@ TEST(Library, TheEventStreamOfMay2026IsTheOneThatWasReviewed) {
        {.scenario = loaded(kMay2026, {.variant = "all-remedies"}).scenario, .options = {}}},
       2);
 
-  EXPECT_EQ(records[0]->fingerprint(), "90768a7e3c4bd543");
-  EXPECT_EQ(records[1]->fingerprint(), "58d57ac71bbb5c18");
+  EXPECT_EQ(records[0]->fingerprint(), "1964704e0c136da3");
+  EXPECT_EQ(records[1]->fingerprint(), "629d7d9e02e1961f");
 }
 
 TEST(Library, ARunThatDiesIsReportedAndSparesTheOthers) {
