@@ -13,6 +13,7 @@ class CacheState {
   void advance(double time);
   void set_status(const Status& status);
 
+  const CacheSpec& spec() const { return spec_; }
   double fresh() const { return fresh_; }
   double missing_entries() const { return (1 - fresh_) * spec_.entries; }
   // Probability that a missing entry has a stale copy.

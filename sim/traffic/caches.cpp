@@ -30,12 +30,13 @@ void Engine::State::miss(std::uint32_t visit, Fact kind) {
   const StationState& station = station_of(visits[visit]);
   remember(visit, kind);
   if (!station.cache) return make_calls(visit);
-  const bool is_entry = kind == Fact::missing && station.spec.cache->entries > 0;
+  const bool is_entry = kind == Fact::missing && station.cache->spec().entries > 0;
   visits[visit].has_missed = true;
   visits[visit].missing = kind == Fact::missing
                               ? static_cast<float>(std::max(1.0, station.cache->missing_entries()))
                               : 0;
-  is_entry&& station.spec.cache->coalesces ? coalesce(visit) : make_calls(visit);
+  if (is_entry && station.cache->spec().coalesces) return coalesce(visit);
+  make_calls(visit);
 }
 
 // The first request for an entry makes the call. The others follow a call that is under way.

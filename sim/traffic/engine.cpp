@@ -55,9 +55,9 @@ Engine::State::State(Model model, const Streams& streams)
   for (std::uint32_t id = 0; id < stations.size(); ++id) {
     StationState& station = stations[id];
     station.spec = std::move(model.stations[id]);
-    station.draws = streams.stream(station.spec.name, "service");
+    station.draws = std::make_unique<Stream>(streams.stream(station.spec.name, "service"));
     for (const Call& call : station.spec.calls) station.calls.push_back({.spec = call});
-    if (station.spec.cache) station.cache.emplace(*station.spec.cache);
+    if (station.spec.cache) station.cache = std::make_unique<CacheState>(*station.spec.cache);
     station.patience = station.spec.monitored_wait;
     set_status(id, {.servers = station.spec.servers});
     double& queue_limit = station.spec.queue_limit;
@@ -88,7 +88,7 @@ Engine::State::State(Model model, const Streams& streams)
   for (FlowState& flow : flows) sites.push_back(&flow.entry);
   call_debts.resize(sites.size() * flows.size());
   for (std::uint32_t number = 0; number < sites.size(); ++number) sites[number]->number = number;
-  graph.emplace(stations, flows, order);
+  graph = std::make_unique<CallGraph>(stations, flows, order);
   const auto add_caller = [this](const CallSite& site) {
     double& patience = stations[site.spec.to].patience;
     patience = std::max(patience, site.timeout());
@@ -105,7 +105,7 @@ Engine::State::State(Model model, const Streams& streams)
   for (StationState& station : stations) set_limits(station, station.pools.front());
   simulated = graph->reached();
   if (!is_exact && arrivals == Arrivals::poisson && simulated.size() >= kLargeSystem) {
-    analytic.emplace(*graph, stations, flows, streams);
+    analytic = std::make_unique<AnalyticModel>(*graph, stations, flows, streams);
     merged_totals.resize(stations.size());
   }
 }

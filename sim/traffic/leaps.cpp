@@ -254,7 +254,7 @@ double Engine::State::plan_caches(Leap& planned) {
   double fewest_misses = kNever;
   double lasts = kNever;
   for (std::size_t index = 0; index < simulated.size(); ++index) {
-    std::optional<CacheState>& cache = stations[simulated[index]].cache;
+    const std::unique_ptr<CacheState>& cache = stations[simulated[index]].cache;
     if (!cache) continue;
     const StationWindow& seen = planned.like.stations[index];
     std::optional<double> success;
@@ -278,7 +278,7 @@ void Engine::State::end_leap() {
                    drift.per_second * (time - leap->from));
   }
   for (const StationId id : simulated) {
-    std::optional<CacheState>& cache = stations[id].cache;
+    const std::unique_ptr<CacheState>& cache = stations[id].cache;
     if (!cache) continue;
     cache->advance(time);
     cache->end_skip();

@@ -82,8 +82,8 @@ void Engine::State::choose_grain() {
     if (station.spec.least_connections && is_uneven) {
       finest = std::min(finest, std::max(station.mean_service / 8, 1 / rate));
     }
-    if (station.cache && !station.cache->is_settled() && station.spec.cache->entries > 0) {
-      finest = std::min(finest, station.spec.cache->warm_up / (2 * kPacketsAtOnce));
+    if (station.cache && !station.cache->is_settled() && station.cache->spec().entries > 0) {
+      finest = std::min(finest, station.cache->spec().warm_up / (2 * kPacketsAtOnce));
     }
   }
   const double before = grain;

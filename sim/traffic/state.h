@@ -313,9 +313,9 @@ struct Engine::State {
   double skipped = 0;  // by leaps: outside time is now + skipped
   double reached = 0;  // outside time up to which the engine was told to run
 
-  std::optional<CallGraph> graph;
-  std::optional<AnalyticModel> analytic;  // only of large systems
-  std::vector<StationId> simulated;       // reached, and not analytic
+  std::unique_ptr<CallGraph> graph;
+  std::unique_ptr<AnalyticModel> analytic;  // only of large systems
+  std::vector<StationId> simulated;         // reached, and not analytic
   bool is_classified = false;
   double reviewed_at = 0;
   double packets_since_review = 0;

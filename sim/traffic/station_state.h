@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -152,14 +153,14 @@ struct StationState {
   double rate_limited = 0;  // simulated requests since the start
   Recent came_to_bucket = {};
 
-  std::optional<CacheState> cache = {};
+  std::unique_ptr<CacheState> cache = {};
   CacheCounts cache_counts = {};
   std::map<std::uint32_t, Fetch> fetches = {};
   std::vector<EndedFetch> ended_fetches = {};
   double fetching = 0;  // entries
   std::uint32_t next_fetch = 0;
 
-  std::optional<Stream> draws = {};
+  std::unique_ptr<Stream> draws = {};
   StationTotals totals = {};  // of simulated and skipped requests
 
   Servers route(std::uint32_t call) const;
