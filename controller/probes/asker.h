@@ -21,7 +21,7 @@ struct Answer {
   bool is_assumed = false;
 };
 
-// Thread rule: one thread at a time asks.
+// Thread rule: one thread at a time asks, unless it allows_overlap.
 class Asker {
  public:
   Asker() = default;
@@ -33,6 +33,8 @@ class Asker {
   // that is not good. Whatever was opened is closed again: the next question finds out anew whether
   // one can connect at all. Only `keep_alive` changes that.
   virtual Answer ask() = 0;
+
+  virtual bool allows_overlap() const { return false; }
 };
 
 // By capability, or by the name of a check.

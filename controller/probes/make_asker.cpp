@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "controller/probes/asker.h"
+#include "controller/probes/client_pool.h"
 #include "controller/probes/kinds.h"
 #include "scenarios/loader/within_rules.h"
 
@@ -11,12 +12,13 @@ Result<std::unique_ptr<Asker>> make_asker(const v1::ProbeRequest& request, doubl
   if (const Status allowed = within_rules(request); !allowed) return allowed.error();
   switch (request.kind_case()) {
     case v1::ProbeRequest::kHttp:
-      return make_http_asker(request.http(), timeout);
+      return make_client_pool([=] { return make_http_asker(request.http(), timeout); });
     case v1::ProbeRequest::kTcp:
-      return make_tcp_asker(request.tcp(), timeout);
+      return make_client_pool([=] { return make_tcp_asker(request.tcp(), timeout); });
     case v1::ProbeRequest::kGrpcHealth:
-      return make_grpc_health_asker(request.grpc_health(), timeout);
-    case v1::ProbeRequest::kCommand:
+      return make_client_pool(
+          [=] { return make_grpc_health_asker(request.grpc_health(), timeout); });
+    case v1::ProbeRequest::kCommand:  // a script may not expect to run twice at once
       return make_command_asker(request.command(), timeout);
     case v1::ProbeRequest::kPrometheus:
       return make_prometheus_asker(request.prometheus(), timeout);

@@ -2,20 +2,33 @@
 
 #include <signal.h>
 
+#include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "base/assert.h"
 
 namespace chokepoint::controller {
+namespace {
+
+constexpr double kMaxTestsInFlight = 32;
+
+int tests_in_flight(const v1::Probe& probe, const Asker& asker) {
+  if (!asker.allows_overlap()) return 1;
+  return static_cast<int>(
+      std::min(std::ceil(probe.timeout() / probe.every()) + 1, kMaxTestsInFlight));
+}
+
+}  // namespace
 
 Prober::Prober(std::string capability, const v1::Probe& probe, std::unique_ptr<Asker> asker,
                Listener& listener)
     : capability_(std::move(capability)),
       every_(std::chrono::duration_cast<SteadyTime::duration>(
           std::chrono::duration<double>(probe.every()))),
-      turns_(probe.failures()),
       asker_(std::move(asker)),
-      listener_(listener) {
+      listener_(listener),
+      turns_(probe.failures()) {
   CHOKEPOINT_ASSERT(every_.count() > 0, "make_asker refuses a probe that never waits");
   CHOKEPOINT_ASSERT(asker_ != nullptr, "a prober has a question");
   // Signals are for the threads that wait for them.
@@ -23,13 +36,15 @@ Prober::Prober(std::string capability, const v1::Probe& probe, std::unique_ptr<A
   sigset_t before;
   ::sigfillset(&all);
   ::pthread_sigmask(SIG_SETMASK, &all, &before);
-  thread_ = std::thread([this] { run(); });
+  for (int i = tests_in_flight(probe, *asker_); i > 0; --i) {
+    threads_.emplace_back([this] { run(); });
+  }
   ::pthread_sigmask(SIG_SETMASK, &before, nullptr);
 }
 
 Prober::~Prober() {
   stop();
-  thread_.join();
+  for (std::thread& thread : threads_) thread.join();
 }
 
 void Prober::stop() {
@@ -39,19 +54,28 @@ void Prober::stop() {
 }
 
 void Prober::run() {
-  const SteadyTime began = std::chrono::steady_clock::now();
-  SteadyTime point = began;
   while (true) {
-    {
-      std::unique_lock lock(mutex_);
-      if (stopped_.wait_until(lock, point, [this] { return is_stopped_; })) return;
-    }
+    std::unique_lock lock(mutex_);
+    const SteadyTime point =
+        claimed_ ? next_point(began_, every_, *claimed_, std::chrono::steady_clock::now()) : began_;
+    claimed_ = point;
+    if (stopped_.wait_until(lock, point, [this] { return is_stopped_; })) return;
+    const std::uint64_t number = started_++;
     Asked asked;
     asked.began = std::chrono::steady_clock::now();
+    lock.unlock();
     asked.answer = asker_->ask();
-    listener_.asked(capability_, asked);
-    if (const auto turn = turns_.take(asked)) listener_.turned(capability_, *turn);
-    point = next_point(began, every_, point, std::chrono::steady_clock::now());
+    report(number, asked);
+  }
+}
+
+void Prober::report(std::uint64_t number, const Asked& asked) {
+  const std::lock_guard lock(report_mutex_);
+  listener_.asked(capability_, asked);
+  out_of_order_.emplace(number, asked);
+  while (const auto next = out_of_order_.extract(next_in_order_)) {
+    ++next_in_order_;
+    if (const auto turn = turns_.take(next.mapped())) listener_.turned(capability_, *turn);
   }
 }
 

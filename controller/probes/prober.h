@@ -2,10 +2,14 @@
 // Asks for one capability again and again, and says what came of it.
 
 #include <condition_variable>
+#include <cstdint>
+#include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include "controller/probes/asker.h"
 #include "controller/probes/turns.h"
@@ -14,8 +18,7 @@ namespace chokepoint::controller {
 
 class Prober {
  public:
-  // Told on the prober's own thread, one call at a time for each prober; must not destroy it. While
-  // a call lasts, nothing is asked.
+  // Told on the prober's own threads, one call at a time for each prober; must not destroy it.
   class Listener {
    public:
     virtual ~Listener() = default;
@@ -26,6 +29,8 @@ class Prober {
 
   // Asks at once, and then every `every` of the probe on a fixed grid (next_point). The probe is
   // one that make_asker took, and `asker` what it gave; the listener outlives the prober.
+  // If the asker allows it, a slow test does not delay the next ones. Otherwise the probe would
+  // send the fewest tests when the system is worst (coordinated omission).
   Prober(std::string capability, const v1::Probe& probe, std::unique_ptr<Asker> asker,
          Listener& listener);
   // Waits for a question on its way, and for the listener.
@@ -39,16 +44,26 @@ class Prober {
 
  private:
   void run();
+  void report(std::uint64_t number, const Asked& asked);
 
   const std::string capability_;
   const SteadyTime::duration every_;
-  Turns turns_;
+  const SteadyTime began_ = std::chrono::steady_clock::now();
   std::unique_ptr<Asker> asker_;
   Listener& listener_;
+
   std::mutex mutex_;
   std::condition_variable stopped_;
   bool is_stopped_ = false;
-  std::thread thread_;  // last: begins when all else is there
+  std::optional<SteadyTime> claimed_;  // the latest point of the grid that a thread has taken
+  std::uint64_t started_ = 0;          // number of tests
+
+  std::mutex report_mutex_;
+  Turns turns_;
+  std::uint64_t next_in_order_ = 0;
+  std::map<std::uint64_t, Asked> out_of_order_;  // they wait for an earlier test
+
+  std::vector<std::thread> threads_;  // one for each test that can be in flight
 };
 
 }  // namespace chokepoint::controller

@@ -17,11 +17,11 @@ namespace {
 
 // Leaves a subshell in the process group, and then becomes the load command. The subshell reads the
 // lifeline, which the kernel also closes when the controller dies. "$@" is never interpreted.
-constexpr const char* kLifelineScript = R"(exec 3<&0 </dev/null
-( (trap '' TERM; read -r line <&3; kill -TERM 0; sleep 2; kill -KILL 0) >/dev/null 2>&1 & )
+constexpr const char* kLifelineScript = R"(grace=$1; shift; exec 3<&0 </dev/null
+( (trap '' TERM; read -r line <&3; kill -TERM 0; sleep "$grace"; kill -KILL 0) >/dev/null 2>&1 & )
 exec "$@" 3<&-)";
 
-constexpr double kLoadGrace = 2;    // seconds, as in the script
+constexpr int kLoadGrace = 2;       // seconds
 constexpr double kUnlimited = 1e9;  // seconds
 
 }  // namespace
@@ -33,7 +33,8 @@ LoadGenerator::LoadGenerator(const v1::LoadCommand& load) {
     return;
   }
   lifeline_ = Descriptor(pipe[1]);
-  std::vector<std::string> words = {"/bin/sh", "-c", kLifelineScript, "chokepoint-load"};
+  std::vector<std::string> words = {"/bin/sh", "-c", kLifelineScript, "chokepoint-load",
+                                    std::to_string(kLoadGrace)};
   words.insert(words.end(), load.command().begin(), load.command().end());
   end_ = std::async(std::launch::async, [words = std::move(words), read_end = Descriptor(pipe[0])] {
     CommandRun command(words, {.lifeline = read_end.number(), .grace_s = kLoadGrace});

@@ -132,10 +132,8 @@ class CapabilityComparison {
         std::max(failures_during(observed_, outage), resolution_ > 0 ? length / resolution_ : 0);
     const auto probe = prediction_.probes.find(capability_);
     if (probe == prediction_.probes.end()) return counted;
-    return std::min(counted, std::round(length / (probe->second.every() * pace())));
+    return std::min(counted, std::round(length / (probe->second.every() * pace_of(observed_))));
   }
-
-  double pace() const { return observed_.game_day().pace() > 0 ? observed_.game_day().pace() : 1; }
 
   Compared slow_time(const v1::Band& band) const {
     Compared one{.predicted = band,
@@ -147,7 +145,8 @@ class CapabilityComparison {
     const PredictedLatency& predicted = *predicted_latency_;
     const double step = std::max(predicted.step_s, observed_.samples().step_s());
     const double dating = predicted.periods * (resolution_ + step);
-    const double lag = kMedianLag * std::min(resolution_, latency_->slow_response_s * pace());
+    const double lag =
+        kMedianLag * std::min(resolution_, latency_->slow_response_s * pace_of(observed_));
     one.tolerance_above = dating;
     one.tolerance_below = dating + predicted.periods * lag;
     const double period = predicted.any_late_s;

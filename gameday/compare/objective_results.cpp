@@ -41,6 +41,9 @@ constexpr std::array<ProbedMeasure, 11> kProbedMeasures = {{
     {"response_p99", Harm::grows, false, false},
 }};
 
+// In real seconds. "No outage" is not a claim about shorter ones: no probe could ever confirm it.
+constexpr double kShortestClaimedOutage = 2;
+
 v1::Bounds bounds_of(const v1::PlannedObjective& objective, double margin) {
   v1::Bounds bounds;
   if (objective.has_at_least()) bounds.mutable_least()->set_value(objective.at_least() - margin);
@@ -67,7 +70,12 @@ class ObjectiveCheck {
         record_(record),
         length_s_(std::max({prediction.horizon_s, record.horizon_s(), 1e-3})),
         outages_(observed_down(record, objective.capability())),
-        is_whole_(is_whole) {}
+        is_whole_(is_whole) {
+    const auto probe = prediction.probes.find(objective.capability());
+    if (probe == prediction.probes.end()) return;
+    const double blind_s = probe->second.every() * probe->second.failures();
+    if (blind_s > kShortestClaimedOutage) blind_spot_s_ = blind_s * pace_of(record);
+  }
 
   ObjectiveResult result(double resolution) const {
     const auto measure =
@@ -95,6 +103,11 @@ class ObjectiveCheck {
     if (measure->is_cumulative && can_be_exceeded && is_still_down()) {
       return with(ObjectiveStatus::undecided, text + "; it was still down at the end");
     }
+    if (limit && allowed_outage_s(*measure, *limit) < blind_spot_s_) {
+      return with(ObjectiveStatus::undecided,
+                  fmt::format("{}; its probe can miss an outage of {}, so lower `every`", text,
+                              rounded_text(blind_spot_s_, v1::UNIT_DURATION)));
+    }
     ObjectiveResult met = with(ObjectiveStatus::met, text);
     if (limit && !outages_.empty() && std::abs(*limit - *value) < error) {
       met.warning = fmt::format("'{}' is met by less than the probe resolution of {}",
@@ -111,6 +124,13 @@ class ObjectiveCheck {
   }
 
  private:
+  // The longest single outage that stays within a limit.
+  double allowed_outage_s(const ProbedMeasure& measure, double limit) const {
+    if (measure.name == "outages") return limit < 1 ? 0 : blind_spot_s_;
+    if (!measure.is_cumulative) return blind_spot_s_;
+    return objective_.unit() == v1::UNIT_RATIO ? (1 - limit) * length_s_ : limit;
+  }
+
   bool is_still_down() const {
     return !outages_.empty() && outages_.back().to_s() >= record_.horizon_s();
   }
@@ -146,6 +166,7 @@ class ObjectiveCheck {
   double length_s_;
   std::vector<v1::DownWindow> outages_;
   bool is_whole_;
+  double blind_spot_s_ = 0;  // an outage up to this length can fail too few tests to be seen
 };
 
 }  // namespace

@@ -21,6 +21,10 @@ bool is_whole(const v1::RunRecord& record) {
          record.outcome() == v1::OUTCOME_NOT_EXERCISED;
 }
 
+double pace_of(const v1::RunRecord& record) {
+  return record.game_day().pace() > 0 ? record.game_day().pace() : 1;
+}
+
 Resolutions resolutions_of(const v1::RunRecord& record) {
   Resolutions resolutions(record.game_day().resolution_s().begin(),
                           record.game_day().resolution_s().end());
@@ -76,9 +80,9 @@ std::vector<v1::ServiceLevel> observed_service(const v1::RunRecord& record,
   return levels;
 }
 
-// A probe waits for each answer, so it sends fewer tests while they time out. Counting tests would
-// understate such an outage, and weighting each test by its duration would overstate scattered
-// timeouts. So the share is counted in blocks of a few tests, and the blocks are weighted by time.
+// Command probes, and all probes of version 0.2, send fewer tests while they time out. Counting
+// tests would understate such an outage, and weighting each by its duration would overstate
+// scattered timeouts. So the share is counted in blocks of a few tests, weighted by time.
 std::optional<double> lost_time_of(const v1::RunRecord& record, const std::string& capability) {
   if (const auto simulated = measure_of(record, capability, "lost_time")) return simulated;
   const ServiceSamples samples(record, capability);

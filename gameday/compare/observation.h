@@ -15,6 +15,9 @@ namespace chokepoint::controller {
 // The game day ran to its planned end.
 bool is_whole(const v1::RunRecord& record);
 
+// Scenario seconds per real second; 1 for a simulated record.
+double pace_of(const v1::RunRecord& record);
+
 // Probe resolution by capability. A simulated record has all its capabilities, seen exactly.
 using Resolutions = std::map<std::string, double>;
 Resolutions resolutions_of(const v1::RunRecord& record);

@@ -6,6 +6,8 @@
 #include <functional>
 #include <vector>
 
+#include "controller/probes/client_pool.h"
+
 namespace chokepoint::controller {
 namespace {
 
@@ -121,6 +123,40 @@ TEST(Prober, SkipsPointsRatherThanBunching) {
   for (std::size_t i = 0; i < 4; ++i) {
     EXPECT_GE(heard.all_asked()[i].began, before + static_cast<int>(i) * milliseconds(80));
   }
+}
+
+// The first test fails only after five later ones have succeeded.
+TEST(Prober, OverlapsTestsAndTurnsInTheOrderOfTheirStarts) {
+  Heard heard;
+  std::atomic<bool> is_first = true;
+  auto pool = make_client_pool([&]() -> Result<std::unique_ptr<Asker>> {
+    return std::unique_ptr<Asker>(std::make_unique<Scripted>([&](int) {
+      const bool hangs = is_first.exchange(false);
+      if (hangs) heard.wait_for_asked(5);
+      return Answer{.is_good = !hangs, .text = hangs ? "timeout" : "good"};
+    }));
+  });
+  v1::Probe probe = each(0.05);
+  probe.set_timeout(1);
+  probe.set_failures(1);
+  {
+    Prober prober("trade", probe, *std::move(pool), heard);
+    ASSERT_TRUE(heard.wait_for_turns(2));
+  }
+  for (std::size_t i = 0; i < 5; ++i) EXPECT_TRUE(heard.all_asked()[i].answer.is_good);
+  EXPECT_EQ(heard.turns()[heard.turns().size() - 2].text, "timeout");
+  EXPECT_TRUE(heard.turns().back().is_up);
+  EXPECT_LT(heard.turns().front().at, heard.turns().back().at);
+}
+
+TEST(ClientPool, ReusesOneClientForTestsThatDoNotOverlap) {
+  int created = 0;
+  const auto pool = make_client_pool([&]() -> Result<std::unique_ptr<Asker>> {
+    ++created;
+    return script("+");
+  });
+  for (const char* count : {"0", "1", "2"}) EXPECT_EQ((*pool)->ask().text, count);
+  EXPECT_EQ(created, 1);
 }
 
 TEST(Prober, StopsWhileItWaits) {

@@ -24,6 +24,7 @@ struct ImitatedFault {
   double delay_s = 0;
   double delayed = 1;  // share
   double until_s = 25;
+  bool probe_waits = false;  // for each answer, as a command probe does
 
   // The response time; nothing for a failure.
   std::optional<double> request(double at_s, std::mt19937_64& random) const {
@@ -140,7 +141,7 @@ inline void add_impact(v1::RunRecord& day, const std::string& id, std::optional<
   if (count) impact.set_count(static_cast<std::uint64_t>(*count));
 }
 
-// The probe of plan_for, which waits for each answer and records the median of its latest five.
+// The probe of plan_for, which records the median of its latest five answers.
 inline v1::RunRecord probed_day(const ImitatedFault& effect, std::uint64_t seed = 100,
                                 double length_s = 35) {
   std::mt19937_64 random(seed);
@@ -164,7 +165,7 @@ inline v1::RunRecord probed_day(const ImitatedFault& effect, std::uint64_t seed 
     } else if (in_a_row++ == 0) {
       first_failure = at;
     }
-    at += std::ceil(took / 0.5) * 0.5;
+    at += effect.probe_waits ? std::ceil(took / 0.5) * 0.5 : 0.5;
   }
   if (in_a_row >= 2) day.add_outage(first_failure, length_s);
   v1::GameDayOrigin& origin = *day.record.mutable_game_day();

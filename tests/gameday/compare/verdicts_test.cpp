@@ -6,6 +6,7 @@
 
 #include "gameday/compare/binomial.h"
 #include "gameday/compare/comparison.h"
+#include "gameday/compare/observation.h"
 #include "gameday/compare/score.h"
 #include "tests/gameday/compare/probed_day.h"
 
@@ -62,8 +63,20 @@ TEST(PredictionVerdict, RarelyRejectsARightModel) {
                                                                {.delay_s = 0.9},
                                                                {.delay_s = 0.3, .delayed = 0.33},
                                                                {.delay_s = 0.3, .delayed = 0.67}}) {
+    ImitatedFault for_command = right;
+    for_command.probe_waits = true;
     EXPECT_LE(missed_predictions(right, right), 3) << right.failed << ", " << right.delay_s;
+    EXPECT_LE(missed_predictions(right, for_command), 3) << right.failed << ", " << right.delay_s;
   }
+}
+
+// 30 % of 20 s are 6 s. The mean of 400 days has a standard error of 0.08 s.
+TEST(LostTime, OfScatteredTimeoutsIsTheirShareOfTheFault) {
+  double sum = 0;
+  for (std::uint64_t seed = 0; seed < 400; ++seed) {
+    sum += *lost_time_of(probed_day({.failed = 0.3, .times_out = true}, seed), "buy");
+  }
+  EXPECT_NEAR(sum / 400, 6, 0.25);
 }
 
 TEST(PredictionVerdict, DoesNotFlipAtTheThresholdOfSlow) {
@@ -153,6 +166,20 @@ TEST(ObjectivesVerdict, GivesALimitNoToleranceButARangeThatOfTheProbe) {
   EXPECT_THAT(verdicts(0, 15.5).warnings, Contains(HasSubstr("less than the probe resolution")));
   EXPECT_EQ(verdicts(16, 20).objectives.result(), kMet);
   EXPECT_EQ(verdicts(17, 20).objectives.result(), kMissed);
+}
+
+TEST(ObjectivesVerdict, IsUnknownWhenTheProbeIsTooRareToSeeTheLimit) {
+  const auto verdict = [](double every_s, double limit_s) {
+    v1::GameDayPlan plan = plan_for({});
+    plan.mutable_deployment()->mutable_probes()->at("buy").set_every(every_s);
+    add_objective(plan, "rto of buy", "longest_outage", limit_s);
+    return judge_game_day(plan, probed_day({})).objectives;
+  };
+  EXPECT_EQ(verdict(10, 5).result(), kUnknown);
+  EXPECT_THAT(verdict(10, 5).reasons(), ElementsAre(HasSubstr("can miss an outage of 20s")));
+  EXPECT_EQ(verdict(10, 0).result(), kUnknown);
+  EXPECT_EQ(verdict(10, 20).result(), kMet);
+  EXPECT_EQ(verdict(0.5, 0).result(), kMet);
 }
 
 TEST(ObjectivesVerdict, CountsErrorsOverTheWholeScenario) {
