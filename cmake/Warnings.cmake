@@ -7,6 +7,12 @@ target_compile_options(chokepoint_warnings INTERFACE
 # With these, GCC also warns of parameters named like members, and of defaults in designated initializers.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(chokepoint_warnings INTERFACE -Wno-shadow -Wno-missing-field-initializers)
+  # It takes each lookup with a temporary key for a reference into that key.
+  if(CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+    target_compile_options(chokepoint_warnings INTERFACE -Wno-dangling-reference)
+  endif()
+  # Types of one source file as members of a private class or a coroutine frame.
+  target_compile_options(chokepoint_warnings INTERFACE -Wno-subobject-linkage)
 endif()
 
 if(CHOKEPOINT_SANITIZE)

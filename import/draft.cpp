@@ -277,7 +277,16 @@ class Writer {
       }
     }
     if (most.empty()) return;
-    add({"faults", most + "-down"}, fmt::format("{{at: 5min, for: 10min, down: {}}}", most),
+    // The loss of an only replica stays that of one replica in a design that adds more.
+    const auto component = facts_.components.find(most);
+    const bool is_single = component != facts_.components.end() &&
+                           type_of(component->second) != "external" &&
+                           !component->second.fields.contains("external") &&
+                           !component->second.fields.contains("one_of") &&
+                           (!component->second.fields.contains("replicas") ||
+                            component->second.fields.at("replicas").value == "1");
+    add({"faults", most + "-down"},
+        fmt::format("{{at: 5min, for: 10min, down: {}{}}}", most, is_single ? "/0" : ""),
         "an example; `chokepoint search` finds the worst ones");
   }
 

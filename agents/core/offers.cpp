@@ -47,7 +47,10 @@ void set_addresses(v1::OfferedTarget& offer, const std::string& interface) {
 
 void add_offers(v1::Hello& hello, const v1::AgentConfig& config) {
   const auto nothing_more = [](const auto& /*target*/, v1::OfferedTarget& /*offer*/) {};
-  offer_all(hello, config, "processes", config.processes(), nothing_more);
+  offer_all(hello, config, "processes", config.processes(),
+            [](const v1::ProcessTarget& process, v1::OfferedTarget& offer) {
+              offer.set_is_pause_only(process.restart().empty());
+            });
   offer_all(hello, config, "units", config.units(), nothing_more);
   offer_all(hello, config, "containers", config.containers(), nothing_more);
   offer_all(hello, config, "files", config.files(),

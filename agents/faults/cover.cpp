@@ -113,6 +113,13 @@ Descriptor open_visible(const Mount& mount) {
   return file.is_open() && mount_of(file) == mount.number ? std::move(file) : Descriptor();
 }
 
+// Opens nothing: the inotify of older kernels reports even O_PATH, which would count as a read.
+bool is_visible(const Mount& mount) {
+  struct statx status = {};
+  return ::statx(AT_FDCWD, mount.point.c_str(), AT_SYMLINK_NOFOLLOW, STATX_MNT_ID, &status) == 0 &&
+         std::to_string(status.stx_mnt_id) == mount.number;
+}
+
 // Access lists and security labels are extended attributes. The kernel may keep no attributes of
 // users in memory.
 Status copy_attributes(int from, int to) {
@@ -323,7 +330,7 @@ Seen look_at_cover(const v1::RemoveCover& undo) {
   if (!files) return files.error().code == Code::not_found ? Seen::baseline : Seen::unknown;
   const std::vector<Mount> mounts = mounts_of(undo.source());
   if (mounts.empty()) return Seen::baseline;
-  return open_visible(mounts.back()).is_open() ? Seen::injected : Seen::unknown;
+  return is_visible(mounts.back()) ? Seen::injected : Seen::unknown;
 }
 
 Result<double> watch_cover(const v1::RemoveCover& undo) {

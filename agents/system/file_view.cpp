@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <sched.h>
 
+#include <cerrno>
 #include <fstream>
 
 #include "agents/system/failure.h"
@@ -33,8 +34,15 @@ Result<FileView> FileView::of(const v1::ProcessIdentity& process) {
   view.folder_ = Descriptor(::open(".", O_PATH | O_DIRECTORY | O_CLOEXEC));
   view.proc_ = Descriptor(::open("/proc", O_PATH | O_DIRECTORY | O_CLOEXEC));
   view.target_ = open_files_of(first_mount_of(wanted) == first_mount_of("self") ? "self" : wanted);
+  const int open_error = errno;
   if (process.pid() != 0 && state_of(process) == ProcessState::gone) {
     return Error{.code = Code::not_found, .message = "the container ended, with all its mounts"};
+  }
+  if (!view.target_.is_open()) {
+    errno = open_error;
+    Error error = system_error(fmt::format("cannot open /proc/{}/ns/mnt", wanted));
+    error.hint = "the agent needs CAP_SYS_PTRACE, and no security module may hide this process";
+    return error;
   }
   if (Status entered = view.enter(); !entered) return entered.error();
   return view;

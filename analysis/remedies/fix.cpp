@@ -1,5 +1,7 @@
 #include "analysis/remedies/fix.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cmath>
 #include <functional>
@@ -8,6 +10,7 @@
 #include <utility>
 
 #include "analysis/baseline/known_weaknesses.h"
+#include "analysis/findings/reading.h"
 #include "analysis/remedies/fix_summary.h"
 #include "analysis/remedies/own_faults.h"
 #include "analysis/search/harm.h"
@@ -306,6 +309,11 @@ class FixSearch {
     outcome.set_title(title);
     *outcome.mutable_before() = trials_.harm({}, trial);
     *outcome.mutable_after() = trials_.harm(chosen_, trial);
+    for (v1::Harm* harm : {outcome.mutable_before(), outcome.mutable_after()}) {
+      if (is_harmful(*harm)) continue;
+      harm->set_text(fmt::format("No outage over {}.",
+                                 findings::reading(options_.min_outage, v1::UNIT_DURATION)));
+    }
   }
 
   // Shows the first failure of the finding that does less harm now.
@@ -316,7 +324,12 @@ class FixSearch {
       if (excess({}, chosen_, trial) > 0) improved.push_back(trial);
     }
     if (improved.empty()) return;
-    add_outcome(title_of(base_, {trials_.failures(improved.front())}), improved.front(), fix);
+    const Failures& failures = trials_.failures(improved.front());
+    std::string title = title_of(base_, {failures});
+    if (failure_key(equivalent_failures(base_, failures, design_)) != failure_key(failures)) {
+      title += " (one instance)";
+    }
+    add_outcome(title, improved.front(), fix);
   }
 
   Result<FixedDesign> conclude() {

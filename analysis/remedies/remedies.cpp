@@ -90,7 +90,13 @@ v1::Remedy remedy_of(const v1::Scenario& scenario, const Move& move) {
   const auto origin = scenario.origins().find(move.component);
   if (origin != scenario.origins().end()) {
     const std::string row = remedy.move() + (move.proposal.apply ? "" : "-question");
-    remedy.set_source_text(source_words(origin->second.type(), row, move.proposal.values));
+    const auto words = [&](const std::string& key) {
+      return source_words(origin->second.type(), key, move.proposal.values);
+    };
+    const v1::Component& spec = scenario.components().at(move.component);
+    const std::string of_cluster =
+        spec.has_queue() || spec.has_quorum() ? words(row + "-cluster") : "";
+    remedy.set_source_text(of_cluster.empty() ? words(row) : of_cluster);
   }
   if (!move.proposal.apply) return remedy;
   DesignEdit edit(scenario);

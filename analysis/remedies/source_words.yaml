@@ -1,6 +1,6 @@
 # Remedies in the words of the user's own files, by the `type` of a component's origin and by move.
 # $replicas is the new number of replicas, $zones the number of places, and $timeout the new timeout.
-# MOVE-question is for a move that only the user can decide on.
+# MOVE-question is for a move that only the user can decide on. MOVE-cluster replaces MOVE for a queue or a quorum.
 
 terraform/aws_db_instance:
   standby: multi_az = true
@@ -168,11 +168,15 @@ kubernetes/Deployment: &deployment
   capacity: "replicas: $replicas (minReplicas, if it has a HorizontalPodAutoscaler)"
   standby: &operator a second instance with replication and failover, as an operator provides; more replicas alone copy no data
   timeout: &mesh-timeout "timeout: $timeout in its client, or in the VirtualService of the called service"
+  spread-cluster: &cluster a StatefulSet or an operator with $replicas clustered members in different zones; more replicas alone form no cluster
+  capacity-cluster: *cluster
   canary: a small second Deployment behind the same Service that gets each version first
 kubernetes/ReplicaSet: *deployment
 kubernetes/StatefulSet:
   spread: *topology
+  spread-cluster: "replicas: $replicas that form one cluster, with topologySpreadConstraints on topology.kubernetes.io/zone"
   capacity: "replicas: $replicas"
+  capacity-cluster: "replicas: $replicas that form one cluster"
   standby: *operator
   timeout: *mesh-timeout
   canary: updateStrategy.rollingUpdate.partition
@@ -196,5 +200,7 @@ kubernetes/RabbitmqCluster:
 compose/service:
   capacity: "deploy: {replicas: $replicas}, without container_name or a fixed host port"
   spread: "deploy: {replicas: $replicas} on several hosts, which needs Swarm or another orchestrator"
+  spread-cluster: &members $replicas services that form one cluster, each on its own host; deploy.replicas forms no cluster
+  capacity-cluster: *members
   standby: a second service with replication and failover; more replicas alone copy no data
   canary: "deploy: {update_config: {parallelism: 1, monitor: 5m, failure_action: rollback}} (Swarm)"

@@ -135,6 +135,7 @@ Errors GameDayPlanner::choose_faults() {
   }
   const bool is_exclusive =
       arguments_.finding > 0 || (arguments_.plays_only_chosen && !faults.empty());
+  if (is_exclusive) required_faults_ = faults;
   for (std::string& change :
        controller::schedule_overrides(loaded_.scenario, {.faults = faults,
                                                         .is_exclusive = is_exclusive,
@@ -279,12 +280,12 @@ Errors GameDayPlanner::fit_horizon() {
 }
 
 void GameDayPlanner::warn_about_plan(const std::vector<v1::PlannedObjective>& objectives) {
-  const auto is_expectation = [&](const auto& one) {
-    return written_.expect().contains(one.name());
-  };
-  if (!written_.expect().empty() && std::ranges::none_of(objectives, is_expectation)) {
-    warnings_.emplace_back(
-        "The expectations of the scenario describe another run, so they are not judged.");
+  std::vector<std::string> unjudged = sorted_names(written_.expect());
+  for (const v1::PlannedObjective& objective : objectives) std::erase(unjudged, objective.name());
+  if (!unjudged.empty()) {
+    warnings_.push_back(
+        fmt::format("These expectations describe another run, so they are not judged: {}.",
+                    fmt::join(unjudged, ", ")));
   }
   double longest = 0;
   for (const v1::PlannedInjection& injection :
@@ -324,7 +325,13 @@ Finding<v1::GameDayPlan> GameDayPlanner::plan() {
                                                             .deployment = bound_.deployment,
                                                             .record = records_.front(),
                                                             .primaries = primaries_});
-    for (const controller::Difference& difference : found) account_for(difference);
+    Errors unplayed;
+    for (const controller::Difference& difference : found) {
+      account_for(difference);
+      if (std::ranges::count(required_faults_, difference.unplayed_fault) == 0) continue;
+      unplayed.push_back({.message = difference.text, .hint = controller::kBindingHint});
+    }
+    if (!unplayed.empty()) return unplayed;
   }
   if (Errors errors = fits_horizon_ ? fit_horizon() : Errors{}; !errors.empty()) return errors;
   if (Status done = simulate(arguments_.seeds); !done) return done.error();

@@ -53,8 +53,9 @@ class GameDayPlanner {
   const Io& io_;
   const ScenarioSource source_;
   Selection selection_;
-  v1::Scenario written_;  // with only the user's overrides
-  LoadResult loaded_;     // with `selection_`
+  v1::Scenario written_;                      // with only the user's overrides
+  LoadResult loaded_;                         // with `selection_`
+  std::vector<std::string> required_faults_;  // the game day is refused without one of them
   bool fits_horizon_ = false;
   controller::DeploymentFile file_;
   bool is_partial_ = false;

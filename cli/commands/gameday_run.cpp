@@ -173,10 +173,12 @@ class GameDayRun {
     });
     watching.end();
     if (last) return Ok{};
+    // The controller may run on, and inject faults that nobody watches.
     Error lost = controller_lost(last.error(), seen);
-    const bool has_active = std::ranges::any_of(
-        seen.injections(), [](const auto& one) { return controller::is_out(one.step()); });
-    if (has_active) lost.code = Code::not_reverted;
+    lost.code = Code::not_reverted;
+    if (!client.abort(id, "the command lost its connection")) {
+      lost.hint += fmt::format("\nif the controller still runs: chokepoint gameday abort {}", id);
+    }
     return lost;
   }
 
@@ -246,7 +248,15 @@ Exit exit_of_game_day(const v1::ShowReply& ended, FailOn fail_on, bool was_inter
                                  (state == v1::GAME_DAY_STATE_MISSED && !misses_objectives);
   const bool fails = (misses_objectives && fail_on != FailOn::prediction) ||
                      (misses_prediction && fail_on != FailOn::objectives);
-  return fails ? Exit::missed : Exit::met;
+  if (fails) return Exit::missed;
+  const auto is_inconclusive = [](const v1::GameDayVerdict& verdict, bool counts) {
+    return verdict.result() == v1::GameDayVerdict::RESULT_NOT_EXERCISED ||
+           (counts && verdict.result() == v1::GameDayVerdict::RESULT_UNKNOWN);
+  };
+  return is_inconclusive(day.objectives(), fail_on != FailOn::prediction) ||
+                 is_inconclusive(day.prediction(), fail_on != FailOn::objectives)
+             ? Exit::aborted
+             : Exit::met;
 }
 
 Exit gameday_run(const GameDayRunArguments& arguments, const Io& io) {

@@ -131,7 +131,7 @@ std::string found_lines(const Found& found) {
 std::string first_run(const std::string& folder) {
   return fmt::format("chokepoint gameday run {0}/first.yaml --deployment {0}/deployment.yaml{1}",
                      shell_quoted(folder),
-                     folder == InitArguments().folder ? "" : " --folder " + shell_quoted(folder));
+                     folder == InitArguments().folder ? "" : " --setup " + shell_quoted(folder));
 }
 
 Result<std::string> init_this_host(const InitInput& input) {

@@ -145,7 +145,7 @@ std::string run_step(const InitArguments& arguments, const v1::Scenario& scenari
     break;
   }
   if (arguments.folder != InitArguments().folder) {
-    what += " --folder " + shell_quoted(arguments.folder);
+    what += " --setup " + shell_quoted(arguments.folder);
   }
   return fmt::format("Then play a game day here:\n  chokepoint gameday run {}\n", what);
 }

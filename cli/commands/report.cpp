@@ -107,8 +107,10 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
   add_seed_warning(runs.value.front(), report, io);
   if (loaded.scenario.capabilities().empty()) return Exit::met;
   add_replays(source, runs.value.front(), report, io);
-  const auto found = search_designs(
-      source, {.variants = {runs.value.front().variant()}, .seed = arguments.seed}, io);
+  // A design and its fix are both searched. Searching many designs would take too long.
+  std::vector<std::string> searched = {runs.value.front().variant()};
+  if (runs.value.size() == 2) searched.push_back(runs.value.back().variant());
+  const auto found = search_designs(source, {.variants = searched, .seed = arguments.seed}, io);
   // Without a healthy start there is nothing to search, and the rest is worth a page.
   if (!found) spdlog::warn("the page has no search: {}", found.errors.front().message);
   for (const v1::SearchReport& search : found.value) *report.add_searches() = search;

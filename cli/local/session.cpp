@@ -49,7 +49,7 @@ Result<Descriptor> lock_private_folder(const fs::path& path) {
   if (status.st_uid != ::geteuid() || (status.st_mode & (S_IWGRP | S_IWOTH)) != 0) {
     return Error{.code = Code::denied,
                  .message = fmt::format("another user can change '{}'", path.string()),
-                 .hint = "run the command as its owner, or choose another --folder"};
+                 .hint = "run the command as its owner, or choose another --setup"};
   }
   if (::flock(folder.number(), LOCK_EX | LOCK_NB) != 0) {
     return Error{.code = Code::conflict,

@@ -111,6 +111,7 @@ std::string objectives_of(const v1::GameDayPlan& plan, Colour colour) {
     const auto missed = std::lround((1 - objective.predicted_met()) * plan.seeds());
     std::string text = missed == 0 ? "predicted to hold"
                                    : fmt::format("missed in {} of {} runs", missed, plan.seeds());
+    if (missed == 0 && objective.shortened_by_s() > 0) text += " with the shortened fault";
     if (objective.capability().empty()) text += "; probes cannot observe it";
     table.add({{objective.name()},
                {has_bounds ? in_words(bounds, objective.unit()) : ""},

@@ -105,6 +105,19 @@ std::string capability_text(const v1::CapabilityCuts& cuts, const v1::SearchRepo
   return text;
 }
 
+// Whether no design would contain these failures, such as a crash of all replicas at once.
+bool is_inherent(const v1::SearchReport& report, const v1::CutSet& set) {
+  const auto is_same = [&](const auto& holder) {
+    return std::ranges::equal(holder.failures(), set.failures(), [](const auto& a, const auto& b) {
+      return a.kind() == b.kind() && a.name() == b.name();
+    });
+  };
+  return std::ranges::any_of(report.findings(), [&](const v1::Finding& finding) {
+    return finding.is_inherent() &&
+           (is_same(finding) || std::ranges::any_of(finding.alike(), is_same));
+  });
+}
+
 std::string compared(const std::vector<v1::SearchReport>& reports, Colour colour) {
   Table table([&] {
     std::vector<Align> columns(reports.size() + 1, Align::right);
@@ -129,6 +142,7 @@ std::string compared(const std::vector<v1::SearchReport>& reports, Colour colour
       std::vector<int> counts(report.max_failures());
       if (i < report.capabilities_size()) {
         for (const v1::CutSet& set : report.capabilities(i).sets()) {
+          if (is_inherent(report, set)) continue;
           ++counts[static_cast<std::size_t>(set.failures_size()) - 1];
         }
       }

@@ -68,7 +68,7 @@ Result<std::string> read_secret_line(const std::string& path) {
   if (!line.empty() && is_printable_ascii(line)) return line;
   return Error{
       .message = fmt::format("{} must contain one line of printable ASCII characters", path),
-      .hint = "write only the value to it"};
+      .hint = "write only the value to it, and save it as UTF-8"};
 }
 
 Result<std::vector<Header>> read_headers(const ClientSettings& settings) {

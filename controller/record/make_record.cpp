@@ -12,6 +12,7 @@
 #include "base/instant.h"
 #include "base/sorted.h"
 #include "controller/record/latest_service.h"
+#include "controller/record/response_times.h"
 #include "gameday/compare/compare.h"
 #include "gameday/plan/sha256.h"
 #include "gameday/plan/states.h"
@@ -184,10 +185,10 @@ class Writer {
     const auto step = static_cast<int>(std::floor(at_s / kSampleStep));
     value_at(column(note.capability(), "requested"), step) += note.asked();
     value_at(column(note.capability(), "succeeded"), step) += note.succeeded();
-    asked_[note.capability()] += note.asked();
     value_at(column(note.capability(), "failed"), step) += note.asked() - note.succeeded();
     LatestService& service = services_[note.capability()];
     service.add(note);
+    responses_[note.capability()].add(note, at_s);
     if (note.response_s().empty()) return;
     value_at(column(note.capability(), "response_p50_s"), step) = *service.response_s();
     std::vector<float> sorted(note.response_s().begin(), note.response_s().end());
@@ -199,8 +200,6 @@ class Writer {
       double& value = value_at(column(note.capability(), metric), step);
       value = std::max<double>(value, sorted[rank - 1]);
     }
-    auto& responses = responses_[note.capability()];
-    responses.insert(responses.end(), note.response_s().begin(), note.response_s().end());
   }
 
   v1::Column& column(const std::string& capability, const std::string& metric) {
@@ -245,19 +244,14 @@ class Writer {
       }
       if (last_to < horizon_s_) measure(capability, "recovery_time", last_to - *first);
     }
-    for (auto& [capability, responses] : responses_) {
-      std::sort(responses.begin(), responses.end());
-      const auto count = static_cast<double>(responses.size());
-      const auto percentile = [count, &sorted = responses](double share) {
-        return sorted[static_cast<std::size_t>(share * (count - 1))];
-      };
-      measure(capability, "response_p50", percentile(.5));
-      measure(capability, "response_p95", percentile(.95));
-      measure(capability, "response_p99", percentile(.99));
-      measure(capability, "success_ratio", count / asked_[capability]);
-    }
-    for (const auto& [capability, asked] : asked_) {
-      if (asked > 0 && !responses_.contains(capability)) measure(capability, "success_ratio", 0);
+    for (const auto& [capability, responses] : responses_) {
+      for (const auto& [name, share] :
+           {std::pair("response_p50", .5), {"response_p95", .95}, {"response_p99", .99}}) {
+        if (const auto value = responses.percentile(share)) measure(capability, name, *value);
+      }
+      if (const auto ratio = responses.success_ratio()) {
+        measure(capability, "success_ratio", *ratio);
+      }
     }
   }
 
@@ -322,8 +316,7 @@ class Writer {
   std::map<std::string, InjectionHistory> histories_;
   std::map<std::string, State> now_;
   std::map<std::string, LatestService> services_;
-  std::map<std::string, std::vector<double>> responses_;  // of all tests that succeeded
-  std::map<std::string, double> asked_;                   // tests
+  std::map<std::string, ResponseTimes> responses_;
   double horizon_s_ = 0;
   v1::GameDayState state_ = v1::GAME_DAY_STATE_UNSPECIFIED;
 };

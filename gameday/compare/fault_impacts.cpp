@@ -14,11 +14,13 @@ std::vector<FaultImpact> fault_impacts(const v1::RunRecord& record) {
   for (const v1::Injection& injection : record.injections()) faults.try_emplace(injection.fault());
   for (const v1::InjectionImpact& one : record.game_day().impacts()) {
     FaultImpact& fault = faults[one.cause()];
-    if (one.count() > 0) {
+    // An agent counts processes only when it saw no client, and cannot see all of them.
+    const bool is_traffic = one.has_count() && one.unit() != "processes";
+    if (is_traffic && one.count() > 0) {
       counts[one.cause()][one.unit()] += one.count();
       continue;
     }
-    (one.has_count() ? fault.idle : fault.uncounted)
+    (is_traffic ? fault.idle : fault.uncounted)
         .push_back(fmt::format("{} on {}", one.injection(), one.agent()));
   }
   std::vector<FaultImpact> impacts;

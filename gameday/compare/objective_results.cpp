@@ -9,6 +9,8 @@
 
 #include "gameday/compare/compare.h"
 #include "gameday/compare/observation.h"
+#include "gameday/compare/service_bands.h"
+#include "gameday/plan/service_samples.h"
 #include "scenarios/model/bounds.h"
 
 namespace chokepoint::controller {
@@ -25,6 +27,8 @@ struct ProbedMeasure {
   bool is_cumulative;
   // The probe resolution limits its precision.
   bool is_dated;
+  // For a percentile of response times: the share of the tests that may be slower.
+  double tail = 0;
 };
 
 constexpr std::array<ProbedMeasure, 11> kProbedMeasures = {{
@@ -36,9 +40,9 @@ constexpr std::array<ProbedMeasure, 11> kProbedMeasures = {{
     {"availability", Harm::shrinks, true, true},
     {"success_ratio", Harm::shrinks, true, true},
     {"onset", Harm::neither, false, true},
-    {"response_p50", Harm::grows, false, false},
-    {"response_p95", Harm::grows, false, false},
-    {"response_p99", Harm::grows, false, false},
+    {"response_p50", Harm::grows, false, false, 0.5},
+    {"response_p95", Harm::grows, false, false, 0.05},
+    {"response_p99", Harm::grows, false, false, 0.01},
 }};
 
 // In real seconds. "No outage" is not a claim about shorter ones: no probe could ever confirm it.
@@ -67,6 +71,7 @@ class ObjectiveCheck {
   ObjectiveCheck(const v1::PlannedObjective& objective, const Prediction& prediction,
                  const v1::RunRecord& record, bool is_whole)
       : objective_(objective),
+        prediction_(prediction),
         record_(record),
         length_s_(std::max({prediction.horizon_s, record.horizon_s(), 1e-3})),
         outages_(observed_down(record, objective.capability())),
@@ -80,9 +85,7 @@ class ObjectiveCheck {
   ObjectiveResult result(double resolution) const {
     const auto measure =
         std::ranges::find(kProbedMeasures, objective_.measure(), &ProbedMeasure::name);
-    if (measure == kProbedMeasures.end()) {
-      return with(ObjectiveStatus::unobservable, "probes cannot observe it");
-    }
+    if (measure == kProbedMeasures.end()) return unobserved("probes cannot observe it");
     const std::optional<double> value = observed();
     if (!value) return without_value(*measure);
     const double error = !measure->is_dated                    ? 0
@@ -103,10 +106,20 @@ class ObjectiveCheck {
     if (measure->is_cumulative && can_be_exceeded && is_still_down()) {
       return with(ObjectiveStatus::undecided, text + "; it was still down at the end");
     }
+    if (limit && measure->is_dated && lasted_until_revert(resolution) &&
+        !allows(bounds_of(objective_, 0), with_whole_fault(*value))) {
+      return with(ObjectiveStatus::undecided,
+                  text + "; but it ended only with the shortened fault, so play that for longer");
+    }
     if (limit && allowed_outage_s(*measure, *limit) < blind_spot_s_) {
       return with(ObjectiveStatus::undecided,
                   fmt::format("{}; its probe can miss an outage of {}, so lower `every`", text,
                               rounded_text(blind_spot_s_, v1::UNIT_DURATION)));
+    }
+    if (limit && measure->tail > 0 &&
+        unpredicted_lost_time_s() > std::max(resolution, measure->tail * record_.horizon_s())) {
+      return with(ObjectiveStatus::undecided,
+                  text + "; but more tests failed than predicted, and may have been too slow");
     }
     ObjectiveResult met = with(ObjectiveStatus::met, text);
     if (limit && !outages_.empty() && std::abs(*limit - *value) < error) {
@@ -114,6 +127,12 @@ class ObjectiveCheck {
                                 objective_.name(), rounded_text(resolution, v1::UNIT_DURATION));
     }
     return met;
+  }
+
+  // The other objectives must not make a game day "met" whose prediction misses this one.
+  ObjectiveResult unobserved(const std::string& reason) const {
+    if (objective_.predicted_met() >= 1) return with(ObjectiveStatus::unobservable, reason);
+    return with(ObjectiveStatus::undecided, "the prediction misses it, and " + reason);
   }
 
   ObjectiveResult with(ObjectiveStatus status, const std::string& text) const {
@@ -129,6 +148,23 @@ class ObjectiveCheck {
     if (measure.name == "outages") return limit < 1 ? 0 : blind_spot_s_;
     if (!measure.is_cumulative) return blind_spot_s_;
     return objective_.unit() == v1::UNIT_RATIO ? (1 - limit) * length_s_ : limit;
+  }
+
+  // Percentiles cover only successful tests, so a test that times out is in none.
+  double unpredicted_lost_time_s() const {
+    const auto band = lost_time_band(prediction_, objective_.capability(), record_.horizon_s());
+    return lost_time_of(record_, objective_.capability()).value_or(0) - (band ? band->high() : 0);
+  }
+
+  bool lasted_until_revert(double resolution) const {
+    return !outages_.empty() &&
+           outages_.back().to_s() >= fault_period_of(record_).to_s - resolution;
+  }
+
+  // The value if the outage had gone on for as long as the fault does in the scenario.
+  double with_whole_fault(double value) const {
+    const double more_s = objective_.shortened_by_s();
+    return objective_.unit() == v1::UNIT_RATIO ? value - more_s / length_s_ : value + more_s;
   }
 
   bool is_still_down() const {
@@ -162,6 +198,7 @@ class ObjectiveCheck {
   }
 
   const v1::PlannedObjective& objective_;
+  const Prediction& prediction_;
   const v1::RunRecord& record_;
   double length_s_;
   std::vector<v1::DownWindow> outages_;
@@ -183,10 +220,9 @@ std::vector<ObjectiveResult> objective_results(const Prediction& prediction,
       results.push_back(check.result(resolution->second));
       continue;
     }
-    results.push_back(check.with(ObjectiveStatus::unobservable,
-                                 objective.capability().empty()
-                                     ? "probes cannot observe it"
-                                     : fmt::format("'{}' has no probe", objective.capability())));
+    results.push_back(check.unobserved(
+        objective.capability().empty() ? "probes cannot observe it"
+                                       : fmt::format("'{}' has no probe", objective.capability())));
   }
   return results;
 }

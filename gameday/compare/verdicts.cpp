@@ -8,7 +8,9 @@
 #include "gameday/compare/compare.h"
 #include "gameday/compare/fault_impacts.h"
 #include "gameday/compare/objective_results.h"
+#include "gameday/compare/observation.h"
 #include "gameday/compare/service_bands.h"
+#include "gameday/plan/service.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -45,6 +47,29 @@ Reasons check_impacts(const v1::RunRecord& record, Reasons& warnings) {
   return idle;
 }
 
+bool saw_harm(const v1::RunRecord& record) {
+  return std::ranges::any_of(resolutions_of(record), [&](const auto& entry) {
+    return !observed_down(record, entry.first).empty() ||
+           lost_time_of(record, entry.first).value_or(0) > 0 ||
+           slow_time_of(record, entry.first).value_or(0) > 0;
+  });
+}
+
+// Without a count and without an effect on the probes, a fault may have reached nobody. Records of
+// version 0.2 have no impacts, and keep their verdict.
+void require_evidence(const v1::RunRecord& record, GameDayVerdicts& verdicts) {
+  if (record.game_day().impacts().empty() || saw_harm(record)) return;
+  Reasons unproven;
+  for (const FaultImpact& impact : fault_impacts(record)) {
+    if (impact.status != FaultImpact::Status::not_counted) continue;
+    unproven.push_back(text_of(impact) + ", and no probe noticed it");
+  }
+  for (DayVerdict* verdict : {&verdicts.objectives, &verdicts.prediction}) {
+    if (unproven.empty() || verdict->result() != DayVerdict::RESULT_MET) continue;
+    *verdict = make_verdict(DayVerdict::RESULT_UNKNOWN, {unproven});
+  }
+}
+
 DayVerdict judge_objectives(const Prediction& prediction, const v1::RunRecord& record,
                             bool is_whole, const Reasons& idle, Reasons& warnings) {
   if (!prediction.objectives) {
@@ -54,7 +79,7 @@ DayVerdict judge_objectives(const Prediction& prediction, const v1::RunRecord& r
   }
   if (prediction.objectives->empty()) {
     return make_verdict(DayVerdict::RESULT_NOT_APPLICABLE,
-                        {Reasons{"the scenario has no `slo` with a limit, and no `expect`"}});
+                        {Reasons{"no `slo` with a limit, and no `expect`, applies"}});
   }
   const std::vector<ObjectiveResult> results = objective_results(prediction, record, is_whole);
   const auto texts = [&](ObjectiveResult::Status status) {
@@ -148,6 +173,7 @@ GameDayVerdicts judge_game_day(const Prediction& prediction, const v1::RunRecord
   const Reasons idle = check_impacts(record, warnings);
   verdicts.objectives = judge_objectives(prediction, record, is_whole, idle, warnings);
   verdicts.prediction = judge_prediction(prediction, record, is_whole, idle);
+  require_evidence(record, verdicts);
   check_probes(prediction, warnings);
   const auto& stored = record.game_day().warnings();
   warnings.insert(warnings.end(), stored.begin(), stored.end());
@@ -174,6 +200,10 @@ std::string reason_of(const GameDayVerdicts& verdicts) {
     for (const DayVerdict* verdict : {&verdicts.objectives, &verdicts.prediction}) {
       if (verdict->result() == result && !verdict->reasons().empty()) return verdict->reasons(0);
     }
+  }
+  for (const DayVerdict* verdict : {&verdicts.objectives, &verdicts.prediction}) {
+    if (verdict->result() != DayVerdict::RESULT_UNKNOWN || verdict->reasons().empty()) continue;
+    return "nothing was missed, but a verdict is unknown: " + verdict->reasons(0);
   }
   return "";
 }

@@ -26,7 +26,7 @@ GameDayVerdicts judge_game_day(const Prediction& prediction, const v1::RunRecord
 
 // Of a game day that ran to its end: MISSED if one verdict is, else NOT_EXERCISED or MET.
 v1::Outcome outcome_of(const GameDayVerdicts& verdicts);
-// The first reason for that outcome; empty for MET.
+// The first reason for that outcome; empty for MET, unless a verdict is unknown.
 std::string reason_of(const GameDayVerdicts& verdicts);
 
 // The reason of a guard that aborted the game day because it left the prediction; else empty.

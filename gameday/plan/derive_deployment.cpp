@@ -160,6 +160,13 @@ class Derivation {
         if (spec.external())
           add_service(hello.agent(), offer, *binding_of(component).add_members());
       } else if (is_process(offer)) {
+        // Without a bound process, `down` refuses the packets of the service.
+        if (offer.is_pause_only() && std::ranges::any_of(offers, [&](const auto& other) {
+              return other.kind() == "services" && !other.is_remote() &&
+                     component_of(other) == component;
+            })) {
+          continue;
+        }
         member(&v1::MemberBinding::process).set_process(offer.name());
       } else if (offer.kind() == "services") {
         v1::MemberBinding& one = member(&v1::MemberBinding::service);

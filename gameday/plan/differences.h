@@ -15,7 +15,8 @@ struct Difference {
   std::string text;  // one or more sentences
   // Changes of the scenario, as for --set, that make the prediction include it. Empty: none can.
   std::vector<std::string> overrides = {};
-  std::string advice = {};  // one sentence
+  std::string advice = {};          // one sentence
+  std::string unplayed_fault = {};  // no agent injects any part of it
 };
 
 struct StagedRun {

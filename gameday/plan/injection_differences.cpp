@@ -21,9 +21,7 @@ namespace {
 constexpr double kNoticeableStartup = 5;
 
 bool has_noticeable_restart(const v1::Component& spec) {
-  const v1::DrawnDuration& startup = spec.startup();
-  return !spec.restarts() ||
-         std::max({startup.to(), startup.mean(), startup.median()}) > kNoticeableStartup;
+  return !spec.restarts() || longest_of(spec.startup()) > kNoticeableStartup;
 }
 
 // The key of a fault that names its targets: down, slow.
@@ -89,13 +87,15 @@ class InjectionCheck {
         if (named.kind == Kind::place) check_place(injection);
       }
     }
+    if (gaps.empty() && first.state() == v1::STATE_BAD_VERSION) return check_rollouts(targets);
     if (gaps.empty()) return check_restarts(name, targets);
     Difference difference{.text = fmt::format("In the fault {}, {}{}.", name, gaps.front(),
                                               gaps.size() > 1 ? ", and there is more" : "")};
     const bool is_of_answers = first.state() == v1::STATE_FAILING && fault.share() < 1;
     if (played.empty()) {
-      if (fault.has_at() && is_independent() && first.state() != v1::STATE_BUSY) {
-        difference.overrides = disable_fault(name, fault);
+      if (first.state() != v1::STATE_BUSY) {
+        difference.unplayed_fault = name;
+        if (fault.has_at() && is_independent()) difference.overrides = disable_fault(name, fault);
       }
     } else if (!has_racks && !is_of_answers) {
       difference.advice = "Bind the rest, or describe the staging system with --set.";
@@ -246,6 +246,25 @@ class InjectionCheck {
           fmt::format("faults.{}.cut_off=[{}]", name, fmt::join(fault.down().of(), ", "))};
     }
     found_.push_back(std::move(difference));
+  }
+
+  // Agents replace all files at once. Another time than the default of `type: config` may describe
+  // how late programs notice that, so it stays.
+  void check_rollouts(const Targets& targets) {
+    constexpr double kDefaultRollout = 60;
+    for (const auto& [name, injection] : targets) {
+      const auto spec = run_.scenario.components().find(name);
+      if (spec == run_.scenario.components().end()) continue;
+      const v1::Rollout& rollout = spec->second.rollout();
+      const double over = longest_of(rollout.over());
+      if (over <= kNoticeableStartup && !rollout.has_canary()) continue;
+      Difference difference{
+          .text = fmt::format("Agents replace {} everywhere at once, without its rollout.", name)};
+      const std::string path = fmt::format("components.{}.rollout", name);
+      if (over == kDefaultRollout) difference.overrides.push_back(path + ".over=0s");
+      if (rollout.has_canary()) difference.overrides.push_back(path + ".canary=null");
+      found_.push_back(std::move(difference));
+    }
   }
 
   void check_spared_nodes() {

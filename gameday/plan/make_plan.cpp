@@ -82,7 +82,7 @@ Error nothing_to_inject(const v1::GameDayPlan& plan) {
   if (!plan.unbound().empty()) {
     const v1::UnboundInjection& first = plan.unbound(0);
     error.message += fmt::format(" ({}: {})", first.injection().target(), first.reason());
-    error.hint = "bind places and components of the scenario in the deployment";
+    error.hint = kBindingHint;
   }
   return error;
 }

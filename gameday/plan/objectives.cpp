@@ -6,6 +6,7 @@
 
 #include "base/sorted.h"
 #include "gameday/plan/bands.h"
+#include "gameday/plan/schedule.h"
 #include "scenarios/model/objectives.h"
 
 namespace chokepoint::controller {
@@ -23,6 +24,10 @@ std::map<std::string, std::string> timed_faults(const v1::Scenario& scenario) {
     timed[name] = fault.SerializeAsString();
   }
   return timed;
+}
+
+bool is_share_of_run(const std::string& measure) {
+  return measure == "availability" || measure == "success_ratio";
 }
 
 bool is_probed_measure(const std::string& measure) {
@@ -49,19 +54,42 @@ v1::PlannedObjective objective_of(const std::string& name, const v1::Expectation
   return objective;
 }
 
+// An upper limit on outages or response times: it also holds for fewer or shorter faults.
+bool limits_harm(const v1::PlannedObjective& objective) {
+  const std::string& measure = objective.measure();
+  return objective.has_at_most() && objective.at_least() <= 0 && is_probed_measure(measure) &&
+         measure != "onset" && !is_share_of_run(measure);
+}
+
 std::vector<v1::PlannedObjective> from_expectations(const v1::Scenario& written,
                                                     const v1::Scenario& played) {
   const auto timed = timed_faults(written);
-  if (!timed.empty() && timed != timed_faults(played)) return {};
+  const auto timed_now = timed_faults(played);
+  const bool is_same_run = timed.empty() || timed == timed_now;
+  const bool is_part_of_run = std::ranges::all_of(
+      timed_now, [&](const auto& entry) { return timed.contains(entry.first); });
   std::vector<v1::PlannedObjective> objectives;
   for (const std::string& name : sorted_names(played.expect())) {
-    const v1::Expectation& expectation = played.expect().at(name);
-    const bool is_share_of_run =
-        expectation.measure() == "availability" || expectation.measure() == "success_ratio";
-    if (is_share_of_run && written.has_horizon() && written.horizon() != played.horizon()) continue;
-    objectives.push_back(objective_of(name, expectation));
+    const v1::PlannedObjective objective = objective_of(name, played.expect().at(name));
+    const bool has_other_length = written.has_horizon() && written.horizon() != played.horizon();
+    if (is_share_of_run(objective.measure()) && has_other_length) continue;
+    if (is_same_run || (is_part_of_run && limits_harm(objective))) objectives.push_back(objective);
   }
   return objectives;
+}
+
+double shortening_of(const v1::Scenario& written, const v1::Scenario& played) {
+  constexpr double kEndless = 365 * 86400;
+  double most = 0;
+  for (const auto& [name, fault] : played.faults()) {
+    if (!fault.has_at() || !fault.has_for_()) continue;
+    // A fault that is not written stands for a finding, whose failure lasts until it is repaired.
+    const auto original = written.faults().find(name);
+    const bool has_end = original != written.faults().end() && original->second.has_for_();
+    most = std::max(
+        most, has_end ? longest_of(original->second.for_()) - longest_of(fault.for_()) : kEndless);
+  }
+  return most;
 }
 
 void add_slos(const v1::Scenario& scenario, std::vector<v1::PlannedObjective>& objectives) {
@@ -92,6 +120,7 @@ std::vector<v1::PlannedObjective> planned_objectives(
         !is_probed_measure(objective.measure())) {
       objective.clear_capability();
     }
+    objective.set_shortened_by_s(shortening_of(written, played));
     double met = 0;
     for (const v1::RunRecord& record : predictions) {
       const auto verdict =

@@ -11,7 +11,8 @@ namespace chokepoint::controller {
 
 // `written` is the scenario before the plan changed it, and `played` the one that the predictions
 // simulated. Each `slo` applies. Expectations describe the timed faults of a scenario, so they
-// apply only if these are played as written, or if there are none.
+// apply if these are played as written, or if there are none. Limits on harm also apply to some of
+// these faults, and to other lengths.
 std::vector<v1::PlannedObjective> planned_objectives(const v1::Scenario& written,
                                                      const v1::Scenario& played,
                                                      const v1::Deployment& deployment,

@@ -19,6 +19,10 @@ constexpr double kLongestRecovery = 300;
 
 }  // namespace
 
+double longest_of(const v1::DrawnDuration& duration) {
+  return std::max({duration.to(), duration.mean(), duration.median()});
+}
+
 std::vector<std::string> disable_fault(const std::string& name, const v1::Fault& fault) {
   std::vector<std::string> overrides = {fmt::format("faults.{}.at=null", name)};
   if (!fault.has_every()) overrides.push_back(fmt::format("faults.{}.every=1y", name));

@@ -10,6 +10,9 @@
 
 namespace chokepoint::controller {
 
+// The upper end of a range; of a distribution without one, its mean or median.
+double longest_of(const v1::DrawnDuration& duration);
+
 struct FaultChoice {
   std::vector<std::string> faults = {};  // of the scenario; empty: those that have a time
   bool is_exclusive = false;             // other faults with a time do not happen

@@ -39,7 +39,7 @@ void judge_caches(Facts& facts);
 // Keeps the journeys of traces, or else the most important entries.
 void choose_journeys(Facts& facts);
 
-// Adds quorums and the copies of queues.
+// Adds quorums, the copies of queues, and the data of services with a volume.
 void add_replication(Facts& facts);
 
 // Puts replicas and standbys into zones and nodes.

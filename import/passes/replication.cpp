@@ -62,9 +62,33 @@ void refine_replication(Facts& facts, const std::string& name, const NameSet& ca
   }
 }
 
+// More replicas of such a service would not have its data, so remedies must not simply add them.
+void mark_stateful_services(Facts& facts) {
+  const NameSet reached = reached_by_users(facts);
+  NameSet single;
+  NameSet several;
+  for (auto& [name, component] : facts.components) {
+    if (!component.runtime.is_persistent || is_store(component) || !reached.contains(name) ||
+        is_proxy(running_product(facts, name))) {
+      continue;
+    }
+    if (least_replicas(component) > 1) {
+      several.insert(name);
+      continue;
+    }
+    Facts::add(component.fields, "data", {"1GB"});
+    single.insert(name);
+  }
+  assume_of(facts, "these services have a volume, so they are assumed to keep 1GB of 'data'",
+            single);
+  assume_of(facts, "these services have volumes; any replica is assumed to serve any request",
+            several);
+}
+
 }  // namespace
 
 void add_replication(Facts& facts) {
+  mark_stateful_services(facts);
   const auto callers = callers_by_callee(facts);
   NameSet unknown_copies;
   NameSet unknown_failover;

@@ -33,7 +33,7 @@ export function Courses({ day }: { day: ShowReply }) {
   return (
     <section class="courses">
       <h2>What users can do</h2>
-      <p class="hint">Blue: down in simulated runs, darker in more of them. Red: down on {day.status.deployment}.</p>
+      <p class="hint">In the bars, blue is down in simulated runs, darker in more of them. Red is down on {day.status.deployment}.</p>
       {courses_of(day, at_s).map((course) => (
         <div class="course" key={course.capability}>
           <h3>

@@ -34,11 +34,25 @@ function faults_in_words(day: ShowReply, faults: ActiveFault[]): string {
   return number === 1 ? `1 fault active, it ends by ${end}.` : `${number} faults active, all end by ${end}.`;
 }
 
+/** The limits on outages that the observed ones have exceeded already. */
+function exceeded_objectives(day: ShowReply): string[] {
+  const courses = courses_of(day, day.status.at_s);
+  const exceeded = day.plan.objectives.filter(({ capability, measure, at_least, at_most }) => {
+    const observed = courses.find((course) => course.capability === capability)?.observed ?? [];
+    const lengths = observed.map(({ from_s, to_s }) => (to_s - from_s) * day.status.pace);
+    const value = measure === 'outage' ? lengths.reduce((sum, one) => sum + one, 0) : measure === 'longest_outage' ? Math.max(0, ...lengths) : 0;
+    return !at_least && at_most !== undefined && value > at_most;
+  });
+  return exceeded.map((objective) => objective.name);
+}
+
 function running(day: ShowReply, agents: AgentStatus[]): Story {
   const wrong = courses_of(day, day.status.at_s).filter((course) => !is_as_predicted(course));
   const then = faults_in_words(day, active_faults(day.plan, day.status, agents));
   const start = `${day.status.scenario} is running:`;
   const slow = courses_of(day, day.status.at_s).filter((course) => course.too_slow_s !== undefined).map((one) => spoken(one.capability));
+  const missed = exceeded_objectives(day);
+  if (wrong.length === 0 && missed.length > 0) return { start, end: `as predicted, it misses ${list_of(missed)}`, tone: 'bad', then };
   if (wrong.length === 0 && slow.length > 0) return { start, end: `${list_of(slow)} ${slow.length === 1 ? 'is' : 'are'} slower than predicted`, tone: 'poor', then };
   if (wrong.length === 0) return { start, end: 'as predicted so far', tone: 'good', then };
   const down = wrong.filter((course) => !course.is_up && course.unpredicted_s > 0).map((one) => spoken(one.capability));
@@ -54,6 +68,9 @@ function ended(day: ShowReply): Story {
   const then = `${reason ? `Reason: ${reason}. ` : ''}${reverted}`;
   switch (state_of(day.status)) {
     case 'MET':
+      if ([day.status.objectives, day.status.prediction].some((verdict) => verdict?.result === 'RESULT_UNKNOWN')) {
+        return { start: `${scenario} has`, end: 'an unknown verdict', tone: 'poor', then };
+      }
       return { start: `${scenario} went`, end: 'as predicted', tone: 'good', then };
     case 'NOT_EXERCISED':
       return { start: `${scenario} was`, end: 'not exercised', tone: 'bad', then };

@@ -24,7 +24,8 @@ export function headline({ objectives, prediction, is_whole, is_inside }: Compar
 export function touched_text(amounts: { count?: string | undefined; unit: string }[]): string {
   const sums = new Map<string, number>();
   for (const amount of amounts) sums.set(amount.unit, (sums.get(amount.unit) ?? 0) + Number(amount.count ?? 0));
-  return [...sums].filter(([, sum]) => sum > 0).map(([unit, sum]) => `${count(sum)} ${unit}`).join(', ');
+  const singular = (unit: string) => unit.replace(/ies$/, 'y').replace(/(?<=ss)es$|s$/, '');
+  return [...sums].filter(([, sum]) => sum > 0).map(([unit, sum]) => `${count(sum)} ${sum === 1 ? singular(unit) : unit}`).join(', ');
 }
 
 /** The faults that were played. Records of version 0.2 name them only in their injections. */

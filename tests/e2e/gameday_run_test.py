@@ -101,6 +101,21 @@ class Run(Shop):
         self.assertEqual(self.injections(), 0)
         self.assertFalse((self.folder / "records").exists())
 
+    def test_refuses_a_named_fault_that_no_agent_can_inject(self):
+        done = self.finish(self.play("--fault", "other", "--set", "components.ledger={in: here}",
+                                     "--set", "faults.other={every: 1y, for: 3s, down: ledger}"))
+
+        self.assertEqual(done.returncode, 2, done.stderr)
+        self.assertIn("In the fault other, ledger is only simulated", done.stderr)
+        self.assertEqual(self.injections(), 0)
+
+    def test_an_unknown_verdict_does_not_pass(self):
+        done = self.finish(self.play("--fail-on", "objectives", "--set", "capabilities.buy.slo.rto=1min",
+                                     "--set", "capabilities.sell={needs: shop, slo: {target: 99%, rto: 1s}}"))
+
+        self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
+        self.assertRegex(done.stdout, "objectives +unknown +rto of sell: the prediction misses it")
+
     def test_predicts_with_the_primary_where_it_is(self):
         self.write("scenario.yaml", SCENARIO.replace("replicas: 1,", "replicas: 1, standby: there,")
                    .replace("for: 3s, down: shop", "for: 10s, down: here"))

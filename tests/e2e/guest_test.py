@@ -34,6 +34,7 @@ fail() { echo "FAILED: $*"; exit 1; }
 /rb/ip link set lo up
 echo '+cpu +memory' > /sys/fs/cgroup/cgroup.subtree_control
 mkdir /sys/fs/cgroup/orders
+echo feature > /t/features
 cat > /t/agent.yaml <<END
 agent: guest
 state: /t/state
@@ -41,6 +42,7 @@ lease: 10s
 interfaces: {loop: {interface: lo, peers: [127.9.0.0/16]}}
 services: {web: {port: 8080}, provider: {address: 127.9.0.1, port: 443}}
 cgroups: {orders: {path: /sys/fs/cgroup/orders}}
+files: {features: {path: /t/features, format: lines}}
 load: {cores: 1, memory: 100MB}
 END
 round_trip() { ping -c 3 -i 0.2 -W 2 127.9.0.1 | sed -n 's/.*min\/avg\/max = \([0-9]*\).*/\1/p'; }
@@ -91,6 +93,8 @@ for service in web provider; do
     grep -q 'touched 0 packets' /t/out || fail "$fault counts its own test: $(cat /t/out)"
   done
 done
+lasts_a_second bloat "{duration: 3s, config_bloat: {file: features, entries: 10}}"
+grep -q 'touched 0 reads' /t/out || fail "config_bloat counts its own checks: $(cat /t/out)"
 sleep 1000 & sleeper=$!
 echo $sleeper > /sys/fs/cgroup/orders/cgroup.procs
 lasts_a_second freeze "{duration: 1s, cgroup_freeze: {cgroup: orders}}"

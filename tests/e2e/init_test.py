@@ -72,6 +72,15 @@ class Init(unittest.TestCase):
         self.assertIn("service: 'web'", plan)
         return said, (self.folder / "gameday/agent.yaml").read_text()
 
+    def test_prints_a_next_command_whose_flags_exist(self):
+        (self.folder / "shop.yaml").write_text(SHOP)
+        said = self.succeed("init", "shop.yaml", "--out", "mine")
+        (command,) = re.findall(r"chokepoint gameday run .*", said)
+        self.assertIn("--setup mine", command)
+        known = self.succeed("gameday", "run", "--help-all")
+        for flag in re.findall(r"--[a-z-]+", command):
+            self.assertIn(flag, known)
+
     def test_finds_a_process_that_listens(self):
         (self.folder / "web").symlink_to("/usr/bin/python3")
         with socket.create_server(("127.0.0.1", 0)) as free:

@@ -97,6 +97,25 @@ class Prediction(unittest.TestCase):
         self.assertIn("store is only simulated", plan["warnings"][0])
         self.assertNotIn("never-back", [one["name"] for one in plan["objectives"]])
 
+    def test_a_shortened_fault_keeps_the_limits_on_harm(self):
+        plan = self.plan("--fault", "endless", "--for", "5s", "--set", "expect.brief={outage: buy, is: ..1s}",
+                         components="{store: {members: [{agent: a, process: store}]}}")
+        self.assertEqual([one["name"] for one in plan["objectives"]], ["brief", "rto of buy", "rpo of buy"])
+        self.assertIn("not judged: never-back.", plan["warnings"][0])
+
+    def test_objectives_know_how_much_a_fault_was_shortened(self):
+        for words, shortened in ((("--for", "20s"), 100), ((), 0)):
+            plan = self.plan("--fault", "zone-lost", *REGISTER_ONLY, *words)
+            self.assertEqual(plan["objectives"][0]["shortened_by_s"], shortened)
+
+    def test_a_file_that_agents_replace_has_no_rollout(self):
+        plan = self.plan("--fault", "bloat", *REGISTER_ONLY, "--set", "components.flags={type: config}",
+                         "--set", "components.app.needs=[flags]",
+                         "--set", "faults.bloat={every: 1y, for: 10s, bad_version: flags}",
+                         components="{flags: {files: [{agent: a, file: flags, entries: 10}]}}")
+        self.assertGreater(self.outage(plan), 9)
+        self.assertRegex(plan["warnings"][0], "without its rollout.*allows for this")
+
     def test_a_probe_that_gives_up_before_users(self):
         plan = self.plan("--fault", "late", *REGISTER_ONLY, "--set", "faults.late={every: 1y, for: 1min, slow: store, by: 2s}",
                          "--set", "components.store.health_check.timeout=5s", "--set", "components.app.timeout=5s",

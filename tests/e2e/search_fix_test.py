@@ -72,6 +72,27 @@ class Fix(Workspace):
 
         self.assertEqual({path: path.read_bytes() for path in self.folder.iterdir()}, before)
 
+    def test_more_replicas_do_not_fix_a_volume_or_a_broker(self):
+        (self.folder / "compose.yaml").write_text(
+            "services:\n"
+            "  chat: {image: chat, ports: ['80:80'], volumes: ['files:/data'], environment: {AMQP_URL: 'amqp://rabbitmq'}}\n"
+            "  rabbitmq: {image: rabbitmq}\nvolumes: {files: {}}\n")
+
+        words = {one["component"]: one["source_text"] for one in self.fix("compose.yaml")["remedies"]}
+
+        self.assertIn("more replicas alone copy no data", words["chat"])
+        self.assertIn("form one cluster", words["rabbitmq"])
+
+    def test_the_example_fault_of_a_draft_shows_the_gain(self):
+        (self.folder / "sketch.txt").write_text("users -> web -> orders\n")
+        self.assertEqual(self.chokepoint("import", "sketch.txt", "--out", "shop.yaml").returncode, 0)
+
+        fix = self.fix("shop.yaml")
+
+        self.assertLess(self.largest("outage", "shop.yaml"), 60)
+        self.assertIn("No outage over 1min.", [one["after"]["text"] for one in fix["outcomes"]])
+        self.assertTrue(any(one["title"].endswith("(one instance)") for one in fix["outcomes"]), fix["outcomes"])
+
     def test_survives_may_2026(self):
         shutil.copy(LIBRARY / "incidents/coinbase-use1-az4-2026.yaml", self.folder / "may.yaml")
         # Failures of these parts have nothing to do with that night, and take long to simulate.

@@ -19,6 +19,7 @@ function day({ at_s, down = [], is_up = true, state = 'RUNNING', step = 'INJECTE
       injections: [injection('001', 'a1'), injection('002', 'a2')],
       windows: [{ capability: 'trade', ...in_scenario({ from_s: 15, to_s: 45 }) }],
       work: [],
+      objectives: [],
     },
     status: {
       id: 'x', state: `GAME_DAY_STATE_${state}`, reason, scenario: 'zone-loss', at_s, length_s: 90, pace: 2,
@@ -39,6 +40,22 @@ const says = (one) => {
 test('a game day is as predicted while it is down when all runs are', () => {
   const text = says({ at_s: 30, is_up: false, down: [{ from_s: 15.4, to_s: 20 }] });
   assert.match(text, /^zone-loss is running: as predicted so far\. 2 faults active, all end by \d\d:\d\d:15\.$/);
+});
+
+test('a predicted outage is not good news once it exceeds an objective', () => {
+  const story = (at_s) => {
+    const one = day({ at_s, is_up: false, down: [{ from_s: 15, to_s: 16 }] });
+    one.plan.objectives = [{ name: 'rto of trade', capability: 'trade', measure: 'longest_outage', at_most: 10 }];
+    return story_of(live, [one]);
+  };
+  assert.equal(story(19).tone, 'good');
+  assert.deepEqual([story(21).end, story(21).tone], ['as predicted, it misses rto of trade', 'bad']);
+});
+
+test('a game day with an unknown verdict is not good news', () => {
+  const one = day({ at_s: 90, state: 'MET', step: 'REVERTED' });
+  one.status.objectives = { result: 'RESULT_UNKNOWN' };
+  assert.equal(story_of(live, [one]).end, 'an unknown verdict');
 });
 
 test('an outage that no run has is no prediction', () => {

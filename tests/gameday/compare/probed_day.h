@@ -185,6 +185,7 @@ inline v1::PlannedObjective& add_objective(v1::GameDayPlan& plan, const std::str
   objective.set_capability(measure.empty() ? "" : "buy");
   objective.set_measure(measure);
   objective.set_at_most(at_most);
+  objective.set_predicted_met(1);
   objective.set_unit(v1::UNIT_DURATION);
   return objective;
 }

@@ -209,6 +209,41 @@ TEST(ObjectivesVerdict, NeverCountsWhatProbesDidNotSee) {
   EXPECT_EQ(judge_game_day(plan, aborted_day({}, "lunch")).objectives.result(), kUnknown);
 }
 
+TEST(ObjectivesVerdict, IsUnknownWhenThePredictionMissesOneThatNoProbeTests) {
+  v1::GameDayPlan plan = plan_for({});
+  add_objective(plan, "rto of buy", "longest_outage", 2);
+  add_objective(plan, "rto of pay", "", 2).set_predicted_met(0);
+
+  const GameDayVerdicts verdicts = judge_game_day(plan, probed_day({}));
+
+  EXPECT_EQ(verdicts.objectives.result(), kUnknown);
+  EXPECT_THAT(reason_of(verdicts), HasSubstr("rto of pay: the prediction misses it"));
+}
+
+TEST(ObjectivesVerdict, DoesNotTakeTheFastSurvivorsOfTimeoutsForAPercentile) {
+  const ImitatedFault hangs{.failed = 1, .times_out = true};
+  const auto verdict = [&](const ImitatedFault& model) {
+    v1::GameDayPlan plan = plan_for(model);
+    add_objective(plan, "p95 of buy", "response_p95", 0.3);
+    v1::RunRecord day = probed_day(hangs);
+    add_measure(day, "buy", "response_p95", 0.005);
+    return judge_game_day(plan, day).objectives.result();
+  };
+  EXPECT_EQ(verdict({}), kUnknown);
+  EXPECT_EQ(verdict(hangs), kMet) << "these requests fail in the prediction too";
+}
+
+TEST(ObjectivesVerdict, IsUnknownWhenOnlyTheEndOfAShortenedFaultKeptTheLimit) {
+  const auto verdict = [](const ImitatedFault& effect, double shortened_by_s) {
+    v1::GameDayPlan plan = plan_for(effect);
+    add_objective(plan, "rto of buy", "longest_outage", 300).set_shortened_by_s(shortened_by_s);
+    return judge_game_day(plan, probed_day(effect)).objectives.result();
+  };
+  EXPECT_EQ(verdict({.failed = 1}, 7200), kUnknown);
+  EXPECT_EQ(verdict({.failed = 1}, 60), kMet) << "the whole fault is within the limit";
+  EXPECT_EQ(verdict({.failed = 1, .until_s = 12}, 7200), kMet) << "it recovered by itself";
+}
+
 TEST(ObjectivesVerdict, IsUnknownForAPlanThatListsNone) {
   v1::GameDayPlan old = plan_for({});
   old.clear_faults();
@@ -239,6 +274,19 @@ TEST(Exercise, EachFaultNeedsItsOwnTraffic) {
   add_impact(day, "002", 0, "other");
   EXPECT_EQ(judge_game_day(plan_for({}), day).prediction.result(), kNotExercised);
   EXPECT_FALSE(compare_with_game_day(prediction_of(plan_for({})), day).is_inside());
+}
+
+TEST(Exercise, AFaultWithoutACountNeedsAnEffectOnTheProbes) {
+  EXPECT_EQ(with_counts({std::nullopt}).objectives.result(), kUnknown);
+  EXPECT_EQ(with_counts({0, std::nullopt}).prediction.result(), kUnknown);
+  const auto with_one_process = [](const ImitatedFault& effect) {
+    v1::RunRecord day = probed_day(effect);
+    day.mutable_game_day()->mutable_impacts(0)->set_unit("processes");
+    return judge_game_day(plan_for(effect), day).prediction.result();
+  };
+  EXPECT_EQ(with_one_process({}), kUnknown);
+  EXPECT_EQ(with_one_process(kDown), kMet);
+  EXPECT_EQ(with_one_process({.delay_s = 0.3}), kMet);
 }
 
 TEST(Exercise, IdleAndUncountedInjectionsGiveWarnings) {

@@ -72,6 +72,18 @@ TEST(DeriveDeployment, BindsWhatHostsOfferInTheOrderOfTheScenario) {
   EXPECT_THAT(deployment.probes(), SizeIs(1));
 }
 
+TEST(DeriveDeployment, PrefersTheServiceToAProcessThatCannotBeStopped) {
+  const v1::AgentsReply offers = parsed_offers(R"(agents {is_connected: true hello {agent: 'a'
+      offers {kind: 'processes' name: 'redis' component: 'redis' is_pause_only: true}
+      offers {kind: 'services' name: 'redis' component: 'redis'}}})");
+
+  const v1::Deployment deployment = derive_deployment(loaded(kOffered), offers).deployment;
+
+  const v1::MemberBinding& redis = deployment.components().at("redis").members(0);
+  EXPECT_EQ(redis.process(), "");
+  EXPECT_EQ(redis.service(), "redis");
+}
+
 TEST(DeriveDeployment, KeepsPodsApartAndSkipsThoseOfOtherNodes) {
   const DerivedDeployment derived = derive_deployment(loaded(kOffered), parsed_offers(R"(
     agents {hello {agent: 'nodes/gone'}}
