@@ -1,8 +1,8 @@
 """Installs and runs the last commit on new, minimal Debian systems in build/portability. Needs root.
 
   archive    the archive of ./dev package, without root: in an empty chroot and on Debian 13; the first game day
-  debian12   a clone, built with Clang and installed to a prefix, runs after the clone is deleted
-  debian13   the same with GCC; its Debian packages install on another Debian 13
+  debian12   a clone, built with GCC and installed to a prefix, runs after the clone is deleted
+  debian13   the same; its Debian packages install on another Debian 13
   readme     ./dev demo and ./dev test, by a user with sudo on Debian 12
 """
 
@@ -63,11 +63,11 @@ def copy_system_headers(root):
             shutil.copy2(path, root / path)
 
 
-def clone_into(root, options):
+def clone_into(root, host_cache=False):
     """Clones the last commit as the user, and returns the folder."""
     clone = Path("/srv/chokepoint")
     root.environment["CCACHE_DIR"] = "/var/cache/ccache"
-    if options.host_cache and root.path.name != "debian13":
+    if host_cache:
         clone = PROJECT  # precompiled headers contain their paths
         copy_system_headers(root)
         root.ccache = output("ccache", "--get-config", "cache_dir").strip()
@@ -85,34 +85,30 @@ def clone_into(root, options):
     return clone
 
 
-def check_source(root, options, configure, build="build", then="true"):
-    clone = clone_into(root, options)
-    root.run(f"cd {shlex.quote(str(clone))}; {configure} > /dev/null; cmake --build {build} -- -k 0 -j {options.jobs}; "
-             f"rm -rf ~/prefix; cmake --install {build} --prefix ~/prefix > /dev/null; {then}")
+def check_source(root, options, then="true"):
+    clone = clone_into(root)
+    quick = "-DCMAKE_BUILD_TYPE=None" if options.quick else ""
+    root.run(f"cd {shlex.quote(str(clone))}; cmake -S . -B build -G Ninja -DCMAKE_CXX_COMPILER_LAUNCHER=ccache {quick} "
+             f"> /dev/null; cmake --build build -- -k 0 -j {options.jobs}; "
+             f"rm -rf ~/prefix; cmake --install build --prefix ~/prefix > /dev/null; {then}")
     shutil.rmtree(root / clone)
     check_main_job(root.prefix(), root.path, f"{HOME}/prefix", HOME)
     root.run("~/prefix/bin/chokepoint-controller --version; ~/prefix/bin/chokepoint-agent --version")
 
 
-def plain_cmake(compiler, options):
-    quick = "-DCMAKE_BUILD_TYPE=None -DCMAKE_UNITY_BUILD=ON" if options.quick else ""
-    return f"cmake -S . -B build -G Ninja -DCMAKE_CXX_COMPILER={compiler} -DCMAKE_CXX_COMPILER_LAUNCHER=ccache {quick}"
+def root_with_gcc(name, suite, options, *lists):
+    root = Root(name, suite, options.keep)
+    root.install(" ".join(["git", "g++", *(one for one in packages_of("build", "pages", *lists) if "clang" not in one)]))
+    return root
 
 
 def check_debian12(options):
-    root = Root("debian12", "bookworm", options.keep)
-    root.install(" ".join(["git", *packages_of("build", "pages")]))
-    if options.host_cache:
-        check_source(root, options, "cmake --preset dev -DCHOKEPOINT_TESTS=OFF", build="build/dev")
-    else:
-        check_source(root, options, plain_cmake("clang++-19", options))
+    check_source(root_with_gcc("debian12", "bookworm", options), options)
 
 
 def check_debian13(options):
-    root = Root("debian13", "trixie", options.keep)
-    root.install(" ".join(["git", "g++", *(name for name in packages_of("build", "pages", "package") if "clang" not in name)]))
-    check_source(root, options, plain_cmake("g++", options),
-                 then="rm -rf ~/packages; cpack --config build/CPackConfig.cmake -B ~/packages")
+    root = root_with_gcc("debian13", "trixie", options, "package")
+    check_source(root, options, then="rm -rf ~/packages; cpack --config build/CPackConfig.cmake -B ~/packages")
     other = Root("debian13-packages", "trixie")
     for package in (root / HOME).glob("packages/*.deb"):
         shutil.copy(package, other / "tmp")
@@ -126,7 +122,7 @@ def check_readme(options):
     root.install("git sudo")
     (root / "etc/sudoers.d/tester").write_text(
         f'Defaults env_keep += "http_proxy https_proxy no_proxy"\n{USER} ALL=(ALL) NOPASSWD: ALL\n')
-    clone = clone_into(root, options)
+    clone = clone_into(root, options.host_cache)
     for command in options.commands or ["./dev demo", "./dev test"]:
         root.run(f"cd {shlex.quote(str(clone))}; {command}")
 
@@ -137,9 +133,8 @@ def main():
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("parts", nargs="*", metavar="PART", help="all, if none is named")
     parser.add_argument("--archive", type=lambda path: Path(path).resolve(), help="instead of the one in build/packages")
-    parser.add_argument("--quick", action="store_true", help="debian12, debian13: a unity build without optimization")
-    parser.add_argument("--host-cache", action="store_true",
-                        help="debian12, readme: read this host's ccache; debian12 then builds the preset dev")
+    parser.add_argument("--quick", action="store_true", help="debian12, debian13: build without optimization")
+    parser.add_argument("--host-cache", action="store_true", help="readme: read this host's ccache")
     parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="debian12, debian13: compilers at a time")
     parser.add_argument("--keep", action="store_true", help="keep the packages that the last run installed")
     parser.add_argument("--command", dest="commands", action="append", help="readme: run this instead; can be repeated")
