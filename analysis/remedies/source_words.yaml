@@ -174,7 +174,7 @@ kubernetes/Deployment: &deployment
 kubernetes/ReplicaSet: *deployment
 kubernetes/StatefulSet:
   spread: *topology
-  spread-cluster: "replicas: $replicas that form one cluster, with topologySpreadConstraints on topology.kubernetes.io/zone"
+  spread-cluster: "replicas: $replicas, with topologySpreadConstraints on topology.kubernetes.io/zone; they must form one cluster"
   capacity: "replicas: $replicas"
   capacity-cluster: "replicas: $replicas that form one cluster"
   standby: *operator

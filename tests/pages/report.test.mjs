@@ -168,8 +168,8 @@ test('a scenario whose faults come at random opens with its year', options, asyn
     assert.ok((await page.locator('.year').innerText()).includes(worst.text));
     assert.match(await page.locator('.says').first().innerText(), /95 ?% confidence/);
     const titles = (await page.locator('h2').allInnerTexts()).map((title) => title.replace(/\s+/g, ' '));
-    const order = ['What is weakest', 'What spends the time', 'For example: payment-down for', 'Minute by minute'];
-    assert.deepEqual(order.map((start) => titles.findIndex((title) => title.startsWith(start))), [0, 1, 2, 3], titles.join('\n'));
+    const order = ['What is weakest', 'What is weakest with standby', 'What spends the time', 'For example: payment-down for', 'Minute by minute'];
+    assert.deepEqual(order.map((start) => titles.findIndex((title) => title.startsWith(start))), [0, 1, 2, 3, 4], titles.join('\n'));
     await has_no_sideways_scrolling(page);
     await is_accessible(page);
     assert.deepEqual(complaints, []);

@@ -33,7 +33,7 @@ TEST(Offers, NameTheComponentOfEachTarget) {
   for (const auto& offer : hello.offers()) offers.push_back(offer.ShortDebugString());
 
   const std::vector<std::string> expected = {
-      R"(kind: "processes" name: "cache" component: "redis")",
+      R"(kind: "processes" name: "cache" component: "redis" is_pause_only: true)",
       R"(kind: "containers" name: "web-2" component: "web")",
       R"(kind: "files" name: "features" component: "web" container: "web-2" entries: 100000)",
       R"(kind: "files" name: "rules" component: "rules" entries: 7)",
