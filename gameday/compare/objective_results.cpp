@@ -132,7 +132,7 @@ class ObjectiveCheck {
   // The other objectives must not make a game day "met" whose prediction misses this one.
   ObjectiveResult unobserved(const std::string& reason) const {
     if (objective_.predicted_met() >= 1) return with(ObjectiveStatus::unobservable, reason);
-    return with(ObjectiveStatus::undecided, "the prediction misses it, and " + reason);
+    return with(ObjectiveStatus::undecided, "the prediction misses it, and no probe tests it");
   }
 
   ObjectiveResult with(ObjectiveStatus status, const std::string& text) const {
