@@ -74,7 +74,7 @@ TEST(PredictionVerdict, RarelyRejectsARightModel) {
 TEST(LostTime, OfScatteredTimeoutsIsTheirShareOfTheFault) {
   double sum = 0;
   for (std::uint64_t seed = 0; seed < 400; ++seed) {
-    sum += *lost_time_of(probed_day({.failed = 0.3, .times_out = true}, seed), "buy");
+    sum += lost_time_of(probed_day({.failed = 0.3, .times_out = true}, seed), "buy").value_or(0);
   }
   EXPECT_NEAR(sum / 400, 6, 0.25);
 }
