@@ -59,7 +59,7 @@ class Bench:
             self.started.remove(process)
 
     def measured(self, *words):
-        out = subprocess.run(inside(self.wire, *words), capture_output=True, text=True, check=True)
+        out = subprocess.run(inside(self.programs / "bench_wire", *words), capture_output=True, text=True, check=True)
         return json.loads(out.stdout)
 
     def config(self, more=""):
