@@ -25,6 +25,16 @@ std::string block_scalar(const std::string& key, const std::string& text) {
   return block;
 }
 
+// Text that was copied from a terminal often has spaces at the ends of its lines.
+std::string strip_line_ends(const std::string& text) {
+  std::string stripped;
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) {
+    stripped += line.substr(0, line.find_last_not_of(" \t\r") + 1) + "\n";
+  }
+  return stripped;
+}
+
 // Agents link no TLS library, so this checks only the form: markers around whole lines of Base64.
 bool is_pem(const std::string& text, std::string_view label) {
   constexpr std::size_t kLineLength = 64;
@@ -68,13 +78,14 @@ Errors load_bundle(std::string_view text, const std::string& name, v1::Bundle& b
   const Source source(name, text, 0);
   Problems problems;
   if (const auto read = read_source(source, bundle, kCopyAgain, problems)) {
-    const auto check_pem = [&](std::string_view field, const std::string& pem, const char* label) {
+    const auto check_pem = [&](std::string_view field, std::string& pem, const char* label) {
+      pem = strip_line_ends(pem);
       if (pem.empty() || is_pem(pem, label)) return;
       read->refuse(Path(), {field}, {fmt::format("'{}' is damaged or cut off", field), kCopyAgain});
     };
-    check_pem("authority", bundle.authority(), "CERTIFICATE");
-    check_pem("certificate", bundle.certificate(), "CERTIFICATE");
-    check_pem("key", bundle.key(), "PRIVATE KEY");
+    check_pem("authority", *bundle.mutable_authority(), "CERTIFICATE");
+    check_pem("certificate", *bundle.mutable_certificate(), "CERTIFICATE");
+    check_pem("key", *bundle.mutable_key(), "PRIVATE KEY");
     const std::size_t colon = bundle.address().rfind(':');
     if (colon == 0 || colon == std::string::npos ||
         parse_port(bundle.address().substr(colon + 1)) == 0) {

@@ -217,6 +217,13 @@ class Enrol(unittest.TestCase):
         self.assertRegex(self.enrol("--yes", "--interface", "none", code=2), r"a\.bundle:\d+:1: error: .*'units'")
         self.assertFalse(self.config.parent.exists())
 
+    def test_a_bundle_may_have_spaces_at_its_line_ends(self):
+        self.init_hosts()
+        key = self.read("gameday/a.bundle")["key"]
+        bundle = self.folder / "gameday/a.bundle"
+        bundle.write_text(bundle.read_text().replace("\n", "  \r\n"))
+        self.assertEqual((self.folder / self.enrolled()["controller"]["key"]).read_text(), key)
+
     def test_a_damaged_bundle_is_refused_and_its_key_is_not_shown(self):
         self.init_hosts()
         text = (self.folder / "gameday/a.bundle").read_text()
