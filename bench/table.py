@@ -11,7 +11,8 @@ def publish(rows, runs, begin, end, write):
     """Prints the rows; with `write` also puts them into the page, between the two marks."""
     lines = ["| measured | median | compared with | goal |", "|---|---|---|---|"]
     lines += [f"| {' | '.join(row)} |" for row in rows]
-    text = "\n".join(lines) + f"\n\n{os.cpu_count()} cores, {platform.machine()}, {runs} runs each, in turn; medians\n"
+    method = "one run" if runs == 1 else f"{runs} runs each, in turn; medians"
+    text = "\n".join(lines) + f"\n\n{os.cpu_count()} cores, {platform.machine()}, {method}\n"
     print(text, end="")
     if write:
         head, _, rest = PAGE.read_text(encoding="utf-8").partition(f"<!-- {begin} -->\n")

@@ -386,13 +386,14 @@ void GameDay::take_changes(const std::vector<InjectionChange>& changes) {
     progress_.fill_count(*note.mutable_injection());
   }
   const bool is_written = write(notes);
+  const bool exceeds_limit = injections_.agents_hit() > agents_at_once_;  // with the whole batch
   for (const InjectionChange& change : changes) {
     look_at(change.note);
     if (!change.order) continue;
     const bool is_injection = change.order->message.has_inject();
     if (is_injection && !is_written) {
       take_changes({injections_.not_sent(change.note.id(), "it could not be written down")});
-    } else if (is_injection && injections_.agents_hit() > agents_at_once_) {
+    } else if (is_injection && exceeds_limit) {
       take_changes({injections_.not_sent(
           change.note.id(),
           fmt::format("more than {} agents would have faults at the same time", agents_at_once_))});
