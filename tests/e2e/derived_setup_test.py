@@ -66,13 +66,15 @@ def answers(url):
 
 
 def chokepoint_processes():
-    """The names of those that run in the test's PID namespace."""
-    names = []
+    """The names of those that run in the test's PID namespace, by PID."""
+    names = {}
     for status in pathlib.Path("/proc").glob("[0-9]*/stat"):
         try:
-            names += re.findall(r"\((chokepoint.*)\) [^Z]", status.read_text())
+            found = re.match(r"(\d+) \((chokepoint.*)\) [^Z]", status.read_text())
         except OSError:
             continue
+        if found:
+            names[int(found[1])] = found[2]
     return names
 
 
@@ -140,7 +142,7 @@ class ThreeHosts(InNamespaces):
         impacts = self.game_day("result")["impacts"]
         self.assertEqual({impact["agent"] for impact in impacts}, {"a"})
         self.assertGreater(sum(int(impact["count"]) for impact in impacts), 0)
-        self.assertNotIn("chokepoint-cont", chokepoint_processes())
+        self.assertNotIn("chokepoint-cont", chokepoint_processes().values())
         audit = self.command("env", "-C", "gameday", BIN / "chokepoint-controller", "audit", "--config", "controller.yaml")
         self.assertRegex(audit, r"operator.*Start|Start.*operator")
         self.assertEqual(yaml.safe_load((self.folder / "a/agent.yaml").read_text())["controller"]["address"],
@@ -169,7 +171,7 @@ class OneHost(InNamespaces):
             said = self.command(*self.run_words("--fault", "slow", "--out", out, "--fail-on", "objectives",
                                                 "--set", "horizon=4s", *LOCAL))
             self.assertRegex(said, r"may touch only this:\n +web +delay or break connections to port 8080\n")
-            self.assertEqual(chokepoint_processes(), [])
+            self.assertEqual(chokepoint_processes(), {})
         self.assertTrue(self.game_day("two")["previous_id"])
 
     def test_ctrl_c_reverts_and_ends_the_daemons(self):
@@ -178,7 +180,7 @@ class OneHost(InNamespaces):
         os.killpg(run.pid, signal.SIGINT)
         self.assertEqual(run.wait(100), 130)
         self.assertTrue(answers("http://127.0.0.1:8080/"))
-        self.assertEqual(chokepoint_processes(), [])
+        self.assertEqual(chokepoint_processes(), {})
         self.assertTrue((self.folder / "result/record.json").exists())
 
     def test_nothing_outlives_a_killed_command(self):
@@ -186,6 +188,14 @@ class OneHost(InNamespaces):
         self.assertTrue(wait(lambda: not chokepoint_processes(), 100), chokepoint_processes())
         self.assertTrue(answers("http://127.0.0.1:8080/"))
         self.assertEqual(self.command("/usr/sbin/nft", "list", "ruleset"), "")
+
+    def test_a_lost_controller_gives_exit_code_4(self):
+        run = self.start_outage("result")
+        (controller,) = (pid for pid, name in chokepoint_processes().items() if name == "chokepoint-cont")
+        os.kill(controller, signal.SIGKILL)
+        self.assertEqual(run.wait(100), 4)
+        self.assertTrue(wait(lambda: not chokepoint_processes(), 100), chokepoint_processes())
+        self.assertTrue(answers("http://127.0.0.1:8080/"))
 
     def test_uses_the_files_of_init_only_if_root_can_trust_them(self):
         self.command(BIN / "chokepoint", "init", "hello.yaml")
