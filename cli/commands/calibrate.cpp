@@ -16,6 +16,7 @@
 #include "gameday/calibrate/calibrate.h"
 #include "gameday/calibrate/new_design.h"
 #include "gameday/compare/fault_impacts.h"
+#include "gameday/compare/observation.h"
 #include "scenarios/loader/library.h"
 #include "scenarios/loader/load.h"
 #include "sim/run.h"
@@ -154,7 +155,7 @@ class Calibration {
                     Error{.message = fmt::format("{} is not exercised: {}", path, text_of(impact)),
                           .hint = "leave it out: it says nothing about this fault"});
       }
-      if (record.outcome() != v1::OUTCOME_MET && record.outcome() != v1::OUTCOME_MISSED) {
+      if (!controller::is_whole(record)) {
         return fail(io_, Error{.message = fmt::format("{} ended early: {}", path,
                                                       record.game_day().ended()),
                                .hint = "leave it out: calibration needs complete game days"});

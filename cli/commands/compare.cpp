@@ -96,7 +96,7 @@ Exit compare_game_day(const CompareArguments& arguments, const Io& io) {
                                : observed(comparison, *record, colour_for(io.out));
   if (Status printed = print(io.out, text); !printed) return fail(io, printed.error());
   if (!comparison.is_whole()) return std::max(Exit::aborted, exit_of(record->outcome()));
-  return exit_of(controller::outcome_of(comparison));
+  return exit_of(comparison.outcome());
 }
 
 }  // namespace

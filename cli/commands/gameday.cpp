@@ -28,6 +28,7 @@ constexpr std::uintmax_t kRoom = 64 << 10;
 Exit exit_of_state(v1::GameDayState state) {
   switch (state) {
     case v1::GAME_DAY_STATE_MET:
+    case v1::GAME_DAY_STATE_INCONCLUSIVE:
       return Exit::met;
     case v1::GAME_DAY_STATE_MISSED:
       return Exit::missed;

@@ -240,7 +240,10 @@ Exit exit_of_game_day(const v1::ShowReply& ended, FailOn fail_on, bool was_inter
   const v1::GameDayState state = ended.status().state();
   if (state == v1::GAME_DAY_STATE_NOT_REVERTED) return Exit::not_reverted;
   if (was_interrupted) return Exit::interrupted;
-  if (state != v1::GAME_DAY_STATE_MET && state != v1::GAME_DAY_STATE_MISSED) return Exit::aborted;
+  if (state != v1::GAME_DAY_STATE_MET && state != v1::GAME_DAY_STATE_MISSED &&
+      state != v1::GAME_DAY_STATE_INCONCLUSIVE) {
+    return Exit::aborted;
+  }
   const v1::GameDayOrigin& day = ended.record().game_day();
   const bool misses_objectives = day.objectives().result() == v1::GameDayVerdict::RESULT_MISSED;
   // A controller of version 0.2 judges only the prediction, and reports it as the state.

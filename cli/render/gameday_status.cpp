@@ -28,6 +28,7 @@ Tone tone_of(v1::GameDayState state) {
     case v1::GAME_DAY_STATE_STEADYING:
     case v1::GAME_DAY_STATE_RUNNING:
     case v1::GAME_DAY_STATE_REVERTING:
+    case v1::GAME_DAY_STATE_INCONCLUSIVE:
       return Tone::warning;
     case v1::GAME_DAY_STATE_UNSPECIFIED:
     case v1::GAME_DAY_STATE_PLANNED:

@@ -61,6 +61,7 @@ class JunitCases {
   std::vector<JunitCase> collect() && {
     add_objectives();
     add_predictions();
+    if (!controller::unproven_faults(record_).empty()) skip_passed_cases();
     add_faults();
     const std::string& ended = record_.game_day().ended();
     cases_.push_back(
@@ -117,6 +118,14 @@ class JunitCases {
         made.message = fmt::to_string(fmt::join(inside, "; "));
       }
       cases_.push_back(std::move(made));
+    }
+  }
+
+  void skip_passed_cases() {
+    for (JunitCase& one : cases_) {
+      if (one.result != CaseResult::passed) continue;
+      one.result = CaseResult::skipped;
+      one.message += "; nothing proves that each fault hit";
     }
   }
 
@@ -180,10 +189,10 @@ std::string junit_report(const v1::GameDayPlan& plan, const v1::RunRecord& recor
   };
   const std::string suite =
       plan.variant().empty() ? plan.scenario() : plan.scenario() + "." + plan.variant();
-  const std::string totals = fmt::format(
-      R"(name="{}" tests="{}" failures="{}" errors="{}" time="{:.3f}")", xml_escaped(suite),
-      cases.size(), count(CaseResult::failure), count(CaseResult::error),
-      record.horizon_s() / (plan.pace() > 0 ? plan.pace() : 1));
+  const std::string totals =
+      fmt::format(R"(name="{}" tests="{}" failures="{}" errors="{}" time="{:.3f}")",
+                  xml_escaped(suite), cases.size(), count(CaseResult::failure),
+                  count(CaseResult::error), record.horizon_s() / controller::pace_of(record));
   // JUnit's timestamps have no zone.
   const std::string start = record.start().substr(0, record.start().find('Z'));
   std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";

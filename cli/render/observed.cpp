@@ -122,8 +122,10 @@ std::string faults_of(const v1::Comparison& comparison, const v1::RunRecord& rec
 }
 
 std::string verdict_of(const v1::Comparison& comparison, Colour colour) {
-  const bool is_idle = comparison.prediction().result() == v1::GameDayVerdict::RESULT_NOT_EXERCISED;
-  if (!comparison.is_whole() || is_idle) return "";
+  const auto result = comparison.prediction().result();
+  const bool is_decided =
+      result == v1::GameDayVerdict::RESULT_MET || result == v1::GameDayVerdict::RESULT_MISSED;
+  if (!comparison.is_whole() || !is_decided) return "";
   std::vector<std::string> outside;
   for (const auto& [capability, one] : by_error(comparison)) {
     if (!one.is_inside()) outside.push_back(fmt::format("{} {}", capability, one.measure()));
@@ -152,13 +154,9 @@ std::string date_and_faults(const v1::RunRecord& record) {
 // An older program, or another prediction, can have given another result than this comparison.
 std::string last_line(const v1::Comparison& comparison, const v1::RunRecord& record,
                       Colour colour) {
-  const v1::Outcome outcome = controller::outcome_of(comparison);
-  if (!comparison.is_whole() || outcome == record.outcome()) {
-    return paint(comparison.ended(), tone_of(record.outcome()), colour);
-  }
-  const char* const missed = outcome == v1::OUTCOME_MISSED ? "missed" : "not exercised";
-  return paint(fmt::format("{} (it was recorded as {})",
-                           outcome == v1::OUTCOME_MET ? "met" : missed, comparison.ended()),
+  const v1::Outcome outcome = comparison.outcome();
+  if (outcome == record.outcome()) return paint(comparison.ended(), tone_of(outcome), colour);
+  return paint(fmt::format("{} (it was recorded as {})", name_of(outcome), comparison.ended()),
                tone_of(outcome), colour);
 }
 

@@ -10,28 +10,6 @@
 namespace chokepoint::cli {
 namespace {
 
-std::string_view name_of(v1::Outcome outcome) {
-  switch (outcome) {
-    case v1::OUTCOME_MET:
-      return "met";
-    case v1::OUTCOME_MISSED:
-      return "missed";
-    case v1::OUTCOME_ABORTED:
-      return "aborted";
-    case v1::OUTCOME_INVALID:
-      return "invalid";
-    case v1::OUTCOME_NOT_REVERTED:
-      return "not reverted";
-    case v1::OUTCOME_NOT_EXERCISED:
-      return "not exercised";
-    case v1::OUTCOME_UNSPECIFIED:
-    case v1::Outcome_INT_MIN_SENTINEL_DO_NOT_USE_:
-    case v1::Outcome_INT_MAX_SENTINEL_DO_NOT_USE_:
-      break;
-  }
-  return "no verdict";
-}
-
 std::string_view name_of(v1::Basis basis) {
   switch (basis) {
     case v1::BASIS_PREDICTED:
@@ -62,6 +40,30 @@ std::string observed(const v1::Verdict& verdict, const std::string& currency) {
 
 }  // namespace
 
+std::string_view name_of(v1::Outcome outcome) {
+  switch (outcome) {
+    case v1::OUTCOME_MET:
+      return "met";
+    case v1::OUTCOME_MISSED:
+      return "missed";
+    case v1::OUTCOME_ABORTED:
+      return "aborted";
+    case v1::OUTCOME_INVALID:
+      return "invalid";
+    case v1::OUTCOME_NOT_REVERTED:
+      return "not reverted";
+    case v1::OUTCOME_NOT_EXERCISED:
+      return "not exercised";
+    case v1::OUTCOME_INCONCLUSIVE:
+      return "inconclusive";
+    case v1::OUTCOME_UNSPECIFIED:
+    case v1::Outcome_INT_MIN_SENTINEL_DO_NOT_USE_:
+    case v1::Outcome_INT_MAX_SENTINEL_DO_NOT_USE_:
+      break;
+  }
+  return "no verdict";
+}
+
 Tone tone_of(v1::Outcome outcome) {
   switch (outcome) {
     case v1::OUTCOME_MET:
@@ -72,6 +74,7 @@ Tone tone_of(v1::Outcome outcome) {
     case v1::OUTCOME_NOT_REVERTED:
       return Tone::bad;
     case v1::OUTCOME_NOT_EXERCISED:
+    case v1::OUTCOME_INCONCLUSIVE:
     case v1::OUTCOME_UNSPECIFIED:
     case v1::Outcome_INT_MIN_SENTINEL_DO_NOT_USE_:
     case v1::Outcome_INT_MAX_SENTINEL_DO_NOT_USE_:

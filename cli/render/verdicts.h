@@ -2,6 +2,7 @@
 // The expectations of a run and how they came out.
 
 #include <string>
+#include <string_view>
 
 #include "chokepoint/v1/record.pb.h"
 #include "cli/render/paint.h"
@@ -11,6 +12,7 @@ namespace chokepoint::cli {
 // "met: all 12 expectations", "missed: 11 of 12 expectations met".
 std::string verdict(const v1::RunRecord& record);
 
+std::string_view name_of(v1::Outcome outcome);
 Tone tone_of(v1::Outcome outcome);
 
 // One line per expectation: met or missed, name, what it rests on with the grade of its

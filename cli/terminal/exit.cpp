@@ -5,6 +5,7 @@ namespace chokepoint::cli {
 Exit exit_of(v1::Outcome outcome) {
   switch (outcome) {
     case v1::OUTCOME_MET:
+    case v1::OUTCOME_INCONCLUSIVE:  // only `gameday run` fails for it
       return Exit::met;
     case v1::OUTCOME_MISSED:
       return Exit::missed;

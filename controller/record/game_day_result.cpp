@@ -15,6 +15,7 @@ constexpr double kFarAbove = 2;  // times the rate that was sent
 
 v1::GameDayState state_of(v1::Outcome outcome) {
   if (outcome == v1::OUTCOME_NOT_EXERCISED) return v1::GAME_DAY_STATE_NOT_EXERCISED;
+  if (outcome == v1::OUTCOME_INCONCLUSIVE) return v1::GAME_DAY_STATE_INCONCLUSIVE;
   return outcome == v1::OUTCOME_MET ? v1::GAME_DAY_STATE_MET : v1::GAME_DAY_STATE_MISSED;
 }
 

@@ -21,7 +21,8 @@ struct RunConditions {
 };
 
 // `end` is a StateNote: aborted or not reverted, which stay, or met, which the verdicts can turn
-// into missed or not exercised. `notes` are the events before it. The store has the history.
+// into missed, not exercised or inconclusive. `notes` are the events before it. The store has the
+// history.
 v1::StateNote decide_result(Store& store, const std::string& id, const v1::GameDayPlan& plan,
                             std::vector<StoredNote> notes, const v1::GameDayNote& end,
                             const RunConditions& conditions);

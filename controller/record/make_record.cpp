@@ -294,6 +294,7 @@ class Writer {
     if (state_ == v1::GAME_DAY_STATE_MET) record_.set_outcome(v1::OUTCOME_MET);
     if (state_ == v1::GAME_DAY_STATE_MISSED) record_.set_outcome(v1::OUTCOME_MISSED);
     if (state_ == v1::GAME_DAY_STATE_NOT_EXERCISED) record_.set_outcome(v1::OUTCOME_NOT_EXERCISED);
+    if (state_ == v1::GAME_DAY_STATE_INCONCLUSIVE) record_.set_outcome(v1::OUTCOME_INCONCLUSIVE);
     // Version 0.2 judged fewer measures, and its results stay as they were.
     const bool is_legacy = is_final(state_) && !record_.game_day().has_objectives();
     const std::set<std::string> legacy_measures = {"outage", "onset", "recovery_time", "slow_time"};

@@ -4,7 +4,7 @@
 // Whatever happens is written down before anybody is ordered to do something; what cannot be
 // written down is not begun.
 //
-//   checking steady state -> running -> met | missed | not exercised
+//   checking steady state -> running -> met | missed | not exercised | inconclusive
 //              |                      |
 //           refused               reverting -> aborted | not reverted
 //

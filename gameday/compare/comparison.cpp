@@ -230,6 +230,7 @@ v1::Comparison compare_with_game_day(const Prediction& prediction, const v1::Run
   comparison.set_is_inside(is_inside && comparison.is_whole() &&
                            verdicts.prediction.result() !=
                                v1::GameDayVerdict::RESULT_NOT_EXERCISED);
+  comparison.set_outcome(comparison.is_whole() ? outcome_of(verdicts) : game_day.outcome());
   *comparison.mutable_objectives() = std::move(verdicts.objectives);
   *comparison.mutable_prediction() = std::move(verdicts.prediction);
   for (std::string& warning : verdicts.warnings) comparison.add_warnings(std::move(warning));
@@ -239,10 +240,6 @@ v1::Comparison compare_with_game_day(const Prediction& prediction, const v1::Run
   for (v1::ComparedCapability& one : capabilities) *comparison.add_capabilities() = std::move(one);
   if (comparison.is_whole()) add_components(needed, comparison);
   return comparison;
-}
-
-v1::Outcome outcome_of(const v1::Comparison& comparison) {
-  return outcome_of(GameDayVerdicts{comparison.objectives(), comparison.prediction(), {}});
 }
 
 double score_against(const Prediction& prediction, const v1::RunRecord& observed) {

@@ -22,9 +22,6 @@ NeededComponents needed_components(const v1::Scenario& scenario);
 v1::Comparison compare_with_game_day(const Prediction& prediction, const v1::RunRecord& game_day,
                                      const NeededComponents& needed = {});
 
-// What its two verdicts amount to, for a game day that ran to its end.
-v1::Outcome outcome_of(const v1::Comparison& comparison);
-
 // The mean of the capabilities' scores, as in the comparison. `observed` may also be a record that
 // is no game day's: then all capabilities count, seen exactly.
 double score_against(const Prediction& prediction, const v1::RunRecord& observed);

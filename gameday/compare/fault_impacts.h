@@ -23,6 +23,10 @@ struct FaultImpact {
 // The faults that were injected, by name. Records of version 0.2 have no counts.
 std::vector<FaultImpact> fault_impacts(const v1::RunRecord& record);
 
+// Those that may have reached nobody: they have no count, and no probe noticed an effect of their
+// own. Empty for records of version 0.2, which keep their verdict.
+std::vector<FaultImpact> unproven_faults(const v1::RunRecord& record);
+
 // "'redis-slow' touched 120 packets".
 std::string text_of(const FaultImpact& impact);
 

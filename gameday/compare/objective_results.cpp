@@ -156,9 +156,16 @@ class ObjectiveCheck {
     return lost_time_of(record_, objective_.capability()).value_or(0) - (band ? band->high() : 0);
   }
 
+  // Whether an outage spans the revert of any fault, or follows the last one.
   bool lasted_until_revert(double resolution) const {
-    return !outages_.empty() &&
-           outages_.back().to_s() >= fault_period_of(record_).to_s - resolution;
+    if (outages_.empty()) return false;
+    for (const auto& [fault, period] : fault_periods_of(record_)) {
+      for (const v1::DownWindow& outage : outages_) {
+        if (outage.from_s() <= period.to_s && outage.to_s() >= period.to_s - resolution)
+          return true;
+      }
+    }
+    return outages_.back().to_s() >= fault_period_of(record_).to_s - resolution;
   }
 
   // The value if the outage had gone on for as long as the fault does in the scenario.

@@ -18,7 +18,8 @@ bool covers(int sample, double step, double from_s, double to_s) {
 
 bool is_whole(const v1::RunRecord& record) {
   return record.outcome() == v1::OUTCOME_MET || record.outcome() == v1::OUTCOME_MISSED ||
-         record.outcome() == v1::OUTCOME_NOT_EXERCISED;
+         record.outcome() == v1::OUTCOME_NOT_EXERCISED ||
+         record.outcome() == v1::OUTCOME_INCONCLUSIVE;
 }
 
 double pace_of(const v1::RunRecord& record) {

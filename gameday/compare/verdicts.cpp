@@ -47,22 +47,10 @@ Reasons check_impacts(const v1::RunRecord& record, Reasons& warnings) {
   return idle;
 }
 
-bool saw_harm(const v1::RunRecord& record) {
-  return std::ranges::any_of(resolutions_of(record), [&](const auto& entry) {
-    return !observed_down(record, entry.first).empty() ||
-           lost_time_of(record, entry.first).value_or(0) > 0 ||
-           slow_time_of(record, entry.first).value_or(0) > 0;
-  });
-}
-
-// Without a count and without an effect on the probes, a fault may have reached nobody. Records of
-// version 0.2 have no impacts, and keep their verdict.
 void require_evidence(const v1::RunRecord& record, GameDayVerdicts& verdicts) {
-  if (record.game_day().impacts().empty() || saw_harm(record)) return;
   Reasons unproven;
-  for (const FaultImpact& impact : fault_impacts(record)) {
-    if (impact.status != FaultImpact::Status::not_counted) continue;
-    unproven.push_back(text_of(impact) + ", and no probe noticed it");
+  for (const FaultImpact& impact : unproven_faults(record)) {
+    unproven.push_back(text_of(impact) + ", and no probe noticed an effect of its own");
   }
   for (DayVerdict* verdict : {&verdicts.objectives, &verdicts.prediction}) {
     if (unproven.empty() || verdict->result() != DayVerdict::RESULT_MET) continue;
@@ -173,6 +161,8 @@ GameDayVerdicts judge_game_day(const Prediction& prediction, const v1::RunRecord
   const Reasons idle = check_impacts(record, warnings);
   verdicts.objectives = judge_objectives(prediction, record, is_whole, idle, warnings);
   verdicts.prediction = judge_prediction(prediction, record, is_whole, idle);
+  verdicts.lists_objectives =
+      prediction.objectives.has_value() || record.outcome() == v1::OUTCOME_INCONCLUSIVE;
   require_evidence(record, verdicts);
   check_probes(prediction, warnings);
   const auto& stored = record.game_day().warnings();
@@ -191,8 +181,11 @@ GameDayVerdicts judge_game_day(const v1::GameDayPlan& plan, const v1::RunRecord&
 
 v1::Outcome outcome_of(const GameDayVerdicts& verdicts) {
   if (has_result(verdicts, DayVerdict::RESULT_MISSED)) return v1::OUTCOME_MISSED;
-  return has_result(verdicts, DayVerdict::RESULT_NOT_EXERCISED) ? v1::OUTCOME_NOT_EXERCISED
-                                                                : v1::OUTCOME_MET;
+  if (has_result(verdicts, DayVerdict::RESULT_NOT_EXERCISED)) return v1::OUTCOME_NOT_EXERCISED;
+  const bool is_unknown =
+      verdicts.prediction.result() == DayVerdict::RESULT_UNKNOWN ||
+      (verdicts.lists_objectives && verdicts.objectives.result() == DayVerdict::RESULT_UNKNOWN);
+  return is_unknown ? v1::OUTCOME_INCONCLUSIVE : v1::OUTCOME_MET;
 }
 
 std::string reason_of(const GameDayVerdicts& verdicts) {
@@ -203,7 +196,8 @@ std::string reason_of(const GameDayVerdicts& verdicts) {
   }
   for (const DayVerdict* verdict : {&verdicts.objectives, &verdicts.prediction}) {
     if (verdict->result() != DayVerdict::RESULT_UNKNOWN || verdict->reasons().empty()) continue;
-    return "nothing was missed, but a verdict is unknown: " + verdict->reasons(0);
+    if (verdict == &verdicts.objectives && !verdicts.lists_objectives) continue;
+    return verdict->reasons(0);
   }
   return "";
 }

@@ -16,6 +16,8 @@ struct GameDayVerdicts {
   v1::GameDayVerdict prediction;
   // Limits of this result, one sentence each. They include those that the record has.
   std::vector<std::string> warnings;
+  // False for a plan of version 0.2, whose outcome depends only on the prediction.
+  bool lists_objectives = true;
 };
 
 // Reads `impacts` and `ended` of the record's origin. A record with the outcome ABORTED, INVALID or
@@ -24,9 +26,10 @@ GameDayVerdicts judge_game_day(const v1::GameDayPlan& plan, const v1::RunRecord&
 GameDayVerdicts judge_game_day(const Prediction& prediction, const v1::RunRecord& record,
                                bool is_whole);
 
-// Of a game day that ran to its end: MISSED if one verdict is, else NOT_EXERCISED or MET.
+// Of a game day that ran to its end: the first of MISSED, NOT_EXERCISED and INCONCLUSIVE that one
+// verdict justifies; else MET.
 v1::Outcome outcome_of(const GameDayVerdicts& verdicts);
-// The first reason for that outcome; empty for MET, unless a verdict is unknown.
+// The first reason for that outcome; empty for MET.
 std::string reason_of(const GameDayVerdicts& verdicts);
 
 // The reason of a guard that aborted the game day because it left the prediction; else empty.

@@ -80,16 +80,16 @@ std::vector<v1::PlannedObjective> from_expectations(const v1::Scenario& written,
 
 double shortening_of(const v1::Scenario& written, const v1::Scenario& played) {
   constexpr double kEndless = 365 * 86400;
-  double most = 0;
+  double total = 0;
   for (const auto& [name, fault] : played.faults()) {
     if (!fault.has_at() || !fault.has_for_()) continue;
     // A fault that is not written stands for a finding, whose failure lasts until it is repaired.
     const auto original = written.faults().find(name);
     const bool has_end = original != written.faults().end() && original->second.has_for_();
-    most = std::max(
-        most, has_end ? longest_of(original->second.for_()) - longest_of(fault.for_()) : kEndless);
+    if (!has_end) return kEndless;
+    total += std::max(0.0, longest_of(original->second.for_()) - longest_of(fault.for_()));
   }
-  return most;
+  return total;
 }
 
 void add_slos(const v1::Scenario& scenario, std::vector<v1::PlannedObjective>& objectives) {
@@ -115,12 +115,13 @@ std::vector<v1::PlannedObjective> planned_objectives(
     const std::vector<v1::RunRecord>& predictions) {
   std::vector<v1::PlannedObjective> objectives = from_expectations(written, played);
   add_slos(played, objectives);
+  const double shortened_by_s = shortening_of(written, played);
   for (v1::PlannedObjective& objective : objectives) {
     if (!deployment.probes().contains(objective.capability()) ||
         !is_probed_measure(objective.measure())) {
       objective.clear_capability();
     }
-    objective.set_shortened_by_s(shortening_of(written, played));
+    objective.set_shortened_by_s(shortened_by_s);
     double met = 0;
     for (const v1::RunRecord& record : predictions) {
       const auto verdict =

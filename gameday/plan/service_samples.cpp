@@ -1,9 +1,10 @@
 #include "gameday/plan/service_samples.h"
 
 namespace chokepoint::controller {
+namespace {
 
-FaultPeriod fault_period_of(const v1::RunRecord& record) {
-  const auto& injections = record.injections();
+template <class Injections>
+FaultPeriod period_of(const Injections& injections, double horizon_s) {
   const double first = injections.empty() ? 0 : injections.begin()->at_s();
   double last = first;
   bool is_reverted = false;
@@ -11,7 +12,23 @@ FaultPeriod fault_period_of(const v1::RunRecord& record) {
     last = std::max(last, one.at_s());
     is_reverted = is_reverted || one.is_reverted();
   }
-  return {.from_s = first, .to_s = is_reverted && last > first ? last : record.horizon_s()};
+  return {.from_s = first, .to_s = is_reverted && last > first ? last : horizon_s};
+}
+
+}  // namespace
+
+FaultPeriod fault_period_of(const v1::RunRecord& record) {
+  return period_of(record.injections(), record.horizon_s());
+}
+
+std::map<std::string, FaultPeriod> fault_periods_of(const v1::RunRecord& record) {
+  std::map<std::string, std::vector<v1::Injection>> by_fault;
+  for (const v1::Injection& one : record.injections()) by_fault[one.fault()].push_back(one);
+  std::map<std::string, FaultPeriod> periods;
+  for (const auto& [fault, injections] : by_fault) {
+    periods[fault] = period_of(injections, record.horizon_s());
+  }
+  return periods;
 }
 
 ServiceSamples::ServiceSamples(const v1::RunRecord& record, const std::string& capability)

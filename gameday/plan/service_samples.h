@@ -2,6 +2,7 @@
 // Reads the samples of one capability in a record.
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -18,6 +19,8 @@ struct FaultPeriod {
   double length_s() const { return std::max(to_s - from_s, 1e-3); }
 };
 FaultPeriod fault_period_of(const v1::RunRecord& record);
+// The same for each fault of the scenario, by name.
+std::map<std::string, FaultPeriod> fault_periods_of(const v1::RunRecord& record);
 
 // Missing values are 0. The record must outlive this object.
 class ServiceSamples {

@@ -10,6 +10,7 @@ bool is_final(v1::GameDayState state) {
     case v1::GAME_DAY_STATE_NOT_REVERTED:
     case v1::GAME_DAY_STATE_REFUSED:
     case v1::GAME_DAY_STATE_NOT_EXERCISED:
+    case v1::GAME_DAY_STATE_INCONCLUSIVE:
       return true;
     case v1::GAME_DAY_STATE_UNSPECIFIED:
     case v1::GAME_DAY_STATE_PLANNED:
@@ -63,6 +64,8 @@ std::string_view text_of(v1::GameDayState state) {
       return "refused";
     case v1::GAME_DAY_STATE_NOT_EXERCISED:
       return "not exercised";
+    case v1::GAME_DAY_STATE_INCONCLUSIVE:
+      return "inconclusive";
     case v1::GAME_DAY_STATE_UNSPECIFIED:
     case v1::GameDayState_INT_MIN_SENTINEL_DO_NOT_USE_:
     case v1::GameDayState_INT_MAX_SENTINEL_DO_NOT_USE_:

@@ -68,10 +68,9 @@ function ended(day: ShowReply): Story {
   const then = `${reason ? `Reason: ${reason}. ` : ''}${reverted}`;
   switch (state_of(day.status)) {
     case 'MET':
-      if ([day.status.objectives, day.status.prediction].some((verdict) => verdict?.result === 'RESULT_UNKNOWN')) {
-        return { start: `${scenario} has`, end: 'an unknown verdict', tone: 'poor', then };
-      }
       return { start: `${scenario} went`, end: 'as predicted', tone: 'good', then };
+    case 'INCONCLUSIVE':
+      return { start: `${scenario} was`, end: 'inconclusive', tone: 'poor', then };
     case 'NOT_EXERCISED':
       return { start: `${scenario} was`, end: 'not exercised', tone: 'bad', then };
     case 'MISSED':

@@ -13,10 +13,11 @@ const RESULTS: Record<string, [Tone, string]> = {
 };
 
 /** The result in a few words. Harm to users comes before the quality of the prediction. */
-export function headline({ objectives, prediction, is_whole, is_inside }: Comparison): [Tone, string] {
+export function headline({ objectives, prediction, is_whole, is_inside, outcome }: Comparison): [Tone, string] {
   if (objectives?.result === 'RESULT_MISSED') return ['bad', is_inside ? 'objectives missed, as predicted' : 'objectives missed'];
   if (prediction?.result === 'RESULT_NOT_EXERCISED') return ['bad', 'not exercised'];
   if (!is_whole) return prediction?.result === 'RESULT_MISSED' ? ['bad', 'not as predicted, ended early'] : ['poor', 'ended early'];
+  if (outcome === 'OUTCOME_INCONCLUSIVE') return ['poor', 'inconclusive'];
   return is_inside ? ['good', 'as predicted'] : ['bad', 'not as predicted'];
 }
 

@@ -26,6 +26,7 @@ TEST(Exit, AFaultLeftBehindIsNotReverted) {
 
 TEST(Exit, EveryOutcomeHasItsNumber) {
   EXPECT_EQ(exit_of(v1::OUTCOME_MET), Exit::met);
+  EXPECT_EQ(exit_of(v1::OUTCOME_INCONCLUSIVE), Exit::met) << "as in version 0.2";
   EXPECT_EQ(exit_of(v1::OUTCOME_MISSED), Exit::missed);
   EXPECT_EQ(exit_of(v1::OUTCOME_INVALID), Exit::invalid);
   EXPECT_EQ(exit_of(v1::OUTCOME_ABORTED), Exit::aborted);

@@ -39,6 +39,17 @@ TEST(Junit, PassesNothingOfAFaultThatWasNotExercised) {
   EXPECT_THAT(xml, HasSubstr(R"(<failure type="exercised")"));
 }
 
+TEST(Junit, PassesNoObjectiveOrPredictionOfAFaultThatMayHaveReachedNobody) {
+  v1::GameDayPlan plan = controller::plan_for({});
+  controller::add_objective(plan, "rto of buy", "longest_outage", 2);
+  v1::RunRecord day = controller::probed_day({});
+  EXPECT_THAT(junit_report(plan, day), HasSubstr(R"(skipped="0")"));
+
+  day.mutable_game_day()->mutable_impacts(0)->clear_count();
+
+  EXPECT_THAT(junit_report(plan, day), HasSubstr(R"(skipped="3")"));
+}
+
 TEST(Junit, FailsWhenAFaultMayBeActiveAndKeepsTextAsText) {
   v1::RunRecord day = controller::probed_day({});
   day.set_outcome(v1::OUTCOME_NOT_REVERTED);

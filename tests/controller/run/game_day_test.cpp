@@ -346,6 +346,19 @@ TEST_F(AGameDay, IsNotExercisedWhenItsFaultsTouchNothing) {
   EXPECT_EQ(record().outcome(), v1::OUTCOME_NOT_EXERCISED);
 }
 
+TEST_F(AGameDay, IsInconclusiveWhenNothingProvesThatOneOfItsFaultsHit) {
+  b1_->behaviour.touches = -1;
+  v1::GameDayPlan plan = quick_plan();
+  plan.mutable_injections(1)->set_cause("other");
+  begin(plan);
+
+  const v1::GameDayStatus status = end();
+
+  EXPECT_EQ(status.state(), v1::GAME_DAY_STATE_INCONCLUSIVE) << status.reason();
+  EXPECT_THAT(status.reason(), ::testing::HasSubstr("it was not counted"));
+  EXPECT_EQ(record().outcome(), v1::OUTCOME_INCONCLUSIVE);
+}
+
 TEST_F(AGameDay, ShowsCountsWhileFaultsAreActiveAndKeepsThemWithoutATotal) {
   a1_->behaviour.touches = b1_->behaviour.touches = -1;
   a1_->behaviour.touches_so_far = 3;

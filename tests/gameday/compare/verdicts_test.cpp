@@ -217,7 +217,10 @@ TEST(ObjectivesVerdict, IsUnknownWhenThePredictionMissesOneThatNoProbeTests) {
   const GameDayVerdicts verdicts = judge_game_day(plan, probed_day({}));
 
   EXPECT_EQ(verdicts.objectives.result(), kUnknown);
-  EXPECT_THAT(reason_of(verdicts), HasSubstr("rto of pay: the prediction misses it"));
+  EXPECT_EQ(outcome_of(verdicts), v1::OUTCOME_INCONCLUSIVE);
+  EXPECT_THAT(reason_of(verdicts), StartsWith("rto of pay: the prediction misses it"));
+  EXPECT_EQ(compare_with_game_day(prediction_of(plan), probed_day({})).outcome(),
+            v1::OUTCOME_INCONCLUSIVE);
 }
 
 TEST(ObjectivesVerdict, DoesNotTakeTheFastSurvivorsOfTimeoutsForAPercentile) {
@@ -244,10 +247,30 @@ TEST(ObjectivesVerdict, IsUnknownWhenOnlyTheEndOfAShortenedFaultKeptTheLimit) {
   EXPECT_EQ(verdict({.failed = 1, .until_s = 12}, 7200), kMet) << "it recovered by itself";
 }
 
+void add_second_fault(v1::RunRecord& day, double from_s, double to_s) {
+  for (const double at : {from_s, to_s}) {
+    v1::Injection& injection = *day.add_injections();
+    injection.set_at_s(at);
+    injection.set_is_reverted(at == to_s);
+    injection.set_fault("other");
+  }
+}
+
+TEST(ObjectivesVerdict, IsUnknownWhenAnOutageEndedWithTheFirstOfTwoShortenedFaults) {
+  v1::GameDayPlan plan = plan_for({.failed = 1});
+  add_objective(plan, "rto of buy", "longest_outage", 300).set_shortened_by_s(7200);
+  v1::RunRecord day = probed_day({.failed = 1});
+  add_second_fault(day, 29, 33);
+  add_impact(day, "002", 50, "other");
+
+  EXPECT_EQ(judge_game_day(plan, day).objectives.result(), kUnknown);
+}
+
 TEST(ObjectivesVerdict, IsUnknownForAPlanThatListsNone) {
   v1::GameDayPlan old = plan_for({});
   old.clear_faults();
   EXPECT_EQ(judge_game_day(old, probed_day({})).objectives.result(), kUnknown);
+  EXPECT_EQ(outcome_of(judge_game_day(old, probed_day({}))), v1::OUTCOME_MET);
 }
 
 GameDayVerdicts with_counts(const std::vector<std::optional<int>>& counts) {
@@ -287,6 +310,20 @@ TEST(Exercise, AFaultWithoutACountNeedsAnEffectOnTheProbes) {
   EXPECT_EQ(with_one_process({}), kUnknown);
   EXPECT_EQ(with_one_process(kDown), kMet);
   EXPECT_EQ(with_one_process({.delay_s = 0.3}), kMet);
+}
+
+TEST(Exercise, TheEffectOfOneFaultProvesNoOther) {
+  const auto with_uncounted_fault = [](double from_s, double to_s, bool has_effect) {
+    v1::RunRecord day = probed_day(kDown);
+    add_second_fault(day, from_s, to_s);
+    add_impact(day, "002", std::nullopt, "other");
+    if (has_effect)
+      day.mutable_samples()->mutable_columns(SampledRecord::kFailed)->set_values(31, 1);
+    return outcome_of(judge_game_day(plan_for(kDown), day));
+  };
+  EXPECT_EQ(with_uncounted_fault(29, 33, false), v1::OUTCOME_INCONCLUSIVE);
+  EXPECT_EQ(with_uncounted_fault(5, 25, false), v1::OUTCOME_INCONCLUSIVE);
+  EXPECT_EQ(with_uncounted_fault(29, 33, true), v1::OUTCOME_MET);
 }
 
 TEST(Exercise, IdleAndUncountedInjectionsGiveWarnings) {
