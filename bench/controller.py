@@ -10,6 +10,7 @@ import json
 import os
 import queue
 import re
+import resource
 import signal
 import socket
 import statistics
@@ -25,6 +26,8 @@ from table import publish
 
 ROOT = Path(__file__).resolve().parent.parent
 LEASE = 15
+FILES_PER_AGENT = 5  # as the controller counts them
+SPARE_CONNECTIONS = 100
 IDLE = 20  # seconds that only heartbeats are looked at
 
 SCENARIO = """scenario: many-stop
@@ -196,9 +199,9 @@ def measure(binaries, folder, agents, rows, idle):
         (f"{agents:,} agents: until all are connected", f"{bench.to_connect:.2f} s",
          f"{agents / bench.to_connect:,.0f} a second", ""),
         ("- heartbeats only, share of one core", f"{used:.1%}", f"{used / agents * 1e6:.0f} us per second and agent",
-         "< 100 %" if agents == 5000 else ""),
+         "< 100 %" if agents > 1000 else ""),
         ("- memory", f"{resident:.0f} MB", f"{resident / agents * 1000:.0f} kB per agent",
-         "< 1000 MB" if agents == 5000 else ""),
+         "< 1000 MB" if agents > 1000 else ""),
         ("- one fault on each at once: from the first command until verified, p50 / p99",
          f"{percentile(injected, 0.5) * 1000:.0f} / {percentile(injected, 0.99) * 1000:.0f} ms",
          f"{len(injected)} of {agents}", goals.get(agents, "")),
@@ -274,7 +277,10 @@ def main():
             soak(binaries, Path(folder), options.soak, options.lanes)
             return
         rows = []
-        for agents in options.agents:
+        most = resource.getrlimit(resource.RLIMIT_NOFILE)[1] // FILES_PER_AGENT - SPARE_CONNECTIONS
+        if max(options.agents) > most:
+            print(f"the limit on open files (ulimit -Hn) allows only {most:,} agents", file=sys.stderr)
+        for agents in sorted({min(wanted, most) for wanted in options.agents}):
             measure(binaries, Path(folder), agents, rows, options.idle)
     publish(rows, 1, "controller", "end controller", options.write)
 
