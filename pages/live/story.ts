@@ -68,6 +68,10 @@ function ended(day: ShowReply): Story {
   const then = `${reason ? `Reason: ${reason}. ` : ''}${reverted}`;
   switch (state_of(day.status)) {
     case 'MET':
+      // A plan of version 0.2, or a result of an older controller, can be met with an unknown verdict.
+      if ([day.status.objectives, day.status.prediction].some((verdict) => verdict?.result === 'RESULT_UNKNOWN')) {
+        return { start: `${scenario} has`, end: 'an unknown verdict', tone: 'poor', then };
+      }
       return { start: `${scenario} went`, end: 'as predicted', tone: 'good', then };
     case 'INCONCLUSIVE':
       return { start: `${scenario} was`, end: 'inconclusive', tone: 'poor', then };

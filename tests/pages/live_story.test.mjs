@@ -53,6 +53,9 @@ test('a predicted outage is not good news once it exceeds an objective', () => {
 });
 
 test('a game day with an unknown verdict is not good news', () => {
+  const one = day({ at_s: 90, state: 'MET', step: 'REVERTED' });
+  one.status.objectives = { result: 'RESULT_UNKNOWN' };
+  assert.equal(story_of(live, [one]).end, 'an unknown verdict');
   const story = story_of(live, [day({ at_s: 90, state: 'INCONCLUSIVE', step: 'REVERTED' })]);
   assert.deepEqual([story.end, story.tone], ['inconclusive', 'poor']);
 });
