@@ -152,6 +152,15 @@ bool has_result(const GameDayVerdicts& verdicts, DayVerdict::Result result) {
   return verdicts.objectives.result() == result || verdicts.prediction.result() == result;
 }
 
+// The first unknown verdict that makes a game day inconclusive; null if there is none.
+const DayVerdict* unknown_verdict(const GameDayVerdicts& verdicts) {
+  if (verdicts.lists_objectives && verdicts.objectives.result() == DayVerdict::RESULT_UNKNOWN) {
+    return &verdicts.objectives;
+  }
+  return verdicts.prediction.result() == DayVerdict::RESULT_UNKNOWN ? &verdicts.prediction
+                                                                    : nullptr;
+}
+
 }  // namespace
 
 GameDayVerdicts judge_game_day(const Prediction& prediction, const v1::RunRecord& record,
@@ -182,10 +191,7 @@ GameDayVerdicts judge_game_day(const v1::GameDayPlan& plan, const v1::RunRecord&
 v1::Outcome outcome_of(const GameDayVerdicts& verdicts) {
   if (has_result(verdicts, DayVerdict::RESULT_MISSED)) return v1::OUTCOME_MISSED;
   if (has_result(verdicts, DayVerdict::RESULT_NOT_EXERCISED)) return v1::OUTCOME_NOT_EXERCISED;
-  const bool is_unknown =
-      verdicts.prediction.result() == DayVerdict::RESULT_UNKNOWN ||
-      (verdicts.lists_objectives && verdicts.objectives.result() == DayVerdict::RESULT_UNKNOWN);
-  return is_unknown ? v1::OUTCOME_INCONCLUSIVE : v1::OUTCOME_MET;
+  return unknown_verdict(verdicts) != nullptr ? v1::OUTCOME_INCONCLUSIVE : v1::OUTCOME_MET;
 }
 
 std::string reason_of(const GameDayVerdicts& verdicts) {
@@ -194,12 +200,8 @@ std::string reason_of(const GameDayVerdicts& verdicts) {
       if (verdict->result() == result && !verdict->reasons().empty()) return verdict->reasons(0);
     }
   }
-  for (const DayVerdict* verdict : {&verdicts.objectives, &verdicts.prediction}) {
-    if (verdict->result() != DayVerdict::RESULT_UNKNOWN || verdict->reasons().empty()) continue;
-    if (verdict == &verdicts.objectives && !verdicts.lists_objectives) continue;
-    return verdict->reasons(0);
-  }
-  return "";
+  const DayVerdict* unknown = unknown_verdict(verdicts);
+  return unknown == nullptr || unknown->reasons().empty() ? "" : unknown->reasons(0);
 }
 
 // Records keep only the text of a guard, which controller/run/guards.cpp writes.
