@@ -105,6 +105,9 @@ class Writer {
         return turn(at, note.probe());
       case v1::GameDayNote::kSample:
         return sample(note.at_s(), note.sample());
+      case v1::GameDayNote::kBaseline:
+        *record_.mutable_game_day()->mutable_baseline() = note.baseline();
+        return;
       case v1::GameDayNote::WHAT_NOT_SET:
         return;
     }
