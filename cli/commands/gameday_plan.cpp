@@ -7,7 +7,7 @@
 
 #include "base/atomic_file.h"
 #include "cli/commands/gameday.h"
-#include "cli/commands/gameday_planner.h"
+#include "cli/commands/gameday_files.h"
 #include "cli/files/output_guard.h"
 #include "cli/render/gameday_plan.h"
 #include "cli/render/json.h"
@@ -33,7 +33,7 @@ Status write_plan(v1::GameDayPlan& plan, const std::string& derived,
 }
 
 // A complete deployment needs no controller. If it names primaries, a running one is asked.
-Errors bind_deployment(GameDayPlanner& planner, const SessionOptions& options, const Io& io) {
+Errors bind_deployment(FilePlanner& planner, const SessionOptions& options, const Io& io) {
   if (planner.needs_offers()) {
     const auto session = ControllerSession::open(options, planner.scenario(), io);
     return session ? planner.bind(&session->address()) : Errors{session.error()};
@@ -66,7 +66,7 @@ Exit gameday_plan(const GameDayPlanArguments& arguments, const Io& io) {
       !allowed) {
     return fail(io, allowed.error());
   }
-  GameDayPlanner planner(arguments, io);
+  FilePlanner planner(arguments, io);
   if (const Errors errors = planner.load(); !errors.empty()) return fail(io, errors);
   if (const Errors errors = bind_deployment(planner, arguments.session, io); !errors.empty()) {
     return fail(io, errors);

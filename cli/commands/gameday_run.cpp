@@ -11,7 +11,7 @@
 #include "base/instant.h"
 #include "base/shell.h"
 #include "cli/commands/gameday.h"
-#include "cli/commands/gameday_planner.h"
+#include "cli/commands/gameday_files.h"
 #include "cli/commands/report.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/run_folder.h"
@@ -228,7 +228,7 @@ class GameDayRun {
 
   const GameDayRunArguments& arguments_;
   const Io& io_;
-  GameDayPlanner planner_;
+  FilePlanner planner_;
   std::filesystem::path folder_;
   v1::GameDayPlan plan_;
   InterruptionNotice notice_;

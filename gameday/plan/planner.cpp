@@ -1,36 +1,26 @@
-#include "cli/commands/gameday_planner.h"
+#include "gameday/plan/planner.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>
-#include <filesystem>
-#include <thread>
+#include <utility>
 
-#include "analysis/search/failures.h"
 #include "base/sorted.h"
 #include "base/wall_clock.h"
-#include "cli/commands/search.h"
-#include "cli/remote/controller_client.h"
-#include "cli/terminal/progress.h"
 #include "gameday/plan/derive_deployment.h"
 #include "gameday/plan/make_plan.h"
 #include "gameday/plan/objectives.h"
 #include "gameday/plan/reduce.h"
 #include "gameday/plan/schedule.h"
-#include "scenarios/loader/library.h"
-#include "scenarios/loader/text_file.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/text/field_writer.h"
-#include "sim/run.h"
-#include "sim/users/demand.h"
 
-namespace chokepoint::cli {
+namespace chokepoint::controller {
 namespace {
 
-constexpr double kFindingSeconds = 60;
 constexpr double kShortHorizon = 600;  // real seconds; a longer one is fitted to the faults
 constexpr double kRecoveryCheckInterval = 30;
 constexpr double kLongFault = 1800;
@@ -46,17 +36,6 @@ bool contradicts(const std::vector<std::string>& changes, const std::string& cha
   });
 }
 
-std::vector<v1::PlannedRate> planned_rates(const v1::Scenario& scenario, double horizon) {
-  const sim::Demand demand(scenario);
-  std::vector<v1::PlannedRate> rates;
-  for (const std::string& capability : sorted_names(scenario.capabilities())) {
-    v1::PlannedRate& rate = rates.emplace_back();
-    rate.set_capability(capability);
-    rate.set_per_second(demand.rate(capability, 0, horizon));
-  }
-  return rates;
-}
-
 Error no_probes(const v1::Scenario& scenario) {
   return {.message = "the controller has no probe for any capability of the scenario",
           .hint = fmt::format("add one to 'probes' in its configuration, or with --local pass "
@@ -66,46 +45,30 @@ Error no_probes(const v1::Scenario& scenario) {
 
 }  // namespace
 
-GameDayPlanner::GameDayPlanner(const GameDayPlanArguments& arguments, const Io& io)
-    : arguments_(arguments),
-      io_(io),
-      source_(arguments.file, io),
-      selection_{.variant = arguments.variant == "base" ? "" : arguments.variant,
-                 .overrides = arguments.overrides} {}
+GameDayPlanner::GameDayPlanner(PlanRequest arguments, PlanSimulator simulator)
+    : arguments_(std::move(arguments)),
+      simulator_(std::move(simulator)),
+      selection_{.variant = arguments_.variant == "base" ? "" : arguments_.variant,
+                 .overrides = arguments_.overrides} {}
 
 Errors GameDayPlanner::load() {
-  loaded_ = source_.load(selection_);
+  loaded_ = simulator_.load(selection_);
   if (!loaded_.errors.empty()) return loaded_.errors;
   written_ = loaded_.scenario;
-  if (Errors errors = choose_faults(); !errors.empty()) return errors;
-  if (!arguments_.deployment.empty()) {
-    const Result<std::string> text = read_text_file(arguments_.deployment);
-    if (!text) return {text.error()};
-    file_ = {.name = arguments_.deployment, .text = *text};
-  }
-  is_partial_ = controller::is_partial(file_);
+  return choose_faults();
+}
+
+Errors GameDayPlanner::use_deployment(DeploymentFile file) {
+  file_ = std::move(file);
+  is_partial_ = is_partial(file_);
   return is_partial_ ? Errors{} : complete();
 }
 
 Errors GameDayPlanner::add_finding(std::vector<std::string>& faults) {
-  const auto reports = search_designs(source_,
-                                      {.variants = {selection_.variant},
-                                       .overrides = arguments_.overrides,
-                                       .seed = arguments_.seed},
-                                      io_);
-  if (!reports) return reports.errors;
-  const auto& findings = reports.value.front().findings();
-  if (arguments_.finding > static_cast<std::uint32_t>(findings.size())) {
-    return {{.code = Code::not_found,
-             .message = fmt::format("there is no finding {}: the search has {}", arguments_.finding,
-                                    findings.size()),
-             .hint = "`chokepoint search FILE --all` lists them"}};
-  }
-  const v1::Finding& finding = findings[static_cast<int>(arguments_.finding) - 1];
-  (void)print(io_.err, fmt::format("finding {}: {}\n", arguments_.finding, finding.title()));
-  const sim::Failures failures(finding.failures().begin(), finding.failures().end());
+  std::map<std::string, v1::Fault> found;
+  if (Errors errors = simulator_.faults_of_finding(written_, found); !errors.empty()) return errors;
   int count = 0;
-  for (auto& [name, fault] : sim::faults_of(written_, failures, kFindingSeconds)) {
+  for (const auto& [name, fault] : found) {
     if (written_.faults().contains(name)) {
       faults.push_back(name);
       continue;
@@ -115,20 +78,18 @@ Errors GameDayPlanner::add_finding(std::vector<std::string>& faults) {
     std::ranges::replace_if(
         own, [](char letter) { return letter == ' ' || letter == '/'; }, '-');
     if (written_.faults().contains(own)) own += fmt::format("-{}", ++count);
-    fault.set_every(sim::kYear);
     selection_.overrides.push_back(
         fmt::format("faults.{}={}", own, FieldWriter(written_.currency()).message(fault).line()));
     faults.push_back(own);
   }
-  loaded_ = source_.load(selection_);
+  loaded_ = simulator_.load(selection_);
   return loaded_.errors;
 }
 
 Errors GameDayPlanner::choose_faults() {
   std::vector<std::string> faults = arguments_.faults;
   if (Selection scratch = selection_; !faults.empty()) {
-    if (Errors errors = source_.load_with_faults(scratch, faults, arguments_.seed).errors;
-        !errors.empty()) {
+    if (Errors errors = simulator_.load_with_faults(scratch, faults).errors; !errors.empty()) {
       return errors;
     }
   }
@@ -138,11 +99,10 @@ Errors GameDayPlanner::choose_faults() {
   const bool is_exclusive =
       arguments_.finding > 0 || (arguments_.plays_only_chosen && !faults.empty());
   if (is_exclusive) required_faults_ = faults;
-  for (std::string& change :
-       controller::schedule_overrides(loaded_.scenario, {.faults = faults,
-                                                        .is_exclusive = is_exclusive,
-                                                        .duration = arguments_.duration,
-                                                        .pace = arguments_.pace})) {
+  for (std::string& change : schedule_overrides(loaded_.scenario, {.faults = faults,
+                                                                  .is_exclusive = is_exclusive,
+                                                                  .duration = arguments_.duration,
+                                                                  .pace = arguments_.pace})) {
     selection_.overrides.push_back(std::move(change));
   }
   const bool is_long =
@@ -152,16 +112,16 @@ Errors GameDayPlanner::choose_faults() {
   fits_horizon_ = !contradicts(arguments_.overrides, kNoHorizon) &&
                   (arguments_.duration || arguments_.finding > 0 || (is_chosen && is_long));
   if (fits_horizon_ && written_.has_horizon()) selection_.overrides.emplace_back(kNoHorizon);
-  loaded_ = source_.load_with_faults(selection_, faults, arguments_.seed);
+  loaded_ = simulator_.load_with_faults(selection_, faults);
   return loaded_.errors;
 }
 
 Errors GameDayPlanner::complete() {
-  bound_ = controller::complete_deployment(file_, derived_, arguments_.checks, scenario());
+  bound_ = complete_deployment(file_, derived_, arguments_.checks, scenario());
   for (const auto& [component, agent] : primaries_) {
     // Any replica of a quorum can lead, so their order stays.
     if (!bound_.errors.empty() || scenario().components().at(component).has_quorum()) continue;
-    controller::bind_primary(agent, bound_.deployment.mutable_components()->at(component));
+    bind_primary(agent, bound_.deployment.mutable_components()->at(component));
   }
   return bound_.errors;
 }
@@ -171,12 +131,8 @@ bool GameDayPlanner::has_primaries() const {
                              [](const auto& entry) { return !entry.second.primary().empty(); });
 }
 
-Errors GameDayPlanner::bind(const v1::ControllerAddress* address) {
+Errors GameDayPlanner::bind(const Result<StagingQueries>& client) {
   if (!is_partial_ && !has_primaries()) return {};
-  // The connection ends before the simulations fork.
-  auto client = address != nullptr
-                    ? ControllerClient::dial(*address)
-                    : Error{.code = Code::unavailable, .message = "no controller answers"};
   if (!client && !is_partial_) {
     warnings_.push_back(fmt::format(
         "Primaries could not be located ({}), so the plan assumes the first member of each.",
@@ -190,11 +146,11 @@ Errors GameDayPlanner::bind(const v1::ControllerAddress* address) {
                      "--deployment; for this host alone, use `gameday run --local`"}};
   }
   if (is_partial_) {
-    const Result<v1::AgentsReply> offered = (*client)->agents();
+    const Result<v1::AgentsReply> offered = client->agents();
     if (!offered) return {offered.error()};
-    controller::DerivedDeployment derived = controller::derive_deployment(scenario(), *offered);
+    DerivedDeployment derived = derive_deployment(scenario(), *offered);
     derived_ = std::move(derived.deployment);
-    for (const controller::Difference& difference : derived.differences) account_for(difference);
+    for (const Difference& difference : derived.differences) account_for(difference);
     if (Errors errors = complete(); !errors.empty()) {
       const bool lacks_probes = derived_.probes().empty() && bound_.deployment.probes().empty();
       return lacks_probes ? Errors{no_probes(scenario())} : errors;
@@ -204,7 +160,7 @@ Errors GameDayPlanner::bind(const v1::ControllerAddress* address) {
   for (const std::string& component : sorted_names(bound_.deployment.components())) {
     const std::string& command = bound_.deployment.components().at(component).primary();
     if (command.empty()) continue;
-    if (const auto located = (*client)->locate_primary(command)) {
+    if (const auto located = client->locate_primary(command)) {
       primaries_[component] = located->agent();
     } else {
       errors.push_back(located.error());
@@ -215,7 +171,7 @@ Errors GameDayPlanner::bind(const v1::ControllerAddress* address) {
   return errors.empty() ? complete() : errors;
 }
 
-void GameDayPlanner::account_for(const controller::Difference& difference) {
+void GameDayPlanner::account_for(const Difference& difference) {
   // What the user has set wins.
   bool is_included = !difference.overrides.empty() &&
                      std::ranges::none_of(difference.overrides, [&](const std::string& change) {
@@ -225,7 +181,7 @@ void GameDayPlanner::account_for(const controller::Difference& difference) {
     Selection changed = selection_;
     changed.overrides.insert(changed.overrides.end(), difference.overrides.begin(),
                              difference.overrides.end());
-    LoadResult loaded = source_.load(changed);
+    LoadResult loaded = simulator_.load(changed);
     is_included = loaded.errors.empty();
     if (is_included) {
       selection_ = std::move(changed);
@@ -240,29 +196,21 @@ void GameDayPlanner::account_for(const controller::Difference& difference) {
 }
 
 Status GameDayPlanner::simulate(std::size_t seeds) {
-  std::vector<sim::Job> jobs;
-  for (std::size_t i = records_.size(); i < seeds; ++i) {
-    sim::Job& job = jobs.emplace_back(sim::Job{.scenario = scenario(),
-                                               .options = {.seed = arguments_.seed + i,
-                                                           .fault_seed = arguments_.seed,
-                                                           .variant = selection_.variant,
-                                                           .overrides = selection_.overrides,
-                                                           .digest = loaded_.digest}});
-    if (fits_horizon_) job.options.stop.check_every = kRecoveryCheckInterval * arguments_.pace;
-  }
-  if (jobs.empty()) return Ok{};
-  const unsigned workers = std::max(1U, std::thread::hardware_concurrency());
-  for (Result<v1::RunRecord>& record :
-       sim::run_forked(jobs, workers, Progress(io_.err).callback())) {
-    if (!record) return record.error();
-    records_.push_back(*std::move(record));
-  }
+  if (records_.size() >= seeds) return Ok{};
+  Result<std::vector<v1::RunRecord>> more = simulator_.run(
+      {.loaded = loaded_,
+       .selection = selection_,
+       .first_seed = arguments_.seed + records_.size(),
+       .count = seeds - records_.size(),
+       .check_recovery_every = fits_horizon_ ? kRecoveryCheckInterval * arguments_.pace : 0});
+  if (!more) return more.error();
+  for (v1::RunRecord& record : *more) records_.push_back(std::move(record));
   return Ok{};
 }
 
 Errors GameDayPlanner::fit_horizon() {
   if (Status done = simulate(arguments_.seeds); !done) return {done.error()};
-  const std::optional<double> recovered = controller::recovered_at(records_);
+  const std::optional<double> recovered = recovered_at(records_);
   if (!recovered && !written_.has_horizon()) {
     return {{.message = "a fault of the game day has no end",
              .hint = "say how long it lasts: --for 1min"}};
@@ -276,7 +224,7 @@ Errors GameDayPlanner::fit_horizon() {
     }
     selection_.overrides.push_back("horizon=" + format_duration(horizon));
   }
-  loaded_ = source_.load(selection_);
+  loaded_ = simulator_.load(selection_);
   records_.clear();
   return loaded_.errors;
 }
@@ -291,8 +239,7 @@ void GameDayPlanner::warn_about_plan(const std::vector<v1::PlannedObjective>& ob
   }
   double longest = 0;
   for (const v1::PlannedInjection& injection :
-       controller::reduce(records_.front(), scenario(), bound_.deployment, arguments_.pace)
-           .injections) {
+       reduce(records_.front(), scenario(), bound_.deployment, arguments_.pace).injections) {
     longest = std::max(longest, injection.duration_s());
   }
   if (longest > kLongFault) {
@@ -320,46 +267,40 @@ void GameDayPlanner::warn_about_plan(const std::vector<v1::PlannedObjective>& ob
   }
 }
 
-Finding<v1::GameDayPlan> GameDayPlanner::plan() {
-  for (const auto find : {controller::placement_differences, controller::injection_differences}) {
-    if (Status done = simulate(1); !done) return done.error();
-    const std::vector<controller::Difference> found = find({.scenario = scenario(),
-                                                            .deployment = bound_.deployment,
-                                                            .record = records_.front(),
-                                                            .primaries = primaries_});
+Errors GameDayPlanner::plan(v1::GameDayPlan& made) {
+  for (const auto find : {placement_differences, injection_differences}) {
+    if (Status done = simulate(1); !done) return {done.error()};
+    const std::vector<Difference> found = find({.scenario = scenario(),
+                                                .deployment = bound_.deployment,
+                                                .record = records_.front(),
+                                                .primaries = primaries_});
     Errors unplayed;
-    for (const controller::Difference& difference : found) {
+    for (const Difference& difference : found) {
       account_for(difference);
       if (std::ranges::count(required_faults_, difference.unplayed_fault) == 0) continue;
-      unplayed.push_back({.message = difference.text, .hint = controller::kBindingHint});
+      unplayed.push_back({.message = difference.text, .hint = kBindingHint});
     }
     if (!unplayed.empty()) return unplayed;
   }
   if (Errors errors = fits_horizon_ ? fit_horizon() : Errors{}; !errors.empty()) return errors;
-  if (Status done = simulate(arguments_.seeds); !done) return done.error();
+  if (Status done = simulate(arguments_.seeds); !done) return {done.error()};
   if (is_partial_) {
-    controller::fit_to_prediction(scenario(), records_, arguments_.pace, derived_);
+    fit_to_prediction(scenario(), records_, arguments_.pace, derived_);
     if (Errors errors = complete(); !errors.empty()) return errors;
   }
   const std::vector<v1::PlannedObjective> objectives =
-      controller::planned_objectives(written_, scenario(), bound_.deployment, records_);
+      planned_objectives(written_, scenario(), bound_.deployment, records_);
   warn_about_plan(objectives);
-  v1::GameDayPlan plan =
-      controller::make_plan({.scenario = scenario(),
-                             .predictions = records_,
-                             .deployment = bound_.deployment,
-                             .deployment_text = bound_.text,
-                             .pace = arguments_.pace,
-                             .now = seconds_since_1970(),
-                             .objectives = objectives,
-                             .rates = planned_rates(scenario(), records_.front().horizon_s()),
-                             .warnings = warnings_});
-  plan.set_scenario_file(std::filesystem::absolute(arguments_.file).lexically_normal());
-  if (library_scenario_at(arguments_.file) != nullptr) plan.set_scenario_file(arguments_.file);
-  if (derived_text().empty()) {
-    plan.set_deployment_file(std::filesystem::absolute(file_.name).lexically_normal());
-  }
-  return plan;
+  made = make_plan({.scenario = scenario(),
+                    .predictions = records_,
+                    .deployment = bound_.deployment,
+                    .deployment_text = bound_.text,
+                    .pace = arguments_.pace,
+                    .now = seconds_since_1970(),
+                    .objectives = objectives,
+                    .rates = simulator_.rates(scenario(), records_.front().horizon_s()),
+                    .warnings = warnings_});
+  return {};
 }
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::controller

@@ -8,32 +8,32 @@
 #include <vector>
 
 #include "chokepoint/v1/game_day.pb.h"
-#include "cli/commands/gameday_plan.h"
-#include "cli/files/scenario_source.h"
-#include "cli/terminal/fail.h"
 #include "gameday/plan/complete_deployment.h"
 #include "gameday/plan/differences.h"
+#include "gameday/plan/plan_request.h"
 
-namespace chokepoint::cli {
+namespace chokepoint::controller {
 
-// Call load(), bind() and plan() in this order, and stop at the first errors.
+// Call load(), use_deployment(), bind() and plan() in this order, and stop at the first errors.
 class GameDayPlanner {
  public:
-  GameDayPlanner(const GameDayPlanArguments& arguments, const Io& io);
+  GameDayPlanner(PlanRequest arguments, PlanSimulator simulator);
 
-  // Reads the files, and chooses the faults.
+  // Loads the scenario, and chooses the faults.
   Errors load();
+  // An empty or partial file is completed from what the agents offer.
+  Errors use_deployment(DeploymentFile file);
   const v1::Scenario& scenario() const { return loaded_.scenario; }
   // Whether bind() must have a controller, and whether it can use one to locate primaries.
   bool needs_offers() const { return is_partial_; }
   bool has_primaries() const;
 
-  // Derives what the deployment lacks, and locates primaries. `address` may be null unless
+  // Derives what the deployment lacks, and locates primaries. `client` may be an error unless
   // needs_offers().
-  Errors bind(const v1::ControllerAddress* address);
+  Errors bind(const Result<StagingQueries>& client);
 
-  // The plan may have errors of its own: see plan_errors.
-  Finding<v1::GameDayPlan> plan();
+  // The plan lacks the paths of its files. It may have errors of its own: see plan_errors.
+  Errors plan(v1::GameDayPlan& made);
 
   // The text of the deployment if no file has it; otherwise empty.
   std::string derived_text() const { return bound_.text == file_.text ? "" : bound_.text; }
@@ -43,21 +43,20 @@ class GameDayPlanner {
   Errors add_finding(std::vector<std::string>& faults);
   Errors complete();
   // Applies the overrides if the scenario accepts them, and adds a warning.
-  void account_for(const controller::Difference& difference);
+  void account_for(const Difference& difference);
   // Extends `records_` to this many seeds.
   Status simulate(std::size_t seeds);
   Errors fit_horizon();
   void warn_about_plan(const std::vector<v1::PlannedObjective>& objectives);
 
-  const GameDayPlanArguments& arguments_;
-  const Io& io_;
-  const ScenarioSource source_;
+  const PlanRequest arguments_;
+  const PlanSimulator simulator_;
   Selection selection_;
   v1::Scenario written_;                      // with only the user's overrides
   LoadResult loaded_;                         // with `selection_`
   std::vector<std::string> required_faults_;  // the game day is refused without one of them
   bool fits_horizon_ = false;
-  controller::DeploymentFile file_;
+  DeploymentFile file_;
   bool is_partial_ = false;
   v1::Deployment derived_;
   LoadedDeployment bound_;
@@ -66,4 +65,4 @@ class GameDayPlanner {
   std::vector<std::string> warnings_;
 };
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::controller

@@ -1,0 +1,158 @@
+#include "cli/commands/gameday_files.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "analysis/search/failures.h"
+#include "base/sorted.h"
+#include "cli/commands/search.h"
+#include "cli/remote/controller_client.h"
+#include "cli/terminal/progress.h"
+#include "scenarios/loader/library.h"
+#include "scenarios/loader/text_file.h"
+#include "sim/run.h"
+#include "sim/users/demand.h"
+
+namespace chokepoint::cli {
+namespace {
+
+constexpr double kFindingSeconds = 60;
+
+std::vector<v1::PlannedRate> planned_rates(const v1::Scenario& scenario, double horizon) {
+  const sim::Demand demand(scenario);
+  std::vector<v1::PlannedRate> rates;
+  for (const std::string& capability : sorted_names(scenario.capabilities())) {
+    v1::PlannedRate& rate = rates.emplace_back();
+    rate.set_capability(capability);
+    rate.set_per_second(demand.rate(capability, 0, horizon));
+  }
+  return rates;
+}
+
+Errors search_for_faults(const ScenarioSource& source, const GameDayPlanArguments& arguments,
+                         const Io& io, const v1::Scenario& scenario,
+                         std::map<std::string, v1::Fault>& faults) {
+  const auto reports =
+      search_designs(source,
+                     {.variants = {arguments.variant == "base" ? "" : arguments.variant},
+                      .overrides = arguments.overrides,
+                      .seed = arguments.seed},
+                     io);
+  if (!reports) return reports.errors;
+  const auto& findings = reports.value.front().findings();
+  if (arguments.finding > static_cast<std::uint32_t>(findings.size())) {
+    return {{.code = Code::not_found,
+             .message = fmt::format("there is no finding {}: the search has {}", arguments.finding,
+                                    findings.size()),
+             .hint = "`chokepoint search FILE --all` lists them"}};
+  }
+  const v1::Finding& finding = findings[static_cast<int>(arguments.finding) - 1];
+  (void)print(io.err, fmt::format("finding {}: {}\n", arguments.finding, finding.title()));
+  const sim::Failures failures(finding.failures().begin(), finding.failures().end());
+  faults = sim::faults_of(scenario, failures, kFindingSeconds);
+  for (auto& [name, fault] : faults) fault.set_every(sim::kYear);
+  return {};
+}
+
+Result<std::vector<v1::RunRecord>> run_predictions(const controller::PredictingRuns& runs,
+                                                   std::uint64_t fault_seed, const Io& io) {
+  std::vector<sim::Job> jobs;
+  for (std::size_t i = 0; i < runs.count; ++i) {
+    sim::Job& job = jobs.emplace_back(sim::Job{.scenario = runs.loaded.scenario,
+                                               .options = {.seed = runs.first_seed + i,
+                                                           .fault_seed = fault_seed,
+                                                           .variant = runs.selection.variant,
+                                                           .overrides = runs.selection.overrides,
+                                                           .digest = runs.loaded.digest}});
+    if (runs.check_recovery_every > 0) job.options.stop.check_every = runs.check_recovery_every;
+  }
+  const unsigned workers = std::max(1U, std::thread::hardware_concurrency());
+  std::vector<v1::RunRecord> records;
+  for (Result<v1::RunRecord>& record :
+       sim::run_forked(jobs, workers, Progress(io.err).callback())) {
+    if (!record) return record.error();
+    records.push_back(*std::move(record));
+  }
+  return records;
+}
+
+controller::PlanRequest plan_request_of(const GameDayPlanArguments& arguments) {
+  return {.variant = arguments.variant,
+          .overrides = arguments.overrides,
+          .faults = arguments.faults,
+          .finding = arguments.finding,
+          .plays_only_chosen = arguments.plays_only_chosen,
+          .duration = arguments.duration,
+          .checks = arguments.checks,
+          .pace = arguments.pace,
+          .seed = arguments.seed,
+          .seeds = arguments.seeds};
+}
+
+// The result refers to all three arguments.
+controller::PlanSimulator plan_simulator_of(const ScenarioSource& source,
+                                            const GameDayPlanArguments& arguments, const Io& io) {
+  return {.load = [&](const Selection& selection) { return source.load(selection); },
+          .load_with_faults =
+              [&](Selection& selection, const std::vector<std::string>& faults) {
+                return source.load_with_faults(selection, faults, arguments.seed);
+              },
+          .faults_of_finding =
+              [&](const v1::Scenario& scenario, std::map<std::string, v1::Fault>& faults) {
+                return search_for_faults(source, arguments, io, scenario, faults);
+              },
+          .run =
+              [&](const controller::PredictingRuns& runs) {
+                return run_predictions(runs, arguments.seed, io);
+              },
+          .rates = planned_rates};
+}
+
+}  // namespace
+
+FilePlanner::FilePlanner(const GameDayPlanArguments& arguments, const Io& io)
+    : arguments_(arguments),
+      source_(arguments.file, io),
+      planner_(plan_request_of(arguments), plan_simulator_of(source_, arguments, io)) {}
+
+Errors FilePlanner::load() {
+  if (Errors errors = planner_.load(); !errors.empty()) return errors;
+  if (arguments_.deployment.empty()) return planner_.use_deployment({});
+  const Result<std::string> text = read_text_file(arguments_.deployment);
+  if (!text) return {text.error()};
+  return planner_.use_deployment({.name = arguments_.deployment, .text = *text});
+}
+
+Errors FilePlanner::bind(const v1::ControllerAddress* address) {
+  if (!needs_offers() && !has_primaries()) return {};
+  // The connection ends before the simulations fork.
+  const auto client = address != nullptr
+                          ? ControllerClient::dial(*address)
+                          : Error{.code = Code::unavailable, .message = "no controller answers"};
+  if (!client) return planner_.bind(client.error());
+  return planner_.bind(controller::StagingQueries{
+      .agents = [&] { return (*client)->agents(); },
+      .locate_primary = [&](const std::string& name) { return (*client)->locate_primary(name); }});
+}
+
+Finding<v1::GameDayPlan> FilePlanner::plan() {
+  v1::GameDayPlan plan;
+  if (const Errors errors = planner_.plan(plan); !errors.empty()) {
+    if (errors.size() == 1) return errors.front();
+    return errors;
+  }
+  plan.set_scenario_file(std::filesystem::absolute(arguments_.file).lexically_normal());
+  if (library_scenario_at(arguments_.file) != nullptr) plan.set_scenario_file(arguments_.file);
+  if (derived_text().empty()) {
+    plan.set_deployment_file(std::filesystem::absolute(arguments_.deployment).lexically_normal());
+  }
+  return plan;
+}
+
+}  // namespace chokepoint::cli

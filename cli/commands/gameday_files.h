@@ -1,0 +1,39 @@
+#pragma once
+// Connects the planner of game days to the user's files, the simulator and a controller.
+
+#include <string>
+
+#include "chokepoint/v1/game_day.pb.h"
+#include "cli/commands/gameday_plan.h"
+#include "cli/files/scenario_source.h"
+#include "cli/terminal/fail.h"
+#include "gameday/plan/planner.h"
+
+namespace chokepoint::cli {
+
+// Call load(), bind() and plan() in this order, and stop at the first errors.
+class FilePlanner {
+ public:
+  FilePlanner(const GameDayPlanArguments& arguments, const Io& io);
+  FilePlanner(const FilePlanner&) = delete;
+  FilePlanner& operator=(const FilePlanner&) = delete;
+
+  // Reads the files, and chooses the faults.
+  Errors load();
+  // `address` may be null unless needs_offers().
+  Errors bind(const v1::ControllerAddress* address);
+  // The plan may have errors of its own: see plan_errors.
+  Finding<v1::GameDayPlan> plan();
+
+  const v1::Scenario& scenario() const { return planner_.scenario(); }
+  bool needs_offers() const { return planner_.needs_offers(); }
+  bool has_primaries() const { return planner_.has_primaries(); }
+  std::string derived_text() const { return planner_.derived_text(); }
+
+ private:
+  const GameDayPlanArguments& arguments_;
+  const ScenarioSource source_;
+  controller::GameDayPlanner planner_;
+};
+
+}  // namespace chokepoint::cli
