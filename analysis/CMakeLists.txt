@@ -1,5 +1,15 @@
+# The judge reads records and starts no run. Game days use it too, so it must not link the simulator.
+chokepoint_layer(judge BUSY PUBLIC chokepoint::zones PRIVATE fmt::fmt FOLDERS findings judge places)
+get_target_property(judge_sources chokepoint_judge SOURCES)
+list(FILTER judge_sources EXCLUDE REGEX "/judged_runs.cpp$")
+set_target_properties(chokepoint_judge PROPERTIES SOURCES "${judge_sources}")
+
 # Questions that take many runs: search, year and sweeps.
-chokepoint_layer(analysis BUSY PUBLIC chokepoint::sim
+chokepoint_layer(analysis BUSY PUBLIC chokepoint::sim chokepoint::judge
   PRIVATE chokepoint::statistics chokepoint::traffic fmt::fmt chokepoint::re2)
+get_target_property(analysis_sources chokepoint_analysis SOURCES)
+list(TRANSFORM analysis_sources REPLACE "/\\./" "/")
+list(REMOVE_ITEM analysis_sources ${judge_sources})
+set_target_properties(chokepoint_analysis PROPERTIES SOURCES "${analysis_sources}")
 embed(chokepoint_analysis ${CMAKE_CURRENT_SOURCE_DIR}/outages/outages.yaml outage_catalog_text)
 embed(chokepoint_analysis ${CMAKE_CURRENT_SOURCE_DIR}/remedies/source_words.yaml remedy_source_words)

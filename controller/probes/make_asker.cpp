@@ -22,6 +22,8 @@ Result<std::unique_ptr<Asker>> make_asker(const v1::ProbeRequest& request, doubl
       return make_command_asker(request.command(), timeout);
     case v1::ProbeRequest::kPrometheus:
       return make_prometheus_asker(request.prometheus(), timeout);
+    case v1::ProbeRequest::kWrites:
+      return Error{.message = "this controller cannot check writes"};
     case v1::ProbeRequest::KIND_NOT_SET:
       break;
   }

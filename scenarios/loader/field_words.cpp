@@ -56,7 +56,7 @@ std::string scalar_in_words(const FieldDescriptor* field, const v1::FieldRule& r
     default:
       break;
   }
-  std::string words = "whole number";
+  std::string words = field->type() == FieldDescriptor::TYPE_DOUBLE ? "number" : "whole number";
   if (rule.unit() == v1::UNIT_RATIO && rule.max() > 1) {
     words = "factor";
   } else if (rule.unit() != v1::UNIT_NONE) {
