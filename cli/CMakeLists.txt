@@ -29,7 +29,6 @@ chokepoint_quick(chokepoint_cli LIGHT)
 # CLI11 is slow to compile, so the files that use it share one unit.
 file(GLOB flag_sources CONFIGURE_DEPENDS commands/*_options.cpp)
 set_source_files_properties(${flag_sources} app.cpp terminal/complete.cpp terminal/help.cpp PROPERTIES UNITY_GROUP flags)
-embed(chokepoint_cli ${PROJECT_SOURCE_DIR}/packages/kubernetes/agent.yaml agent_manifest)
 
 add_executable(chokepoint main.cpp)
 target_link_libraries(chokepoint PRIVATE chokepoint::cli chokepoint::warnings)

@@ -9,14 +9,15 @@
 #include "base/result.h"
 #include "chokepoint/v1/agent.pb.h"
 #include "cli/local/endpoint.h"
+#include "gameday/setup/init_drafts.h"
 
 namespace chokepoint::cli {
 
-inline constexpr const char* kControllerFile = "controller.yaml";
-inline constexpr const char* kAgentFile = "agent.yaml";
-inline constexpr const char* kPkiFolder = "pki";
-inline constexpr const char* kControllerName = "staging";
-inline constexpr const char* kOperatorName = "operator";
+using controller::kAgentFile;
+using controller::kControllerFile;
+using controller::kControllerName;
+using controller::kOperatorName;
+using controller::kPkiFolder;
 
 // Of a folder with certificates.
 struct SetupFolder {

@@ -25,7 +25,7 @@ MAY_INCLUDE = {
     "pages": {"pages", "scenarios", "base"},
     "sim": {"sim", "scenarios", "base"},
     "analysis": {"analysis", "sim", "scenarios", "base"},
-    "gameday": {"gameday", "kubernetes", "scenarios", "base"},
+    "gameday": {"gameday", "discovery", "kubernetes", "scenarios", "base"},
     "agents": {"agents", "discovery", "rpc", "scenarios", "base"},
     "controller": {"controller", "gameday", "upgrade", "pages", "rpc", "scenarios", "base"},
     "cli": {"cli", "controller", "agents", "gameday", "analysis", "sim", "pages", "import", "rpc", "scenarios", "base",

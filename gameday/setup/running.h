@@ -6,7 +6,7 @@
 #include "base/result.h"
 #include "discovery/running.h"
 
-namespace chokepoint::cli {
+namespace chokepoint::controller {
 
 using discovery::Candidates;
 using discovery::Running;
@@ -16,4 +16,4 @@ using discovery::Running;
 Result<Candidates> running_in_cluster(const std::string& text, const std::string& file,
                                       const std::string& in_namespace);
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::controller

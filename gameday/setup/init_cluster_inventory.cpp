@@ -1,11 +1,11 @@
-#include "cli/commands/init_cluster_inventory.h"
+#include "gameday/setup/init_cluster_inventory.h"
 
 #include <algorithm>
 
 #include "base/boolean.h"
 #include "kubernetes/workloads.h"
 
-namespace chokepoint::cli {
+namespace chokepoint::controller {
 namespace {
 
 namespace k8s = kubernetes;
@@ -139,4 +139,4 @@ PodTemplate ClusterInventory::pods_of(const std::string& id, int port) const {
           .uses_host_network = parse_boolean(k8s::text(k8s::at(*pod, "hostNetwork"))) == true};
 }
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::controller

@@ -1,4 +1,4 @@
-#include "cli/commands/running.h"
+#include "gameday/setup/running.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,20 +7,20 @@
 #include <set>
 
 #include "gameday/export/cluster.h"
-#include "import/facts.h"
+#include "scenarios/model/products.h"
 #include "scenarios/text/yaml.h"
 
-namespace chokepoint::cli {
+namespace chokepoint::controller {
 namespace {
 
 // Such as those of the deployment `web` and of the service `web-service`.
-bool are_same_pods(const controller::Pods& one, const controller::Pods& other) {
+bool are_same_pods(const Pods& one, const Pods& other) {
   return one.in == other.in && one.nodes == other.nodes &&
          (std::ranges::includes(one.labels, other.labels) ||
           std::ranges::includes(other.labels, one.labels));
 }
 
-Running candidate_of(const std::string& name, const controller::Pods& pods) {
+Running candidate_of(const std::string& name, const Pods& pods) {
   std::vector<std::string> labels;
   for (const auto& [key, value] : pods.labels) labels.push_back(key + "=" + value);
   return {.id = pods.in + "/" + name,
@@ -36,14 +36,14 @@ Running candidate_of(const std::string& name, const controller::Pods& pods) {
 
 Result<Candidates> running_in_cluster(const std::string& text, const std::string& file,
                                       const std::string& in_namespace) {
-  const Result<controller::Cluster> cluster = controller::Cluster::read(text, file);
+  const Result<Cluster> cluster = Cluster::read(text, file);
   if (!cluster) return cluster.error();
   Candidates found;
-  std::map<std::string, std::vector<controller::Pods>> seen;  // parallel to `found`
+  std::map<std::string, std::vector<Pods>> seen;  // parallel to `found`
   std::set<std::string> namespaces;
   for (const std::string& name : cluster->names()) {
-    const std::string key = import::key_of(name);
-    for (controller::Pods& pods : cluster->find(name)) {
+    const std::string key = name_key(name);
+    for (Pods& pods : cluster->find(name)) {
       if (pods.in.empty()) pods.in = "default";
       namespaces.insert(pods.in);
       if (!in_namespace.empty() && pods.in != in_namespace) continue;
@@ -63,4 +63,4 @@ Result<Candidates> running_in_cluster(const std::string& text, const std::string
                .hint = fmt::format("choose one of {}", fmt::join(namespaces, ", "))};
 }
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::controller

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace chokepoint::cli {
+namespace chokepoint::controller {
 
 struct ClusterNode {
   std::string zone = {};
@@ -41,4 +41,4 @@ class ClusterInventory {
   std::map<std::string, ClusterNode> nodes_;
 };
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::controller

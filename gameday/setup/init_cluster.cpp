@@ -1,4 +1,4 @@
-#include "cli/commands/init_cluster.h"
+#include "gameday/setup/init_cluster.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -10,16 +10,16 @@
 
 #include "base/escape.h"
 #include "base/sorted.h"
-#include "cli/commands/init_cluster_inventory.h"
-#include "import/facts.h"
+#include "gameday/setup/init_cluster_inventory.h"
 #include "scenarios/model/places.h"
+#include "scenarios/model/products.h"
 #include "scenarios/text/yaml_editor.h"
 
 namespace chokepoint {
 std::string_view agent_manifest();  // embedded
 }
 
-namespace chokepoint::cli {
+namespace chokepoint::controller {
 namespace {
 
 constexpr std::string_view kContainerdSocket = "/run/containerd/containerd.sock";
@@ -38,7 +38,7 @@ Yaml interface_target() {
 }
 
 bool is_same_name(std::string_view one, std::string_view other) {
-  return !one.empty() && import::key_of(one) == import::key_of(other);
+  return !one.empty() && name_key(one) == name_key(other);
 }
 
 // The place with the name of the node, or else of its zone; empty if there is none.
@@ -338,4 +338,4 @@ ClusterDrafts cluster_drafts(const std::string& cluster_text, const v1::Scenario
   return ClusterDrafter(cluster_text, scenario, whole_nodes).draft(found, controller);
 }
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::controller

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "chokepoint/v1/scenario.pb.h"
-#include "cli/commands/running.h"
+#include "gameday/setup/running.h"
 #include "scenarios/text/yaml.h"
 
-namespace chokepoint::cli {
+namespace chokepoint::controller {
 
 struct ClusterDrafts {
   std::string agent = {};  // packages/kubernetes/agent.yaml, with the found pods
@@ -27,4 +27,4 @@ ClusterDrafts cluster_drafts(const std::string& cluster_text, const v1::Scenario
                              const std::map<std::string, Running>& found, bool whole_nodes,
                              const std::string& controller);
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::controller

@@ -1,44 +1,28 @@
-#include "cli/commands/init.h"
+#include "gameday/setup/init.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <filesystem>
 #include <map>
 #include <vector>
 
 #include "base/escape.h"
 #include "base/shell.h"
 #include "base/sorted.h"
-#include "cli/commands/init_cluster.h"
-#include "cli/commands/init_drafts.h"
-#include "cli/commands/init_hosts.h"
-#include "cli/commands/running.h"
-#include "cli/local/probes.h"
-#include "cli/local/setup_folder.h"
-#include "cli/terminal/fail.h"
-#include "discovery/interfaces.h"
-#include "scenarios/loader/library.h"
-#include "scenarios/loader/text_file.h"
+#include "gameday/setup/init_cluster.h"
+#include "gameday/setup/init_drafts.h"
+#include "gameday/setup/running.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/text/yaml.h"
 
-namespace chokepoint::cli {
+namespace chokepoint::controller {
 namespace {
 
 using discovery::Found;
 
 constexpr const char* kClusterAgent = "nodes";
-
-struct InitInput {
-  const InitArguments& arguments;
-  const v1::Scenario& scenario;
-  const std::string& text;
-  std::vector<std::string> components;  // that capabilities need, first the ones that users ask
-  std::map<std::string, Yaml> probes;
-};
 
 // Components that requests of this capability reach and that run on hosts of the team, first the
 // ones that users ask.
@@ -135,15 +119,37 @@ std::string first_run(const std::string& folder) {
                      folder == InitArguments().folder ? "" : " --setup " + shell_quoted(folder));
 }
 
-Result<std::string> init_this_host(const InitInput& input) {
+Result<Found> find_pods(const InitInput& input, const std::string& cluster_text) {
+  const InitArguments& arguments = input.arguments;
+  const Result<Candidates> candidates =
+      running_in_cluster(cluster_text, arguments.cluster, arguments.in_namespace);
+  if (!candidates) return candidates.error();
+  Result<Found> found =
+      discovery::choose_targets(needed_components(input), *candidates, arguments.targets);
+  if (!found && found.error().code == Code::conflict && arguments.in_namespace.empty()) {
+    Error ambiguous = found.error();
+    ambiguous.hint =
+        "choose with --namespace NAME or --target COMPONENT=CHOICE; nothing was written";
+    return ambiguous;
+  }
+  if (!found || !found->empty()) return found;
+  return Error{
+      .message = arguments.cluster + " contains no running pod of the scenario's components",
+      .hint =
+          "write it again while they run: "
+          "kubectl get deploy,sts,svc,cm,hpa,ing,pods,nodes -A -o json"};
+}
+
+}  // namespace
+
+Result<Drafts> init_this_host(const InitInput& input, const discovery::Candidates& running) {
   const InitArguments& arguments = input.arguments;
   if (!arguments.controller.empty()) {
     return Error{.message = "--controller needs --host or --cluster",
                  .hint = "on one host, the controller listens on the loopback interface"};
   }
   const discovery::Expected expected = needed_components(input);
-  const Result<Found> found =
-      discovery::choose_targets(expected, discovery::running_here(), arguments.targets);
+  const Result<Found> found = discovery::choose_targets(expected, running, arguments.targets);
   if (!found) return found.error();
   const std::string& component = first_fault_target(input, *found);
   Found drafted = *found;
@@ -168,15 +174,13 @@ Result<std::string> init_this_host(const InitInput& input) {
       "{}{}",
       arguments.blast_radius == 0 ? "" : fmt::format("blast_radius: {}\n", arguments.blast_radius),
       controller_draft_end(probe_lines(input, drafted)));
-  const Status written =
-      write_drafts(arguments.folder,
-                   {{"first.yaml", first_scenario_draft(arguments.file, input.text, component)},
-                    {"deployment.yaml",
-                     deployment_draft(input.scenario, host_bindings(drafted, input.scenario))},
-                    {kControllerFile, config},
-                    {kAgentFile, agent}});
-  if (!written) return written.error();
-  return fmt::format(
+  Drafts made;
+  made.files = {
+      {"first.yaml", first_scenario_draft(arguments.file, input.text, component)},
+      {"deployment.yaml", deployment_draft(input.scenario, host_bindings(drafted, input.scenario))},
+      {kControllerFile, config},
+      {kAgentFile, agent}};
+  made.summary = fmt::format(
       "{0}wrote first.yaml, deployment.yaml, controller.yaml and agent.yaml to {1}\n\n"
       "Copy the folder to a staging host that runs {2}. Replace what is marked FILL IN. Then run "
       "there, as root:\n"
@@ -186,71 +190,30 @@ Result<std::string> init_this_host(const InitInput& input) {
       "  chokepoint-agent run --config {4}/agent.yaml\n",
       found_lines(*found), arguments.folder, component, first_run(arguments.folder),
       shell_quoted(arguments.folder));
+  return made;
 }
 
-Result<Found> find_pods(const InitInput& input, const std::string& cluster_text) {
+Result<Drafts> init_for_cluster(const InitInput& input, const std::string& cluster_text,
+                                const ControllerLocation& location) {
   const InitArguments& arguments = input.arguments;
-  const Result<Candidates> candidates =
-      running_in_cluster(cluster_text, arguments.cluster, arguments.in_namespace);
-  if (!candidates) return candidates.error();
-  Result<Found> found =
-      discovery::choose_targets(needed_components(input), *candidates, arguments.targets);
-  if (!found && found.error().code == Code::conflict && arguments.in_namespace.empty()) {
-    Error ambiguous = found.error();
-    ambiguous.hint =
-        "choose with --namespace NAME or --target COMPONENT=CHOICE; nothing was written";
-    return ambiguous;
-  }
-  if (!found || !found->empty()) return found;
-  return Error{
-      .message = arguments.cluster + " contains no running pod of the scenario's components",
-      .hint =
-          "write it again while they run: "
-          "kubectl get deploy,sts,svc,cm,hpa,ing,pods,nodes -A -o json"};
-}
-
-// Without --controller, the certificate is valid for all addresses of this machine.
-std::vector<std::string> own_addresses() {
-  std::vector<discovery::HostInterface> interfaces = discovery::host_interfaces();
-  std::ranges::stable_sort(interfaces, {}, &discovery::HostInterface::is_virtual);
-  std::vector<std::string> addresses;
-  for (const auto& interface : interfaces) addresses.push_back(interface.addresses.front());
-  if (addresses.empty()) addresses.push_back(Endpoint().host);
-  return addresses;
-}
-
-Result<std::string> init_for_cluster(const InitInput& input) {
-  const InitArguments& arguments = input.arguments;
-  const bool has_address = !arguments.controller.empty();
-  const Result<Endpoint> endpoint = has_address ? parse_endpoint(arguments.controller) : Endpoint();
-  if (!endpoint) return endpoint.error();
-  const Result<std::string> cluster_text = read_text_file(arguments.cluster);
-  if (!cluster_text) return cluster_text.error();
-  const Result<Found> found = find_pods(input, *cluster_text);
+  const Result<Found> found = find_pods(input, cluster_text);
   if (!found) return found.error();
-  const ClusterDrafts drafts =
-      cluster_drafts(*cluster_text, input.scenario, *found, arguments.cuts_whole_nodes,
-                     has_address ? endpoint->text() : "");
-  const std::string config =
-      fmt::format("{}blast_radius: {} # nodes with faults at the same time\n{}",
-                  tls_controller_draft(*endpoint),
-                  arguments.blast_radius > 0 ? arguments.blast_radius : drafts.blast_radius,
-                  controller_draft_end(probe_lines(input, *found)));
-  const std::vector<std::string> addresses =
-      has_address ? std::vector{endpoint->host} : own_addresses();
-  const Status written = write_drafts(
-      arguments.folder,
-      {{"first.yaml",
-        first_scenario_draft(arguments.file, input.text, first_fault_target(input, *found))},
-       {"deployment.yaml", deployment_draft(input.scenario, drafts.bindings)},
-       {kControllerFile, config},
-       {kAgentFile, drafts.agent}},
-      {kPkiFolder},
-      [&] { return issue_certificates(arguments.folder, addresses, {kClusterAgent}, false); });
-  if (!written) return written.error();
+  const ClusterDrafts drafts = cluster_drafts(cluster_text, input.scenario, *found,
+                                              arguments.cuts_whole_nodes, location.address);
+  const std::string config = fmt::format(
+      "{}blast_radius: {} # nodes with faults at the same time\n{}", tls_controller_draft(location),
+      arguments.blast_radius > 0 ? arguments.blast_radius : drafts.blast_radius,
+      controller_draft_end(probe_lines(input, *found)));
+  Drafts made;
+  made.files = {{"first.yaml", first_scenario_draft(arguments.file, input.text,
+                                                    first_fault_target(input, *found))},
+                {"deployment.yaml", deployment_draft(input.scenario, drafts.bindings)},
+                {kControllerFile, config},
+                {kAgentFile, drafts.agent}};
+  made.agents = {kClusterAgent};
   std::string said = found_lines(*found);
   for (const std::string& note : drafts.notes) said += note + "\n";
-  return fmt::format(
+  made.summary = fmt::format(
       "{0}wrote first.yaml, deployment.yaml, controller.yaml and agent.yaml to {1}\n"
       "wrote certificates for a controller at {2}\n\n"
       "Replace what is marked FILL IN. The nodes must reach port {3} of this machine. Then run:\n"
@@ -258,42 +221,23 @@ Result<std::string> init_for_cluster(const InitInput& input) {
       "  kubectl -n chokepoint create secret generic chokepoint-agent --from-file={4}/pki/ca.pem "
       "--from-file=agent.pem={4}/pki/{5}.pem --from-file=agent.key={4}/pki/{5}.key\n"
       "  {6}\n",
-      said, arguments.folder, fmt::join(addresses, " or "), endpoint->port,
+      said, arguments.folder, fmt::join(location.hosts, " or "), location.port,
       shell_quoted(arguments.folder), kClusterAgent, first_run(arguments.folder));
+  return made;
 }
 
-Result<std::string> write_files(const InitArguments& arguments, const v1::Scenario& scenario,
-                                const std::string& text) {
-  InitInput input{
-      .arguments = arguments, .scenario = scenario, .text = text, .components = {}, .probes = {}};
+Result<std::vector<std::string>> components_to_stage(const v1::Scenario& scenario) {
+  std::vector<std::string> components;
   for (const std::string& capability : sorted_names(scenario.capabilities())) {
     for (const std::string& name : own_components(capability, scenario)) {
-      input.components.push_back(name);
+      components.push_back(name);
     }
   }
-  if (input.components.empty()) {
+  if (components.empty()) {
     return Error{.message = "no capability needs a component on your own hosts",
                  .hint = "write under 'capabilities' what users can do, and what that needs"};
   }
-  if (arguments.is_renewal) return renew_hosts(arguments, scenario);
-  if (!arguments.hosts.empty()) return init_hosts(arguments, scenario, text);
-  auto probes = parse_probes(arguments.probes, scenario);
-  if (!probes) return probes.error();
-  input.probes = *std::move(probes);
-  return arguments.cluster.empty() ? init_this_host(input) : init_for_cluster(input);
+  return components;
 }
 
-}  // namespace
-
-Exit init(const InitArguments& arguments, const Io& io) {
-  const Result<std::string> text = read_scenario_text(arguments.file);
-  if (!text) return fail(io, text.error());
-  const LoadResult loaded = load_scenario_text(*text, arguments.file);
-  if (!loaded.errors.empty()) return fail(io, loaded.errors);
-  const Result<std::string> said = write_files(arguments, loaded.scenario, *text);
-  if (!said) return fail(io, said.error());
-  const Status printed = print(io.out, *said);
-  return printed ? Exit::met : fail(io, printed.error());
-}
-
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::controller
