@@ -173,7 +173,8 @@ class Run {
 
   void sample() {
     world_.recorder.start_sample();
-    requests_.sample();
+    requests_.sample(options_.samples_components);
+    if (!options_.samples_components) return;
     for (const auto& [name, component] : components_.all()) {
       world_.recorder.column("component", name, "level", component->works());
     }

@@ -44,7 +44,8 @@ bool needs_calm_run(const v1::RunRecord& record) {
 v1::RunRecord run_without_faults(const v1::RunRecord& record, double horizon, double demand_from) {
   v1::Scenario calm = with_faults(record.design(), {});
   calm.set_horizon(horizon);
-  RunOptions options{.seed = record.seed(), .demand_from = demand_from};
+  RunOptions options{
+      .seed = record.seed(), .samples_components = false, .demand_from = demand_from};
   if (record.has_fault_seed()) options.fault_seed = record.fault_seed();
   return run(calm, options);
 }
@@ -109,6 +110,7 @@ Job job_with_later_seed(const v1::RunRecord& first, std::size_t offset, double d
   const double settled = std::min(first.horizon_s(), end_of_faults(design, first) + kFailureLasts);
   Job job{.scenario = design,
           .options = {.seed = first.seed() + offset,
+                      .samples_components = false,
                       .demand_from = demand_from,
                       .stop = {.time_limit = settled + kSlowRecovery,
                                .extended_limit = first.horizon_s() + kSlowRecovery}}};

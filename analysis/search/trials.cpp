@@ -235,7 +235,10 @@ Job TrialRunner::job_of(const Trial& trial, std::uint64_t seed) const {
   constexpr double kFewSamples = 20;
   constexpr double kLongestHorizon = 730 * 86400;
   Job job{.scenario = with_faults(design_, faults_in(trial)),
-          .options = {.seed = seed, .most_samples = kFewSamples, .demand_from = demand_from_}};
+          .options = {.seed = seed,
+                      .most_samples = kFewSamples,
+                      .samples_components = false,
+                      .demand_from = demand_from_}};
   // A bad version arrives with the next automatic release, which may come after the experiment.
   for (const v1::Candidate& failure : trial.failures) {
     const auto spec = job.scenario.mutable_components()->find(failure.name());

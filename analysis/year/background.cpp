@@ -38,7 +38,8 @@ Result<Background> Background::measure(const v1::Scenario& scenario, const YearO
   DesignRuns* const known = options.memory ? &options.memory->of(scenario) : nullptr;
   const auto simulate = [&](std::size_t count) {
     const auto job_at = [&, first = options.first_seed + found.runs_](std::size_t index) {
-      Job job{.scenario = with_faults(scenario, {}), .options = {.seed = first + index}};
+      Job job{.scenario = with_faults(scenario, {}),
+              .options = {.seed = first + index, .samples_components = false}};
       job.scenario.set_horizon(found.lead_ + found.cycle_);
       const auto sampler = std::make_shared<ImportanceSampler>(SamplePoint{first + index, 0},
                                                                std::vector<Occurrence>());

@@ -93,6 +93,7 @@ Job EpisodeRunner::job_of(const Plan& plan) const {
   const bool needs_samples = std::ranges::any_of(job.scenario.faults(), [](const auto& entry) {
     return entry.second.has_busy() && (entry.second.has_at() || entry.second.has_when());
   });
+  job.options.samples_components = false;
   if (!needs_samples) job.options.most_samples = 1;
   job.options.stop = {
       .check_every = std::clamp(std::round(end / kChecks), kShortestCheck, kLongestCheck),

@@ -225,7 +225,7 @@ double Requests::take_expected_failures(const std::string& capability) {
   return rate * seconds;
 }
 
-void Requests::sample() {
+void Requests::sample(bool with_components) {
   const auto add_response_times = [this](const std::string& scope, const std::string& name,
                                          const Distribution& until, Distribution& last) {
     const bool is_any_new = until.count() != last.count();
@@ -252,6 +252,7 @@ void Requests::sample() {
     add_response_times("capability", name, total.response_times, last.response_times);
     last = total;
   }
+  if (!with_components) return;
   for (const auto& [name, component] : components_.all()) {
     if (!asked_.contains(component.get())) continue;
     add_response_times("component", name, of_component(name).response_times,

@@ -29,7 +29,7 @@ class Requests {
   void advance() { engine_->advance(world_.now()); }
   std::uint64_t event_count() const { return engine_->event_count(); }
   // Adds a sample to the record; changes nothing else.
-  void sample();
+  void sample(bool with_components);
 
   traffic::FlowTotals of_capability(const std::string& capability) const;
   traffic::FlowTotals of_users(const std::string& users) const;
