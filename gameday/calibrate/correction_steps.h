@@ -1,0 +1,28 @@
+#pragma once
+// The two steps of corrections_from. Each applies its corrections to the scenario.
+
+#include <cmath>
+#include <vector>
+
+#include "gameday/calibrate/corrections.h"
+
+namespace chokepoint::controller {
+
+// A scenario only estimates its values, so a smaller ratio between two of them is no difference.
+inline constexpr double kDifferentRatio = 1.25;
+
+std::vector<v1::Correction> correct_calls(const v1::Baseline& baseline, v1::Scenario& scenario);
+
+// The scenario must have a horizon and no fault that happens.
+std::vector<v1::Correction> correct_times(const v1::Baseline& baseline, const SimulateRun& simulate,
+                                          v1::Scenario& scenario);
+
+// A few requests give no more than two significant digits.
+inline double two_digits(double value) {
+  if (value <= 0) return 0;
+  const double exponent = std::floor(std::log10(value)) - 1;
+  const double scale = std::pow(10, std::abs(exponent));  // whole, so the result prints briefly
+  return exponent < 0 ? std::round(value * scale) / scale : std::round(value / scale) * scale;
+}
+
+}  // namespace chokepoint::controller

@@ -1,0 +1,52 @@
+#include "gameday/calibrate/corrections.h"
+
+#include <string>
+#include <utility>
+
+#include "gameday/calibrate/correction_steps.h"
+
+namespace chokepoint::controller {
+namespace {
+
+constexpr double kHealthySeconds = 60;
+
+// Runbooks and conditions may name faults, so they stay, without a time.
+v1::Scenario healthy_copy(v1::Scenario scenario) {
+  scenario.clear_expect();
+  scenario.set_horizon(kHealthySeconds);
+  for (auto& [name, fault] : *scenario.mutable_faults()) {
+    fault.clear_at();
+    fault.clear_when();
+    fault.clear_every();
+  }
+  return scenario;
+}
+
+// The path of a change with a final dot. `only_for` counts as `calls`.
+std::string value_path(std::string_view change) {
+  constexpr std::string_view kOnlyFor = ".only_for.";
+  const std::string path = std::string(change.substr(0, change.find('='))) + ".";
+  const std::size_t found = path.find(kOnlyFor);
+  return found == std::string::npos ? path : path.substr(0, found) + ".calls.";
+}
+
+}  // namespace
+
+std::vector<v1::Correction> corrections_from(const v1::Scenario& scenario,
+                                             const v1::Baseline& baseline,
+                                             const SimulateRun& simulate) {
+  v1::Scenario healthy = healthy_copy(scenario);
+  std::vector<v1::Correction> corrections = correct_calls(baseline, healthy);
+  for (v1::Correction& one : correct_times(baseline, simulate, healthy)) {
+    corrections.push_back(std::move(one));
+  }
+  return corrections;
+}
+
+bool set_same_value(std::string_view one, std::string_view other) {
+  const std::string first = value_path(one);
+  const std::string second = value_path(other);
+  return first.starts_with(second) || second.starts_with(first);
+}
+
+}  // namespace chokepoint::controller
