@@ -11,6 +11,7 @@
 #include "analysis/search/events.h"
 #include "analysis/search/gray.h"
 #include "scenarios/model/needs.h"
+#include "scenarios/model/origins.h"
 #include "scenarios/model/replicas.h"
 #include "sim/world/states.h"
 
@@ -69,8 +70,9 @@ Exposure component_exposure(const FailureSpace& space, std::size_t index,
   const v1::Harm& harm = evidence.result->harm();
   const std::string id = "component:" + failure.name();
   // In an imported design, provider outages are grouped into one line of the review.
-  const bool is_imported = std::ranges::any_of(
-      space.scenario.origins(), [](const auto& entry) { return !entry.second.type().empty(); });
+  const bool is_imported = std::ranges::any_of(space.scenario.origins(), [](const auto& entry) {
+    return !entry.second.type().empty() && entry.second.type() != kGameDayOrigin;
+  });
   const bool is_global = is_imported && spec.external() && spec.in().empty() &&
                          is_single_instance(spec) && !spec.has_standby();
   if (is_regional_service(space.scenario, spec) || is_global) {

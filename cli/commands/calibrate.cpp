@@ -9,14 +9,14 @@
 #include "base/atomic_file.h"
 #include "cli/files/game_day_files.h"
 #include "cli/files/output_guard.h"
+#include "cli/files/record_folders.h"
 #include "cli/render/calibration.h"
 #include "cli/render/json.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/progress.h"
 #include "gameday/calibrate/calibrate.h"
 #include "gameday/calibrate/new_design.h"
-#include "gameday/compare/fault_impacts.h"
-#include "gameday/compare/observation.h"
+#include "gameday/calibrate/played_part.h"
 #include "scenarios/loader/library.h"
 #include "scenarios/loader/load.h"
 #include "sim/run.h"
@@ -33,12 +33,14 @@ struct Design {
   std::string variant;
   std::vector<std::string> overrides;
   std::optional<std::uint64_t> fault_seed = {};
+  controller::PlayedPart part = {};
 
   bool operator==(const Design&) const = default;
 };
 
 Design design_of(const v1::RunRecord& record) {
   Design design{record.variant(), {record.overrides().begin(), record.overrides().end()}};
+  design.part = controller::played_part(record);
   if (record.has_game_day()) design.fault_seed = record.seed();
   if (record.has_fault_seed()) design.fault_seed = record.fault_seed();
   return design;
@@ -62,11 +64,14 @@ class Calibration {
     progress_.clear();
     if (!calibrated) return fail(io_, calibrated.error());
     complete(*calibrated);
-    const auto runs = simulate({designs_[target_]}, calibrated->changes);
+    measured_ = controller::measured_values(calibrating_.records, of_, calibrated->changes);
+    std::vector<std::string> changes = measured_.changes;
+    changes.insert(changes.end(), calibrated->changes.begin(), calibrated->changes.end());
+    const auto runs = simulate({designs_[target_]}, changes);
     progress_.clear();
     if (!runs) return fail(io_, runs.error());
     if (!*runs) {
-      return fail(io_, load(designs_[target_], calibrated->changes).errors);
+      return fail(io_, load(designs_[target_], changes).errors);
     }
     return hand_over(*calibrated, runs->value().front());
   }
@@ -76,10 +81,19 @@ class Calibration {
     Result<std::string> text = read_scenario_text(arguments_.file);
     if (!text) return fail(io_, Errors{text.error()});
     text_ = *std::move(text);
-    for (const std::string& path : arguments_.game_days) {
+    for (const std::string& path : record_paths(arguments_.game_days)) {
       Result<v1::RunRecord> record = record_in(path);
       if (!record) return fail(io_, record.error());
+      for (const std::string& omission : controller::omissions_of(*record)) {
+        (void)print(io_.err, fmt::format("note: {}: {}\n", path, omission));
+      }
+      if (controller::played_part(*record).is_empty()) continue;
       calibrating_.records.push_back(*std::move(record));
+      files_.push_back(path);
+    }
+    if (files_.empty()) {
+      return fail(io_, Error{.message = "there is no record to learn from",
+                             .hint = "play a game day with `chokepoint gameday run`"});
     }
     if (const Exit chosen = choose_designs(); chosen != Exit::met) return chosen;
     return read_parameters();
@@ -96,7 +110,8 @@ class Calibration {
     // The scenario itself may be the output: it only gains a variant.
     replaced_ = text_;
     if (!is_same_file(arguments_.out, arguments_.file)) {
-      Status allowed = check_output(arguments_.out, arguments_.game_days, "# Calibrated on ");
+      Status allowed =
+          check_output(arguments_.out, record_paths(arguments_.game_days), "# Calibrated on ");
       if (!allowed) return allowed;
       replaced_ = existing_text(arguments_.out);
     }
@@ -113,7 +128,9 @@ class Calibration {
   // Those of the records, and the one that the new variant is a copy of.
   Exit choose_designs() {
     for (const v1::RunRecord& record : calibrating_.records) {
-      calibrating_.designs.push_back(number_of(design_of(record)));
+      Design design = design_of(record);
+      design.overrides = controller::overrides_for_fit(record, arguments_.free);
+      calibrating_.designs.push_back(number_of(design));
     }
     const std::string& common = calibrating_.records.front().variant();
     const bool is_common =
@@ -127,7 +144,6 @@ class Calibration {
       const LoadResult loaded = load(design, {});
       if (!loaded.errors.empty()) return fail(io_, loaded.errors);
       scenario_ = loaded.scenario.scenario();
-      digests_.push_back(loaded.digest);
     }
     return check_records();
   }
@@ -142,25 +158,14 @@ class Calibration {
   Exit check_records() {
     for (std::size_t i = 0; i < calibrating_.records.size(); ++i) {
       const v1::RunRecord& record = calibrating_.records[i];
-      const std::string& path = arguments_.game_days[i];
+      const std::string& path = files_[i];
       if (record.scenario() != scenario_) {
         return fail(io_,
                     Error{.message = fmt::format("{} is of '{}', and {} is '{}'", path,
                                                  record.scenario(), arguments_.file, scenario_),
                           .hint = "name records of this scenario"});
       }
-      for (const controller::FaultImpact& impact : controller::fault_impacts(record)) {
-        if (impact.status != controller::FaultImpact::Status::not_exercised) continue;
-        return fail(io_,
-                    Error{.message = fmt::format("{} is not exercised: {}", path, text_of(impact)),
-                          .hint = "leave it out: it says nothing about this fault"});
-      }
-      if (!controller::is_whole(record)) {
-        return fail(io_, Error{.message = fmt::format("{} ended early: {}", path,
-                                                      record.game_day().ended()),
-                               .hint = "leave it out: calibration needs complete game days"});
-      }
-      if (record.digest() != digests_[calibrating_.designs[i]]) {
+      if (record.digest() != load(design_of(record), {}).digest) {
         (void)print(io_.err, fmt::format("warning: the scenario has changed since {}; the "
                                          "present one is fitted\n",
                                          path));
@@ -170,6 +175,12 @@ class Calibration {
   }
 
   Exit read_parameters() {
+    if (arguments_.free.empty() &&
+        controller::measured_values(calibrating_.records, of_, {}).changes.empty()) {
+      return fail(io_,
+                  Error{.message = "there is nothing to fit, and no baseline has corrected a value",
+                        .hint = "name a parameter with --free PATH=FROM..TO"});
+    }
     if (arguments_.free.size() > controller::kMostParameters) {
       return fail(io_, Error{.message = fmt::format("{} parameters are too many to fit",
                                                     arguments_.free.size()),
@@ -204,7 +215,7 @@ class Calibration {
       const LoadResult loaded = load(design, changes);
       if (!loaded.errors.empty()) return std::optional<std::vector<Runs>>();
       for (std::uint32_t i = 0; i < arguments_.seeds; ++i) {
-        jobs.push_back({.scenario = loaded.scenario,
+        jobs.push_back({.scenario = controller::limited_to(design.part, loaded.scenario),
                         .options = {.seed = arguments_.seed + i,
                                     .fault_seed = design.fault_seed,
                                     .variant = design.variant,
@@ -242,10 +253,12 @@ class Calibration {
                                                        .name = arguments_.name,
                                                        .of = of_,
                                                        .runs = runs,
-                                                       .design = target_});
-    std::string shown = arguments_.output == Output::json
-                            ? message_json(calibrated.calibration)
-                            : calibration(calibrated.calibration, colour_for(io_.out));
+                                                       .design = target_,
+                                                       .files = files_});
+    std::string shown =
+        arguments_.output == Output::json
+            ? message_json(calibrated.calibration)
+            : calibration(calibrated.calibration, colour_for(io_.out), measured_.texts);
     Status written = Ok{};
     if (!arguments_.out.empty()) {
       const Result<std::string> whole = with_variant(text_, variant);
@@ -273,8 +286,9 @@ class Calibration {
   std::string scenario_;  // its name
   Calibrating calibrating_;
   std::vector<Design> designs_;
-  std::ptrdiff_t recorded_ = 0;  // how many of them, from the first on, there are records of
-  std::vector<std::string> digests_;
+  std::ptrdiff_t recorded_ = 0;     // how many of them, from the first on, there are records of
+  std::vector<std::string> files_;  // of the records
+  controller::MeasuredValues measured_;
   std::string of_;          // the variant that the new one is a copy of
   std::size_t target_ = 0;  // the same, of the designs
 };

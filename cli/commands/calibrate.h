@@ -13,7 +13,7 @@ namespace chokepoint::cli {
 
 struct CalibrateArguments {
   std::string file = {};                    // of the scenario
-  std::vector<std::string> game_days = {};  // records, or folders with one
+  std::vector<std::string> game_days = {};  // as for record_paths
   std::vector<std::string> free = {};       // PATH=FROM..TO
   std::string variant = {};  // which the new one is a copy of; empty: the records', if it is one
   std::string name = "calibrated";  // of the new variant

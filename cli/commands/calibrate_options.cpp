@@ -13,7 +13,8 @@ Subcommand add_calibrate(CLI::App& app) {
   CLI::App* command =
       app.add_subcommand("calibrate", "Fit scenario parameters to recorded game days");
   command->formatter(
-      with_examples("  chokepoint calibrate zone-loss.yaml records/first \\\n"
+      with_examples("  chokepoint calibrate shop.yaml records --out shop.yaml\n"
+                    "  chokepoint calibrate zone-loss.yaml records/first \\\n"
                     "    --free components.book.quorum.election.to=1s..6s \\\n"
                     "    --out calibrated.yaml\n"));
   command->add_option("SCENARIO", arguments.file, "The scenario")->required();
@@ -21,7 +22,6 @@ Subcommand add_calibrate(CLI::App& app) {
       ->required();
   command->add_option("--free", arguments.free, "Parameter to fit, with its range; repeatable")
       ->type_name("PATH=FROM..TO")
-      ->required()
       ->allow_extra_args(false);
   command
       ->add_option("--variant", arguments.variant, "Variant to copy (that of the records, or base)")

@@ -16,6 +16,7 @@
 #include "cli/commands/search.h"
 #include "cli/commands/year.h"
 #include "cli/files/output_guard.h"
+#include "cli/files/record_folders.h"
 #include "cli/files/report_input.h"
 #include "cli/files/scenario_source.h"
 #include "cli/files/system_files.h"
@@ -94,6 +95,10 @@ void add_searches(const ScenarioSource& source, const ReportArguments& arguments
   const std::size_t count =
       arguments.variants.empty() && runs.size() > kMostUnnamedDesigns ? 1 : runs.size();
   SearchArguments each{.seed = arguments.seed};
+  for (const std::string& input : arguments.inputs) {
+    const auto found = has_record(input) ? game_days_in({input}) : std::vector<v1::RunRecord>();
+    if (found && !found->empty()) each.game_days.push_back(input);
+  }
   for (std::size_t index = 0; index < count; ++index) {
     const std::string& variant = runs[index].variant();
     each.variants = {variant};

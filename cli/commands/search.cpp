@@ -5,11 +5,13 @@
 #include <algorithm>
 #include <thread>
 
+#include "analysis/game_days/review.h"
 #include "analysis/search/search.h"
 #include "base/build_id.h"
 #include "cli/commands/search_baseline.h"
 #include "cli/commands/search_fix.h"
 #include "cli/commands/search_outputs.h"
+#include "cli/files/record_folders.h"
 #include "cli/files/scenario_source.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/progress.h"
@@ -58,6 +60,8 @@ Finding<std::vector<v1::SearchReport>> search_designs(const ScenarioSource& sour
                                                       const Io& io) {
   std::vector<std::string> variants = arguments.variants;
   if (variants.empty()) variants.emplace_back("base");
+  const Result<std::vector<v1::RunRecord>> game_days = game_days_in(arguments.game_days);
+  if (!game_days) return game_days.error();
   std::vector<v1::SearchReport> reports;
   for (const std::string& variant : variants) {
     const LoadResult loaded = source.load({.variant = variant, .overrides = arguments.overrides});
@@ -71,6 +75,13 @@ Finding<std::vector<v1::SearchReport>> search_designs(const ScenarioSource& sour
     if (!report) return report.error();
     report->set_variant(variant == "base" ? "" : variant);
     locate_findings(source, *report);
+    if (!arguments.game_days.empty()) {
+      sim::add_game_days(
+          {.file = source.name(),
+           .selection = {.variant = report->variant(), .overrides = arguments.overrides},
+           .load = [&](const Selection& one) { return source.load(one); }},
+          *game_days, *report);
+    }
     reports.push_back(*std::move(report));
   }
   return reports;

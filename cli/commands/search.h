@@ -31,7 +31,8 @@ struct SearchArguments {
   std::string fix = {};          // name of the variant to add
   bool is_dry_run = false;
   std::string baseline = {};
-  std::string markdown = {};  // files to write; "-" is standard output
+  std::vector<std::string> game_days = {};  // records, or folders with records
+  std::string markdown = {};                // files to write; "-" is standard output
   std::string sarif = {};
   // Of all searches with these arguments or a copy of them.
   std::shared_ptr<sim::RunMemory> memory = std::make_shared<sim::RunMemory>();

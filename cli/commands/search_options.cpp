@@ -22,6 +22,11 @@ void add_fix_and_baseline(CLI::App& command, SearchArguments& arguments) {
   command.add_flag("--dry-run", arguments.is_dry_run, "Only print that variant")->needs(fix);
   fix->excludes(add("--baseline", arguments.baseline, "OLD",
                     "Design or stored search; exit 1 if a finding is new or worse"));
+  fix->excludes(command
+                    .add_option("--game-days", arguments.game_days,
+                                "Records of game days that test the answers; repeatable")
+                    ->type_name("FOLDER")
+                    ->allow_extra_args(false));
   fix->excludes(add("--markdown", arguments.markdown, "FILE",
                     "Write the findings as Markdown; - is standard output"));
   fix->excludes(

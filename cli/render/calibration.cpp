@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <utility>
 #include <vector>
 
 #include "cli/render/table.h"
@@ -45,6 +46,18 @@ std::string parameters_of(const v1::Calibration& calibration, Colour colour) {
   return paint("Fitted", Tone::strong, colour) + "\n" + table.text(colour);
 }
 
+std::string measured_of(const std::vector<std::string>& measured, Colour colour) {
+  if (measured.empty()) return "";
+  std::string text = "\n" + paint("Measured before the latest fault", Tone::strong, colour) + "\n";
+  for (const std::string& one : measured) {
+    const char* mark = "- ";
+    for (const std::string& line : wrap(one, kLineWidth - 4)) {
+      text += fmt::format("  {}{}\n", std::exchange(mark, "  "), line);
+    }
+  }
+  return text;
+}
+
 std::string outside_of(const v1::Comparison& comparison) {
   std::vector<std::string> outside;
   for (const v1::ComparedCapability& capability : comparison.capabilities()) {
@@ -73,13 +86,19 @@ std::string days_of(const v1::Calibration& calibration, Colour colour) {
 
 }  // namespace
 
-std::string calibration(const v1::Calibration& calibration, Colour colour) {
+std::string calibration(const v1::Calibration& calibration, Colour colour,
+                        const std::vector<std::string>& measured) {
+  if (calibration.parameters().empty()) {
+    return paint(calibration.scenario(), Tone::strong, colour) + "\n" +
+           measured_of(measured, colour) + days_of(calibration, colour);
+  }
   const std::string design =
       calibration.variant().empty() ? "" : fmt::format(", {}", calibration.variant());
   return fmt::format("{}{}: {} sets of values, {} runs of each design with each\n\n",
                      paint(calibration.scenario(), Tone::strong, colour), design,
                      calibration.candidates(), calibration.seeds()) +
-         parameters_of(calibration, colour) + days_of(calibration, colour) +
+         parameters_of(calibration, colour) + measured_of(measured, colour) +
+         days_of(calibration, colour) +
          fmt::format(
              "\nScore {:.3f} before, {:.3f} with the best; up to {:.3f} counts as about as "
              "good (0 is perfect)\n",

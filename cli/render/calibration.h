@@ -2,6 +2,7 @@
 // What a calibration found, and what it could not find.
 
 #include <string>
+#include <vector>
 
 #include "chokepoint/v1/comparison.pb.h"
 #include "cli/render/paint.h"
@@ -9,6 +10,8 @@
 namespace chokepoint::cli {
 
 // The parameters with their ranges, the scores, and each game day against the best values.
-std::string calibration(const v1::Calibration& calibration, Colour colour);
+// `measured` has the texts of a baseline's corrections.
+std::string calibration(const v1::Calibration& calibration, Colour colour,
+                        const std::vector<std::string>& measured = {});
 
 }  // namespace chokepoint::cli

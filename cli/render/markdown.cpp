@@ -161,6 +161,19 @@ std::string markdown_singles(const sim::FindingList& singles, std::size_t budget
   return text;
 }
 
+std::string markdown_game_days(const v1::SearchReport& report) {
+  if (!report.has_game_days()) return {};
+  const v1::GameDayReview& review = report.game_days();
+  std::string text = fmt::format("\n**{}**\n\n", markdown_literal(review.summary()));
+  const auto add = [&](const std::string& line) { text += "- " + markdown_literal(line) + "\n"; };
+  for (const v1::EventVerdict& row : report.events()) {
+    if (row.has_game_day()) add(row.title() + ": " + row.game_day().text());
+  }
+  for (const std::string& one : review.ignored()) add(one);
+  if (!review.next_command().empty()) add(review.next_reason() + " Run: " + review.next_command());
+  return text;
+}
+
 std::string markdown_report(const v1::SearchReport& report, const ListBudgets& budgets) {
   std::vector<std::string> open;
   std::vector<std::string> known;
@@ -194,8 +207,8 @@ std::string markdown_report(const v1::SearchReport& report, const ListBudgets& b
                                                      : report.summary() + ". " + report.headline();
   return fmt::format("## Chokepoint: {}\n\n**Result:** {}\n",
                      markdown_literal(report.scenario() + variant), markdown_literal(headline)) +
-         markdown_table(event_columns(report), true) + markdown_singles(singles, budgets.open) +
-         markdown_list(open, budgets.open) +
+         markdown_table(event_columns(report), true) + markdown_game_days(report) +
+         markdown_singles(singles, budgets.open) + markdown_list(open, budgets.open) +
          markdown_folded("Single replicas, with remedies", single_details, budgets.folded) +
          markdown_folded("Unconfirmed", guesses, budgets.folded) +
          markdown_folded("No longer found", resolved, budgets.folded) +

@@ -18,6 +18,7 @@
 #include "analysis/search/review.h"
 #include "analysis/search/titles.h"
 #include "cli/render/event_table.h"
+#include "cli/render/game_day_review.h"
 #include "cli/render/remedy_text.h"
 #include "cli/render/table.h"
 
@@ -118,6 +119,7 @@ class ReviewWriter {
     text_ =
         hanging_lines("", design_name(report_) + ": " + report_.summary(), colour_, Tone::strong);
     text_ += "\n" + event_table_text({{"", &report_.events()}}, detail_.row_lines, colour_) + "\n";
+    text_ += game_day_review_text(report_, colour_);
     sim::FindingList listed = sim::listed_findings(report_);
     // Guesses are shown as findings only where there are no facts.
     const bool has_facts = std::ranges::any_of(report_.findings(), [](const v1::Finding& one) {
@@ -155,6 +157,7 @@ class ReviewWriter {
     const std::string variant = report_.variant().empty() ? "" : report_.variant() + ": ";
     text_ = hanging_lines("", variant + baseline.headline(), colour_, Tone::strong);
     text_ += "\n" + event_table_text(event_columns(report_), detail_.row_lines, colour_) + "\n";
+    text_ += game_day_review_text(report_, colour_);
     sim::FindingList listed = sim::listed_findings(report_);
     add_findings(listed, [](const v1::Finding& one) { return !change_label(one).empty(); });
     if (shown_ > 0) text_ += "\n";
@@ -391,6 +394,8 @@ std::string designs_review_text(const std::vector<v1::SearchReport>& reports, Co
       paint(fmt::format("{}: {} designs", reports.front().scenario(), reports.size()), Tone::strong,
             colour) +
       "\n\n" + event_table_text(columns, kUnlimited, colour) + "\n";
+  for (std::size_t index = 0; index < reports.size(); ++index)
+    text += game_day_review_text(reports[index], colour, columns[index].design + ": ");
   for (std::size_t index = 0; index < reports.size(); ++index)
     text += hanging_lines("", columns[index].design + ": " + reports[index].headline(), colour);
   return text;

@@ -2,24 +2,27 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cmath>
 
 #include "base/assert.h"
+#include "gameday/calibrate/fit_score.h"
+#include "gameday/calibrate/played_part.h"
 #include "gameday/calibrate/search.h"
 #include "gameday/compare/comparison.h"
+#include "gameday/compare/observation.h"
 
 namespace chokepoint::controller {
 namespace {
 
 constexpr std::size_t kMostEach = 250;  // sets of values for each parameter
 constexpr double kNearlyAll = 0.9;      // of a range: from here on it is not identifiable
+constexpr double kHardly = 0.1;         // of the tolerance
 
 double score_of(const std::vector<Runs>& runs, const Calibrating& calibrating) {
-  std::vector<Prediction> predictions;
-  for (const Runs& one : runs) predictions.push_back(prediction_of(one));
   double sum = 0;
   for (std::size_t i = 0; i < calibrating.records.size(); ++i) {
-    sum += score_against(predictions[calibrating.designs[i]], calibrating.records[i]);
+    sum += fit_score(runs[calibrating.designs[i]], calibrating.records[i]);
   }
   return sum / static_cast<double>(calibrating.records.size());
 }
@@ -36,7 +39,7 @@ double span_of_luck(const Runs& runs, const v1::RunRecord& seen) {
     v1::RunRecord as_seen = runs[i];
     if (seen.has_game_day()) *as_seen.mutable_game_day() = seen.game_day();
     *as_seen.mutable_injections() = seen.injections();
-    const double score = score_against(prediction_of(others), as_seen);
+    const double score = fit_score(others, as_seen);
     least = std::min(least, score);
     largest = std::max(largest, score);
   }
@@ -48,7 +51,7 @@ double tolerance_of(const std::vector<Runs>& runs, const Calibrating& calibratin
   for (std::size_t i = 0; i < calibrating.records.size(); ++i) {
     const v1::RunRecord& record = calibrating.records[i];
     const double by_luck = span_of_luck(runs[calibrating.designs[i]], record);
-    const double by_probes = 2 * score_error_of_probes(record);
+    const double by_probes = 2 * fit_score_error(record);
     squares += by_luck * by_luck + by_probes * by_probes;
   }
   return std::sqrt(squares) / static_cast<double>(calibrating.records.size());
@@ -59,7 +62,7 @@ class Fit {
   explicit Fit(const Calibrating& calibrating)
       : calibrating_(calibrating),
         search_(
-            calibrating.parameters.size(),
+            std::max<std::size_t>(1, calibrating.parameters.size()),
             [this](const std::vector<double>& point) { return ask(point); },
             kMostEach * calibrating.parameters.size()) {}
 
@@ -68,6 +71,12 @@ class Fit {
     if (!before) return before.error();
     CHOKEPOINT_ASSERT(before->has_value(), "the scenario was loaded before");
     result_.calibration.set_score_before(score_of(**before, calibrating_));
+    if (calibrating_.parameters.empty()) {
+      result_.runs = **before;
+      result_.calibration.set_score_after(result_.calibration.score_before());
+      result_.calibration.set_tolerance(tolerance_of(result_.runs, calibrating_));
+      return std::move(result_);
+    }
     if (Status done = look_at_present(); !done) return done.error();
     if (Status done = search_.minimise(); !done) return done.error();
     if (!search_.best()) {
@@ -78,6 +87,7 @@ class Fit {
     result_.changes = changes_at(search_.best()->point);
     if (Status done = simulate_best(); !done) return done.error();
     add_parameters();
+    if (Status done = keep_unidentified(); !done) return done.error();
     result_.is_exhausted = search_.is_exhausted();
     result_.calibration.set_candidates(static_cast<std::uint32_t>(search_.asked()));
     return std::move(result_);
@@ -164,10 +174,29 @@ class Fit {
       fitted.set_is_identifiable(ranges_[i].to - ranges_[i].from < kNearlyAll);
       if (calibrating_.before[i]) fitted.set_before(*calibrating_.before[i]);
     }
-    for (std::size_t i = 0; i < calibrating_.records.size(); ++i) {
-      *result_.calibration.add_after() = compare_with_game_day(
-          prediction_of(result_.runs[calibrating_.designs[i]]), calibrating_.records[i]);
+  }
+
+  // The best value of a parameter that hardly changes the score is arbitrary, so the scenario keeps
+  // its own.
+  Status keep_unidentified() {
+    const double limit =
+        result_.calibration.score_after() + kHardly * result_.calibration.tolerance();
+    for (v1::FittedParameter& fitted : *result_.calibration.mutable_parameters()) {
+      if (fitted.is_identifiable()) continue;
+      std::vector<std::string> others = result_.changes;
+      std::erase_if(others,
+                    [&](const std::string& one) { return one.starts_with(fitted.path() + "="); });
+      const auto runs = calibrating_.simulate(others);
+      if (!runs) return runs.error();
+      if (!*runs) continue;
+      const double score = score_of(**runs, calibrating_);
+      if (score > limit) continue;
+      result_.changes = std::move(others);
+      result_.runs = **runs;
+      result_.calibration.set_score_after(score);
+      if (fitted.has_before()) fitted.set_best(fitted.before());
     }
+    return Ok{};
   }
 
   const Calibrating& calibrating_;
@@ -181,6 +210,20 @@ class Fit {
 
 }  // namespace
 
-Result<Calibrated> calibrate(const Calibrating& calibrating) { return Fit(calibrating).go(); }
+Result<Calibrated> calibrate(const Calibrating& calibrating) {
+  Calibrating played = calibrating;
+  for (v1::RunRecord& record : played.records) record = as_played(std::move(record));
+  Result<Calibrated> calibrated = Fit(played).go();
+  if (!calibrated) return calibrated;
+  for (std::size_t i = 0; i < played.records.size(); ++i) {
+    v1::Comparison& after = *calibrated->calibration.add_after();
+    after = compare_with_game_day(prediction_of(calibrated->runs[played.designs[i]]),
+                                  played.records[i]);
+    const v1::RunRecord& record = calibrating.records[i];
+    after.set_is_whole(is_whole(record));
+    if (played_part(record) != PlayedPart{}) after.set_outcome(record.outcome());
+  }
+  return calibrated;
+}
 
 }  // namespace chokepoint::controller

@@ -4,10 +4,13 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cctype>
 #include <cmath>
 #include <map>
 
+#include "gameday/calibrate/corrections.h"
 #include "gameday/compare/comparison.h"
+#include "scenarios/model/origins.h"
 #include "scenarios/text/yaml.h"
 
 namespace chokepoint::controller {
@@ -23,6 +26,19 @@ std::string design_name(const v1::Comparison& comparison) {
 
 std::string name_of(const v1::Comparison& comparison) {
   return comparison.game_day().empty() ? "a baseline" : comparison.game_day();
+}
+
+bool is_decided_by(const std::string& change, const std::vector<std::string>& others) {
+  return std::ranges::any_of(others,
+                             [&](const std::string& one) { return set_same_value(change, one); });
+}
+
+// "components.web.takes=5ms" gives "components-web-takes".
+std::string origin_name(const std::string& change) {
+  std::string name = change.substr(0, change.find('='));
+  std::ranges::replace_if(
+      name, [](unsigned char letter) { return std::isalnum(letter) == 0; }, '-');
+  return name;
 }
 
 // Lowest and highest outage of a capability, simulated and seen.
@@ -41,11 +57,11 @@ class Writing {
   explicit Writing(const NewDesign& made) : made_(made), found_(made.calibrated.calibration) {
     variant_.name = made.name;
     variant_.of = made.of;
-    variant_.changes = made.calibrated.changes;
   }
 
   NewVariant write() {
     say_where_it_comes_from();
+    add_values();
     say_what_fits();
     keep_expectations();
     add_outages();
@@ -62,9 +78,26 @@ class Writing {
     }
     say(fmt::format("Calibrated on {}.", fmt::join(names, ", ")));
     say("These expectations were fitted, not predicted: test them on another game day.");
+    if (found_.parameters().empty()) return;
     say(fmt::format(
         "Score {:.3f} before, {:.3f} with these values (0 is perfect); up to {:.3f} is as good.",
         found_.score_before(), found_.score_after(), found_.score_after() + found_.tolerance()));
+  }
+
+  void add_values() {
+    const MeasuredValues measured =
+        measured_values(made_.calibrating.records, made_.of, made_.calibrated.changes);
+    const std::string file = made_.files.empty() ? "" : made_.files[measured.record];
+    for (const std::string& change : measured.changes) add_value(change, file);
+    const std::string all = fmt::to_string(fmt::join(made_.files, ", "));
+    for (const std::string& change : made_.calibrated.changes) add_value(change, all);
+  }
+
+  void add_value(const std::string& change, const std::string& file) {
+    variant_.changes.push_back(change);
+    variant_.changes.push_back(fmt::format("origins.{}={{type: {}, resource: {}, file: {}}}",
+                                           origin_name(change), kGameDayOrigin, yaml_scalar(change),
+                                           yaml_scalar(file)));
   }
 
   void say_what_fits() {
@@ -133,6 +166,38 @@ class Writing {
 };
 
 }  // namespace
+
+MeasuredValues measured_values(const std::vector<v1::RunRecord>& records,
+                               const std::string& variant, const std::vector<std::string>& fitted) {
+  MeasuredValues measured;
+  const v1::GameDayOrigin* latest = nullptr;
+  for (std::size_t i = 0; i < records.size(); ++i) {
+    const v1::GameDayOrigin& day = records[i].game_day();
+    if (!day.has_baseline() || records[i].variant() != variant) continue;
+    if (latest != nullptr && latest->started_at() > day.started_at()) continue;
+    latest = &day;
+    measured.record = i;
+  }
+  if (latest == nullptr) return measured;
+  for (const v1::Correction& correction : latest->corrections()) {
+    measured.texts.push_back(correction.text());
+    for (const std::string& change : correction.overrides()) {
+      if (!is_decided_by(change, fitted)) measured.changes.push_back(change);
+    }
+  }
+  return measured;
+}
+
+std::vector<std::string> overrides_for_fit(const v1::RunRecord& record,
+                                           const std::vector<std::string>& parameters) {
+  std::vector<std::string> overrides(record.overrides().begin(), record.overrides().end());
+  for (const v1::Correction& correction : record.game_day().corrections()) {
+    for (const std::string& change : correction.overrides()) {
+      if (is_decided_by(change, parameters)) std::erase(overrides, change);
+    }
+  }
+  return overrides;
+}
 
 NewVariant variant_of(const NewDesign& made) { return Writing(made).write(); }
 

@@ -17,12 +17,28 @@ struct NewDesign {
   const Runs& runs;  // of that design, with the best values
   std::size_t design =
       0;  // its number among those of the records; another one if no record is of it
+  // The records' files or folders, in their order.
+  std::vector<std::string> files = {};
 };
 
-// The values that were found; an expectation for each capability's outage, from the least to the
-// most of what was simulated and seen; and the expectations of the design itself, which now rest
-// on calibration where they hold in every run, and are left out, with a comment, where they do not.
-// The comment says which game days it was calibrated on.
+// What a baseline has corrected, in the latest game day of a variant that has one.
+struct MeasuredValues {
+  std::size_t record = 0;
+  std::vector<std::string> changes = {};  // without those that `fitted` replaces
+  std::vector<std::string> texts = {};    // of all its corrections
+};
+MeasuredValues measured_values(const std::vector<v1::RunRecord>& records,
+                               const std::string& variant, const std::vector<std::string>& fitted);
+
+// The overrides of a record, without the corrections that would hide one of these parameters.
+std::vector<std::string> overrides_for_fit(const v1::RunRecord& record,
+                                           const std::vector<std::string>& parameters);
+
+// The values that were measured or fitted, each with its origin; an expectation for each
+// capability's outage, from the least to the most of what was simulated and seen; and the
+// expectations of the design itself, which now rest on calibration where they hold in every run,
+// and are left out, with a comment, where they do not. The comment says which game days it was
+// calibrated on.
 NewVariant variant_of(const NewDesign& made);
 
 }  // namespace chokepoint::controller

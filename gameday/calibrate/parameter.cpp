@@ -70,6 +70,20 @@ const Message* entry_of(const Message& message, const FieldDescriptor& map,
   return nullptr;
 }
 
+// The item of a list of names, such as a need; null if there is none of this name.
+const Message* item_of(const Message& message, const FieldDescriptor& list,
+                       const std::string& name) {
+  const auto* type = list.message_type();
+  const FieldDescriptor* key =
+      type->FindFieldByName(type->options().GetExtension(v1::message_rule).key());
+  const auto& reflection = *message.GetReflection();
+  for (int i = 0; key != nullptr && i < reflection.FieldSize(message, &list); ++i) {
+    const Message& item = reflection.GetRepeatedMessage(message, &list, i);
+    if (item.GetReflection()->GetString(item, key) == name) return &item;
+  }
+  return nullptr;
+}
+
 }  // namespace
 
 Result<FreeParameter> parse_parameter(const std::string& text) {
@@ -86,9 +100,9 @@ std::optional<double> number_at(const v1::Scenario& scenario, const std::string&
   for (std::size_t i = 0; i < parts.size(); ++i) {
     const FieldDescriptor* field = message->GetDescriptor()->FindFieldByName(parts[i]);
     if (field == nullptr) return std::nullopt;
-    if (field->is_map()) {
+    if (field->is_repeated() && field->message_type() != nullptr) {
       if (++i >= parts.size()) return std::nullopt;
-      message = entry_of(*message, *field, parts[i]);
+      message = (field->is_map() ? entry_of : item_of)(*message, *field, parts[i]);
       if (message == nullptr) return std::nullopt;
       continue;
     }

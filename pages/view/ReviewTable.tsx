@@ -20,6 +20,10 @@ function AnswerMark({ answer }: { answer: Answer }) {
   return <b class={`answer is-${word}`}><i aria-hidden="true">{SIGNS[answer] ?? '?'}</i>{word}</b>;
 }
 
+function GameDay({ verdict: { answer, game_day } }: { verdict: EventVerdict }) {
+  return game_day ? <p class={game_day.observed === answer ? 'game-day' : 'game-day is-other'}>{game_day.text}</p> : null;
+}
+
 /** Keeps each number on one line with the word after it, which is usually its unit. */
 function Outcome({ text }: { text: string }) {
   return <>{text.split(/(\d [a-z%]{1,5}\b)/i).map((part, i) => (i % 2 === 1 ? <span key={i} class="unbroken">{part}</span> : part))}</>;
@@ -64,7 +68,7 @@ function OneDesign(props: ReviewTableProps & { column: EventColumn }) {
               <th scope="row">{verdict.title || verdict.event}</th>
               <td><AnswerMark answer={verdict.answer} /></td>
               <td class="event-outcome">{verdict.outcome && <Outcome text={verdict.outcome} />}</td>
-              <td class="event-reason">{verdict.reason}{link && <> {link.button}</>}</td>
+              <td class="event-reason">{verdict.reason}{link && <> {link.button}</>}<GameDay verdict={verdict} /></td>
               {has_locations && <td class="event-location"><Location origin={verdict.location} /></td>}
             </tr>
           );
@@ -102,6 +106,7 @@ function SideBySide(props: ReviewTableProps & { columns: EventColumn[] }) {
             <AnswerMark answer={verdict.answer} />
             <p><Outcome text={verdict.outcome} /></p>
             <p class="event-reason">{verdict.reason} <Location origin={verdict.location} /> {link?.button}</p>
+            <GameDay verdict={verdict} />
           </div>
         ) : <span class="soft">does not apply</span>}
       </td>
@@ -125,5 +130,11 @@ function SideBySide(props: ReviewTableProps & { columns: EventColumn[] }) {
 
 export function ReviewTable(props: ReviewTableProps) {
   const columns = columns_of(props.searches);
-  return columns.length === 1 ? <OneDesign {...props} column={columns[0]} /> : <SideBySide {...props} columns={columns} />;
+  const days = props.searches[props.design]?.game_days;
+  return (
+    <>
+      {columns.length === 1 ? <OneDesign {...props} column={columns[0]} /> : <SideBySide {...props} columns={columns} />}
+      {days && <p class="game-days"><b>{days.summary}</b> {days.ignored.join(' ')} {days.next_reason} <code>{days.next_command}</code></p>}
+    </>
+  );
 }

@@ -117,6 +117,11 @@ add_test(NAME Export.WritesWhatOtherToolsAccept
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/export_test.py $<TARGET_FILE:chokepoint>)
 set_tests_properties(Export.WritesWhatOtherToolsAccept PROPERTIES LABELS e2e TIMEOUT 60)
 
+add_test(NAME GameDayReview.ConfirmsAnswersAndNamesTheNextGameDay
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/game_day_review_test.py $<TARGET_FILE:chokepoint>)
+set_tests_properties(GameDayReview.ConfirmsAnswersAndNamesTheNextGameDay PROPERTIES
+  LABELS e2e TIMEOUT 200 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+
 # What was played, against what is predicted today.
 add_test(NAME Played.GameDaysAreAsPredictedAndAWrongModelIsFlagged
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/played_test.py $<TARGET_FILE:chokepoint>)

@@ -4,6 +4,7 @@ predicts the other, and a wrong model is flagged. Usage: played_test.py CHOKEPOI
 
 The records in `played` are of the slow zone in the library. Each names its design of that day; the test replaces it by
 today's, which has the same faults. Those in `played/tickets` are of a ticket shop, with their plans of version 0.2.
+Those in `played/wiki` are of MediaWiki with a rough scenario, played by version 0.3.
 """
 
 import json
@@ -109,7 +110,23 @@ class Played(unittest.TestCase):
             self.assertEqual(done.returncode, code, done.stdout + done.stderr)
             self.assertIn(text, done.stdout)
         done = self.chokepoint("calibrate", PLAYED / "tickets/tickets.yaml", self.folder, "--free", "faults.zone-slow.by=1ms..1s")
-        self.assertIn("is not exercised", done.stderr)
+        self.assertIn("'zone-slow' is not exercised, so this fault is left out", done.stderr)
+        self.assertIn("not identifiable", done.stdout)
+
+    def fitted(self, day, free):
+        done = self.chokepoint("calibrate", PLAYED / "wiki/wiki.yaml", PLAYED / "wiki" / day, "--free", free, "--seeds", 3, "--json")
+        [parameter] = json.loads(done.stdout)["parameters"]
+        self.assertTrue(parameter["is_identifiable"], parameter)
+        return parameter
+
+    def test_an_aborted_game_day_shows_the_calls_per_request(self):
+        calls = self.fitted("aborted", "components.wiki.needs.postgres.calls=5x..80x")
+        self.assertEqual(calls["before"], 10)
+        self.assertTrue(14 <= calls["best"] <= 40, calls)  # a count of packets gives about 21 for a read
+
+    def test_the_usual_response_time_is_fitted(self):
+        takes = self.fitted("postgres-slow", "components.wiki.takes=5ms..600ms")
+        self.assertTrue(0.1 <= takes["best"] <= 0.35, takes)  # healthy answers took about 250 ms
 
 
 if __name__ == "__main__":

@@ -76,6 +76,7 @@ TEST(Calibrate, SaysWhatItCannotTell) {
   EXPECT_FALSE(paint.is_identifiable());
   EXPECT_EQ(paint.fits_from(), 0);
   EXPECT_EQ(paint.fits_to(), 1);
+  EXPECT_THAT(found->changes, ::testing::ElementsAre(HasSubstr("repair="))) << "no arbitrary value";
 }
 
 TEST(Calibrate, TakesSeveralGameDaysOfSeveralDesigns) {

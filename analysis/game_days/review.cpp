@@ -1,0 +1,231 @@
+#include "analysis/game_days/review.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "analysis/game_days/next.h"
+#include "analysis/judge/harm.h"
+#include "analysis/search/events.h"
+
+namespace chokepoint::sim {
+namespace {
+
+// Agents need a moment to inject and to revert.
+constexpr double kNearlyAllOfAFault = .9;
+
+// The fault lasted long enough, and users were back before it ended.
+bool outlasted_recovery(const v1::RunRecord& record) {
+  double from_s = record.horizon_s();
+  double to_s = record.horizon_s();
+  for (const v1::Injection& one : record.injections()) {
+    double& time = one.is_reverted() ? to_s : from_s;
+    time = std::min(time, one.at_s());
+  }
+  return to_s - from_s >= kNearlyAllOfAFault * kTellingFaultSeconds &&
+         std::ranges::none_of(record.intervals(), [&](const v1::Interval& one) {
+           return one.scope() == "capability" && one.state() == "down" && one.from_s() < to_s &&
+                  one.to_s() >= to_s;
+         });
+}
+
+bool surprised_simulation(const v1::GameDayOrigin& day) {
+  return day.prediction().result() == v1::GameDayVerdict::RESULT_MISSED ||
+         day.prediction_as_written().result() == v1::GameDayVerdict::RESULT_MISSED;
+}
+
+bool is_contradicted(v1::Answer answer, v1::Answer observed) {
+  return answer != v1::ANSWER_UNKNOWN && answer != observed;
+}
+
+// One game day, as evidence for one row.
+struct RowEvidence {
+  v1::EventVerdict* row;
+  const v1::RunRecord* record;
+};
+
+class GameDayEvidence {
+ public:
+  GameDayEvidence(const ReviewedDesign& design, const v1::Scenario& today, v1::SearchReport& report)
+      : design_(design), today_(today), report_(report) {}
+
+  // Records must come in order of time, and outlive this object.
+  void add(const v1::RunRecord& record) {
+    const ChosenFaults chosen = chosen_faults(design_, today_, record);
+    std::string objection = chosen.objection;
+    if (objection.empty()) objection = add_faults(record, chosen.faults);
+    if (!objection.empty()) ignored_[objection].push_back(record.game_day().id());
+  }
+
+  void finish() {
+    v1::GameDayReview& review = *report_.mutable_game_days();
+    for (v1::EventVerdict& row : *report_.mutable_events()) set_check(row);
+    for (const auto& [objection, ids] : ignored_) {
+      review.add_ignored(
+          fmt::format("Not counted: {}, because {}.", short_list(ids, 2), objection));
+    }
+    add_summary(review);
+    choose_next_game_day(design_, today_, played_, report_);
+  }
+
+ private:
+  // Returns why the record does not count; empty if it does.
+  std::string add_faults(const v1::RunRecord& record, const std::vector<v1::Fault>& faults) {
+    std::vector<Failures> sets;
+    Failures together;
+    for (const v1::Fault& fault : faults) {
+      const Failures alike = failures_like(fault, today_, report_);
+      if (alike.empty()) return "the review does not try this fault";
+      together.push_back(alike.front());
+      for (const v1::Candidate& one : alike) sets.push_back({one});
+    }
+    if (faults.size() > 1) sets = {together};
+    const v1::Judgement& judgement = record.judgement();
+    if (judgement.answer() != v1::ANSWER_HOLDS && judgement.answer() != v1::ANSWER_FAILS) {
+      for (const Failures& failures : sets) played_.insert(failures_key(failures));
+      return "the result is unknown" + (judgement.reason().empty() ? "" : ": " + plain(judgement));
+    }
+    std::string objection = "no answer depends on this fault";
+    for (const Failures& failures : sets) {
+      if (judgement.answer() == v1::ANSWER_HOLDS && !outlasted_recovery(record) &&
+          !is_as_written(failures, faults.front())) {
+        if (!objection.empty()) objection = "the fault ended too soon to show a recovery";
+        continue;
+      }
+      played_.insert(failures_key(failures));
+      evidence_.erase(failures_key(failures));
+      for (v1::EventVerdict& row : *report_.mutable_events()) {
+        if (!bears_on(row, failures, record)) continue;
+        evidence_[failures_key(failures)].push_back({&row, &record});
+        objection.clear();
+      }
+    }
+    return objection;
+  }
+
+  static std::string plain(const v1::Judgement& judgement) {
+    return judgement.reason().substr(0, judgement.reason().find_last_not_of('.') + 1);
+  }
+
+  // A fault of the scenario, with its own duration.
+  bool is_as_written(const Failures& failures, const v1::Fault& played) const {
+    if (failures.size() != 1 || failures.front().kind() != kinds::kFault) return false;
+    return today_.faults().at(failures.front().name()).for_().SerializeAsString() ==
+           played.for_().SerializeAsString();
+  }
+
+  const v1::Finding* finding_with(const Failures& failures) const {
+    for (const auto* findings : {&report_.findings(), &report_.unconfirmed()}) {
+      for (const v1::Finding& finding : *findings) {
+        if (is_in_finding(failures, finding)) return &finding;
+      }
+    }
+    return nullptr;
+  }
+
+  // False if only capabilities were harmed that the search has left out.
+  bool harms_searched(const v1::Harm& harm) const {
+    return harm.capabilities().empty() ||
+           std::ranges::any_of(harm.capabilities(), [&](const v1::CapabilityHarm& one) {
+             return std::ranges::count(report_.capabilities(), one.capability(),
+                                       &v1::CapabilityCuts::capability) > 0;
+           });
+  }
+
+  bool bears_on(const v1::EventVerdict& row, const Failures& failures,
+                const v1::RunRecord& record) const {
+    const v1::Finding* finding = finding_with(failures);
+    const bool gives_answer = finding != nullptr && finding->id() == row.finding();
+    if (row.is_inherent() || row.event() != event_of(today_, failures) ||
+        (failures.size() > 1 && !gives_answer)) {
+      return false;
+    }
+    if (record.judgement().answer() == v1::ANSWER_FAILS) {
+      // An answer that holds leaves out the failures that no design contains.
+      return harms_searched(record.judgement().harm()) &&
+             (finding == nullptr || !finding->is_inherent());
+    }
+    if (row.answer() != v1::ANSWER_FAILS) return true;
+    // If the game day went as simulated, it was too short for the harm, or had luck.
+    return gives_answer && !finding->harm().has_risk() && surprised_simulation(record.game_day());
+  }
+
+  // A contradiction comes first, then a failure, then the latest game day.
+  void set_check(v1::EventVerdict& row) const {
+    std::vector<const v1::RunRecord*> records;
+    for (const auto& [key, list] : evidence_) {
+      for (const RowEvidence& one : list) {
+        if (one.row == &row) records.push_back(one.record);
+      }
+    }
+    if (records.empty()) return;
+    const v1::RunRecord& record = **std::ranges::max_element(records, {}, [&](const auto* one) {
+      const v1::Answer observed = one->judgement().answer();
+      return std::tuple(is_contradicted(row.answer(), observed), observed == v1::ANSWER_FAILS,
+                        one->game_day().started_at());
+    });
+    const v1::Answer observed = record.judgement().answer();
+    const bool holds = observed == v1::ANSWER_HOLDS;
+    const char* verb = row.answer() == v1::ANSWER_UNKNOWN ? (holds ? "held in" : "failed in")
+                       : row.answer() == observed         ? "confirmed by"
+                                                          : "contradicted by";
+    std::set<std::string> faults;
+    for (const v1::Injection& one : record.injections()) faults.insert(one.fault());
+    std::string text =
+        fmt::format("{} game day {} ({})", verb, record.game_day().id(), fmt::join(faults, ", "));
+    if (!holds && row.answer() != observed) {
+      text += ": " + plain(record.judgement());
+    } else if (holds && row.answer() != v1::ANSWER_FAILS && records.size() < row.failures()) {
+      text += fmt::format("; {} of {} failures played", records.size(), row.failures());
+    }
+    v1::GameDayCheck& check = *row.mutable_game_day();
+    check.set_id(record.game_day().id());
+    check.set_observed(observed);
+    check.set_text(std::move(text));
+  }
+
+  void add_summary(v1::GameDayReview& review) const {
+    int all = 0;
+    int confirmed = 0;
+    int contradicted = 0;
+    for (const v1::EventVerdict& row : report_.events()) {
+      all += row.is_inherent() ? 0 : 1;
+      if (!row.has_game_day()) continue;
+      confirmed += row.answer() == row.game_day().observed() ? 1 : 0;
+      contradicted += is_contradicted(row.answer(), row.game_day().observed()) ? 1 : 0;
+    }
+    review.set_summary(fmt::format(
+        "Game days confirm {} of {} {}{}.", confirmed, all, all == 1 ? "answer" : "answers",
+        contradicted > 0 ? fmt::format(", and contradict {}", contradicted) : ""));
+    if (contradicted == 0) return;
+    report_.set_summary(fmt::format("{}; game days contradict {} {}", report_.summary(),
+                                    contradicted, contradicted == 1 ? "answer" : "answers"));
+  }
+
+  const ReviewedDesign& design_;
+  const v1::Scenario& today_;
+  v1::SearchReport& report_;
+  std::map<std::string, std::vector<RowEvidence>> evidence_;  // by failures_key
+  std::set<std::string> played_;                              // the same keys
+  std::map<std::string, std::vector<std::string>> ignored_;   // IDs, by the reason
+};
+
+}  // namespace
+
+void add_game_days(const ReviewedDesign& design, std::vector<v1::RunRecord> records,
+                   v1::SearchReport& report) {
+  std::ranges::stable_sort(records, {},
+                           [](const v1::RunRecord& one) { return one.game_day().started_at(); });
+  const LoadResult today = design.load(design.selection);
+  GameDayEvidence evidence(design, today.scenario, report);
+  for (const v1::RunRecord& record : records) evidence.add(record);
+  evidence.finish();
+}
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,58 @@
+#include "cli/files/record_folders.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include "cli/files/game_day_files.h"
+#include "gameday/compare/comparison.h"
+
+namespace chokepoint::cli {
+
+bool has_record(const std::string& path) {
+  const std::filesystem::path given = path;
+  std::error_code ignored;
+  return std::filesystem::is_regular_file(
+      given.filename() == "record.json" ? given : given / "record.json", ignored);
+}
+
+std::vector<std::string> record_paths(const std::vector<std::string>& paths) {
+  std::vector<std::string> found;
+  for (const std::string& path : paths) {
+    std::error_code error;
+    std::filesystem::directory_iterator entry(path, error);
+    if (error || has_record(path)) {
+      found.push_back(path);
+      continue;
+    }
+    std::vector<std::string> below;
+    for (; entry != std::filesystem::directory_iterator(); entry.increment(error)) {
+      if (has_record(entry->path())) below.push_back(entry->path());
+    }
+    std::ranges::sort(below);
+    found.insert(found.end(), below.begin(), below.end());
+  }
+  return found;
+}
+
+Result<std::vector<v1::RunRecord>> game_days_in(const std::vector<std::string>& paths) {
+  std::vector<v1::RunRecord> records;
+  for (const std::string& path : record_paths(paths)) {
+    Result<v1::RunRecord> record = record_in(path);
+    if (!record) return record.error();
+    if (!record->has_game_day()) continue;
+    std::error_code ignored;
+    if (!record->has_judgement() &&
+        std::filesystem::exists(std::filesystem::path(path) / "plan.json", ignored)) {
+      const Result<v1::GameDayPlan> plan = plan_in(path);
+      if (!plan) return plan.error();
+      *record->mutable_judgement() =
+          controller::compare_with_game_day(controller::prediction_of(*plan), *record).judgement();
+    }
+    records.push_back(*std::move(record));
+  }
+  return records;
+}
+
+}  // namespace chokepoint::cli

@@ -1,0 +1,23 @@
+#pragma once
+// Folders that hold the results of game days, such as `records`.
+
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "chokepoint/v1/record.pb.h"
+
+namespace chokepoint::cli {
+
+// Whether the path is a record.json, or a folder with one.
+bool has_record(const std::string& path);
+
+// Each folder without a record is replaced by its subfolders that have one, in order of name. All
+// other paths stay.
+std::vector<std::string> record_paths(const std::vector<std::string>& paths);
+
+// The records of game days among record_paths, each with a judgement. An older record is judged by
+// today's rules if its plan is there. Errors: a record cannot be read.
+Result<std::vector<v1::RunRecord>> game_days_in(const std::vector<std::string>& paths);
+
+}  // namespace chokepoint::cli
