@@ -12,6 +12,7 @@
 #include "analysis/baseline/known_weaknesses.h"
 #include "analysis/baseline/lost_protections.h"
 #include "analysis/baseline/lost_scheduling.h"
+#include "analysis/baseline/lower_counts.h"
 #include "analysis/judge/harm.h"
 #include "analysis/search/data_loss.h"
 #include "analysis/search/event_table.h"
@@ -74,10 +75,14 @@ class BaselineGate {
         known_(baseline.report, report, design) {}
 
   Status compare() {
-    Result<v1::Harm> cured = cured_harm(design_, report_, baseline_, options_);
+    compare_thefts(baseline_.report, report_);
+    Result<v1::Harm> cured = design_.capabilities().empty()
+                                 ? v1::Harm()
+                                 : cured_harm(design_, report_, baseline_, options_);
     if (!cured) return cured.error();
     cured_ = *std::move(cured);
     for (v1::Finding& finding : *report_.mutable_findings()) {
+      if (finding.has_theft()) continue;
       finding.is_inherent() ? screen_inherent(finding) : screen(finding);
     }
     // One confirmed set decides a finding, so the first of each goes ahead.
@@ -267,6 +272,12 @@ class BaselineGate {
     std::vector<std::string> titles;
     for (const v1::EventVerdict& row : report_.events()) {
       const v1::EventVerdict* before = row_of(baseline_.report, row.event());
+      if (row.has_theft()) {
+        if (row.answer() != v1::ANSWER_UNKNOWN || !was_theft_known(row, baseline_.report)) continue;
+        result.add_new_unknowns(row.event());
+        titles.push_back("attackers rob " + row.theft().vaults(0));
+        continue;
+      }
       const bool has_held = before == nullptr ? !baseline_.report.events().empty()
                                               : before->answer() == v1::ANSWER_HOLDS;
       if (row.answer() != v1::ANSWER_UNKNOWN || row.is_inherent() || !has_held) continue;
@@ -283,7 +294,9 @@ class BaselineGate {
     for (const v1::Finding& old : baseline_.report.findings()) {
       const bool is_open =
           std::ranges::count(report_.unconfirmed(), old.id(), &v1::Finding::id) > 0;
-      if (!is_open && known_.is_resolved(old)) *result.add_resolved() = old;
+      if (is_theft_finding(old) ? is_theft_resolved(old, report_)
+                                : !is_open && known_.is_resolved(old))
+        *result.add_resolved() = old;
     }
     const auto& found = report_.findings();
     const auto count = std::ranges::count_if(found, is_regression);

@@ -108,8 +108,9 @@ bool is_notable_loss(double lost_s, double impaired_s, double min_outage) {
 }
 
 bool is_harmful(const v1::Harm& harm) {
-  return !harm.capabilities().empty() || harm.lost_money() > 0 || harm.lost_writes_s() > 0 ||
-         harm.loses_all_data() || harm.split_brain_s() > 0 || harm.blocks_drain();
+  return !harm.capabilities().empty() || harm.lost_money() > 0 || harm.loses_unknown_amount() ||
+         harm.lost_writes_s() > 0 || harm.loses_all_data() || harm.split_brain_s() > 0 ||
+         harm.blocks_drain();
 }
 
 bool has_long_outage(const v1::Harm& harm) {
@@ -171,6 +172,8 @@ void describe_harm(v1::Harm& harm, const std::string& currency, std::string_view
   std::vector<std::string> parts;
   if (harm.lost_money() > 0) {
     parts.push_back("Loses " + findings::reading(harm.lost_money(), v1::UNIT_MONEY, currency));
+  } else if (harm.loses_unknown_amount()) {
+    parts.emplace_back("Loses funds");
   } else if (!harm.capabilities().empty()) {
     parts.push_back(harm_to_users(harm, open_end));
   }

@@ -64,7 +64,7 @@ std::vector<std::string> unplaced_components(const v1::Scenario& design) {
 
 bool can_be(const v1::Assumption& assumption, v1::IfWrong direction) {
   const v1::IfWrong stated = assumption.if_wrong();
-  return assumption.topic() != v1::TOPIC_REMARK &&
+  return assumption.topic() != v1::TOPIC_REMARK && assumption.topic() != v1::TOPIC_CONTROL &&
          (stated == direction || stated == v1::IF_WRONG_EITHER ||
           (stated == v1::IF_WRONG_UNSPECIFIED && direction == v1::IF_WRONG_WORSE));
 }

@@ -14,6 +14,7 @@
 #include "analysis/judge/harm.h"
 #include "analysis/remedies/fix_summary.h"
 #include "analysis/remedies/own_faults.h"
+#include "analysis/remedies/trust_fix.h"
 #include "analysis/search/titles.h"
 #include "base/sorted.h"
 
@@ -140,6 +141,7 @@ class FixSearch {
   // Makes trials of the finding of the current design.
   IdSet trials_of(const v1::Finding& finding) {
     IdSet ids;
+    if (finding.has_theft()) return ids;  // see trust_fix.h
     for (const v1::FailureSet& set : failure_sets(finding)) {
       const Failures failures = failures_in(set);
       if (finding.is_inherent() && !was_harmless(failures)) continue;
@@ -194,7 +196,7 @@ class FixSearch {
       }
     };
     for (const v1::Finding& finding : report_.findings()) {
-      if (!finding.is_inherent()) collect(finding, trials_of(finding));
+      if (!finding.is_inherent() && !finding.has_theft()) collect(finding, trials_of(finding));
     }
     if (!has_timed_faults(design_, options_)) return proposed;
     const std::size_t trial = trials_.add_trial({});
@@ -318,7 +320,7 @@ class FixSearch {
     const bool is_forbidden =
         breaks_objective(stated_part(trials_.harm(chosen, trial)), original) ||
         is_clearly_worse(permanent, original, margin_);
-    if (is_forbidden && !is_new_attack(trial)) return false;
+    if (is_forbidden) return false;
     const double harm = harm_total(trials_.harm(chosen, trial));
     return excess(chosen, {}, trial) <= 0 ||
            std::ranges::any_of(trials_.all_trials(), [&](std::size_t other) {
@@ -336,13 +338,6 @@ class FixSearch {
     auto& all = *harm.mutable_capabilities();
     all.erase(std::remove_if(all.begin(), all.end(), is_default), all.end());
     return harm;
-  }
-
-  // A lie that needs further failures. A larger quorum has such sets in the place of smaller ones.
-  bool is_new_attack(std::size_t trial) const {
-    const Failures& failures = trials_.failures(trial);
-    return failures.size() > 1 &&
-           std::ranges::count(failures, kinds::kLying, &v1::Candidate::kind) > 0;
   }
 
   // Drops a move that causes an intolerable side effect, or several if no single one does.
@@ -419,7 +414,7 @@ class FixSearch {
           trials_.add_trial({}), fix);
     }
     for (const v1::Finding& finding : before_.findings()) {
-      if (!finding.is_inherent()) add_improvement(finding, fix);
+      if (!finding.is_inherent() && !finding.has_theft()) add_improvement(finding, fix);
     }
     const Result<IdSet> effects = side_effects();
     if (!effects) return effects.error();
@@ -428,11 +423,6 @@ class FixSearch {
       add_outcome(title_of(design_, {trials_.failures(trial)}), trial, fix);
       fix.mutable_outcomes()->rbegin()->set_is_side_effect(true);
     }
-    add_fix_cost(base_, design_, fix);
-    if (const Status done = review_expectations(base_, design_, options_, fix); !done)
-      return done.error();
-    for (const std::string& name : fix.removed_expectations())
-      fixed.overrides.push_back("expect." + name + "=null");
     return fixed;
   }
 
@@ -450,11 +440,47 @@ class FixSearch {
   v1::SearchReport report_;  // of that search
 };
 
+// Puts the moves of the first stage in front, and adds what all of them cost.
+Status complete_fix(const v1::Scenario& design, const v1::SearchReport& before,
+                    const TrustFix& trust, const DesignLoader& load, const SearchOptions& options,
+                    FixedDesign& fixed) {
+  v1::Fix& fix = *fixed.report.mutable_fix();
+  fix.set_moves_tried(fix.moves_tried() + trust.moves_tried);
+  fixed.overrides = merged_overrides(trust.overrides, fixed.overrides);
+  if (fixed.overrides.empty()) return Ok{};
+  std::vector<v1::Remedy> remedies = trust.remedies;
+  remedies.insert(remedies.end(), fix.remedies().begin(), fix.remedies().end());
+  fix.mutable_remedies()->Assign(remedies.begin(), remedies.end());
+  add_theft_outcomes(before, fixed.report, fix);
+  const Result<v1::Scenario> changed = load(fixed.overrides);
+  if (!changed) return changed.error();
+  add_fix_cost(design, *changed, fix);
+  if (Status done = review_expectations(design, *changed, options, fix); !done) return done;
+  for (const std::string& name : fix.removed_expectations())
+    fixed.overrides.push_back("expect." + name + "=null");
+  return Ok{};
+}
+
 }  // namespace
 
 Result<FixedDesign> fix_design(const v1::Scenario& design, const v1::SearchReport& before,
                                const DesignLoader& load, const SearchOptions& options) {
-  return FixSearch(design, before, load, options).find();
+  const TrustFix trust = raise_counts(design, load, options.without);
+  const DesignLoader load_raised = [&](const std::vector<std::string>& overrides) {
+    return load(merged_overrides(trust.overrides, overrides));
+  };
+  const Result<v1::Scenario> raised = trust.overrides.empty() ? design : load_raised({});
+  if (!raised) return raised.error();
+  const Result<v1::SearchReport> report =
+      trust.overrides.empty() ? before : search(*raised, options);
+  if (!report) return report.error();
+  Result<FixedDesign> fixed = raised->capabilities().empty()
+                                  ? FixedDesign{.report = *report}
+                                  : FixSearch(*raised, *report, load_raised, options).find();
+  if (!fixed) return fixed;
+  if (Status done = complete_fix(design, before, trust, load, options, *fixed); !done)
+    return done.error();
+  return fixed;
 }
 
 }  // namespace chokepoint::sim

@@ -92,6 +92,8 @@ std::optional<Proposal> back_up_more_often(const MoveSite& site);
 std::optional<Proposal> ask_about_restore(const MoveSite& site);
 
 // trust_moves.cpp
+std::optional<Proposal> verify_answers(const MoveSite& site);
+std::optional<Proposal> add_approvers(const MoveSite& site);
 std::optional<Proposal> raise_quorum(const MoveSite& site);
 std::optional<Proposal> fail_closed(const MoveSite& site);
 std::optional<Proposal> add_member(const MoveSite& site);

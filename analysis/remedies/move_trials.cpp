@@ -4,6 +4,7 @@
 
 #include "analysis/baseline/known_weaknesses.h"
 #include "analysis/remedies/own_faults.h"
+#include "analysis/remedies/trust_fix.h"
 #include "analysis/search/trials.h"
 
 namespace chokepoint::sim {
@@ -57,6 +58,7 @@ const Result<v1::SearchRun>& MoveTrials::at_rest(const IdSet& chosen) {
   const auto run = [&]() -> Result<v1::SearchRun> {
     const Result<v1::Scenario> changed = design(chosen);
     if (!changed) return changed.error();
+    if (lowers_a_count(base_, *changed)) return Error{.message = "it makes a theft easier"};
     SearchOptions of_all = options_;
     of_all.capabilities.clear();
     return run_at_rest(*changed, of_all);

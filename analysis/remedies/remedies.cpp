@@ -16,6 +16,7 @@ struct MoveRule {
   std::optional<Proposal> (*propose)(const MoveSite&);
   bool fits_many = false;    // it applies all along a chain of calls, so a review shows it once
   bool is_for_gray = false;  // only these cure gray failures, and they cure nothing else
+  bool is_for_thefts = false;
 };
 
 // The most direct remedy comes first. A bulkhead follows the moves that change its call.
@@ -44,10 +45,12 @@ constexpr std::array kMoveRules = {
     MoveRule{"breaker", 1, move_rules::circuit_breaker, true},
     MoveRule{"capacity", 6, move_rules::add_headroom, true},
     MoveRule{"load-shedding", 1, move_rules::shed_load, true},
-    MoveRule{"quorum", 2, move_rules::raise_quorum},
-    MoveRule{"quorum", 1, move_rules::fail_closed},
+    MoveRule{"verify", 1, move_rules::verify_answers, false, false, true},
+    MoveRule{"quorum", 2, move_rules::raise_quorum, false, false, true},
+    MoveRule{"quorum", 1, move_rules::fail_closed, false, false, true},
     MoveRule{"quorum", 3, move_rules::add_member},
-    MoveRule{"timelock", 4, move_rules::timelock},
+    MoveRule{"timelock", 4, move_rules::timelock, false, false, true},
+    MoveRule{"quorum", 5, move_rules::add_approvers, false, false, true},
     MoveRule{"backup", 2, move_rules::back_up_more_often},
     MoveRule{"relocate", 8, move_rules::relocate},
     MoveRule{"retry", 1, move_rules::retry_elsewhere, true, true},
@@ -70,6 +73,7 @@ std::vector<Move> moves_for(const v1::Scenario& scenario, const Symptoms& sympto
   std::set<std::string> texts;
   for (std::size_t row = 0; row < kMoveRules.size(); ++row) {
     if (kMoveRules[row].is_for_gray != symptoms.is_gray) continue;
+    if (symptoms.theft != nullptr && !kMoveRules[row].is_for_thefts) continue;
     std::vector<std::string> names = components;
     if (kMoveRules[row].propose == move_rules::fail_over_faster)
       names.insert(names.end(), recovered.begin(), recovered.end());
@@ -96,7 +100,9 @@ std::vector<std::string> prime_suspects(const v1::Scenario& scenario, const v1::
        {&symptoms.failed, &symptoms.lost_part, &symptoms.bad_version, &symptoms.overloaded}) {
     names.insert(names.end(), hit->begin(), hit->end());
   }
-  if (symptoms.lying.empty()) return names;
+  if (symptoms.theft != nullptr)
+    names.insert(names.end(), symptoms.theft->vaults().begin(), symptoms.theft->vaults().end());
+  if (symptoms.lying.empty() || symptoms.theft != nullptr) return names;
   std::set<std::string> councils;
   for (const auto& [name, spec] : scenario.components()) {
     if (!spec.members().empty()) councils.insert(name);

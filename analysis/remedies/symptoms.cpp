@@ -9,6 +9,7 @@
 #include "analysis/search/disruptions.h"
 #include "analysis/search/failures.h"
 #include "analysis/search/gray_failures.h"
+#include "analysis/trust/counts.h"
 #include "scenarios/model/needs.h"
 #include "sim/world/states.h"
 
@@ -183,6 +184,15 @@ std::string triggered_fault_of(const v1::Scenario& scenario, const std::string& 
 
 Symptoms symptoms_of(const v1::Scenario& scenario, const v1::Finding& finding) {
   Symptoms symptoms;
+  if (finding.has_theft()) {
+    symptoms.theft = &finding.theft();
+    symptoms.loses_money = true;
+    const Failures failures(finding.failures().begin(), finding.failures().end());
+    for (const auto& [name, count] : lying_members(scenario, finding.theft(), failures)) {
+      for (unsigned member = 0; member < count; ++member) symptoms.lying.insert(name);
+    }
+    return symptoms;
+  }
   std::multiset<std::string> most_lying;
   for (const v1::FailureSet& set : failure_sets(finding)) {
     SymptomReader reader(scenario, symptoms);

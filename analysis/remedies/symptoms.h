@@ -55,6 +55,8 @@ struct Symptoms {
   // By component: the fault of the scenario that hits all its replicas, however many there are.
   std::map<std::string, std::string> whole_faults = {};
 
+  const v1::Theft* theft = nullptr;  // of the finding, if it is one
+
   // Of a gray failure, which only the moves in gray_moves.cpp cure.
   std::set<std::string> gray_slow = {};
   std::set<std::string> gray_failing = {};

@@ -2,7 +2,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
+#include <string>
 
+#include "analysis/findings/reading.h"
+#include "analysis/judge/harm.h"
 #include "analysis/remedies/move.h"
 
 namespace chokepoint::sim::move_rules {
@@ -23,10 +27,24 @@ bool releases_funds(const MoveSite& site) {
   });
 }
 
+bool is_on_theft_path(const MoveSite& site, const std::string& name) {
+  return site.symptoms.theft != nullptr &&
+         std::ranges::count(site.symptoms.theft->path(), name) > 0;
+}
+
+// One of its members is enough, and that is a multisig which the theft goes through.
+bool only_relays(const MoveSite& site) {
+  return site.symptoms.lying.count(site.name) == 1 &&
+         std::ranges::any_of(site.spec.members(), [&](const v1::Party& member) {
+           return site.symptoms.lying.contains(member.name());
+         });
+}
+
 // Members that lie together, or that trust a source that lies.
 unsigned deceived_members(const MoveSite& site) {
   const auto& lying = site.symptoms.lying;
   std::size_t count = lying.count(site.name);
+  if (site.symptoms.theft != nullptr) return static_cast<unsigned>(count);
   for (const v1::Party& member : site.spec.members()) {
     const std::string& source = member.needs().empty() ? member.name() : member.needs();
     if (!lying.contains(source)) continue;
@@ -49,7 +67,7 @@ Proposal require_votes(const MoveSite& site, unsigned needed) {
             set_quorum_size(spec, std::max(needed, quorum_size(spec.quorum(), voter_count(spec))));
             for (int number = 1; voter_count(spec) < count; ++number) {
               const std::string member =
-                  unused_name(edit.base(), fmt::format("independent-{}", number));
+                  unused_name(edit.base(), fmt::format("{}-independent-{}", name, number));
               if (std::ranges::count(spec.members(), member, &v1::Party::name) > 0) continue;
               spec.add_members()->set_name(member);
             }
@@ -58,9 +76,41 @@ Proposal require_votes(const MoveSite& site, unsigned needed) {
 
 }  // namespace
 
+std::optional<Proposal> verify_answers(const MoveSite& site) {
+  std::set<std::string> sources;
+  for (const v1::Party& member : site.spec.members()) {
+    // Members that ask a quorum have nothing better to check it against.
+    if (!member.verified() && is_on_theft_path(site, member.needs()) &&
+        !site.symptoms.lying.contains(member.needs()))
+      sources.insert(member.needs());
+  }
+  for (const v1::Need& need : site.spec.needs()) {
+    if (!site.spec.members().empty() && !need.verified() && is_on_theft_path(site, need.name()))
+      sources.insert(need.name());
+  }
+  if (sources.empty()) return std::nullopt;
+  return Proposal{
+      .text = fmt::format(
+          "Let the members of {} check the answers of {} independently before they approve.",
+          site.name, short_list({sources.begin(), sources.end()})),
+      .apply = [name = site.name, sources](DesignEdit& edit) {
+        for (v1::Party& member : *edit.component(name).mutable_members())
+          member.set_verified(member.verified() || sources.contains(member.needs()));
+        for (v1::Need& need : *edit.component(name).mutable_needs())
+          need.set_verified(need.verified() || sources.contains(need.name()));
+      }};
+}
+
+std::optional<Proposal> add_approvers(const MoveSite& site) {
+  if (site.symptoms.theft == nullptr || !site.symptoms.lying.empty() || !site.spec.has_funds())
+    return std::nullopt;
+  return Proposal{
+      .text = fmt::format("Can a quorum of independent 'members' decide about {}?", site.name)};
+}
+
 std::optional<Proposal> raise_quorum(const MoveSite& site) {
   const unsigned deceived = deceived_members(site);
-  if (deceived == 0 || !has_equal_votes(site.spec)) return std::nullopt;
+  if (deceived == 0 || !has_equal_votes(site.spec) || only_relays(site)) return std::nullopt;
   const unsigned voters = voter_count(site.spec);
   const unsigned needed = std::max(deceived + 1, voters / 2 + 1);
   if (needed <= quorum_size(site.spec.quorum(), voters)) return std::nullopt;
@@ -90,20 +140,34 @@ std::optional<Proposal> add_member(const MoveSite& site) {
 }
 
 std::optional<Proposal> timelock(const MoveSite& site) {
-  constexpr double kDelay = 24 * 3600;
-  if (!site.symptoms.loses_money || deceived_members(site) == 0 || !releases_funds(site))
-    return std::nullopt;
+  constexpr double kDay = 24 * 3600;
+  const v1::Theft* theft = site.symptoms.theft;
+  if (theft == nullptr || site.spec.members().empty()) return std::nullopt;
+  const v1::Funds& funds = site.scenario.components().at(theft->vaults(0)).funds();
+  const bool releases = funds.released_by() == site.name;
+  if (!releases && std::ranges::count(funds.controlled_by(), site.name) == 0) return std::nullopt;
   const bool is_watched = std::ranges::any_of(site.scenario.teams(), [&](const auto& team) {
     return std::ranges::any_of(team.second.runbook(),
                                [&](const auto& step) { return step.second.pause() == site.name; });
   });
-  if (is_watched && site.spec.timelock() >= kDelay) return std::nullopt;
+  // Owners cannot outrun a timelock that holds back their own releases.
+  const double wanted = kDay + (releases ? 0 : theft->exit_time_s());
+  if (theft->notice_s() >= wanted) {
+    if (!theft->absent_teams().empty()) return std::nullopt;
+    return Proposal{
+        .text = fmt::format("Who watches the proposals of {}, and can cancel them with other keys? "
+                            "State 'cancelled_by' and a team.",
+                            site.name)};
+  }
+  const double delay = site.spec.timelock() + wanted - theft->notice_s();
   return Proposal{
-      .text = fmt::format("Give {} a timelock of at least 24 h, {}.", site.name,
+      .text = fmt::format("Give {} a timelock of at least {}, {}.{}", site.name,
+                          findings::length_of(delay),
                           is_watched ? "so that your team can cancel false proposals"
-                                     : "and have a team cancel false proposals within 3 h"),
-      .apply = [name = site.name, is_watched](DesignEdit& edit) {
-        if (edit.component(name).timelock() < kDelay) edit.component(name).set_timelock(kDelay);
+                                     : "and have a team cancel false proposals within 3 h",
+                          releases ? " Honest releases then wait too." : ""),
+      .apply = [name = site.name, is_watched, delay](DesignEdit& edit) {
+        if (edit.component(name).timelock() < delay) edit.component(name).set_timelock(delay);
         if (is_watched) return;
         const Yaml cancel = Yaml::map({{"takes", "1h"}, {"pause", name}});
         edit.add("teams", unused_name(edit.base(), name + "-guardians"),

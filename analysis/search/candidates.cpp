@@ -29,14 +29,23 @@ std::vector<std::string> fault_domains(const v1::Scenario& scenario) {
   return domains;
 }
 
-void add_component(const std::string& name, const v1::Component& component,
+void add_component(const v1::Scenario& scenario, const std::string& name,
                    std::vector<v1::Candidate>& candidates) {
+  const v1::Component& component = scenario.components().at(name);
   candidates.push_back(candidate("component", name));
   if (component.has_standby()) candidates.push_back(candidate("standby", name + "/standby"));
   if (component.has_queue()) {
     candidates.push_back(candidate("control plane", name + "/control-plane"));
   }
+  // Of many members that differ only in their names, some stand for all.
+  constexpr int kMostAlike = 16;
+  std::map<std::string, int> alike;
   for (const v1::Party& member : component.members()) {
+    v1::Party nameless = member;
+    nameless.clear_name();
+    const bool is_distinct =
+        scenario.components().contains(member.name()) || !component.in().empty();
+    if (!is_distinct && ++alike[nameless.SerializeAsString()] > kMostAlike) continue;
     candidates.push_back(candidate("member", name + "/" + member.name()));
   }
 }
@@ -64,7 +73,7 @@ std::vector<v1::Candidate> candidates_of(const v1::Scenario& scenario) {
     candidates.push_back(candidate("place", place));
   }
   for (const std::string& name : sorted_names(scenario.components())) {
-    add_component(name, scenario.components().at(name), candidates);
+    add_component(scenario, name, candidates);
   }
   const Names names(scenario);
   for (const std::string& name : names.of(Kind::software)) {

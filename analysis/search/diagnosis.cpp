@@ -66,7 +66,7 @@ class Diagnoser {
   Diagnosis explain(const Indices& set) {
     const Failures failures = space_.failures_in(set);
     if (result_.harm().lost_money() > 0) {
-      explain_theft(failures);
+      explain_lost_money();
       return finish();
     }
     if (set.size() == 1) explain_failure(set.front());
@@ -394,48 +394,15 @@ class Diagnoser {
     }
   }
 
-  void explain_council(const std::string& name, const Failures& failures) {
-    const v1::Component& spec = spec_of(name);
-    const v1::Quantity& need = spec.quorum().need();
-    if (spec.members_size() == 1) {
-      blame("{} [has|each have] only one member", name);
-    } else if (spec.quorum().shrinks()) {
-      blame("the quorum of {} shrinks to the members that answer", name);
-    } else {
-      const std::string votes =
-          spec.quorum().has_need() ? format_quantity(need.value(), need.unit()) : "a majority";
-      blame(fmt::format("{} of the {} members of {{}} can decide", votes, spec.members_size()),
-            name);
-    }
-    for (const v1::Candidate& one : failures) {
-      if (one.kind() == kinds::kLying && one.name().find('/') == std::string::npos)
-        note("the members trust {}", one.name());
-    }
-  }
-
-  void explain_theft(const Failures& failures) {
-    for (const v1::Candidate& one : failures) {
-      const std::string owner = owner_of(scenario_, one.name());
-      if (!owner.empty() && !spec_of(owner).members().empty()) explain_council(owner, failures);
-    }
+  void explain_lost_money() {
     for (const auto& [name, state] : seen_) {
       if (!state->lost_money()) continue;
       const v1::Component& spec = spec_of(name);
-      const std::string& council = spec.funds().released_by();
-      if (!council.empty() && seen_.contains(council)) {
-        explain_council(council, failures);
-        blame(spec_of(council).timelock() > 0
-                  ? "nobody cancels a proposal within the timelock of {}"
-                  : "{} [has|have] no timelock",
-              council);
-      }
       if (spec.has_lending()) {
         blame(spec.lending().has_collateral_cap()
                   ? "{} [lends|lend] up to the cap on one collateral"
                   : "{} [has|have] no collateral cap",
               name);
-      } else if (spec.funds().limits().has_lifted_in() && seen_.contains(council)) {
-        blame("attackers can lift the limits of {}", name);
       } else {
         blame(spec.funds().has_limits() ? "the daily limits of {} allow this loss"
                                         : "nothing limits releases from {}",

@@ -34,11 +34,13 @@ bool is_topic_of(v1::Topic topic, std::string_view event) {
     case v1::TOPIC_BACKUPS:
       return event == events::kData;
     case v1::TOPIC_REMARK:
+    case v1::TOPIC_CONTROL:
       return false;
     case v1::TOPIC_UNSPECIFIED:
       return true;
     default:
-      return needs_copies || event == events::kDependency || event == events::kTheft;
+      return needs_copies || event == events::kDependency || event == events::kTheft ||
+             event == events::kExploit;
   }
 }
 
@@ -182,7 +184,8 @@ bool Doubts::can_change(const std::string& subject, v1::Topic topic, std::string
     return (topic == v1::TOPIC_CALLS || topic == v1::TOPIC_UNSPECIFIED) &&
            is_stopped_by(owner, event);
   if (topic == v1::TOPIC_CALLS) return event == events::kDependency || is_stopped_by(owner, event);
-  return event != events::kTheft || !is_hosted(design_.components().at(owner));
+  return (event != events::kTheft && event != events::kExploit) ||
+         !is_hosted(design_.components().at(owner));
 }
 
 bool Doubts::can_change(const OpenPoint& point, std::string_view event) const {

@@ -346,9 +346,13 @@ class EventTable {
   std::map<Indices, const Evidence*> harmful_;
 };
 
+}  // namespace
+
 std::string table_summary(const v1::Scenario& design, const v1::SearchReport& report) {
-  const bool states_any = std::ranges::any_of(
-      design.capabilities(), [](const auto& entry) { return entry.second.has_slo(); });
+  const bool states_any =
+      std::ranges::any_of(design.capabilities(),
+                          [](const auto& entry) { return entry.second.has_slo(); }) ||
+      std::ranges::any_of(report.vaults(), &v1::VaultCount::has_min_compromises);
   const char* objectives = states_any ? "its objectives" : "the default objectives";
   std::map<v1::Answer, int> counts;
   int all = 0;
@@ -370,11 +374,8 @@ std::string table_summary(const v1::Scenario& design, const v1::SearchReport& re
                      open);
 }
 
-}  // namespace
-
 void add_event_table(const SearchEvidence& found, v1::SearchReport& report) {
   EventTable(found, report).fill();
-  report.set_summary(table_summary(found.space.scenario, report));
 }
 
 const v1::EventVerdict* row_of(const v1::SearchReport& report, std::string_view event) {

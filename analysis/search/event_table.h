@@ -32,4 +32,7 @@ void add_event_table(const SearchEvidence& found, v1::SearchReport& report);
 // Null if the report has no such row.
 const v1::EventVerdict* row_of(const v1::SearchReport& report, std::string_view event);
 
+// For SearchReport.summary.
+std::string table_summary(const v1::Scenario& design, const v1::SearchReport& report);
+
 }  // namespace chokepoint::sim

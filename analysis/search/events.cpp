@@ -20,7 +20,7 @@ std::string_view event_of(const v1::Scenario& scenario, const Failures& failures
       {kinds::kSlowZone, events::kGray},      {kinds::kFailingZone, events::kGray},
       {kinds::kBadVersion, events::kRelease}, {kinds::kDestroyed, events::kData},
       {kinds::kSurge, events::kTraffic},      {kinds::kLying, events::kTheft},
-      {kinds::kExploit, events::kTheft},      {kinds::kFault, events::kFault},
+      {kinds::kExploit, events::kExploit},    {kinds::kFault, events::kFault},
       {kinds::kNode, events::kMachine},       {kinds::kDrain, events::kDrain},
       {kinds::kRelease, events::kRelease},
   };

@@ -23,6 +23,7 @@ inline constexpr std::string_view kRelease = "release";
 inline constexpr std::string_view kData = "data";
 inline constexpr std::string_view kTraffic = "traffic";
 inline constexpr std::string_view kTheft = "theft";
+inline constexpr std::string_view kExploit = "exploit";
 inline constexpr std::string_view kFault = "fault";
 }  // namespace events
 
@@ -45,6 +46,7 @@ inline constexpr std::array kEventKinds = {
     EventKind{events::kData, "data is destroyed"},
     EventKind{events::kTraffic, "traffic doubles"},
     EventKind{events::kTheft, "attackers strike"},
+    EventKind{events::kExploit, "code is exploited"},
     EventKind{events::kFault, "your faults happen"},
 };
 

@@ -140,11 +140,6 @@ Exposure exposure_of(const FailureSpace& space, const Indices& set, const Eviden
   const std::string owner = owner_of(scenario, name);
   const v1::Harm& harm = evidence.result->harm();
   if (is_gray(failure)) return gray_exposure(space, set.front(), evidence);
-  if (kind == kinds::kLying && harm.lost_money() > 0) {
-    const std::vector<std::string>& weak = evidence.diagnosis.weak_points;
-    return {"theft:" + (weak.empty() ? name : weak.front()),
-            kMachineWeight / static_cast<double>(set.size())};
-  }
   if (kind == kinds::kRestart) {
     const auto need = scenario.components().find(evidence.failures.front().name());
     if (need != scenario.components().end() && need->second.one_of_size() > 1 &&

@@ -29,6 +29,9 @@ Status choose_candidates(FailureSpace& space) {
     all.push_back(candidate(kinds::kDestroyed, store));
   std::set<std::string> names;
   for (const v1::Candidate& one : all) names.insert(one.name());
+  for (const auto& [name, spec] : space.scenario.components()) {
+    for (const v1::Party& member : spec.members()) names.insert(name + "/" + member.name());
+  }
   for (const std::string& name : space.options.without) {
     if (!names.contains(name)) {
       return Error{

@@ -44,31 +44,6 @@ double hang_delay(const v1::Scenario& scenario) {
   return 2 * longest;
 }
 
-// Attackers wait for all timelocks. Then they ask for everything: each minute for an hour, and
-// each hour for a day.
-v1::Fault persistent_robbery(const v1::Scenario& scenario, const std::string& name) {
-  constexpr double kHourSeconds = 3600;
-  v1::Fault fault = make_fault(v1::STATE_ROBBED, name);
-  const auto withdraw = [&](double after) {
-    v1::Withdrawal& withdrawal = *fault.mutable_how()->add_withdrawals();
-    withdrawal.set_after(after);
-    withdrawal.set_parts(1);
-    withdrawal.set_share(1);
-  };
-  withdraw(0);
-  double lasts = kFailureLasts;
-  if (scenario.components().at(name).funds().has_limits()) {
-    for (int minute = 1; minute < 60; ++minute) withdraw(minute * 60.0);
-    for (int hour = 1; hour < 24; ++hour) withdraw(hour * kHourSeconds);
-    lasts = 24 * kHourSeconds;
-  }
-  for (const std::string& other : sorted_names(scenario.components())) {
-    lasts += scenario.components().at(other).timelock();
-  }
-  set_duration(fault, lasts);
-  return fault;
-}
-
 // Health checks that remove hanging replicas make calls fail at once. Where waiting calls can fill
 // memory or get replicas ejected, the worse hang is one that the checks miss.
 bool hangs_unnoticed(const v1::Scenario& scenario, const std::string& name) {
@@ -112,6 +87,9 @@ v1::Fault fault_for(const v1::Scenario& scenario, const v1::Candidate& failure) 
   } else if (kind == kinds::kDestroyed) {
     for (const std::string& mirror : mirrors_of(scenario, failure.name()))
       fault.mutable_destroyed()->add_of(mirror);
+  } else if (kind == kinds::kLying) {
+    const std::vector<std::string> seats = seats_of(scenario, failure.name());
+    fault.mutable_lying()->mutable_of()->Assign(seats.begin(), seats.end());
   } else if (kind == kinds::kRestart) {
     set_duration(fault, kRestartSeconds);
   }
@@ -175,6 +153,45 @@ std::vector<std::string> replicas_in_one_rack(const v1::Scenario& scenario,
   return largest;
 }
 
+v1::Fault persistent_robbery(const v1::Scenario& scenario, const std::string& name) {
+  constexpr double kHourSeconds = 3600;
+  v1::Fault fault = make_fault(v1::STATE_ROBBED, name);
+  const auto withdraw = [&](double after) {
+    v1::Withdrawal& withdrawal = *fault.mutable_how()->add_withdrawals();
+    withdrawal.set_after(after);
+    withdrawal.set_parts(1);
+    withdrawal.set_share(1);
+  };
+  withdraw(0);
+  double lasts = kFailureLasts;
+  if (scenario.components().at(name).funds().has_limits()) {
+    for (int minute = 1; minute < 60; ++minute) withdraw(minute * 60.0);
+    for (int hour = 1; hour < 24; ++hour) withdraw(hour * kHourSeconds);
+    lasts = 24 * kHourSeconds;
+  }
+  double timelocks = 0;
+  for (const std::string& other : sorted_names(scenario.components()))
+    timelocks += scenario.components().at(other).timelock();
+  // They may take control later than they get their first release.
+  if (timelocks > 0 && !scenario.components().at(name).funds().controlled_by().empty())
+    withdraw(timelocks + 1);
+  set_duration(fault, lasts + timelocks);
+  return fault;
+}
+
+std::vector<std::string> seats_of(const v1::Scenario& scenario, const std::string& target) {
+  const std::string owner = owner_of(scenario, target);
+  if (owner.empty() || owner == target) return {target};
+  const std::string party = target.substr(owner.size() + 1);
+  std::vector<std::string> seats;
+  for (const auto& [name, spec] : scenario.components()) {
+    if (std::ranges::count(spec.members(), party, &v1::Party::name) > 0)
+      seats.push_back(name + "/" + party);
+  }
+  std::ranges::sort(seats);
+  return seats.empty() ? std::vector{target} : seats;
+}
+
 bool is_open_ended(const v1::Scenario& scenario, const v1::Candidate& failure) {
   return has_target(Names(scenario), failure) && has_no_end(fault_for(scenario, failure));
 }
@@ -193,7 +210,9 @@ std::map<std::string, v1::Fault> faults_of(const v1::Scenario& scenario, const F
     faults[(failure.kind() == kinds::kFault ? "" : prefix) + failure.name()] = std::move(fault);
     if (failure.kind() != kinds::kLying) continue;
     for (const auto& [name, spec] : scenario.components()) {
-      if (spec.funds().released_by().empty()) continue;
+      const v1::Funds& funds = spec.funds();
+      if (funds.amount() <= 0 || (funds.released_by().empty() && funds.controlled_by().empty()))
+        continue;
       faults["theft from " + name] = persistent_robbery(scenario, name);
     }
   }

@@ -35,6 +35,7 @@ inline constexpr std::string_view kEmpty = "empty";
 inline constexpr std::string_view kSurge = "surge";
 inline constexpr std::string_view kLying = "lying";
 inline constexpr std::string_view kExploit = "exploit";
+inline constexpr std::string_view kAbsentTeam = "absent team";
 // Gray failures: the target passes its health checks.
 inline constexpr std::string_view kSlowReplica = "slow replica";
 inline constexpr std::string_view kFailingReplica = "failing replica";
@@ -65,6 +66,13 @@ std::string owner_of(const v1::Scenario& scenario, const std::string& target);
 // The names of the largest group of the component's replicas that share a rack.
 std::vector<std::string> replicas_in_one_rack(const v1::Scenario& scenario,
                                               const std::string& name);
+
+// For a member (council/ann): all members of that name. For any other target: itself.
+std::vector<std::string> seats_of(const v1::Scenario& scenario, const std::string& target);
+
+// Attackers wait for all timelocks. Then they ask for everything: each minute for an hour, and
+// each hour for a day.
+v1::Fault persistent_robbery(const v1::Scenario& scenario, const std::string& name);
 
 // Whether the failure has no end of its own, so that an experiment must stop it.
 bool is_open_ended(const v1::Scenario& scenario, const v1::Candidate& failure);

@@ -14,10 +14,6 @@ namespace chokepoint::sim {
 Failures impairments_of(const v1::Scenario& scenario, const Dependencies& dependencies,
                         const Failures& crashes);
 
-// For each quorum that funds depend on, small sets of failures that deceive it.
-std::vector<Failures> attacks_on_funds(const v1::Scenario& scenario,
-                                       const Dependencies& dependencies);
-
 // The names of what a component needs only for starting, or only for that and some capabilities.
 std::vector<std::string> startup_needs(const v1::Component& spec);
 

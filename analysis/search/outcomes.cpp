@@ -98,7 +98,7 @@ void set_outcome(const FailureSpace& space, const v1::SearchRun& result, v1::Eve
     parts.push_back(back_in(space, result.longest_outage_of(), result.longest_outage_s(), false,
                             is_planned(space, row)) +
                     for_users_hit(result));
-  } else if (row.event() == events::kTheft) {
+  } else if (row.event() == events::kTheft || row.event() == events::kExploit) {
     parts.emplace_back("no funds are lost");
   } else {
     row.set_recovery_s(0);

@@ -22,7 +22,7 @@
 namespace chokepoint::sim {
 namespace {
 
-// Single failures, thefts, and blocked starts or joint surges that are much worse than either
+// Single failures, and blocked starts or joint surges that are much worse than either
 // failure alone.
 bool is_reviewed(const FailureSpace& space, const TrialResults& results, const Indices& set) {
   const v1::Harm& harm = results.at(set).harm();
@@ -31,7 +31,6 @@ bool is_reviewed(const FailureSpace& space, const TrialResults& results, const I
            !question_about_data(space, space.failures_in(set), results.at(set)).empty();
   }
   const std::string& kind = space.candidates[set.back()].kind();
-  if (kind == kinds::kLying) return harm.lost_money() > 0;
   return (kind == kinds::kRestart || kind == kinds::kSurge) && is_harmful(harm) &&
          std::ranges::all_of(set, [&](std::size_t index) {
            const auto alone = results.find({index});
@@ -211,7 +210,7 @@ std::string shared_pattern(const v1::Scenario& scenario, const v1::Finding& find
   if (finding.failures_size() > 1 || finding.is_inherent() || !finding.question().empty())
     return "";
   if (is_service_outage(finding)) return "service";
-  if (failure.kind() == kinds::kSurge) return "surge";
+  if (failure.kind() == kinds::kSurge || failure.kind() == kinds::kExploit) return failure.kind();
   if (finding.event() == events::kNetwork) return failure.kind() + finding.harm().text();
   // The load of what fails moves to others, and overloads them.
   const std::string& cause = finding.cause();

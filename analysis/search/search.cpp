@@ -19,9 +19,35 @@
 #include "analysis/search/triage.h"
 #include "analysis/search/trials.h"
 #include "analysis/search/verdict.h"
+#include "analysis/trust/control_graph.h"
+#include "analysis/trust/theft_rows.h"
+#include "analysis/trust/thefts.h"
 
 namespace chokepoint::sim {
 namespace {
+
+void describe_search(const v1::Scenario& scenario, const SearchOptions& options,
+                     v1::SearchReport& report) {
+  report.set_scenario(scenario.scenario());
+  report.set_min_outage_s(options.min_outage);
+  report.set_judges_objectives(options.judges_objectives);
+  report.set_at_s(kWarmUp);
+  report.set_seed(options.seed);
+  report.set_seeds(options.seeds);
+  report.set_max_failures(options.max_failures);
+}
+
+// The design has funds and no capabilities.
+Result<v1::SearchReport> search_thefts(const v1::Scenario& scenario, const SearchOptions& options) {
+  const Result<TheftReview> thefts = review_thefts(scenario, options);
+  if (!thefts) return thefts.error();
+  v1::SearchReport report;
+  describe_search(scenario, options, report);
+  add_thefts(scenario, *thefts, report);
+  report.set_summary(table_summary(scenario, report));
+  add_verdict_on_funds(scenario, report);
+  return report;
+}
 
 class FailureSearch {
  public:
@@ -53,7 +79,9 @@ class FailureSearch {
     if (!options_.stores_runs_for.empty())
       report_.set_stored_runs(runner_.stored_runs(options_.stores_runs_for));
     if (probe->finding) *report_.add_unconfirmed() = *probe->finding;
-    return finish(Doubts(space_, results_, std::move(probe->points)));
+    const Result<TheftReview> thefts = review_thefts(space_.scenario, options_);
+    if (!thefts) return thefts.error();
+    return finish(Doubts(space_, results_, std::move(probe->points)), *thefts);
   }
 
  private:
@@ -172,14 +200,8 @@ class FailureSearch {
     return Ok{};
   }
 
-  v1::SearchReport finish(const Doubts& doubts) {
-    report_.set_scenario(space_.scenario.scenario());
-    report_.set_min_outage_s(options_.min_outage);
-    report_.set_judges_objectives(options_.judges_objectives);
-    report_.set_at_s(kWarmUp);
-    report_.set_seed(options_.seed);
-    report_.set_seeds(options_.seeds);
-    report_.set_max_failures(options_.max_failures);
+  v1::SearchReport finish(const Doubts& doubts, const TheftReview& thefts) {
+    describe_search(space_.scenario, options_, report_);
     report_.set_singles_left_out(untried_.size());
     report_.set_sets_left_out(report_.sets_left_out() + report_.singles_left_out());
     for (const v1::Candidate& one : space_.candidates) *report_.add_candidates() = one;
@@ -198,6 +220,8 @@ class FailureSearch {
     }
     add_event_table({space_, runner_.baseline(), results_, harmful, doubts, untried_, load_},
                     report_);
+    add_thefts(space_.scenario, thefts, report_);
+    report_.set_summary(table_summary(space_.scenario, report_));
     add_verdict(space_, runner_.baseline(), results_, report_);
     return std::move(report_);
   }
@@ -216,6 +240,9 @@ class FailureSearch {
 }  // namespace
 
 Result<v1::SearchReport> search(const v1::Scenario& scenario, const SearchOptions& options) {
+  if (scenario.capabilities().empty() && options.capabilities.empty() &&
+      !guarded_vaults(scenario).empty())
+    return search_thefts(scenario, options);
   const Result<FailureSpace> space = FailureSpace::create(scenario, options);
   if (!space) return space.error();
   return FailureSearch(*space).go();

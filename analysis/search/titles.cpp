@@ -49,13 +49,21 @@ std::string joint_title(const v1::Scenario& scenario, const Failures& failures) 
   if (failures.back().kind() == kinds::kSurge) return "the peak load of all users doubles";
   std::vector<std::string> impaired;
   std::vector<std::string> down;
-  for (const v1::Candidate& one : failures)
-    (is_impairment(one) ? impaired : down).push_back(one.name());
+  std::vector<std::string> absent;
+  for (const v1::Candidate& one : failures) {
+    (one.kind() == kinds::kAbsentTeam ? absent
+     : is_impairment(one)             ? impaired
+                                      : down)
+        .push_back(one.name());
+  }
   std::string text =
       short_list(impaired) + " " +
       (impaired.size() > 1 ? "are compromised" : failure_verb(scenario, failures.back()));
   if (!down.empty())
     text += fmt::format(" while {} {} down", short_list(down), down.size() > 1 ? "are" : "is");
+  if (!absent.empty())
+    text +=
+        fmt::format(", and {} {} not act", short_list(absent), absent.size() > 1 ? "do" : "does");
   return text;
 }
 

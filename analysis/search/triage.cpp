@@ -207,7 +207,7 @@ std::vector<SinglePlan> plan_singles(const FailureSpace& space, const v1::Search
 }
 
 std::vector<Indices> targeted_sets(const FailureSpace& space) {
-  std::vector<Failures> wanted = attacks_on_funds(space.scenario, space.dependencies);
+  std::vector<Failures> wanted;
   for (const std::string& name : sorted_names(space.scenario.components())) {
     for (const std::string& need : startup_needs(space.scenario.components().at(name))) {
       wanted.push_back({candidate(kinds::kComponent, need), candidate(kinds::kRestart, name)});

@@ -159,6 +159,17 @@ std::string search_headline(const v1::SearchReport& report, bool has_exceptions)
 
 }  // namespace
 
+void add_verdict_on_funds(const v1::Scenario& scenario, v1::SearchReport& report) {
+  add_assumptions(scenario, report);
+  const bool holds = !report.events().empty() &&
+                     std::ranges::all_of(report.events(), [](const v1::EventVerdict& row) {
+                       return row.answer() == v1::ANSWER_HOLDS;
+                     });
+  report.set_headline(holds ? "No weakness found: each theft needs as many compromises as demanded."
+                            : search_headline(report, true));
+  report.add_caveats("Not tried: outages and flaws in code, because there are no capabilities.");
+}
+
 void add_verdict(const FailureSpace& space, const v1::SearchRun& baseline,
                  const TrialResults& results, v1::SearchReport& report) {
   for (const std::string& name : sorted_names(baseline.failed_shares())) {

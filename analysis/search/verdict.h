@@ -10,4 +10,7 @@ namespace chokepoint::sim {
 void add_verdict(const FailureSpace& space, const v1::SearchRun& baseline,
                  const TrialResults& results, v1::SearchReport& report);
 
+// The same for a design that has only funds.
+void add_verdict_on_funds(const v1::Scenario& scenario, v1::SearchReport& report);
+
 }  // namespace chokepoint::sim

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <span>
 #include <utility>
+#include <vector>
 
 #include "analysis/search/events.h"
 #include "cli/render/judgement.h"
@@ -121,6 +122,37 @@ std::string side_by_side_table(const std::vector<EventColumn>& columns,
   return text;
 }
 
+// Designs share a row where their thefts have the same title.
+void add_theft_rows(const std::vector<EventColumn>& columns, std::vector<EventRow>& rows) {
+  for (std::size_t index = columns.size(); index-- > 0;) {
+    for (const v1::EventVerdict& cell : *columns[index].events) {
+      if (!cell.has_theft()) continue;
+      auto row = std::ranges::find_if(rows, [&](const EventRow& one) {
+        return one.title == cell.title() && one.cells[index] == nullptr;
+      });
+      if (row == rows.end())
+        row =
+            rows.insert(row, {cell.title(), std::vector<const v1::EventVerdict*>(columns.size())});
+      row->cells[index] = &cell;
+    }
+  }
+}
+
+// Returns a line about those that it leaves out.
+std::string keep_first_thefts(std::size_t most, std::vector<EventRow>& rows) {
+  std::size_t count = 0;
+  std::size_t unknown = 0;
+  const std::size_t hidden = std::erase_if(rows, [&](const EventRow& row) {
+    const v1::EventVerdict* cell = row.cells.back();
+    if (cell == nullptr || !cell->has_theft() || ++count <= most) return false;
+    unknown += cell->answer() == v1::ANSWER_UNKNOWN ? 1 : 0;
+    return true;
+  });
+  if (hidden == 0) return "";
+  return fmt::format("  --all shows {} more theft{}{}.\n", hidden, hidden == 1 ? "" : "s",
+                     unknown > 0 ? fmt::format(", {} of them unknown", unknown) : "");
+}
+
 }  // namespace
 
 std::vector<EventColumn> event_columns(const v1::SearchReport& report) {
@@ -139,10 +171,13 @@ std::vector<EventColumn> event_columns(const std::vector<v1::SearchReport>& repo
 std::vector<EventRow> event_rows(const std::vector<EventColumn>& columns) {
   std::vector<EventRow> rows;
   for (const sim::EventKind& kind : sim::kEventKinds) {
+    if (kind.id == sim::events::kTheft) add_theft_rows(columns, rows);
     EventRow row{std::string(kind.title), {}};
     bool is_shown = false;
     for (const EventColumn& column : columns) {
-      const auto cell = std::ranges::find(*column.events, kind.id, &v1::EventVerdict::event);
+      const auto cell = std::ranges::find_if(*column.events, [&](const v1::EventVerdict& one) {
+        return one.event() == kind.id && !one.has_theft();
+      });
       row.cells.push_back(cell == column.events->end() ? nullptr : &*cell);
       is_shown = is_shown || (cell != column.events->end() && !cell->is_inherent());
     }
@@ -159,10 +194,12 @@ std::string located_reason(const v1::EventVerdict& row) {
 
 std::string event_table_text(const std::vector<EventColumn>& columns, std::size_t most_lines,
                              Colour colour) {
-  const std::vector<EventRow> rows = event_rows(columns);
-  return columns.size() == 1
-             ? one_design_table(rows, most_lines, colour) + hidden_failures(columns.front(), colour)
-             : side_by_side_table(columns, rows, colour);
+  constexpr std::size_t kTheftsOnFirstScreen = 8;
+  std::vector<EventRow> rows = event_rows(columns);
+  const std::string more = keep_first_thefts(std::max(most_lines, kTheftsOnFirstScreen), rows);
+  return columns.size() == 1 ? one_design_table(rows, most_lines, colour) + more +
+                                   hidden_failures(columns.front(), colour)
+                             : side_by_side_table(columns, rows, colour) + more;
 }
 
 }  // namespace chokepoint::cli

@@ -17,6 +17,7 @@
 #include "analysis/search/listing.h"
 #include "analysis/search/review.h"
 #include "analysis/search/titles.h"
+#include "analysis/trust/theft_words.h"
 #include "cli/render/event_table.h"
 #include "cli/render/game_day_review.h"
 #include "cli/render/remedy_text.h"
@@ -274,6 +275,13 @@ class ReviewWriter {
     has_untested_ = has_untested_ || !remedy.changes().empty();
   }
 
+  void add_theft_fields(const v1::Finding& finding) {
+    if (const std::string others = sim::other_ways_text(finding); !others.empty())
+      add_field("also if", others);
+    const std::string freeze = sim::freeze_text(*sim::count_of(report_, finding.theft().vaults(0)));
+    if (!freeze.empty() && said_.insert(freeze).second) add_field("freeze", freeze);
+  }
+
   void add_finding(const v1::Finding& finding) {
     if (shown_ > 0 && (shows_all_ || detail_.remedies > 1)) text_ += "\n";
     const bool is_guess = !finding.question().empty();
@@ -294,6 +302,7 @@ class ReviewWriter {
     if (const std::string also = same_cause_titles(report_, finding);
         !also.empty() && detail_.lines > 1)
       add_field("also if", also);
+    if (finding.has_theft()) add_theft_fields(finding);
     if (is_guess && (said_.insert(finding.question()).second || shows_all_))
       add_field("ask", finding.question(), Tone::warning);
     std::size_t count = 0;
@@ -326,6 +335,7 @@ class ReviewWriter {
   }
 
   void add_rest(const std::vector<const v1::Finding*>& listed) {
+    if (!shows_all_ && !report_.vaults().empty()) add_note(sim::kSeparatePartiesNote);
     if (has_untested_)
       add_note("--fix NAME tests the remedies, and adds those that help as a variant.");
     if (shows_all_) {
@@ -342,7 +352,7 @@ class ReviewWriter {
       const bool is_ranked_too =
           std::ranges::count(report_.findings(), "component:" + name, &v1::Finding::id) > 0 &&
           finding.failures(0).kind() != sim::kinds::kComponent;
-      if (finding.is_inherent() && !is_ranked_too) names.push_back(name);
+      if (finding.is_inherent() && !is_ranked_too && !finding.has_theft()) names.push_back(name);
     }
     if (!names.empty()) {
       add_note(fmt::format("Not ranked: losing all of {} at once.",
@@ -352,7 +362,9 @@ class ReviewWriter {
     const std::string more = listed.empty() ? ""
                                             : fmt::format("{} more finding{}, ", listed.size(),
                                                           listed.size() > 1 ? "s" : "");
-    add_note(fmt::format("--all shows {}pairs of failures, and all assumptions.", more));
+    add_note(fmt::format(
+        "--all shows {}{}, and all assumptions.", more,
+        report_.candidates().empty() ? "what freezes each vault" : "pairs of failures"));
   }
 
   void add_caveats() {

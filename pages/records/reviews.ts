@@ -2,7 +2,7 @@
 import type { BaselineState, EventVerdict, Finding, RunRecord, SearchReport } from '../generated/schema.ts';
 
 /** The order of the rows, as in search.proto. Events of a later version come last. */
-const EVENTS = ['nothing', 'machine', 'drain', 'zone', 'region', 'network', 'gray', 'dependency', 'release', 'data', 'traffic', 'theft', 'fault'];
+const EVENTS = ['nothing', 'machine', 'drain', 'zone', 'region', 'network', 'gray', 'dependency', 'release', 'data', 'traffic', 'theft', 'exploit', 'fault'];
 
 export interface ReviewedDesign {
   search: SearchReport;
@@ -56,10 +56,15 @@ export function columns_of(searches: SearchReport[]): EventColumn[] {
 
 /** Aligns the columns by event. A row that is inherent in all of them is left out. */
 export function rows_of(columns: EventColumn[]): EventRow[] {
-  const position = ({ event }: EventVerdict) => (EVENTS.includes(event) ? EVENTS.indexOf(event) : EVENTS.length);
+  const position = ({ event, theft }: EventVerdict) => {
+    const kind = theft ? 'theft' : event;
+    return EVENTS.includes(kind) ? EVENTS.indexOf(kind) : EVENTS.length;
+  };
+  // The event of a theft depends on its rank, and its title on its vault.
+  const key_of = ({ event, title, theft }: EventVerdict) => (theft ? title : event);
   const verdicts = columns.flatMap(({ events }) => events).sort((a, b) => position(a) - position(b));
-  return [...new Set(verdicts.map(({ event }) => event))].flatMap((key) => {
-    const cells = columns.map(({ events }) => events.find(({ event }) => event === key));
+  return [...new Set(verdicts.map(key_of))].flatMap((key) => {
+    const cells = columns.map(({ events }) => events.find((verdict) => key_of(verdict) === key));
     const named = cells.find((cell) => cell && !cell.is_inherent);
     return named ? [{ key, title: named.title || key, cells }] : [];
   });

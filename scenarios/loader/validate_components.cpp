@@ -48,6 +48,10 @@ class ComponentCheck {
     if (c_.has_queue()) check_queue();
     if (c_.has_leases()) check_leases();
     if (c_.has_funds()) check_funds();
+    if (!c_.cancelled_by().empty() && c_.members().empty()) {
+      refuse({"cancelled_by"}, {"'cancelled_by' needs 'members', whose proposals can be cancelled",
+                                "write it beside the 'timelock'"});
+    }
     if (c_.has_lending() && c_.lending().borrowed() > c_.lending().supplied()) {
       refuse_in("lending", {"borrowed", "supplied"},
                 {fmt::format("'borrowed' ({}) must be at most 'supplied' ({})",
@@ -205,11 +209,12 @@ class ComponentCheck {
 
   void check_funds() const {
     const v1::Funds& funds = c_.funds();
-    const v1::Component* owner = v_.component(funds.released_by());
-    if (owner != nullptr && owner->members().empty()) {
-      refuse_in(
-          "funds", {"released_by"},
-          {fmt::format("'{}' must have 'members' who can order a release", funds.released_by())});
+    const bool needs_amount =
+        funds.has_limits() || funds.has_breaker() || funds.has_bounty() || !funds.honest().empty();
+    if (needs_amount && !v_.read.is_written(path_ / "funds" / "amount") && funds.amount() <= 0) {
+      refuse_in("funds", {"limits", "breaker", "bounty", "honest"},
+                {"limits, a breaker, a bounty and honest releases need the 'amount' of the funds",
+                 "for example amount: 309MUSD"});
     }
     const v1::ReleaseLimits& limits = funds.limits();
     const bool has_limits =

@@ -111,6 +111,19 @@ class FaultCheck {
                      {fmt::format("nothing can be stolen from '{}'", proceeds_of),
                       "name a component with 'funds' or 'lending'"});
     }
+    for (const std::string& name : fault_.robbed().of()) {
+      const v1::Component* vault = v_.component(name);
+      if (vault == nullptr || !vault->has_funds() || vault->funds().amount() > 0 ||
+          v_.read.is_written(Path() / "components" / name / "funds" / "amount"))
+        continue;
+      v_.read.refuse(path_, {"robbed"},
+                     {fmt::format("a run must know how much '{}' holds", name),
+                      "add an 'amount' to its 'funds'"});
+    }
+    for (const std::string& name : fault_.lying().of()) {
+      if (fault_.towards().empty() || !v_.names.has(Kind::place, name)) continue;
+      v_.read.refuse(path_, {"towards"}, {"a compromised place lies to everybody", "leave it out"});
+    }
     if (fault_.fades_over() > 0 &&
         (fault_.has_node_down() || fault_.has_node_drain() || fault_.has_new_version())) {
       v_.read.refuse(path_, {"fades_over"},

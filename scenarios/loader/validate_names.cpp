@@ -100,11 +100,11 @@ void check_names(const Validation& v) {
   }
   Waits waits;
   for (const auto& [name, component] : v.scenario.components()) {
-    waits[name] = needed_to_run(component);
+    waits[name] = observed_by(component);
   }
   const std::vector<std::string> circle = circle_in(waits);
   if (circle.empty()) return;
-  v.read.refuse(Path() / "components" / circle.back(), {"needs", "one_of", "members"},
+  v.read.refuse(Path() / "components" / circle.back(), {"needs", "one_of", "members", "funds"},
                 {fmt::format("components need each other in a circle: {}", drawn(circle)),
                  "one must work without the others, or need them with 'only_for: startup'"});
 }

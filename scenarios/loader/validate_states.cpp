@@ -24,6 +24,8 @@ constexpr Kinds kParts = only(Kind::need) | only(Kind::standby) | only(Kind::con
 constexpr Kinds kWorks =
     only(Kind::place) | only(Kind::rack) | only(Kind::component) | only(Kind::software) | kParts;
 constexpr Kinds kVersioned = only(Kind::component) | only(Kind::replica) | only(Kind::software);
+constexpr Kinds kCompromised =
+    only(Kind::component) | only(Kind::member) | only(Kind::software) | only(Kind::place);
 constexpr Kinds kAsked = kWorks | only(Kind::capability);  // by conditions
 
 bool keeps_something(const v1::Component& c) {
@@ -66,9 +68,7 @@ constexpr Fit kFits[] = {
      "a component with 'hits', 'ttl', 'queue' or 'leases'", keeps_something},
     {v1::STATE_BAD_VERSION, kVersioned, kVersioned,
      "a component, one of its replicas, or software"},
-    {v1::STATE_LYING, only(Kind::component) | only(Kind::member) | only(Kind::software),
-     only(Kind::component) | only(Kind::member) | only(Kind::software),
-     "a component, a member or software"},
+    {v1::STATE_LYING, kCompromised, kCompromised, "a component, a member, software or a place"},
     {v1::STATE_ROBBED, only(Kind::component), only(Kind::component), kWithMoney, has_money},
     {v1::STATE_NODE_DOWN, only(Kind::component), 0, kWithScheduling, is_scheduled},
     {v1::STATE_NODE_DRAIN, only(Kind::component), 0, kWithScheduling, is_scheduled},
@@ -85,7 +85,7 @@ constexpr Fit kFits[] = {
     {v1::STATE_BEHIND, 0, only(Kind::component), "a component with 'queue'", has_queue},
     {v1::STATE_PAUSED, 0, only(Kind::component), "a component"},
     {v1::STATE_PENDING, 0, only(Kind::component), "a component with 'members'", has_members},
-    {v1::STATE_DECEIVED, 0, only(Kind::component), "a component with 'members'", has_members},
+    {v1::STATE_DECEIVED, 0, only(Kind::component), "a component"},
     {v1::STATE_REPAIRED, 0, kWorks | only(Kind::fault) | only(Kind::users) | only(Kind::team),
      "a fault, a component or a part of one"},
     {v1::STATE_RESTARTED, 0, only(Kind::component), "a component"},
@@ -138,6 +138,7 @@ void check_share(const Validation& v, v1::State state, const std::string& name,
   bool is_whole = (kWhole & only(named->kind)) != 0;
   is_whole |= state == v1::STATE_NODE_DOWN || state == v1::STATE_NODE_DRAIN ||
               state == v1::STATE_NEW_VERSION;
+  is_whole |= state == v1::STATE_LYING && named->kind == Kind::place;
   if (state == v1::STATE_FAILING) is_whole = named->kind == Kind::control_plane;
   if (state == v1::STATE_SLOW) {
     const v1::Component* component = v.component(named->whole);

@@ -104,6 +104,8 @@ constexpr std::array kMeasures = {
                 "Assets that the owners received (funds)."},
     MeasureInfo{"component", "honest_blocked", v1::UNIT_MONEY,
                 "Assets that the owners requested but did not receive (funds)."},
+    MeasureInfo{"component", "honest_delay", v1::UNIT_DURATION,
+                "Time for which timelocks hold back each release to the owners (funds)."},
     MeasureInfo{"component", "flaws_fixed", v1::UNIT_NONE,
                 "Vulnerabilities that were reported and fixed before attackers used them (funds)."},
     MeasureInfo{"component", "bounty_paid", v1::UNIT_MONEY,

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <unordered_set>
+#include <utility>
+
+#include "scenarios/model/signers.h"
 
 namespace chokepoint {
 namespace {
@@ -51,6 +54,12 @@ std::vector<std::string> needed_by(const v1::Component& component) {
 
 std::vector<std::string> needed_to_run(const v1::Component& component) {
   return names_needed(component, false);
+}
+
+std::vector<std::string> observed_by(const v1::Component& component) {
+  std::vector<std::string> names = needed_to_run(component);
+  for (std::string& name : controllers_and_pausers(component)) names.push_back(std::move(name));
+  return names;
 }
 
 std::set<std::string> needed_for(const std::string& capability, const v1::Scenario& scenario) {

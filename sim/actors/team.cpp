@@ -4,6 +4,7 @@
 
 #include "base/sorted.h"
 #include "sim/components/component.h"
+#include "sim/components/features/lies.h"
 #include "sim/world/states.h"
 
 namespace chokepoint::sim {
@@ -112,6 +113,7 @@ bool Team::act(const Work& work) {
     return true;
   }
   if (state == v1::STATE_DRAINED && entity.has_own(state)) return false;
+  if (state == v1::STATE_PAUSED && !can_be_paused(*component)) return false;
   // Nobody closes a service after the outage has ended.
   if (state == v1::STATE_PAUSED && pause_refuses_requests(component->spec()) &&
       spec_.watches().has_down() && !watches_->holds() && entity.is(v1::STATE_UP, 1))

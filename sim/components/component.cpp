@@ -394,7 +394,9 @@ Components::Components(World& world, Places& places)
   for (const std::string& name : sorted_names(specs)) {
     software(specs.at(name).software());
     for (const v1::Party& member : specs.at(name).members()) software(member.software());
+    follows_lies_ |= specs.at(name).has_funds() || !specs.at(name).members().empty();
   }
+  for (const auto& [name, fault] : world.scenario.faults()) follows_lies_ |= fault.has_lying();
   for (const std::string& name : in_order_of_needs(world.scenario)) {
     by_name_[name] = std::make_unique<Component>(world, *this, name, specs.at(name));
   }

@@ -215,6 +215,8 @@ class Components {
   const std::map<std::string, std::unique_ptr<Component>>& all() const { return by_name_; }
   Places& places() const { return places_; }
   bool has_single_replicas(const std::string& name) const { return single_.contains(name); }
+  // Whether a lie can have consequences in this scenario.
+  bool follows_lies() const { return follows_lies_; }
   // What some components and members run; a fault hits all of them. Without a name: nothing.
   std::vector<Entity*> software(const std::string& name);
 
@@ -222,6 +224,7 @@ class Components {
   World& world_;
   Places& places_;
   std::set<std::string> single_;  // those with single replicas
+  bool follows_lies_ = false;
   std::map<std::string, std::unique_ptr<Entity>> software_;
   std::map<std::string, std::unique_ptr<Component>> by_name_;
 };

@@ -30,6 +30,7 @@ std::vector<std::unique_ptr<Feature>> make_features(Component& component) {
   add(has_replicas && component.has_data(), make_data_copies);
   add(spec.replicas().most() > spec.replicas().least(), make_autoscaler);
   add(has_replicas && spec.replicas().is_fixed_group(), make_replacement);
+  add(component.others().follows_lies(), make_deception);
   add(spec.members_size() > 0, make_members);
   add(spec.has_standby(), make_standby);
   add(spec.one_of_size() > 0, make_choices);

@@ -18,6 +18,7 @@ extern const MakeFeature make_autoscaler;
 extern const MakeFeature make_cache;
 extern const MakeFeature make_choices;
 extern const MakeFeature make_data_copies;
+extern const MakeFeature make_deception;
 extern const MakeFeature make_dependencies;
 extern const MakeFeature make_destruction;
 extern const MakeFeature make_disruptions;

@@ -21,7 +21,7 @@ std::vector<std::string> in_order_of_needs(const v1::Scenario& scenario) {
   const auto enter = [&](const std::string& name) {
     // Members may be called like components, and need not.
     if (known.contains(name) || !specs.contains(name)) return;
-    path.push_back({name, needed_to_run(specs.at(name))});
+    path.push_back({name, observed_by(specs.at(name))});
   };
   for (const std::string& first : sorted_names(specs)) {
     enter(first);

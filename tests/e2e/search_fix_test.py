@@ -123,6 +123,21 @@ class Fix(Workspace):
         self.fix("shop.yaml")
         self.assertEqual(self.largest("funds_lost", "shop.yaml"), 0)
 
+    def test_raises_the_count_of_compromises_first(self):
+        trusting = [{name: {"needs": "page"}} for name in "abcdef"]
+        hosted = [{name: {"in": "a"}} for name in "abcde"] + ["f", "g"]
+        for keys, objective, count in (({"members": list("abcdefghijk"), "quorum": 3}, {}, 6),
+                                       ({"members": trusting, "quorum": 3}, {}, 4),
+                                       ({"members": hosted, "quorum": 5}, {}, 2),
+                                       ({"members": list("abc"), "quorum": 2}, {"min_compromises": 5}, 5)):
+            with self.subTest(keys=keys):
+                self.write("vault.yaml", {"scenario": "vault", "places": ["a"], "components": {
+                    "page": {}, "keys": keys, "vault": {"funds": {"amount": "1MUSD", "released_by": "keys"} | objective}}})
+                self.fix("vault.yaml")
+                done = self.chokepoint("search", "vault.yaml", "--variant", "safer", "--json")
+                report = json.loads(done.stdout)
+                self.assertEqual((report[0] if isinstance(report, list) else report)["vaults"][0]["theft"]["at_most"], count)
+
 
 if __name__ == "__main__":
     unittest.main()

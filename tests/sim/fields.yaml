@@ -119,6 +119,7 @@ component:
   shard_size: {value: 1, in: [first, left]}
   members: {value: [other], in: runtime, with: {quorum: 1}}
   timelock: {value: 1min, in: lies}
+  cancelled_by: {is_read_by: teams}
   ttl: {value: 100s, in: [crash, left, late-store]}
   renew: {value: 5s, in: [crash, left], with: {ttl: 1min}}
   negative_ttl: {value: 2min, in: crash, with: {ttl: 20s}}
@@ -136,6 +137,7 @@ component:
 need:
   only_for: {value: rest}
   optional: {value: true}
+  verified: {is_read_by: signers}
   timeout: {value: 100ms, in: hard-work}
   retries: {value: 2}
   breaker: {value: {at_least: 5}}

@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "base/sorted.h"
+#include "scenarios/model/signers.h"
 #include "sim/components/features.h"
 #include "sim/components/features/council.h"
+#include "sim/components/features/lies.h"
 #include "sim/components/features/money.h"
 
 namespace chokepoint::sim {
@@ -12,20 +14,27 @@ namespace {
 
 constexpr double kUsualPayout = 0.1;  // of what is at risk; Bounty.found_in is given for it
 
+// Funds of an unknown amount count as one unit, and report no money.
+double amount_of(const v1::Funds& spec) { return spec.amount() > 0 ? spec.amount() : 1; }
+
 class Funds : public Money {
  public:
   explicit Funds(Component& component)
-      : Money(component, component.spec().funds().amount()), spec_(component.spec().funds()) {
+      : Money(component, amount_of(component.spec().funds())), spec_(component.spec().funds()) {
     if (!spec_.released_by().empty()) {
       Component& owner = component.others().find(spec_.released_by());
       component.observe(owner);
       owner_ = &owner;
     }
+    for (const std::string& name : controllers_and_pausers(component.spec()))
+      component.observe(component.others().find(name));
+    if (!spec_.honest().empty())
+      honest_delay_ = approval_delay(component.world().scenario, spec_.released_by());
     for (const std::string& kind : sorted_names(spec_.honest())) {
       Stream draws =
           component.world().streams.stream(component.name() + "/" + kind, "honest releases");
       const v1::HonestRelease& spec = spec_.honest().at(kind);
-      const double first = draws.exponential(spec.every());
+      const double first = honest_delay_ + draws.exponential(spec.every());
       honest_.push_back({.spec = &spec, .draws = draws, .next = first});
     }
   }
@@ -33,25 +42,28 @@ class Funds : public Money {
   void refine(Ability& now) override {
     let_take();
     for (Honest& kind : honest_) release_honestly(kind);
-    now.limit(left() / spec_.amount(), robber());
+    now.limit(left() / amount_of(spec_), robber());
     if (has_nobody_to_release()) {
       now.limit(0, owner_->name());
       now.fail(1);
     }
     // Honest requests are small: they pass while there is anything.
-    if (left() <= 0 || is_paused()) now.fail(1);
-    if (!is_paused()) return;
-    now.limit(0, robber());
+    const std::string pauser = first_deceived(spec_.paused_by());
+    if (left() <= 0 || is_paused() || !pauser.empty()) now.fail(1);
+    if (!is_paused() && pauser.empty()) return;
+    now.limit(0, is_paused() ? robber() : pauser);
     now.doing = "paused";
   }
 
   std::vector<OwnMeasure> measures() const override {
+    if (spec_.amount() <= 0) return {};
     std::vector<OwnMeasure> measures = {
         {"funds_left", left()}, {"funds_lost", lost()}, {"releases_refused", refused_}};
     if (!honest_.empty()) {
       measures.push_back({"honest_released", honest_released_});
       measures.push_back({"honest_blocked", honest_blocked_});
     }
+    if (honest_delay_ > 0) measures.push_back({"honest_delay", honest_delay_});
     if (spec_.has_bounty()) {
       measures.push_back({"flaws_fixed", flaws_fixed_});
       measures.push_back({"bounty_paid", bounty_paid_});
@@ -70,7 +82,9 @@ class Funds : public Money {
   std::optional<double> begins_at(const Robbery& robbery) override {
     const v1::Robbery& how = robbery.spec->how();
     if (how.has_found_in()) return found_at(robbery);
-    if (owner_ != nullptr && !owner_->is(v1::STATE_DECEIVED, 1)) return std::nullopt;
+    const bool is_approved =
+        owner_ != nullptr ? is_deceived(*owner_) : spec_.controlled_by().empty();
+    if (!is_approved && !is_taken_over()) return std::nullopt;
     const double takeover = component_.now() + how.takeover();
     if (spec_.limits().has_lifted_in()) {
       limits_end_ = std::min(limits_end_, takeover + spec_.limits().lifted_in());
@@ -82,13 +96,14 @@ class Funds : public Money {
 
   double take(const Robbery& robbery, double wanted) override {
     const v1::Robbery& how = robbery.spec->how();
-    double most = how.beneath_limits() ? left() : releasable();
-    if (how.has_collateral_market() && spec_.limits().has_collateral_depth() &&
+    const bool has_control = is_taken_over();
+    double most = how.beneath_limits() || has_control ? left() : releasable();
+    if (!has_control && how.has_collateral_market() && spec_.limits().has_collateral_depth() &&
         component_.now() < limits_end_) {
       most = std::min(most,
                       spec_.limits().collateral_depth() * how.collateral_market() - robbery.taken);
     }
-    const double taken = is_paused() ? 0 : std::min(wanted, most);
+    const double taken = is_paused() && !has_control ? 0 : std::min(wanted, most);
     if (taken < kCent) {
       ++refused_;
       return 0;
@@ -116,11 +131,31 @@ class Funds : public Money {
 
   // Too few of those who have to agree take part.
   bool has_nobody_to_release() const {
-    const auto* council = owner_ == nullptr ? nullptr : owner_->feature<Council>();
-    return council != nullptr && !council->is_quorate();
+    if (owner_ == nullptr) return false;
+    const auto* council = owner_->feature<Council>();
+    return council != nullptr ? !council->is_quorate() : owner_->works() <= 0;
   }
 
-  double left() const { return spec_.amount() - lost() < kCent ? 0 : spec_.amount() - lost(); }
+  bool is_deceived(const Component& authority) const {
+    return authority.feature<Council>() != nullptr
+               ? authority.is(v1::STATE_DECEIVED, 1)
+               : answer_of(authority, component_.name()) == Answer::lie;
+  }
+
+  // Empty if there is none.
+  std::string first_deceived(const google::protobuf::RepeatedPtrField<std::string>& names) const {
+    for (const std::string& name : names) {
+      if (is_deceived(component_.others().find(name))) return name;
+    }
+    return "";
+  }
+
+  bool is_taken_over() const { return !first_deceived(spec_.controlled_by()).empty(); }
+
+  double left() const {
+    const double rest = amount_of(spec_) - lost();
+    return rest < kCent ? 0 : rest;
+  }
 
   // In one transfer, within the limits.
   double releasable() const {
@@ -156,7 +191,7 @@ class Funds : public Money {
   void release_honestly(Honest& kind) {
     while (kind.next <= component_.now()) {
       const double amount = kind.spec->amount();
-      const bool is_released = !is_paused() && !has_nobody_to_release() && releasable() >= amount;
+      const bool is_released = !is_paused() && first_deceived(spec_.paused_by()).empty() && !has_nobody_to_release() && releasable() >= amount;
       (is_released ? honest_released_ : honest_blocked_) += amount;
       if (is_released) note_outflow(amount);
       kind.next += kind.draws.exponential(kind.spec->every());
@@ -210,6 +245,7 @@ class Funds : public Money {
   std::vector<Outflow> outflows_;      // to anybody
   std::vector<Outflow> thefts_;
   double refused_ = 0;  // withdrawals of attackers
+  double honest_delay_ = 0;  // by timelocks
   double honest_released_ = 0;
   double honest_blocked_ = 0;
   double flaws_fixed_ = 0;

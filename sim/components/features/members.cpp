@@ -11,6 +11,7 @@
 #include "sim/components/features.h"
 #include "sim/components/features/answers.h"
 #include "sim/components/features/council.h"
+#include "sim/components/features/lies.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -20,16 +21,6 @@ constexpr double kWeightRounding = 1e-4;  // 66.67 % is two thirds
 // In these a member takes no part.
 constexpr v1::State kAbsent[] = {v1::STATE_DOWN, v1::STATE_FAILING, v1::STATE_CUT_OFF,
                                  v1::STATE_BAD_VERSION};
-
-enum class Answer { none, truth, lie };
-
-// What a component tells a reader: a component, or a member of one (component/member). Without a
-// name: anybody whom nobody deceives in particular.
-Answer answer_of(const Component& source, const std::string& reader);
-
-bool is_told_to(const Effect& lie, const std::string& reader) {
-  return lie.towards.empty() || lie.towards == reader || reader.starts_with(lie.towards + "/");
-}
 
 std::vector<Entity*> wholes_of_member(Component& component, const v1::Party& spec) {
   std::vector<Entity*> wholes = {&component};
@@ -43,10 +34,10 @@ std::vector<Entity*> wholes_of_member(Component& component, const v1::Party& spe
 // One of them: "council/ann". See Party in component.proto.
 class Member : public Part {
  public:
-  Member(Component& component, const v1::Party& spec)
+  Member(Component& component, const v1::Party& spec, bool is_signer)
       : Part(component, spec.name(), wholes_of_member(component, spec)),
         spec_(spec),
-        is_signer_(has_signers(component.world().scenario, component.name())) {
+        is_signer_(is_signer) {
     const v1::Quorum& quorum = component.spec().quorum();
     approvals_last_ = quorum.has_approvals_last() ? quorum.approvals_last() : kNever;
     for (const std::string& source : {spec.name(), spec.needs()}) {
@@ -54,8 +45,10 @@ class Member : public Part {
       sources_.push_back(&component.others().find(source));
       observe_answers(component, component.others().find(source), component.spec().timeout());
     }
-    for (const std::string& path :
-         places_of_member(component.world().scenario, component.spec(), spec)) {
+    const std::vector<std::string> paths =
+        places_of_member(component.world().scenario, component.spec(), spec);
+    places_ = observe_places(component, paths);
+    for (const std::string& path : paths) {
       for (Rack* rack : component.places().find(path).racks()) {
         component.observe(*rack);
         racks_.push_back(rack);
@@ -72,10 +65,14 @@ class Member : public Part {
       const Answer answer = answer_of(*source, name());
       const bool is_late = answer == Answer::truth && source->works() > 0 &&
                            answered_share(*source, component_.spec().timeout()) <= 0;
-      if (answer == Answer::none || is_late) return 0;
+      const bool is_rejected = answer == Answer::lie && !trusts(*source);
+      if (answer == Answer::none || is_late || is_rejected) return 0;
     }
     return share_present();
   }
+
+  // How much of it gives the false answer. Attackers need none of its other sources.
+  double share_lying() const { return is_signer_ ? 1 : share_present(); }
 
   // The same, whatever its sources tell it, as long as they take part.
   double share_quorate() const {
@@ -101,10 +98,13 @@ class Member : public Part {
 
   // To be called at every update of the component.
   void look() {
+    deceptions_ = compromises_of(places_);
+    deceptions_.add(deceptions_of(component_));
+    const auto deceives = [&](const Component* source) {
+      return trusts(*source) && answer_of(*source, name()) == Answer::lie;
+    };
     const bool is_deceived =
-        share_on() > 0 && std::ranges::any_of(sources_, [&](const Component* source) {
-          return answer_of(*source, name()) == Answer::lie;
-        });
+        share_present() > 0 && (!deceptions_.empty() || std::ranges::any_of(sources_, deceives));
     deceived_since_ = is_deceived ? std::min(deceived_since_, now()) : kNever;
     if (!is_signer_) lies_.clear();
     for_each(v1::STATE_LYING, [&](const Effect& lie) { lies_[lie.by] = lie; });
@@ -120,6 +120,7 @@ class Member : public Part {
     Causes causes;
     if (share_on() >= 1 && deceived_since_ == kNever && lies_.empty()) return causes;
     for (const auto& [fault, lie] : lies_) causes.add(lie.why());
+    causes.add(deceptions_);
     for (const v1::State state : kAbsent) {
       causes.add(causes_of(state));
       for (const Rack* rack : racks_) causes.add(rack->place_with(state));
@@ -129,6 +130,10 @@ class Member : public Part {
   }
 
  private:
+  bool trusts(const Component& source) const {
+    return !spec_.verified() || source.name() == spec_.name();
+  }
+
   double share_present() const {
     double share = 1;
     for (const v1::State state : kAbsent) share *= spared(state);
@@ -142,17 +147,24 @@ class Member : public Part {
   double approvals_last_;
   std::vector<const Component*> sources_;  // what it is, and what it asks
   std::vector<const Rack*> racks_;
-  double deceived_since_ = kNever;  // by one of its sources
+  std::vector<const Place*> places_;
+  Causes deceptions_;               // of its places, and of its component
+  double deceived_since_ = kNever;  // by those, or by one of its sources
   double exposed_at_ = -1;
   std::map<std::string, Effect> lies_;
 };
 
 class Members : public Council {
  public:
-  explicit Members(Component& component) : Council(component), spec_(component.spec()) {
+  explicit Members(Component& component)
+      : Council(component),
+        spec_(component.spec()),
+        all_(all_votes(spec_)),
+        needed_(votes_needed(spec_)) {
+    const bool are_signers = has_signers(component.world().scenario, component.name());
     for (const v1::Party& party : spec_.members()) {
-      members_.push_back(std::make_unique<Member>(component, party));
-      (party.required() ? required_ : all_) += weight(party);
+      members_.push_back(std::make_unique<Member>(component, party, are_signers));
+      if (party.required()) required_ += weight(party);
     }
   }
 
@@ -185,7 +197,7 @@ class Members : public Council {
     now.causes = causes();
   }
 
-  Answer answer(const std::string& reader) const {
+  Answer answer(const std::string& reader) const override {
     const Vote said = vote(reader);
     const bool obeys_lies = spec_.timelock() <= 0 && is_enough(said.lying, said);
     if (is_taken_over_ || obeys_lies) return Answer::lie;
@@ -199,6 +211,8 @@ class Members : public Council {
     }
     return is_enough(vote.all, vote);
   }
+
+  bool is_captured() const override { return is_taken_over_ || lies_to_anybody(); }
 
   std::optional<bool> is(v1::State state, double /*amount*/) const override {
     if (state == v1::STATE_DECEIVED) return is_deceived_;
@@ -234,13 +248,9 @@ class Members : public Council {
     Side lying;
   };
 
-  bool is_by_weight() const {
-    return !spec_.quorum().has_need() || spec_.quorum().need().unit() != v1::UNIT_NONE;
-  }
-
   // Of the part that is on; without a share, any part is as good as all of it.
   double weight(const v1::Party& party, double on = 1) const {
-    return is_by_weight() && party.has_share() ? party.share() * on : 1;
+    return vote_of(spec_, party) * (votes_by_weight(spec_) && party.has_share() ? on : 1);
   }
 
   Vote vote(const std::string& reader) const {
@@ -249,7 +259,7 @@ class Members : public Council {
       const double on = member->share_on();
       const bool lies = member->lies_to(reader);
       vote.all.add(*this, member->spec(), on);
-      if (lies) vote.lying.add(*this, member->spec(), member->is_signer() ? 1 : on);
+      if (lies) vote.lying.add(*this, member->spec(), member->share_lying());
       if (!lies || member->is_signer()) vote.honest.add(*this, member->spec(), on);
     }
     return vote;
@@ -257,11 +267,7 @@ class Members : public Council {
 
   bool is_enough(const Side& side, const Vote& vote) const {
     if (side.required < required_ || side.required + side.counted <= 0) return false;
-    const v1::Quorum& quorum = spec_.quorum();
-    if (quorum.shrinks() && side.counted >= vote.all.counted) return true;
-    if (!quorum.has_need()) return side.counted > (.5 + kWeightRounding) * all_ || all_ <= 0;
-    const double need = quorum.need().value() * (is_by_weight() ? all_ : 1);
-    return side.counted >= need - kWeightRounding * all_;
+    return side.counted >= needed_ || (spec_.quorum().shrinks() && side.counted >= vote.all.counted);
   }
 
   bool can_restart(double counted) const {
@@ -307,7 +313,8 @@ class Members : public Council {
 
   const v1::Component& spec_;
   std::vector<std::unique_ptr<Member>> members_;
-  double all_ = 0;  // weight of those who count
+  double all_;  // weight of those who count
+  double needed_;
   double required_ = 0;
   bool is_stopped_ = false;
   HoldTimer startup_;
@@ -318,13 +325,6 @@ class Members : public Council {
   double halts_ = 0;
   double orders_cancelled_ = 0;
 };
-
-Answer answer_of(const Component& source, const std::string& reader) {
-  if (const auto* members = source.feature<Members>()) return members->answer(reader);
-  bool lies = false;
-  source.for_each(v1::STATE_LYING, [&](const Effect& lie) { lies |= is_told_to(lie, reader); });
-  return lies ? Answer::lie : source.works() > 0 ? Answer::truth : Answer::none;
-}
 
 }  // namespace
 

@@ -132,7 +132,7 @@ TEST(Review, FindsAnOverloadAmongManyUnusedComponents) {
   EXPECT_LT(report.runs(), 30);
 }
 
-TEST(Review, FindsTheCheapestTheftUnlessWatchersCancelIt) {
+TEST(Review, FindsTheCheapestTheftAlsoIfWatchersCanCancelIt) {
   const std::string bridge =
       "web: {funds: {amount: 1MUSD, released_by: keys}}, keys: {quorum: 4, timelock: 2d, members: "
       "[k1, k2, k3, k4: {software: ui}, k5: {software: ui}, k6: {software: ui}]}";
@@ -141,7 +141,8 @@ TEST(Review, FindsTheCheapestTheftUnlessWatchersCancelIt) {
   EXPECT_EQ(theft.harm().lost_money(), 1e6);
   const char* watchers =
       "teams: {guards: {watches: {pending: keys}, runbook: {cancel: {pause: keys}}}}";
-  EXPECT_THAT(ranked_ids(reviewed(design_with(bridge, watchers))), Not(Contains(theft.id())));
+  EXPECT_THAT(reviewed(design_with(bridge, watchers)).findings(0).theft().absent_teams(),
+              ElementsAre("guards"));
 }
 
 TEST(Review, RanksTheCauseOfEachIncidentAmongTheFirstThree) {
@@ -150,7 +151,7 @@ TEST(Review, RanksTheCauseOfEachIncidentAmongTheFirstThree) {
       {"coinbase-use1-az4-2026", "place:aws/us-east-1/use1-az4/hall-1"},
       {"drift-multisig-2026", "theft:council"},
       {"dynamodb-dns-2025", "component:dynamodb"},
-      {"kelp-bridge-2026", "theft:nodes"},
+      {"kelp-bridge-2026", "theft:verifiers"},
       {"one-provider-many-venues", "place:cloud-a/east"}};
   for (const auto& [incident, cause] : causes) {
     v1::Scenario design =

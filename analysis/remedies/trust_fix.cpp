@@ -1,0 +1,185 @@
+#include "analysis/remedies/trust_fix.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <limits>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "analysis/remedies/remedies.h"
+#include "analysis/trust/counts.h"
+#include "analysis/trust/theft_words.h"
+#include "analysis/trust/thefts.h"
+#include "scenarios/model/signers.h"
+
+namespace chokepoint::sim {
+namespace {
+
+// The size of the smallest known set; the largest number if there is none.
+unsigned known_count(const TrustCounts& counts, const std::string& vault) {
+  const auto found = std::ranges::find(counts.vaults, vault, &v1::VaultCount::vault);
+  return found != counts.vaults.end() && found->theft().has_at_most()
+             ? found->theft().at_most()
+             : std::numeric_limits<unsigned>::max();
+}
+
+class CountRaiser {
+ public:
+  CountRaiser(const v1::Scenario& design, const DesignLoader& load,
+              const std::vector<std::string>& without)
+      : load_(load), without_(without), now_{design, count_compromises(design, without)} {}
+
+  TrustFix raise() {
+    const std::vector<v1::VaultCount> original = now_.counts.vaults;
+    for (const v1::VaultCount& count : original) {
+      if (!count.theft().has_at_most()) continue;
+      raise_vault(count.vault(), count.has_min_compromises() ? count.min_compromises()
+                                                             : count.theft().at_most() + 1);
+    }
+    for (const v1::VaultCount& count : original) {
+      const Attack* attack = smallest_attack(count.vault());
+      if (attack == nullptr || attack->theft.notice_s() > 0) continue;
+      if (std::optional<State> next = best_step(*attack, count.vault(), true))
+        now_ = *std::move(next);
+    }
+    now_.fix.moves_tried = static_cast<unsigned>(rows_.size());
+    return now_.fix;
+  }
+
+ private:
+  struct State {
+    v1::Scenario design;
+    TrustCounts counts;
+    TrustFix fix = {};
+  };
+
+  const Attack* smallest_attack(const std::string& vault) const {
+    const auto found = std::ranges::find_if(now_.counts.attacks, [&](const Attack& one) {
+      return std::ranges::count(one.theft.vaults(), vault) > 0;
+    });
+    return found == now_.counts.attacks.end() ? nullptr : &*found;
+  }
+
+  // Half of the members or fewer can decide, and they hold keys of their own.
+  bool has_minority_quorum(const Attack& attack) const {
+    return std::ranges::any_of(attack.lying_members, [this](const auto& entry) {
+      const v1::Component& spec = now_.design.components().at(entry.first);
+      return votes_needed(spec) > 1 && 2 * votes_needed(spec) <= all_votes(spec);
+    });
+  }
+
+  // A move may only make another set the smallest, so steps are kept when the count has risen.
+  void raise_vault(const std::string& vault, unsigned goal) {
+    constexpr int kMostSteps = 24;
+    State kept = now_;
+    for (int step = 0; step < kMostSteps; ++step) {
+      const Attack* attack = smallest_attack(vault);
+      if (attack == nullptr ||
+          (attack->theft.compromises() >= goal &&
+           (demanded_compromises(now_.design, attack->theft) > 0 || !has_minority_quorum(*attack))))
+        break;
+      std::optional<State> next = best_step(*attack, vault, false);
+      if (!next) break;
+      now_ = *std::move(next);
+      if (known_count(now_.counts, vault) > known_count(kept.counts, vault)) kept = now_;
+    }
+    now_ = std::move(kept);
+  }
+
+  // Of the timelocks, or of the other moves: the one after which the vault's count is highest.
+  std::optional<State> best_step(const Attack& attack, const std::string& vault, bool is_timelock) {
+    std::optional<State> best;
+    const v1::Finding finding = finding_of_attack(now_.design, attack);
+    if (finding.is_inherent()) return best;
+    for (const Move& move : applicable_moves(now_.design, finding)) {
+      v1::Remedy remedy = remedy_of(now_.design, move);
+      if ((remedy.move() == "timelock") != is_timelock || remedy.changes().empty()) continue;
+      rows_[remedy.text()] = move.row;
+      std::vector<std::string> changes;
+      for (const v1::Change& change : remedy.changes()) changes.push_back(as_override(change));
+      TrustFix fix = now_.fix;
+      fix.overrides = merged_overrides(fix.overrides, changes);
+      Result<v1::Scenario> design = load_(fix.overrides);
+      if (!design) continue;
+      TrustCounts counts = count_compromises(*design, without_);
+      if (best && known_count(counts, vault) <= known_count(best->counts, vault)) continue;
+      // A larger step replaces the earlier one.
+      std::erase_if(fix.remedies, [&](const v1::Remedy& one) {
+        return one.component() == remedy.component() && rows_[one.text()] == move.row;
+      });
+      remedy.set_is_proved(true);
+      fix.remedies.push_back(std::move(remedy));
+      best = State{*std::move(design), std::move(counts), std::move(fix)};
+    }
+    return best;
+  }
+
+  const DesignLoader& load_;
+  const std::vector<std::string>& without_;
+  State now_;
+  std::map<std::string, std::size_t> rows_;  // in the table of moves, by the text of a tried one
+};
+
+}  // namespace
+
+TrustFix raise_counts(const v1::Scenario& design, const DesignLoader& load,
+                      const std::vector<std::string>& without) {
+  return CountRaiser(design, load, without).raise();
+}
+
+void add_theft_outcomes(const v1::SearchReport& before, const v1::SearchReport& after,
+                        v1::Fix& fix) {
+  std::vector<v1::FixOutcome> outcomes;
+  for (const v1::Finding& old : before.findings()) {
+    if (!old.has_theft() || old.is_inherent()) continue;
+    const std::string& vault = old.theft().vaults(0);
+    const auto now = std::ranges::find_if(after.findings(), [&](const v1::Finding& one) {
+      return std::ranges::count(one.theft().vaults(), vault) > 0;
+    });
+    v1::FixOutcome outcome;
+    outcome.set_title("theft from " + vault);
+    *outcome.mutable_before() = old.harm();
+    if (now == after.findings().end()) {
+      outcome.mutable_after()->set_text("No known set of compromises takes the funds.");
+    } else {
+      *outcome.mutable_after() = now->harm();
+    }
+    if (outcome.after().text() != old.harm().text()) outcomes.push_back(std::move(outcome));
+  }
+  for (const v1::VaultCount& count : after.vaults()) {
+    const v1::VaultCount* old = count_of(before, count.vault());
+    if (old == nullptr || (count.honest_delay_s() <= old->honest_delay_s() &&
+                           count.freeze().at_most() >= old->freeze().at_most()))
+      continue;
+    v1::FixOutcome& outcome = outcomes.emplace_back();
+    outcome.set_title("releases from " + count.vault());
+    outcome.set_is_side_effect(true);
+    outcome.mutable_before()->set_text(freeze_text(*old));
+    outcome.mutable_after()->set_text(freeze_text(count));
+  }
+  outcomes.insert(outcomes.end(), fix.outcomes().begin(), fix.outcomes().end());
+  fix.mutable_outcomes()->Assign(outcomes.begin(), outcomes.end());
+}
+
+bool lowers_a_count(const v1::Scenario& before, const v1::Scenario& after) {
+  const TrustCounts old = count_compromises(before);
+  const TrustCounts now = count_compromises(after);
+  return std::ranges::any_of(old.vaults, [&](const v1::VaultCount& count) {
+    return known_count(now, count.vault()) < known_count(old, count.vault());
+  });
+}
+
+std::vector<std::string> merged_overrides(std::vector<std::string> earlier,
+                                          const std::vector<std::string>& later) {
+  for (const std::string& change : later) {
+    const std::string path = change.substr(0, change.find('='));
+    std::erase_if(earlier, [&](const std::string& one) {
+      return one.starts_with(path + "=") || one.starts_with(path + ".");
+    });
+    earlier.push_back(change);
+  }
+  return earlier;
+}
+
+}  // namespace chokepoint::sim

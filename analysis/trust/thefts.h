@@ -1,0 +1,30 @@
+#pragma once
+// The thefts of a design, confirmed by runs and ranked: the findings and rows of a review.
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "analysis/search/search.h"
+#include "analysis/trust/counts.h"
+#include "base/result.h"
+#include "chokepoint/v1/search.pb.h"
+
+namespace chokepoint::sim {
+
+struct TheftReview {
+  std::vector<v1::VaultCount> vaults = {};
+  std::vector<v1::Finding> findings = {};  // the worst first; without remedies
+  std::uint64_t runs = 0;
+};
+
+// Errors: unavailable (a run died).
+Result<TheftReview> review_thefts(const v1::Scenario& scenario, const SearchOptions& options);
+
+// The finding about an attack, without what only runs show.
+v1::Finding finding_of_attack(const v1::Scenario& scenario, const Attack& attack);
+
+// The least number of compromises that the vault's objective demands; 0 if it states none.
+unsigned demanded_compromises(const v1::Scenario& scenario, const v1::Theft& theft);
+
+}  // namespace chokepoint::sim
