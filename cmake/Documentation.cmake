@@ -4,7 +4,7 @@ add_custom_command(
   COMMAND ${CMAKE_COMMAND} -DPACKAGES=${PROJECT_SOURCE_DIR}/packages -DPAGES=${pages_notices} -DOUTPUT=${notices_file}
           -P ${CMAKE_CURRENT_LIST_DIR}/write_notices.cmake
   DEPENDS ${CMAKE_CURRENT_LIST_DIR}/write_notices.cmake ${pages_notices}
-          packages/notices/compiled-in.txt packages/notices/source-offer.txt packages/notices/unicode.txt
+          packages/notices/compiled-in.txt packages/notices/source-code.txt packages/notices/unicode.txt
   COMMENT "Writing the third-party notices"
   VERBATIM)
 add_custom_target(chokepoint_notices ALL DEPENDS ${notices_file})

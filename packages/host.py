@@ -25,15 +25,6 @@ def release() -> str:
     return platform.freedesktop_os_release()["VERSION_CODENAME"]
 
 
-def mirror() -> str:
-    """The address from which apt gets this release of Debian."""
-    query = ["apt-get", "indextargets", "--format", "$(REPO_URI)", "Origin: Debian", f"Codename: {release()}"]
-    found = output(*query).split()
-    if not found:
-        sys.exit("apt knows no mirror of Debian; as root, run: apt-get update")
-    return found[0]
-
-
 def apt_settings() -> str:
     """The host's settings for proxies and for dates of indexes, in the syntax of apt.conf."""
     names = ("Acquire::http", "Acquire::https", "Acquire::Check-Valid-Until", "Acquire::Check-Date")

@@ -16,9 +16,9 @@ from host import PROJECT, release
 
 LEFT_OUT = ("/usr/share/man/*", "/usr/share/doc/*", "/usr/share/locale/*", "/var/lib/apt/lists/*", "/var/cache/*")
 KEPT = ("/usr/share/doc/*/copyright", "/usr/share/doc/chokepoint*")
-# The source offer, with the source package of everything in the image.
+# The notice about source code, with the source package of everything in the image.
 SOURCES = "/usr/share/doc/SOURCES.txt"
-OFFER = shlex.quote(str(PROJECT / "packages/notices/source-offer.txt"))
+OFFER = shlex.quote(str(PROJECT / "packages/notices/source-code.txt"))
 LIST_SOURCES = f"""chroot "$1" dpkg-query -Wf '${{source:Package}}=${{source:Version}}\\n' | sort -u >> "$1{SOURCES}" """
 
 

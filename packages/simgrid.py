@@ -3,9 +3,11 @@
 import hashlib
 import os
 import shutil
+import sys
 from pathlib import Path
 
-from host import KEYRING, PROJECT, mirror, output, release, say
+from host import PROJECT, output, say
+from sources import download
 
 OPTIONS = ["-Denable_ns3=OFF", "-Denable_smpi=OFF", "-Denable_fortran=OFF", "-Denable_java=OFF", "-Denable_python=OFF",
            "-Denable_documentation=OFF", "-Denable_lto=OFF", "-Dminimal-bindings=ON",
@@ -25,17 +27,6 @@ cmake_language(DEFER CALL add_settings)
 """
 
 
-def download(version: str, folder: Path, work: Path) -> None:
-    """Gets the source package with a private configuration of apt, which needs no root."""
-    for path in (folder, work / "lists/partial", work / "cache"):
-        path.mkdir(parents=True, exist_ok=True)
-    (work / "sources.list").write_text(f"deb-src [signed-by={KEYRING}] {mirror()} {release()} main\n", encoding="utf-8")
-    apt = ["apt-get", f"-oDir::Etc::SourceList={work}/sources.list", "-oDir::Etc::SourceParts=/dev/null",
-           f"-oDir::State::Lists={work}/lists", f"-oDir::Cache={work}/cache"]
-    output(*apt, "update")
-    output(*apt, "source", "--download-only", f"simgrid={version}", cwd=folder)
-
-
 def build() -> Path:
     """A folder with lib/libsimgrid.so.* in the installed version, and with source/. It is built once."""
     version = output("dpkg-query", "--show", "--showformat=${source:Version}", "libsimgrid-dev")
@@ -46,7 +37,8 @@ def build() -> Path:
     say(f"building SimGrid {version} without ns-3")
     work, source = folder / "work", folder / "source"
     if not (work / "simgrid").exists():
-        download(version, source, work)
+        if download({f"simgrid={version}"}, source, work):
+            sys.exit(f"could not get the source of SimGrid {version}; upgrade libsimgrid-dev, and try again")
         output("dpkg-source", "--extract", next(source.glob("*.dsc")), work / "simgrid")
         (source / "settings.cmake").write_text(SETTINGS, encoding="utf-8")
         (source / "configure.txt").write_text(recipe, encoding="utf-8")

@@ -6,6 +6,7 @@ import re
 import shutil
 import subprocess
 import sys
+import tarfile
 import tempfile
 import unittest
 from pathlib import Path
@@ -15,6 +16,7 @@ from main_job import STARTER, check_main_job, run
 PROJECT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(PROJECT / "packages"))
 import archive  # noqa: E402
+import sources  # noqa: E402
 
 BUILD = Path(sys.argv.pop(1)).resolve()
 
@@ -48,10 +50,17 @@ class Installation(unittest.TestCase):
     def test_each_package_has_the_notices(self):
         for package in ("chokepoint", "chokepoint-agent", "chokepoint-controller"):
             notices = (self.top / "share/doc" / package / "THIRD-PARTY-NOTICES.txt").read_text()
-            for part in ("==== gRPC", "Kirill Simonov", "Marijn Haverbeke", "Unicode, Inc.", "Offer of source code",
+            for part in ("==== gRPC", "Kirill Simonov", "Marijn Haverbeke", "Unicode, Inc.", "==== Source code",
                          "GNU LESSER GENERAL PUBLIC LICENSE"):
                 self.assertTrue(part in notices, part)
             self.assertFalse("did not find the licence" in notices)
+
+    def test_the_notices_name_the_sources_that_copyleft_licences_ask_for(self):
+        with tempfile.TemporaryDirectory() as folder:
+            with tarfile.open(Path(folder, "archive.tar"), "w") as tar:
+                tar.add(self.documents / "THIRD-PARTY-NOTICES.txt")
+            named = sources.named_sources(Path(folder, "archive.tar"))
+        self.assertEqual({source.partition("=")[0] for source in named}, {"glibc", "simgrid"})
 
     def test_the_archive_refuses_the_gpl_libraries_of_debians_simgrid(self):
         with self.assertRaisesRegex(SystemExit, r"licences of .*gsl \(chokepoint\).*ns3 \(chokepoint\)"):
