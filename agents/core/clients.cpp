@@ -64,7 +64,8 @@ void Clients::answer(int client, const std::string& order, const std::string& id
                      v1::OrderOutcome outcome) {
   outcome.set_order(order);
   outcome.set_id(id);
-  if (client == kController && !order.empty() && outcome.plan().empty()) {
+  if (client == kController && !order.empty() && outcome.plan().empty() &&
+      outcome.counts().empty()) {
     outcomes_.push_back(outcome);
     if (outcomes_.size() > kRemembered) outcomes_.pop_front();
   }

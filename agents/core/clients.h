@@ -66,7 +66,7 @@ class Clients {
   std::list<Local> locals_;
   std::vector<int> leavers_;
   int last_ = kController;
-  std::deque<v1::OrderOutcome> outcomes_;  // for the controller, without plans
+  std::deque<v1::OrderOutcome> outcomes_;  // for the controller, without plans and counts
 };
 
 }  // namespace chokepoint::agents

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "agents/core/clients.h"
+#include "agents/core/counts.h"
 #include "agents/core/faults.h"
 #include "agents/core/hello.h"
 #include "agents/core/metrics.h"
@@ -62,6 +63,7 @@ class Core {
         end("the agent cannot connect");
       }
       faults_->advance();
+      counts_.advance();
       beat();
     }
     clients_.finish();
@@ -95,6 +97,7 @@ class Core {
     }
     clients_.watch(events);
     faults_->watch(events);
+    counts_.watch(events);
     if (preflight_) preflight_->watch(events);
     if (survey_) survey_->watch(events);
     auto due = std::min({alive_ + kSignOfLife, beat_at(), faults_->due()});
@@ -116,6 +119,8 @@ class Core {
       if (!command) break;
       if (command->order.does_case() == v1::ToAgent::DOES_NOT_SET) {
         answer_greeting(command->client);
+      } else if (command->order.has_count()) {
+        counts_.take(*command);
       } else {
         faults_->take(*std::move(command));
       }
@@ -221,6 +226,7 @@ class Core {
   CoreOptions options_;
   Descriptor signals_;
   Clients clients_;
+  Counts counts_{setup_.config, clients_};
   Metrics metrics_;
   v1::Hello hello_;
   std::optional<Faults> faults_;

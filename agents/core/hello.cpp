@@ -45,6 +45,7 @@ v1::Hello hello_of(const v1::AgentConfig& config, const std::string& version) {
   add_targets(hello, "folder", config.folders());
   add_offers(hello, config);
   hello.set_lease(config.lease());
+  hello.set_counts_traffic(true);
   return hello;
 }
 

@@ -21,6 +21,7 @@
 #include "agents/system/privilege.h"
 #include "agents/system/queue_rule.h"
 #include "agents/system/test_packet.h"
+#include "agents/system/traffic_counter.h"
 #include "agents/system/wait.h"
 #include "scenarios/model/readable.h"
 
@@ -33,19 +34,6 @@ struct ServiceFilter {
   double delay = 0;  // 0: a block
   bool rejects = false;
 };
-
-// This rule, for TCP segments without payload. nftables cannot subtract the header's length.
-std::string for_empty_segments(std::string_view rule) {
-  constexpr int kShortestHeader = 5;  // words of 4 bytes
-  constexpr int kLongestHeader = 15;
-  constexpr int kIpv4Header = 20;
-  std::string text;
-  for (int words = kShortestHeader; words <= kLongestHeader; ++words) {
-    text += fmt::format("  ip length {1} tcp doff {0} {3}\n  ip6 length {2} tcp doff {0} {3}\n",
-                        words, kIpv4Header + 4 * words, 4 * words, rule);
-  }
-  return text;
-}
 
 Result<std::vector<Network>> parse_callers(const ServiceFilter& filter) {
   if (filter.callers.empty()) {

@@ -54,6 +54,12 @@ bool serves_without_tcp(std::int32_t pid, const Inodes& sockets) {
   return false;
 }
 
+std::vector<std::int32_t> pids_of_family(const v1::ProcessIdentity& root) {
+  std::vector<std::int32_t> pids;
+  for (const v1::ProcessIdentity& process : family_of(root)) pids.push_back(process.pid());
+  return pids;
+}
+
 bool share_one_network(const std::vector<std::int32_t>& processes) {
   std::set<std::filesystem::path> networks;
   for (const std::int32_t pid : processes) {
@@ -94,6 +100,15 @@ std::optional<v1::Touched> tallied_packets(std::string_view family, const std::s
   const auto packets = packets_in_chain(family, table, "tally");
   if (!packets) return std::nullopt;
   return touched_of(*packets, "packets");
+}
+
+std::vector<TcpSocket> listeners_of(const v1::ProcessIdentity& root) {
+  const Inodes own = sockets_of(pids_of_family(root));
+  std::vector<TcpSocket> sockets = tcp_sockets(std::to_string(root.pid()));
+  std::erase_if(sockets, [&](const TcpSocket& socket) {
+    return socket.state != TcpSocket::listening || !own.contains(socket.inode);
+  });
+  return sockets;
 }
 
 // The kernel merges equal events that follow each other, so closes are watched too.
@@ -155,9 +170,7 @@ void ConnectionCounter::start(
 }
 
 void ConnectionCounter::start(const v1::ProcessIdentity& root, bool does_network_last) {
-  std::vector<std::int32_t> pids;
-  for (const v1::ProcessIdentity& process : family_of(root)) pids.push_back(process.pid());
-  start(pids, does_network_last);
+  start(pids_of_family(root), does_network_last);
 }
 
 std::optional<v1::Touched> ConnectionCounter::touched() const {

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "agents/system/network.h"
 #include "agents/system/nftables.h"
 #include "base/descriptor.h"
 #include "chokepoint/v1/journal.pb.h"
@@ -21,6 +22,9 @@ std::string text_of(const v1::Touched& touched);
 
 // What the chain `tally` of the table has counted.
 std::optional<v1::Touched> tallied_packets(std::string_view family, const std::string& table);
+
+// The TCP sockets on which `root` listens, or a process that it has started.
+std::vector<TcpSocket> listeners_of(const v1::ProcessIdentity& root);
 
 // Counts how often others open the cover of a file.
 class ReadCounter {

@@ -28,7 +28,7 @@ extern "C" {
 namespace chokepoint::agents {
 namespace {
 
-constexpr std::uint8_t kInet = 1;  // NFPROTO_INET
+constexpr std::uint8_t kInetFamily = 1;  // NFPROTO_INET
 constexpr std::uint32_t kRevision = 3;
 constexpr std::size_t kMessage = 8192;  // bytes, more than the kernel answers with
 
@@ -47,7 +47,7 @@ using Rule = std::unique_ptr<nftnl_rule, decltype(&nftnl_rule_free)>;
 
 Rule made_rule(const std::string& table, const std::string& chain, std::uint16_t queue) {
   Rule rule(nftnl_rule_alloc(), &nftnl_rule_free);
-  nftnl_rule_set_u32(rule.get(), NFTNL_RULE_FAMILY, kInet);
+  nftnl_rule_set_u32(rule.get(), NFTNL_RULE_FAMILY, kInetFamily);
   nftnl_rule_set_str(rule.get(), NFTNL_RULE_TABLE, table.c_str());
   nftnl_rule_set_str(rule.get(), NFTNL_RULE_CHAIN, chain.c_str());
   nftnl_expr* target = nftnl_expr_alloc("target");
@@ -69,7 +69,7 @@ Status send(nftnl_rule* rule) {
   mnl_nlmsg_batch_next(batch);
   nlmsghdr* message =
       nftnl_nlmsg_build_hdr(static_cast<char*>(mnl_nlmsg_batch_current(batch)), NFT_MSG_NEWRULE,
-                            kInet, NLM_F_APPEND | NLM_F_CREATE | NLM_F_ACK, sequence++);
+                            kInetFamily, NLM_F_APPEND | NLM_F_CREATE | NLM_F_ACK, sequence++);
   nftnl_rule_nlmsg_build_payload(message, rule);
   mnl_nlmsg_batch_next(batch);
   nftnl_batch_end(static_cast<char*>(mnl_nlmsg_batch_current(batch)), sequence);

@@ -14,6 +14,7 @@
 #include "cli/commands/search.h"
 #include "cli/remote/controller_client.h"
 #include "cli/terminal/progress.h"
+#include "cli/terminal/signals.h"
 #include "scenarios/loader/library.h"
 #include "scenarios/loader/text_file.h"
 #include "sim/run.h"
@@ -92,7 +93,8 @@ controller::PlanRequest plan_request_of(const GameDayPlanArguments& arguments) {
           .checks = arguments.checks,
           .pace = arguments.pace,
           .seed = arguments.seed,
-          .seeds = arguments.seeds};
+          .seeds = arguments.seeds,
+          .corrects = !arguments.is_as_written};
 }
 
 // The result refers to all three arguments.
@@ -139,6 +141,27 @@ Errors FilePlanner::bind(const v1::ControllerAddress* address) {
   return planner_.bind(controller::StagingQueries{
       .agents = [&] { return (*client)->agents(); },
       .locate_primary = [&](const std::string& name) { return (*client)->locate_primary(name); }});
+}
+
+Errors FilePlanner::measure_baseline(const v1::ControllerAddress& address) {
+  // The connection ends before the simulations fork.
+  const auto reply = [&]() -> Result<v1::BaselineReply> {
+    const auto client = ControllerClient::dial(address);
+    if (!client) return client.error();
+    return (*client)->measure_baseline(planner_.deployment(), is_interrupted);
+  }();
+  if (!reply && reply.error().code == Code::not_found) {
+    planner_.warn(
+        "The controller is too old to measure the healthy system, so the scenario is not "
+        "corrected, and health checks count as traffic. Upgrade it.");
+    return {};
+  }
+  if (!reply) return {reply.error()};
+  Errors problems;
+  for (const v1::PlanProblem& problem : reply->problems()) {
+    problems.push_back({.message = problem.message(), .hint = problem.hint()});
+  }
+  return problems.empty() ? planner_.use_baseline(reply->baseline()) : problems;
 }
 
 Finding<v1::GameDayPlan> FilePlanner::plan() {

@@ -22,6 +22,9 @@ class FilePlanner {
   Errors load();
   // `address` may be null unless needs_offers().
   Errors bind(const v1::ControllerAddress* address);
+  // Optional, after bind(): lets the controller measure the healthy system, and plans with that.
+  // Returns why the system is not in a steady state, or any other error. plan() still works then.
+  Errors measure_baseline(const v1::ControllerAddress& address);
   // The plan may have errors of its own: see plan_errors.
   Finding<v1::GameDayPlan> plan();
 

@@ -113,6 +113,8 @@ void add_play(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
       ->type_name("FILE");
   command->add_option("--fail-on", request.fail_on, "Verdicts that set exit code 1 (both)")
       ->check(CLI::IsMember({"objectives", "prediction", "both"}));
+  command->add_flag("--as-written", arguments.plan.is_as_written,
+                    "Do not correct the scenario where the healthy system differs");
   command->add_flag("--dry-run", arguments.is_dry_run, "Check and plan; inject nothing");
 }
 

@@ -25,9 +25,10 @@ struct GameDayPlanArguments {
   std::vector<std::string> checks = {};  // requests of the controller that become guards
   SessionOptions session = {};
   double pace = 1;
-  std::uint64_t seed = 1;    // the first
-  std::uint32_t seeds = 10;  // that predict
-  std::string out = {};      // a file for the plan; empty: none is written
+  std::uint64_t seed = 1;      // the first
+  std::uint32_t seeds = 10;    // that predict
+  bool is_as_written = false;  // a baseline corrects nothing
+  std::string out = {};        // a file for the plan; empty: none is written
   Output output = Output::text;
 };
 

@@ -49,6 +49,13 @@ std::filesystem::path new_result_folder(const v1::GameDayPlan& plan) {
   return free;
 }
 
+void add_new_problems(const Errors& found, Errors& problems) {
+  for (const Error& error : found) {
+    if (std::ranges::count(problems, error.message, &Error::message) == 0)
+      problems.push_back(error);
+  }
+}
+
 class GameDayRun {
  public:
   GameDayRun(const GameDayRunArguments& arguments, const Io& io)
@@ -64,15 +71,18 @@ class GameDayRun {
     if (const Errors errors = planner_.bind(&session->address()); !errors.empty()) {
       return refuse(errors);
     }
+    (void)print(io_.err, "measuring the healthy system\n");
+    Errors problems = planner_.measure_baseline(session->address());
+    if (is_interrupted()) return refuse({});
     const Finding<v1::GameDayPlan> planned = planner_.plan();
     if (!planned) return refuse(planned.errors);
     plan_ = planned.value;
-    Errors problems = controller::plan_errors(plan_);
+    add_new_problems(controller::plan_errors(plan_), problems);
     const auto client = ControllerClient::dial(session->address());
     if (client) {
       add_controller_problems(**client, problems);
     } else {
-      problems.push_back(client.error());
+      add_new_problems({client.error()}, problems);
     }
     if (Status shown = show_plan(); !shown) return fail(io_, shown.error());
     if (!problems.empty() || is_interrupted()) return refuse(problems);
@@ -117,16 +127,15 @@ class GameDayRun {
     const Result<v1::CheckReply> reply = client.check(plan_);
     if (!reply) {
       // An older controller has no such call. It checks the plan when it is submitted.
-      if (arguments_.is_dry_run) problems.push_back(reply.error());
+      if (arguments_.is_dry_run) add_new_problems({reply.error()}, problems);
       return;
     }
     for (const v1::PlanProblem& problem : reply->problems()) {
-      if (std::ranges::count(problems, problem.message(), &Error::message) > 0) continue;
-      Error& error = problems.emplace_back(Error{.message = problem.message()});
-      error.hint = problem.hint();
+      Error error{.message = problem.message(), .hint = problem.hint()};
       if (error.hint.find("'longest'") != std::string::npos) {
         error.hint = "shorten the fault with --for 1min, or " + error.hint;
       }
+      add_new_problems({error}, problems);
     }
   }
 
@@ -240,6 +249,7 @@ Exit exit_of_game_day(const v1::ShowReply& ended, FailOn fail_on, bool was_inter
   const v1::GameDayState state = ended.status().state();
   if (state == v1::GAME_DAY_STATE_NOT_REVERTED) return Exit::not_reverted;
   if (was_interrupted) return Exit::interrupted;
+  if (state == v1::GAME_DAY_STATE_REFUSED) return Exit::invalid;
   if (state != v1::GAME_DAY_STATE_MET && state != v1::GAME_DAY_STATE_MISSED &&
       state != v1::GAME_DAY_STATE_INCONCLUSIVE) {
     return Exit::aborted;

@@ -3,6 +3,9 @@
 #include <fmt/format.h>
 #include <grpcpp/grpcpp.h>
 
+#include <chrono>
+#include <future>
+
 #include "chokepoint/v1/game_days.grpc.pb.h"
 #include "rpc/credentials.h"
 #include "rpc/status.h"
@@ -12,6 +15,7 @@ namespace {
 
 constexpr std::chrono::seconds kToConnect(5);
 constexpr std::chrono::seconds kToAnswer(60);
+constexpr std::chrono::minutes kToMeasure(15);
 constexpr int kLargestMessage = 256 << 20;
 
 }  // namespace
@@ -73,6 +77,26 @@ Result<v1::LocatePrimaryReply> ControllerClient::locate_primary(const std::strin
   v1::LocatePrimaryRequest request;
   request.set_command(command);
   return parts_->call(&v1::GameDays::Stub::LocatePrimary, request);
+}
+
+Result<v1::BaselineReply> ControllerClient::measure_baseline(
+    const v1::Deployment& deployment, const std::function<bool()>& is_cancelled) {
+  v1::BaselineRequest request;
+  *request.mutable_deployment() = deployment;
+  grpc::ClientContext context;
+  context.set_deadline(std::chrono::system_clock::now() + kToMeasure);
+  v1::BaselineReply reply;
+  std::future<grpc::Status> call = std::async(
+      std::launch::async, [&] { return parts_->stub->MeasureBaseline(&context, request, &reply); });
+  while (call.wait_for(std::chrono::milliseconds(100)) != std::future_status::ready) {
+    if (is_cancelled()) context.TryCancel();
+  }
+  const grpc::Status status = call.get();
+  if (status.error_code() == grpc::StatusCode::UNIMPLEMENTED) {
+    return Error{.code = Code::not_found, .message = "the controller is too old for that"};
+  }
+  if (!status.ok()) return error_of(status);
+  return reply;
 }
 
 Result<v1::GameDayStatus> ControllerClient::start(const v1::StartRequest& request) {

@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "base/sorted.h"
+#include "cli/render/baseline.h"
 #include "cli/render/reading.h"
 #include "cli/render/table.h"
 #include "gameday/plan/service.h"
@@ -154,6 +155,7 @@ std::string gameday_plan(const v1::GameDayPlan& plan, Colour colour) {
   std::string text = paint(name, Tone::strong, colour);
   text += fmt::format(" on {}: {} in {}\n\n", plan.deployment().deployment(),
                       exact_duration(plan.horizon_s()), seconds(plan.horizon_s() / plan.pace()));
+  text += baseline_text(plan, colour);
   text += injections_of(plan, colour) + work_of(plan, colour) + unbound_of(plan, colour) +
           bands_of(plan, colour) + objectives_of(plan, colour) + guards_of(plan, colour) +
           warnings_of(plan, colour);

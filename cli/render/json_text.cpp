@@ -101,6 +101,9 @@ class JsonText {
         case FieldDescriptor::CPPTYPE_DOUBLE:
           add(reflection.GetRepeatedDouble(message, &field, index));
           break;
+        case FieldDescriptor::CPPTYPE_FLOAT:
+          add(static_cast<double>(reflection.GetRepeatedFloat(message, &field, index)));
+          break;
         case FieldDescriptor::CPPTYPE_UINT32:
           add_number(reflection.GetRepeatedUInt32(message, &field, index));
           break;

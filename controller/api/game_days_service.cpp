@@ -74,6 +74,16 @@ grpc::Status GameDaysService::LocatePrimary(grpc::ServerContext* context,
                [&](const std::string& /*who*/) { return game_days_.locate(request->command()); });
 }
 
+grpc::Status GameDaysService::MeasureBaseline(grpc::ServerContext* context,
+                                              const v1::BaselineRequest* request,
+                                              v1::BaselineReply* reply) {
+  const IsCancelled is_cancelled = [&] { return is_ending_ || context->IsCancelled(); };
+  return serve(authorizer_, callers_.find(context->peer()), "MeasureBaseline", kOperators,
+               request->deployment().deployment(), false, reply, [&](const std::string& /*who*/) {
+                 return game_days_.baseline(request->deployment(), is_cancelled);
+               });
+}
+
 grpc::Status GameDaysService::Start(grpc::ServerContext* context, const v1::StartRequest* request,
                                     v1::GameDayStatus* reply) {
   return serve(authorizer_, callers_.find(context->peer()), "Start", kOperators, request->id(),

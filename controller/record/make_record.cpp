@@ -13,6 +13,7 @@
 #include "base/sorted.h"
 #include "controller/record/latest_service.h"
 #include "controller/record/response_times.h"
+#include "gameday/baseline/copies.h"
 #include "gameday/compare/compare.h"
 #include "gameday/plan/sha256.h"
 #include "gameday/plan/states.h"
@@ -40,6 +41,8 @@ class Writer {
     origin.set_prediction_sha256(plan.prediction_sha256());
     for (const std::string& fault : played_faults(plan)) origin.add_faults(fault);
     *origin.mutable_warnings() = plan.warnings();
+    if (plan.has_baseline()) *origin.mutable_baseline() = plan.baseline();
+    *origin.mutable_corrections() = plan.corrections();
     for (const auto& [name, probe] : plan.deployment().probes()) {
       (*origin.mutable_resolution_s())[name] = resolution_of(plan, name);
     }
@@ -106,10 +109,21 @@ class Writer {
       case v1::GameDayNote::kSample:
         return sample(note.at_s(), note.sample());
       case v1::GameDayNote::kBaseline:
-        *record_.mutable_game_day()->mutable_baseline() = note.baseline();
-        return;
+        return baseline(note.baseline());
       case v1::GameDayNote::WHAT_NOT_SET:
         return;
+    }
+  }
+
+  void baseline(const v1::Baseline& measured) {
+    v1::GameDayOrigin& origin = *record_.mutable_game_day();
+    *origin.mutable_baseline() = measured;
+    const std::vector<v1::PlannedInjection> planned(plan_.injections().begin(),
+                                                    plan_.injections().end());
+    std::vector<std::string> warnings = reach_warnings(planned, plan_.deployment(), measured);
+    warnings.insert(warnings.end(), measured.warnings().begin(), measured.warnings().end());
+    for (const std::string& warning : warnings) {
+      if (std::ranges::count(origin.warnings(), warning) == 0) origin.add_warnings(warning);
     }
   }
 
@@ -271,6 +285,8 @@ class Writer {
       impact.set_agent(planned.agent());
       impact.set_cause(planned.cause());
       impact.set_target(planned.target());
+      const auto reach = reach_of(planned, plan_.deployment(), record_.game_day().baseline());
+      if (reach) impact.set_reach(*reach);
       if (!history.last.has_touched()) continue;
       impact.set_count(history.last.touched().count());
       impact.set_unit(history.last.touched().unit());

@@ -17,7 +17,6 @@ namespace {
 
 constexpr double kTick = 0.1;  // seconds between two looks at the guards
 constexpr double kSamplePeriod = 1;
-constexpr double kToSteady = 15;  // beyond what the guards ask for
 constexpr double kAskAgain = 10;  // for faults of which nobody knows whether they are reverted
 constexpr double kShortestRenewal = 0.2;
 constexpr double kToComeBack = 10;  // that agents have to dial a controller that was away
@@ -180,6 +179,10 @@ void GameDay::asked(const std::string& capability, const Asked& one) {
 }
 
 void GameDay::run() {
+  if (!has_baseline()) {
+    wait_for_stragglers();
+    return finish();
+  }
   if (options_.load != nullptr) load_.emplace(*options_.load);
   checks_.emplace(plan_.deployment().guards(), std::move(options_.checks));
   for (auto& [capability, asker] : askers_) {
@@ -212,42 +215,6 @@ void GameDay::finish() {
   const std::lock_guard lock(mutex_);
   is_done_ = true;
   happened_.clear();
-}
-
-// All capabilities are up, for as long as the guards ask for; else nothing is begun.
-bool GameDay::is_steady() {
-  const double wanted = plan_.deployment().guards().steady_before();
-  const Clock::time_point begun = Clock::now();
-  Clock::time_point steady_since = begun;
-  std::string unsteady;
-  while (reason_to_abort().empty()) {
-    wait(kTick);
-    if (load_ && !load_->early_end().empty()) {
-      unsteady = fmt::format("the load command ended ({})", load_->early_end());
-      break;
-    }
-    std::string missing = progress_.unknown_capability();
-    if (!progress_.down_since_s().empty()) missing = progress_.down_since_s().begin()->first;
-    const std::string now_unsteady =
-        missing.empty() ? checks_->unsteady()
-                        : fmt::format("'{}' failed its steady-state check", missing);
-    const Clock::time_point now = Clock::now();
-    if (!now_unsteady.empty()) {
-      unsteady = now_unsteady;
-      steady_since = now;
-    } else if (now - steady_since >= steady(wanted)) {
-      zero_ = now;
-      checks_->arm();
-      return true;
-    }
-    if (now - begun > steady(wanted + kToSteady)) break;
-    zero_ = now + steady(wanted);
-  }
-  end_load();
-  const std::string reason = reason_to_abort();
-  enter(v1::GAME_DAY_STATE_REFUSED,
-        fmt::format("{}; nothing was injected", reason.empty() ? unsteady : reason));
-  return false;
 }
 
 void GameDay::carry_out() {
@@ -366,6 +333,7 @@ void GameDay::take_in(const std::deque<Happened>& happened) {
       note.mutable_probe()->set_capability(turned->capability);
       note.mutable_probe()->set_is_up(turned->turn.is_up);
       note.mutable_probe()->set_text(turned->turn.text);
+      probe_texts_[turned->capability] = turned->turn.text;
       write({note});
     }
   }

@@ -24,6 +24,7 @@
 #include "controller/probes/prober.h"
 #include "controller/record/game_day_result.h"
 #include "controller/registry/registry.h"
+#include "controller/run/baseline.h"
 #include "controller/run/checks.h"
 #include "controller/run/injections.h"
 #include "controller/run/load_generator.h"
@@ -41,6 +42,8 @@ struct GameDayOptions {
   Askers checks = {};
   const v1::LoadCommand* load = nullptr;  // outlives the game day
   StateListener on_state = {};
+  // Empty: the game day measures no baseline of its own.
+  std::function<v1::BaselineReply(const IsCancelled&)> measure_baseline = {};
 };
 
 class GameDay final : public AgentListener, public Prober::Listener {
@@ -91,7 +94,13 @@ class GameDay final : public AgentListener, public Prober::Listener {
 
   void run();
   void take_up();
+  // Both refuse the game day if they return false.
+  bool has_baseline();
   bool is_steady();
+  // Describes a capability or check that is not up; empty if there is none.
+  std::string unsteady_part() const;
+  // Returns false.
+  bool refuse(const std::string& why);
   void carry_out();
   // Agents have their lease to answer, and at least so long.
   void take_back(double at_least_s = 0);
@@ -133,6 +142,7 @@ class GameDay final : public AgentListener, public Prober::Listener {
   // After a restart, nothing is known about the system from this second on.
   std::optional<double> interrupted_s_;
   std::vector<v1::GameDayNote> unwritten_;
+  std::map<std::string, std::string> probe_texts_;      // of the latest change of each capability
   std::atomic<Clock::time_point> zero_ = Clock::now();  // of the game day
   std::atomic<bool> is_anything_unknown_ = false;
   double renewed_s_ = -1e9;

@@ -4,6 +4,8 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <chrono>
+#include <functional>
 #include <random>
 
 #include "base/sorted.h"
@@ -206,6 +208,29 @@ Result<v1::LocatePrimaryReply> GameDays::locate(const std::string& command) {
   return reply;
 }
 
+Result<v1::BaselineReply> GameDays::baseline(const v1::Deployment& deployment,
+                                             const IsCancelled& is_cancelled) {
+  if (Status fit = check_handed_in(deployment); !fit) return fit.error();
+  return measure(deployment, is_cancelled);
+}
+
+v1::BaselineReply GameDays::measure(const v1::Deployment& deployment,
+                                    const IsCancelled& is_cancelled) {
+  std::unique_lock measuring(measuring_, std::defer_lock);
+  const auto wait_for_turn = [&] {
+    while (!measuring.try_lock_for(std::chrono::milliseconds(100))) {
+      if (is_cancelled()) return false;
+    }
+    return true;
+  };
+  const Result<Askers> askers = wait_for_turn() ? baseline_askers(deployment, config_)
+                                                : Error{.message = "the baseline was cancelled"};
+  if (askers) return measure_baseline(deployment, *askers, registry_, is_cancelled);
+  v1::BaselineReply reply;
+  *reply.mutable_problems() = check_reply({askers.error()}).problems();
+  return reply;
+}
+
 v1::AgentsReply GameDays::agents() const {
   v1::AgentsReply reply = agents_reply(registry_);
   for (const std::string& name : sorted_names(config_.probes())) reply.add_probes(name);
@@ -294,12 +319,15 @@ Result<v1::GameDayStatus> GameDays::start(const v1::StartRequest& request) {
   if (is_ending_) return Error{.code = Code::unavailable, .message = "the controller ends"};
   PlanRequests requests = prepare_requests(plan.deployment(), config_);
   if (!requests.errors.empty()) return all_of(requests.errors);
+  GameDayOptions options{.checks = std::move(requests.checks),
+                         .load = config_.has_load() ? &config_.load() : nullptr,
+                         .on_state = state_listener()};
+  if (needs_baseline(plan, registry_)) {
+    options.measure_baseline = std::bind_front(&GameDays::measure, this, plan.deployment());
+  }
   const auto game_day = std::make_shared<GameDay>(
       store_, registry_, *stored, std::move(requests.probes),
-      [this](const v1::GameDayNote& note) { announce(note); },
-      GameDayOptions{.checks = std::move(requests.checks),
-                     .load = config_.has_load() ? &config_.load() : nullptr,
-                     .on_state = state_listener()});
+      [this](const v1::GameDayNote& note) { announce(note); }, std::move(options));
   const std::lock_guard lock(mutex_);
   running_[stored->id] = game_day;
   for (const v1::PlannedInjection& planned : plan.injections()) {

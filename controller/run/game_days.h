@@ -36,6 +36,8 @@ class GameDays {
   Result<v1::SubmitReply> submit(const v1::GameDayPlan& plan, const std::string& by);
   v1::CheckReply check(const v1::GameDayPlan& plan);
   Result<v1::LocatePrimaryReply> locate(const std::string& command);
+  Result<v1::BaselineReply> baseline(const v1::Deployment& deployment,
+                                     const IsCancelled& is_cancelled);
   v1::AgentsReply agents() const;
   Result<v1::GameDayStatus> start(const v1::StartRequest& request);
   Result<v1::GameDayStatus> abort(const std::string& id, const std::string& reason,
@@ -60,6 +62,7 @@ class GameDays {
   Status take_up();
   void announce(const v1::GameDayNote& note);
   StateListener state_listener();
+  v1::BaselineReply measure(const v1::Deployment& deployment, const IsCancelled& is_cancelled);
   void forget_done();
   Result<StoredGameDay> find(const std::string& id);
   std::optional<v1::GameDayStatus> status_of_running(const std::string& id);
@@ -77,9 +80,10 @@ class GameDays {
   NoteListener listener_;
   std::optional<WebhookSender> webhook_;  // before the game days, which use it
 
-  std::mutex checking_;  // bounds the threads and processes of probes
-  std::mutex locating_;  // one command at a time
-  std::mutex starting_;  // one start at a time
+  std::mutex checking_;         // bounds the threads and processes of probes
+  std::timed_mutex measuring_;  // the probes of one baseline would be noise in another
+  std::mutex locating_;         // one command at a time
+  std::mutex starting_;         // one start at a time
   bool is_ending_ = false;
   mutable std::mutex mutex_;
   std::map<std::string, std::shared_ptr<GameDay>> running_;  // and those that are not forgotten yet

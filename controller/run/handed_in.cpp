@@ -46,6 +46,21 @@ Status check_injections(const v1::GameDayPlan& plan) {
   return Ok{};
 }
 
+Status check_size(const v1::Deployment& deployment) {
+  const int probes = deployment.probes_size() + deployment.guards().checks_size();
+  if (probes > kMostProbes) {
+    return wrong(fmt::format("the plan has {} probes; {} are the most", probes, kMostProbes));
+  }
+  std::size_t targets = 0;
+  for (const auto& [name, binding] : deployment.components()) {
+    for (const v1::MemberBinding& member : binding.members()) targets += 1 + member.calls().size();
+    ++targets;
+  }
+  if (targets <= kMostBoundTargets) return Ok{};
+  return wrong(
+      fmt::format("the deployment binds {} targets; {} are the most", targets, kMostBoundTargets));
+}
+
 Status check_life(const v1::GameDayPlan& plan, double now) {
   // Written so that what is no number is refused.
   const bool is_made = plan.made_at() <= now + kClocksDiffer;
@@ -58,6 +73,13 @@ Status check_life(const v1::GameDayPlan& plan, double now) {
 }
 
 }  // namespace
+
+Status check_handed_in(const v1::Deployment& deployment) {
+  if (Status within = within_rules(deployment); !within) {
+    return Error{.message = "the deployment is incomplete: " + within.error().message};
+  }
+  return check_size(deployment);
+}
 
 Status check_handed_in(const v1::GameDayPlan& plan, double now) {
   if (Status known = check_format_version(plan.format_version(), "the plan"); !known) return known;
@@ -73,10 +95,7 @@ Status check_handed_in(const v1::GameDayPlan& plan, double now) {
   }
   const v1::Deployment& deployment = plan.deployment();
   if (!deployment.has_guards()) return wrong("the plan is incomplete: 'guards' is missing");
-  const int probes = deployment.probes_size() + deployment.guards().checks_size();
-  if (probes > kMostProbes) {
-    return wrong(fmt::format("the plan has {} probes; {} are the most", probes, kMostProbes));
-  }
+  if (Status fit = check_size(deployment); !fit) return fit;
   if (Status fit = check_injections(plan); !fit) return fit;
   if (const double length = length_of(plan); length > kLongestGameDay) {
     return Error{.message = fmt::format("the game day would last {}, and {} is the longest",

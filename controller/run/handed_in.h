@@ -8,7 +8,8 @@
 namespace chokepoint::controller {
 
 inline constexpr int kMostInjections = 20'000;
-inline constexpr int kMostProbes = 200;             // each has a thread
+inline constexpr int kMostProbes = 200;  // each has a thread
+inline constexpr std::size_t kMostBoundTargets = 100'000;
 inline constexpr double kLongestGameDay = 2678400;  // seconds: 31 days
 inline constexpr std::size_t kLongestId = 16;       // bytes, of an injection
 inline constexpr std::size_t kLongestFault = 4096;  // bytes, of YAML
@@ -17,5 +18,7 @@ inline constexpr std::size_t kLongestFault = 4096;  // bytes, of YAML
 // denied for one that was changed after it was made, or that is to live for longer than a plan
 // does; invalid_input for everything else.
 Status check_handed_in(const v1::GameDayPlan& plan, double now_seconds_since_1970);
+// The same for the deployment of a baseline. Errors: invalid_input.
+Status check_handed_in(const v1::Deployment& deployment);
 
 }  // namespace chokepoint::controller

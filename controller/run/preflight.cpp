@@ -51,13 +51,17 @@ std::optional<Error> try_request(const std::string& what, const v1::Probe& probe
   Answer answer = asker.ask();
   if (!answer.is_good && probe.failures() > 1) answer = asker.ask();
   if (answer.is_good) return std::nullopt;
-  return Error{
+  return failing_request(what, answer);
+}
+
+}  // namespace
+
+Error failing_request(const std::string& what, const Answer& answer) {
+  return {
       .code = Code::unavailable,
       .message = fmt::format("{} fails: {}", what, answer.text),
       .hint = "repair the staging system, or the request in the configuration of the controller"};
 }
-
-}  // namespace
 
 Previews ask_for_previews(Registry& registry, const std::string& id, const v1::GameDayPlan& plan) {
   std::vector<std::pair<std::string, v1::ToAgent>> orders;

@@ -35,6 +35,9 @@ PlanRequests prepare_requests(const v1::Deployment& deployment, const v1::Contro
 // Those with a timeout above 12 s are left to the steady-state check.
 std::vector<Error> try_requests(const v1::Deployment& deployment, const PlanRequests& requests);
 
+// `what` names the probe or check.
+Error failing_request(const std::string& what, const Answer& answer);
+
 // Several errors as one that fits into a gRPC status, with the code of the first.
 Error all_of(const std::vector<Error>& errors);
 

@@ -1,5 +1,6 @@
 #pragma once
-// Whether each fault of a game day touched real traffic.
+// Whether each fault of a game day touched real traffic. Where the baseline has counted its target,
+// only traffic on the path of the probes is real.
 
 #include <string>
 #include <vector>
@@ -15,9 +16,11 @@ struct FaultImpact {
   Status status = Status::not_counted;
   // "120 packets, 3 reads", "no real traffic" or "not counted".
   std::string touched;
-  // Injections that touched nothing, and those without a count: "002 on b1".
+  // Injections that touched no real traffic, and those for which that is unknown: "002 on b1".
   std::vector<std::string> idle;
   std::vector<std::string> uncounted;
+  // The baseline cannot tell whether the probes reached one of its targets.
+  bool is_path_unknown = false;
 };
 
 // The faults that were injected, by name. Records of version 0.2 have no counts.

@@ -27,7 +27,11 @@ struct StagedRun {
   const std::map<std::string, std::string>& primaries;
 };
 
-// Members and primaries in other places than the run has them. Only for faults in places.
+// Whether one copy of the component has a role that a failover can move. A quorum has a leader.
+bool has_primary(const v1::Component& component);
+
+// For faults in places: members and primaries in other places than the run has them. For all
+// faults: primaries that they depend on, and that were not located.
 std::vector<Difference> placement_differences(const StagedRun& run);
 
 // Faults that agents inject only in part, in another way, or not at all.

@@ -190,6 +190,9 @@ v1::GameDayPlan make_plan(const PlanSources& sources) {
   plan.mutable_objectives()->Assign(sources.objectives.begin(), sources.objectives.end());
   plan.mutable_rates()->Assign(sources.rates.begin(), sources.rates.end());
   plan.mutable_warnings()->Assign(sources.warnings.begin(), sources.warnings.end());
+  if (sources.baseline) *plan.mutable_baseline() = *sources.baseline;
+  plan.mutable_corrections()->Assign(sources.corrections.begin(), sources.corrections.end());
+  if (sources.as_written) *plan.mutable_as_written() = *sources.as_written;
   plan.set_agents_hit(static_cast<std::uint32_t>(agents_at_once(plan)));
   plan.set_prediction_sha256(digest_of_prediction(plan));
   plan.set_made_at(sources.now);

@@ -2,6 +2,7 @@
 // From simulated runs and a deployment to a plan: the faults that agents inject, what is only
 // simulated, what is predicted, and why the plan may not start.
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,9 @@ struct PlanSources {
   std::vector<v1::PlannedObjective> objectives = {};
   std::vector<v1::PlannedRate> rates = {};
   std::vector<std::string> warnings = {};
+  std::optional<v1::Baseline> baseline = {};
+  std::vector<v1::Correction> corrections = {};
+  std::optional<v1::WrittenPrediction> as_written = {};
 };
 
 // Valid for a day.

@@ -74,12 +74,6 @@ class Placement {
                                name_, binding_.members(static_cast<int>(i)).agent(), simulated_[i]),
            .advice = "Add the agent to a place in the deployment."});
     }
-    if (spec_.has_standby() && !bound_.empty() && binding_.primary().empty()) {
-      found.push_back(
-          {.text = fmt::format("The primary of {} may have left agent {} in an earlier failover.",
-                               name_, binding_.members(0).agent()),
-           .advice = "Name a command that locates it: 'primary' in the deployment."});
-    }
   }
 
  private:
@@ -177,17 +171,58 @@ class Placement {
   Places bound_;                    // by member; empty where its agent has no place
 };
 
+// A fault on all replicas of a component without a standby hits the primary wherever it is.
+bool depends_on_primary(const StagedRun& run, const std::string& name) {
+  const Names names(run.scenario);
+  const bool has_standby = run.scenario.components().at(name).has_standby();
+  return std::ranges::any_of(run.record.injections(), [&](const v1::Injection& injection) {
+    const auto named = names.find(injection.target());
+    if (!named) return false;
+    if (named->kind == Kind::software) {
+      return has_standby && run.scenario.components().at(name).software() == named->whole;
+    }
+    const bool is_on_one = named->kind == Kind::replica || named->kind == Kind::standby;
+    return named->whole == name && (is_on_one || (has_standby && named->kind == Kind::component));
+  });
+}
+
+std::optional<Difference> unlocated_primary(const StagedRun& run, const std::string& name,
+                                            bool is_place_hit) {
+  const v1::Component& spec = run.scenario.components().at(name);
+  const v1::ComponentBinding& binding = run.deployment.components().at(name);
+  const bool can_move = has_primary(spec) && !binding.members().empty() &&
+                        (spec.has_standby() || binding.members_size() > 1);
+  if (!can_move || !binding.primary().empty() || run.primaries.contains(name) ||
+      !(is_place_hit || depends_on_primary(run, name))) {
+    return std::nullopt;
+  }
+  return Difference{
+      .text = fmt::format("The primary of {} may have left agent {} in an earlier failover.", name,
+                          binding.members(0).agent()),
+      .advice =
+          "`gameday run` finds it if the probes reach only one copy. Otherwise name a "
+          "command that locates it: 'primary' in the deployment."};
+}
+
 }  // namespace
+
+bool has_primary(const v1::Component& component) {
+  return !component.has_quorum() && !component.external() && component.members().empty() &&
+         (component.has_standby() || component.writes() > 0);
+}
 
 std::vector<Difference> placement_differences(const StagedRun& run) {
   const Places faulted = faulted_places(run);
-  if (faulted.empty() || run.deployment.places().empty()) return {};
+  const bool is_place_hit = !faulted.empty() && !run.deployment.places().empty();
   const auto racks = first_racks(run.record);
   std::vector<Difference> found;
   for (const std::string& name : sorted_names(run.deployment.components())) {
     const v1::Component& spec = run.scenario.components().at(name);
     if (spec.external() || !spec.members().empty()) continue;
-    Placement(run, name, racks).add_differences(faulted, found);
+    if (is_place_hit) Placement(run, name, racks).add_differences(faulted, found);
+    if (auto primary = unlocated_primary(run, name, is_place_hit)) {
+      found.push_back(*std::move(primary));
+    }
   }
   return found;
 }

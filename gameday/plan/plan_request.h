@@ -28,6 +28,7 @@ struct PlanRequest {
   double pace = 1;
   std::uint64_t seed = 1;    // the first
   std::uint32_t seeds = 10;  // that predict
+  bool corrects = true;      // or only reports where a baseline differs from the scenario
 };
 
 // Runs of one design with consecutive seeds. The seed of the request draws the faults of all.

@@ -5,10 +5,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <utility>
 
 #include "base/sorted.h"
 #include "base/wall_clock.h"
+#include "gameday/baseline/copies.h"
 #include "gameday/plan/derive_deployment.h"
 #include "gameday/plan/make_plan.h"
 #include "gameday/plan/objectives.h"
@@ -121,7 +123,10 @@ Errors GameDayPlanner::complete() {
   for (const auto& [component, agent] : primaries_) {
     // Any replica of a quorum can lead, so their order stays.
     if (!bound_.errors.empty() || scenario().components().at(component).has_quorum()) continue;
-    bind_primary(agent, bound_.deployment.mutable_components()->at(component));
+    v1::ComponentBinding& binding = bound_.deployment.mutable_components()->at(component);
+    const auto measured = measured_primaries_.find(component);
+    measured == measured_primaries_.end() ? bind_primary(agent, binding)
+                                          : bind_primary(measured->second, binding);
   }
   return bound_.errors;
 }
@@ -171,38 +176,43 @@ Errors GameDayPlanner::bind(const Result<StagingQueries>& client) {
   return errors.empty() ? complete() : errors;
 }
 
+bool GameDayPlanner::apply(const std::vector<std::string>& overrides) {
+  if (overrides.empty()) return false;
+  Selection changed = selection_;
+  changed.overrides.insert(changed.overrides.end(), overrides.begin(), overrides.end());
+  LoadResult loaded = simulator_.load(changed);
+  if (!loaded.errors.empty()) return false;
+  selection_ = std::move(changed);
+  loaded_ = std::move(loaded);
+  records_.clear();
+  return true;
+}
+
 void GameDayPlanner::account_for(const Difference& difference) {
   // What the user has set wins.
-  bool is_included = !difference.overrides.empty() &&
-                     std::ranges::none_of(difference.overrides, [&](const std::string& change) {
-                       return contradicts(arguments_.overrides, change);
-                     });
-  if (is_included) {
-    Selection changed = selection_;
-    changed.overrides.insert(changed.overrides.end(), difference.overrides.begin(),
-                             difference.overrides.end());
-    LoadResult loaded = simulator_.load(changed);
-    is_included = loaded.errors.empty();
-    if (is_included) {
-      selection_ = std::move(changed);
-      loaded_ = std::move(loaded);
-      records_.clear();
-    }
-  }
+  const bool is_included = std::ranges::none_of(difference.overrides,
+                                                [&](const std::string& change) {
+                                                  return contradicts(arguments_.overrides, change);
+                                                }) &&
+                           apply(difference.overrides);
   std::string warning = difference.text;
   warning += is_included ? " The prediction allows for this." : " The prediction ignores this.";
   if (!difference.advice.empty()) warning += " " + difference.advice;
   if (std::ranges::count(warnings_, warning) == 0) warnings_.push_back(std::move(warning));
 }
 
+double GameDayPlanner::recovery_check_interval() const {
+  return fits_horizon_ ? kRecoveryCheckInterval * arguments_.pace : 0;
+}
+
 Status GameDayPlanner::simulate(std::size_t seeds) {
   if (records_.size() >= seeds) return Ok{};
-  Result<std::vector<v1::RunRecord>> more = simulator_.run(
-      {.loaded = loaded_,
-       .selection = selection_,
-       .first_seed = arguments_.seed + records_.size(),
-       .count = seeds - records_.size(),
-       .check_recovery_every = fits_horizon_ ? kRecoveryCheckInterval * arguments_.pace : 0});
+  Result<std::vector<v1::RunRecord>> more =
+      simulator_.run({.loaded = loaded_,
+                      .selection = selection_,
+                      .first_seed = arguments_.seed + records_.size(),
+                      .count = seeds - records_.size(),
+                      .check_recovery_every = recovery_check_interval()});
   if (!more) return more.error();
   for (v1::RunRecord& record : *more) records_.push_back(std::move(record));
   return Ok{};
@@ -238,8 +248,13 @@ void GameDayPlanner::warn_about_plan(const std::vector<v1::PlannedObjective>& ob
                     fmt::join(unjudged, ", ")));
   }
   double longest = 0;
-  for (const v1::PlannedInjection& injection :
-       reduce(records_.front(), scenario(), bound_.deployment, arguments_.pace).injections) {
+  const std::vector<v1::PlannedInjection> injections =
+      reduce(records_.front(), scenario(), bound_.deployment, arguments_.pace).injections;
+  if (baseline_) {
+    std::ranges::move(reach_warnings(injections, bound_.deployment, *baseline_),
+                      std::back_inserter(warnings_));
+  }
+  for (const v1::PlannedInjection& injection : injections) {
     longest = std::max(longest, injection.duration_s());
   }
   if (longest > kLongFault) {
@@ -291,6 +306,8 @@ Errors GameDayPlanner::plan(v1::GameDayPlan& made) {
   const std::vector<v1::PlannedObjective> objectives =
       planned_objectives(written_, scenario(), bound_.deployment, records_);
   warn_about_plan(objectives);
+  const Result<std::optional<v1::WrittenPrediction>> as_written = predict_as_written();
+  if (!as_written) return {as_written.error()};
   made = make_plan({.scenario = scenario(),
                     .predictions = records_,
                     .deployment = bound_.deployment,
@@ -299,7 +316,10 @@ Errors GameDayPlanner::plan(v1::GameDayPlan& made) {
                     .now = seconds_since_1970(),
                     .objectives = objectives,
                     .rates = simulator_.rates(scenario(), records_.front().horizon_s()),
-                    .warnings = warnings_});
+                    .warnings = warnings_,
+                    .baseline = baseline_,
+                    .corrections = corrections_,
+                    .as_written = *as_written});
   return {};
 }
 

@@ -32,6 +32,13 @@ class GameDayPlanner {
   // needs_offers().
   Errors bind(const Result<StagingQueries>& client);
 
+  // Complete after bind().
+  const v1::Deployment& deployment() const { return bound_.deployment; }
+  // Optional, between bind() and plan(). Takes primaries from it, and corrects the scenario.
+  Errors use_baseline(const v1::Baseline& baseline);
+  // Adds a warning to the plan.
+  void warn(const std::string& text) { warnings_.push_back(text); }
+
   // The plan lacks the paths of its files. It may have errors of its own: see plan_errors.
   Errors plan(v1::GameDayPlan& made);
 
@@ -42,6 +49,13 @@ class GameDayPlanner {
   Errors choose_faults();
   Errors add_finding(std::vector<std::string>& faults);
   Errors complete();
+  // False if the scenario does not accept them.
+  bool apply(const std::vector<std::string>& overrides);
+  void correct(v1::Correction correction);
+  Result<v1::RunRecord> run_once(const v1::Scenario& design) const;
+  // Nothing if no correction has changed the scenario.
+  Result<std::optional<v1::WrittenPrediction>> predict_as_written() const;
+  double recovery_check_interval() const;
   // Applies the overrides if the scenario accepts them, and adds a warning.
   void account_for(const Difference& difference);
   // Extends `records_` to this many seeds.
@@ -63,6 +77,9 @@ class GameDayPlanner {
   std::map<std::string, std::string> primaries_;  // agent by component
   std::vector<v1::RunRecord> records_;            // of `loaded_`
   std::vector<std::string> warnings_;
+  std::optional<v1::Baseline> baseline_;
+  std::map<std::string, v1::ComponentBaseline> measured_primaries_;  // part of `primaries_`
+  std::vector<v1::Correction> corrections_;
 };
 
 }  // namespace chokepoint::controller

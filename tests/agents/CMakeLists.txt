@@ -14,8 +14,8 @@ chokepoint_tests(proxy/tests FILES proxy/dns_test proxy/json_rpc_test proxy/prot
   LINKS chokepoint_proxy_messages LABELS unit)
 chokepoint_test(link/attend_test PROCESSORS 1 LINKS chokepoint::agent_core chokepoint::services LABELS e2e)
 chokepoint_tests(local/tests PROCESSORS 2
-  FILES core/metrics_test core/offers_test core/port_watch_test local/core_test local/mutation_test
-        local/refusals_test
+  FILES core/counts_test core/metrics_test core/offers_test core/port_watch_test local/core_test
+        local/mutation_test local/refusals_test
   LINKS chokepoint::agent_core LABELS unit)
 chokepoint_test(local/crash_sweep_test PROCESSORS 2 LINKS chokepoint::agent_core LABELS unit TIMEOUT 300)
 chokepoint_test(local/every_process_test LINKS chokepoint::agent_core LABELS e2e TIMEOUT 300)

@@ -1,2 +1,3 @@
+include(baseline/tests.cmake)
 include(plan/tests.cmake)
 include(compare/tests.cmake)

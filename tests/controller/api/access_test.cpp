@@ -47,6 +47,13 @@ const std::map<std::string, std::function<grpc::Status(const Channel&)>>& calls(
            return stub.LocatePrimary(&context, {}, &reply);
          });
        }},
+      {"MeasureBaseline",
+       [](const Channel& channel) {
+         return people(channel, [](Stub& stub, Context& context) {
+           v1::BaselineReply reply;
+           return stub.MeasureBaseline(&context, {}, &reply);
+         });
+       }},
       {"Start",
        [](const Channel& channel) {
          return people(channel, [](Stub& stub, Context& context) {
@@ -168,8 +175,8 @@ class Access : public Served {
 
 TEST_F(Access, OfOperatorsIsToEverythingThatPeopleDo) {
   expect(issue_and_dial(Role::operator_, "maria"),
-         {"Submit", "Check", "LocatePrimary", "Start", "Lift", "Abort", "Stop", "Agents", "Watch",
-          "List", "Show", "OpenPage"},
+         {"Submit", "Check", "LocatePrimary", "MeasureBaseline", "Start", "Lift", "Abort", "Stop",
+          "Agents", "Watch", "List", "Show", "OpenPage"},
          grpc::StatusCode::PERMISSION_DENIED, "role operator is not allowed", "maria");
 }
 
@@ -266,8 +273,8 @@ TEST_F(Access, IsThatOfOurUserWithoutCertificates) {
 
   expect(grpc::CreateChannel("127.0.0.1:" + std::to_string(server_->port()),
                              grpc::InsecureChannelCredentials()),
-         {"Submit", "Check", "LocatePrimary", "Start", "Lift", "Abort", "Stop", "Agents", "Watch",
-          "List", "Show", "OpenPage", "Attend"},
+         {"Submit", "Check", "LocatePrimary", "MeasureBaseline", "Start", "Lift", "Abort", "Stop",
+          "Agents", "Watch", "List", "Show", "OpenPage", "Attend"},
          grpc::StatusCode::OK, "", "user " + std::to_string(::geteuid()));
 
   const Authorizer& authorizer = server_->authorizer();

@@ -396,6 +396,20 @@ TEST_F(HandedIn, PrimariesAreLocatedOnlyByCommandsThatTheControllerNames) {
   EXPECT_THAT(locate("db", "echo z9"), HasSubstr("'z9' is no known agent"));
 }
 
+TEST_F(HandedIn, BaselinesMakeOnlyRequestsThatTheControllerNames) {
+  v1::BaselineRequest request;
+  *request.mutable_deployment() = good_plan().deployment();
+  request.mutable_deployment()->mutable_probes()->at("trade").set_request("other");
+  grpc::ClientContext context;
+  bound(context);
+  v1::BaselineReply reply;
+
+  ASSERT_TRUE(stub_->MeasureBaseline(&context, request, &reply).ok());
+
+  EXPECT_FALSE(reply.has_baseline());
+  EXPECT_THAT(reply.problems(0).message(), HasSubstr("has no request 'other'"));
+}
+
 TEST_F(HandedIn, OffersOfAgentsAreListedAndLocateAPrimaryByItsAddress) {
   v1::Hello hello;
   hello.set_agent("c1");

@@ -1,0 +1,114 @@
+#include "agents/core/counts.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "agents/core/outcome.h"
+#include "agents/faults/target_traffic.h"
+
+namespace chokepoint::agents {
+namespace {
+
+constexpr std::size_t kMostCounts = 4;
+constexpr int kMostCountedTargets = 256;
+constexpr std::size_t kLongestCountId = 64;
+constexpr std::size_t kLongestCountReason = 200;
+constexpr std::chrono::seconds kCountLease(60);
+constexpr char kReportTotals = 't';
+
+v1::OrderOutcome totals_of(const std::vector<Result<TrafficCounter>>& counters) {
+  v1::OrderOutcome outcome = done();
+  for (const Result<TrafficCounter>& counter : counters) {
+    const Result<v1::TrafficCount> total = counter ? counter->total() : counter.error();
+    v1::TargetCount& count = *outcome.add_counts();
+    if (total) {
+      *count.mutable_total() = *total;
+    } else {
+      const std::string& reason = total.error().message;
+      count.set_reason(reason.size() <= kLongestCountReason ? reason : "it cannot be counted");
+    }
+  }
+  return outcome;
+}
+
+// The life of a worker. It reports at the start, and whenever the core asks.
+void keep_counting(const v1::AgentConfig& config, const v1::CountOrder& order,
+                   MessageSocket& core) {
+  std::vector<Result<TrafficCounter>> counters;
+  for (const v1::CountedTarget& target : order.targets()) {
+    counters.push_back(count_traffic(config, target));
+  }
+  do {
+    core.send(totals_of(counters));
+  } while (core.receive(static_cast<double>(kCountLease.count())));
+}
+
+}  // namespace
+
+void Counts::take(const Clients::Command& command) {
+  const Status taken = command.order.count().targets().empty() ? read(command) : start(command);
+  if (!taken) clients_.answer(command.client, command.order.order(), "", outcome_of(taken.error()));
+}
+
+Status Counts::start(const Clients::Command& command) {
+  const v1::CountOrder& order = command.order.count();
+  if (order.id().size() > kLongestCountId || order.targets_size() > kMostCountedTargets) {
+    return Error{.message = fmt::format("a count can have {} targets, and an ID of {} bytes",
+                                        kMostCountedTargets, kLongestCountId)};
+  }
+  if (counts_.size() >= kMostCounts) {
+    return Error{.code = Code::unavailable, .message = "the agent has too many counts"};
+  }
+  counts_.push_back(
+      {.worker = Worker({}, [&](MessageSocket& core) { keep_counting(config_, order, core); }),
+       .client = command.client,
+       .id = order.id(),
+       .order = command.order.order(),
+       .is_last = order.is_last()});
+  return Ok{};
+}
+
+Status Counts::read(const Clients::Command& command) {
+  const auto count = std::ranges::find_if(counts_, [&](const Count& one) {
+    return one.client == command.client && one.id == command.order.count().id();
+  });
+  if (count == counts_.end()) {
+    return Error{.code = Code::not_found, .message = "the count has ended"};
+  }
+  if (count->order) {
+    return Error{.code = Code::conflict, .message = "the count has not answered its last command"};
+  }
+  count->order = command.order.order();
+  count->is_last = command.order.count().is_last();
+  count->asked = std::chrono::steady_clock::now();
+  count->worker.tell(kReportTotals);
+  return Ok{};
+}
+
+bool Counts::hear(Count& count) {
+  const bool is_over =
+      count.worker.is_dead() || std::chrono::steady_clock::now() - count.asked > kCountLease;
+  const std::optional<std::string> message = count.worker.receive();
+  if (!message && !is_over) return true;
+  v1::OrderOutcome outcome;
+  if (!message || !outcome.ParseFromString(*message)) {
+    outcome = outcome_of({.code = Code::unavailable, .message = "the worker process died"});
+  }
+  if (count.order) clients_.answer(count.client, *count.order, "", outcome);
+  count.order.reset();
+  return !is_over && !count.is_last;
+}
+
+void Counts::advance() {
+  for (auto count = counts_.begin(); count != counts_.end();) {
+    count = hear(*count) ? std::next(count) : counts_.erase(count);
+  }
+}
+
+void Counts::watch(std::vector<pollfd>& events) const {
+  for (const Count& count : counts_) count.worker.watch(events);
+}
+
+}  // namespace chokepoint::agents

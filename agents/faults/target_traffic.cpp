@@ -1,0 +1,68 @@
+#include "agents/faults/target_traffic.h"
+
+#include <fcntl.h>
+
+#include <utility>
+#include <vector>
+
+#include "agents/faults/driver.h"
+#include "agents/faults/service_target.h"
+#include "agents/faults/target_process.h"
+#include "agents/faults/touched.h"
+#include "agents/system/network_scope.h"
+#include "agents/system/privilege.h"
+#include "agents/targets/containers.h"
+
+namespace chokepoint::agents {
+namespace {
+
+Result<Descriptor> network_of_service(const v1::AgentConfig& config,
+                                      const v1::ServiceTarget& service) {
+  if (service.container().empty()) {
+    return Descriptor(::open("/proc/self/ns/net", O_RDONLY | O_CLOEXEC));
+  }
+  const Result<Container> container = find_container(config, service.container());
+  if (!container) return container.error();
+  return open_network_of(container->network.pid());
+}
+
+Result<TrafficCounter> count_service(const v1::AgentConfig& config, const std::string& name) {
+  const Result<v1::ServiceTarget> service = allowed(config.services(), name, "service");
+  if (!service) return service.error();
+  if (service->speaks() == "dns") {
+    return Error{.code = Code::not_found, .message = "DNS uses UDP, and callers cache its answers"};
+  }
+  Result<Descriptor> network = network_of_service(config, *service);
+  if (!network) return network.error();
+  const NetworkScope scope(*network);
+  const Result<std::vector<Network>> remote = remote_addresses(config, *service);
+  if (!remote) return remote.error();
+  std::vector<ServerPort> ports;
+  for (const Network& host : *remote) ports.push_back({.address = host, .port = service->port()});
+  if (remote->empty()) ports.push_back({.address = std::nullopt, .port = service->port()});
+  return TrafficCounter::start(*std::move(network), ports, !remote->empty());
+}
+
+Result<TrafficCounter> count_process(const v1::AgentConfig& config, const std::string& name) {
+  const Result<v1::ProcessIdentity> process = target_process(config, name);
+  if (!process) return process.error();
+  std::vector<ServerPort> ports;
+  for (const TcpSocket& listener : listeners_of(*process)) {
+    const bool is_wildcard = listener.local.address == decltype(listener.local.address){};
+    ports.push_back({.address = is_wildcard ? std::nullopt : std::optional(listener.local),
+                     .port = listener.local_port});
+  }
+  if (ports.empty()) return Error{.code = Code::not_found, .message = "it listens on no TCP port"};
+  return TrafficCounter::start(open_network_of(process->pid()), ports, false);
+}
+
+}  // namespace
+
+Result<TrafficCounter> count_traffic(const v1::AgentConfig& config,
+                                     const v1::CountedTarget& target) {
+  if (Status may = may_filter_packets(); !may) return may.error();
+  return target.has_service() ? count_service(config, target.service())
+                              : count_process(config, target.process());
+}
+
+}  // namespace chokepoint::agents

@@ -1,0 +1,88 @@
+// What a game day does before its first fault: the baseline, and the wait for a steady state.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <string>
+
+#include "controller/run/game_day.h"
+
+namespace chokepoint::controller {
+namespace {
+
+constexpr double kSteadyTick = 0.1;  // seconds
+constexpr double kToSteady = 15;     // beyond what the guards ask for, and a probe's timeout
+
+std::chrono::steady_clock::duration clock_span(double seconds) {
+  return std::chrono::duration_cast<std::chrono::steady_clock::duration>(
+      std::chrono::duration<double>(seconds));
+}
+
+}  // namespace
+
+bool GameDay::has_baseline() {
+  if (!options_.measure_baseline) return true;
+  const auto ahead = clock_span(plan_.deployment().guards().steady_before());
+  const v1::BaselineReply reply = options_.measure_baseline([&] {
+    zero_ = Clock::now() + ahead;
+    return !reason_to_abort().empty();
+  });
+  zero_ = Clock::now() + ahead;
+  if (!reply.problems().empty()) return refuse(reply.problems(0).message());
+  v1::GameDayNote note;
+  note.set_at_s(now_s());
+  *note.mutable_baseline() = reply.baseline();
+  write({note});
+  return true;
+}
+
+std::string GameDay::unsteady_part() const {
+  if (!progress_.down_since_s().empty()) {
+    const std::string& name = progress_.down_since_s().begin()->first;
+    return fmt::format("'{}' failed its steady-state check: {}", name, probe_texts_.at(name));
+  }
+  const std::string silent = progress_.unknown_capability();
+  return silent.empty() ? checks_->unsteady()
+                        : fmt::format("'{}' failed its steady-state check", silent);
+}
+
+// All capabilities are up, for as long as the guards ask for; else nothing is begun.
+bool GameDay::is_steady() {
+  const double wanted = plan_.deployment().guards().steady_before();
+  double timeout = 0;  // a slow first answer delays all later results
+  for (const auto& [name, probe] : plan_.deployment().probes()) {
+    timeout = std::max(timeout, probe.timeout());
+  }
+  const Clock::time_point begun = Clock::now();
+  Clock::time_point steady_since = begun;
+  std::string unsteady;
+  while (reason_to_abort().empty()) {
+    wait(kSteadyTick);
+    if (load_ && !load_->early_end().empty()) {
+      return refuse(fmt::format("the load command ended ({})", load_->early_end()));
+    }
+    const std::string now_unsteady = unsteady_part();
+    const Clock::time_point now = Clock::now();
+    if (!now_unsteady.empty()) {
+      unsteady = now_unsteady;
+      steady_since = now;
+    } else if (now - steady_since >= clock_span(wanted)) {
+      zero_ = now;
+      checks_->arm();
+      return true;
+    }
+    if (now - begun > clock_span(wanted + timeout + kToSteady)) break;
+    zero_ = now + clock_span(wanted);
+  }
+  return refuse(unsteady);
+}
+
+bool GameDay::refuse(const std::string& why) {
+  end_load();
+  const std::string reason = reason_to_abort();
+  enter(v1::GAME_DAY_STATE_REFUSED,
+        fmt::format("{}; nothing was injected", reason.empty() ? why : reason));
+  return false;
+}
+
+}  // namespace chokepoint::controller

@@ -1,0 +1,86 @@
+// What the planner learns from a baseline: primaries, and corrections of the scenario.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "gameday/baseline/copies.h"
+#include "gameday/calibrate/corrections.h"
+#include "gameday/plan/bands.h"
+#include "gameday/plan/planner.h"
+#include "gameday/plan/service.h"
+
+namespace chokepoint::controller {
+
+Errors GameDayPlanner::use_baseline(const v1::Baseline& baseline) {
+  baseline_ = baseline;
+  warnings_.insert(warnings_.end(), baseline.warnings().begin(), baseline.warnings().end());
+  for (const v1::ComponentBaseline& measured : baseline.components()) {
+    const std::string& name = measured.component();
+    const auto bound = deployment().components().find(name);
+    if (measured.primary().empty() || bound == deployment().components().end() ||
+        bound->second.members().empty() || !has_primary(scenario().components().at(name))) {
+      continue;
+    }
+    const std::string& assumed = bound->second.members(0).agent();
+    // A command knows better: the probes may only read, and from a replica.
+    if (!primaries_.try_emplace(name, measured.primary()).second) continue;
+    measured_primaries_[name] = measured;
+    if (assumed == measured.primary()) continue;
+    warnings_.push_back(fmt::format(
+        "The probes reach {} on agent {}, not on {}, so the plan takes that copy for the primary.",
+        name, measured.primary(), assumed));
+  }
+  if (Errors errors = complete(); !errors.empty()) return errors;
+  if (baseline.capabilities().empty()) return {};
+  for (v1::Correction& correction : corrections_from(
+           scenario(), baseline, [&](const auto& design) { return run_once(design); })) {
+    correct(std::move(correction));
+  }
+  return {};
+}
+
+Result<v1::RunRecord> GameDayPlanner::run_once(const v1::Scenario& design) const {
+  LoadResult loaded;
+  loaded.scenario = design;
+  Result<std::vector<v1::RunRecord>> records =
+      simulator_.run({.loaded = loaded, .selection = selection_, .first_seed = arguments_.seed});
+  if (!records) return records.error();
+  return std::move(records->front());
+}
+
+void GameDayPlanner::correct(v1::Correction correction) {
+  const std::vector<std::string> changes(correction.overrides().begin(),
+                                         correction.overrides().end());
+  const bool is_set_by_user = std::ranges::any_of(changes, [&](const std::string& change) {
+    return std::ranges::any_of(arguments_.overrides,
+                               [&](const std::string& own) { return set_same_value(own, change); });
+  });
+  if (!arguments_.corrects || is_set_by_user || !apply(changes)) correction.clear_overrides();
+  corrections_.push_back(std::move(correction));
+}
+
+Result<std::optional<v1::WrittenPrediction>> GameDayPlanner::predict_as_written() const {
+  Selection written = selection_;
+  for (const v1::Correction& correction : corrections_) {
+    for (const std::string& change : correction.overrides()) std::erase(written.overrides, change);
+  }
+  if (written.overrides == selection_.overrides) return {std::nullopt};
+  const LoadResult loaded = simulator_.load(written);
+  if (!loaded.errors.empty()) return loaded.errors.front();
+  const Result<std::vector<v1::RunRecord>> records =
+      simulator_.run({.loaded = loaded,
+                      .selection = written,
+                      .first_seed = arguments_.seed,
+                      .count = arguments_.seeds,
+                      .check_recovery_every = recovery_check_interval()});
+  if (!records) return records.error();
+  v1::WrittenPrediction prediction;
+  prediction.set_digest(records->front().digest());
+  for (v1::Band& band : bands_of(*records)) *prediction.add_bands() = std::move(band);
+  for (v1::DownWindow& one : down_windows(*records)) *prediction.add_windows() = std::move(one);
+  for (v1::ServiceLevel& one : service_levels(*records)) *prediction.add_levels() = std::move(one);
+  return {std::move(prediction)};
+}
+
+}  // namespace chokepoint::controller

@@ -1,0 +1,116 @@
+#include "gameday/baseline/copies.h"
+
+#include <gmock/gmock.h>
+#include <google/protobuf/text_format.h>
+#include <gtest/gtest.h>
+
+namespace chokepoint::controller {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+
+// The store has a third copy on c, which the deployment cannot bind.
+class CountedCopies : public testing::Test {
+ protected:
+  CountedCopies() {
+    EXPECT_TRUE(google::protobuf::TextFormat::ParseFromString(R"(
+      places {key: "east" value {agents: "a" interface: "uplink"}}
+      places {key: "west" value {agents: ["b", "c"] interface: "uplink"}}
+      components {key: "app" value {members {agent: "a" process: "app" calls {key: "store" value: "out"}}}}
+      components {key: "store" value {members {agent: "a" service: "db" process: "postgres"}
+                                      standby {agent: "b" service: "db" process: "postgres"}}}
+      probes {key: "read" value {}})",
+                                                              &deployment_));
+    for (const char* name : {"a", "b", "c", "elsewhere"}) {
+      v1::AgentStatus& agent = *offered_.add_agents();
+      agent.set_is_connected(true);
+      agent.mutable_hello()->set_agent(name);
+      agent.mutable_hello()->set_counts_traffic(true);
+      v1::OfferedTarget& offer = *agent.mutable_hello()->add_offers();
+      offer.set_kind("services");
+      offer.set_name("db");
+    }
+  }
+
+  // The probes reach everything on this agent, and nothing else.
+  v1::Baseline measured(const std::string& agent) const {
+    v1::Baseline baseline;
+    baseline.add_capabilities()->set_capability("read");
+    for (v1::ComponentBaseline& component : copies_to_count(deployment_, offered_)) {
+      component.set_primary(agent);
+      for (v1::CopyBaseline& copy : *component.mutable_copies()) {
+        if (!copy.reason().empty()) continue;
+        (*copy.mutable_with_probe())["read"].set_seconds(1);
+        copy.set_reach(copy.agent() == agent ? v1::REACH_REACHED : v1::REACH_NOT_REACHED);
+      }
+      *baseline.add_components() = component;
+    }
+    return baseline;
+  }
+
+  static v1::PlannedInjection on(const std::string& agent, const std::string& fault) {
+    v1::PlannedInjection injection;
+    injection.set_agent(agent);
+    injection.set_cause("trouble");
+    injection.set_fault("duration: 60s\n" + fault + "\n");
+    return injection;
+  }
+
+  v1::Deployment deployment_;
+  v1::AgentsReply offered_;
+};
+
+TEST_F(CountedCopies, IncludeCallersAndFurtherStandbysOfTheDeployment) {
+  std::vector<std::string> copies;
+  for (const v1::ComponentBaseline& component : copies_to_count(deployment_, offered_)) {
+    for (const v1::CopyBaseline& copy : component.copies()) {
+      copies.push_back(component.component() + " " + copy.agent() + " " + copy.target().service() +
+                       copy.target().process() + " " + copy.caller());
+    }
+  }
+
+  EXPECT_THAT(copies, testing::UnorderedElementsAre("app a app ", "store a db ", "store b db ",
+                                                    "store c db ", "store a out app"));
+}
+
+TEST_F(CountedCopies, GiveTheReachOfEachKindOfTarget) {
+  const v1::Baseline baseline = measured("a");
+  for (const char* fault :
+       {"service_delay: {service: 'db', delay: 1s}", "process_stop: {process: 'postgres'}",
+        "packet_loss: {interface: 'uplink'}"}) {
+    EXPECT_EQ(reach_of(on("a", fault), deployment_, baseline), v1::REACH_REACHED) << fault;
+    EXPECT_EQ(reach_of(on("b", fault), deployment_, baseline), v1::REACH_NOT_REACHED) << fault;
+  }
+  EXPECT_FALSE(reach_of(on("b", "config_bloat: {file: 'db', entries: 1}"), deployment_, baseline));
+}
+
+TEST_F(CountedCopies, ExcludeNoPathWhileAProbeWasLeftOut) {
+  const v1::Baseline baseline = measured("a");
+  (*deployment_.mutable_probes())["by-query"].set_every(1);
+
+  EXPECT_FALSE(reach_of(on("b", "service_block: {service: 'db'}"), deployment_, baseline));
+}
+
+TEST_F(CountedCopies, OfAnOldAgentGetAWarningAndNoGuess) {
+  offered_.mutable_agents(1)->mutable_hello()->set_counts_traffic(false);
+  const v1::PlannedInjection injection = on("b", "service_block: {service: 'db'}");
+
+  EXPECT_FALSE(reach_of(injection, deployment_, measured("a")));
+  EXPECT_THAT(reach_warnings({injection}, deployment_, measured("a")),
+              ElementsAre(HasSubstr("needs an upgrade")));
+}
+
+TEST_F(CountedCopies, MoveThePrimaryToTheCopyThatIsReached) {
+  for (const std::string agent : {"a", "b", "c"}) {
+    v1::ComponentBinding store = deployment_.components().at("store");
+
+    bind_primary(measured(agent).components(1), store);
+
+    EXPECT_EQ(store.members(0).agent(), agent);
+    EXPECT_EQ(store.standby().agent(), agent == "b" ? "a" : "b");
+  }
+}
+
+}  // namespace
+}  // namespace chokepoint::controller
