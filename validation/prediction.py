@@ -1,7 +1,6 @@
 """Runs the simulator and reads its figures."""
 import collections
 import csv
-import functools
 import subprocess
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
@@ -11,6 +10,8 @@ from . import figures
 from .case import Case
 
 SEEDS = range(1, 10)
+# A run records at most 1,500 samples. This horizon makes each as long as those of the real side, and percentiles depend on that.
+HALF_SECOND_SAMPLES = ("--set", "horizon=151s")
 
 
 def simulate(program: str, scenario: Path, recovery_start: int, seed: int, *options: str) -> figures.Figures:
@@ -28,8 +29,11 @@ def simulate(program: str, scenario: Path, recovery_start: int, seed: int, *opti
 
 
 def simulate_seeds(program: str, case: Case, seeds: range) -> list[figures.Figures]:
+    def simulate_seed(seed: int) -> figures.Figures:
+        return simulate(program, case.scenario, case.recovery_start(), seed, *HALF_SECOND_SAMPLES)
+
     with ThreadPoolExecutor(3) as pool:
-        return list(pool.map(functools.partial(simulate, program, case.scenario, case.recovery_start()), seeds))
+        return list(pool.map(simulate_seed, seeds))
 
 
 def predict(program: str, case: Case) -> figures.Figures:

@@ -9,6 +9,7 @@
 #include "analysis/remedies/move.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/shards.h"
+#include "sim/limits.h"
 #include "sim/random/stream.h"
 
 namespace chokepoint::sim::move_rules {
@@ -49,6 +50,7 @@ void shorten_to(v1::DrawnDuration& duration, double seconds) {
 
 void speed_up(v1::Component& spec, const FailoverPace& pace, const FailoverWait& wait) {
   v1::HealthCheck& check = *spec.mutable_health_check();
+  check.clear_disabled();
   check.set_every(std::min(check.every(), pace.check_every));
   check.set_timeout(std::min(check.timeout(), pace.check_timeout));
   check.set_misses(std::min(check.misses(), kFewMisses));
@@ -63,6 +65,7 @@ void speed_up(v1::Component& spec, const FailoverPace& pace, const FailoverWait&
 
 double failover_seconds(const v1::Component& spec, const FailoverWait& wait) {
   const v1::HealthCheck& check = spec.health_check();
+  if (check.disabled()) return kNever;
   double seconds = check.misses() * check.every() + check.timeout();
   if (wait.has_lost_nodes && check.has_node_grace()) seconds = longest_of(check.node_grace());
   if (wait.has_takeover) seconds += longest_of(spec.standby().takes());
@@ -113,7 +116,7 @@ Proposal faster_failover(const MoveSite& site, const FailoverPace& pace, const F
   const v1::HealthCheck& old = site.spec.health_check();
   const v1::HealthCheck& check = faster.health_check();
   std::vector<std::string> steps;
-  if (check.every() < old.every() || check.misses() < old.misses() ||
+  if (old.disabled() || check.every() < old.every() || check.misses() < old.misses() ||
       check.timeout() < old.timeout()) {
     steps.push_back(fmt::format("detect a failure within {}",
                                 exact_duration(check.misses() * check.every() + check.timeout())));

@@ -20,7 +20,8 @@ namespace {
 
 // Elections choose the leaders of quorums and queues, and a provider sets its own checks.
 bool has_own_checks(const v1::Component& spec) {
-  return !spec.has_quorum() && !spec.has_queue() && !spec.external() && !has_plain_shards(spec);
+  return !spec.has_quorum() && !spec.has_queue() && !spec.external() && !has_plain_shards(spec) &&
+         !spec.health_check().disabled();
 }
 
 bool shares_requests(const v1::Component& spec) {

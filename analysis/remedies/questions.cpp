@@ -6,6 +6,7 @@
 
 #include "analysis/judge/harm.h"
 #include "analysis/remedies/move.h"
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/needs.h"
 
 namespace chokepoint::sim::move_rules {
@@ -49,7 +50,7 @@ std::optional<Proposal> ask_about_need(const MoveSite& site) {
                                         "expires? Then state its 'ttl' and 'renew'.",
                                         site.name)};
   }
-  if (site.spec.standby().automatic()) {
+  if (fails_over_by_itself(site.spec)) {
     if (fail_over_faster(site)) return std::nullopt;
     return Proposal{
         .text = fmt::format(

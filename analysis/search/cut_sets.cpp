@@ -12,6 +12,7 @@
 
 #include "analysis/search/level.h"
 #include "analysis/search/structure.h"
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/pilot_light.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/model/shards.h"
@@ -223,7 +224,7 @@ class Structure::Evaluator {
     if (!node.spec->has_standby()) return own;
     const v1::Standby& standby = node.spec->standby();
     const Level copy = any_alive(node.standby);
-    if (standby.automatic()) own = cross_all({own, copy}, level_max);
+    if (fails_over_by_itself(*node.spec)) own = cross_all({own, copy}, level_max);
     if (!standby.sync() || standby.optional()) return own;
     const double reads = 1 - writes_of(*node.spec);
     return Level::merge(own, copy.transformed([&](double on) { return std::max(on, reads); }),

@@ -20,6 +20,8 @@
 #include "analysis/search/impairments.h"
 #include "analysis/search/observe.h"
 #include "base/sorted.h"
+#include "scenarios/model/deliveries.h"
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/quantity.h"
@@ -197,7 +199,7 @@ class Diagnoser {
 
   void explain_takeover(const std::string& name) {
     const v1::Standby& standby = spec_of(name).standby();
-    if (!standby.automatic())
+    if (!fails_over_by_itself(spec_of(name)))
       return blame("the [standby|standbys] of {} must be promoted by hand", name);
     if (result_.harm().capabilities().empty()) return;
     const bool has_failed_over =
@@ -297,7 +299,7 @@ class Diagnoser {
     for (const std::string& caller : space_.dependencies.with_dependents(name)) {
       if (caller == name || !is_on_harmed_path(caller)) continue;
       if (spec_of(caller).one_of_size() > 1) explain_switch(caller, name);
-      if (!spec_of(caller).queue().has_full_after()) continue;
+      if (!can_fill(spec_of(caller).queue())) continue;
       add_weak_point(name);
       blame("undelivered messages fill {}", caller);
     }

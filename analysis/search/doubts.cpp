@@ -11,6 +11,7 @@
 #include "analysis/search/events.h"
 #include "analysis/search/titles.h"
 #include "base/sorted.h"
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"
 #include "sim/random/stream.h"
@@ -66,7 +67,7 @@ bool is_in_one_zone(const v1::Scenario& design, const v1::Component& spec) {
 
 bool has_default_failover(const v1::Scenario& design, const std::string& name) {
   return uses_default(design, name, "standby.takes") &&
-         design.components().at(name).standby().automatic();
+         fails_over_by_itself(design.components().at(name));
 }
 
 std::string failover_question(const std::string& name) {

@@ -100,7 +100,7 @@ class SingleTriage {
     const double load = replicas >= 2 ? busy / (replicas - 1) : 1;
     const v1::HealthCheck& check = spec.health_check();
     const bool is_harmless =
-        load < kSafeLoad &&
+        load < kSafeLoad && !check.disabled() &&
         check.every() * check.misses() + check.timeout() <
             strictest_rto(space_.scenario, space_.options.judge_options()) &&
         ((mechanisms_of(spec) | space_.dependencies.upstream(name)) & kStateful) == 0;

@@ -24,6 +24,7 @@
 #include "scenarios/model/placement.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/user_share.h"
+#include "scenarios/workload/workload.h"
 #include "sim/places/open_targets.h"
 #include "sim/random/stream.h"
 #include "sim/users/demand.h"
@@ -82,8 +83,10 @@ double shorten_timers(v1::Scenario& design) {
   for (auto& [name, spec] : *design.mutable_capabilities()) shorten_needs(spec);
   for (auto& [name, spec] : *design.mutable_components()) {
     shorten_needs(spec);
-    if (spec.queue().full_after() > kLongestTimer)
+    if (seconds_until_full(design, name) > kLongestTimer) {
+      spec.mutable_queue()->clear_max_length();
       spec.mutable_queue()->set_full_after(kLongestTimer);
+    }
     if (spec.stale_if_error() > kLongestTimer) spec.set_stale_if_error(kLongestTimer);
     if (spec.ttl() <= kLongestTimer || spec.has_leases()) continue;
     if (spec.has_renew()) spec.set_renew(spec.renew() * kLongestTimer / spec.ttl());

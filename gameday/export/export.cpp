@@ -82,6 +82,10 @@ Result<Exported> export_faults(const v1::RunRecord& record, const v1::Scenario& 
       objects.assume(
           fmt::format("Health checks do not see {}: no tool hides a fault from them.", one.fault));
     }
+    if (fault->second.frozen()) {
+      objects.assume(
+          fmt::format("A cut stands for the freeze of {}: no tool stops a process.", one.fault));
+    }
     if (fault->second.fades_over() > 0 || fault->second.spreads_over() > 0) {
       objects.assume(fmt::format(
           "{} may have its full strength all the time: no tool spreads or fades it.", one.fault));

@@ -68,6 +68,26 @@ std::string body_for(const v1::Injection& injection, Kind kind, const v1::Member
   return service_fault(injection, on.service());
 }
 
+bool is_freeze(const v1::Injection& injection, const v1::Scenario& scenario) {
+  const auto fault = scenario.faults().find(injection.fault());
+  return fault != scenario.faults().end() && fault->second.frozen();
+}
+
+Primitives freeze(const Members& members) {
+  Primitives made;
+  for (const v1::MemberBinding& member : members) {
+    if (!member.process().empty()) {
+      made.faults.push_back({member.agent(), fmt::format("process_pause: {{process: {}}}\n",
+                                                         in_quotes(member.process()))});
+    } else if (!member.cgroup().empty()) {
+      made.faults.push_back({member.agent(), fmt::format("cgroup_freeze: {{cgroup: {}}}\n",
+                                                         in_quotes(member.cgroup()))});
+    }
+  }
+  return made.faults.empty() ? none("the deployment binds no process or control group to it")
+                             : made;
+}
+
 std::string_view lacks(const v1::Injection& injection) {
   const v1::State state = injection.state();
   if (state == v1::STATE_DOWN) return "the deployment binds no process, interface or service to it";
@@ -284,6 +304,7 @@ Primitives primitives_of(const v1::Injection& injection, const Names& names,
     case v1::STATE_CUT_OFF:
     case v1::STATE_SLOW:
       if (is_place) return on_network(injection, deployment);
+      if (is_freeze(injection, scenario)) return freeze(members_of(*named, scenario, deployment));
       break;
     default:
       break;

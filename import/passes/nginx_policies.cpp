@@ -34,11 +34,12 @@ void add_nginx_retries(const NginxPass& pass, Call& call) {
   if (pass.retries < 1) return;
   // The limit of nginx does not end the attempt that is under way.
   const double deadline = std::max(pass.retry_limit, pass.read_timeout.value_or(0));
-  Facts::add(call.fields, "retries",
-             {fmt::format("{{attempts: {}{}{}}}", std::min(pass.retries, kMostRetries),
-                          pass.retry_limit > 0 ? ", deadline: " + format_duration(deadline) : "",
-                          errors_clause(pass)),
-              Witness::configured});
+  Facts::add(
+      call.fields, "retries",
+      {fmt::format("{{attempts: {}{}{}, next_replica: true}}", std::min(pass.retries, kMostRetries),
+                   pass.retry_limit > 0 ? ", deadline: " + format_duration(deadline) : "",
+                   errors_clause(pass)),
+       Witness::configured});
 }
 
 // A scenario has one rule for all replicas: that of the server that is ejected first.

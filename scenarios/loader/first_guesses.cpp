@@ -30,6 +30,8 @@ constexpr std::string_view kOfNoUse =
     "leave it out: a scenario says only what matters in an outage";
 
 constexpr Advice kAdvice[] = {
+    {"Fault", "freeze hang hangs paused sigstop", "write 'cut_off: VALUE, frozen: true'"},
+    {"HealthCheck", "enabled", "checks are on, unless you write 'disabled: true'"},
     {"Component", "at", "a place is 'in: VALUE'; 'at' is a time"},
     {"Component",
      "min_replicas max_replicas minReplicas maxReplicas min_size max_size min_capacity "
@@ -234,6 +236,9 @@ std::string advice_on_value(std::string_view text, const FieldDescriptor* field)
   if (error != std::errc{}) {
     if (field->name() == "backup" && lists("none never no false off", text))
       return "write 'no_backup: true'";
+    if (field->name() == "frozen") return fmt::format("write 'cut_off: {}, frozen: true'", text);
+    if (field->containing_type()->name() == "HealthCheck" && lists("none never no false off", text))
+      return "without checks, write 'health_check: {disabled: true}'";
     if (field->name() != "at" || text.empty()) return {};
     return fmt::format("'at' is a time, for example 10min; a place is 'in: {0}', or 'down: {0}'",
                        text);

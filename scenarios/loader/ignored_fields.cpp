@@ -40,6 +40,7 @@ struct FieldOwner {
   bool has_members() const { return !spec.members().empty(); }
   bool is_bare_choice() const { return !spec.one_of().empty() && !has_replicas(spec); }
   bool is_single() const { return spec.replicas().most() == 1; }
+  bool has_checks() const { return !spec.health_check().disabled(); }
   // Health checks do more than take replicas out of the rotation.
   bool acts_on_checks() const {
     return !spec.one_of().empty() || spec.has_standby() || replaces_replicas(spec) ||
@@ -102,6 +103,18 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
     {"startup restarts",
      [](const FieldOwner& c) { return c.is_bare_choice() && !c.spec.has_halts_after(); },
      "changes nothing, because 'one_of' alone has no replicas", kAddReplicas},
+    {"health_check.every health_check.misses health_check.timeout health_check.deep "
+     "health_check.connect_timeout health_check.hits health_check.queued health_check.restarts "
+     "health_check.node_grace",
+     [](const FieldOwner& c) { return c.spec.health_check().disabled(); },
+     "has no checks to act on beside 'disabled'", kRemoveField},
+    {"bypass_after", [](const FieldOwner& c) { return !c.spec.fail_open(); },
+     "changes nothing without 'fail_open'",
+     "to limit the wait for it, write 'timeout' at its caller"},
+    {"bypass_after",
+     [](const FieldOwner& c) { return !c.gets_requests || !is_bypassed_by_replica(c.spec); },
+     "does not apply beside 'one_of', 'members', 'queue', 'leases' or 'called: false'",
+     kRemoveField},
     {"health_check.takes_out health_check.hold",
      [](const FieldOwner& c) { return c.spec.one_of().empty(); },
      "changes nothing without 'one_of'", kRemoveField},
@@ -165,19 +178,20 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
      [](const FieldOwner& c) {
        const bool checks_replicas =
            has_sharded_choices(c.spec) ? has_replicas(c.spec) : c.acts_on_checks();
-       return c.spec.shard_size() == 1 && !checks_replicas;
+       return c.spec.shard_size() == 1 && !checks_replicas && c.has_checks();
      },
      "moves nobody beside 'shard_size: 1'",
      "write 'shard_size: 2', or give each shard replicas or a standby of its own"},
     {"balance", [](const FieldOwner& c) { return c.is_single(); },
      "changes nothing with a single replica", "write 'replicas: 2', or leave it out"},
-    {"health_check", [](const FieldOwner& c) { return c.is_single() && !c.acts_on_checks(); },
+    {"health_check",
+     [](const FieldOwner& c) { return c.is_single() && !c.acts_on_checks() && c.has_checks(); },
      "changes nothing with a single replica, which callers keep calling",
      "write 'replicas: 2', or leave it out"},
     {"health_check",
      [](const FieldOwner& c) {
        const bool is_balanced = c.gets_requests && !c.spec.has_quorum() && !c.spec.has_leases();
-       return !is_balanced && !c.acts_on_checks() && c.spec.writes() <= 0;
+       return !is_balanced && !c.acts_on_checks() && c.spec.writes() <= 0 && c.has_checks();
      },
      "has no calls to steer beside 'quorum', 'leases' or 'called: false'",
      "if it restarts replicas that hang, write 'restarts: true' in it"},
@@ -239,6 +253,11 @@ constexpr IgnoredWhen kIgnoredInNeeds[] = {
        const v1::Component& callee = c.scenario.components().at(c.need->name());
        return !c.calls(*c.need) || c.spec.has_queue() || !balances_requests(callee) ||
               stays_single(c.scenario, callee);
+     },
+     "has no replicas to choose from", "it is for calls to a component with several replicas"},
+    {"retries.next_replica",
+     [](const FieldOwner& c) {
+       return !balances_requests(c.scenario.components().at(c.need->name()));
      },
      "has no replicas to choose from", "it is for calls to a component with several replicas"},
     {"connect_timeout",

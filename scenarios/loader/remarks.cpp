@@ -9,6 +9,7 @@
 #include <set>
 
 #include "base/sorted.h"
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/pilot_light.h"
 #include "scenarios/model/placement.h"
@@ -95,7 +96,7 @@ class Remarks {
         "requests are assumed to succeed without it while it is down: {}",
         "if it holds the only copy, for example of sessions, write 'fail_open: false'");
     add(having([this](const v1::Component& c) {
-          return c.has_standby() && !c.standby().automatic() && !is_in_runbook(&Step::promote, c);
+          return c.has_standby() && !fails_over_by_itself(c) && !is_in_runbook(&Step::promote, c);
         }),
         "a standby that nobody promotes: {}",
         "write 'automatic: true', or a step with 'promote' in the 'runbook' of a team");
@@ -117,6 +118,11 @@ class Remarks {
         }),
         "no request waits without a 'capacity', so 'queue_limit' changes nothing: {}",
         "write what one replica can serve: 'capacity: 100/s'");
+    add(having([this](const v1::Component& c) {
+          return c.queue().has_max_length() && scenario_.users().empty();
+        }),
+        "no users send messages, so 'max_length' is never reached: {}",
+        "write how long it takes to fill: 'full_after: 1h'");
     answers_not_kept();
     late_answers();
     crossed_timeouts();
@@ -157,7 +163,11 @@ class Remarks {
       return is_run_here(c) && !holds_money(c) && !c.has_capacity() && !c.has_threads() &&
              !c.has_crashes_above() && !c.has_queue();
     };
-    if (having([](const v1::Component& c) { return c.has_capacity(); }).empty()) {
+    const auto has_limit = [](const v1::Component& c) {
+      return c.has_capacity() || c.has_crashes_above() ||
+             (c.has_threads() && c.type() != "database");
+    };
+    if (having(has_limit).empty()) {
       add(having(has_no_limit), "never overloaded, because no component has a capacity: {}", hint);
       return;
     }

@@ -173,7 +173,7 @@ class ComponentCheck {
     const Path path = path_ / "queue";
     if (c_.has_queue_limit()) {
       refuse({"queue_limit"}, {"'queue_limit' is for requests that wait, not for messages",
-                               "write when it is full, for example queue: {full_after: 12h}"});
+                               "write when it is full, for example queue: {max_length: 10000}"});
     }
     if (is_read("replicas") && c_.replicas().least() != c_.replicas().most()) {
       refuse({"replicas", "queue"},

@@ -97,6 +97,7 @@ class FaultCheck {
     if (fault_.gray() && !fault_.has_slow() && !fault_.has_failing()) {
       refuse_alone(v_, path_, "gray", "'slow' and 'failing'");
     }
+    if (fault_.frozen()) check_frozen();
     if (fault_.spreads_over() > 0 && !fault_.has_bad_version()) {
       refuse_alone(v_, path_, "spreads_over", "'bad_version'");
     }
@@ -134,6 +135,29 @@ class FaultCheck {
     } else if (fault_.fades_over() > 0 && !fault_.has_for_()) {
       v_.read.refuse(path_, {"fades_over", "for"},
                      {"'fades_over' begins after 'for'", "add 'for'"});
+    }
+  }
+
+  // Only processes freeze.
+  void check_frozen() const {
+    if (!fault_.has_cut_off()) {
+      return v_.read.refuse(path_, {"frozen"},
+                            {"'frozen' only goes with 'cut_off'",
+                             "write 'cut_off: ' and the component or replica that freezes"});
+    }
+    for (const std::string& name : fault_.cut_off().of()) {
+      const auto named = v_.names.find(name);
+      const v1::Component* whole = named ? v_.component(named->whole) : nullptr;
+      const bool has_processes =
+          !named
+              ? name != kAnyZone
+              : named->kind == Kind::software || named->kind == Kind::replica ||
+                    named->kind == Kind::standby ||
+                    (named->kind == Kind::component && (whole == nullptr || has_replicas(*whole)));
+      if (has_processes) continue;
+      v_.read.refuse(path_, {"frozen"},
+                     {fmt::format("'{}' is no process, so it cannot freeze", name),
+                      "name a component with replicas, one replica, a standby or software"});
     }
   }
 

@@ -25,6 +25,12 @@ inline bool is_direct_choice(const v1::Component& spec) {
   return !spec.one_of().empty() && (!has_replicas(spec) || is_resolver(spec));
 }
 
+// It fails open, and its callers bypass each replica that does not answer.
+inline bool is_bypassed_by_replica(const v1::Component& spec) {
+  return spec.fail_open() && spec.members().empty() && spec.one_of().empty() && !spec.has_queue() &&
+         !spec.has_leases();
+}
+
 // Whether a member is neither a component nor names places.
 inline bool lacks_own_place(const v1::Scenario& scenario, const v1::Party& member) {
   return member.in().empty() && !scenario.components().contains(member.name());

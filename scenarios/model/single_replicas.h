@@ -25,20 +25,47 @@ inline bool can_run_out_of_memory(const v1::Component& spec) {
   return spec.has_crashes_above() && !is_bounded;
 }
 
-// Those with `ejects` or `crashes_above`, and those to which a caller keeps `connections`.
-inline std::set<std::string> with_single_replicas(const v1::Scenario& scenario) {
+// The components of which a fault freezes only some replicas. Each keeps its own backlog.
+inline std::set<std::string> partly_frozen(const v1::Scenario& scenario) {
   std::set<std::string> names;
-  for (const auto& [name, spec] : scenario.components()) {
-    if ((spec.has_ejects() || spec.has_crashes_above()) && balances_requests(spec))
-      names.insert(name);
-    for (const v1::Need& need : spec.needs()) {
-      if (!need.has_connections() || spec.has_queue()) continue;
-      const v1::Component& callee = scenario.components().at(need.name());
-      const bool is_called =
-          callee.called() && !need.has_share() && !need.has_within() && !is_only_for_startup(need);
-      if (is_called && balances_requests(callee)) names.insert(need.name());
+  for (const auto& [name, fault] : scenario.faults()) {
+    if (!fault.frozen()) continue;
+    for (const std::string& target : fault.cut_off().of()) {
+      const std::string whole = target.substr(0, target.find('/'));
+      const bool is_part = whole != target || fault.share() < 1 || !fault.in().empty();
+      if (is_part && scenario.components().contains(whole)) names.insert(whole);
     }
   }
+  return names;
+}
+
+// Those with `ejects` or `crashes_above`, those that freeze in part, and those whose callers keep
+// `connections` or retry on the `next_replica`.
+inline std::set<std::string> with_single_replicas(const v1::Scenario& scenario) {
+  std::set<std::string> names = partly_frozen(scenario);
+  const auto add_if_called = [&](const v1::Need& need) {
+    if (scenario.components().at(need.name()).called() && !need.has_share() && !need.has_within() &&
+        !is_only_for_startup(need))
+      names.insert(need.name());
+  };
+  for (const auto& [name, spec] : scenario.components()) {
+    if (spec.has_ejects() || spec.has_crashes_above()) names.insert(name);
+    for (const v1::Need& need : spec.needs()) {
+      const v1::Retry& retry = need.has_retries() ? need.retries() : spec.retries();
+      if (!spec.has_queue() && (need.has_connections() || retry.next_replica()))
+        add_if_called(need);
+    }
+  }
+  for (const auto& [name, users] : scenario.users()) {
+    if (!users.retries().next_replica()) continue;
+    for (const v1::Use& use : users.uses()) {
+      for (const v1::Need& need : scenario.capabilities().at(use.name()).needs())
+        add_if_called(need);
+    }
+  }
+  std::erase_if(names, [&](const std::string& name) {
+    return !balances_requests(scenario.components().at(name));
+  });
   return names;
 }
 

@@ -30,6 +30,15 @@ void set_usual_rates(v1::Scenario& scenario) {
   }
 }
 
+double seconds_until_full(const v1::Scenario& scenario, const std::string& queue) {
+  const v1::Queue& spec = scenario.components().at(queue).queue();
+  if (!spec.has_max_length()) return spec.full_after();
+  const workload::NeedGraph graph(scenario);
+  const double inflow =
+      workload::offered_loads(scenario, graph, {scenario, false})[graph.index.at(queue)].nominal;
+  return inflow > 0 ? spec.max_length() / inflow : 0;
+}
+
 std::optional<Excess> find_excess(const v1::Scenario& scenario, bool at_random) {
   const workload::NeedGraph graph(scenario);
   const workload::Schedule schedule(scenario, at_random);

@@ -21,6 +21,9 @@ struct Excess {
 // waits, but no more than the components can serve. The scenario must be valid.
 void set_usual_rates(v1::Scenario& scenario);
 
+// Seconds without deliveries until this queue is full, at the usual inflow. 0: it never is.
+double seconds_until_full(const v1::Scenario& scenario, const std::string& queue);
+
 // The first limit that a run would exceed. The scenario must be valid otherwise. With `at_random`,
 // faults that only have `every` happen too.
 std::optional<Excess> find_excess(const v1::Scenario& scenario, bool at_random = false);

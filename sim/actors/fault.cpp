@@ -226,7 +226,8 @@ void Fault::strike(double left) {
                   .amount = share * left,
                   .spreads_over = spec_.spreads_over(),
                   .towards = spec_.towards(),
-                  .is_gray = spec_.gray()};
+                  .is_gray = spec_.gray(),
+                  .is_frozen = spec_.frozen()};
     const bool is_factor =
         spec_.by().unit() == v1::UNIT_RATIO || spec_.by().unit() == v1::UNIT_NONE;
     if (state == v1::STATE_SLOW) {

@@ -44,6 +44,19 @@ double share_cut_off(const Component& component) {
          static_cast<double>(replicas.size());
 }
 
+// Requests that wait in its frozen replicas at most. 0 if a replica is cut off in another way.
+double frozen_backlog(const Component& component) {
+  constexpr double kListenBacklog = 4096;  // Linux's somaxconn
+  const v1::Component& spec = component.spec();
+  const double each = spec.backlog() > 0 ? spec.backlog() : kListenBacklog;
+  double backlog = 0;
+  for (const auto& replica : component.replicas()) {
+    if (replica->is_cut_off() && !replica->is_frozen()) return 0;
+    backlog += replica->is_frozen() ? each : 0;
+  }
+  return backlog;
+}
+
 }  // namespace
 
 Component::Component(World& world, Components& all, const std::string& name,
@@ -208,6 +221,7 @@ void Component::refresh() {
   obstacles_to_start_ = {};
   for (const auto& feature : features_) feature->refine(now);
   now.status.cut_off = share_cut_off(*this);
+  if (now.status.cut_off > 0) now.status.frozen_backlog = frozen_backlog(*this);
   note_obstacles_to_start(now.doing == "halted");
   ++version_;
   const auto waits = [](const auto& replica) { return replica->is_powered() && !replica->is_on(); };

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/scheduling.h"
 #include "scenarios/model/shards.h"
@@ -170,11 +171,10 @@ void Replica::crash(const Causes& why, double ago) {
   stop(why);
   if (now() - ago - started_at_ >= kGoodRun) crashes_ = 0;
   const v1::Component& spec = component_.spec();
-  const v1::RestartBackoff& backoff = spec.restart_backoff();
-  const double wait = spec.has_restart_backoff()
-                          ? std::min(backoff.max(), backoff.first() * std::exp2(crashes_))
-                          : 0;
+  const double wait =
+      spec.has_restart_backoff() ? wait_before_restart(spec.restart_backoff(), crashes_) : 0;
   ++crashes_;
+  crashed_at_ = now();
   restart_wait_ = wait - ago;
   backoff_ = {};
 }
@@ -237,10 +237,20 @@ void Replica::look() {
     is_new_ = is_evicted_ = is_out_of_memory_ = false;
     why_stopped_ = {};
   }
-  is_reachable_ = !has(v1::STATE_CUT_OFF) &&
-                  (rack_ == nullptr || component_.places().reachable(nullptr, rack_));
+  look_at_cuts();
   check_health();
   if (state() != written_state_) changed();
+}
+
+void Replica::look_at_cuts() {
+  bool is_cut = rack_ != nullptr && !component_.places().reachable(nullptr, rack_);
+  bool stands_still = false;
+  for_each(v1::STATE_CUT_OFF, [&](const Effect& effect) {
+    is_cut |= !effect.is_frozen;
+    stands_still |= effect.is_frozen && effect.since > crashed_at_;
+  });
+  is_frozen_ = stands_still && !is_cut;
+  is_reachable_ = !stands_still && !is_cut;
 }
 
 // A regional service leaves a zone in trouble at once.
@@ -291,11 +301,16 @@ bool Replica::sample_queue(double answer_time) {
 void Replica::check_health() {
   const v1::Component& spec = component_.spec();
   const v1::HealthCheck& check = spec.health_check();
+  if (check.disabled()) {  // callers only learn of new replicas
+    is_left_out_ &= !is_on();
+    return;
+  }
   const double time = answer_time();
   const bool is_checked_now = checks_wait(spec) && sample_queue(time);
   const auto until_next = [&] { return is_checked_now ? 0 : until_next_check(); };
   const auto until_missed = [&] {
-    return until_next() + (check.misses() - 1) * check.every() + check.timeout();
+    return until_next() + (check.misses() - 1) * check.every() +
+           missed_check_takes(check, refuses());
   };
   // A single one is asked whatever checks say, if there is nobody to replace it.
   const bool is_alone =
@@ -323,6 +338,7 @@ void Replica::check_health() {
 
 Causes Replica::causes_of_misses() const {
   Causes causes = causes_of(v1::STATE_SLOW);
+  if (is_frozen_) causes.add(causes_of(v1::STATE_CUT_OFF));
   causes.add(component_.places().slow_between({nullptr}, {rack_}));
   if (component_.spec().health_check().deep()) {
     if (errors() > 0) causes.add(causes_of_errors());
@@ -343,6 +359,7 @@ double Replica::answer_time() const {
 }
 
 double Replica::local_answer_time() const {
+  if (is_frozen_) return kNever;
   double time = 0;
   for_each(v1::STATE_SLOW, [&](const Effect& effect) {
     if (checks_see(component_.spec(), effect)) time += effect.amount;

@@ -15,7 +15,8 @@ class Component;
 
 // Whether health checks wait behind the requests.
 inline bool checks_wait(const v1::Component& spec) {
-  return spec.health_check().queued() || spec.health_check().restarts();
+  const v1::HealthCheck& check = spec.health_check();
+  return !check.disabled() && (check.queued() || check.restarts());
 }
 
 // Whether the health checks of a component see this effect.
@@ -47,6 +48,10 @@ class Replica : public Part {
   // On, and reachable from outside.
   bool is_serving() const { return is_on() && is_reachable_; }
   bool is_cut_off() const { return !is_reachable_; }
+  // It is cut off only because its process stands still.
+  bool is_frozen() const { return is_frozen_; }
+  // It is off, but its machine answers.
+  bool refuses() const { return !is_serving() && !is_silent(); }
   // Nobody hears of it: it does not even refuse.
   bool is_silent() const;
   // Its health checks run on its node, and that node is lost or cut off.
@@ -123,6 +128,7 @@ class Replica : public Part {
   void crash(const Causes& why, double ago);
   bool backs_off();
   void follow_region();
+  void look_at_cuts();
   void check_health();
   bool sample_queue(double answer_time);
   double until_next_check() const;
@@ -146,6 +152,8 @@ class Replica : public Part {
   double restart_wait_ = 0;
   HoldTimer backoff_ = {};
   bool is_reachable_ = true;
+  bool is_frozen_ = false;
+  double crashed_at_ = -kNever;  // that ends a freeze
   bool is_left_out_;
   bool is_drained_ = false;
   HoldTimer startup_ = {};

@@ -164,6 +164,7 @@ bool AnalyticModel::update_wait(StationId id) {
   if (station.has_replica_shards() && !std::ranges::all_of(status.shards, &Shard::is_plain))
     return false;
   const PoolState& first = first_in_rotation(station);
+  if (first.delay >= station.spec.bypass_after) return false;
   double queue_limit = 0;
   for (const PoolState& pool : station.pools) {
     if (pool.replicas <= 0) continue;
@@ -177,7 +178,7 @@ bool AnalyticModel::update_wait(StationId id) {
           .scaled(1 / first.speed);
   // Of single replicas, the busiest one stands for all.
   const bool is_single = station.replicas && station.replicas->is_active();
-  if (is_single && !station.replicas->is_calm()) return false;
+  if (is_single && !station.are_replicas_calm()) return false;
   model.share = is_single ? station.replicas->busiest_share() : 1;
   const double rate = model.rate * model.share;
   const double servers = is_single ? first.servers : status.servers;

@@ -114,11 +114,15 @@ void Engine::State::least_connections(std::uint32_t visit) {
     }
     if (part == visit) return;
   }
-  refuse(visit, visit, status.faulty > 0 ? CallResult::error : CallResult::refused);
+  status.faulty > 0 ? refuse(visit, visit) : turn_away(visit, visit);
 }
 
 // The caller no longer waits for this attempt.
 void Engine::State::disconnect(Visit& visit) {
+  if (visit.occupies_process) {
+    visit.occupies_process = false;
+    visit.site->open_by_process[visit.process] -= visit.count;
+  }
   if (visit.connection == Connection::none) return;
   const bool is_silent = std::exchange(visit.connection, Connection::none) == Connection::silent;
   (is_silent ? station_of(visit).open_to_silent : pool_of(visit).open) -= visit.count;

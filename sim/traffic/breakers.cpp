@@ -1,5 +1,10 @@
-// Circuit breakers: which calls they block, and when they open.
+// Circuit breakers: which calls they block, and when they open. Also which process of the caller
+// makes a call, where each has its own breaker or its own view of ejections.
+#include <algorithm>
 #include <cmath>
+#include <cstddef>
+#include <cstdint>
+#include <vector>
 
 #include "sim/traffic/state.h"
 
@@ -7,51 +12,130 @@ namespace chokepoint::sim::traffic {
 namespace {
 
 // Drops the calls that have left the window. It slides in steps.
-void slide_window(CallSite& site, double window, double now) {
+void slide_window(BreakerState& breaker, double window, double now) {
   constexpr double kSlices = 10;
   const double number = std::floor(now / window * kSlices);
-  std::erase_if(site.slices, [&](const WindowSlice& slice) {
+  std::erase_if(breaker.slices, [&](const WindowSlice& slice) {
     if (slice.number > number - kSlices) return false;
-    site.calls -= slice.calls;
-    site.failures -= slice.failures;
+    breaker.calls -= slice.calls;
+    breaker.failures -= slice.failures;
     return true;
   });
-  if (site.slices.empty() || site.slices.back().number < number) site.slices.push_back({number});
+  if (breaker.slices.empty() || breaker.slices.back().number < number)
+    breaker.slices.push_back({number});
+}
+
+struct CallsEnded {
+  double count;
+  double failures;
+  double at;
+};
+
+// Returns whether the breaker must open.
+bool count_in_window(BreakerState& breaker, const Breaker& spec, const CallsEnded& ended) {
+  if (spec.ramp > 0) {
+    slide_window(breaker, spec.window, ended.at);
+    breaker.slices.back().calls += ended.count;
+    breaker.slices.back().failures += ended.failures;
+  } else if (ended.at - breaker.window_from > spec.window) {
+    breaker.window_from = ended.at;
+    breaker.calls = breaker.failures = 0;
+  }
+  breaker.calls += ended.count;
+  breaker.failures += ended.failures;
+  return breaker.calls >= spec.at_least && breaker.failures >= spec.opens_at * breaker.calls;
+}
+
+// The same for one that is half open. It closes when enough calls have ended.
+bool count_trials(BreakerState& breaker, const Breaker& spec, const CallsEnded& ended) {
+  const double trials = std::max(1U, spec.trials);
+  breaker.calls += ended.count;
+  breaker.failures += ended.failures;
+  if (breaker.failures >= (spec.after > 0 ? 1 : spec.opens_at * trials)) return true;
+  if (breaker.calls >= trials) breaker = {.window_from = ended.at};
+  return false;
+}
+
+BreakerState& breaker_of(const Visit& visit) {
+  return visit.site->breakers[visit.process % visit.site->breakers.size()];
 }
 
 }  // namespace
 
+void Engine::State::add_breakers(CallSite& site, const Station& caller, const Station& callee) {
+  site.breakers.resize(site.spec.breaker ? site.spec.breaker->callers : 0);
+  const std::size_t processes =
+      std::max<std::size_t>(site.breakers.size(), callee.ejection ? callee.ejection->callers : 1);
+  if (processes < 2) return;
+  site.open_by_process.resize(processes);
+  site.threads_per_process = std::ceil(caller.concurrency_limit / static_cast<double>(processes));
+}
+
+// Any process that has a free thread. Retries stay in theirs.
+void Engine::State::choose_process(Visit& visit) {
+  std::vector<double>& open = visit.site->open_by_process;
+  // NOLINTNEXTLINE(bugprone-unchecked-optional-access): each flow has its streams
+  Stream& draws = *flows[visit.flow].draws;
+  if (visit.attempt == 0) {
+    const auto is_free = [&](double calls) { return calls < visit.site->threads_per_process; };
+    const auto free_ones = static_cast<std::size_t>(std::ranges::count_if(open, is_free));
+    std::size_t turn = draws.below(free_ones > 0 ? free_ones : open.size());
+    visit.process = 0;
+    while ((free_ones > 0 && !is_free(open[visit.process])) || turn-- > 0) ++visit.process;
+  }
+  open[visit.process] += visit.count;
+  visit.occupies_process = true;
+}
+
 // Refuses the calls that an open or recovering breaker blocks. Returns whether that is all of them.
 bool Engine::State::block(std::uint32_t visit, const Breaker& spec) {
   constexpr double kEndOfRamp = .5;  // share of the calls that pass
-  const double since = now - visits[visit].site->open_until;
-  const double passes = since <= 0 ? 0 : kEndOfRamp * since / spec.ramp;
-  // NOLINTNEXTLINE(bugprone-unchecked-optional-access): each flow has its streams
-  const std::uint32_t blocked = take(visit, 1 - passes, *flows[visits[visit].flow].draws);
+  BreakerState& breaker = breaker_of(visits[visit]);
+  std::uint32_t blocked = kNone;
+  if (now < breaker.blocks_until) {
+    const double since = now - breaker.open_until;
+    const double passes = since <= 0 ? 0 : kEndOfRamp * since / spec.ramp;
+    // NOLINTNEXTLINE(bugprone-unchecked-optional-access): each flow has its streams
+    blocked = take(visit, 1 - passes, *flows[visits[visit].flow].draws);
+  } else if (breaker.is_half_open && spec.trials > 0) {
+    // A trial whose caller has crashed never ends.
+    if (now > breaker.last_trial + 2 * visits[visit].site->timeout())
+      breaker.trials = breaker.calls;
+    const double count = visits[visit].count;
+    const double passes = std::clamp(spec.trials - breaker.trials, 0.0, count);
+    breaker.trials += passes;
+    if (passes > 0) breaker.last_trial = now;
+    if (passes < count) blocked = passes > 0 ? divide(visit, count - passes) : visit;
+  }
   if (blocked == kNone) return false;
   visits[blocked].is_blocked = true;
   conclude(blocked, CallResult::refused);
   return blocked == visit;
 }
 
-void Engine::State::tell_breaker(CallSite& site, double count, bool is_ok) {
-  if (!site.spec.breaker || now < site.open_until) return;  // answered from before it opened
-  const Breaker& spec = *site.spec.breaker;
-  if (spec.ramp > 0) {
-    slide_window(site, spec.window, now);
-    site.slices.back().calls += count;
-    if (!is_ok) site.slices.back().failures += count;
-  } else if (now - site.window_from > spec.window) {
-    site.window_from = now;
-    site.calls = site.failures = 0;
+void Engine::State::tell_breaker(const Visit& visit, const Breaker& spec, bool is_ok) {
+  BreakerState& breaker = breaker_of(visit);
+  // It may be an answer from before it opened.
+  if ((breaker.is_half_open ? visit.sent : now) < breaker.open_until) return;
+  const CallsEnded ended{.count = visit.count, .failures = is_ok ? 0 : visit.count, .at = now};
+  bool opens = false;
+  if (breaker.is_half_open) {
+    opens = count_trials(breaker, spec, ended);
+  } else if (spec.after > 0) {
+    const double at_once = graph->rate(visit.site->spec.to) * grain;
+    // NOLINTNEXTLINE(bugprone-unchecked-optional-access): each flow has its streams
+    opens =
+        breaker.series.add({visit.count, !is_ok, at_once}, spec.after, *flows[visit.flow].draws);
+  } else {
+    opens = count_in_window(breaker, spec, ended);
   }
-  site.calls += count;
-  if (!is_ok) site.failures += count;
-  if (site.calls < spec.at_least || site.failures < spec.opens_at * site.calls) return;
-  site.open_until = site.window_from = now + spec.cool_down;
-  site.blocks_until = site.open_until + spec.ramp;
-  site.calls = site.failures = 0;
-  site.slices.clear();
+  if (!opens) return;
+  const double until = now + spec.cool_down;
+  breaker = {.window_from = until,
+             .open_until = until,
+             .blocks_until = until + spec.ramp,
+             .is_half_open = spec.after > 0 || spec.trials > 0};
+  visit.site->blocks_until = breaker.blocks_until;
 }
 
 }  // namespace chokepoint::sim::traffic

@@ -10,6 +10,9 @@ namespace chokepoint::sim::traffic {
 // After its own work: answers from the cache, or makes the calls.
 void Engine::State::go_on(std::uint32_t visit) {
   StationState& station = station_of(visits[visit]);
+  // The replica has answered. What a miss meets afterwards does not count against it.
+  if (station.spec.fails_open && visits[visit].has_replica && !visits[visit].is_abandoned)
+    judge_replica(visit, CallResult::answered);
   if (station.status.hits <= 0) return make_calls(visit);
   if (station.cache) station.cache->advance(now + skipped);
   const double absent = station.cache ? 1 - station.cache->fresh() : 0;

@@ -140,7 +140,8 @@ void Engine::State::attempt(std::uint32_t visit) {
   if (site.spec.retry.budget < kNever && visits[visit].attempt == 0) {
     site.first_attempts.add(visits[visit].count, now, kBudget);
   }
-  if (site.spec.breaker && now < site.blocks_until && block(visit, *site.spec.breaker)) return;
+  if (!site.open_by_process.empty()) choose_process(visits[visit]);
+  if (site.spec.breaker && block(visit, *site.spec.breaker)) return;
   FlowState& flow = flows[visits[visit].flow];
   if (&site == &flow.entry) {
     totals_of(visits[visit]).attempts += visits[visit].count;
@@ -208,9 +209,10 @@ void Engine::State::send(std::uint32_t visit, double round_trip) {
 
 // The caller stops waiting. What is being done for it goes on, in vain.
 void Engine::State::time_out(std::uint32_t visit) {
-  if (std::exchange(visits[visit].stall, Stall::none) != Stall::none)
+  const bool stays = stays_in_frozen(visits[visit]);
+  if (!stays && std::exchange(visits[visit].stall, Stall::none) != Stall::none)
     visits[visit].next = Step::none;  // it is not sent again
-  if (visits[visit].is_lost()) {
+  if (!stays && visits[visit].is_lost()) {
     conclude(visit, CallResult::late);
     return;
   }
@@ -221,11 +223,17 @@ void Engine::State::time_out(std::uint32_t visit) {
   visits[call].next = Step::none;
   visits[call].first_child = kNone;
   visits[call].return_delay = 0;
+  visits[call].stall = Stall::none;
   if (const std::uint32_t caller = visits[visit].caller; caller != kNone) {
     *link_to(visit) = call;
     visits[visit].caller = visits[visit].next_sibling = kNone;
   }
-  abandon(visit);
+  if (stays) {
+    visits[visit].is_abandoned = true;
+    visits[visit].deadline = kNever;
+  } else {
+    abandon(visit);
+  }
   conclude(call, CallResult::late);
 }
 
@@ -272,7 +280,7 @@ void Engine::State::conclude(std::uint32_t visit, CallResult result) {
   visits[visit].deadline = kNever;
   disconnect(visits[visit]);
   if (site.spec.breaker && !std::exchange(visits[visit].is_blocked, false))
-    tell_breaker(site, visits[visit].count, is_ok);
+    tell_breaker(visits[visit], *site.spec.breaker, is_ok);
   if (visits[visit].has_replica) judge_replica(visit, result);
   FlowState& flow = flows[visits[visit].flow];
   const bool is_users = &site == &flow.entry;

@@ -25,7 +25,7 @@ void Engine::State::note_margin(const Visit& answered) {
 bool Engine::State::may_eject_soon(const StationState& station) const {
   if (!station.replicas || station.replicas->most_ejected() == 0) return false;
   return now < std::max(upset.time, station.last_failure) + kStaysFine ||
-         !station.replicas->is_calm();
+         !station.are_replicas_calm();
 }
 
 // Instead of the `usual` grain, seconds.

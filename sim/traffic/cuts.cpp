@@ -1,5 +1,6 @@
 // Calls that are sent into a cut. TCP repeats their packets with exponential back-off, so they go
-// on at the first repetition after the cut has ended, if their callers still wait.
+// on at the first repetition after the cut has ended, if their callers still wait. A frozen process
+// has received its calls, so it serves them at once afterwards, also if their callers have left.
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
@@ -19,10 +20,11 @@ constexpr double kLongestResend = 120;
 // Whether it still waits for its own connection.
 bool is_connecting(const Visit& visit) {
   const Call& call = visit.site->spec;
-  return call.connect_timeout && visit.stall != Stall::served;
+  return call.connect_timeout && (visit.stall == Stall::path || visit.stall == Stall::station);
 }
 
 double next_resend(const Visit& visit, double now) {
+  if (visit.stall == Stall::frozen || visit.stall == Stall::commit) return now;
   double gap = is_connecting(visit) ? kFirstConnectResend : kFirstResend;
   double time = visit.sent + gap;
   while (time < now) {
@@ -48,10 +50,28 @@ void Engine::State::set_delays(CallSite& site, const std::vector<PathDelay>& del
   });
 }
 
-void Engine::State::change_cut_off(StationId station, double before, double after) {
-  change_cut(before, after, [station](const Visit& visit) {
-    return visit.stall != Stall::path && visit.site->spec.to == station;
+// The station has got a new status.
+void Engine::State::change_cuts(StationId id, const Status& old) {
+  StationState& station = stations[id];
+  const Status& status = station.status;
+  if (status.cut_off < old.cut_off) station.kept_while_frozen *= status.cut_off / old.cut_off;
+  change_cut(old.cut_off, status.cut_off, [id](const Visit& visit) {
+    return visit.stall != Stall::path && visit.stall != Stall::commit && visit.site->spec.to == id;
   });
+  change_cut(old.holds_impossible ? 1 : 0, status.holds_impossible ? 1 : 0,
+             [id](const Visit& visit) {
+               return visit.stall == Stall::commit && visit.site->spec.to == id;
+             });
+}
+
+// Its caller leaves. Returns whether a frozen process has room to keep it.
+bool Engine::State::stays_in_frozen(const Visit& visit) {
+  if (visit.stall != Stall::frozen || flows[visit.flow].is_test) return false;
+  StationState& station = station_of(visit);
+  if (station.kept_while_frozen >= station.status.frozen_backlog) return false;
+  station.kept_while_frozen += visit.count;
+  station.last_kept = now;
+  return true;
 }
 
 // The share that is cut changes. A cut that returns before the next repetition holds calls again.
@@ -65,6 +85,9 @@ void Engine::State::change_cut(double before, double after,
     const Visit& visit = visits[id];
     if (visit.stall != Stall::none && is_behind_it(visit)) stalled.push_back(id);
   }
+  std::ranges::stable_sort(stalled, {}, [this](std::uint32_t id) {
+    return visits[id].stall == Stall::frozen ? visits[id].sent : 0;
+  });
   for (const std::uint32_t id : stalled) {
     if ((visits[id].next == Step::none) != heals) continue;
     // NOLINTNEXTLINE(bugprone-unchecked-optional-access): each flow has its streams

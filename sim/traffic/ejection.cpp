@@ -8,11 +8,6 @@
 
 namespace chokepoint::sim::traffic {
 
-double chance_of_series(double share, double length) {
-  if (share >= 1 - kRounding) return 1 / length;
-  return std::pow(share, length - 1) * (1 - share) / (1 - std::pow(share, length));
-}
-
 std::size_t ReplicaSet::most_ejected() const {
   if (!rule_) return 0;
   if (!rule_->takes_out) return existing_ > 1 ? existing_ : 0;
@@ -25,29 +20,9 @@ bool ReplicaSet::count_outcome(ReplicaId id, double count, bool has_failed, doub
   advance(clock);
   if (rule_->within < kNever) return count_within(id, count, has_failed, clock);
   if (replicas_[id].is_out()) return false;
-  if (!is_series_complete(replicas_[id], count, has_failed, packet)) return false;
-  replicas_[id].failures = 0;
-  return eject(id, clock);
-}
-
-// The requests of a packet fail together, although in truth others would succeed between them. So
-// where a replica gets several requests at once, a series is drawn from its share of failures.
-bool ReplicaSet::is_series_complete(Member& member, double count, bool has_failed, double packet) {
-  constexpr double kPacketsAveraged = 16;
-  constexpr double kFewestAveraged = 64;  // requests
-  constexpr double kPacketsOfASeries = 8;
-  const double after = rule_ ? rule_->after : 1;
   const double at_once = packet / std::max(1.0, static_cast<double>(rotation_.size()));
-  const double averaged = std::max(kFewestAveraged, kPacketsAveraged * at_once);
-  const double before = member.failing;
-  const double change = (has_failed ? 1 : 0) - before;
-  member.failing += change * count / (count + averaged);
-  member.failures = has_failed ? member.failures + count : 0;
-  if (!has_failed) return false;
-  if (at_once <= 1) return member.failures >= after;
-  if (member.failures >= after + kPacketsOfASeries * at_once) return true;
-  const double share = before + change * (count - 1) / 2 / (count + averaged);
-  return draws_.uniform() >= std::pow(1 - chance_of_series(share, after), count);
+  return replicas_[id].series.add({count, has_failed, at_once}, rule_->after, draws_) &&
+         eject(id, clock);
 }
 
 bool ReplicaSet::count_within(ReplicaId id, double count, bool has_failed, const Clock& clock) {

@@ -61,6 +61,9 @@ Engine::State::State(Model model, const Streams& streams)
     if (station.spec.cache) station.cache = std::make_unique<CacheState>(*station.spec.cache);
     if (station.spec.has_single_replicas)
       station.replicas = std::make_unique<ReplicaSet>(station.spec, *station.draws);
+    for (std::uint32_t view = 1; station.spec.ejection && view < station.spec.ejection->callers;
+         ++view)
+      station.other_views.emplace_back(station.spec, *station.draws);
     station.patience = station.spec.monitored_wait;
     set_status(id, {.servers = station.spec.servers});
     double& queue_limit = station.spec.queue_limit;
@@ -85,7 +88,10 @@ Engine::State::State(Model model, const Streams& streams)
     for (const FlowId id : ids) flows.at(id).loop = &loops.back();
   }
   for (StationState& station : stations) {
-    for (CallSite& site : station.calls) sites.push_back(&site);
+    for (CallSite& site : station.calls) {
+      sites.push_back(&site);
+      add_breakers(site, station.spec, stations[site.spec.to].spec);
+    }
     for (FlowId flow = 0; flow < flows.size(); ++flow) {
       std::vector<CallSite*>& made = calls_made.emplace_back();
       for (CallSite& site : station.calls) {
@@ -93,7 +99,10 @@ Engine::State::State(Model model, const Streams& streams)
       }
     }
   }
-  for (FlowState& flow : flows) sites.push_back(&flow.entry);
+  for (FlowState& flow : flows) {
+    sites.push_back(&flow.entry);
+    add_breakers(flow.entry, {}, stations[flow.entry.spec.to].spec);
+  }
   call_debts.resize(sites.size() * flows.size());
   for (std::uint32_t number = 0; number < sites.size(); ++number) sites[number]->number = number;
   for (CallSite* site : sites) {
@@ -251,6 +260,9 @@ void Engine::State::handle(const Event& event) {
     case Step::delayed:
       go_on(event.visit);
       return;
+    case Step::bypassed:
+      end_bypass(event.visit);
+      return;
     case Step::answer:
       answer(event.visit, visit.result);
       return;
@@ -358,7 +370,7 @@ void Engine::set_segments(StationId station, const std::vector<std::uint16_t>& s
 }
 
 Feedback Engine::take_feedback(StationId station) {
-  return state_->stations[station].replicas->take_feedback(state_->clock());
+  return state_->take_feedback(state_->stations[station]);
 }
 
 const FlowTotals& Engine::flow(FlowId flow) const { return state_->flows[flow].totals; }

@@ -25,11 +25,12 @@ struct Retry {
   double backoff = 0;
   double factor = 2;
   double backoff_max = 60;
-  double jitter = 0;         // share of each wait that is drawn
-  double sticky = 1;         // share of the retries after an error that come to the same server
-  double budget = kNever;    // retries, at most, for each first attempt of late
-  double deadline = kNever;  // for all attempts together
-  bool after_errors = true;  // false: only after timeouts and refusals
+  double jitter = 0;          // share of each wait that is drawn
+  double sticky = 1;          // share of the retries after an error that come to the same server
+  double budget = kNever;     // retries, at most, for each first attempt of late
+  double deadline = kNever;   // for all attempts together
+  bool after_errors = true;   // false: only after timeouts and refusals
+  bool next_replica = false;  // never one that the call has tried; needs single replicas
 };
 
 struct Breaker {
@@ -37,7 +38,10 @@ struct Breaker {
   double window = 10;
   std::uint32_t at_least = 20;
   double cool_down = 30;
-  double ramp = 0;  // after the cool-down; with it, the window slides
+  double ramp = 0;            // after the cool-down; with it, the window slides
+  std::uint32_t after = 0;    // failures in a row, instead of a share; 0: by the share
+  std::uint32_t trials = 0;   // calls that pass after the cool-down; 0: all
+  std::uint32_t callers = 1;  // that each have their own
 };
 
 struct Call {
@@ -82,6 +86,7 @@ struct Pool {
   double speed = 1;        // multiplies Status::speed
   double delay = 0;        // adds to Status::delay
   double crashes = 0;      // replicas lost with their requests since the start
+  double resets = 0;       // of those, the ones whose callers were told at once
   double reserved = 0;     // share of the requests that only this pool can serve
   bool operator==(const Pool&) const = default;
 
@@ -100,6 +105,7 @@ struct Shard {
   Rotation rotation = Rotation::in;
   // Only for a replica.
   Answer answer = Answer::service;
+  double wait = 0;    // before a bypass
   double errors = 0;  // share of its answers
   std::uint16_t pool = 0;
   std::uint16_t segment = kAnySegment;  // see PathDelay
@@ -130,9 +136,11 @@ struct Status {
   double faulty = 0;                        // the part of `errors` that accepts connections
   double silence = 0;                       // share of the servers that never answer
   double cut_off = 0;                       // share of all servers, in rotation or not
+  double frozen_backlog = 0;                // requests that they keep, if all of them are frozen
   double failing = 0;                       // share of the other answers that are errors, by chance
   double impossible = 0;                    // share of the requests that no server can do
   bool ignores_impossible = false;          // they get no answer instead of an error
+  bool holds_impossible = false;            // they wait, and go on as soon as they can be done
   double hits = 0;                          // share of the requests that a full cache answers
   double renews = 1;                        // share of the expiring entries that can be renewed
   double evicted = 0;                       // -ln of the share that all flushes so far have left
@@ -170,6 +178,7 @@ struct Ejection {
   bool counts_errors = true;
   std::optional<double> takes_out = {};  // largest share; absent: all, but never a single one
   double within = kNever;                // longest gap between the failures; infinity: in a row
+  std::uint32_t callers = 1;             // that each decide for themselves
 };
 
 struct Station {
@@ -197,6 +206,9 @@ struct Station {
   bool has_single_replicas = false;
   std::optional<Ejection> ejection = {};
   double crashes_above = kNever;  // requests inside one replica
+  // Callers that find no replica make its calls themselves. They wait so long for a silent one.
+  bool fails_open = false;
+  double bypass_after = kNever;
 };
 
 struct Flow {

@@ -26,6 +26,7 @@ void Engine::State::enter(std::uint32_t visit, std::size_t index) {
   StationState& station = station_of(visits[visit]);
   PoolState& pool = station.pools[index];
   visits[visit].pool = static_cast<std::uint16_t>(index);
+  if (pool.delay >= station.spec.bypass_after) return bypass(visit, station.spec.bypass_after);
   pool.counts.offered += visits[visit].count;
   double admitted = admitted_inside(pool, visits[visit].count);
   if (!pool.has_threads()) {
@@ -124,6 +125,7 @@ std::uint32_t Engine::State::materialize(PoolState& pool, double most) {
   visit.caller = visit.next_sibling = kNone;
   visit.deadline = kNever;
   visit.connection = Connection::none;
+  visit.occupies_process = false;
   visit.is_abandoned = true;
   visit.arrived = now - std::min(wait_at(pool), now + skipped);
   pool.anonymous -= visit.count;

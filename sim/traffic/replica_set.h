@@ -1,7 +1,8 @@
 #pragma once
 // The replicas of a station where requests choose or hurt single ones: each has a pool of its own.
 // This class knows which of them callers use. It holds their rotation, the replicas that callers
-// have ejected or found crashed, and the connections that they keep.
+// have ejected or found crashed, and the connections that they keep. Callers that eject for
+// themselves each have a set of their own.
 
 #include <cstddef>
 #include <cstdint>
@@ -10,6 +11,7 @@
 
 #include "sim/random/stream.h"
 #include "sim/traffic/engine.h"
+#include "sim/traffic/failure_series.h"
 
 namespace chokepoint::sim::traffic {
 
@@ -27,10 +29,6 @@ struct Portion {
   ReplicaId replica;  // kNoReplica: there is none to ask
   double count;
 };
-
-// The chance that a failure completes a series of `length`, if each step continues the series with
-// the chance `share`.
-double chance_of_series(double share, double length);
 
 class ReplicaSet {
  public:
@@ -93,9 +91,9 @@ class ReplicaSet {
     double ejected_until = 0;  // simulated time
     double back_since = 0;     // outside time
     double ejections = 0;      // in a row
-    double failures = 0;       // that count towards an ejection
+    double failures = 0;       // that are close in time
     double last_failure = 0;   // outside time
-    double failing = 0;        // share of the recent requests; only with packets
+    FailureSeries series = {};
     bool is_in_rotation = false;
     double dealt = 0;  // of the packet that is being dealt
 
@@ -114,7 +112,6 @@ class ReplicaSet {
   void add_portion(ReplicaId id, double count, std::vector<Portion>& portions);
   void close_portions(std::vector<Portion>& portions);
 
-  bool is_series_complete(Member& member, double count, bool has_failed, double packet);
   bool count_within(ReplicaId id, double count, bool has_failed, const Clock& clock);
   bool eject(ReplicaId id, const Clock& clock);
   void end_ejections(const Clock& clock);

@@ -69,7 +69,8 @@ bool Engine::State::are_replicas_steady(std::size_t index, const Totals& before,
   const Ejection& rule = *station.spec.ejection;
   const auto [fewest, most] =
       std::minmax({sum_of(a, &PoolCounts::ejections), sum_of(b, &PoolCounts::ejections)});
-  if (most <= 0 && replicas.is_calm()) return expected_ejected(rule, b, after.time) < kNegligible;
+  if (most <= 0 && station.are_replicas_calm())
+    return expected_ejected(rule, b, after.time) < kNegligible;
   // Replicas come and go. Long windows hold the average of that.
   return is_over_budget() && !is_last_window_old && fewest >= kFewEjections &&
          std::min(before.time, after.time) >= kFewEjections * rule.longest;

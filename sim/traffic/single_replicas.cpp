@@ -16,9 +16,9 @@ namespace {
 using Reply = ReplicaStatus::Reply;
 
 // Gives each request to a replica with the fewest open calls. One that fails at once never has any.
-void deal_to_least_busy(const StationState& station, double count, std::vector<Portion>& portions) {
+void deal_to_least_busy(const StationState& station, const std::vector<ReplicaId>& rotation,
+                        double count, std::vector<Portion>& portions) {
   const ReplicaSet& replicas = *station.replicas;
-  const std::vector<ReplicaId>& rotation = replicas.rotation();
   if (rotation.empty()) return portions.push_back({kNoReplica, count});
   using Entry = std::tuple<double, std::size_t, ReplicaId>;  // open calls, and the turn for ties
   const std::size_t first = station.draws->below(rotation.size());
@@ -47,13 +47,40 @@ void deal_to_least_busy(const StationState& station, double count, std::vector<P
   }
 }
 
+// See Visit::tried. In a larger set, several replicas share one.
+std::uint32_t bit_of(ReplicaId id) { return 1U << (id % 32U); }
+
+// For a retry that takes the next replica. It leaves the turns of first attempts alone.
+void deal_to_untried(const StationState& station, std::vector<ReplicaId> rotation,
+                     const Visit& call, std::vector<Portion>& portions) {
+  std::erase_if(rotation, [&](ReplicaId id) { return (call.tried & bit_of(id)) != 0; });
+  if (station.spec.least_connections || rotation.empty())
+    return deal_to_least_busy(station, rotation, call.count, portions);
+  station.draws->shuffle(rotation);
+  double left = call.count;
+  for (; left > 0; rotation.pop_back()) {
+    portions.push_back({rotation.back(), std::ceil(left / static_cast<double>(rotation.size()))});
+    left -= portions.back().count;
+  }
+}
+
 }  // namespace
+
+// Connections belong to the first view.
+ReplicaSet& Engine::State::view_of(const Visit& visit) {
+  StationState& station = station_of(visit);
+  if (station.other_views.empty() || visit.site->connections != kNone) return *station.replicas;
+  const std::size_t view = visit.process % (station.other_views.size() + 1);
+  return view == 0 ? *station.replicas : station.other_views[view - 1];
+}
 
 // Divides the visit over the replicas, and goes on with `next` for each part.
 void Engine::State::choose_replicas(std::uint32_t visit, void (State::*next)(std::uint32_t)) {
   StationState& station = station_of(visits[visit]);
-  ReplicaSet& replicas = *station.replicas;
+  ReplicaSet& replicas = view_of(visits[visit]);
   replicas.advance(clock());
+  if (visits[visit].attempt == 0) visits[visit].tried = 0;
+  const bool takes_next = visits[visit].tried != 0 && visits[visit].site->spec.retry.next_replica;
   const auto give = [&](std::uint32_t part, ReplicaId id) {
     if (part == kNone) return false;
     if (assign_replica(part, id)) (this->*next)(part);
@@ -62,7 +89,7 @@ void Engine::State::choose_replicas(std::uint32_t visit, void (State::*next)(std
   if (const std::optional<Portion> reserved = replicas.reserved()) {
     if (give(take(visit, reserved->count, *station.draws), reserved->replica)) return;
   }
-  if (!replicas.trials().empty()) {
+  if (!replicas.trials().empty() && !takes_next) {
     if (flows[visits[visit].flow].is_test && give(visit, replicas.trials().front())) return;
     // Packets of all flows come equally often, so each makes its share of the trials.
     const double packet = graph->rate(visits[visit].site->spec.to) * grain;
@@ -78,13 +105,16 @@ void Engine::State::choose_replicas(std::uint32_t visit, void (State::*next)(std
   const Visit& call = visits[visit];
   const ReplicaId last = call.attempt > 0 ? call.pool : kNoReplica;
   // A retry that keeps its connection has kept its server.
-  if (call.server != kAnyServer && replicas.is_in_rotation(last) && give(visit, last)) return;
+  const bool is_connected = call.server != kAnyServer && !takes_next;
+  if (is_connected && replicas.is_in_rotation(last) && give(visit, last)) return;
   std::vector<Portion> portions = std::move(spare_portions);
   portions.clear();
-  if (call.site->connections != kNone) {
+  if (takes_next) {
+    deal_to_untried(station, replicas.rotation(), call, portions);
+  } else if (call.site->connections != kNone) {
     replicas.deal_to_connections(call.site->connections, call.count, portions);
   } else if (station.spec.least_connections) {
-    deal_to_least_busy(station, call.count, portions);
+    deal_to_least_busy(station, replicas.rotation(), call.count, portions);
   } else {
     replicas.deal(call.count, last, grain > 0, portions);
   }
@@ -103,11 +133,12 @@ bool Engine::State::assign_replica(std::uint32_t visit, ReplicaId id) {
     count(call, &Counts::arrived);
     if (call.is_retry) station.totals.retried += call.count;
     if (!station.spec.picks_one) call.server = kAnyServer;
-    refuse(visit, visit, CallResult::refused);
+    turn_away(visit, visit);
     return false;
   }
   call.pool = id;
   call.has_replica = true;
+  call.tried |= bit_of(id);
   if (call.server == kAnyServer && !station.spec.picks_one) call.server = 1 - kRounding;
   if (station.spec.least_connections && !call.is_abandoned) {
     call.connection = Connection::pool;
@@ -139,7 +170,7 @@ void Engine::State::reach_replica(std::uint32_t visit) {
   const ReplicaId id = visits[visit].pool;
   const Reply reply = station.replicas->reply_of(id);
   if (reply != Reply::answer) {
-    reply == Reply::silence ? ignore(visit, visit) : refuse(visit, visit, CallResult::refused);
+    reply == Reply::silence ? ignore(visit, visit) : turn_away(visit, visit);
     return;
   }
   if (refuse(take(visit, station.replicas->errors_of(id), *station.draws), visit)) return;
@@ -164,7 +195,6 @@ void Engine::State::watch_memory(StationId id, ReplicaId replica, double inside)
   packets_since_review = kNever;
 }
 
-// The operating system resets the connections of a process that it ends, so callers notice at once.
 void Engine::State::crash_full_replicas(StationId id) {
   StationState& station = stations[id];
   for (std::size_t index = 0; index < station.pools.size(); ++index) {
@@ -180,14 +210,7 @@ void Engine::State::crash_full_replicas(StationId id) {
     station.replicas->crash(replica, clock());
     resize_backlog(pool, -pool.anonymous);
     pool.lanes.clear();
-    for (const std::uint32_t visit : here) {
-      const bool is_awaited = !visits[visit].is_abandoned;
-      station.totals.errored += visits[visit].count;
-      lose(visit);
-      if (!is_awaited) continue;
-      visits[visit].result = CallResult::refused;
-      schedule(visit, Step::answer, now);
-    }
+    for (const std::uint32_t visit : here) reset(visit);
   }
 }
 
@@ -208,8 +231,24 @@ void Engine::State::judge_replica(std::uint32_t visit, CallResult result) {
   }
   if (!has_failed && 2 * (now - call.sent) > call.site->timeout()) ++counts.close_calls;
   const double packet = graph->rate(call.site->spec.to) * grain;
-  if (station.replicas->count_outcome(call.pool, call.count, has_failed, packet, clock()))
+  if (view_of(call).count_outcome(call.pool, call.count, has_failed, packet, clock()))
     ++counts.ejections;
+}
+
+// A replica counts as ejected when most callers have ejected it.
+Feedback Engine::State::take_feedback(StationState& station) const {
+  Feedback feedback = station.replicas->take_feedback(clock());
+  if (station.other_views.empty()) return feedback;
+  std::vector<std::size_t> votes(feedback.is_ejected.begin(), feedback.is_ejected.end());
+  for (ReplicaSet& view : station.other_views) {
+    const Feedback more = view.take_feedback(clock());
+    feedback.ejections.insert(feedback.ejections.end(), more.ejections.begin(),
+                              more.ejections.end());
+    for (std::size_t id = 0; id < votes.size(); ++id) votes[id] += more.is_ejected[id] ? 1 : 0;
+  }
+  for (std::size_t id = 0; id < votes.size(); ++id)
+    feedback.is_ejected[id] = 2 * votes[id] > station.other_views.size() + 1;
+  return feedback;
 }
 
 }  // namespace chokepoint::sim::traffic

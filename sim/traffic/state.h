@@ -39,11 +39,13 @@ enum class Step : std::uint8_t {
   following,  // shares the call of another cache miss
   released,   // that call has ended
   calls,      // analytic calls have ended
+  bypassed,   // the caller has given up a station that fails open
   answer,
 };
 enum class CallResult : std::uint8_t { answered, error, refused, late };
 // Where a cut holds a call: on its path, in front of a station, or after the station had got it.
-enum class Stall : std::uint8_t { none, path, station, served };
+// A frozen process and a write that cannot commit hold it too, but TCP does not back off there.
+enum class Stall : std::uint8_t { none, path, station, served, frozen, commit };
 // Where a balancer counts a call as open.
 enum class Connection : std::uint8_t { none, pool, silent };
 
@@ -69,11 +71,14 @@ struct Visit {
   std::uint32_t window = 0;     // in which the request began
   std::uint32_t use = 0;        // counts the uses of this slot
   std::uint32_t fetch = kNone;  // the shared call of a cache that it makes or follows
+  std::uint32_t tried = 0;      // single replicas that earlier attempts have met, one bit each
   float missing = 0;            // entries that the cache lacked when it missed one of them
   float backlog_wait = 0;       // seconds
   std::uint16_t pool = 0;
   std::uint16_t segment = kAnySegment;  // of the network, where it is served
   std::uint16_t shard = kNoShard;
+  std::uint16_t process = 0;  // of the caller, where each has its own breaker or ejections
+  bool occupies_process = false;
   Connection connection = Connection::none;
   CallResult result = CallResult::answered;  // of an answer on its way
   Step next = Step::none;
@@ -169,7 +174,8 @@ struct Engine::State {
 
   // cuts.cpp
   void set_delays(CallSite& site, const std::vector<PathDelay>& delays);
-  void change_cut_off(StationId station, double before, double after);
+  void change_cuts(StationId id, const Status& old);
+  bool stays_in_frozen(const Visit& visit);
   void change_cut(double before, double after,
                   const std::function<bool(const Visit&)>& is_behind_it);
   void resend(std::uint32_t id);
@@ -243,11 +249,19 @@ struct Engine::State {
   std::uint32_t take_within_budget(std::uint32_t visit);
 
   // breakers.cpp
+  static void add_breakers(CallSite& site, const Station& caller, const Station& callee);
+  void choose_process(Visit& visit);
   bool block(std::uint32_t visit, const Breaker& spec);
-  void tell_breaker(CallSite& site, double count, bool is_ok);
+  void tell_breaker(const Visit& visit, const Breaker& spec, bool is_ok);
+
+  // bypass.cpp
+  bool turn_away(std::uint32_t taken, std::uint32_t visit);
+  void bypass(std::uint32_t visit, double wait);
+  void end_bypass(std::uint32_t visit);
 
   // single_replicas.cpp
   Clock clock() const { return {.simulated = now, .outside = now + skipped}; }
+  ReplicaSet& view_of(const Visit& visit);  // the replicas as its caller knows them
   void choose_replicas(std::uint32_t visit, void (State::*next)(std::uint32_t));
   bool assign_replica(std::uint32_t visit, ReplicaId id);
   void send_to_replica(std::uint32_t visit);
@@ -256,6 +270,7 @@ struct Engine::State {
   void watch_memory(StationId id, ReplicaId replica, double inside);
   void crash_full_replicas(StationId id);
   void judge_replica(std::uint32_t visit, CallResult result);
+  Feedback take_feedback(StationState& station) const;
 
   // replica_shortcuts.cpp
   static double grain_for_replicas(StationState& station, double rate);
@@ -279,6 +294,7 @@ struct Engine::State {
   void finish(std::uint32_t visit, bool is_ok);
   void leave(Visit& visit);
   void lose(std::uint32_t visit, Stall stall = Stall::none);
+  void reset(std::uint32_t visit);
 
   // status.cpp
   void set_status(StationId station, const Status& status);
@@ -289,7 +305,9 @@ struct Engine::State {
     double gone;  // share of the servers that went away with their requests
     bool loses_queue;
     Stall stall;  // of the requests that are lost
+    bool resets;  // their callers are told at once
   };
+  void lose_in_crash(std::uint32_t visit, const PoolChange& change);
   void reschedule(StationId station, std::size_t pool, const PoolChange& change);
   std::vector<std::uint32_t> inside(StationId station, std::size_t pool) const;
   bool waits(const Visit& visit) const;  // for a server

@@ -1,6 +1,7 @@
 #pragma once
 // The mutable state of stations, their pools and calls, and of flows.
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -11,6 +12,7 @@
 #include "sim/traffic/cache_state.h"
 #include "sim/traffic/engine.h"
 #include "sim/traffic/event_queue.h"
+#include "sim/traffic/failure_series.h"
 #include "sim/traffic/replica_set.h"
 
 namespace chokepoint::sim::traffic {
@@ -35,16 +37,28 @@ struct WindowSlice {
   double failures = 0;
 };
 
-// A call as it is made: by a station, or by the users of a flow (their attempts).
-struct CallSite {
-  Call spec = {};
-  std::vector<PathDelay> delays = {};
-  double window_from = 0;  // of the breaker
+struct BreakerState {
+  double window_from = 0;
   double calls = 0;
   double failures = 0;
   double open_until = -1;
   double blocks_until = -1;  // some calls: the end of the ramp
   std::vector<WindowSlice> slices = {};
+  FailureSeries series = {};
+  bool is_half_open = false;  // after `open_until`: the next results decide
+  double trials = 0;          // calls that it has let through since then
+  double last_trial = 0;
+};
+
+// A call as it is made: by a station, or by the users of a flow (their attempts).
+struct CallSite {
+  Call spec = {};
+  std::vector<PathDelay> delays = {};
+  std::vector<BreakerState> breakers = {};  // one for each of their `callers`
+  double blocks_until = -1;                 // the latest of them
+  // Where callers have their own breakers or ejections: the open attempts of each.
+  std::vector<double> open_by_process = {};
+  double threads_per_process = kNever;
   ReplicaSet* replicas = nullptr;     // of the called station, if it has single ones
   std::uint32_t connections = kNone;  // their number there
   Recent first_attempts = {};         // with a retry budget
@@ -167,6 +181,8 @@ struct StationState {
   std::vector<PoolState> pools = {};
   double last_failure = -kNever;  // that counted towards an ejection
   double open_to_silent = 0;      // calls to replicas that never answer
+  double kept_while_frozen = 0;   // requests whose callers have left
+  double last_kept = -kNever;
 
   double rate_limit = kNever;
   double burst = 0;
@@ -176,6 +192,7 @@ struct StationState {
   Recent came_to_bucket = {};
 
   std::unique_ptr<ReplicaSet> replicas = {};  // only single ones
+  std::vector<ReplicaSet> other_views = {};   // of further callers that eject for themselves
   double most_inside = 0;                     // one of them, since the grain was chosen
   double grain_fits_until = kNever;           // so many requests are inside one of them
 
@@ -191,6 +208,10 @@ struct StationState {
   Pressure pressure = {};
 
   Servers route(std::uint32_t call) const;
+  // For single replicas: no caller has ejected one, and none has crashed.
+  bool are_replicas_calm() const {
+    return replicas->is_calm() && std::ranges::all_of(other_views, &ReplicaSet::is_calm);
+  }
   double hits() const {
     return (cache ? status.hits * cache->fresh() : status.hits) * (1 - status.bypassed);
   }

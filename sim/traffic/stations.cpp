@@ -64,7 +64,12 @@ void Engine::State::arrive(std::uint32_t visit) {
   const Status& status = station.status;
   if (status.impossible > 0) {
     const std::uint32_t impossible = take_impossible(visit, status.impossible, *station.draws);
-    if (status.ignores_impossible ? ignore(impossible, visit) : refuse(impossible, visit)) return;
+    if (status.holds_impossible) {
+      if (impossible != kNone) lose(impossible, Stall::commit);
+    } else {
+      status.ignores_impossible ? ignore(impossible, visit) : refuse(impossible, visit);
+    }
+    if (impossible == visit) return;
   }
   if (station.replicas && arrive_at_replicas(visit)) return;
   const double broken = status.errors + status.silence;
@@ -74,7 +79,7 @@ void Engine::State::arrive(std::uint32_t visit) {
     const double faulty = std::min(status.faulty, status.errors);
     if (refuse(take_connected(visit, {.from = 0, .to = faulty}), visit)) return;
     const std::uint32_t rejected = take_connected(visit, {.from = faulty, .to = status.errors});
-    if (refuse(rejected, visit, CallResult::refused)) return;
+    if (turn_away(rejected, visit)) return;
     if (ignore(take_connected(visit, {.from = status.errors, .to = broken}), visit)) return;
     if (!station.spec.picks_one) take_connected(visit, {.from = broken, .to = 1});
   }
@@ -96,13 +101,22 @@ bool Engine::State::refuse(std::uint32_t taken, std::uint32_t visit, CallResult 
 
 bool Engine::State::ignore(std::uint32_t taken, std::uint32_t visit) {
   if (taken == kNone) return false;
+  const StationState& station = station_of(visits[taken]);
+  if (station.spec.bypass_after < kNever) {
+    bypass(taken, station.spec.bypass_after);
+    return taken == visit;
+  }
+  if (station.status.frozen_backlog > 0) {  // its kernel accepts the connection
+    lose(taken, Stall::frozen);
+    return taken == visit;
+  }
   const Call& call = visits[taken].site->spec;
   if (call.connect_timeout) {
     const double gives_up = std::min(visits[taken].sent + *call.connect_timeout,
                                      visits[taken].asked + call.retry.deadline);
     set_deadline(taken, std::max(now, gives_up));
   }
-  lose(taken, station_of(visits[taken]).status.cut_off > 0 ? Stall::station : Stall::none);
+  lose(taken, station.status.cut_off > 0 ? Stall::station : Stall::none);
   return taken == visit;
 }
 
@@ -160,7 +174,20 @@ void Engine::State::lose(std::uint32_t visit, Stall stall) {
   abandon_children(visit);
   visits[visit].next = Step::none;
   visits[visit].stall = stall;
-  if (visits[visit].is_abandoned) free_visit(visit);
+  if (visits[visit].is_abandoned && !stays_in_frozen(visits[visit])) free_visit(visit);
+}
+
+// The operating system resets the connections of a process that ends, so the caller notices at
+// once.
+void Engine::State::reset(std::uint32_t visit) {
+  const bool is_awaited = !visits[visit].is_abandoned;
+  StationState& station = station_of(visits[visit]);
+  if (!station.spec.fails_open) station.totals.errored += visits[visit].count;
+  lose(visit);
+  if (!is_awaited) return;
+  if (station.spec.fails_open) return bypass(visit, 0);
+  visits[visit].result = CallResult::refused;
+  schedule(visit, Step::answer, now);
 }
 
 }  // namespace chokepoint::sim::traffic

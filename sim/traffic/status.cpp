@@ -46,6 +46,17 @@ double share_lost(const Status& old, const Status& status, std::size_t index) {
   return has_more_failures(old, status) ? std::max(0.0, 1 - scale_of(status) / scale_of(old)) : 0;
 }
 
+Stall stall_after(const Status& old, const Status& status) {
+  if (status.cut_off <= old.cut_off) return Stall::none;
+  return status.frozen_backlog > 0 ? Stall::frozen : Stall::served;
+}
+
+// Whether processes of the pool have ended on machines that still run.
+bool resets(const Status& old, const Status& status, std::size_t index) {
+  if (status.pools.empty()) return !old.pools.empty() && status.errors >= 1 && status.cut_off <= 0;
+  return pool_in(status, index).resets > pool_in(old, index).resets;
+}
+
 }  // namespace
 
 void Engine::State::set_status(StationId id, const Status& status) {
@@ -70,7 +81,8 @@ void Engine::State::set_status(StationId id, const Status& status) {
   station.tokens_used = std::min(station.tokens_used, station.burst + 1);
 
   if (station.replicas) station.replicas->set_status(status, clock());
-  change_cut_off(id, old.cut_off, status.cut_off);
+  for (ReplicaSet& view : station.other_views) view.set_status(status, clock());
+  change_cuts(id, old);
 
   station.pools.resize(std::max({station.pools.size(), status.pools.size(), std::size_t{1}}));
   for (std::size_t index = 0; index < station.pools.size(); ++index) {
@@ -82,7 +94,8 @@ void Engine::State::set_status(StationId id, const Status& status) {
                             .old_speed = pool.speed,
                             .gone = share_lost(old, status, index),
                             .loses_queue = !old.pools.empty() || has_more_failures(old, status),
-                            .stall = status.cut_off > old.cut_off ? Stall::served : Stall::none};
+                            .stall = stall_after(old, status),
+                            .resets = resets(old, status, index)};
     const double old_delay = pool.delay;
     pool.replicas = given.in_rotation;
     pool.reserved = given.reserved;
@@ -117,6 +130,19 @@ void Engine::State::set_limits(const StationState& station, PoolState& pool) con
                              : 2 * pool.lane_count + kMargin + seconds * pool.rate;
 }
 
+void Engine::State::lose_in_crash(std::uint32_t visit, const PoolChange& change) {
+  const StationState& station = station_of(visits[visit]);
+  const bool is_bypassed = station.spec.fails_open && station.status.pools.empty();
+  if (change.resets || is_bypassed) return reset(visit);
+  if (station.spec.bypass_after < kNever && !visits[visit].is_abandoned) {
+    lose(visit);
+    return bypass(visit, station.spec.bypass_after);
+  }
+  if (visits[visit].site->spec.notices_crashes && change.stall == Stall::none)
+    set_deadline(visit, now);
+  lose(visit, change.stall);
+}
+
 void Engine::State::reschedule(StationId id, std::size_t index, const PoolChange& change) {
   Stream& draws = *stations[id].draws;
   PoolState& pool = stations[id].pools[index];
@@ -147,10 +173,7 @@ void Engine::State::reschedule(StationId id, std::size_t index, const PoolChange
       servers -= count;
       if (lost != kNone) gone_servers -= visits[lost].count;
     }
-    if (lost == kNone) continue;
-    if (visits[lost].site->spec.notices_crashes && change.stall == Stall::none)
-      set_deadline(lost, now);
-    lose(lost, change.stall);
+    if (lost != kNone) lose_in_crash(lost, change);
   }
   if (gone > 0) here = inside(id, index);  // losses have divided packets
   for (const std::uint32_t visit : here) {

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <utility>
 
+#include "scenarios/model/deliveries.h"
 #include "sim/users/demand.h"
 #include "sim/users/requests.h"
 
@@ -36,7 +37,7 @@ bool Requests::is_behind() const {
     return std::ranges::any_of(entry.second->spec().needs(), is_late);
   };
   const auto fills = [](const auto& entry) {
-    return entry.second->spec().queue().has_full_after() && entry.second->is(v1::STATE_BEHIND, 0);
+    return can_fill(entry.second->spec().queue()) && entry.second->is(v1::STATE_BEHIND, 0);
   };
   return std::ranges::any_of(capabilities_, needs_late) ||
          std::ranges::any_of(components_.all(), needs_late) ||

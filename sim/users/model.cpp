@@ -48,7 +48,8 @@ traffic::Retry to_retry(const v1::Retry& retry, double sticky) {
           .sticky = retry.has_sticky() ? retry.sticky() : sticky,
           .budget = retry.has_budget() ? retry.budget() : kNever,
           .deadline = retry.has_deadline() ? retry.deadline() : kNever,
-          .after_errors = !retry.has_errors() || retry.errors()};
+          .after_errors = !retry.has_errors() || retry.errors(),
+          .next_replica = retry.next_replica()};
 }
 
 traffic::Call to_call(const v1::Component& owner, const v1::Need& need) {
@@ -66,7 +67,10 @@ traffic::Call to_call(const v1::Component& owner, const v1::Need& need) {
                                     .window = breaker.window(),
                                     .at_least = breaker.at_least(),
                                     .cool_down = breaker.cool_down(),
-                                    .ramp = breaker.ramp()};
+                                    .ramp = breaker.ramp(),
+                                    .after = breaker.after(),
+                                    .trials = breaker.trials(),
+                                    .callers = std::max(1U, breaker.callers())};
   }
   if (!owner.has_queue()) call.connections = need.connections();
   if (need.has_ttl()) call.connection_age = std::max(need.ttl(), kShortestConnection);

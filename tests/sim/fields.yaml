@@ -36,6 +36,7 @@ features:
 # Parts of scenarios, in which fields matter.
 troubles:
   crash: {faults: {crash: {at: 30s, for: 2min, down: it}}}
+  cut: {faults: {cut: {at: 30s, for: 2min, cut_off: it}}}
   total: {faults: {total: {at: 30s, for: 1min, down: [it, zone-b]}}}
   first: {faults: {first: {at: 30s, for: 3min, down: it/0}}}
   half: {faults: {half: {at: 30s, for: 2min, down: it, share: 50%}}}
@@ -100,7 +101,7 @@ component:
   threads: {value: 1, in: [rush, hard-work]}
   backlog: {value: 1, in: [rush, hard-work], with: {threads: 1}}
   crashes_above: {value: 2, in: [rush, hard-work]}
-  balance: {value: least_conn, in: half, with: {replicas: 5}}
+  balance: {value: least_conn, in: half, with: {replicas: 5, fail_open: false}}
   rate_limit: {value: 2/s, in: rush}
   queue_limit: {value: 1, in: rush, with: {capacity: 6/s}}
   shed_above: {value: 100ms, in: rush, with: {capacity: 6/s}}
@@ -126,6 +127,7 @@ component:
   hits: {value: 80%, in: store, with: *calls}
   warm_up: {value: 10s, in: [flush, store], with: &cache {hits: 80%, ttl: 30s, needs: {store: {}}}}
   fail_open: {value: true, in: crash}
+  bypass_after: {value: 2s, in: cut, with: {fail_open: true}}
   coalesce: {value: true, in: [rush, store], with: {hits: 80%, ttl: 1s, warm_up: 1s, needs: {store: {}}}}
   stale_if_error: {value: 5min, in: store, with: *cache}
   queue: {value: {full_after: 10s}, in: [store, receiver]}

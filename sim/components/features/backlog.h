@@ -21,6 +21,8 @@ class Backlog {
     }
   }
 
+  void set_limit(double limit) { limit_ = limit; }
+
   // Sets the highest delivery rate from now on, as a multiple of the usual inflow.
   void deliver(double now, double most) {
     if (most == delivered_) return;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "scenarios/model/replicas.h"
 #include "sim/components/component.h"
 #include "sim/components/features.h"
 #include "sim/components/features/answers.h"
@@ -34,7 +35,10 @@ class Cache : public Feature {
     const bool is_running = works_at(address) && !is_halted;
     if (component_.spec().hits() > 0) refine_hits(now, address, is_running);
     if (now.works > 0 || !component_.spec().fail_open() || is_running) return;
-    // Callers go past it.
+    // Callers go past it, but some must first find out that it is silent.
+    if (component_.spec().has_bypass_after() && is_bypassed_by_replica(component_.spec()) &&
+        now.status.silence > 0)
+      return;
     now.status = {
         .servers = traffic::kUnlimited,
         .renews = 0,
@@ -45,6 +49,8 @@ class Cache : public Feature {
 
   void describe(traffic::Station& station) const override {
     const v1::Component& spec = component_.spec();
+    station.fails_open = is_bypassed_by_replica(spec);
+    if (station.fails_open && spec.has_bypass_after()) station.bypass_after = spec.bypass_after();
     if (spec.hits() <= 0) return;
     const double entries = spec.warm_up() * component_.usual_rate() * spec.hits();
     station.cache = {.entries = entries > 0 ? std::max(1.0, entries) : 0,
@@ -69,7 +75,10 @@ class Cache : public Feature {
 
   void refine_hits(Ability& now, int address, bool is_running) {
     const v1::Component& spec = component_.spec();
-    const bool is_kept = is_running || works_at(1 - address);
+    const auto is_only_cut_off = [](const auto& one) { return one->is_on() && one->is_cut_off(); };
+    const bool is_kept =
+        is_running || works_at(1 - address) ||
+        (address == 0 && std::ranges::any_of(component_.replicas(), is_only_cut_off));
     double left = content_.left_in(component_);
     if (left < 1 || !is_kept)
       why_empty_ = left < 1 ? component_.causes_of(v1::STATE_EMPTY) : now.causes;

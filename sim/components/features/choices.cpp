@@ -5,6 +5,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/pilot_light.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/model/shards.h"
@@ -22,6 +23,12 @@ bool has_pilot_light(const v1::Scenario& scenario) {
   return std::ranges::any_of(scenario.components(), [](const auto& entry) {
     return starts_without_replicas(entry.second);
   });
+}
+
+bool refuses(const Component& component) {
+  const auto& replicas = component.replicas();
+  return !replicas.empty() &&
+         std::ranges::all_of(replicas, [](const auto& replica) { return replica->refuses(); });
 }
 
 class Choices : public Feature {
@@ -138,6 +145,10 @@ class Choices : public Feature {
 
   // What works in part answers that share of the questions, so it may be left out by turns.
   void check(Choice& choice) {
+    if (check_.disabled()) {
+      choice.is_out = choice.is_out && answers(choice) <= 0;  // a pilot light, until it is on
+      return;
+    }
     const double time = component_.now();
     if (choice.was_calm) {
       const double turns = std::ceil((time - choice.phase) / check_.every() - kRounding);
@@ -154,7 +165,8 @@ class Choices : public Feature {
       choice.misses = answers ? 0 : choice.misses + 1;
       choice.hits = answers ? choice.hits + 1 : 0;
       if (answers) choice.out_at = kNever;
-      if (choice.misses == check_.misses()) choice.out_at = time + check_.timeout();
+      if (choice.misses == check_.misses())
+        choice.out_at = time + missed_check_takes(check_, refuses(*choice.component));
       if (choice.is_out && choice.hits >= check_.hits()) choice.is_out = false;
     }
     if (!choice.is_out && choice.out_at <= time && may_go(choice)) {

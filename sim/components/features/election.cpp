@@ -181,11 +181,13 @@ class Election : public Feature {
       const bool is_on = voters_.replica(index).is_on();
       if (is_on && !voters_.can_lead(index)) {
         since = std::min(since, now);
+        was_frozen_[index] = voters_.replica(index).is_frozen();
         continue;
       }
       if (is_on && now >= since + patience()) {
-        terms_[index] +=
+        const double elections =
             std::ceil((now - since - patience()) / mean_of(spec_.election()) + kRounding);
+        terms_[index] += was_frozen_[index] ? 0 : elections;
         is_outdated_[index] = term_.has_value();  // others went on without it
       }
       since = kNever;
@@ -399,9 +401,10 @@ class Election : public Feature {
   Stream draws_;
   std::optional<Term> term_;  // none: there is no leader
   double elections_ = 0;
-  double commit_time_ = 0;                // under the last leader
-  std::vector<double> cut_off_since_;     // by replica; infinity: it is not
-  std::vector<bool> is_outdated_;         // by replica
+  double commit_time_ = 0;             // under the last leader
+  std::vector<double> cut_off_since_;  // by replica; infinity: it is not
+  std::vector<bool> was_frozen_ = std::vector<bool>(voters_.count());  // so it began no elections
+  std::vector<bool> is_outdated_;                                      // by replica
   std::vector<double> terms_;             // by replica; without a pre-vote
   double heard_until_ = 0;                // when the leader's last message arrives
   std::vector<Step> steps_;               // the next one is last

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <vector>
 
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/replicas.h"
 #include "sim/components/component.h"
 #include "sim/components/features.h"
@@ -153,12 +154,13 @@ class Halt : public Feature {
   double until_next_start(double startup) const {
     const v1::RestartBackoff& backoff = component_.spec().restart_backoff();
     double left = halted_at_ - component_.now();
-    for (double wait = backoff.first(); wait < backoff.max(); wait *= 2) {
+    for (int earlier = 0;; ++earlier) {
+      const double wait = wait_before_restart(backoff, earlier);
+      if (wait_before_restart(backoff, earlier + 1) <= wait)
+        return wait + startup + std::fmod(left, wait + startup);
       left += wait + startup;
       if (left > 0) return left;
     }
-    const double period = backoff.max() + startup;
-    return period + std::fmod(left, period);
   }
 
   // A bad version that reaches who needs it one after the other halts those that it has reached.

@@ -37,6 +37,13 @@ class Partitions {
   // Its leader is on, and enough copies are in sync.
   bool take_messages(std::size_t group) const { return can_lead(replica(leaders_[group]), group); }
 
+  // Share of the messages that get no answer, because their leader is cut off.
+  double silence() const {
+    const auto is_cut_off = [this](std::size_t leader) { return replica(leader).is_cut_off(); };
+    return static_cast<double>(std::ranges::count_if(leaders_, is_cut_off)) /
+           static_cast<double>(groups());
+  }
+
   // Share of the messages that the leaders answer with errors, in the groups that take messages.
   double errors(Causes& causes) const {
     double errors = 0;
@@ -147,6 +154,7 @@ class Queue : public Feature {
       const bool takes = partitions_.take_messages(group);
       refuses_since_[group] = takes ? kNever : std::min(time, refuses_since_[group]);
       Backlog& backlog = backlogs_[group];
+      if (spec_.has_max_length()) backlog.set_limit(spec_.max_length() / component_.offered());
       if (left < 1) backlog.lose(time, 1 - left);
       // While it is full, it accepts only as much as it delivers.
       const bool is_full = takes && delivers < comes && backlog.is_full(time);
@@ -170,8 +178,9 @@ class Queue : public Feature {
       now.consumers = consumers(is_held_back && delivers <= comes);
     tell_observers();
     const double share = accepting / static_cast<double>(backlogs_.size());
-    now.status.errors = 1 - taking / static_cast<double>(backlogs_.size());
-    now.status.silence = 0;
+    now.status.silence = partitions_.silence();
+    now.status.errors =
+        std::max(0.0, 1 - taking / static_cast<double>(backlogs_.size()) - now.status.silence);
     // Retries do not make room.
     now.status.impossible = taking > 0 ? 1 - accepting / taking : 0;
     now.limit(share, causes());

@@ -47,11 +47,14 @@ void ReplicaPools::assign() {
 
 const std::vector<traffic::Pool>& ReplicaPools::update() {
   assign();
-  for (traffic::Pool& pool : pools_) pool = {.crashes = pool.crashes};
+  for (traffic::Pool& pool : pools_) pool = {.crashes = pool.crashes, .resets = pool.resets};
   for (const auto& replica : component_.replicas()) {
     pools_.resize(std::max(pools_.size(), replica->pool() + 1));
     traffic::Pool& pool = pools_[replica->pool()];
-    if (replica->take_crash()) ++pool.crashes;
+    if (replica->take_crash()) {
+      ++pool.crashes;
+      if (replica->refuses()) ++pool.resets;
+    }
     if (!replica->is_serving()) continue;
     ++pool.running;
     const bool only_fails = replica->errors() >= 1 && !component_.spec().has_queue();

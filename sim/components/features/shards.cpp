@@ -69,6 +69,7 @@ class ReplicaShards : public Feature {
         shard.segment = component_.places().segments({replica.rack()}).front().id;
     } else if (spec_.fail_open()) {
       shard.answer = Shard::Answer::bypass;
+      if (replica.is_silent() && !replica.is_left_out()) shard.wait = spec_.bypass_after();
     } else {
       const bool hangs = replica.is_silent() && !replica.is_left_out();
       shard.answer = hangs ? Shard::Answer::silence : Shard::Answer::refusal;

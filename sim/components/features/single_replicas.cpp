@@ -41,7 +41,8 @@ class SingleReplicas : public Feature {
     traffic::Ejection ejection{.after = rule.after(),
                                .lasts = rule.for_(),
                                .longest = std::max(rule.for_(), rule.max()),
-                               .counts_errors = rule.errors()};
+                               .counts_errors = rule.errors(),
+                               .callers = std::max(1U, rule.callers())};
     if (rule.has_takes_out()) ejection.takes_out = rule.takes_out();
     if (rule.has_within()) ejection.within = rule.within();
     station.ejection = ejection;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/model/health_checks.h"
 #include "sim/components/component.h"
 #include "sim/components/features.h"
 #include "sim/components/features/answers.h"
@@ -125,8 +126,9 @@ class StandbyFeature : public Standby {
     const bool is_copy_healthy = copy_.is_ready() && copy_passes_checks();
     const bool is_lost = is_promoted_ ? !is_copy_healthy : !is_own_healthy;
     const bool can_replace = is_promoted_ ? is_own_healthy : is_copy_healthy;
-    const bool takes_over = is_lost && can_replace && (spec_.automatic() || is_told);
-    is_promotion_wanted_ = is_lost && (is_promotion_wanted_ || is_told || spec_.automatic());
+    const bool is_decided = is_told || fails_over_by_itself(component_.spec());
+    const bool takes_over = is_lost && can_replace && is_decided;
+    is_promotion_wanted_ = is_lost && (is_promotion_wanted_ || is_decided);
     const bool is_prevented = (is_promotion_wanted_ || (is_lost && is_promoted_)) && !can_replace;
     component_.obstruct("takeover",
                         !is_prevented  ? Causes()
@@ -141,11 +143,12 @@ class StandbyFeature : public Standby {
       switch_over();
     }
     if (is_promoted_ && does_own_work_ && component_.has(v1::STATE_FAILED_BACK)) switch_over();
-    const bool stalls_writes = spec_.optional() && (!copy_.is_ready() || errors_of_copy() > 0 ||
-                                                    replication_time(sees_gray_) > check_timeout());
+    const bool may_drop = spec_.optional() && !component_.spec().health_check().disabled();
+    const bool stalls_writes = may_drop && (!copy_.is_ready() || errors_of_copy() > 0 ||
+                                            replication_time(sees_gray_) > check_timeout());
     is_dropped_ = stalls_writes && is_dropped_;
     is_dropped_ |=
-        drop_.rings(component_, stalls_writes && !is_dropped_, [&] { return detection(); });
+        drop_.rings(component_, stalls_writes && !is_dropped_, [&] { return detection(false); });
 
     if (is_promoted_) {
       const auto replicas = static_cast<double>(component_.wanted_replicas());
@@ -161,6 +164,7 @@ class StandbyFeature : public Standby {
       const double writes = writes_of(component_.spec());
       now.limit(1 - writes, copy_.causes());
       now.status.impossible = writes;
+      now.status.holds_impossible = true;
     } else if (spec_.sync() && !is_dropped_ && now.works > 0) {
       fail_writes(now);
     }
@@ -307,9 +311,10 @@ class StandbyFeature : public Standby {
   }
 
   // Until health checks know that nobody answers, counted from now.
-  double detection() {
+  double detection(bool is_refused) {
     const v1::HealthCheck& check = component_.spec().health_check();
-    const double missed = (check.misses() - 1) * check.every() + check.timeout();
+    const double missed =
+        (check.misses() - 1) * check.every() + missed_check_takes(check, is_refused);
     return missed + check.every() * component_.draws().uniform();
   }
 
@@ -320,7 +325,9 @@ class StandbyFeature : public Standby {
     const bool are_nodes_lost =
         !is_promoted_ && !replicas.empty() &&
         std::ranges::all_of(replicas, [](const auto& one) { return one->has_lost_its_checker(); });
-    return are_nodes_lost ? replicas.front()->node_grace() : detection();
+    if (are_nodes_lost) return replicas.front()->node_grace();
+    return detection(!is_promoted_ && !replicas.empty() &&
+                     std::ranges::all_of(replicas, [](const auto& one) { return one->refuses(); }));
   }
 
   void switch_over() {

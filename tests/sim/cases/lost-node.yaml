@@ -1,4 +1,4 @@
-# The kubelet runs the checks, so a lost node is detected after its grace. A crashed pod on a live node is detected by its checks.
+# The kubelet runs the checks, so a lost node is detected after its grace. A crashed pod on a live node is detected by its checks, which fail at once.
 # A third of the requests fail meanwhile.
 scenario: lost-node
 horizon: 10min
@@ -20,6 +20,6 @@ faults:
 expect:
   lost: {lost_time: one, is: 14s..16s}
   cut: {lost_time: two, is: 14s..16s}
-  crashed: {lost_time: three, is: 0.9s..1.4s}
+  crashed: {lost_time: three, is: 0.6s..1.1s}
   outside: {lost_time: four, is: 0.9s..1.4s}
   store: {outage: five, is: 49s..51s}

@@ -184,7 +184,7 @@ TEST(Library, TheEventStreamOfMay2026IsTheOneThatWasReviewed) {
       2);
 
   EXPECT_EQ(records[0]->fingerprint(), "096eb514220e0a12");
-  EXPECT_EQ(records[1]->fingerprint(), "a308bd6d0bef1d7d");
+  EXPECT_EQ(records[1]->fingerprint(), "a78041a0e7e79ef0");
 }
 
 TEST(Library, ARunThatDiesIsReportedAndSparesTheOthers) {

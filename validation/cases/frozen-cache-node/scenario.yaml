@@ -13,8 +13,9 @@ components:
     hits: 90%
     warm_up: 20s
     timeout: 2s
-    health_check: {every: 1s, misses: 3, timeout: 500ms}
-    ejects: {after: 4, for: 60s, errors: false}
+    bypass_after: 500ms
+    health_check: {disabled: true}
+    ejects: {after: 4, for: 60s, errors: false, callers: 12}
     needs: store
   store: {takes: 100ms..300ms, threads: 2, backlog: 2048}
 capabilities:
@@ -22,4 +23,4 @@ capabilities:
 users:
   clients: {rate: 30/s, uses: read, patience: 3s}
 faults:
-  trouble: {at: 20s, for: 30s, cut_off: cache/0}
+  trouble: {at: 20s, for: 30s, cut_off: cache/0, frozen: true}

@@ -8,7 +8,7 @@ components:
     takes: 25ms..75ms
     startup: 2s
     needs: store  # without it, the process serves nothing
-    health_check: {every: 1s, misses: 1, timeout: 1s, deep: true, restarts: true}
+    halts_after: 0s
     restart_backoff: {first: 1s, max: 6s}  # Supervisor adds 1 s each time, and reaches about 6 s during the fault
   store: {takes: 1ms, startup: 100ms}
 capabilities:

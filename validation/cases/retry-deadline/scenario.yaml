@@ -4,8 +4,8 @@ horizon: 110s
 types:
   service: {replicas: 1, startup: 500ms}
 components:
-  proxy: {takes: 1ms, timeout: 1s, retries: {attempts: 2, deadline: 1500ms, errors: false}, needs: app}
-  app: {replicas: 3, takes: 50ms..150ms, threads: 100, backlog: 3048, health_check: 1h}
+  proxy: {takes: 1ms, timeout: 1s, retries: {attempts: 2, deadline: 1500ms, errors: false, next_replica: true}, needs: app}
+  app: {replicas: 3, takes: 50ms..150ms, threads: 100, backlog: 3048, health_check: {disabled: true}}
 capabilities:
   read: {needs: proxy}
 users:

@@ -1,0 +1,29 @@
+#pragma once
+// How long health checks take to detect a failure, and how long a restart waits.
+
+#include <algorithm>
+#include <cmath>
+
+#include "chokepoint/v1/component.pb.h"
+
+namespace chokepoint {
+
+// Seconds until a check counts as missed. A refused one fails at once. Files that were upgraded
+// from version 0.1 say with a timeout of a year that there are no checks.
+inline double missed_check_takes(const v1::HealthCheck& check, bool is_refused) {
+  constexpr double kYear = 365 * 86400;
+  return is_refused && check.timeout() < kYear ? 0 : check.timeout();
+}
+
+// It has a standby that takes over without people.
+inline bool fails_over_by_itself(const v1::Component& spec) {
+  return spec.standby().automatic() && !spec.health_check().disabled();
+}
+
+// Seconds before the restart that follows so many earlier ones.
+inline double wait_before_restart(const v1::RestartBackoff& backoff, double earlier) {
+  const double factor = backoff.has_factor() ? backoff.factor() : 2;
+  return std::min(backoff.max(), backoff.first() * std::pow(factor, earlier));
+}
+
+}  // namespace chokepoint

@@ -1,0 +1,35 @@
+// Stations that fail open. A caller whose replica refuses, or stays silent for too long, makes the
+// calls of the station itself.
+#include <algorithm>
+#include <cstdint>
+
+#include "sim/traffic/state.h"
+
+namespace chokepoint::sim::traffic {
+
+// No replica accepts these requests. Returns whether they are all of `visit`.
+bool Engine::State::turn_away(std::uint32_t taken, std::uint32_t visit) {
+  if (taken == kNone) return false;
+  if (!station_of(visits[taken]).spec.fails_open) return refuse(taken, visit, CallResult::refused);
+  bypass(taken, 0);
+  return taken == visit;
+}
+
+void Engine::State::bypass(std::uint32_t visit, double wait) {
+  Visit& call = visits[visit];
+  if (call.deadline == kNever && !call.is_abandoned) {  // it had no replica to be sent to
+    const Call& spec = call.site->spec;
+    call.arrived = now;
+    set_deadline(visit, std::min(call.asked + spec.retry.deadline, now + spec.timeout));
+  }
+  schedule(visit, Step::bypassed, now + wait);
+}
+
+void Engine::State::end_bypass(std::uint32_t visit) {
+  if (visits[visit].has_replica && !visits[visit].is_abandoned)
+    judge_replica(visit, CallResult::refused);
+  visits[visit].next_call = 0;
+  make_calls(visit);
+}
+
+}  // namespace chokepoint::sim::traffic
