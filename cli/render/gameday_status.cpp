@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "cli/render/gameday_verdicts.h"
+#include "cli/render/judgement.h"
 #include "cli/render/reading.h"
 #include "cli/render/table.h"
 #include "gameday/compare/verdicts.h"
@@ -74,6 +75,11 @@ std::string verdict_summary(const char* name, const v1::GameDayVerdict& verdict,
       paint(controller::text_of(verdict.result()), verdict_tone(verdict.result()), colour));
 }
 
+std::string answer_summary(const v1::GameDayStatus& status, Colour colour) {
+  const Cell answer = judged_cell(status.judgement().answer());
+  return "system: " + paint(answer.text, answer.tone, colour);
+}
+
 // The lines below a game day in the list: date, faults, verdicts and changes.
 std::string history_lines(const v1::GameDayStatus& status, Colour colour) {
   constexpr std::string_view kIndent = "      ";
@@ -88,7 +94,8 @@ std::string history_lines(const v1::GameDayStatus& status, Colour colour) {
   add(fmt::format("{}{}{}", date, date.empty() || status.faults().empty() ? "" : ": ",
                   fmt::join(status.faults(), ", ")));
   if (status.has_prediction()) {
-    text += fmt::format("{}{}, {}\n", kIndent,
+    text += fmt::format("{}{}{}, {}\n", kIndent,
+                        status.has_judgement() ? answer_summary(status, colour) + ", " : "",
                         verdict_summary("objectives", status.objectives(), colour),
                         verdict_summary("prediction", status.prediction(), colour));
   }
@@ -146,6 +153,7 @@ std::vector<NewsLine> news_of(const v1::GameDayStatus& status, Colour colour) {
     }
   }
   if (controller::is_final(status.state())) {
+    if (status.has_judgement()) lines.push_back({"system", answer_summary(status, colour)});
     if (status.has_prediction()) {
       lines.push_back({"objectives", verdict_summary("objectives", status.objectives(), colour)});
       lines.push_back({"prediction", verdict_summary("prediction", status.prediction(), colour)});

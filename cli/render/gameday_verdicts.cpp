@@ -2,10 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
 
 #include "base/instant.h"
+#include "cli/render/judgement.h"
 #include "cli/render/table.h"
+#include "gameday/compare/compare.h"
 #include "gameday/compare/fault_impacts.h"
 #include "gameday/compare/verdicts.h"
 
@@ -25,6 +28,23 @@ Table impact_table(const v1::RunRecord& record) {
   for (const controller::FaultImpact& one : controller::fault_impacts(record)) {
     const Tone idle = one.status == Status::not_exercised ? Tone::bad : Tone::warning;
     table.add({{one.fault}, {one.touched, one.status == Status::exercised ? Tone::plain : idle}});
+  }
+  return table;
+}
+
+Table writes_table(const v1::GameDayOrigin& origin) {
+  Table table({Align::left, Align::left});
+  const auto time = [](double s) { return controller::rounded_text(s, v1::UNIT_DURATION); };
+  for (const v1::WriteCheck& one : origin.writes()) {
+    Cell result{fmt::format("none of {} is lost", one.confirmed())};
+    if (!one.failure().empty()) result = {"not read back: " + one.failure(), Tone::warning};
+    if (one.lost() > 0) {
+      result = {fmt::format("{} of {} are lost: the writes of {}, from {} on", one.lost(),
+                            one.confirmed(), time(one.lost_s()),
+                            time(std::max(0.0, one.first_lost_at_s()))),
+                Tone::bad};
+    }
+    table.add({{one.capability()}, result});
   }
   return table;
 }
@@ -62,14 +82,24 @@ std::string start_date(double seconds_since_1970) {
 std::string game_day_verdicts(const v1::Comparison& comparison, const v1::RunRecord& record,
                               Colour colour) {
   Table verdicts({Align::left, Align::left, Align::left});
+  if (comparison.has_judgement()) {
+    const v1::Judgement& judgement = comparison.judgement();
+    verdicts.add({{"system"}, judged_cell(judgement.answer()), {judgement.reason()}});
+  }
   add_verdict_rows("objectives", comparison.objectives(), verdicts);
   add_verdict_rows("prediction", comparison.prediction(), verdicts);
+  if (comparison.has_prediction_as_written())
+    add_verdict_rows("as written", comparison.prediction_as_written(), verdicts);
   const v1::GameDayOrigin& origin = record.game_day();
+  Table corrections({Align::left, Align::left});
+  for (const v1::Correction& one : origin.corrections()) corrections.add({{"-"}, {one.text()}});
   Table changes = bullet_table(origin.changes(), Tone::plain);
   if (changes.is_empty() && !origin.previous_id().empty()) {
     changes.add({{"-"}, {"no change beyond probe resolution and chance"}});
   }
-  return titled("Real traffic that the faults touched", impact_table(record), colour) +
+  return titled("Where the healthy system differed from the scenario", corrections, colour) +
+         titled("Real traffic that the faults touched", impact_table(record), colour) +
+         titled("Confirmed writes", writes_table(origin), colour) +
          titled(fmt::format("Since {}", origin.previous_id()), changes, colour) +
          titled("Warnings", bullet_table(comparison.warnings(), Tone::warning), colour) +
          titled("Verdicts", verdicts, colour);

@@ -10,6 +10,7 @@
 #include "gameday/compare/compare.h"
 #include "gameday/compare/fault_impacts.h"
 #include "gameday/compare/objective_results.h"
+#include "gameday/compare/observation.h"
 #include "gameday/compare/verdicts.h"
 
 namespace chokepoint::cli {
@@ -77,11 +78,11 @@ class JunitCases {
 
   void add_predictions() {
     const std::vector<controller::Compared> compared = controller::compare(plan_, record_);
-    const std::string guard = is_whole_ ? "" : controller::band_guard_reason(record_);
+    const v1::TrippedGuard& guard = record_.game_day().guard();
     for (const auto& [capability, resolution] : controller::resolutions_of(plan_)) {
       std::vector<std::string> inside;
       std::vector<std::string> outside;
-      if (guard.find("'" + capability + "'") != std::string::npos) outside.push_back(guard);
+      if (guard.capability() == capability) outside.push_back(guard.text());
       for (const controller::Compared& one : compared) {
         if (one.predicted.capability() != capability || !one.decides || !one.observed) continue;
         const bool is_outside = is_whole_ ? !one.is_inside() : one.is_worse();
@@ -95,6 +96,8 @@ class JunitCases {
         made.message = fmt::to_string(fmt::join(outside, "; "));
       } else if (!is_whole_) {
         made.message = "the game day ended early";
+      } else if (controller::unanswered_at_end_s(record_, capability) > 0) {
+        made.message = "its tests were still waiting at the end";
       } else if (!inside.empty()) {
         made.result = CaseResult::passed;
         made.message = fmt::to_string(fmt::join(inside, "; "));
@@ -148,11 +151,17 @@ std::string case_xml(const std::string& suite, const JunitCase& one) {
 
 std::string properties_xml(const v1::RunRecord& record,
                            const controller::GameDayVerdicts& verdicts) {
-  const std::pair<std::string_view, std::string_view> properties[] = {
+  std::vector<std::pair<std::string_view, std::string_view>> properties = {
       {"game_day", record.game_day().id()},
       {"deployment", record.game_day().deployment()},
       {"objectives", controller::text_of(verdicts.objectives.result())},
       {"prediction", controller::text_of(verdicts.prediction.result())}};
+  if (verdicts.prediction_as_written) {
+    properties.emplace_back("prediction_as_written",
+                            controller::text_of(verdicts.prediction_as_written->result()));
+  }
+  if (verdicts.judgement)
+    properties.emplace_back("answer", controller::text_of(verdicts.judgement->answer()));
   std::string xml = "    <properties>\n";
   for (const auto& [name, value] : properties) {
     xml += fmt::format("      <property name=\"{}\" value=\"{}\"/>\n", name, xml_escaped(value));
@@ -184,6 +193,13 @@ std::string junit_report(const v1::GameDayPlan& plan, const v1::RunRecord& recor
   xml += properties_xml(record, verdicts);
   for (const JunitCase& one : cases) xml += case_xml(suite, one);
   std::string notes;
+  if (verdicts.judgement && !verdicts.judgement->reason().empty()) {
+    notes += fmt::format("{}: {}\n", controller::text_of(verdicts.judgement->answer()),
+                         xml_escaped(verdicts.judgement->reason()));
+  }
+  for (const v1::Correction& correction : record.game_day().corrections()) {
+    notes += fmt::format("baseline: {}\n", xml_escaped(correction.text()));
+  }
   for (const std::string& warning : verdicts.warnings) {
     notes += fmt::format("warning: {}\n", xml_escaped(warning));
   }

@@ -37,7 +37,10 @@ Cell judgement(const v1::ComparedMeasure& one, bool is_whole) {
   if (one.is_inside()) {
     return {one.decides() ? "inside, within tolerance" : "outside (informational)", Tone::dim};
   }
-  const std::string text = fmt::format("outside, by {:.1f} times the band", one.normalised_error());
+  const std::string text =
+      one.unpredicted_s() > 0
+          ? "outside, no run predicts it"
+          : fmt::format("outside, by {:.1f} times the band", one.normalised_error());
   return {text, is_whole ? Tone::bad : Tone::warning};
 }
 
@@ -60,10 +63,11 @@ std::vector<std::pair<std::string, v1::ComparedMeasure>> by_error(
 }
 
 std::string measures_of(const v1::Comparison& comparison, Colour colour) {
+  const bool is_corrected = comparison.has_prediction_as_written();
   Table table({Align::left, Align::left, Align::right, Align::right, Align::right, Align::left});
   table.add({{"capability", Tone::dim},
              {"measure", Tone::dim},
-             {"predicted", Tone::dim},
+             {is_corrected ? "corrected" : "predicted", Tone::dim},
              {"observed", Tone::dim},
              {"off by", Tone::dim},
              {"", Tone::dim}});
@@ -74,6 +78,15 @@ std::string measures_of(const v1::Comparison& comparison, Colour colour) {
                {one.has_observed() ? reading(one.observed(), one.unit()) : "-"},
                {distance(one)},
                judgement(one, comparison.is_whole())});
+    if (one.decides() && one.has_as_written() &&
+        band_text(one.as_written()) != band_text(one.predicted())) {
+      table.add({{""},
+                 {"  as written", Tone::dim},
+                 {band_text(one.as_written()), Tone::dim},
+                 {""},
+                 {""},
+                 {""}});
+    }
   }
   return paint("Prediction compared with observation", Tone::strong, colour) +
          fmt::format(" ({} run{}; scenario time)\n", comparison.runs(),

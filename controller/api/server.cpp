@@ -66,8 +66,11 @@ Status check_config(const v1::ControllerConfig& config) {
     if (Status trusted = check_trusted(path); !trusted) return trusted;
   }
   for (const std::string& name : sorted_names(config.probes())) {
-    const auto& command = config.probes().at(name).command().command();
-    if (Status trusted = check_trusted_command(command); !trusted) return trusted;
+    const v1::ProbeRequest& request = config.probes().at(name);
+    for (const v1::CommandProbe* probe : {&request.command(), &request.writes().write().command(),
+                                          &request.writes().read().command()}) {
+      if (Status trusted = check_trusted_command(probe->command()); !trusted) return trusted;
+    }
     const auto asker = make_asker(config.probes().at(name), 1);
     if (Status right = check_entry(fmt::format("probe '{}'", name), asker); !right) return right;
   }

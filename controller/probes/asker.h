@@ -12,6 +12,8 @@
 
 namespace chokepoint::controller {
 
+class WriteLog;
+
 struct Answer {
   bool is_good = false;
   // For people: one line of valid UTF-8, at most kLongestText bytes (one_line.h).
@@ -35,6 +37,8 @@ class Asker {
   virtual Answer ask() = 0;
 
   virtual bool allows_overlap() const { return false; }
+  // Null unless the tests write numbered values.
+  virtual std::shared_ptr<WriteLog> write_log() const { return nullptr; }
 };
 
 // By capability, or by the name of a check.
@@ -46,7 +50,7 @@ using Askers = std::map<std::string, std::unique_ptr<Asker>>;
 Result<std::unique_ptr<Asker>> make_asker(const v1::ProbeRequest& request, double timeout);
 
 // For a probe of a deployment, which names a request in the configuration. Errors: denied if it is
-// not there; the others are those above.
+// not there; the others are those above. A query without `no_data` fails until it has had data.
 Result<std::unique_ptr<Asker>> make_asker(const std::string& capability, const v1::Probe& probe,
                                           const v1::ControllerConfig& config);
 

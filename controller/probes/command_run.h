@@ -21,6 +21,8 @@ struct CommandOptions {
   // deadline is at most `grace_s` away.
   int lifeline = -1;
   double grace_s = 0;
+  // Outcome::output gets the first MiB of the output.
+  bool keeps_output = false;
 };
 
 // What a run came to. A process that the kernel cannot end at once (one that waits for a broken
@@ -41,12 +43,16 @@ class CommandRun {
     std::string last_line;   // of what it wrote to either output; may be empty
     std::string last_error;  // of its standard error, if that is separate
     std::string failure;     // why it did not start at all; else empty
+    std::string output;      // only with `keeps_output`
+    bool is_cut = false;     // there was more output
   };
 
   // Standard input is empty, the environment ours, signals as in a new shell, the process group its
   // own. When the program ends, and at the deadline, the whole group is killed: what it left in the
   // background as well. A process that made itself another group is out of reach.
   Outcome run(Deadline deadline);
+  // For the following runs.
+  void set_words(std::vector<std::string> words) { words_ = std::move(words); }
 
  private:
   bool start(Descriptor& output, Descriptor& errors, Outcome& outcome);

@@ -13,5 +13,6 @@ Result<std::unique_ptr<Asker>> make_grpc_health_asker(const v1::GrpcHealthProbe&
 Result<std::unique_ptr<Asker>> make_command_asker(const v1::CommandProbe& probe, double timeout);
 Result<std::unique_ptr<Asker>> make_prometheus_asker(const v1::PrometheusProbe& probe,
                                                      double timeout);
+Result<std::unique_ptr<Asker>> make_writes_asker(const v1::WritesProbe& probe, double timeout);
 
 }  // namespace chokepoint::controller

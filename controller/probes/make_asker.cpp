@@ -1,5 +1,7 @@
 #include <fmt/format.h>
 
+#include <utility>
+
 #include "base/assert.h"
 #include "controller/probes/asker.h"
 #include "controller/probes/client_pool.h"
@@ -7,6 +9,28 @@
 #include "scenarios/loader/within_rules.h"
 
 namespace chokepoint::controller {
+namespace {
+
+// A misspelt metric would guard nothing. With this, it fails the steady-state check.
+class NeedsFirstData final : public Asker {
+ public:
+  explicit NeedsFirstData(std::unique_ptr<Asker> query) : query_(std::move(query)) {}
+
+  Answer ask() override {
+    Answer answer = query_->ask();
+    has_had_data_ = has_had_data_ || (answer.is_good && !answer.is_assumed);
+    if (has_had_data_ || !answer.is_assumed) return answer;
+    return {.is_good = false,
+            .text = "the query has no data; correct it, or set 'no_data: pass' in its request",
+            .took_s = answer.took_s};
+  }
+
+ private:
+  std::unique_ptr<Asker> query_;
+  bool has_had_data_ = false;
+};
+
+}  // namespace
 
 Result<std::unique_ptr<Asker>> make_asker(const v1::ProbeRequest& request, double timeout) {
   if (const Status allowed = within_rules(request); !allowed) return allowed.error();
@@ -23,7 +47,7 @@ Result<std::unique_ptr<Asker>> make_asker(const v1::ProbeRequest& request, doubl
     case v1::ProbeRequest::kPrometheus:
       return make_prometheus_asker(request.prometheus(), timeout);
     case v1::ProbeRequest::kWrites:
-      return Error{.message = "this controller cannot check writes"};
+      return make_writes_asker(request.writes(), timeout);
     case v1::ProbeRequest::KIND_NOT_SET:
       break;
   }
@@ -35,7 +59,11 @@ Result<std::unique_ptr<Asker>> make_asker(const std::string& capability, const v
                                           const v1::ControllerConfig& config) {
   const std::string& name = probe.request().empty() ? capability : probe.request();
   const auto found = config.probes().find(name);
-  if (found != config.probes().end()) return make_asker(found->second, probe.timeout());
+  if (found != config.probes().end()) {
+    Result<std::unique_ptr<Asker>> asker = make_asker(found->second, probe.timeout());
+    if (!asker || !found->second.has_prometheus()) return asker;
+    return std::unique_ptr<Asker>(std::make_unique<NeedsFirstData>(*std::move(asker)));
+  }
   return Error{
       .code = Code::denied,
       .message =

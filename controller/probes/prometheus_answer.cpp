@@ -54,6 +54,19 @@ std::string labels_of(const Json* metric) {
   return labels.empty() ? "" : "{" + one_line(labels, kLongestLabels) + "}";
 }
 
+// Prometheus and Thanos warn when a store did not answer or series were dropped. Versions before 3
+// also put hints on style there.
+std::string first_warning(const Json& answer) {
+  const Json* const warnings = member(answer, "warnings");
+  if (warnings == nullptr || !warnings->is_array()) return "";
+  for (const Json& warning : *warnings) {
+    if (!warning.is_string()) continue;
+    const auto& text = warning.get_ref<const std::string&>();
+    if (!text.empty() && !text.starts_with("PromQL info:")) return text;
+  }
+  return "";
+}
+
 }  // namespace
 
 Result<std::vector<SeriesValue>> series_values(std::string_view json) {
@@ -66,6 +79,8 @@ Result<std::vector<SeriesValue>> series_values(std::string_view json) {
   if (status != "success" || result == nullptr || !result->is_array()) {
     return unreadable("the answer is not one of Prometheus");
   }
+  if (const std::string warning = first_warning(answer); !warning.empty())
+    return unreadable("the answer may be partial; prometheus warns: " + one_line(warning));
   const std::string type = text_in(*data, "resultType");
   std::vector<SeriesValue> all;
   if (type == "scalar") {

@@ -15,8 +15,8 @@ struct SeriesValue {
 };
 
 // All series of an answer to /api/v1/query, in order of their labels; a scalar is one series.
-// Errors, with whole texts for people: unavailable when the server says that it failed, and when
-// the text is no such answer.
+// Errors, with whole texts for people: unavailable when the server says that it failed or warns,
+// and when the text is no such answer.
 Result<std::vector<SeriesValue>> series_values(std::string_view json);
 
 }  // namespace chokepoint::controller

@@ -90,6 +90,9 @@ v1::StateNote decide_result(Store& store, const std::string& id, const v1::GameD
   const GameDayVerdicts verdicts = judge_game_day(plan, make_record(id, plan, notes));
   *result.mutable_objectives() = verdicts.objectives;
   *result.mutable_prediction() = verdicts.prediction;
+  if (verdicts.judgement) *result.mutable_judgement() = *verdicts.judgement;
+  if (verdicts.prediction_as_written)
+    *result.mutable_prediction_as_written() = *verdicts.prediction_as_written;
   for (const std::string& warning : verdicts.warnings) result.add_warnings(warning);
   add_warnings(plan, conditions, result);
   if (result.state() == v1::GAME_DAY_STATE_MET) {

@@ -17,6 +17,7 @@ void LatestService::add(const v1::SampleNote& note, bool is_before_faults) {
   if (is_before_faults) {
     usual_response_s_ = std::max(usual_response_s_, response_s().value_or(0));
   }
+  if (!is_before_faults) all_failures_ += note.asked() - std::min(note.asked(), note.succeeded());
   // A whole number of tests that a second can hold, whoever wrote the note.
   const std::uint32_t asked = std::min<std::uint32_t>(note.asked(), 1000);
   for (std::uint32_t i = 0; i < asked; ++i) failures_.push_back(i >= note.succeeded());

@@ -20,8 +20,11 @@ class LatestService {
   double usual_response_s() const { return usual_response_s_; }
   // Share of failures in the latest ten tests; nothing before there are ten.
   std::optional<double> failed() const;
+  // Number of failed tests since the first fault.
+  double all_failures() const { return all_failures_; }
 
  private:
+  double all_failures_ = 0;
   std::deque<double> responses_;
   double usual_response_s_ = 0;
   std::deque<bool> failures_;  // true: failed. Tests of one note are in no order.

@@ -58,6 +58,7 @@ class Writer {
     set_length(sorted);
     for (const v1::GameDayNote* note : sorted) take(*note);
     for (const auto& [name, turn] : now_) close(name, horizon_s_);
+    set_resolutions();
     add_measures();
     add_impacts();
     judge();
@@ -136,6 +137,11 @@ class Writer {
     v1::GameDayOrigin& origin = *record_.mutable_game_day();
     *origin.mutable_objectives() = note.objectives();
     *origin.mutable_prediction() = note.prediction();
+    if (note.has_prediction_as_written())
+      *origin.mutable_prediction_as_written() = note.prediction_as_written();
+    if (note.has_judgement()) *record_.mutable_judgement() = note.judgement();
+    if (note.has_guard()) *origin.mutable_guard() = note.guard();
+    *origin.mutable_writes() = note.writes();
     for (const std::string& warning : note.warnings()) {
       const auto& known = origin.warnings();
       if (std::ranges::find(known, warning) == known.end()) origin.add_warnings(warning);
@@ -203,6 +209,11 @@ class Writer {
     value_at(column(note.capability(), "requested"), step) += note.asked();
     value_at(column(note.capability(), "succeeded"), step) += note.succeeded();
     value_at(column(note.capability(), "failed"), step) += note.asked() - note.succeeded();
+    if (note.has_longest_s()) {
+      // The first sample holds the steady-state check, whose first answers can be slow.
+      const auto [longest, is_first] = longest_test_s_.try_emplace(note.capability(), 0);
+      if (!is_first) longest->second = std::max<double>(longest->second, note.longest_s());
+    }
     LatestService& service = services_[note.capability()];
     service.add(note);
     responses_[note.capability()].add(note, at_s);
@@ -233,6 +244,16 @@ class Writer {
   static double& value_at(v1::Column& column, int step) {
     while (column.values_size() <= step) column.add_values(0);
     return column.mutable_values()->at(step);
+  }
+
+  // Tests are dated by their start, so a timeout blurs the dates only as far as tests used it.
+  void set_resolutions() {
+    for (const auto& [name, probe] : plan_.deployment().probes()) {
+      const auto longest = longest_test_s_.find(name);
+      if (longest == longest_test_s_.end()) continue;
+      (*record_.mutable_game_day()->mutable_resolution_s())[name] =
+          scenario_time(probe.every() + std::min(probe.timeout(), longest->second));
+    }
   }
 
   void add_measures() {
@@ -316,13 +337,16 @@ class Writer {
     if (state_ == v1::GAME_DAY_STATE_INCONCLUSIVE) record_.set_outcome(v1::OUTCOME_INCONCLUSIVE);
     // Version 0.2 judged fewer measures, and its results stay as they were.
     const bool is_legacy = is_final(state_) && !record_.game_day().has_objectives();
+    const bool was_met =
+        is_legacy ? state_ == v1::GAME_DAY_STATE_MET
+                  : record_.game_day().prediction().result() == v1::GameDayVerdict::RESULT_MET;
     const std::set<std::string> legacy_measures = {"outage", "onset", "recovery_time", "slow_time"};
     for (const Compared& one : compare(plan_, record_)) {
       if (!one.decides || (is_legacy && !legacy_measures.contains(one.predicted.measure())))
         continue;
       v1::Verdict& verdict = *record_.add_verdicts();
       verdict.set_name(fmt::format("{}-{}", one.predicted.capability(), one.predicted.measure()));
-      verdict.set_met(one.is_inside() || (is_legacy && state_ == v1::GAME_DAY_STATE_MET));
+      verdict.set_met(one.is_inside() || was_met);
       verdict.set_basis(v1::BASIS_PREDICTED);
       verdict.set_expected(text_of(one));
       if (one.observed) verdict.set_value(*one.observed);
@@ -337,6 +361,7 @@ class Writer {
   std::map<std::string, State> now_;
   std::map<std::string, LatestService> services_;
   std::map<std::string, ResponseTimes> responses_;
+  std::map<std::string, double> longest_test_s_;
   double horizon_s_ = 0;
   v1::GameDayState state_ = v1::GAME_DAY_STATE_UNSPECIFIED;
 };

@@ -9,16 +9,28 @@ void ResponseTimes::add(const v1::SampleNote& note, double at_s) {
   constexpr double kShortestSpan = 1e-3;
   const double span = std::max(at_s - previous_s_, kShortestSpan);
   previous_s_ = at_s;
+  const bool is_steady_check = tests_ == 0;
   tests_ += note.asked();
+  double busy_s = 0;
   for (const float seconds : note.response_s()) {
-    responses_.push_back({.seconds = seconds, .weight = span / std::max(note.asked(), 1U)});
+    responses_.push_back({.seconds = seconds,
+                          .weight = span / std::max(note.asked(), 1U),
+                          .is_steady_check = is_steady_check});
+    busy_s += seconds;
   }
+  // One test at a time can have begun at most one period before the previous note. Notes of version
+  // 0.3, which lack `longest_s`, keep their stored percentiles.
+  constexpr double kLongestPeriod = 1.5;
+  if (note.has_longest_s() && !is_steady_check && busy_s > span + kLongestPeriod) overlaps_ = true;
 }
 
 std::optional<double> ResponseTimes::percentile(double share) const {
   if (responses_.empty()) return std::nullopt;
   std::vector<Response> sorted = responses_;
   std::ranges::sort(sorted, {}, &Response::seconds);
+  for (Response& response : sorted) {
+    if (overlaps_ && !response.is_steady_check) response.weight = 1;
+  }
   double total = 0;
   for (const Response& response : sorted) total += response.weight;
   double below = 0;

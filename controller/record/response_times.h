@@ -1,6 +1,7 @@
 #pragma once
 // The response times of one probe over a game day. A test is weighted by the time that it stands
-// for, because a probe that must wait sends fewer tests while answers are slow.
+// for, because a probe that must wait sends fewer tests while answers are slow. Tests that overlap
+// keep their pace, so they all weigh the same, however many end together.
 
 #include <cstdint>
 #include <optional>
@@ -24,11 +25,13 @@ class ResponseTimes {
   struct Response {
     double seconds;
     double weight;
+    bool is_steady_check;
   };
 
   std::vector<Response> responses_;
   std::uint64_t tests_ = 0;
   double previous_s_ = 0;
+  bool overlaps_ = false;
 };
 
 }  // namespace chokepoint::controller

@@ -172,6 +172,7 @@ void GameDay::asked(const std::string& capability, const Asked& one) {
   v1::SampleNote& sample = samples_[capability];
   sample.set_capability(capability);
   sample.set_asked(sample.asked() + 1);
+  sample.set_longest_s(std::max(sample.longest_s(), static_cast<float>(one.answer.took_s)));
   if (one.answer.is_assumed) conditions_.assumed.insert(capability);
   if (!one.answer.is_good) return;
   sample.set_succeeded(sample.succeeded() + 1);
@@ -185,11 +186,12 @@ void GameDay::run() {
   }
   if (options_.load != nullptr) load_.emplace(*options_.load);
   checks_.emplace(plan_.deployment().guards(), std::move(options_.checks));
+  writes_.emplace(plan_, askers_);
   for (auto& [capability, asker] : askers_) {
     probers_.push_back(std::make_unique<Prober>(
         capability, plan_.deployment().probes().at(capability), std::move(asker), *this));
   }
-  if (is_steady()) {
+  if (is_steady() && can_check_writes()) {
     enter(v1::GAME_DAY_STATE_RUNNING, "");
     carry_out();
     reason_to_abort().empty() ? conclude(v1::GAME_DAY_STATE_MET, "") : take_back();
@@ -252,8 +254,19 @@ void GameDay::take_back(double at_least_s) {
 }
 
 void GameDay::conclude(v1::GameDayState state, const std::string& reason) {
-  sample(true);
   v1::GameDayNote end;
+  // A fault that may still be active is reported without delay.
+  if (writes_ && state != v1::GAME_DAY_STATE_NOT_REVERTED) {
+    const std::vector<v1::WriteCheck> checks = writes_->read(zero_, [this] {
+      wait(0);
+      sample();
+      const std::lock_guard lock(mutex_);
+      return !is_ending_;
+    });
+    end.mutable_state()->mutable_writes()->Assign(checks.begin(), checks.end());
+  }
+  if (guard_) *end.mutable_state()->mutable_guard() = *guard_;
+  sample(true);
   end.set_at_s(interrupted_s_.value_or(now_s()));
   end.mutable_state()->set_state(state);
   end.mutable_state()->set_reason(reason);
@@ -426,6 +439,7 @@ void GameDay::guard() {
         seen.silent_s.end(), agents[i],
         pulses[i] ? pulses[i]->silent_s : std::numeric_limits<double>::infinity());
   }
+  if (reason_to_abort().empty()) guard_ = capability_guard(plan_, seen);
   if (const auto reason = tripped(plan_, seen)) abort(*reason);
   if (const std::string failed = checks_->tripped(); !failed.empty()) abort(failed);
 }

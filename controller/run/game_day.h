@@ -29,6 +29,7 @@
 #include "controller/run/injections.h"
 #include "controller/run/load_generator.h"
 #include "controller/run/progress.h"
+#include "controller/run/write_checks.h"
 #include "controller/store/store.h"
 
 namespace chokepoint::controller {
@@ -94,9 +95,10 @@ class GameDay final : public AgentListener, public Prober::Listener {
 
   void run();
   void take_up();
-  // Both refuse the game day if they return false.
+  // These refuse the game day if they return false.
   bool has_baseline();
   bool is_steady();
+  bool can_check_writes();
   // Describes a capability or check that is not up; empty if there is none.
   std::string unsteady_part() const;
   // Returns false.
@@ -139,6 +141,8 @@ class GameDay final : public AgentListener, public Prober::Listener {
   GameDayOptions options_;
   std::optional<Checks> checks_;
   std::optional<LoadGenerator> load_;
+  std::optional<WriteChecks> writes_;
+  std::optional<v1::TrippedGuard> guard_;
   // After a restart, nothing is known about the system from this second on.
   std::optional<double> interrupted_s_;
   std::vector<v1::GameDayNote> unwritten_;

@@ -77,6 +77,16 @@ bool GameDay::is_steady() {
   return refuse(unsteady);
 }
 
+bool GameDay::can_check_writes() {
+  if (!writes_) return true;
+  const std::string unreadable = writes_->unreadable([this] {
+    zero_ = Clock::now();
+    return reason_to_abort().empty();
+  });
+  zero_ = Clock::now();
+  return unreadable.empty() || refuse(unreadable);
+}
+
 bool GameDay::refuse(const std::string& why) {
   end_load();
   const std::string reason = reason_to_abort();

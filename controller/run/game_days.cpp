@@ -437,6 +437,7 @@ Result<v1::ShowReply> GameDays::show(const std::string& id) {
   *reply.mutable_status() = *status_now;
   *reply.mutable_record() = make_record(id, stored->plan, *notes);
   *reply.mutable_comparison() = compare_with_game_day(prediction_of(stored->plan), reply.record());
+  keep_stored_result(reply.record(), *reply.mutable_comparison());
   if (!is_final(status_now->state())) {
     reply.mutable_record()->set_outcome(v1::OUTCOME_UNSPECIFIED);  // nobody knows yet
   }

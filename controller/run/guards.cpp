@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "gameday/plan/objectives.h"
 #include "gameday/plan/service.h"
 #include "scenarios/model/readable.h"
 
@@ -27,6 +28,28 @@ double unexplained(const v1::GameDayPlan& plan, const std::string& capability, d
   return to_s - from_s - explained;
 }
 
+// Empty where the guards tolerate only what is predicted.
+HarmLimits tolerated_harm(const v1::GameDayPlan& plan, const std::string& capability) {
+  const bool tolerates = plan.deployment().guards().tolerate_within_objectives();
+  return tolerates ? harm_limits_of(plan, capability) : HarmLimits();
+}
+
+// Slow answers break no objective of a capability that limits only its outages.
+bool tolerates_response(const HarmLimits& limits, double response_s) {
+  return limits.response_s ? response_s <= *limits.response_s : limits.outage_s.has_value();
+}
+
+bool tolerates_outage(const HarmLimits& limits, double scenario_s) {
+  return limits.outage_s && scenario_s <= *limits.outage_s;
+}
+
+v1::TrippedGuard guard_of(const std::string& capability, const std::string& text) {
+  v1::TrippedGuard guard;
+  guard.set_capability(capability);
+  guard.set_text(text);
+  return guard;
+}
+
 }  // namespace
 
 double predicted_down(const v1::GameDayPlan& plan, const std::string& capability, double at_s) {
@@ -45,37 +68,52 @@ std::string worse_than_predicted(const v1::GameDayPlan& plan, const std::string&
   if (level == nullptr) return "";
   const auto response = service.response_s();
   const double usual = service.usual_response_s();
-  if (response && is_slower(*response, std::max(usual, level->response_s()))) {
+  const HarmLimits limits = tolerated_harm(plan, capability);
+  if (response && is_slower(*response, std::max(usual, level->response_s())) &&
+      !tolerates_response(limits, *response)) {
     return fmt::format("answers in {} ({} before the faults, at most {} predicted)",
                        duration(*response), duration(usual), duration(level->response_s()));
   }
   const auto failed = service.failed();
-  if (failed && *failed > level->failed() + kClearlyMore) {
+  const auto probe = plan.deployment().probes().find(capability);
+  const double test_s = probe == plan.deployment().probes().end() ? 0 : probe->second.every();
+  // As for the judge, an `rto` allows the failed requests of one outage of its length.
+  if (failed && *failed > level->failed() + kClearlyMore &&
+      !tolerates_outage(limits, service.all_failures() * test_s * plan.pace())) {
     return fmt::format("fails {:.0f}% of the tests (at most {:.0f}% predicted)", *failed * 100,
                        level->failed() * 100);
   }
   return "";
 }
 
-std::optional<std::string> tripped(const v1::GameDayPlan& plan, const Sighting& seen) {
+std::optional<v1::TrippedGuard> capability_guard(const v1::GameDayPlan& plan,
+                                                 const Sighting& seen) {
   const v1::Guards& guards = plan.deployment().guards();
   for (const auto& [capability, since_s] : seen.down_since_s) {
     const auto& never = guards.never_down();
     if (std::find(never.begin(), never.end(), capability) != never.end()) {
-      return fmt::format("'{}' is down, and never may be", capability);
+      return guard_of(capability, fmt::format("'{}' is down, and never may be", capability));
     }
     const double worse = unexplained(plan, capability, since_s, seen.at_s);
-    if (worse > guards.outside_band()) {
-      return fmt::format("unpredicted outage of '{}' for {} (limit {})", capability,
-                         duration(worse), duration(guards.outside_band()));
+    if (worse > guards.outside_band() &&
+        !tolerates_outage(tolerated_harm(plan, capability), (seen.at_s - since_s) * plan.pace())) {
+      return guard_of(capability,
+                      fmt::format("unpredicted outage of '{}' for {} (limit {})", capability,
+                                  duration(worse), duration(guards.outside_band())));
     }
   }
   for (const auto& [capability, poor] : seen.poor) {
     const double lasts = seen.at_s - poor.since_s;
     if (lasts <= guards.outside_band()) continue;
-    return fmt::format("'{}' {}, for {} (limit {})", capability, poor.text, duration(lasts),
-                       duration(guards.outside_band()));
+    return guard_of(capability, fmt::format("'{}' {}, for {} (limit {})", capability, poor.text,
+                                            duration(lasts), duration(guards.outside_band())));
   }
+  return std::nullopt;
+}
+
+std::optional<std::string> tripped(const v1::GameDayPlan& plan, const Sighting& seen) {
+  if (const auto guard = capability_guard(plan, seen)) return guard->text();
+  const v1::Guards& guards = plan.deployment().guards();
   for (const auto& [agent, silent_s] : seen.silent_s) {
     if (silent_s > guards.agent_lost()) {
       return fmt::format("agent {} is silent for {} (limit {})", agent, duration(silent_s),

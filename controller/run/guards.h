@@ -25,14 +25,18 @@ struct Sighting {
   std::map<std::string, double> silent_s = {};
 };
 
-// The reason to abort, if there is one: a capability that must never be down is; one is down where
-// no predicting run had it down, or serves worse, for longer than `outside_band`; an agent is
-// silent for longer than `agent_lost`.
+// A capability is down although it never may be. Or it is down where no predicting run had it down,
+// or serves worse, for longer than `outside_band`. With `tolerate_within_objectives`, that harm
+// must also exceed the objectives.
+std::optional<v1::TrippedGuard> capability_guard(const v1::GameDayPlan& plan, const Sighting& seen);
+
+// The reason to abort, if there is one: the above, or an agent that is silent for longer than
+// `agent_lost`.
 std::optional<std::string> tripped(const v1::GameDayPlan& plan, const Sighting& seen);
 
 // Why the latest tests are worse than every predicting run at this moment of the game day; empty if
 // they are not. Answers as slow as before the faults are not worse: the system may be slower than
-// its scenario.
+// its scenario. With `tolerate_within_objectives`, neither is service within the objectives.
 std::string worse_than_predicted(const v1::GameDayPlan& plan, const std::string& capability,
                                  const LatestService& service, double at_s);
 

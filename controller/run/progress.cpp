@@ -43,6 +43,7 @@ void Progress::apply(const v1::GameDayNote& note) {
       if (note.state().has_objectives()) {
         *status_.mutable_objectives() = note.state().objectives();
         *status_.mutable_prediction() = note.state().prediction();
+        if (note.state().has_judgement()) *status_.mutable_judgement() = note.state().judgement();
         *status_.mutable_changes() = note.state().changes();
       }
       if (!note.state().reason().empty()) status_.set_reason(note.state().reason());

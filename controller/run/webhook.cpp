@@ -92,6 +92,7 @@ std::optional<std::string> webhook_body(const v1::GameDayStatus& status) {
   if (status.has_objectives()) {
     body["objectives"] = std::string(text_of(status.objectives().result()));
     body["prediction"] = std::string(text_of(status.prediction().result()));
+    if (status.has_judgement()) body["answer"] = std::string(text_of(status.judgement().answer()));
     body["changes"] = std::vector<std::string>(status.changes().begin(), status.changes().end());
     text += fmt::format("\nObjectives: {}. Prediction: {}.", text_of(status.objectives().result()),
                         text_of(status.prediction().result()));

@@ -18,6 +18,8 @@ namespace {
 // fifth value is independent, and it follows a change after three tests.
 constexpr double kTestsPerMedian = 5;
 constexpr double kMedianLag = 3;
+// Requests that are in flight when a fault starts or ends can fail, also with a right model.
+constexpr double kStrayFailures = 3;
 
 double beyond(const v1::Band& band, double value) {
   return std::max({0.0, band.low() - value, value - band.high()});
@@ -36,7 +38,7 @@ class CapabilityComparison {
         predicted_latency_(predicted_latency(prediction, capability)),
         errors_(success_ratio()) {
     // A rejected share of failures explains no outage.
-    if (errors_ && errors_->is_inside()) chance_outage_s_ = chance_outages();
+    sort_unpredicted_outages(errors_ && errors_->is_inside());
     const v1::Band* band = prediction.band(capability, "outage");
     if (band == nullptr) return;
     const double outage = measure("outage").value_or(0) - chance_outage_s_;
@@ -79,11 +81,18 @@ class CapabilityComparison {
     return resolution_ * std::max(1.0, std::min(predicted, measure("outages").value_or(1)));
   }
 
+  bool predicts_outage() const {
+    const v1::Band* band = prediction_.band(capability_, "outage");
+    return band != nullptr && band->high() > 0;
+  }
+
   Compared outage(const v1::Band& band) const {
     return {.predicted = band,
             .observed = measure("outage"),
             .tolerance_below = dating_error(),
-            .tolerance_above = dating_error() + chance_outage_s_};
+            .tolerance_above = (predicts_outage() ? dating_error() : 0) + chance_outage_s_,
+            .unpredicted_s = unpredicted_s_,
+            .least_scale = resolution_};
   }
 
   // Over the length of the game day, which ends before its scenario does.
@@ -94,9 +103,12 @@ class CapabilityComparison {
     if (!band || !lost || length <= 0) return std::nullopt;
     const double tests = length / test_s_;
     const double dating = dating_error() / length;
+    // Failures that no run predicts cannot be misdated. Then only stray tests are tolerated.
+    const double stray = std::max(band->high(), kStrayFailures * test_s_) / length;
+    const double more = predicts_outage() ? dating : std::min(dating, stray);
     Compared one{.predicted = *prediction_.band(capability_, "success_ratio"),
                  .observed = 1 - *lost / length,
-                 .tolerance_below = std::max(dating, chance_above(band->high() / length, tests)),
+                 .tolerance_below = std::max(more, chance_above(band->high() / length, tests)),
                  .tolerance_above = std::max(dating, chance_below(band->low() / length, tests))};
     one.predicted.set_low(1 - band->high() / length);
     one.predicted.set_median(1 - band->median() / length);
@@ -105,24 +117,29 @@ class CapabilityComparison {
   }
 
   // When some requests fail, a few tests in a row do so by chance, and the probe reports an outage.
-  // Returns the total length of the outages that the predicted share of failures explains.
-  double chance_outages() const {
+  // Nothing else excuses an outage that no run predicts.
+  void sort_unpredicted_outages(bool allows_chance) {
     const ScatteredFailures scattered = scattered_failures(prediction_, capability_);
-    if (scattered.share <= 0) return 0;
     const std::vector<v1::DownWindow> predicted = prediction_.windows_of(capability_);
     const double starts = std::max(1.0, scattered.length_s / test_s_);
-    double total = 0;
     for (const v1::DownWindow& seen : observed_down(observed_, capability_)) {
-      const bool is_predicted = std::ranges::any_of(predicted, [&](const v1::DownWindow& one) {
-        return one.from_s() < seen.to_s() && seen.from_s() < one.to_s();
-      });
-      const bool is_elsewhere = seen.from_s() < scattered.from_s - resolution_ ||
-                                seen.to_s() > scattered.to_s + resolution_;
-      if (is_predicted || is_elsewhere) continue;
+      const auto is_predicted = [&](double margin) {
+        return std::ranges::any_of(predicted, [&](const v1::DownWindow& one) {
+          return one.from_s() - margin < seen.to_s() && seen.from_s() < one.to_s() + margin;
+        });
+      };
+      if (is_predicted(0)) continue;
+      const bool is_by_chance = allows_chance && scattered.share > 0 &&
+                                seen.from_s() >= scattered.from_s - resolution_ &&
+                                seen.to_s() <= scattered.to_s + resolution_ &&
+                                starts * std::pow(scattered.share, tests_in(seen)) >= kSignificance;
       const double length = seen.to_s() - seen.from_s();
-      if (starts * std::pow(scattered.share, tests_in(seen)) >= kSignificance) total += length;
+      if (is_by_chance) {
+        chance_outage_s_ += length;
+      } else if (!is_predicted(resolution_)) {
+        unpredicted_s_ += length;
+      }
     }
-    return total;
   }
 
   // Samples also hold the failures next to an outage, so the probe's interval bounds the count.
@@ -192,6 +209,7 @@ class CapabilityComparison {
   std::optional<PredictedLatency> predicted_latency_;
   std::optional<Compared> errors_;
   double chance_outage_s_ = 0;
+  double unpredicted_s_ = 0;
   bool was_down_ = false;   // long enough to be seen, in each run and in the game day
   bool stayed_up_ = false;  // as far as can be seen, in each run and in the game day
 };
@@ -216,10 +234,13 @@ double Compared::tolerance() const {
   return observed && *observed < predicted.low() ? tolerance_below : tolerance_above;
 }
 
-bool Compared::is_inside() const { return !decides || outside_by() <= tolerance(); }
+bool Compared::is_inside() const {
+  return !decides || (unpredicted_s <= 0 && outside_by() <= tolerance());
+}
 
 bool Compared::is_worse() const {
   if (is_inside() || !observed) return false;
+  if (unpredicted_s > 0) return true;
   if (predicted.measure() == "success_ratio") return *observed < predicted.low();
   return predicted.measure() != "onset" && *observed > predicted.high();
 }
@@ -228,8 +249,8 @@ double Compared::outside_by() const { return observed ? beyond(predicted, *obser
 
 double Compared::normalised_error() const {
   const double half = (predicted.high() - predicted.low()) / 2 + tolerance();
-  const double off = outside_by();
-  return off <= 0 ? 0 : off / std::max(half, 1e-9);
+  const double off = std::max(outside_by(), unpredicted_s);
+  return off <= 0 ? 0 : off / std::max({half, least_scale, 1e-9});
 }
 
 std::vector<Compared> compare(const Prediction& prediction, const Resolutions& resolutions,
@@ -242,7 +263,10 @@ std::vector<Compared> compare(const Prediction& prediction, const Resolutions& r
 }
 
 std::vector<Compared> compare(const v1::GameDayPlan& plan, const v1::RunRecord& observed) {
-  return compare(prediction_of(plan), resolutions_of(plan), observed);
+  Resolutions resolutions = resolutions_of(plan);
+  for (const auto& [capability, resolution] : observed.game_day().resolution_s())
+    resolutions[capability] = resolution;
+  return compare(prediction_of(plan), resolutions, observed);
 }
 
 std::string rounded_text(double value, v1::Unit unit) {
@@ -257,6 +281,10 @@ std::string rounded_text(double value, v1::Unit unit) {
 std::string text_of(const Compared& compared) {
   const auto text = [&](double value) { return rounded_text(value, compared.predicted.unit()); };
   const v1::Band& band = compared.predicted;
+  if (compared.unpredicted_s > 0 && band.high() > 0) {
+    return fmt::format("{}: outage of {} at a time when no run predicts one", band.capability(),
+                       text(compared.unpredicted_s));
+  }
   return fmt::format("{}: {} of {}, predicted {}", band.capability(), band.measure(),
                      compared.observed ? text(*compared.observed) : "nothing",
                      text(band.low()) == text(band.high())

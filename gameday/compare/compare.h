@@ -23,10 +23,14 @@ struct Compared {
   double tolerance_above = 0;
   // Whether the measure is one of those that decide; the others are only shown.
   bool decides = true;
+  // The total length of the outages that no run predicts and chance does not explain.
+  double unpredicted_s = 0;
+  // Takes the place of the band's width where a band has neither width nor tolerance.
+  double least_scale = 0;
 
   // On the side of the observed value.
   double tolerance() const;
-  // Not more than the tolerance beyond the band.
+  // Not more than the tolerance beyond the band, and without an unpredicted outage.
   bool is_inside() const;
   // Outside, with more harm than predicted: the rest of a game day cannot undo that.
   bool is_worse() const;
@@ -46,8 +50,8 @@ std::vector<Compared> compare(const v1::GameDayPlan& plan, const v1::RunRecord& 
 std::vector<Compared> compare(const Prediction& prediction, const Resolutions& resolutions,
                               const v1::RunRecord& observed);
 
-// How far off a capability's probe may date a change, in seconds of the scenario: it notices one by
-// the next time that it asks, and hears of it when that answer is there or overdue.
+// The most by which a capability's probe can misdate a change, in scenario seconds: its interval
+// and its timeout. A record has the time of its slowest test in place of the timeout.
 double resolution_of(const v1::GameDayPlan& plan, const std::string& capability);
 Resolutions resolutions_of(const v1::GameDayPlan& plan);
 

@@ -115,6 +115,9 @@ void add_measures(const Prediction& prediction, const v1::RunRecord& day,
                   v1::ComparedCapability& capability) {
   const std::string& name = capability.capability();
   const double resolution = capability.resolution_s();
+  const std::optional<Prediction> written = uncorrected(prediction);
+  const std::vector<Compared> as_written =
+      written ? compare(*written, {{name, resolution}}, day) : std::vector<Compared>();
   std::vector<v1::ComparedMeasure> measures;
   for (const Compared& one : compare(prediction, {{name, resolution}}, day)) {
     v1::ComparedMeasure& measure = measures.emplace_back();
@@ -127,6 +130,11 @@ void add_measures(const Prediction& prediction, const v1::RunRecord& day,
     measure.set_normalised_error(one.normalised_error());
     measure.set_outside_by(one.outside_by());
     measure.set_tolerance(one.tolerance());
+    measure.set_unpredicted_s(one.unpredicted_s);
+    for (const Compared& other : as_written) {
+      if (other.predicted.measure() == measure.measure())
+        *measure.mutable_as_written() = other.predicted;
+    }
   }
   for (const v1::Measure& seen : day.measures()) {
     if (seen.scope() != "capability" || seen.subject() != name) continue;
@@ -233,6 +241,9 @@ v1::Comparison compare_with_game_day(const Prediction& prediction, const v1::Run
   comparison.set_outcome(comparison.is_whole() ? outcome_of(verdicts) : game_day.outcome());
   *comparison.mutable_objectives() = std::move(verdicts.objectives);
   *comparison.mutable_prediction() = std::move(verdicts.prediction);
+  if (verdicts.judgement) *comparison.mutable_judgement() = *verdicts.judgement;
+  if (verdicts.prediction_as_written)
+    *comparison.mutable_prediction_as_written() = *verdicts.prediction_as_written;
   for (std::string& warning : verdicts.warnings) comparison.add_warnings(std::move(warning));
   if (comparison.is_whole()) comparison.set_score(score_against(prediction, game_day));
   std::stable_sort(capabilities.begin(), capabilities.end(),
@@ -240,6 +251,24 @@ v1::Comparison compare_with_game_day(const Prediction& prediction, const v1::Run
   for (v1::ComparedCapability& one : capabilities) *comparison.add_capabilities() = std::move(one);
   if (comparison.is_whole()) add_components(needed, comparison);
   return comparison;
+}
+
+void keep_stored_result(const v1::RunRecord& game_day, v1::Comparison& comparison) {
+  const v1::GameDayOrigin& stored = game_day.game_day();
+  if (!stored.has_objectives()) return;
+  comparison.set_outcome(game_day.outcome());
+  *comparison.mutable_objectives() = stored.objectives();
+  *comparison.mutable_prediction() = stored.prediction();
+  *comparison.mutable_warnings() = stored.warnings();
+  comparison.clear_judgement();
+  if (game_day.has_judgement()) *comparison.mutable_judgement() = game_day.judgement();
+  if (stored.has_prediction_as_written())
+    *comparison.mutable_prediction_as_written() = stored.prediction_as_written();
+  if (stored.prediction().result() != v1::GameDayVerdict::RESULT_MET) return;
+  comparison.set_is_inside(true);
+  for (v1::ComparedCapability& capability : *comparison.mutable_capabilities()) {
+    for (v1::ComparedMeasure& measure : *capability.mutable_measures()) measure.set_is_inside(true);
+  }
 }
 
 double score_against(const Prediction& prediction, const v1::RunRecord& observed) {

@@ -22,6 +22,10 @@ NeededComponents needed_components(const v1::Scenario& scenario);
 v1::Comparison compare_with_game_day(const Prediction& prediction, const v1::RunRecord& game_day,
                                      const NeededComponents& needed = {});
 
+// Replaces the verdicts by those that were stored when the game day ended, perhaps by an older
+// version. Does nothing for a record without them.
+void keep_stored_result(const v1::RunRecord& game_day, v1::Comparison& comparison);
+
 // The mean of the capabilities' scores, as in the comparison. `observed` may also be a record that
 // is no game day's: then all capabilities count, seen exactly.
 double score_against(const Prediction& prediction, const v1::RunRecord& observed);

@@ -6,12 +6,17 @@
 #include <array>
 #include <cmath>
 #include <optional>
+#include <set>
+#include <utility>
 
+#include "analysis/judge/thresholds.h"
 #include "gameday/compare/compare.h"
+#include "gameday/compare/judged_day.h"
 #include "gameday/compare/observation.h"
 #include "gameday/compare/service_bands.h"
 #include "gameday/plan/service_samples.h"
 #include "scenarios/model/bounds.h"
+#include "scenarios/model/objectives.h"
 #include "scenarios/model/readable.h"
 
 namespace chokepoint::controller {
@@ -69,73 +74,38 @@ std::optional<double> harm_limit(const v1::PlannedObjective& objective, Harm har
 
 class ObjectiveCheck {
  public:
+  // `broken` names the objectives that the judge has found broken.
   ObjectiveCheck(const v1::PlannedObjective& objective, const Prediction& prediction,
-                 const v1::RunRecord& record, bool is_whole)
+                 const v1::RunRecord& record, bool is_whole, const std::vector<std::string>& broken)
       : objective_(objective),
         prediction_(prediction),
         record_(record),
+        stated_(stated_objective(objective, prediction)),
+        capability_(stated_ && objective.measure() == "data_lost" ? stated_->capability
+                                                                  : objective.capability()),
         length_s_(std::max({prediction.horizon_s, record.horizon_s(), 1e-3})),
-        outages_(observed_down(record, objective.capability())),
-        is_whole_(is_whole) {
-    const auto probe = prediction.probes.find(objective.capability());
+        outages_(observed_down(record, capability_)),
+        is_whole_(is_whole),
+        is_broken_(std::ranges::count(broken, objective.name()) > 0) {
+    const auto probe = prediction.probes.find(capability_);
     if (probe == prediction.probes.end()) return;
     const double blind_s = probe->second.every() * probe->second.failures();
     if (blind_s > kShortestClaimedOutage) blind_spot_s_ = blind_s * pace_of(record);
   }
 
-  ObjectiveResult result(double resolution) const {
+  ObjectiveResult result() const {
+    const Resolutions resolutions = resolutions_of(record_);
+    const auto resolution = resolutions.find(capability_);
+    if (resolution == resolutions.end()) return unobserved();
+    if (objective_.measure() == "data_lost") return of_writes(resolution->second);
     const auto measure =
         std::ranges::find(kProbedMeasures, objective_.measure(), &ProbedMeasure::name);
-    if (measure == kProbedMeasures.end()) return unobserved("probes cannot observe it");
+    if (measure == kProbedMeasures.end()) return unobserved();
     const std::optional<double> value = observed();
-    if (!value) return without_value(*measure);
-    const double error = !measure->is_dated                    ? 0
-                         : objective_.unit() == v1::UNIT_RATIO ? resolution / length_s_
-                                                               : resolution;
-    const std::string text = fmt::format(
-        "{} of {}, must be {}", objective_.measure(), rounded_text(*value, objective_.unit()),
-        readable_text(in_words(bounds_of(objective_, 0), objective_.unit())));
-    const std::optional<double> limit = harm_limit(objective_, measure->harm);
-    const bool holds = allows(bounds_of(objective_, limit ? 0 : error), *value);
-    if (!holds && limit && (is_whole_ || measure->is_cumulative)) {
-      return with(ObjectiveStatus::exceeded, text);
-    }
-    if (!is_whole_) return with(ObjectiveStatus::undecided, text + "; the game day ended early");
-    if (!holds) return with(ObjectiveStatus::missed, text);
-    const bool can_be_exceeded =
-        measure->harm == Harm::grows ? objective_.has_at_most() : objective_.has_at_least();
-    if (measure->is_cumulative && can_be_exceeded && is_still_down()) {
-      return with(ObjectiveStatus::undecided, text + "; it was still down at the end");
-    }
-    if (limit && measure->is_dated && lasted_until_revert(resolution) &&
-        !allows(bounds_of(objective_, 0), with_whole_fault(*value))) {
-      return with(ObjectiveStatus::undecided,
-                  text + "; but it ended only with the shortened fault, so play that for longer");
-    }
-    if (limit && allowed_outage_s(*measure, *limit) < blind_spot_s_) {
-      return with(ObjectiveStatus::undecided,
-                  fmt::format("{}; its probe can miss an outage of {}, so lower `every`", text,
-                              rounded_text(blind_spot_s_, v1::UNIT_DURATION)));
-    }
-    if (limit && measure->tail > 0 &&
-        unpredicted_lost_time_s() > std::max(resolution, measure->tail * record_.horizon_s())) {
-      return with(ObjectiveStatus::undecided,
-                  text + "; but more tests failed than predicted, and may have been too slow");
-    }
-    ObjectiveResult met = with(ObjectiveStatus::met, text);
-    if (limit && !outages_.empty() && std::abs(*limit - *value) < error) {
-      met.warning = fmt::format("'{}' is met by less than the probe resolution of {}",
-                                objective_.name(), rounded_text(resolution, v1::UNIT_DURATION));
-    }
-    return met;
+    return value ? of_value(*measure, *value, resolution->second) : without_value(*measure);
   }
 
-  // The other objectives must not make a game day "met" whose prediction misses this one.
-  ObjectiveResult unobserved(const std::string& reason) const {
-    if (objective_.predicted_met() >= 1) return with(ObjectiveStatus::unobservable, reason);
-    return with(ObjectiveStatus::undecided, "the prediction misses it, and no probe tests it");
-  }
-
+ private:
   ObjectiveResult with(ObjectiveStatus status, const std::string& text) const {
     return {.name = objective_.name(),
             .status = status,
@@ -143,7 +113,149 @@ class ObjectiveCheck {
             .warning = {}};
   }
 
- private:
+  // `seen` is what the probe measured, if anything.
+  ObjectiveResult undecided(const std::string& seen, const std::string& doubt,
+                            const std::string& cure) const {
+    ObjectiveResult result =
+        with(ObjectiveStatus::undecided,
+             fmt::format("{}{}{}; {}", seen, seen.empty() ? "" : ", but ", doubt, cure));
+    v1::OpenPoint& point = result.open_point.emplace();
+    point.set_objective(objective_.name());
+    point.set_text(doubt);
+    point.set_cure(cure);
+    return result;
+  }
+
+  ObjectiveResult ended_early(const std::string& seen) const {
+    return undecided(seen, "the game day ended early", "play it to its end");
+  }
+
+  ObjectiveResult shortened(const std::string& seen) const {
+    return undecided(seen, "the outage ended only with the shortened fault",
+                     "play the fault for longer");
+  }
+
+  std::string limit_text() const {
+    return "must be " + readable_text(in_words(bounds_of(objective_, 0), objective_.unit()));
+  }
+
+  ObjectiveResult of_value(const ProbedMeasure& measure, double value, double resolution) const {
+    const double error = !measure.is_dated                     ? 0
+                         : objective_.unit() == v1::UNIT_RATIO ? resolution / length_s_
+                                                               : resolution;
+    const std::string text = fmt::format("{} of {}, {}", objective_.measure(),
+                                         rounded_text(value, objective_.unit()), limit_text());
+    const std::optional<double> limit = harm_limit(objective_, measure.harm);
+    const bool is_in_bounds = allows(bounds_of(objective_, limit ? 0 : error), value);
+    if (is_broken_)
+      return with(ObjectiveStatus::exceeded, is_in_bounds ? other_harm(measure) : text);
+    if (!stated_ && !is_in_bounds && limit && (is_whole_ || measure.is_cumulative))
+      return with(ObjectiveStatus::exceeded, text);
+    if (!is_whole_) return ended_early(text);
+    if (!is_in_bounds) return with(ObjectiveStatus::missed, text);
+    if (auto open = doubt_about(measure, value, resolution, text)) return *std::move(open);
+    ObjectiveResult met = with(ObjectiveStatus::met, text);
+    if (limit && !outages_.empty() && std::abs(*limit - value) < error) {
+      met.warning = fmt::format("'{}' is met by less than the probe resolution of {}",
+                                objective_.name(), rounded_text(resolution, v1::UNIT_DURATION));
+    }
+    return met;
+  }
+
+  // Why the judge finds an objective broken although its measure is within the limit.
+  std::string other_harm(const ProbedMeasure& measure) const {
+    if (measure.tail > 0) return "response_p95 around the faults " + limit_text();
+    return fmt::format(
+        "failed tests equal to an outage of {}, {}",
+        rounded_text(failed_tests_s(prediction_, record_, capability_), v1::UNIT_DURATION),
+        limit_text());
+  }
+
+  // Why a value within the limit proves nothing.
+  std::optional<ObjectiveResult> doubt_about(const ProbedMeasure& measure, double value,
+                                             double resolution, const std::string& text) const {
+    const bool can_be_exceeded =
+        measure.harm == Harm::grows ? objective_.has_at_most() : objective_.has_at_least();
+    if (measure.is_cumulative && can_be_exceeded && is_still_down()) {
+      return undecided(text, "it was still down at the end",
+                       "look at the system, or raise `watch_after`");
+    }
+    if (const double silent = unanswered_at_end_s(record_, capability_); silent > 0) {
+      return undecided(
+          text,
+          fmt::format("no test ended in the last {}", rounded_text(silent, v1::UNIT_DURATION)),
+          "look at the system, or raise `watch_after`");
+    }
+    const std::optional<double> limit = harm_limit(objective_, measure.harm);
+    if (!limit) return std::nullopt;
+    if (measure.is_dated && lasted_until_revert(resolution) &&
+        !allows(bounds_of(objective_, 0), with_whole_fault(value))) {
+      return shortened(text);
+    }
+    if (allowed_outage_s(measure, *limit) < blind_spot_s_) {
+      return undecided(text,
+                       fmt::format("its probe can miss an outage of {}",
+                                   rounded_text(blind_spot_s_, v1::UNIT_DURATION)),
+                       "lower `every` of the probe");
+    }
+    if (measure.tail > 0 &&
+        unpredicted_lost_time_s() > std::max(resolution, measure.tail * record_.horizon_s())) {
+      return undecided(text, "more tests failed than predicted, and may have been too slow",
+                       "correct the scenario, or raise `timeout` of the probe");
+    }
+    return std::nullopt;
+  }
+
+  ObjectiveResult of_writes(double resolution) const {
+    const v1::WriteCheck* writes = write_check_of(record_, capability_);
+    if (writes == nullptr) return unobserved();
+    if (!writes->failure().empty()) {
+      return undecided("", "the writes could not be read back: " + writes->failure(),
+                       "check `read` of the probe, or raise `watch_after`");
+    }
+    const std::string text =
+        writes->lost() == 0
+            ? fmt::format("none of {} confirmed writes is lost", writes->confirmed())
+            : fmt::format("{} of {} confirmed writes are lost, from {}, {}", writes->lost(),
+                          writes->confirmed(), rounded_text(writes->lost_s(), v1::UNIT_DURATION),
+                          limit_text());
+    if (is_broken_) return with(ObjectiveStatus::exceeded, text);
+    if (!is_whole_) return ended_early(text);
+    // The takeover that loses writes may not have happened yet.
+    if (objective_.shortened_by_s() > 0 && lasted_until_revert(resolution)) return shortened(text);
+    if (objective_.at_most() < blind_spot_s_)
+      return undecided(text, "its probe writes too seldom", "lower `every` of the probe");
+    return with(ObjectiveStatus::met, text);
+  }
+
+  // Plans of version 0.3 do not say what the faults hit. A mere delay then counts as safe for data.
+  bool is_at_risk() const {
+    if (objective_.has_is_at_risk()) return objective_.is_at_risk();
+    if (objective_.measure() != "data_lost") return stated_ && !objective_.measure().empty();
+    return stated_ && std::ranges::any_of(prediction_.injections, [](const auto& injection) {
+             return injection.state() != v1::STATE_SLOW;
+           });
+  }
+
+  ObjectiveResult unobserved() const {
+    const std::string& subject = stated_ ? stated_->capability : objective_.of();
+    const bool is_about_writes = stated_ && stated_->kind == "rpo";
+    const std::string cure = is_about_writes ? fmt::format("give '{}' a `writes` probe", subject)
+                             : stated_ || is_at_risk() ? fmt::format("give '{}' a probe", subject)
+                                                       : "change the design, or check it yourself";
+    if (objective_.predicted_met() < 1)
+      return undecided("", "the prediction misses it, and no probe tests it", cure);
+    if (is_at_risk()) {
+      return undecided("",
+                       is_about_writes ? "the fault can lose writes, and no probe checks them"
+                                       : "the fault can break it, and no probe tests it",
+                       cure);
+    }
+    return with(ObjectiveStatus::unobservable, objective_.has_is_at_risk()
+                                                   ? "no probe tests it, and no fault threatens it"
+                                                   : "probes cannot observe it");
+  }
+
   // The longest single outage that stays within a limit.
   double allowed_outage_s(const ProbedMeasure& measure, double limit) const {
     if (measure.name == "outages") return limit < 1 ? 0 : blind_spot_s_;
@@ -153,8 +265,8 @@ class ObjectiveCheck {
 
   // Percentiles cover only successful tests, so a test that times out is in none.
   double unpredicted_lost_time_s() const {
-    const auto band = lost_time_band(prediction_, objective_.capability(), record_.horizon_s());
-    return lost_time_of(record_, objective_.capability()).value_or(0) - (band ? band->high() : 0);
+    const auto band = lost_time_band(prediction_, capability_, record_.horizon_s());
+    return lost_time_of(record_, capability_).value_or(0) - (band ? band->high() : 0);
   }
 
   // Whether an outage spans the revert of any fault, or follows the last one.
@@ -181,7 +293,7 @@ class ObjectiveCheck {
 
   // Shares refer to the whole scenario, as in a run. Its rest after the game day counts as up.
   std::optional<double> observed() const {
-    const std::string& capability = objective_.capability();
+    const std::string& capability = capability_;
     const std::string& name = objective_.measure();
     if (name == "lost_time") return lost_time_of(record_, capability);
     if (name == "success_ratio" || name == "availability") {
@@ -196,9 +308,9 @@ class ObjectiveCheck {
   }
 
   ObjectiveResult without_value(const ProbedMeasure& measure) const {
-    if (!is_whole_) return with(ObjectiveStatus::undecided, "the game day ended early");
+    if (!is_whole_) return ended_early("");
     const bool needs_outage = measure.name == "onset" || measure.name == "recovery_time";
-    if (!needs_outage) return with(ObjectiveStatus::undecided, "no test gave a value");
+    if (!needs_outage) return undecided("", "no test gave a value", "raise `timeout` of the probe");
     const std::string text = fmt::format("there was no outage, and so no {}", measure.name);
     return with(harm_limit(objective_, measure.harm) ? ObjectiveStatus::unobservable
                                                      : ObjectiveStatus::missed,
@@ -208,11 +320,27 @@ class ObjectiveCheck {
   const v1::PlannedObjective& objective_;
   const Prediction& prediction_;
   const v1::RunRecord& record_;
+  std::optional<StatedObjective> stated_;
+  std::string capability_;  // empty if no probe can observe the measure
   double length_s_;
   std::vector<v1::DownWindow> outages_;
   bool is_whole_;
+  bool is_broken_;
   double blind_spot_s_ = 0;  // an outage up to this length can fail too few tests to be seen
 };
+
+// A plan says how much it has shortened the faults only in its objectives. Without any, a changed
+// length may be a much shorter one.
+double shortening_in(const Prediction& prediction,
+                     const std::vector<v1::PlannedObjective>& objectives) {
+  if (!objectives.empty()) return objectives.front().shortened_by_s();
+  const bool sets_length = std::ranges::any_of(prediction.overrides, [](std::string_view change) {
+    const std::string_view path = change.substr(0, change.find('='));
+    const bool is_new_fault = std::ranges::count(path, '.') == 1;
+    return path.starts_with("faults.") && (is_new_fault || path.ends_with(".for"));
+  });
+  return sets_length ? sim::kFailureLasts : 0;
+}
 
 }  // namespace
 
@@ -220,19 +348,43 @@ std::vector<ObjectiveResult> objective_results(const Prediction& prediction,
                                                const v1::RunRecord& record, bool is_whole) {
   std::vector<ObjectiveResult> results;
   if (!prediction.objectives) return results;
-  const Resolutions resolutions = resolutions_of(record);
-  for (const v1::PlannedObjective& objective : *prediction.objectives) {
-    const ObjectiveCheck check(objective, prediction, record, is_whole);
-    const auto resolution = resolutions.find(objective.capability());
-    if (resolution != resolutions.end()) {
-      results.push_back(check.result(resolution->second));
-      continue;
-    }
-    results.push_back(check.unobserved(
-        objective.capability().empty() ? "probes cannot observe it"
-                                       : fmt::format("'{}' has no probe", objective.capability())));
-  }
+  const std::vector<std::string> broken = observed_harm(prediction, record, is_whole).broken;
+  for (const v1::PlannedObjective& objective : *prediction.objectives)
+    results.push_back(ObjectiveCheck(objective, prediction, record, is_whole, broken).result());
   return results;
+}
+
+std::vector<v1::OpenPoint> open_objectives(const Prediction& prediction,
+                                           const v1::RunRecord& record) {
+  std::vector<v1::OpenPoint> points;
+  if (!prediction.objectives) return points;
+  const std::vector<std::string> broken = observed_harm(prediction, record, true).broken;
+  const auto check = [&](const v1::PlannedObjective& objective) {
+    auto point = ObjectiveCheck(objective, prediction, record, true, broken).result().open_point;
+    if (point) points.push_back(*std::move(point));
+  };
+  std::set<std::string> without_rto;
+  for (const v1::Band& band : prediction.bands) without_rto.insert(band.capability());
+  for (const v1::PlannedObjective& objective : *prediction.objectives) {
+    const auto stated = stated_objective(objective, prediction);
+    if (!stated) continue;
+    if (stated->kind == "rto") without_rto.erase(stated->capability);
+    check(objective);
+  }
+  for (const std::string& capability : without_rto) {
+    v1::PlannedObjective by_default;
+    by_default.set_name("default " + objective_name("rto", capability));
+    by_default.set_capability(capability);
+    by_default.set_of(capability);
+    by_default.set_measure("longest_outage");
+    by_default.set_at_most(sim::kDefaultRto);
+    by_default.set_unit(v1::UNIT_DURATION);
+    by_default.set_predicted_met(1);
+    by_default.set_is_at_risk(true);
+    by_default.set_shortened_by_s(shortening_in(prediction, *prediction.objectives));
+    check(by_default);
+  }
+  return points;
 }
 
 }  // namespace chokepoint::controller

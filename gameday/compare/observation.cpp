@@ -117,6 +117,17 @@ double seconds_per_test(const v1::RunRecord& record, const std::string& capabili
   return tests > 0 && length > 0 ? length / tests : faults.length_s();
 }
 
+double unanswered_at_end_s(const v1::RunRecord& record, const std::string& capability) {
+  const ServiceSamples samples(record, capability);
+  const auto resolution = record.game_day().resolution_s().find(capability);
+  if (samples.size() == 0 || resolution == record.game_day().resolution_s().end()) return 0;
+  int answered = samples.size();
+  while (answered > 0 && samples.ended(answered - 1) <= 0) --answered;
+  const double step = record.samples().step_s();
+  const double silent = record.horizon_s() - answered * step;
+  return silent > resolution->second + 2 * step ? silent : 0;
+}
+
 double failures_during(const v1::RunRecord& record, const v1::DownWindow& outage) {
   const ServiceSamples samples(record, outage.capability());
   double failures = 0;

@@ -38,6 +38,9 @@ std::optional<double> lost_time_of(const v1::RunRecord& record, const std::strin
 // The mean time between two tests while faults were active. Slow tests make it longer.
 double seconds_per_test(const v1::RunRecord& record, const std::string& capability);
 
+// How long all tests had been waiting when the game day ended; 0 if they were answered as usual.
+double unanswered_at_end_s(const v1::RunRecord& record, const std::string& capability);
+
 // Number of failed tests in the samples that cover this outage.
 double failures_during(const v1::RunRecord& record, const v1::DownWindow& outage);
 

@@ -69,7 +69,20 @@ Prediction prediction_of(const v1::GameDayPlan& plan) {
   }
   prediction.probes = {plan.deployment().probes().begin(), plan.deployment().probes().end()};
   prediction.injections = {plan.injections().begin(), plan.injections().end()};
+  if (plan.has_as_written()) prediction.as_written = plan.as_written();
   return prediction;
+}
+
+std::optional<Prediction> uncorrected(const Prediction& prediction) {
+  if (!prediction.as_written) return std::nullopt;
+  const v1::WrittenPrediction& source = *prediction.as_written;
+  Prediction written = prediction;
+  written.as_written.reset();
+  written.digest = source.digest();
+  written.bands = {source.bands().begin(), source.bands().end()};
+  written.windows = {source.windows().begin(), source.windows().end()};
+  written.levels = {source.levels().begin(), source.levels().end()};
+  return written;
 }
 
 Prediction prediction_of(const std::vector<v1::RunRecord>& records) {

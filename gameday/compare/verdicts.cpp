@@ -4,9 +4,11 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "gameday/compare/compare.h"
 #include "gameday/compare/fault_impacts.h"
+#include "gameday/compare/judged_day.h"
 #include "gameday/compare/objective_results.h"
 #include "gameday/compare/observation.h"
 #include "gameday/compare/service_bands.h"
@@ -47,15 +49,52 @@ Reasons check_impacts(const v1::RunRecord& record, Reasons& warnings) {
   return idle;
 }
 
-void require_evidence(const v1::RunRecord& record, GameDayVerdicts& verdicts) {
+constexpr const char* kSendTraffic =
+    "send requests that reach its target, with a probe or with `load` of the controller";
+
+Reasons unproven_reasons(const v1::RunRecord& record) {
   Reasons unproven;
   for (const FaultImpact& impact : unproven_faults(record)) {
     unproven.push_back(text_of(impact) + ", and no probe noticed an effect of its own");
   }
-  for (DayVerdict* verdict : {&verdicts.objectives, &verdicts.prediction}) {
-    if (unproven.empty() || verdict->result() != DayVerdict::RESULT_MET) continue;
-    *verdict = make_verdict(DayVerdict::RESULT_UNKNOWN, {unproven});
+  return unproven;
+}
+
+DayVerdict if_proven(DayVerdict verdict, const Reasons& unproven) {
+  if (unproven.empty() || verdict.result() != DayVerdict::RESULT_MET) return verdict;
+  return make_verdict(DayVerdict::RESULT_UNKNOWN, {unproven});
+}
+
+// A game day that ended early, or whose fault hit nothing, leaves everything open for that reason.
+std::vector<v1::OpenPoint> open_points_of(const Prediction& prediction, const v1::RunRecord& record,
+                                          bool is_whole, const Reasons& idle) {
+  std::vector<v1::OpenPoint> points;
+  const auto add = [&](const Reasons& texts, const char* cure) {
+    for (const std::string& text : texts) {
+      points.emplace_back().set_text(text);
+      points.back().set_cure(cure);
+    }
+  };
+  if (!is_whole) {
+    add({"the game day ended early"}, "play it to its end");
+    return points;
   }
+  add(idle, kSendTraffic);
+  for (const FaultImpact& impact : unproven_faults(record)) {
+    add({text_of(impact)},
+        impact.is_path_unknown ? "pause other load, or play the fault alone" : kSendTraffic);
+  }
+  return points.empty() ? open_objectives(prediction, record) : points;
+}
+
+// A guard compares with the prediction of the plan, so it says nothing about another one. Up to
+// version 0.3, only the stored verdict shows that a guard has tripped.
+Reasons guard_reasons(const Prediction& prediction, const v1::RunRecord& record) {
+  const v1::GameDayOrigin& day = record.game_day();
+  if (prediction.digest != record.digest()) return {};
+  if (day.has_guard()) return {day.guard().text()};
+  if (record.has_judgement() || day.prediction().result() != DayVerdict::RESULT_MISSED) return {};
+  return {day.prediction().reasons().begin(), day.prediction().reasons().end()};
 }
 
 DayVerdict judge_objectives(const Prediction& prediction, const v1::RunRecord& record,
@@ -104,14 +143,13 @@ DayVerdict judge_objectives(const Prediction& prediction, const v1::RunRecord& r
 
 DayVerdict judge_prediction(const Prediction& prediction, const v1::RunRecord& record,
                             bool is_whole, const Reasons& idle) {
-  Reasons outside;
+  Reasons outside = is_whole ? Reasons() : guard_reasons(prediction, record);
   bool is_compared = false;
-  if (const std::string guard = band_guard_reason(record); !is_whole && !guard.empty()) {
-    outside.push_back(guard);
-  }
   for (const Compared& one : compare(prediction, resolutions_of(record), record)) {
     is_compared = is_compared || (one.decides && one.observed);
-    if (is_whole ? !one.is_inside() : one.is_worse()) outside.push_back(text_of(one));
+    const bool is_outside = is_whole ? !one.is_inside() : one.is_worse();
+    if (is_outside && std::ranges::count(outside, text_of(one)) == 0)
+      outside.push_back(text_of(one));
   }
   if (is_whole && !idle.empty()) {
     return make_verdict(DayVerdict::RESULT_NOT_EXERCISED, {idle, outside});
@@ -125,7 +163,14 @@ DayVerdict judge_prediction(const Prediction& prediction, const v1::RunRecord& r
     return make_verdict(DayVerdict::RESULT_UNKNOWN,
                         {Reasons{"no probe observed a predicted capability"}});
   }
-  return make_verdict(DayVerdict::RESULT_MET, {});
+  Reasons waiting;
+  for (const auto& [capability, resolution] : resolutions_of(record)) {
+    if (unanswered_at_end_s(record, capability) <= 0) continue;
+    waiting.push_back(fmt::format(
+        "{}: its tests were still waiting at the end; raise `watch_after`", capability));
+  }
+  return make_verdict(waiting.empty() ? DayVerdict::RESULT_MET : DayVerdict::RESULT_UNKNOWN,
+                      {waiting});
 }
 
 // Where a probe cannot see what the simulated users see.
@@ -168,11 +213,23 @@ GameDayVerdicts judge_game_day(const Prediction& prediction, const v1::RunRecord
   GameDayVerdicts verdicts;
   Reasons warnings;
   const Reasons idle = check_impacts(record, warnings);
-  verdicts.objectives = judge_objectives(prediction, record, is_whole, idle, warnings);
-  verdicts.prediction = judge_prediction(prediction, record, is_whole, idle);
+  const Reasons unproven = unproven_reasons(record);
+  verdicts.objectives =
+      if_proven(judge_objectives(prediction, record, is_whole, idle, warnings), unproven);
+  verdicts.prediction = if_proven(judge_prediction(prediction, record, is_whole, idle), unproven);
+  if (const std::optional<Prediction> written = uncorrected(prediction)) {
+    verdicts.prediction_as_written =
+        if_proven(judge_prediction(*written, record, is_whole, idle), unproven);
+  }
+  if (prediction.objectives) {
+    v1::Judgement judgement = observed_harm(prediction, record, is_whole).judgement;
+    sim::add_open_points(open_points_of(prediction, record, is_whole, idle), judgement);
+    verdicts.judgement = std::move(judgement);
+  } else if (record.has_judgement()) {
+    verdicts.judgement = record.judgement();
+  }
   verdicts.lists_objectives =
       prediction.objectives.has_value() || record.outcome() == v1::OUTCOME_INCONCLUSIVE;
-  require_evidence(record, verdicts);
   check_probes(prediction, warnings);
   const auto& stored = record.game_day().warnings();
   warnings.insert(warnings.end(), stored.begin(), stored.end());
@@ -204,17 +261,9 @@ std::string reason_of(const GameDayVerdicts& verdicts) {
   return unknown == nullptr || unknown->reasons().empty() ? "" : unknown->reasons(0);
 }
 
-// Records keep only the text of a guard, which controller/run/guards.cpp writes.
-std::string band_guard_reason(const v1::RunRecord& record) {
-  const std::string& ended = record.game_day().ended();
-  const std::size_t colon = ended.find(": ");
-  if (colon == std::string::npos) return "";
-  std::string reason = ended.substr(colon + 2);
-  const bool is_band_guard =
-      reason.starts_with("unpredicted outage of '") ||
-      (reason.starts_with('\'') && (reason.find(" predicted), for ") != std::string::npos ||
-                                    reason.ends_with("' is down, and never may be")));
-  return is_band_guard ? reason : "";
+std::string_view text_of(v1::Answer answer) {
+  if (answer == v1::ANSWER_HOLDS) return "holds";
+  return answer == v1::ANSWER_FAILS ? "fails" : "unknown";
 }
 
 std::string_view text_of(v1::GameDayVerdict::Result result) {

@@ -1,11 +1,13 @@
 #pragma once
-// The two verdicts on a game day: did the objectives hold, and was the prediction right?
+// The verdicts on a game day: did the objectives hold, and was the prediction right?
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "chokepoint/v1/game_day.pb.h"
+#include "chokepoint/v1/judge.pb.h"
 #include "chokepoint/v1/record.pb.h"
 #include "gameday/compare/prediction.h"
 
@@ -18,10 +20,15 @@ struct GameDayVerdicts {
   std::vector<std::string> warnings;
   // False for a plan of version 0.2, whose outcome depends only on the prediction.
   bool lists_objectives = true;
+  // The judge's answer, as for a simulated run: unlike `objectives`, it counts default objectives
+  // and no expectations. Absent if the objectives are not known.
+  std::optional<v1::Judgement> judgement = {};
+  // Absent when the baseline corrected nothing.
+  std::optional<v1::GameDayVerdict> prediction_as_written = {};
 };
 
-// Reads `impacts` and `ended` of the record's origin. A record with the outcome ABORTED, INVALID or
-// NOT_REVERTED ended early: its verdicts are MISSED or UNKNOWN.
+// Reads `impacts`, `guard` and `writes` of the record's origin. A record with the outcome ABORTED,
+// INVALID or NOT_REVERTED ended early: its verdicts are MISSED or UNKNOWN.
 GameDayVerdicts judge_game_day(const v1::GameDayPlan& plan, const v1::RunRecord& record);
 GameDayVerdicts judge_game_day(const Prediction& prediction, const v1::RunRecord& record,
                                bool is_whole);
@@ -32,9 +39,6 @@ v1::Outcome outcome_of(const GameDayVerdicts& verdicts);
 // The first reason for that outcome; empty for MET.
 std::string reason_of(const GameDayVerdicts& verdicts);
 
-// The reason of a guard that aborted the game day because it left the prediction; else empty.
-std::string band_guard_reason(const v1::RunRecord& record);
-
 // What differs between two game days of the same faults, beyond probe resolution and chance; empty
 // when nothing does. Verdicts are compared where both records have them.
 std::vector<std::string> describe_changes(const v1::RunRecord& previous,
@@ -42,5 +46,7 @@ std::vector<std::string> describe_changes(const v1::RunRecord& previous,
 
 // "met", "missed", "not exercised", "none" or "unknown".
 std::string_view text_of(v1::GameDayVerdict::Result result);
+// "holds", "fails" or "unknown".
+std::string_view text_of(v1::Answer answer);
 
 }  // namespace chokepoint::controller

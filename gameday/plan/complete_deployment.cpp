@@ -14,6 +14,8 @@
 namespace chokepoint::controller {
 namespace {
 
+constexpr const char* kTolerates = "tolerate_within_objectives";
+
 template <class Items, class Write>
 Yaml list_yaml(const Items& items, Write write) {
   Yaml list = Yaml::list();
@@ -68,8 +70,9 @@ std::string derived_yaml(const v1::Deployment& derived, const std::vector<std::s
   for (const std::string& check : std::set(checks.begin(), checks.end())) {
     requests.add(check, Yaml::map());
   }
-  const Yaml guards = Yaml::non_empty(
+  Yaml guards = Yaml::non_empty(
       {{"outside_band", duration_yaml(derived.guards().outside_band())}, {"checks", requests}});
+  if (derived.guards().tolerate_within_objectives()) guards.add(kTolerates, true);
   return Yaml::non_empty({{"deployment", derived.deployment()},
                           {"places", map_yaml(derived.places(), place_yaml)},
                           {"components", map_yaml(derived.components(), component_yaml)},
@@ -82,6 +85,8 @@ std::string derived_yaml(const v1::Deployment& derived, const std::vector<std::s
 NodePtr filled_in(const Node& own, const Node& derived) {
   std::vector<Entry> entries = own.entries;
   for (const Entry& entry : derived.entries) {
+    // A limit that the user wrote keeps its meaning.
+    if (entry.key == kTolerates && own.find("outside_band") != nullptr) continue;
     const auto found = std::ranges::find(entries, entry.key, &Entry::key);
     if (found == entries.end()) {
       entries.push_back(entry);

@@ -5,10 +5,13 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <optional>
 #include <set>
+#include <utility>
 
 #include "base/sorted.h"
 #include "gameday/plan/bindings.h"
+#include "gameday/plan/objectives.h"
 #include "scenarios/model/names.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/places.h"
@@ -18,6 +21,8 @@ namespace {
 
 constexpr std::uint32_t kDefaultEntries = 100000;
 constexpr double kDerivedProbeInterval = 0.25;
+constexpr double kLongestProbeTimeout = 600;
+constexpr double kUsualPatience = 10;
 
 // A member, and the container that it runs in.
 struct Instance {
@@ -270,14 +275,13 @@ class Derivation {
 };
 
 double shortest_patience(const v1::Scenario& scenario, const std::string& capability) {
-  constexpr double kLongestProbeTimeout = 600;
-  double patience = kLongestProbeTimeout;
+  std::optional<double> patience;
   for (const auto& [name, users] : scenario.users()) {
     if (std::ranges::count(users.uses(), capability, &v1::Use::name) > 0) {
-      patience = std::min(patience, users.patience());
+      patience = std::min(patience.value_or(kLongestProbeTimeout), users.patience());
     }
   }
-  return patience;
+  return patience.value_or(kUsualPatience);
 }
 
 // The highest value of a measure in any run.
@@ -304,17 +308,28 @@ void fit_to_prediction(const v1::Scenario& scenario, const std::vector<v1::RunRe
                        double pace, v1::Deployment& deployment) {
   constexpr double kLeastMargin = 10;
   constexpr double kMostMargin = 60;
+  v1::GameDayPlan plan;
+  for (v1::PlannedObjective& one : planned_objectives(scenario, scenario, deployment, predictions))
+    *plan.add_objectives() = std::move(one);
+  v1::Guards& guards = *deployment.mutable_guards();
   double margin = kLeastMargin;
-  double longest_timeout = 0;
+  double longest_answer = 0;
   for (auto& [capability, probe] : *deployment.mutable_probes()) {
+    const double patience = shortest_patience(scenario, capability);
     const double slowest = highest_measure(predictions, capability, "response_p99");
-    const double wanted = std::max(1.0, std::ceil(1.5 * slowest));
-    probe.set_timeout(std::max(0.01, std::min(wanted, shortest_patience(scenario, capability))));
-    longest_timeout = std::max(longest_timeout, probe.timeout());
+    const double answer = std::min(patience, std::max(1.0, std::ceil(1.5 * slowest)));
+    const HarmLimits limits = harm_limits_of(plan, capability);
+    const double allowed = limits.response_s.value_or(0);
+    // A longer wait would hide an outage from the guards, and could not save an objective.
+    const double useful = std::max(
+        {answer, 2 * allowed, std::max(kUsualPatience, limits.outage_s.value_or(0)) / pace});
+    probe.set_timeout(
+        std::clamp(std::max(allowed, std::min(patience, useful)), 0.01, kLongestProbeTimeout));
+    if (limits.outage_s || limits.response_s) guards.set_tolerate_within_objectives(true);
+    longest_answer = std::max(longest_answer, answer);
     margin = std::max(margin, highest_measure(predictions, capability, "outage") / pace / 2);
   }
-  deployment.mutable_guards()->set_outside_band(
-      std::ceil(std::min(margin, kMostMargin) + longest_timeout));
+  guards.set_outside_band(std::ceil(std::min(margin, kMostMargin) + longest_answer));
 }
 
 }  // namespace chokepoint::controller

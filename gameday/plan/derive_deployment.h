@@ -22,8 +22,8 @@ struct DerivedDeployment {
 // COMPONENT-primary locates that primary. Deterministic, in any order of the agents.
 DerivedDeployment derive_deployment(const v1::Scenario& scenario, const v1::AgentsReply& offered);
 
-// Sets the timeouts of probes so that they wait for the answers that the predicted users wait for,
-// and the guards so that a late recovery is measured before it aborts the game day.
+// Lets probes wait as long as users do, and at least as long as the objectives allow. Sets the
+// guards so that they tolerate a late recovery, and any harm within the objectives.
 void fit_to_prediction(const v1::Scenario& scenario, const std::vector<v1::RunRecord>& predictions,
                        double pace, v1::Deployment& deployment);
 

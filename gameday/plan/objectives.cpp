@@ -6,6 +6,7 @@
 
 #include "base/sorted.h"
 #include "gameday/plan/bands.h"
+#include "gameday/plan/exposure.h"
 #include "gameday/plan/schedule.h"
 #include "scenarios/model/objectives.h"
 
@@ -117,6 +118,12 @@ std::vector<v1::PlannedObjective> planned_objectives(
   add_slos(played, objectives);
   const double shortened_by_s = shortening_of(written, played);
   for (v1::PlannedObjective& objective : objectives) {
+    objective.set_of(objective.capability());
+    if (played.capabilities().contains(objective.of()) && objective.measure() == "data_lost") {
+      objective.set_is_at_risk(can_lose_writes(played, predictions.front(), objective.of()));
+    } else if (played.capabilities().contains(objective.of()) && limits_harm(objective)) {
+      objective.set_is_at_risk(can_harm(played, predictions.front(), objective.of()));
+    }
     if (!deployment.probes().contains(objective.capability()) ||
         !is_probed_measure(objective.measure())) {
       objective.clear_capability();
@@ -133,6 +140,18 @@ std::vector<v1::PlannedObjective> planned_objectives(
     objective.set_predicted_met(met / static_cast<double>(predictions.size()));
   }
   return objectives;
+}
+
+HarmLimits harm_limits_of(const v1::GameDayPlan& plan, const std::string& capability) {
+  HarmLimits limits;
+  for (const v1::PlannedObjective& objective : plan.objectives()) {
+    if (objective.capability() != capability || !limits_harm(objective)) continue;
+    if (objective.measure() == "outages" && objective.at_most() >= 1) continue;
+    std::optional<double>& limit =
+        objective.measure().starts_with("response_") ? limits.response_s : limits.outage_s;
+    limit = std::min(limit.value_or(objective.at_most()), objective.at_most());
+  }
+  return limits;
 }
 
 }  // namespace chokepoint::controller

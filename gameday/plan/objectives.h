@@ -1,6 +1,8 @@
 #pragma once
 // The objectives and expectations by which a game day is judged.
 
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "chokepoint/v1/game_day.pb.h"
@@ -17,5 +19,12 @@ std::vector<v1::PlannedObjective> planned_objectives(const v1::Scenario& written
                                                      const v1::Scenario& played,
                                                      const v1::Deployment& deployment,
                                                      const std::vector<v1::RunRecord>& predictions);
+
+// The strictest limits that objectives put on a capability.
+struct HarmLimits {
+  std::optional<double> outage_s = {};    // scenario seconds
+  std::optional<double> response_s = {};  // real seconds
+};
+HarmLimits harm_limits_of(const v1::GameDayPlan& plan, const std::string& capability);
 
 }  // namespace chokepoint::controller

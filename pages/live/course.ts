@@ -22,6 +22,8 @@ export interface Course {
   /** How long it was up although all simulated runs were down. */
   missing_s: number;
   resolution_s: number;
+  /** The controller has seen an outage that no tolerance excuses. */
+  has_unpredicted_outage: boolean;
 }
 
 function overlap(a: Period, b: Period): number {
@@ -65,6 +67,7 @@ export function courses_of({ plan, status, comparison }: ShowReply, at_s: number
       unpredicted_s: uncovered(observed, predicted),
       missing_s: uncovered(past, observed),
       resolution_s,
+      has_unpredicted_outage: compared?.measures.some((one) => one.unpredicted_s > 0) ?? false,
     };
   });
 }
@@ -76,8 +79,8 @@ export function error_in_words({ unpredicted_s, missing_s }: Course): string {
 }
 
 /** Within what a probe can see, once for each change of a predicted outage. */
-export function is_as_predicted({ unpredicted_s, missing_s, resolution_s, observed, predicted }: Course): boolean {
+export function is_as_predicted({ unpredicted_s, missing_s, resolution_s, observed, predicted, has_unpredicted_outage }: Course): boolean {
   const outages = observed.filter((one) => predicted.some((other) => overlap(one, other) > 0)).length;
   const tolerance = resolution_s * Math.max(1, outages) * 2;
-  return unpredicted_s <= tolerance && missing_s <= tolerance;
+  return !has_unpredicted_outage && unpredicted_s <= tolerance && missing_s <= tolerance;
 }

@@ -1,5 +1,5 @@
 // What was predicted, and what staging did: a band with a point for each measure.
-import type { ComparedCapability, ComparedMeasure, Comparison, DownWindow, ObservedGameDay } from '../generated/schema.ts';
+import type { Band, ComparedCapability, ComparedMeasure, Comparison, DownWindow, ObservedGameDay } from '../generated/schema.ts';
 import { even_times } from '../text/clock.ts';
 import { duration } from '../text/durations.ts';
 import { list_of, plural } from '../text/names.ts';
@@ -34,7 +34,10 @@ function Measure({ measure }: { measure: ComparedMeasure }) {
   const from = (a: number, b: number) => ({ left: `${at(a)}%`, width: `${at(b) - at(a)}%` });
   const say = (value: number) => quantity(value, unit, '');
   const is_off = decides && !is_inside;
-  const range = predicted && (say(predicted.low) === say(predicted.high) ? say(predicted.low) : `${say(predicted.low)} to ${say(predicted.high)}`);
+  const range_of = (band: Band | undefined) => band && (say(band.low) === say(band.high) ? say(band.low) : `${say(band.low)} to ${say(band.high)}`);
+  const range = range_of(predicted);
+  const written = range_of(measure.as_written);
+  const off_text = measure.unpredicted_s > 0 ? `no run predicts ${say(measure.unpredicted_s)} of it` : `${say(outside_by)} ${(observed ?? 0) > (predicted?.high ?? 0) ? 'more' : 'less'} than predicted`;
   return (
     <div class="measure">
       <small>{MEASURES[measure.measure] ?? measure.measure.replaceAll('_', ' ')}</small>
@@ -49,7 +52,8 @@ function Measure({ measure }: { measure: ComparedMeasure }) {
       </div>
       <b class={is_off ? 'bad' : ''}>{observed === undefined ? 'never' : say(observed)}</b>{' '}
       <small>
-        {range === undefined ? 'no such prediction' : is_off && unit !== 'UNIT_RATIO' ? `${say(outside_by)} ${observed! > predicted!.high ? 'more' : 'less'} than predicted` : `predicted ${range}`}
+        {range === undefined ? 'no such prediction' : is_off && unit !== 'UNIT_RATIO' ? off_text : `predicted ${range}`}
+        {written !== undefined && written !== range && `; as written ${written}`}
       </small>
     </div>
   );

@@ -1,7 +1,9 @@
-// The two verdicts on a game day, what its faults touched, and what limits the result.
-import type { Comparison, GameDayOrigin, GameDayVerdict, InjectionImpact, RunRecord } from '../generated/schema.ts';
+// The verdicts on a game day, what its faults touched, and what limits the result.
+import type { Comparison, GameDayOrigin, GameDayVerdict, InjectionImpact, Judgement, RunRecord, WriteCheck } from '../generated/schema.ts';
+import { duration } from '../text/durations.ts';
 import { count } from '../text/numbers.ts';
 import { readable_text } from '../text/stored.ts';
+import { AnswerWord } from './Judgement.tsx';
 
 type Tone = 'good' | 'poor' | 'bad' | '';
 
@@ -13,8 +15,9 @@ const RESULTS: Record<string, [Tone, string]> = {
 };
 
 /** The result in a few words. Harm to users comes before the quality of the prediction. */
-export function headline({ objectives, prediction, is_whole, is_inside, outcome }: Comparison): [Tone, string] {
+export function headline({ objectives, prediction, is_whole, is_inside, outcome, judgement }: Comparison): [Tone, string] {
   if (objectives?.result === 'RESULT_MISSED') return ['bad', is_inside ? 'objectives missed, as predicted' : 'objectives missed'];
+  if (outcome === 'OUTCOME_MET' && judgement?.answer === 'ANSWER_FAILS') return ['poor', 'as predicted, but the system fails'];
   if (prediction?.result === 'RESULT_NOT_EXERCISED') return ['bad', 'not exercised'];
   if (!is_whole) return prediction?.result === 'RESULT_MISSED' ? ['bad', 'not as predicted, ended early'] : ['poor', 'ended early'];
   if (outcome === 'OUTCOME_INCONCLUSIVE') return ['poor', 'inconclusive'];
@@ -59,26 +62,51 @@ function Verdict({ title, verdict }: { title: string; verdict: GameDayVerdict | 
   );
 }
 
+function System({ judgement }: { judgement: Judgement | undefined }) {
+  if (!judgement) return null;
+  return (
+    <div>
+      <dt>System</dt>
+      <dd>
+        <AnswerWord answer={judgement.answer} />
+        <Lines lines={judgement.reason ? [judgement.reason] : []} />
+      </dd>
+    </div>
+  );
+}
+
+function Notes({ title, lines }: { title: string; lines: string[] }) {
+  if (lines.length === 0) return null;
+  return (
+    <div>
+      <dt>{title}</dt>
+      <dd>
+        <Lines lines={lines} />
+      </dd>
+    </div>
+  );
+}
+
+function writes_text({ capability, confirmed, lost, lost_s, first_lost_at_s, failure }: WriteCheck): string {
+  if (failure) return `${capability}: not read back: ${failure}`;
+  if (lost === 0) return `${capability}: none of ${count(confirmed)} is lost`;
+  return `${capability}: ${count(lost)} of ${count(confirmed)} are lost: the writes of ${duration(lost_s)}, from ${duration(Math.max(0, first_lost_at_s ?? 0))} on`;
+}
+
 function Touched({ fault, impacts }: { fault: string; impacts: InjectionImpact[] }) {
   const text = touched_text(impacts);
   const is_counted = impacts.length > 0 && impacts.every((one) => one.count !== undefined);
   return (
     <li>
       {fault}: {text || <span class={is_counted ? 'bad' : 'poor'}>{is_counted ? 'no real traffic' : 'not counted'}</span>}
+      {text && impacts.every((one) => one.reach === 'REACH_NOT_REACHED') && <span class="poor">, at copies that the probes did not reach before the fault</span>}
     </li>
   );
 }
 
 function Changes({ origin }: { origin: GameDayOrigin | undefined }) {
   if (!origin?.previous_id) return null;
-  return (
-    <div>
-      <dt>Since {origin.previous_id}</dt>
-      <dd>
-        <Lines lines={origin.changes.length > 0 ? origin.changes : ['no change beyond probe resolution and chance']} />
-      </dd>
-    </div>
-  );
+  return <Notes title={`Since ${origin.previous_id}`} lines={origin.changes.length > 0 ? origin.changes : ['no change beyond probe resolution and chance']} />;
 }
 
 /** Without a comparison, the verdicts are those that the record keeps. */
@@ -89,8 +117,12 @@ export function GameDayVerdicts({ record, comparison }: { record: RunRecord | un
   const warnings = judged?.warnings ?? [];
   return (
     <dl class="day-verdicts">
+      <System judgement={(comparison ?? record)?.judgement} />
       <Verdict title="Objectives" verdict={judged?.objectives} />
-      <Verdict title="Prediction" verdict={judged?.prediction} />
+      <Verdict title={judged?.prediction_as_written ? 'Prediction, corrected' : 'Prediction'} verdict={judged?.prediction} />
+      <Verdict title="Prediction, as written" verdict={judged?.prediction_as_written} />
+      <Notes title="Healthy system" lines={(origin?.corrections ?? []).map((one) => one.text)} />
+      <Notes title="Confirmed writes" lines={(origin?.writes ?? []).map(writes_text)} />
       {faults.length > 0 && (
         <div>
           <dt>Touched</dt>

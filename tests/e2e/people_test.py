@@ -27,11 +27,11 @@ class People(unittest.TestCase):
             [sys.executable, str(ROOT / "staging/play.py"), "rebuild", "--bin", str(BIN), "--seeds", "5",
              "--out", str(folder)], capture_output=True, text=True, check=False)
         said = done.stdout + done.stderr
-        self.assertIn(done.returncode, (0, 1), said)  # 1: not as predicted, as on a busy machine
+        self.assertEqual(done.returncode, 0, said)
         self.assertRegex(said, r"team: team/rebuild: \{rebuild: book, in: \[zone-b\]\}; took [0-9.]+ s of 13.0 s")
         self.assertEqual(re.findall(r"team: market: \{(\w+): market, for: \[trade\]\}", said), ["close", "open"])
         record = json.loads((folder / "rebuild/record.json").read_text())
-        self.assertNotIn("NOT_REVERTED", record["outcome"])
+        self.assertEqual(record["game_day"]["prediction"]["result"], "RESULT_MET")
         down = [one for one in record["intervals"] if one["subject"] == "trade" and one["state"] == "down"]
         self.assertEqual(len(down), 1, down)
         self.assertGreater(down[0]["to_s"], 32, down)

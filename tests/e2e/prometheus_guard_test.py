@@ -23,7 +23,8 @@ CREDENTIALS = base64.b64encode(b"guard:s3cret").decode()
 PASSWORD_HASH = "$2b$04$abcdefghijklmnopqrstuuLZYjhNQAOdpbzt4WxWlUHjv1wsyH5DG"  # bcrypt of s3cret
 QUERIES = {
     "all-up": "query: shop_up, at_least: 1",
-    "errors": "query: 'sum(rate(shop_errors_total[5s]))', at_most: 0",  # the counter was never used
+    "errors": "query: 'sum(rate(shop_errors_total[5s]))', at_most: 0, no_data: pass",  # the counter was never used
+    "misspelt": "query: shop_erors, at_most: 0",
     "ratio": "query: '(shop_up * 0) / (shop_up * 0)', at_most: 0.1, no_data: pass",  # NaN
 }
 
@@ -77,7 +78,7 @@ class PrometheusGuards(Shop):
 
     def test_one_series_of_three_aborts_and_absent_errors_do_not(self):
         self.assertTrue(wait(lambda: self.count("shop_up == 1") == 3, 90), self.logs())
-        checks = ", ".join(f"{name}: {{every: 200ms, timeout: 10s}}" for name in QUERIES)
+        checks = ", ".join(f"{name}: {{every: 200ms, timeout: 10s}}" for name in QUERIES if name != "misspelt")
         self.write("deployment.yaml", self.deployment(guards=f"outside_band: 1min, checks: {{{checks}}}"))
         self.write("scenario.yaml", SCENARIO.replace("horizon: 8s", "horizon: 60s").replace("for: 3s", "for: 50s"))
         self.plan()
@@ -88,11 +89,19 @@ class PrometheusGuards(Shop):
         text = (self.folder / "record" / "record.json").read_text()
         origin = json.loads(text)["game_day"]
         self.assertRegex(origin["ended"], """the check 'all-up' failed: 1 of 3 series fail, such as .*zone="b".*: 0, less""")
-        without_data = [warning for warning in origin["warnings"] if "had no value" in warning]
-        self.assertEqual(len(without_data), 1, origin["warnings"])
-        self.assertIn("'errors'", without_data[0])
         self.assertNotIn(CREDENTIALS, text + done.stdout + done.stderr + self.logs())
         self.nothing_is_in_place()
+
+    def test_a_guard_without_data_refuses_the_game_day(self):
+        self.assertTrue(wait(lambda: self.count("shop_up == 1") == 3, 90), self.logs())
+        self.write("deployment.yaml", self.deployment(guards="checks: {misspelt: {every: 200ms, timeout: 10s}}"))
+        self.plan()
+
+        done = self.gameday("start", str(self.folder / "plan.json"))
+
+        self.assertNotEqual(done.returncode, 0)
+        self.assertRegex(" ".join((done.stdout + done.stderr).split()),
+                         "the check 'misspelt' failed: the query has no data.*no_data.*nothing was injected")
 
 
 if __name__ == "__main__":

@@ -27,7 +27,7 @@ function day({ at_s, down = [], is_up = true, state = 'RUNNING', step = 'INJECTE
       injections: ['001', '002'].map((id) => ({ id, step: `INJECTION_STEP_${step}` })),
     },
     record: { start: '2026-12-17T14:31:30Z' },
-    comparison: { capabilities: [{ capability: 'trade', resolution_s: 1, observed_down: down.map(in_scenario) }] },
+    comparison: { capabilities: [{ capability: 'trade', resolution_s: 1, measures: [], observed_down: down.map(in_scenario) }] },
   };
 }
 

@@ -25,7 +25,7 @@ MAY_INCLUDE = {
     "pages": {"pages", "scenarios", "base"},
     "sim": {"sim", "scenarios", "base"},
     "analysis": {"analysis", "sim", "scenarios", "base"},
-    "gameday": {"gameday", "discovery", "kubernetes", "scenarios", "base"},
+    "gameday": {"gameday", "analysis", "discovery", "kubernetes", "scenarios", "base"},
     "agents": {"agents", "discovery", "rpc", "scenarios", "base"},
     "controller": {"controller", "gameday", "upgrade", "pages", "rpc", "scenarios", "base"},
     "cli": {"cli", "controller", "agents", "gameday", "analysis", "sim", "pages", "import", "rpc", "scenarios", "base",
@@ -81,6 +81,8 @@ def check_includes(name: Path, text: str):
         head = found.group(1).split("/")[0]
         if layer in MAY_INCLUDE and head in MAY_INCLUDE and head not in MAY_INCLUDE[layer]:
             yield f"{name}:{line}: {layer} must not include {head}"
+        if layer == "gameday" and head == "analysis" and not found.group(1).startswith("analysis/judge/"):
+            yield f"{name}:{line}: of analysis, gameday may include only the judge"
         seen_by = PRIVATE.get(head)
         if seen_by is not None and not any(name.is_relative_to(folder) for folder in seen_by):
             yield f"{name}:{line}: only {', '.join(seen_by)} may see {head}"

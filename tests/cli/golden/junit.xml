@@ -6,6 +6,7 @@
       <property name="deployment" value="staging"/>
       <property name="objectives" value="missed"/>
       <property name="prediction" value="met"/>
+      <property name="answer" value="fails"/>
     </properties>
     <testcase classname="shop.objectives" name="rto of buy" time="0">
       <failure type="objectives" message="rto of buy: longest_outage of 15 s, must be at most 2 s">rto of buy: longest_outage of 15 s, must be at most 2 s</failure>
@@ -26,7 +27,8 @@
       <system-out>missed</system-out>
     </testcase>
     <testcase classname="shop.game-day" name="reverted" time="0"/>
-    <system-out>warning: not tested: rpo of buy: probes cannot observe it
+    <system-out>fails: It misses the rto of buy (2 s).
+warning: not tested: rpo of buy: probes cannot observe it
 </system-out>
   </testsuite>
 </testsuites>

@@ -25,6 +25,15 @@ TEST(PrometheusAnswer, HasAllSeriesInOrderOfTheirLabelsOrAScalar) {
   EXPECT_EQ(scalar->at(0).value, -7);
 }
 
+TEST(PrometheusAnswer, IsUnreadableWithAWarningOtherThanAHint) {
+  const auto with_warning = [](const std::string& text) {
+    return series_values(
+        success(R"({"resultType":"scalar","result":[1,"0"]},"warnings":[")" + text + "\"]"));
+  };
+  EXPECT_FALSE(with_warning("remote_read: connection refused"));
+  EXPECT_TRUE(with_warning("PromQL info: metric might not be a counter"));
+}
+
 TEST(PrometheusAnswer, TellsNothingFromFailure) {
   const auto nothing = series_values(success(R"({"resultType":"vector","result":[]})"));
   ASSERT_TRUE(nothing);

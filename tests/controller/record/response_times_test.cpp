@@ -25,6 +25,18 @@ TEST(ResponseTimes, WeighTheFewTestsOfASlowPeriodByItsLength) {
   EXPECT_EQ(times.success_ratio(), 1);
 }
 
+// Eight of 88 tests wait for a hang of 2 s, and end within one second.
+TEST(ResponseTimes, WeighOverlappingTestsEqually) {
+  ResponseTimes times;
+  for (int second = 0; second <= 20; ++second) times.add(sample_of(4, 0.125), second);
+  v1::SampleNote burst = sample_of(8, 2);
+  burst.set_longest_s(2);
+  times.add(burst, 21);
+
+  EXPECT_EQ(times.percentile(0.90), 0.125);
+  EXPECT_EQ(times.percentile(0.92), 2);
+}
+
 TEST(ResponseTimes, HaveNoPercentileWithoutASuccess) {
   ResponseTimes times;
   EXPECT_EQ(times.success_ratio(), std::nullopt);

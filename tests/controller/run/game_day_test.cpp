@@ -175,6 +175,8 @@ TEST_F(AGameDay, IsAbortedByAGuard) {
   EXPECT_EQ(status.state(), v1::GAME_DAY_STATE_ABORTED);
   EXPECT_THAT(status.reason(), HasSubstr("unpredicted outage of 'trade'"));
   EXPECT_EQ(status.prediction().result(), v1::GameDayVerdict::RESULT_MISSED);
+  EXPECT_EQ(record().game_day().guard().capability(), "trade");
+  EXPECT_NEAR(record().game_day().resolution_s().at("trade"), 0.021, 1e-6) << "no test timed out";
   ASSERT_EQ(record().game_day().impacts_size(), 2);
   EXPECT_EQ(record().game_day().impacts(0).count(), 7);
   EXPECT_EQ(in_place_, 0);

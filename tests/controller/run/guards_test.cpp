@@ -35,6 +35,27 @@ TEST(Guards, SpeakOfTheGameDaysSecondsWhateverThePace) {
   EXPECT_EQ(predicted_down(plan, "trade", 5.1), 0);
 }
 
+void add_limit(v1::GameDayPlan& plan, const std::string& measure, double at_most) {
+  v1::PlannedObjective& objective = *plan.add_objectives();
+  objective.set_capability("trade");
+  objective.set_measure(measure);
+  objective.set_at_most(at_most);
+}
+
+TEST(Guards, ThatAreDerivedNeedHarmBeyondBothThePredictionAndTheObjectives) {
+  const auto trips = [](double rto_s, double at_s, bool is_derived = true) {
+    v1::GameDayPlan plan = two_faults();
+    plan.mutable_deployment()->mutable_guards()->set_tolerate_within_objectives(is_derived);
+    if (rto_s > 0) add_limit(plan, "longest_outage", rto_s);
+    return capability_guard(plan, {.at_s = at_s, .down_since_s = {{"trade", 1.0}}}).has_value();
+  };
+  EXPECT_FALSE(trips(20, 21));
+  EXPECT_TRUE(trips(20, 21.1));
+  EXPECT_FALSE(trips(1, 7)) << "beyond the objective, but as predicted";
+  EXPECT_TRUE(trips(0, 7.1)) << "without objectives";
+  EXPECT_TRUE(trips(20, 7.1, false)) << "written by a user";
+}
+
 TEST(Guards, TripAtOnceForWhatMustNeverBeDown) {
   v1::GameDayPlan plan = two_faults();
   plan.mutable_deployment()->mutable_guards()->add_never_down("trade");
@@ -95,6 +116,18 @@ TEST_F(WorseThanPredicted, IsWhoAnswersClearlyMoreSlowlyThanEveryRun) {
   EXPECT_EQ(at(1, 0.5), "answers in 500 ms (0 s before the faults, at most 10 ms predicted)");
   EXPECT_EQ(at(5, 2.5), "");
   EXPECT_NE(at(100, 2.5), "") << "after the scenario, all is as at its end";
+}
+
+TEST_F(WorseThanPredicted, IsNobodyWithinTheObjectivesForDerivedGuards) {
+  plan_.mutable_deployment()->mutable_guards()->set_tolerate_within_objectives(true);
+  add_limit(plan_, "longest_outage", 3);
+  EXPECT_EQ(at(1, 5), "") << "no objective limits response times";
+  EXPECT_EQ(at(1, 0.01, 6), "") << "six tests stand for 3 s";
+  EXPECT_NE(at(1, 0.01, 7), "");
+
+  add_limit(plan_, "response_p95", 2);
+  EXPECT_EQ(at(1, 1.2), "");
+  EXPECT_NE(at(1, 2.1), "");
 }
 
 TEST_F(WorseThanPredicted, IsNobodyWhoWasAsSlowBeforeTheFaults) {

@@ -126,14 +126,24 @@ v1::RunRecord aborted_day(const ImitatedFault& truth, const std::string& reason)
 }
 
 TEST(PredictionVerdict, IsMissedWhenAGuardSawItLeaveTheBand) {
-  for (const char* reason :
-       {"unpredicted outage of 'buy' for 2 s (limit 2 s)",
-        "'buy' fails 60% of the tests (at most 0% predicted), for 2 s (limit 2 s)",
-        "'buy' is down, and never may be"}) {
-    const GameDayVerdicts verdicts = judge_game_day(plan_for(kDown), aborted_day(kDown, reason));
-    EXPECT_EQ(verdicts.prediction.result(), kMissed);
-    EXPECT_THAT(verdicts.prediction.reasons(), ElementsAre(reason));
-  }
+  v1::RunRecord day = aborted_day(kDown, "unpredicted outage of 'buy' for 2 s (limit 2 s)");
+  v1::GameDayPlan plan = plan_for(kDown);
+  EXPECT_EQ(judge_game_day(plan, day).prediction.result(), kUnknown) << "an operator wrote that";
+
+  day.mutable_game_day()->mutable_guard()->set_text("too slow");
+  EXPECT_EQ(judge_game_day(plan, day).prediction.result(), kMissed);
+  EXPECT_THAT(judge_game_day(plan, day).prediction.reasons(), ElementsAre("too slow"));
+
+  plan.set_digest("of another prediction");
+  EXPECT_EQ(judge_game_day(plan, day).prediction.result(), kUnknown);
+}
+
+TEST(PredictionVerdict, OfAnOlderAbortedGameDayStaysMissed) {
+  v1::RunRecord day = aborted_day(kDown, "a guard");
+  day.mutable_game_day()->mutable_prediction()->set_result(kMissed);
+  day.mutable_game_day()->mutable_prediction()->add_reasons("a guard");
+
+  EXPECT_EQ(judge_game_day(plan_for(kDown), day).prediction.result(), kMissed);
 }
 
 TEST(PredictionVerdict, OfAnAbortedGameDayIsUnknownUnlessItWasAlreadyWorse) {

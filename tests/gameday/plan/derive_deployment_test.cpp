@@ -104,21 +104,51 @@ TEST(DeriveDeployment, KeepsPodsApartAndSkipsThoseOfOtherNodes) {
   EXPECT_THAT(derived.differences[1].overrides, ElementsAre("components.app.replicas=3"));
 }
 
-TEST(DeriveDeployment, LetsProbesWaitForPredictedAnswersButNoLongerThanUsers) {
-  const v1::Scenario scenario = loaded(kOffered);
-  const auto timeout_for = [&](double slowest) {
-    v1::RunRecord record;
-    v1::Measure& measure = *record.add_measures();
-    measure.set_subject("buy");
-    measure.set_name("response_p99");
-    measure.set_value(slowest);
-    v1::Deployment deployment = derive_deployment(scenario, two_hosts()).deployment;
-    fit_to_prediction(scenario, {record}, 1, deployment);
-    return deployment.probes().at("buy").timeout();
+v1::Deployment fitted(const v1::Scenario& scenario, double slowest = 0.01, double pace = 1) {
+  v1::RunRecord record;
+  v1::Measure& measure = *record.add_measures();
+  measure.set_subject("buy");
+  measure.set_name("response_p99");
+  measure.set_value(slowest);
+  v1::Deployment deployment = derive_deployment(scenario, two_hosts()).deployment;
+  fit_to_prediction(scenario, {record}, pace, deployment);
+  return deployment;
+}
+
+TEST(DeriveDeployment, LetsProbesWaitAsLongAsUsersAndObjectives) {
+  v1::Scenario scenario = loaded(kOffered);
+  const auto timeout = [&](double slowest = 0.01, double pace = 1) {
+    return fitted(scenario, slowest, pace).probes().at("buy").timeout();
   };
-  EXPECT_EQ(timeout_for(0.01), 1);
-  EXPECT_EQ(timeout_for(2), 3);
-  EXPECT_EQ(timeout_for(3.9), 4);
+  EXPECT_EQ(timeout(), 4);
+  EXPECT_EQ(timeout(3.9), 4);
+  EXPECT_EQ(timeout(0.01, 120), 1) << "ten real seconds would hide twenty minutes";
+
+  v1::Slo& slo = *scenario.mutable_capabilities()->at("buy").mutable_slo();
+  slo.set_p95(6);
+  EXPECT_EQ(timeout(), 6);
+
+  slo.clear_p95();
+  scenario.mutable_users()->at("fans").set_patience(300);
+  EXPECT_EQ(timeout(), 10);
+  EXPECT_EQ(timeout(20), 30);
+  slo.set_rto(40);
+  EXPECT_EQ(timeout(), 40);
+}
+
+TEST(CompleteDeployment, ToleratesHarmWithinObjectivesUnlessTheFileSetsTheGuard) {
+  v1::Scenario scenario = loaded(kOffered);
+  const auto guards = [&](const std::string& file) {
+    return complete_deployment({.name = "part.yaml", .text = file}, fitted(scenario), {}, scenario)
+        .deployment.guards();
+  };
+  EXPECT_FALSE(guards("").tolerate_within_objectives());
+  EXPECT_EQ(guards("").outside_band(), 11);
+
+  scenario.mutable_capabilities()->at("buy").mutable_slo()->set_rto(40);
+  EXPECT_TRUE(guards("").tolerate_within_objectives());
+  EXPECT_TRUE(guards("guards: {watch_after: 5s}").tolerate_within_objectives());
+  EXPECT_FALSE(guards("guards: {outside_band: 5s}").tolerate_within_objectives());
 }
 
 TEST(CompleteDeployment, KeepsWhatTheFileSaysAndAddsChecks) {

@@ -1,0 +1,177 @@
+#include "analysis/judge/observed_run.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+#include <string_view>
+
+#include "analysis/findings/statements.h"
+#include "analysis/judge/judge.h"
+#include "analysis/judge/judgement.h"
+#include "chokepoint/v1/scenario.pb.h"
+#include "scenarios/model/objectives.h"
+
+namespace chokepoint::sim {
+namespace {
+
+// Writes an observation as the design and the record of a simulated run.
+class ObservedWriter {
+ public:
+  explicit ObservedWriter(const ObservedRun& run) : run_(run) {
+    *record_.mutable_game_day() = run.record.game_day();
+    *record_.mutable_samples() = run.record.samples();
+    record_.set_horizon_s(run.record.horizon_s());
+    for (const auto& [name, span] : run.faults) add_interval("fault", name, "injected", span);
+    for (const auto& [name, seen] : run.capabilities) {
+      *(*design_.mutable_capabilities())[name].mutable_slo() = seen.slo;
+      add_states(name);
+      add_errors(name, seen);
+      add_response_times(name, seen);
+      add_lost_writes(name, seen);
+    }
+  }
+
+  const v1::Scenario& design() const { return design_; }
+  const v1::RunRecord& record() const { return record_; }
+
+ private:
+  void add_interval(const char* scope, const std::string& subject, const char* state,
+                    TimeSpan span) {
+    if (span.to_s <= span.from_s) return;
+    v1::Interval& interval = *record_.add_intervals();
+    interval.set_scope(scope);
+    interval.set_subject(subject);
+    interval.set_state(state);
+    interval.set_from_s(span.from_s);
+    interval.set_to_s(span.to_s);
+  }
+
+  void add_measure(const char* scope, const std::string& subject, std::string_view name,
+                   double value) {
+    v1::Measure& measure = *record_.add_measures();
+    measure.set_scope(scope);
+    measure.set_subject(subject);
+    measure.set_name(std::string(name));
+    measure.set_value(value);
+  }
+
+  void add_verdict(const char* objective, const std::string& capability, double value,
+                   double limit) {
+    v1::Verdict& verdict = *record_.add_verdicts();
+    verdict.set_name(objective_name(objective, capability));
+    verdict.set_value(value);
+    verdict.set_met(value <= limit);
+  }
+
+  v1::Column* column_of(const std::string& capability, std::string_view metric) {
+    for (v1::Column& column : *record_.mutable_samples()->mutable_columns()) {
+      if (column.subject() == capability && column.metric() == metric) return &column;
+    }
+    return nullptr;
+  }
+
+  // Probes know only up and down. Between outages, a sample with a failed test is degraded.
+  void add_states(const std::string& capability) {
+    const v1::Column* failed = column_of(capability, "failed");
+    const double step = record_.samples().step_s();
+    double up_since = 0;
+    const auto add_degraded_until = [&](double until) {
+      for (int i = 0; failed != nullptr && i < failed->values_size(); ++i) {
+        if (failed->values(i) <= 0) continue;
+        add_interval("capability", capability, "degraded",
+                     {std::max(up_since, i * step), std::min(until, (i + 1) * step)});
+      }
+    };
+    double longest = 0;
+    for (const v1::Interval& one : run_.record.intervals()) {
+      if (one.scope() != "capability" || one.subject() != capability || one.state() != "down")
+        continue;
+      add_degraded_until(one.from_s());
+      *record_.add_intervals() = one;
+      up_since = one.to_s();
+      longest = std::max(longest, one.to_s() - one.from_s());
+    }
+    add_degraded_until(record_.horizon_s());
+    add_measure("capability", capability, "longest_outage", longest);
+  }
+
+  void add_errors(const std::string& capability, const ObservedCapability& seen) {
+    if (record_.horizon_s() <= 0) return;
+    add_measure("capability", capability, "success_ratio",
+                std::max(0.0, 1 - seen.lost_s / record_.horizon_s()));
+  }
+
+  void add_response_times(const std::string& capability, const ObservedCapability& seen) {
+    if (!seen.slo.has_p95()) return;
+    if (run_.missing_s > 0) return add_fast_samples(capability);
+    for (const v1::Measure& measure : run_.record.measures()) {
+      if (measure.subject() == capability && measure.name() == "response_p95")
+        add_verdict("p95", capability, measure.value(), seen.slo.p95());
+    }
+  }
+
+  // One sample with as many answers as the missing time would have had.
+  void add_fast_samples(const std::string& capability) {
+    v1::Column* succeeded = column_of(capability, "succeeded");
+    if (succeeded == nullptr || record_.horizon_s() <= 0) return;
+    double answers = 0;
+    for (const double value : succeeded->values()) answers += value;
+    succeeded->add_values(answers * run_.missing_s / record_.horizon_s());
+    for (const char* metric : {"response_p50_s", "response_p95_s"}) {
+      if (v1::Column* column = column_of(capability, metric))
+        column->mutable_values()->Resize(succeeded->values_size(), 0);
+    }
+  }
+
+  // A probe cannot tell which component lost a write, so each capability gets one of its own.
+  void add_lost_writes(const std::string& capability, const ObservedCapability& seen) {
+    if (seen.lost_writes_s <= 0) return;
+    const std::string store = "data of " + capability;
+    (*design_.mutable_components())[store];
+    design_.mutable_capabilities()->at(capability).add_needs()->set_name(store);
+    add_measure("component", store, findings::kLostWrites, seen.lost_writes_s);
+    if (seen.slo.has_rpo()) add_verdict("rpo", capability, seen.lost_writes_s, seen.slo.rpo());
+  }
+
+  const ObservedRun& run_;
+  v1::Scenario design_;
+  v1::RunRecord record_;
+};
+
+std::string as_sentence(std::string text) {
+  if (text.empty()) return text;
+  text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
+  return text.ends_with('.') ? text : text + ".";
+}
+
+}  // namespace
+
+ObservedJudgement judge_observed(const ObservedRun& run) {
+  const ObservedWriter written(run);
+  ObservedJudgement result{.judgement = judgement_of(written.design(), written.record(), {}),
+                           .broken = {}};
+  for (const v1::CapabilityHarm& harm : result.judgement.harm().capabilities()) {
+    if (harm.has_rto_s()) result.broken.push_back(objective_name("rto", harm.capability()));
+    if (harm.is_too_slow()) result.broken.push_back(objective_name("p95", harm.capability()));
+  }
+  for (const auto& [name, seen] : run.capabilities) {
+    if (missed_verdict(written.record(), "rpo", name) != nullptr)
+      result.broken.push_back(objective_name("rpo", name));
+  }
+  return result;
+}
+
+void add_open_points(std::span<const v1::OpenPoint> points, v1::Judgement& judgement) {
+  judgement.mutable_open_points()->Add(points.begin(), points.end());
+  if (points.empty() || judgement.answer() == v1::ANSWER_FAILS) return;
+  const v1::OpenPoint& first = points.front();
+  const std::string doubt =
+      first.objective().empty()
+          ? first.text()
+          : fmt::format("the {} is open: {}", first.objective(), first.text());
+  judgement.set_answer(v1::ANSWER_UNKNOWN);
+  judgement.set_reason(fmt::format("{} {}", as_sentence(doubt), as_sentence(first.cure())));
+}
+
+}  // namespace chokepoint::sim

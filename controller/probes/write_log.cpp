@@ -1,0 +1,125 @@
+#include "controller/probes/write_log.h"
+
+#include <algorithm>
+#include <charconv>
+#include <chrono>
+#include <string_view>
+#include <utility>
+
+#include "controller/probes/deadline.h"
+#include "controller/probes/kinds.h"
+
+namespace chokepoint::controller {
+namespace {
+
+constexpr double kLeastReadTimeout = 10;
+constexpr double kLongestReadBack = 120;
+
+// Milliseconds since 1970, and never the same twice. So the values of earlier game days and of
+// other probes cannot stand in for a lost one.
+std::uint64_t next_write_value() {
+  static std::mutex mutex;
+  static std::uint64_t last = 0;
+  const auto now = std::chrono::duration_cast<std::chrono::milliseconds>(
+      std::chrono::system_clock::now().time_since_epoch());
+  const std::lock_guard lock(mutex);
+  last = std::max(last + 1, static_cast<std::uint64_t>(now.count()));
+  return last;
+}
+
+std::set<std::uint64_t> numbers_in(std::string_view text) {
+  constexpr std::string_view kDigits = "0123456789";
+  std::set<std::uint64_t> numbers;
+  for (std::size_t at = text.find_first_of(kDigits); at != std::string_view::npos;) {
+    const std::size_t end = std::min(text.find_first_not_of(kDigits, at), text.size());
+    std::uint64_t number = 0;
+    if (std::from_chars(text.data() + at, text.data() + end, number).ec == std::errc())
+      numbers.insert(number);
+    at = text.find_first_of(kDigits, end);
+  }
+  return numbers;
+}
+
+Error unread(std::string why) { return {.code = Code::unavailable, .message = std::move(why)}; }
+
+class WritesAsker final : public Asker {
+ public:
+  explicit WritesAsker(std::shared_ptr<WriteLog> log) : log_(std::move(log)) {}
+
+  Answer ask() override { return log_->write(); }
+  bool allows_overlap() const override { return log_->allows_overlap(); }
+  std::shared_ptr<WriteLog> write_log() const override { return log_; }
+
+ private:
+  std::shared_ptr<WriteLog> log_;
+};
+
+}  // namespace
+
+Result<std::shared_ptr<WriteLog>> WriteLog::create(const v1::WritesProbe& probe, double timeout) {
+  auto log = std::make_shared<WriteLog>(probe, timeout);
+  for (const StorageClient* client : {&log->writer_, &log->reader_}) {
+    if (Status right = client->check(); !right) return right.error();
+  }
+  if (!log->writer_.has_value()) {
+    return Error{.code = Code::invalid_input,
+                 .message = "its 'write' must contain {value}",
+                 .hint = "put {value} into the URL, the body or an argument, and quote that text"};
+  }
+  return log;
+}
+
+WriteLog::WriteLog(const v1::WritesProbe& probe, double timeout)
+    : writer_(probe.write(), timeout),
+      reader_(probe.read(), std::max(timeout, kLeastReadTimeout)) {}
+
+Answer WriteLog::write() {
+  const ConfirmedWrite one{.value = next_write_value(), .sent = std::chrono::steady_clock::now()};
+  Answer answer = writer_.send(one.value, one.value).answer;
+  const std::lock_guard lock(mutex_);
+  if (answer.is_good) confirmed_.push_back(one);
+  return answer;
+}
+
+std::vector<ConfirmedWrite> WriteLog::confirmed() const {
+  const std::lock_guard lock(mutex_);
+  std::vector<ConfirmedWrite> writes = confirmed_;
+  std::ranges::sort(writes, {}, &ConfirmedWrite::value);
+  return writes;
+}
+
+Result<std::set<std::uint64_t>> WriteLog::read(std::uint64_t value, std::uint64_t first) {
+  const StorageReply reply = reader_.send(value, first);
+  if (reply.is_not_found && reader_.has_value()) return std::set<std::uint64_t>();
+  if (!reply.answer.is_good) return unread(reply.answer.text);
+  if (reply.is_cut) return unread("the answer is longer than a MiB; read only from {first} on");
+  return numbers_in(reply.output);
+}
+
+Status WriteLog::read_back(std::vector<ConfirmedWrite>& writes,
+                           const std::atomic<bool>& is_cancelled) {
+  if (writes.empty()) return unread("no write was confirmed");
+  const std::uint64_t first = writes.front().value;
+  // An answer that repeats the request would hide every loss.
+  const std::uint64_t unwritten = next_write_value();
+  Result<std::set<std::uint64_t>> stored = read(unwritten, first);
+  if (!stored) return stored.error();
+  if (stored->contains(unwritten)) return unread("it returns a value that was never written");
+  const Deadline deadline(kLongestReadBack);
+  for (ConfirmedWrite& one : writes) {
+    if (is_cancelled) return unread("the controller ended");
+    if (deadline.is_over()) return unread(deadline.missed("end") + "; read all values at once");
+    if (reader_.has_value()) stored = read(one.value, first);
+    if (!stored) return stored.error();
+    one.is_lost = !stored->contains(one.value);
+  }
+  return Ok{};
+}
+
+Result<std::unique_ptr<Asker>> make_writes_asker(const v1::WritesProbe& probe, double timeout) {
+  Result<std::shared_ptr<WriteLog>> log = WriteLog::create(probe, timeout);
+  if (!log) return log.error();
+  return std::unique_ptr<Asker>(std::make_unique<WritesAsker>(*std::move(log)));
+}
+
+}  // namespace chokepoint::controller

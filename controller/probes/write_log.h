@@ -1,0 +1,54 @@
+#pragma once
+// Writes numbered values to the staging system, and finds out which confirmed ones it has lost.
+// Thread rule: any thread, but one write at a time unless allows_overlap, and one read at a time.
+
+#include <atomic>
+#include <cstdint>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "chokepoint/v1/controller.pb.h"
+#include "controller/probes/asker.h"
+#include "controller/probes/storage_client.h"
+#include "controller/probes/turns.h"
+
+namespace chokepoint::controller {
+
+struct ConfirmedWrite {
+  std::uint64_t value = 0;
+  SteadyTime sent = {};
+  bool is_lost = false;
+};
+
+class WriteLog {
+ public:
+  // Errors: those of make_asker; invalid_input for a write without `{value}`.
+  static Result<std::shared_ptr<WriteLog>> create(const v1::WritesProbe& probe, double timeout);
+
+  WriteLog(const v1::WritesProbe& probe, double timeout);
+
+  // One test of the probe.
+  Answer write();
+  bool allows_overlap() const { return writer_.allows_overlap(); }
+
+  // So far, in the order in which they were sent.
+  std::vector<ConfirmedWrite> confirmed() const;
+
+  // Sets `is_lost` of each write. Errors: unavailable if a read fails, is incomplete, returns a
+  // value that was never written, or was cancelled.
+  Status read_back(std::vector<ConfirmedWrite>& writes, const std::atomic<bool>& is_cancelled);
+
+ private:
+  Result<std::set<std::uint64_t>> read(std::uint64_t value, std::uint64_t first);
+
+  StorageClient writer_;
+  StorageClient reader_;
+  mutable std::mutex mutex_;
+  std::vector<ConfirmedWrite> confirmed_;
+};
+
+}  // namespace chokepoint::controller

@@ -1,0 +1,44 @@
+#pragma once
+// Reads back what the probes of a game day have written. Thread rule: one thread.
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "chokepoint/v1/game_day.pb.h"
+#include "controller/probes/asker.h"
+#include "controller/probes/write_log.h"
+
+namespace chokepoint::controller {
+
+// `writes` are in the order in which they were sent, `every_s` apart. `zero` is the start of the
+// game day. The result has scenario times, and no capability.
+v1::WriteCheck count_lost_writes(std::span<const ConfirmedWrite> writes, SteadyTime zero,
+                                 double every_s, double pace);
+
+class WriteChecks {
+ public:
+  // Called about ten times a second during the reads. False cancels them.
+  using KeepWaiting = std::function<bool()>;
+
+  // The plan must outlive this object.
+  WriteChecks(const v1::GameDayPlan& plan, const Askers& askers);
+
+  // Before the first fault: why a probe cannot read back its writes. Empty if all can.
+  std::string unreadable(const KeepWaiting& keep_waiting) const;
+
+  // After the last fault; one for each probe that writes.
+  std::vector<v1::WriteCheck> read(SteadyTime zero, const KeepWaiting& keep_waiting) const;
+
+ private:
+  std::vector<v1::WriteCheck> read(SteadyTime zero, double readable_within,
+                                   const KeepWaiting& keep_waiting) const;
+
+  const v1::GameDayPlan& plan_;
+  std::map<std::string, std::shared_ptr<WriteLog>> logs_;  // by capability
+};
+
+}  // namespace chokepoint::controller

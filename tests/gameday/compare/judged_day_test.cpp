@@ -1,0 +1,181 @@
+// The judge's answer for a game day.
+#include <gmock/gmock.h>
+
+#include <cstdint>
+#include <string>
+
+#include "gameday/compare/comparison.h"
+#include "gameday/compare/verdicts.h"
+#include "tests/gameday/compare/probed_day.h"
+
+namespace chokepoint::controller {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using Verdict = v1::GameDayVerdict;
+
+constexpr ImitatedFault kFifteenSeconds{.failed = 1, .until_s = 20};
+
+v1::Judgement answer_for(const v1::GameDayPlan& plan, const v1::RunRecord& day) {
+  return judge_game_day(plan, day).judgement.value_or(v1::Judgement());
+}
+
+v1::GameDayPlan plan_with_rto(const ImitatedFault& model, double rto_s) {
+  v1::GameDayPlan plan = plan_for(model);
+  add_objective(plan, "rto of buy", "longest_outage", rto_s);
+  return plan;
+}
+
+v1::GameDayPlan plan_with_rpo(bool is_at_risk) {
+  v1::GameDayPlan plan = plan_with_rto(kFifteenSeconds, 40);
+  v1::PlannedObjective& rpo = add_objective(plan, "rpo of buy", "data_lost", 2);
+  rpo.clear_capability();
+  rpo.set_of("buy");
+  rpo.set_is_at_risk(is_at_risk);
+  return plan;
+}
+
+v1::RunRecord day_with_writes(std::uint32_t lost, const std::string& failure = "") {
+  v1::RunRecord day = probed_day(kFifteenSeconds);
+  v1::WriteCheck& check = *day.mutable_game_day()->add_writes();
+  check.set_capability("buy");
+  check.set_confirmed(100);
+  check.set_lost(lost);
+  check.set_lost_s(lost * 0.5);
+  check.set_failure(failure);
+  return day;
+}
+
+TEST(JudgedDay, HoldsOrFailsInTheWordsOfASimulatedRun) {
+  const v1::RunRecord day = probed_day(kFifteenSeconds);
+  EXPECT_EQ(answer_for(plan_with_rto(kFifteenSeconds, 20), day).answer(), v1::ANSWER_HOLDS);
+
+  const v1::Judgement failed = answer_for(plan_with_rto(kFifteenSeconds, 10), day);
+
+  EXPECT_EQ(failed.answer(), v1::ANSWER_FAILS);
+  EXPECT_EQ(failed.reason(), "It misses the rto of buy (10 s).");
+  EXPECT_THAT(failed.faults(), ElementsAre("trouble"));
+}
+
+TEST(JudgedDay, CountsScatteredErrorsAgainstTheRto) {
+  const GameDayVerdicts verdicts =
+      judge_game_day(plan_with_rto({.failed = 0.4}, 4), probed_day({.failed = 0.4}));
+
+  EXPECT_EQ(verdicts.objectives.result(), Verdict::RESULT_MISSED);
+  EXPECT_THAT(reason_of(verdicts), HasSubstr("failed tests equal to an outage of"));
+}
+
+TEST(JudgedDay, AppliesDefaultsWithoutChangingTheOutcome) {
+  const GameDayVerdicts verdicts = judge_game_day(plan_for(kFifteenSeconds), day_with_writes(3));
+
+  EXPECT_THAT(verdicts.judgement.value_or(v1::Judgement()).reason(), HasSubstr("default rpo"));
+  EXPECT_EQ(outcome_of(verdicts), v1::OUTCOME_MET);
+}
+
+TEST(JudgedDay, IsUnknownForAnUntestedRpoOnlyIfTheFaultCanBreakIt) {
+  const v1::RunRecord day = probed_day(kFifteenSeconds);
+  EXPECT_EQ(answer_for(plan_with_rpo(false), day).answer(), v1::ANSWER_HOLDS);
+
+  const v1::Judgement open = answer_for(plan_with_rpo(true), day);
+
+  EXPECT_EQ(open.answer(), v1::ANSWER_UNKNOWN);
+  ASSERT_EQ(open.open_points_size(), 1);
+  EXPECT_EQ(open.open_points(0).objective(), "rpo of buy");
+  EXPECT_EQ(open.open_points(0).cure(), "give 'buy' a `writes` probe");
+  EXPECT_EQ(outcome_of(judge_game_day(plan_with_rpo(true), day)), v1::OUTCOME_INCONCLUSIVE);
+}
+
+TEST(JudgedDay, JudgesTheRpoByTheLostWrites) {
+  const auto outcome = [](const v1::RunRecord& day) {
+    return outcome_of(judge_game_day(plan_with_rpo(true), day));
+  };
+  EXPECT_EQ(outcome(day_with_writes(0)), v1::OUTCOME_MET);
+  EXPECT_EQ(outcome(day_with_writes(4)), v1::OUTCOME_MET);
+  EXPECT_EQ(outcome(day_with_writes(5)), v1::OUTCOME_MISSED);
+  EXPECT_EQ(outcome(day_with_writes(0, "status 500")), v1::OUTCOME_INCONCLUSIVE);
+  EXPECT_EQ(answer_for(plan_with_rpo(true), day_with_writes(5)).reason(),
+            "It misses the rpo of buy (2 s).");
+}
+
+TEST(JudgedDay, IsUnknownWhenAFaultMissedOrTestsStillWait) {
+  v1::RunRecord idle = probed_day({});
+  idle.mutable_game_day()->mutable_impacts(0)->set_count(0);
+  EXPECT_THAT(answer_for(plan_with_rto({}, 20), idle).reason(), HasSubstr("Send requests"));
+
+  v1::RunRecord hanging = probed_day({}, 100, 6);
+  hanging.set_horizon_s(35);
+  const GameDayVerdicts verdicts = judge_game_day(plan_with_rto({}, 20), hanging);
+  EXPECT_EQ(verdicts.objectives.result(), Verdict::RESULT_UNKNOWN);
+  EXPECT_EQ(verdicts.prediction.result(), Verdict::RESULT_UNKNOWN);
+}
+
+TEST(JudgedDay, MissesThePercentileOfAnAbortedGameDayOnlyIfNothingCouldSaveIt) {
+  const auto answer = [](double slow_until_s) {
+    v1::GameDayPlan plan = plan_for({});
+    add_objective(plan, "p95 of buy", "response_p95", 0.3);
+    v1::RunRecord day = probed_day({.delay_s = 0.8, .until_s = slow_until_s}, 100, 18);
+    auto& columns = *day.mutable_samples()->mutable_columns();
+    *columns[SampledRecord::kTail].mutable_values() = columns[SampledRecord::kMedian].values();
+    add_measure(day, "buy", "response_p95", 0.805);
+    day.set_outcome(v1::OUTCOME_ABORTED);
+    return answer_for(plan, day).answer();
+  };
+  EXPECT_EQ(answer(18), v1::ANSWER_FAILS);
+  EXPECT_EQ(answer(7), v1::ANSWER_UNKNOWN);
+}
+
+v1::RunRecord with_patient_probe(v1::RunRecord day) {
+  (*day.mutable_game_day()->mutable_resolution_s())["buy"] = 10.5;
+  return day;
+}
+
+TEST(Tolerance, ExcusesNoOutageAndNoErrorsThatNoRunPredicts) {
+  const auto result = [](const ImitatedFault& truth) {
+    return judge_game_day(plan_for({}), with_patient_probe(probed_day(truth))).prediction.result();
+  };
+  EXPECT_EQ(result({.failed = 1, .until_s = 6}), Verdict::RESULT_MISSED);
+  EXPECT_EQ(result({.failed = 0.3, .times_out = true}), Verdict::RESULT_MISSED);
+  EXPECT_EQ(result({}), Verdict::RESULT_MET);
+}
+
+TEST(Tolerance, OfOneOutageExcusesNoOther) {
+  v1::RunRecord day = probed_day(kFifteenSeconds);
+  *day.add_intervals() = day.intervals(0);
+  day.mutable_intervals(1)->set_from_s(30);
+  day.mutable_intervals(1)->set_to_s(31);
+
+  EXPECT_THAT(judge_game_day(plan_for(kFifteenSeconds), day).prediction.reasons(),
+              ElementsAre("buy: outage of 1 s at a time when no run predicts one"));
+}
+
+TEST(CorrectedPrediction, DecidesAndTheWrittenOneIsJudgedToo) {
+  const v1::GameDayPlan written = plan_for({.delay_s = 0.15});
+  v1::GameDayPlan plan = plan_for({.delay_s = 0.8});
+  *plan.mutable_as_written()->mutable_bands() = written.bands();
+  *plan.mutable_as_written()->mutable_levels() = written.levels();
+
+  const v1::Comparison comparison =
+      compare_with_game_day(prediction_of(plan), probed_day({.delay_s = 0.8}));
+
+  EXPECT_EQ(comparison.outcome(), v1::OUTCOME_MET);
+  EXPECT_EQ(comparison.prediction_as_written().result(), Verdict::RESULT_MISSED);
+  EXPECT_TRUE(comparison.capabilities(0).measures(0).has_as_written());
+}
+
+TEST(StoredResult, StaysAlthoughThisVersionWouldJudgeOtherwise) {
+  v1::RunRecord day = probed_day(kFifteenSeconds);
+  day.mutable_game_day()->mutable_objectives()->set_result(Verdict::RESULT_MET);
+  day.mutable_game_day()->mutable_prediction()->set_result(Verdict::RESULT_MET);
+  v1::Comparison comparison = compare_with_game_day(prediction_of(plan_for({})), day);
+  ASSERT_EQ(comparison.outcome(), v1::OUTCOME_MISSED);
+
+  keep_stored_result(day, comparison);
+
+  EXPECT_EQ(comparison.outcome(), v1::OUTCOME_MET);
+  EXPECT_TRUE(comparison.is_inside());
+  EXPECT_FALSE(comparison.has_judgement());
+}
+
+}  // namespace
+}  // namespace chokepoint::controller
