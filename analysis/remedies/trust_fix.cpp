@@ -39,7 +39,8 @@ class CountRaiser {
     }
     for (const v1::VaultCount& count : original) {
       const Attack* attack = smallest_attack(count.vault());
-      if (attack == nullptr || attack->theft.notice_s() > 0) continue;
+      const double exit_time = now_.design.components().at(count.vault()).funds().exit_time();
+      if (attack == nullptr || attack->theft.notice_s() > exit_time) continue;
       if (std::optional<State> next = best_step(*attack, count.vault(), true))
         now_ = *std::move(next);
     }

@@ -18,13 +18,14 @@ struct TrustFix {
 };
 
 // Raises each count to the vault's objective, or else by at least one and until each quorum on its
-// path is a majority. Then it adds timelocks to the thefts that remain without notice. It makes no
+// path is a majority. Then it adds timelocks to the thefts that give too little notice. It makes no
 // run.
 TrustFix raise_counts(const v1::Scenario& design, const DesignLoader& load,
                       const std::vector<std::string>& without);
 
 // Adds what the changed design's review says about each theft of the old one.
-void add_theft_outcomes(const v1::SearchReport& before, const v1::SearchReport& after, v1::Fix& fix);
+void add_theft_outcomes(const v1::SearchReport& before, const v1::SearchReport& after,
+                        v1::Fix& fix);
 
 // Whether some vault can be robbed with fewer compromises than before.
 bool lowers_a_count(const v1::Scenario& before, const v1::Scenario& after);

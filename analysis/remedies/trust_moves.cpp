@@ -67,7 +67,7 @@ Proposal require_votes(const MoveSite& site, unsigned needed) {
             set_quorum_size(spec, std::max(needed, quorum_size(spec.quorum(), voter_count(spec))));
             for (int number = 1; voter_count(spec) < count; ++number) {
               const std::string member =
-                  unused_name(edit.base(), fmt::format("{}-independent-{}", name, number));
+                  unused_name(edit.base(), fmt::format("{}-key-{}", name, number));
               if (std::ranges::count(spec.members(), member, &v1::Party::name) > 0) continue;
               spec.add_members()->set_name(member);
             }

@@ -29,7 +29,7 @@ std::vector<std::string> fault_domains(const v1::Scenario& scenario) {
   return domains;
 }
 
-void add_component(const v1::Scenario& scenario, const std::string& name,
+void add_component(const v1::Scenario& scenario, const std::string& name, int most_alike,
                    std::vector<v1::Candidate>& candidates) {
   const v1::Component& component = scenario.components().at(name);
   candidates.push_back(candidate("component", name));
@@ -38,14 +38,13 @@ void add_component(const v1::Scenario& scenario, const std::string& name,
     candidates.push_back(candidate("control plane", name + "/control-plane"));
   }
   // Of many members that differ only in their names, some stand for all.
-  constexpr int kMostAlike = 16;
   std::map<std::string, int> alike;
   for (const v1::Party& member : component.members()) {
     v1::Party nameless = member;
     nameless.clear_name();
     const bool is_distinct =
         scenario.components().contains(member.name()) || !component.in().empty();
-    if (!is_distinct && ++alike[nameless.SerializeAsString()] > kMostAlike) continue;
+    if (!is_distinct && ++alike[nameless.SerializeAsString()] > most_alike) continue;
     candidates.push_back(candidate("member", name + "/" + member.name()));
   }
 }
@@ -72,8 +71,12 @@ std::vector<v1::Candidate> candidates_of(const v1::Scenario& scenario) {
   for (const std::string& place : fault_domains(scenario)) {
     candidates.push_back(candidate("place", place));
   }
+  constexpr int kFewMembers = 100;
+  int members = 0;
+  for (const auto& [name, spec] : scenario.components()) members += spec.members_size();
+  const int most_alike = members <= kFewMembers ? members : 2;
   for (const std::string& name : sorted_names(scenario.components())) {
-    add_component(scenario, name, candidates);
+    add_component(scenario, name, most_alike, candidates);
   }
   const Names names(scenario);
   for (const std::string& name : names.of(Kind::software)) {

@@ -22,6 +22,8 @@
 #include "analysis/trust/control_graph.h"
 #include "analysis/trust/theft_rows.h"
 #include "analysis/trust/thefts.h"
+#include "scenarios/model/names.h"
+#include "scenarios/model/nearest.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -39,10 +41,19 @@ void describe_search(const v1::Scenario& scenario, const SearchOptions& options,
 
 // The design has funds and no capabilities.
 Result<v1::SearchReport> search_thefts(const v1::Scenario& scenario, const SearchOptions& options) {
+  const Names names(scenario);
+  for (const std::string& name : options.without) {
+    if (names.find(name)) continue;
+    return Error{.code = Code::not_found,
+                 .message = "'" + name + "' is not a possible failure",
+                 .hint = hint_for_unknown(name, names.like(name), "there are")};
+  }
   const Result<TheftReview> thefts = review_thefts(scenario, options);
   if (!thefts) return thefts.error();
   v1::SearchReport report;
   describe_search(scenario, options, report);
+  if (!options.without.empty())
+    report.add_caveats("Not tried: " + short_list(options.without) + " (--without).");
   add_thefts(scenario, *thefts, report);
   report.set_summary(table_summary(scenario, report));
   add_verdict_on_funds(scenario, report);

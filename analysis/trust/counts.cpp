@@ -33,7 +33,10 @@ std::string_view kind_of_loss(TrustTarget::Kind kind) {
 class CompromiseCounter {
  public:
   CompromiseCounter(const v1::Scenario& scenario, const std::vector<std::string>& without)
-      : scenario_(scenario), without_(without), graph_(scenario) {
+      : scenario_(scenario), graph_(scenario) {
+    for (const std::string& name : without) {
+      for (const std::string& seat : seats_of(scenario, name)) without_.insert(seat);
+    }
     for (const auto& [name, spec] : scenario.components()) {
       for (const v1::Party& member : spec.members()) members_.insert(member.name());
     }
@@ -69,7 +72,7 @@ class CompromiseCounter {
 
   bool is_allowed(ControlGraph::Id variable, Reach reach) const {
     const TrustTarget& target = graph_.target(variable);
-    if (std::ranges::count(without_, target.name) > 0) return false;
+    if (without_.contains(target.name)) return false;
     if (reach == Reach::keys)
       return target.kind == TrustTarget::Kind::key ||
              (target.kind == TrustTarget::Kind::component && members_.contains(target.name));
@@ -291,8 +294,8 @@ class CompromiseCounter {
   }
 
   const v1::Scenario& scenario_;
-  const std::vector<std::string>& without_;
   ControlGraph graph_;
+  std::set<std::string> without_;  // with all seats of a member
   std::set<std::string> members_;  // names in all components
   std::map<std::pair<ControlGraph::Id, VariableSet>, FewestVariables> solved_;
   std::vector<Path> paths_;

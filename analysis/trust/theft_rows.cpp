@@ -28,8 +28,8 @@ std::string hidden_trust_question(const v1::Scenario& scenario, const std::strin
       return behind.contains(owner_of(scenario, subject));
     };
     if (open.if_wrong() != v1::IF_WRONG_BETTER &&
-        (topic == v1::TOPIC_UNSPECIFIED || topic == v1::TOPIC_CALLS ||
-         topic == v1::TOPIC_UNREAD || topic == v1::TOPIC_PLACEMENT) &&
+        (topic == v1::TOPIC_UNSPECIFIED || topic == v1::TOPIC_CALLS || topic == v1::TOPIC_UNREAD ||
+         topic == v1::TOPIC_PLACEMENT) &&
         (open.about().empty() || std::ranges::any_of(open.about(), is_behind)))
       return open.question().empty() ? open.text() : open.question();
   }
@@ -42,7 +42,7 @@ std::string question_about_count(const v1::SearchReport& report, const v1::Theft
     const v1::VaultCount& count = *count_of(report, vault);
     if (!count.questions().empty() && !count.theft().is_limited()) return count.questions(0);
   }
-  return "The count reached its limit of work. Can you describe the shared keys more simply?";
+  return "Too many keys are shared to find the smallest set in time.";
 }
 
 std::string theft_row_title(const std::vector<std::string>& vaults) {
@@ -64,12 +64,16 @@ v1::EventVerdict row_for_theft(const v1::Scenario& scenario, const v1::SearchRep
   row.set_failures(1 + static_cast<unsigned>(finding.alike_size()));
   row.set_simulated(row.failures());
   const std::string objective = demanded > 0 ? fmt::format(" (objective {})", demanded) : "";
-  row.set_outcome("loses " + theft_text(theft, scenario.currency()) + objective);
+  row.set_outcome((finding.is_inherent()
+                       ? "needs " + compromises_text(theft.at_least(), theft.compromises())
+                       : theft_outcome(theft, scenario.currency())) +
+                  objective);
   std::string question = finding.question();
   if (theft.at_least() < (finding.is_inherent() ? demanded : theft.compromises()))
     question = question_about_count(report, theft);
   for (const std::string& vault : theft.vaults()) {
-    if (question.empty() && finding.is_inherent()) question = hidden_trust_question(scenario, vault);
+    if (question.empty() && finding.is_inherent())
+      question = hidden_trust_question(scenario, vault);
   }
   if (!finding.is_inherent() && finding.question().empty()) {
     row.set_answer(v1::ANSWER_FAILS);
@@ -91,7 +95,8 @@ std::vector<v1::EventVerdict> rows_without_set(const v1::Scenario& scenario,
     const bool is_enough = count.has_min_compromises() && least >= count.min_compromises();
     const std::string question =
         is_enough ? hidden_trust_question(scenario, count.vault()) : count.questions(0);
-    const std::string outcome = least > 1 ? fmt::format("needs at least {} compromises", least) : "";
+    const std::string outcome =
+        least > 1 ? fmt::format("needs at least {} compromises", least) : "";
     auto row = std::ranges::find_if(rows, [&](const v1::EventVerdict& one) {
       return one.reason() == question && one.outcome() == outcome;
     });
@@ -110,7 +115,8 @@ std::vector<v1::EventVerdict> rows_without_set(const v1::Scenario& scenario,
   return rows;
 }
 
-void add_theft_rows(const v1::Scenario& scenario, const TheftReview& review, v1::SearchReport& report) {
+void add_theft_rows(const v1::Scenario& scenario, const TheftReview& review,
+                    v1::SearchReport& report) {
   std::vector<v1::EventVerdict> rows;
   for (const v1::Finding& finding : review.findings)
     rows.push_back(row_for_theft(scenario, report, finding));
@@ -119,20 +125,25 @@ void add_theft_rows(const v1::Scenario& scenario, const TheftReview& review, v1:
     return std::pair(row.answer() != v1::ANSWER_FAILS, row.answer() == v1::ANSWER_HOLDS);
   });
   auto& table = *report.mutable_events();
-  const auto position = std::ranges::find_if(table, [](const v1::EventVerdict& row) {
-    return row.event() == events::kExploit || row.event() == events::kFault;
-  }) - table.begin();
+  const auto position = std::ranges::find_if(table,
+                                             [](const v1::EventVerdict& row) {
+                                               return row.event() == events::kExploit ||
+                                                      row.event() == events::kFault;
+                                             }) -
+                        table.begin();
   std::map<std::string, int> seen;  // rows by first vault
   for (v1::EventVerdict& row : rows) {
     const std::vector<std::string> vaults(row.theft().vaults().begin(), row.theft().vaults().end());
-    const std::string number = ++seen[vaults.front()] > 1 ? std::to_string(seen[vaults.front()]) : "";
+    const std::string number =
+        ++seen[vaults.front()] > 1 ? std::to_string(seen[vaults.front()]) : "";
     row.set_title(theft_row_title(vaults) + (number.empty() ? "" : ", way " + number));
-    row.set_event(&row == &rows.front()
-                      ? std::string(events::kTheft)
-                      : fmt::format("{}:{}{}{}", events::kTheft, vaults.front(), number.empty() ? "" : ":", number));
+    row.set_event(&row == &rows.front() ? std::string(events::kTheft)
+                                        : fmt::format("{}:{}{}{}", events::kTheft, vaults.front(),
+                                                      number.empty() ? "" : ":", number));
     *table.Add() = row;
   }
-  std::rotate(table.pointer_begin() + position, table.pointer_end() - std::ssize(rows), table.pointer_end());
+  std::rotate(table.pointer_begin() + position, table.pointer_end() - std::ssize(rows),
+              table.pointer_end());
 }
 
 }  // namespace
@@ -145,16 +156,18 @@ void add_thefts(const v1::Scenario& scenario, const TheftReview& review, v1::Sea
   auto& findings = *report.mutable_findings();
   for (const v1::Finding& finding : review.findings) {
     v1::Finding& added = *findings.Add() = finding;
-    for (const v1::Remedy& remedy : propose_remedies(scenario, finding)) *added.add_remedies() = remedy;
+    for (const v1::Remedy& remedy : propose_remedies(scenario, finding))
+      *added.add_remedies() = remedy;
   }
-  std::stable_sort(findings.pointer_begin(), findings.pointer_end(), [](const auto* a, const auto* b) {
-    const auto rank = [](const v1::Finding& one) {
-      if (one.id() == kinds::kNothing) return 0;
-      if (one.is_inherent()) return 3;
-      return one.has_theft() && one.question().empty() ? 1 : 2;
-    };
-    return rank(*a) < rank(*b);
-  });
+  std::stable_sort(findings.pointer_begin(), findings.pointer_end(),
+                   [](const auto* a, const auto* b) {
+                     const auto rank = [](const v1::Finding& one) {
+                       if (one.id() == kinds::kNothing) return 0;
+                       if (one.is_inherent()) return 3;
+                       return one.has_theft() && one.question().empty() ? 1 : 2;
+                     };
+                     return rank(*a) < rank(*b);
+                   });
   report.add_caveats(kSeparatePartiesNote);
   for (const v1::VaultCount& count : report.vaults()) {
     if (const std::string text = freeze_text(count); !text.empty())

@@ -18,6 +18,17 @@ std::string target_list(const v1::SmallestSet& set) {
   return short_list(names, 2);
 }
 
+std::string loot_text(const v1::Theft& theft, const std::string& currency) {
+  if (theft.has_amount()) return findings::reading(theft.amount(), v1::UNIT_MONEY, currency);
+  return theft.vaults_size() == 1 ? "the funds"
+                                  : fmt::format("the funds of {} vaults", theft.vaults_size());
+}
+
+std::string notice_text(const v1::Theft& theft) {
+  if (theft.notice_s() <= 0) return "without notice";
+  return "after " + findings::length_of(theft.notice_s()) + " of notice";
+}
+
 void add_timelock_causes(const v1::Scenario& scenario, const Attack& attack,
                          std::vector<std::string>& causes) {
   const v1::Theft& theft = attack.theft;
@@ -39,10 +50,9 @@ void add_timelock_causes(const v1::Scenario& scenario, const Attack& attack,
   }
   if (!theft.absent_teams().empty()) causes.emplace_back("only a team's cancellation prevents it");
   if (!theft.has_exit_time_s()) return;
-  causes.push_back(fmt::format("owners need {} to leave, so the notice is {}",
-                               findings::length_of(theft.exit_time_s()),
-                               theft.notice_s() > theft.exit_time_s() ? "enough for those who watch"
-                                                                      : "too short"));
+  causes.push_back(fmt::format(
+      "owners need {} to leave, so the notice is {}", findings::length_of(theft.exit_time_s()),
+      theft.notice_s() > theft.exit_time_s() ? "enough for those who watch" : "too short"));
 }
 
 }  // namespace
@@ -54,14 +64,14 @@ std::string compromises_text(unsigned at_least, unsigned at_most) {
 }
 
 std::string theft_text(const v1::Theft& theft, const std::string& currency) {
-  const std::string amount =
-      theft.has_amount()         ? findings::reading(theft.amount(), v1::UNIT_MONEY, currency)
-      : theft.vaults_size() == 1 ? "its funds"
-                                 : fmt::format("the funds of {} vaults", theft.vaults_size());
-  return fmt::format("{} {} {}, {}", amount, theft.at_least() < theft.compromises() ? "with" : "to",
-                     compromises_text(theft.at_least(), theft.compromises()),
-                     theft.notice_s() > 0 ? "after " + findings::length_of(theft.notice_s()) + " of notice"
-                                          : "without notice");
+  return fmt::format("{} through {}, {}", loot_text(theft, currency),
+                     compromises_text(theft.at_least(), theft.compromises()), notice_text(theft));
+}
+
+std::string theft_outcome(const v1::Theft& theft, const std::string& currency) {
+  return fmt::format("{} {} {}, {}", compromises_text(theft.at_least(), theft.compromises()),
+                     theft.compromises() == 1 ? "takes" : "take", loot_text(theft, currency),
+                     notice_text(theft));
 }
 
 std::vector<std::string> theft_causes(const v1::Scenario& scenario, const Attack& attack) {
@@ -72,12 +82,14 @@ std::vector<std::string> theft_causes(const v1::Scenario& scenario, const Attack
     causes.push_back(fmt::format("{} releases what {} asks for", vault, funds.released_by()));
   add_timelock_causes(scenario, attack, causes);
   if (attack.takes_control) {
-    causes.push_back("that is enough to take control of " + short_list({attack.theft.vaults().begin(), attack.theft.vaults().end()}, 2));
+    causes.push_back("that is enough to take control of " +
+                     short_list({attack.theft.vaults().begin(), attack.theft.vaults().end()}, 2));
   } else if (funds.limits().has_lifted_in()) {
     causes.push_back("attackers can lift the limits of " + vault);
   } else {
-    causes.push_back(funds.has_limits() ? fmt::format("the limits of {} allow this loss in a day", vault)
-                                        : "nothing limits releases from " + vault);
+    causes.push_back(funds.has_limits()
+                         ? fmt::format("the limits of {} allow this loss in a day", vault)
+                         : "nothing limits releases from " + vault);
   }
   return causes;
 }

@@ -53,6 +53,10 @@ class Remarks {
   Remarks(const Reading& read, const v1::Scenario& scenario) : read_(read), scenario_(scenario) {}
 
   Errors all() {
+    // Funds without capabilities are judged by thefts alone, to which no remark matters.
+    if (scenario_.capabilities().empty() && scenario_.faults().empty() &&
+        !having([](const v1::Component& c) { return c.has_funds(); }).empty())
+      return {};
     const auto& places = scenario_.places();
     add(having([&](const v1::Component& c) {
           return !places.empty() && c.in().empty() && is_run_here(c) && has_replicas(c);

@@ -40,8 +40,7 @@ TEST(Thefts, CountTheKeysOfNestedMultisigs) {
                                 "owner: {quorum: 1, members: [safe], timelock: 2d}, "
                                 "safe: {quorum: 3, members: [a, b, c, d, e]}");
   EXPECT_THAT(compromised(report.findings(0)), ElementsAre("safe/a", "safe/b", "safe/c"));
-  EXPECT_EQ(report.events(0).outcome(),
-            "loses 100 million USD to 3 compromises, after 2 d of notice");
+  EXPECT_EQ(report.events(0).outcome(), "3 compromises take 100 million USD, after 2 d of notice");
   EXPECT_EQ(report.vaults(0).freeze().at_most(), 3);
   EXPECT_EQ(report.vaults(0).honest_delay_s(), 2 * 86400);
 }
@@ -93,7 +92,8 @@ TEST(Thefts, ListTheLargerSetThatGivesNoNotice) {
       "vault: {funds: {controlled_by: [slow, quick]}}, slow: {quorum: 1, members: [a], timelock: "
       "10d}, quick: {quorum: 2, members: [b, c]}");
   ASSERT_EQ(report.findings_size(), 2);
-  EXPECT_EQ(report.findings(0).harm().text(), "Loses its funds to 2 compromises, without notice.");
+  EXPECT_EQ(report.findings(0).harm().text(),
+            "Loses the funds through 2 compromises, without notice.");
   EXPECT_EQ(report.vaults(0).theft().at_most(), 1);
   EXPECT_EQ(report.vaults(0).instant_theft().at_most(), 2);
   EXPECT_FALSE(report.vaults(0).has_freeze());
