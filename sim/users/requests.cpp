@@ -33,8 +33,10 @@ Requests::Requests(World& world, Components& components, bool exact, double dema
     const v1::Component& spec = node.component->spec();
     if (spec.replicas().most() > spec.replicas().least())
       loads_.push_back({node.component, node.station});
-    if (node.component->is_monitored() || spec.hits() > 0 || node.component->has_single_replicas())
-      monitored_.push_back(&node);
+    // Without requests, nothing waits and no replica is hurt.
+    const bool feels_requests =
+        node.component->is_monitored() || node.component->has_single_replicas();
+    if (spec.hits() > 0 || (feels_requests && !flows_.empty())) monitored_.push_back(&node);
   }
   model.exact = exact;
   tell_first_load(model);
