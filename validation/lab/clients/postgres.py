@@ -1,6 +1,6 @@
 """{"postgres": [PORT, ...], "takes": SECONDS}: a query on the first server that accepts writes, without a timeout.
 
-Each thread keeps its connection, unless "keep_connection" is False.
+Each thread keeps its connection, unless "keep_connection" is False. With "writes", the query adds a row to the table `orders`.
 """
 import os
 
@@ -20,7 +20,8 @@ def call(need: Need, path: str) -> bool:
             host=",".join(HOST for _ in ports), port=",".join(map(str, ports)), user="lab", dbname="postgres",
             sslmode="disable", gssencmode="disable", target_session_attrs="read-write" if len(ports) > 1 else "any")
         kept[ports].autocommit = True
-    kept[ports].cursor().execute(QUERY, [draw_duration(need["takes"]), os.path.abspath("db.fault")])
+    query = f"insert into orders select from ({QUERY}) as work" if need.get("writes") else QUERY
+    kept[ports].cursor().execute(query, [draw_duration(need["takes"]), os.path.abspath("db.fault")])
     if not need.get("keep_connection", True):
         kept[ports].close()
     return True
