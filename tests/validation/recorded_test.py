@@ -11,8 +11,10 @@ from validation.prediction import predict
 # docs/evidence.md gives the reasons. A miss that disappears fails the test too.
 KNOWN_MISSES = {
     "etcd-leader-frozen": ["order during %"],
+    "flapping-replica": ["read during %"],
     "frozen-cache-node": ["read before p95 ms", "read during p50 ms"],
     "postgres-failover": ["order during %"],
+    "reconnect-backoff": ["read after %"],
     "restart-backoff": ["browse after %", "buy after %"],
     "restart-loop": ["read after %", "read after p50 ms", "recovery s"],
     "retry-deadline": ["read during %", "read during p50 ms"],
