@@ -100,9 +100,12 @@ class Writer {
 
   void write(const std::string& name) {
     add({"scenario"}, yaml_scalar(plain_name(name)), {});
+    draft_.components = facts_.components.size() + facts_.parties.size();
+    if (facts_.components.empty() && !facts_.parties.empty()) return add_parties();
     add_places();
     add_types();
     for (const auto& [component, about] : facts_.components) add_component(component, about);
+    add_parties();
     for (const auto& [journey, about] : facts_.journeys) {
       std::string origin = about.about;
       if (about.median_s > 0) {
@@ -113,7 +116,6 @@ class Writer {
     const std::size_t deliveries = add_deliveries();
     add_users();
     add_first_fault();
-    draft_.components = facts_.components.size();
     draft_.capabilities = facts_.journeys.size() + deliveries;
   }
 
@@ -195,6 +197,27 @@ class Writer {
     }
     if (draft_.entries.size() == before) add(path, "{}", {});
     add_calls(path, component);
+  }
+
+  // The vaults come first.
+  void add_parties() {
+    for (const bool wants_vaults : {true, false}) {
+      for (const auto& [name, party] : facts_.parties) {
+        const auto is_of_funds = [](const auto& field) {
+          return field.first.starts_with("funds.");
+        };
+        if (std::ranges::any_of(party.fields, is_of_funds) != wants_vaults) continue;
+        if (party.fields.contains("quorum"))
+          add_fact({"components", name, "quorum"}, party.fields.at("quorum"));
+        for (const auto& [field, fact] : party.fields) {
+          if (wants_vaults) {
+            add_fact({"components", name, "funds", field.substr(field.find('.') + 1)}, fact);
+          } else if (field != "quorum") {
+            add_fact({"components", name, field}, fact);
+          }
+        }
+      }
+    }
   }
 
   // Traces know its callers only: what they take includes it.

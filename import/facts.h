@@ -115,9 +115,16 @@ struct Clue {
   std::string protocol = {};  // of the product that the setting names
 };
 
+// A vault, or an authority over one. It serves no requests, so no pass changes it.
+struct ControlParty {
+  Fields fields = {};  // "funds.paused_by" is a field inside `funds`
+  Origin origin = {};
+};
+
 struct Facts {
   std::vector<NodeGroup> node_groups = {};
   std::map<std::string, Component> components = {};
+  std::map<std::string, ControlParty> parties = {};
   std::map<std::string, Journey> journeys = {};
   std::set<std::string> places = {};
   std::vector<Clue> clues = {};
@@ -126,6 +133,8 @@ struct Facts {
   std::vector<Assumption> assumptions = {};    // the draft keeps these and the notes
   std::map<std::string, std::string> zone_ids = {};  // by place
   std::set<std::string> assumed_places = {};         // those of `places` that no file names
+
+  bool is_empty() const { return components.empty() && parties.empty(); }
 
   // Keeps the better evidence; between equals, the first.
   static void add(Fields& fields, const std::string& name, Fact fact);

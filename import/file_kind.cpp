@@ -8,6 +8,7 @@
 #include <cstddef>
 
 #include "base/shell.h"
+#include "import/control/collector.h"
 #include "scenarios/loader/document.h"
 #include "scenarios/loader/redact.h"
 
@@ -86,6 +87,9 @@ constexpr auto kForeignFormats = std::to_array<ForeignFormat>({
      "import the reply of /api/v1/query to a query for call rates, as in docs/import.md"},
     {"a Prometheus reply without labels for both ends of a call", "", "\"resultType\"",
      "group the query by (client, server) or by (source_workload, destination_workload)"},
+    {"the token list of a Hyperlane warp route, without its owners and validators", "",
+     "addressOrDenom",
+     "import the route's -deploy.yaml, or the file that `hyperlane warp read` writes"},
     {"a table of kubectl", "", "^NAME  |^NAMESPACE  ", "run kubectl again with `-o json`"},
     {"a Git LFS pointer", "", "^version https://git-lfs", "run `git lfs pull` first"},
 });
@@ -179,7 +183,7 @@ bool has_importable_keys(std::string_view head) {
          (has("^services:|\nservices:|\"services\"") &&
           has("image:|build:|extends:|depends_on:|\"image\"|\"build\"")) ||
          (has("^include:|\ninclude:") && has("compose")) || (has("Resources") && has("AWS::")) ||
-         (has("\"parent\"") && has("\"child\"")) ||
+         (has("\"parent\"") && has("\"child\"")) || control::has_control_keys(head) ||
          has(R"("terraform_version"|"root_module"|"resourceSpans"|"resource_spans"|"traceId"|"traceID"|"resultType")");
 }
 

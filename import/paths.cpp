@@ -12,6 +12,7 @@
 #include <system_error>
 #include <utility>
 
+#include "import/control/collector.h"
 #include "import/decoded_input.h"
 #include "import/diagram.h"
 #include "import/file_kind.h"
@@ -51,7 +52,7 @@ class PathReader {
       }
     }
     result_.facts = sources_.resolve();
-    const std::size_t components = result_.facts.components.size();
+    const std::size_t components = result_.facts.components.size() + result_.facts.parties.size();
     if (components == 0 && !unconverted_.empty() && (gaps_.empty() || folder_.empty()))
       return first_unconverted();
     add_unconverted();
@@ -304,6 +305,11 @@ bool describes_system(const std::string& name, std::istream& stream) {
   std::istream text(&decoded);
   return terraform::is_source_file(name) || has_importable_keys(decoded.head()) ||
          unreadable_format(name, decoded.head()).has_value() || is_diagram(text);
+}
+
+bool describes_control(const std::string& name, std::istream& stream) {
+  const DecodedInput decoded(stream);
+  return !is_own_file(name, decoded.head()) && control::has_control_keys(decoded.head());
 }
 
 std::string abridged(std::vector<std::string> names) {

@@ -36,6 +36,9 @@ Result<Imported> read_paths(const std::vector<std::string>& paths, const OpenFil
 // Whether a file is meant for the import rather than as a scenario. Consumes the stream.
 bool describes_system(const std::string& name, std::istream& stream);
 
+// Whether it is meant as a Hyperlane warp route or a discovery file of L2BEAT. Consumes the stream.
+bool describes_control(const std::string& name, std::istream& stream);
+
 // "a, b, c and 4 more"
 std::string abridged(std::vector<std::string> names);
 

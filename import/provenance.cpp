@@ -29,6 +29,7 @@ std::string masked_prose(std::string_view text) {
 std::string subject_in_draft(const Facts& facts, const std::string& subject) {
   const auto below = facts.places.lower_bound(subject + "/");
   if (facts.places.contains(subject) || facts.components.contains(subject) ||
+      facts.parties.contains(subject) ||
       (below != facts.places.end() && below->starts_with(subject + "/"))) {
     return subject;
   }
@@ -88,6 +89,7 @@ void add_assumption_entries(const Facts& facts, Draft& draft) {
 void add_origin_entries(const Facts& facts, Draft& draft) {
   std::map<std::string, Origin> origins = facts.stopped;
   for (const auto& [name, component] : facts.components) origins[name] = component.origin;
+  for (const auto& [name, party] : facts.parties) origins[name] = party.origin;
   for (const auto& [name, origin] : origins) {
     if (!origin.is_known()) continue;
     const Yaml fields = Yaml::non_empty({{"file", Yaml::quoted(origin.file)},

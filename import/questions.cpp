@@ -166,6 +166,7 @@ Question about_clue(const Clue& clue, bool is_new) {
 
 std::vector<Question> questions_of(const Facts& facts) {
   std::vector<Question> questions;
+  if (facts.components.empty()) return questions;
   add_missing_calls(facts, questions);
   for (const Clue& clue : facts.clues) {
     questions.push_back(about_clue(clue, !facts.components.contains(clue.callee)));

@@ -28,12 +28,16 @@ std::optional<Rejection> read_data(const Input& input, std::istream& stream, std
                                    const ReadOptions& options, Sources& sources) {
   bool is_known = false;
   bool is_reply = false;
+  std::optional<Error> mistake;
   Status read = read_records(stream, [&](Record record) {
     record.file = input.name;
     record.is_on_disk = input.is_on_disk;
-    is_known |= sources.add(record);
+    const Result<bool> added = sources.add_checked(record);
+    if (!added && !mistake) mistake = added.error();
+    is_known |= added && *added;
     is_reply |= is_empty_reply(record.value);
   });
+  if (read && mistake) return Rejection{Rejection::Kind::broken, *std::move(mistake)};
   if (read && is_known) return std::nullopt;
   // A repeated key in a file of another program does not stop the import of its folder.
   if (!is_known && !options.is_named && !read && read.error().hint == kKeepOneKey) read = Ok{};

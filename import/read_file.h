@@ -11,8 +11,8 @@ namespace chokepoint::import {
 
 inline constexpr const char* kImportableFormats =
     "use traces (OTLP, Jaeger or Zipkin JSON), `kubectl get ... -o json`, `docker compose config`, "
-    "`terraform show -json`, a CloudFormation template, a service graph, or arrows: web -> "
-    "database";
+    "`terraform show -json`, a CloudFormation template, a service graph, a Hyperlane warp route, "
+    "L2BEAT's discovered.json, or arrows: web -> database";
 
 // Why a file was not imported.
 struct Rejection {

@@ -73,6 +73,7 @@ void rename_journeys(Facts& facts) {
 }  // namespace
 
 void settle(Facts& facts) {
+  if (facts.components.empty() && facts.journeys.empty() && !facts.parties.empty()) return;
   add_named_components(facts);
   passes::resolve_addresses(facts);
   passes::prune(facts);

@@ -26,6 +26,11 @@ bool Sources::add(const Record& record) {
   return true;
 }
 
+Result<bool> Sources::add_checked(const Record& record) {
+  if (add(record)) return true;
+  return control_.add(record);
+}
+
 bool Sources::collect(const Record& record) {
   if (add_spans(record) || graph_.add(record.value)) return true;
 
@@ -60,6 +65,7 @@ Facts Sources::resolve() {
 
   merge(facts, std::move(diagrams_));
   cloud_.merge_into(facts);
+  control_.merge_into(facts);
   facts.notes.insert(facts.notes.end(), notes_.begin(), notes_.end());
   return facts;
 }

@@ -7,6 +7,7 @@
 #include "import/call_graph.h"
 #include "import/calls.h"
 #include "import/cloud/cloud.h"
+#include "import/control/collector.h"
 #include "import/facts.h"
 #include "import/records.h"
 #include "import/spans.h"
@@ -20,6 +21,8 @@ class Sources {
  public:
   // Returns whether a collector knows the format of the record.
   bool add(const Record& record);
+  // The same, also for the files of bridges and multisigs. Their mistakes are errors.
+  Result<bool> add_checked(const Record& record);
   void add_diagram(Facts diagram);
   void add_terraform(terraform::Evaluated source);
 
@@ -40,6 +43,7 @@ class Sources {
   std::vector<Record> compose_ = {};
 
   cloud::Collector cloud_ = {};
+  control::Collector control_ = {};
   Facts diagrams_ = {};
   std::vector<std::string> notes_ = {};  // of the records
 };

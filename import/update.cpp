@@ -58,7 +58,8 @@ std::set<Path> imported_before(const Draft& draft, const Marks& marks) {
 bool is_outdated(const Path& path, const YamlEditor::Field& field, const std::set<Path>& current,
                  const YamlEditor& editor) {
   if (current.contains(path)) return false;
-  if (path.size() == 3 && path[0] == "components") {
+  const bool is_field = path.size() == 3 || (path.size() == 4 && path[2] == "funds");
+  if (is_field && path[0] == "components") {
     return current.contains({"origins", path[1]}) &&
            (field.comment == "# configured" || field.comment == "# assumed" ||
             field.comment == "# at least");

@@ -3,9 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
+#include <fstream>
 #include <functional>
 #include <set>
 #include <string_view>
+#include <system_error>
 
 #include "cli/commands/check_other.h"
 #include "cli/commands/falsify.h"
@@ -13,6 +16,7 @@
 #include "cli/render/json.h"
 #include "cli/render/mistakes.h"
 #include "cli/terminal/fail.h"
+#include "import/paths.h"
 #include "scenarios/loader/load_deployment.h"
 
 namespace chokepoint::cli {
@@ -36,6 +40,15 @@ void add_findings(LoadResult& loaded, const ScenarioSource& source, const std::s
       loaded.remarks.push_back(std::move(remark));
     }
   }
+}
+
+// The files of bridges have no checker of their own, unlike manifests.
+ScenarioSource::Import import_mode(const std::string& file) {
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(file, ignored)) return ScenarioSource::Import::never;
+  std::ifstream stream(file, std::ios::binary);
+  return import::describes_control(file, stream) ? ScenarioSource::Import::allowed
+                                                 : ScenarioSource::Import::never;
 }
 
 struct CheckedFile {
@@ -73,7 +86,7 @@ Exit check_as_data(const CheckArguments& arguments, const Io& io) {
   v1::Mistakes all;
   Exit exit = Exit::met;
   for (const std::string& file : arguments.files) {
-    const ScenarioSource source(file, io, ScenarioSource::Import::never);
+    const ScenarioSource source(file, io, import_mode(file));
     const LoadResult loaded = check_file(file, source, arguments.deployment).loaded;
     if (!loaded.errors.empty()) exit = Exit::invalid;
     all.MergeFrom(mistakes(loaded));
@@ -88,7 +101,7 @@ Exit check(const CheckArguments& arguments, const Io& io) {
   if (arguments.is_json) return check_as_data(arguments, io);
   Exit exit = Exit::met;
   for (const std::string& file : arguments.files) {
-    const ScenarioSource source(file, io, ScenarioSource::Import::never);
+    const ScenarioSource source(file, io, import_mode(file));
     const CheckedFile checked = check_file(file, source, arguments.deployment);
     const LoadResult& loaded = checked.loaded;
     if (!loaded.errors.empty()) {

@@ -123,9 +123,11 @@ Exit import_system(const ImportArguments& arguments, const Io& io) {
   if (*earlier) text += changes(updated);
   text +=
       ask(source, import::questions_of(facts), Progress(io.err, "ranking questions").callback());
-  if (!is_printed)
-    text += fmt::format("next: chokepoint search {0}, chokepoint run {0}\n",
-                        shell_quoted(arguments.out));
+  if (!is_printed) {
+    const std::string file = shell_quoted(arguments.out);
+    text += fmt::format("next: chokepoint search {}{}\n", file,
+                        facts.components.empty() ? "" : ", chokepoint run " + file);
+  }
   (void)print(is_printed ? io.err : io.out, text);
   return Exit::met;
 }

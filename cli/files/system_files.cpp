@@ -131,7 +131,7 @@ Result<import::Imported> import_paths(const std::vector<std::string>& paths, con
   Result<import::Imported> imported = import::read_paths(paths, open, repository_options(io));
   if (!imported) return imported;
   import::settle(imported->facts);
-  if (imported->facts.components.empty()) {
+  if (imported->facts.is_empty()) {
     std::string hint = "add traces, or manifests of the system itself";
     if (std::ranges::any_of(imported->read, import::terraform::is_source_file)) {
       hint += "; the Terraform source declares nothing that serves requests";

@@ -21,7 +21,7 @@ def constants(*patterns):
 class Page(Workspace):
     def test_each_stated_limit_is_that_of_the_code(self):
         found = constants("scenarios/*/*.h", "import/*.cpp", "import/cloud/*.cpp", "import/repository/*.*",
-                          "import/hcl/*.*", "import/terraform/*.*", "import/manifests/local_files.cpp",
+                          "import/control/*.cpp", "import/hcl/*.*", "import/terraform/*.*", "import/manifests/local_files.cpp",
                           "import/passes/entries.cpp", "cli/commands/*.*",
                           "gameday/*/*.h", "controller/run/*.h", "scenarios/yaml/*.cpp", "import/build_json.h")
         self.assertEqual(len(STATED), PAGE.count("| `k"))

@@ -8,6 +8,9 @@ chokepoint_tests(tests LINKS chokepoint::import LABELS unit
 chokepoint_tests(cloud_tests LINKS chokepoint::import LABELS unit
   FILES cloud_formats_test cloud_topology_test cloud_zones_test)
 
+chokepoint_tests(control_tests LINKS chokepoint::import LABELS unit
+  FILES discovery_test warp_route_test)
+
 add_executable(print_yaml print_yaml.cpp)
 target_link_libraries(print_yaml PRIVATE chokepoint::import chokepoint::warnings)
 find_program(SYSTEM_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)

@@ -20,7 +20,7 @@ inline void import_bytes(std::string_view bytes) {
     return;
   }
   import::settle(*facts);
-  if (facts->components.empty()) return;
+  if (facts->is_empty()) return;
   const import::Draft draft = import::draft_of(*facts, "fuzz");
   const std::string text = import::update("", draft).text;
   const LoadResult loaded = load_scenario_text(text, "fuzz.yaml", {});
