@@ -32,12 +32,13 @@ MONEY = {
 }
 # Variants that change the incident, and so cannot be compared with the original design.
 OTHER_INCIDENTS = {
-    "drawn-racks": "nobody terminates nodes, and the heat alone decides",
-    "population": "the same lie reaches all customers of the vendor",
-    "front-end-hour": "the most used CDN fails instead",
-    "second-front-end": "the same, with a second CDN as the remedy",
-    "names-hour": "the larger DNS provider fails instead",
-    "node-software-hour": "the most used node software fails instead",
+    "drawn-racks",
+    "population",
+    "front-end-hour",
+    "second-front-end",
+    "names-hour",
+    "node-software-hour",
+    "standby-never-tried",
 }
 NOTES = {
     "coinbase-use1-az4-2026": """\
@@ -63,6 +64,13 @@ def variants(path):
     """None for the base, then the names of the variants in the order of the file."""
     text = path.read_text().partition("\nvariants:\n")[2]
     return [None] + re.findall(r"^  ([a-z0-9-]+):", text, re.MULTILINE)
+
+
+def summary(path):
+    """What the library says about the scenario, and the command that shows the file."""
+    index = (LIBRARY.parent / "library.cmake").read_text()
+    name, text = re.search(rf'/{path.name} (\S+)\s+"(.+?)"', index).groups()
+    return f"{text}. `chokepoint library {name}` shows each remedy."
 
 
 def measure(record, subject, name):
@@ -101,7 +109,7 @@ def row(*cells):
 
 def run_all(program, path):
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        names = variants(path)
+        names = [name for name in variants(path) if name not in OTHER_INCIDENTS]
         return dict(zip(names, pool.map(lambda variant: run(program, path, variant), names)))
 
 
@@ -163,6 +171,7 @@ def print_incident(program, path):
             str(len(capabilities)),
         ]
     print(f"\n## {path.stem}\n")
+    print(textwrap.fill(summary(path), 130) + "\n")
     if path.stem in NOTES:
         print(NOTES[path.stem] + "\n")
     for text in records[None]["findings"]["assumptions"]:
@@ -170,43 +179,53 @@ def print_incident(program, path):
     label = records[None]["findings"]["cost_label"]
     titles = MONEY if label == "cost" else {**MONEY, "value_lost": label}
 
-    def print_table(title, names):
-        row(title, *heads, *[f"{titles[name]}, MUSD" for name in kinds])
-        row("---", *["---:"] * (len(heads) + len(kinds)))
-        for variant, name in names.items():
-            record = records[variant]
-            row(name, *cells(record), *[millions(money(record, kind)) for kind in kinds])
-
-    print_table("remedy", {variant: variant or BASE for variant in records if variant not in OTHER_INCIDENTS})
-    others = {variant: f"{variant}: {text}" for variant, text in OTHER_INCIDENTS.items() if variant in records}
-    if others:
-        print()
-        print_table("another incident", others)
+    row("remedy", *heads, *[f"{titles[name]}, MUSD" for name in kinds])
+    row("---", *["---:"] * (len(heads) + len(kinds)))
+    for variant, record in records.items():
+        row(variant or BASE, *cells(record), *[millions(money(record, kind)) for kind in kinds])
 
 
 def main():
     program = sys.argv[1]
     print("""# Remedies for real incidents
 
-This page shows how each remedy would have changed real outages. The tables show the minutes in which a capability was down,
-and amounts of money. All results come from one seed, so compare designs, not exact numbers. The files in `scenarios/library`
-explain each design and grade its numbers ([evidence.md](evidence.md)). `docs/remedies.py` generates this page.
+This page shows how each remedy would have changed a real incident. All results come from one seed, so compare designs, not exact
+numbers. The files in `scenarios/library` grade their numbers ([evidence.md](evidence.md)). `docs/remedies.py` generates this page.
+
+| in a table | meaning |
+| --- | --- |
+| a row | the same incident with one remedy; a row like the original design is a remedy that does not help |
+| NAME, min | minutes in which users could not use the capability NAME |
+| MUSD, kUSD | millions and thousands of US dollars |
+| stolen | what the real attack takes; the attackers do not adapt to the remedy, so [count the cheapest theft](trust.md) too |
+| bad debt | loans that nobody repays |
 
 The original design of an incident is a replay: its figures are given or calibrated, not predicted. Trading volume that was missed
 is no cost. Bad debt from stolen collateral is a part of the stolen money, so do not add the two.
 
 ## One exchange on seven bad days
 
-The scenario `scenarios/library/designs/exchange.yaml` has one incident on each of seven days. The columns show the minutes
-without trading on each day. Money is in millions of US dollars. "Failed requests" is their value. "Saved" is the stolen money
-and that value in the original design, less the same in this design; it leaves out the design's price. The attackers always get
-the same keys, whatever the design.
+The scenario `scenarios/library/designs/exchange.yaml` has one incident on each of seven days. The first eight columns show
+the minutes without trading on each day, and their total. The other three are in MUSD. "Failed requests" is their value. "Saved"
+is the stolen money and that value in the original design, less the same in this design; it leaves out the design's price.
+
+| day | incident |
+| --- | --- |
+| hall-dark | the hall with the matching engine goes dark |
+| name-empty | the DNS name of the database is empty |
+| file-too-large | a bad file stops the proxy network |
+| provider-lies | the bridge's data provider lies |
+| phished | attackers deceive two signers of the treasury |
+| cut-off | the engine's zone is cut off |
+| cloud-dark | the whole cloud is down |
+
 """)
     exchange = run_all(program, LIBRARY / "designs" / "exchange.yaml")
     print_designs(exchange)
     print("""
-Each design also has a cost: a price, slower commits, lost writes, two copies that both accept writes, or owners who cannot
-withdraw their own money. An empty price means that there is no source for it.
+The next table shows what each design costs. "Lost writes" are the seconds of data that a failover drops. In a "split brain", two
+copies both accept writes. "Refused payouts" are honest releases that a limit, a pause or an empty treasury stops. An empty price
+has no source.
 """)
     print_prices(exchange)
     print_incident(program, LIBRARY / "designs" / "bounty.yaml")

@@ -19,6 +19,8 @@ library_scenario(incident incidents/kelp-bridge-2026.yaml kelp
   "A bridge's only verifier signs a forged message")
 library_scenario(incident incidents/drift-multisig-2026.yaml drift
   "Two of five signers are deceived, and a protocol is drained")
+library_scenario(incident incidents/bybit-signing-page-2025.yaml bybit
+  "One false web page deceives three of six signers")
 library_scenario(incident incidents/cloudflare-feature-file-2025.yaml cloudflare
   "An oversized file reaches every proxy of a network")
 library_scenario(incident incidents/dynamodb-dns-2025.yaml dynamodb
