@@ -147,7 +147,7 @@ function Canvas(props: CanvasProps) {
       onPointerLeave={() => activate(canvas.current?.contains(document.activeElement) ? tab_stop : undefined)}
     >
       <b>{box.label}</b>
-      {!drawing.is_compact && <small>{component ? type_and_size(component) : 'capability'}</small>}
+      {!drawing.is_compact && <small>{lit?.keys?.has(id) ? `${lit.keys.get(id)?.length} of ` : ''}{component ? type_and_size(component) : 'capability'}</small>}
       <PlaceMarks all={graph.places} places={places} standby={standby} lit={lit} />
       {lit?.affected.has(id) && <span class="spoken">{lit.failed.has(id) ? ', fails' : ', is affected'}</span>}
       {lit?.weak.has(id) && <span class="spoken">, weak point</span>}
@@ -166,13 +166,13 @@ function Canvas(props: CanvasProps) {
 
 function Legend({ graph, lit, has_aside, is_guess }: { graph: SystemGraph; lit?: Highlight; has_aside: boolean; is_guess: boolean }) {
   const keys: [boolean, string, string][] = [
-    [Boolean(lit?.failed.size || lit?.places.size), 'is-failed', 'what fails'],
-    [lit !== undefined, 'is-affected', is_guess ? 'what it may harm' : 'what it harms'],
+    [Boolean(lit?.failed.size || lit?.places.size), 'is-failed', lit?.keys ? 'compromised' : 'what fails'],
+    [lit !== undefined, 'is-affected', lit?.keys ? 'deceived or robbed' : is_guess ? 'what it may harm' : 'what it harms'],
     [has_aside, 'is-affected is-aside', 'affected, off the path'],
     [Boolean(lit?.weak.size), 'is-weak', 'weak points'],
     [graph.nodes.some((node) => node.standby.length > 0), 'is-standby', 'standby'],
     [graph.nodes.some((node) => node.component?.external), 'is-external', 'external'],
-    [graph.edges.some((edge) => edge.kind !== 'required'), 'is-loose', 'optional, alternative or for startup'],
+    [graph.edges.some((edge) => edge.kind !== 'required'), 'is-loose', graph.edges.some((edge) => edge.kind === 'control') ? 'member, or can take control' : 'optional, alternative or for startup'],
   ];
   return <p class="map-legend">{keys.map(([is_used, name, text]) => is_used && <span key={name}><i class={name} />{text}</span>)}</p>;
 }
@@ -226,6 +226,7 @@ export function SystemMap({ design, finding }: { design: Scenario; finding?: Fin
       </div>
       <PlaceBar all={whole.places} lit={lit} chosen={view.place} choose={(place) => set_view({ ...FIRST_VIEW, shows_all: true, place })} />
       {finding && lit && <p class="map-title">{finding.question && 'Unconfirmed: '}{finding.title}</p>}
+      {[...(lit?.keys ?? [])].map(([id, keys]) => <p key={id} class="map-keys"><b>{id}</b>: {keys.join(', ')}</p>)}
       <Canvas graph={graph} lit={lit} path={has_path ? path : undefined} focus={focus} match={match?.id} place={view.place} active={node?.id} activate={activate} />
       <figcaption>
         <Legend graph={graph} lit={lit} has_aside={has_path && graph.nodes.some(({ id }) => lit?.affected.has(id) && !path.has(id))} is_guess={Boolean(finding?.question)} />

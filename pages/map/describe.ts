@@ -4,7 +4,7 @@ import { list_of, plural } from '../text/names.ts';
 import type { MapEdge, MapNode, SystemGraph } from './graph.ts';
 
 const MOST_NAMES = 8;
-const VERBS: [MapEdge['kind'], string][] = [['required', 'Needs'], ['alternative', 'Chooses among'], ['optional', 'Can do without'], ['startup', 'Starts only with']];
+const VERBS: [MapEdge['kind'], string][] = [['required', 'Needs'], ['alternative', 'Chooses among'], ['optional', 'Can do without'], ['startup', 'Starts only with'], ['control', 'Controlled by']];
 
 function some_of(names: string[]): string {
   return list_of(names.length > MOST_NAMES ? [...names.slice(0, MOST_NAMES - 1), `${names.length - MOST_NAMES + 1} more`] : names);
@@ -12,6 +12,7 @@ function some_of(names: string[]): string {
 
 /** "database ×2". */
 export function type_and_size(component: Component): string {
+  if (component.funds) return 'funds';
   if (component.members.length > 0) return plural(component.members.length, 'member');
   const { replicas } = component;
   if (component.in.length === 0 || !replicas) return component.type;

@@ -14,7 +14,7 @@ export interface MapNode {
 export interface MapEdge {
   from: string;
   to: string;
-  kind: 'required' | 'optional' | 'alternative' | 'startup';
+  kind: 'required' | 'optional' | 'alternative' | 'startup' | 'control';
   /** Ids of the capabilities whose requests make this call. Absent if any request can depend on it. */
   only_for?: string[];
 }
@@ -45,6 +45,7 @@ function component_edges(from: string, { needs, one_of, members, funds }: Compon
     ...needs.map((need) => need_edge(from, need)),
     ...alternatives.map((to): MapEdge => ({ from, to, kind })),
     { from, to: funds?.released_by ?? '', kind: 'required' },
+    ...(funds?.controlled_by ?? []).map((to): MapEdge => ({ from, to, kind: 'control' })),
   ];
 }
 

@@ -18,6 +18,8 @@ export interface Highlight {
   places: Set<string>;
   /** Ids of the harmed capabilities, worst first. */
   capabilities: string[];
+  /** For a theft: the compromised members of each node. `affected` is then the path of the theft. */
+  keys?: Map<string, string[]>;
 }
 
 export function highlight_of(finding: Finding, design: Scenario, graph: SystemGraph): Highlight {
@@ -35,6 +37,22 @@ export function highlight_of(finding: Finding, design: Scenario, graph: SystemGr
       const runs_it = [component, ...component.members].some(({ software }) => software === name);
       if (kind === 'software' ? runs_it : contains(id, name)) failed.add(id);
     }
+  }
+  if (finding.theft) {
+    // Members with the same name are one party.
+    const names = targets.flatMap(({ kind, name }) => (kind === 'lying' && name.split('/')[0] in design.components ? name.split('/').slice(1) : []));
+    const path = new Set([...finding.theft.path, ...finding.theft.vaults]);
+    const keys = new Map<string, string[]>();
+    for (const { kind, name } of targets) {
+      for (const place of graph.places) if (kind === 'lying' && contains(name, place)) places.add(place);
+    }
+    for (const { id, component } of graph.nodes) {
+      if (!component || !path.has(id)) continue;
+      const seats = component.members.map(({ name }) => name).filter((name) => names.includes(name));
+      if (seats.length > 0) keys.set(id, seats);
+      if (seats.length > 0 || [component, ...component.members].some(({ software }) => targets.some(({ name }) => name === software))) failed.add(id);
+    }
+    return { failed, affected: new Set([...failed, ...path]), weak: new Set(), places, capabilities: [], keys };
   }
   const capabilities = finding.harm?.capabilities.map(({ capability }) => capability_id(capability)) ?? [];
   const weak = new Set(finding.weak_points.slice(0, MOST_WEAK_POINTS));

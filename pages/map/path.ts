@@ -28,6 +28,7 @@ function route(calls: Map<string, MapEdge[]>, from: string, goals: string[], cos
 
 /** Ids of the nodes on the path: one chain of calls for each end, not all of them. Empty if the finding names no component. */
 export function path_of(graph: SystemGraph, lit: Highlight): Set<string> {
+  if (lit.keys) return lit.affected;
   const calls = new Map(graph.nodes.map(({ id }): [string, MapEdge[]] => [id, []]));
   for (const edge of graph.edges) calls.get(edge.from)?.push(edge);
   const components = new Set(graph.nodes.filter(({ component }) => component).map(({ id }) => id));

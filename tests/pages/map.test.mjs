@@ -94,6 +94,24 @@ test('a path passes weak points above and below what fails', () => {
   assert.deepEqual(path({ kind: 'component', name: 'catalog' }, ['db'], []), ['cache', 'catalog', 'db']);
 });
 
+test('a theft marks each seat of its keys, and its path ends at the vault', () => {
+  const quorum = (...names) => component([], { members: names.map((name) => ({ name, needs: '', software: '', in: [] })) });
+  const design = {
+    places: {}, faults: {}, capabilities: {},
+    components: {
+      company: quorum('ann', 'bob', 'cy'), council: quorum('ann', 'dee', 'eve'), owner: quorum('company', 'council'), guardian: quorum('ann'),
+      vault: component([], { funds: { released_by: '', controlled_by: ['owner'] } }),
+    },
+  };
+  const failures = ['company/ann', 'company/bob', 'council/dee'].map((name) => ({ kind: 'lying', name }));
+  const graph = graph_of(design);
+  const lit = highlight_of({ failures, theft: { vaults: ['vault'], path: ['company', 'council', 'owner', 'vault'] } }, design, graph);
+  assert.deepEqual([...lit.keys], [['company', ['ann', 'bob']], ['council', ['ann', 'dee']]]);
+  assert.deepEqual([...lit.failed], ['company', 'council']);
+  assert.deepEqual([...path_of(graph, lit)], ['company', 'council', 'owner', 'vault']);
+  assert.deepEqual(graph.edges.filter(({ from }) => from === 'vault'), [{ from: 'vault', to: 'owner', kind: 'control' }]);
+});
+
 test('a finding that names no component has no path', () => {
   assert.deepEqual(path({ kind: 'surge', name: 'customers' }, ['removed'], ['buy']), []);
 });
