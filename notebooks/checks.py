@@ -4,7 +4,7 @@ import re
 from math import comb
 
 from answers import UnclearAnswer, formula, one_of, question, whole_number
-from chokepoint import ChokepointError, explain, search, simulate
+from chokepoint import ChokepointError, count, explain, search, simulate
 
 HALL = "may-2026"
 SIGNATURES = "drift"
@@ -138,6 +138,17 @@ def check_weakest_rule(answer):
     if lost < stolen() / 2:
         return False, text
     return True, f"{text} A breaker reacts after the first withdrawal, and that one alone was 159 million. A limit works before it."
+
+
+@question
+def check_count(answer, design):
+    guess = whole_number(answer, range(1, 100), "compromises", "keys", "people")
+    vault = count(design).iloc[0]
+    if guess == vault["compromises"]:
+        return True, f"One such set is {vault['set']}."
+    if guess < vault["compromises"]:
+        return False, f"No set of {guess} takes the funds. Does your set reach every quorum on the way to the vault?"
+    return False, f"Fewer than {guess} are enough. Look for a person, a program or a page that counts more than once."
 
 
 # Retries that keep a system down

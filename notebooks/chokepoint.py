@@ -108,10 +108,7 @@ def simulate(scenario=None, variant=None, seed=1, **changes):
             raise TypeError("simulate() needs a scenario")
         scenario = changes.pop("path")  # the name of this argument in 0.1
     with tempfile.TemporaryDirectory() as folder:
-        if "\n" in str(scenario):
-            text, scenario = scenario, pathlib.Path(folder) / "scenario.yaml"
-            scenario.write_text(text, encoding="utf-8")
-        command = ["run", scenario, "--seed", seed, "--json", "--out", f"{folder}/run", *_options(variant, changes)]
+        command = ["run", _as_file(scenario, folder), "--seed", seed, "--json", "--out", f"{folder}/run", *_options(variant, changes)]
         _call(command, _MET_OR_MISSED)
         return _read(pathlib.Path(folder) / "run")
 
@@ -144,6 +141,21 @@ def search(path, variant=None, changes=None, **options):
     return pd.DataFrame(rows, columns=["capability", "failures", "longest_outage_s", "is_lasting", "runs_down", "cause"])
 
 
+def count(scenario, variant=None, **changes):
+    """The fewest compromises that take the funds, one row per vault. The scenario is a name, a file, or its text.
+
+    `compromises` is empty where no theft is known, and above `at_least` where an authority is unknown.
+    """
+    with tempfile.TemporaryDirectory() as folder:
+        (report,) = json.loads(_call(["search", _as_file(scenario, folder), "--json", *_options(variant, changes)], _MET))
+    rows = [{"vault": vault["vault"],
+             "compromises": vault.get("theft", {}).get("at_most"), "at_least": vault.get("theft", {}).get("at_least"),
+             "set": ", ".join(one["name"] for one in vault.get("theft", {}).get("failures", [])),
+             "notice_s": vault["notice_s"], "losses_that_freeze": vault.get("freeze", {}).get("at_most")}
+            for vault in report["vaults"]]
+    return pd.DataFrame(rows, columns=["vault", "compromises", "at_least", "set", "notice_s", "losses_that_freeze"]).set_index("vault")
+
+
 def import_system(*files, out):
     """Drafts a scenario from traces, manifests and metrics, and writes it to `out`."""
     print(_call(["import", *files, "--out", out], _MET))
@@ -152,6 +164,14 @@ def import_system(*files, out):
 def explain(path):
     """What the reference says about a field of scenarios, such as components.NAME.needs.NAME."""
     return _call(["explain", path], _MET)
+
+
+def _as_file(scenario, folder):
+    if "\n" not in str(scenario):
+        return scenario
+    path = pathlib.Path(folder) / "scenario.yaml"
+    path.write_text(scenario, encoding="utf-8")
+    return path
 
 
 def _options(variant, changes):
