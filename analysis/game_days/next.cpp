@@ -19,8 +19,9 @@
 namespace chokepoint::sim {
 namespace {
 
-constexpr double kLongestOwnFault = 600;  // seconds; a longer one is shortened
-constexpr double kLongestFault = 1800;    // agents allow less than an hour by default
+constexpr double kLongestOwnFault = 600;    // seconds; a longer one is shortened
+constexpr double kLongestFault = 1800;      // agents allow less than an hour by default
+constexpr double kLongestPacketDelay = 60;  // the limit of PacketDelay.delay
 
 // Whether agents can inject it into an ordinary staging system.
 bool is_playable(const v1::Fault& fault, const v1::Scenario& scenario) {
@@ -31,6 +32,9 @@ bool is_playable(const v1::Fault& fault, const v1::Scenario& scenario) {
     const auto spec = scenario.components().find(name);
     return spec != scenario.components().end() && spec->second.type() == "config";
   };
+  if (fault.gray()) return false;  // agents cannot hide a fault from health checks
+  if (fault.has_slow() && fault.by().value() > kLongestPacketDelay)
+    return std::ranges::all_of(fault.slow().of(), is_component);
   if (fault.has_failing()) return std::ranges::all_of(fault.failing().of(), is_component);
   if (fault.has_bad_version()) return std::ranges::all_of(fault.bad_version().of(), is_config);
   return fault.has_down() || fault.has_cut_off() || fault.has_slow();
@@ -45,7 +49,8 @@ struct NextGameDay {
   auto rank() const {
     const v1::Answer answer = row->answer();
     return std::tuple(row->has_game_day(), answer != v1::ANSWER_HOLDS, answer == v1::ANSWER_FAILS,
-                      -row->recovery_s(), own_fault.empty(), !is_crash(failure));
+                      -row->recovery_s(), own_fault.empty(), !is_crash(failure),
+                      failure.kind() == kinds::kHang);
   }
 };
 

@@ -43,9 +43,10 @@ Result<std::vector<v1::RunRecord>> game_days_in(const std::vector<std::string>& 
     if (!record) return record.error();
     if (!record->has_game_day()) continue;
     std::error_code ignored;
-    if (!record->has_judgement() &&
-        std::filesystem::exists(std::filesystem::path(path) / "plan.json", ignored)) {
-      const Result<v1::GameDayPlan> plan = plan_in(path);
+    std::filesystem::path folder = path;
+    if (folder.filename() == "record.json") folder = folder.parent_path();
+    if (!record->has_judgement() && std::filesystem::exists(folder / "plan.json", ignored)) {
+      const Result<v1::GameDayPlan> plan = plan_in(folder / "plan.json");
       if (!plan) return plan.error();
       *record->mutable_judgement() =
           controller::compare_with_game_day(controller::prediction_of(*plan), *record).judgement();

@@ -21,7 +21,7 @@ function AnswerMark({ answer }: { answer: Answer }) {
 }
 
 function GameDay({ verdict: { answer, game_day } }: { verdict: EventVerdict }) {
-  return game_day ? <p class={game_day.observed === answer ? 'game-day' : 'game-day is-other'}>{game_day.text}</p> : null;
+  return game_day ? <p class={game_day.observed === (answer === 'ANSWER_FAILS' ? answer : 'ANSWER_HOLDS') ? 'evidence' : 'evidence is-other'}>{game_day.text}</p> : null;
 }
 
 /** Keeps each number on one line with the word after it, which is usually its unit. */
@@ -134,7 +134,7 @@ export function ReviewTable(props: ReviewTableProps) {
   return (
     <>
       {columns.length === 1 ? <OneDesign {...props} column={columns[0]} /> : <SideBySide {...props} columns={columns} />}
-      {days && <p class="game-days"><b>{days.summary}</b> {days.ignored.join(' ')} {days.next_reason} <code>{days.next_command}</code></p>}
+      {days && <p class="evidence-summary"><b>{days.summary}</b> {days.ignored.join(' ')} {days.next_reason} <code>{days.next_command}</code></p>}
     </>
   );
 }

@@ -24,7 +24,9 @@ variants:
   bigger: {components: {web: {replicas: 4}}}
 """
 STAGING = """deployment: staging
-places: {a: {agents: [a], interface: uplink, networks: [10.0.1.0/24]}, b: {agents: [b], interface: uplink, networks: [10.0.2.0/24]}}
+places:
+  a: {agents: [a], interface: uplink, networks: [10.0.1.0/24]}
+  b: {agents: [b], interface: uplink, networks: [10.0.2.0/24]}
 components:
   web: {members: [{agent: a, process: web, service: web}, {agent: b, process: web, service: web}]}
   db: {members: [{agent: a, process: db, service: db}], standby: {agent: b, process: db, service: db}}
@@ -32,6 +34,7 @@ components:
 probes: {buy: {every: 500ms}}
 budget: {buy: {outage: 5min}}
 """
+SEARCH = ("search", "shop.yaml", "--max-failures", "1", "--game-days", "records")
 CORRECTION = "components.web.takes=70ms"
 
 
@@ -55,7 +58,8 @@ class Loop(unittest.TestCase):
                         "--deployment", "staging.yaml", "--out", f"plan-{self.days}.json")
         plan = json.loads((self.folder / f"plan-{self.days}.json").read_text())
         changes = [word for change in plan["overrides"] for word in ("--set", change)]
-        record = json.loads(self.chokepoint("run", "shop.yaml", "--variant", plan["variant"] or "base", *changes, "--json", codes=(0, 1)))
+        record = json.loads(self.chokepoint("run", "shop.yaml", "--variant", plan["variant"] or "base", *changes,
+                                            "--json", codes=(0, 1)))
         record["judgement"] = {"answer": f"ANSWER_{answer}", "reason": "buy is down for 50 s"}
         record["game_day"] = {"id": f"day-{self.days}", "started_at": self.days, "pace": 1, "resolution_s": {"buy": 1},
                               "prediction": {"result": prediction}}
@@ -65,7 +69,7 @@ class Loop(unittest.TestCase):
         (self.folder / f"records/{self.days}/record.json").write_text(json.dumps(record))
 
     def review(self, *flags):
-        [report] = json.loads(self.chokepoint("search", "shop.yaml", "--max-failures", "1", "--game-days", "records", "--json", *flags))
+        [report] = json.loads(self.chokepoint(*SEARCH, "--json", *flags))
         checks = {row["event"]: row["game_day"]["text"] for row in report["events"] if "game_day" in row}
         return checks, report["game_days"]
 
@@ -82,7 +86,7 @@ class Loop(unittest.TestCase):
 
     def test_the_latest_game_day_of_a_failure_counts(self):
         self.play("FAILS", "--fault", "a-lost")
-        text = self.chokepoint("search", "shop.yaml", "--max-failures", "1", "--game-days", "records")
+        text = self.chokepoint(*SEARCH)
         self.assertIn("game days contradict 1 answer", text)
         self.assertIn("a zone is lost  contradicted by game day day-1 (a-lost): buy is down for 50 s", text)
         self.play("HOLDS", "--fault", "a-lost")
@@ -111,7 +115,8 @@ class Loop(unittest.TestCase):
         self.assertTrue(written.startswith(SHOP))
         design = json.loads(self.chokepoint("run", "shop.yaml", "--variant", "calibrated", "--json"))["design"]
         self.assertEqual(design["components"]["web"]["takes"]["to"], 0.07)
-        self.assertEqual(design["origins"]["components-web-takes"], {"type": "game day", "resource": CORRECTION, "file": "records/1", "line": 0})
+        self.assertEqual(design["origins"]["components-web-takes"],
+                         {"type": "game day", "resource": CORRECTION, "file": "records/1", "line": 0})
         for variant, is_confirmed in (("base", True), ("calibrated", True), ("quick", False), ("bigger", False)):
             self.assertEqual("zone" in self.review("--variant", variant)[0], is_confirmed, variant)
         self.assertEqual(self.review("--variant", "calibrated", "--set", "components.web.takes=1ms")[0], {})

@@ -113,6 +113,11 @@ class Played(unittest.TestCase):
         self.assertIn("'zone-slow' is not exercised, so this fault is left out", done.stderr)
         self.assertIn("not identifiable", done.stdout)
 
+    def test_a_review_reads_the_folders_of_an_earlier_version(self):
+        done = self.chokepoint("search", PLAYED / "tickets/tickets.yaml", "--max-failures", 1, "--game-days", PLAYED / "tickets")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("Game days confirm", done.stdout)
+
     def fitted(self, day, free):
         done = self.chokepoint("calibrate", PLAYED / "wiki/wiki.yaml", PLAYED / "wiki" / day, "--free", free, "--seeds", 3, "--json")
         [parameter] = json.loads(done.stdout)["parameters"]

@@ -103,6 +103,20 @@ test('the table comes first, its rows select findings, and guesses follow as que
   await has_no_sideways_scrolling(page);
 });
 
+test('game days mark their rows, and name the next command', options, async (context) => {
+  const command = `chokepoint gameday run ${'deep/'.repeat(20)}shop.yaml --fault a-lost`;
+  const page = await open_searches(context, [search('', [
+    row('machine', 'HOLDS', { game_day: { observed: 'ANSWER_HOLDS', text: 'confirmed by one' } }),
+    row('zone', 'HOLDS', { game_day: { observed: 'ANSWER_FAILS', text: MARKUP } }),
+  ], { game_days: { summary: 'Summary.', ignored: ['Not counted.'], next_reason: 'Play next.', next_command: command } })]);
+  assert.deepEqual(await words(page.locator('.evidence')), ['confirmed by one', MARKUP]);
+  assert.deepEqual(await words(page.locator('.evidence.is-other')), [MARKUP]);
+  assert.deepEqual(await words(page.locator('.evidence-summary')), [`Summary. Not counted. Play next. ${command}`]);
+  await is_accessible(page);
+  await page.setViewportSize({ width: 390, height: 800 });
+  await has_no_sideways_scrolling(page);
+});
+
 test('many designs share one table on any screen, and paper has all reasons', options, async (context) => {
   const others = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'x'.repeat(70)].map((name) =>
     search(name, [row('region', 'FAILS', { reason: `reason of ${name}`, finding: name })], { findings: [finding(name)] }));
