@@ -111,7 +111,11 @@ std::string objectives_of(const v1::GameDayPlan& plan, Colour colour) {
     std::string text = missed == 0 ? "predicted to hold"
                                    : fmt::format("missed in {} of {} runs", missed, plan.seeds());
     if (missed == 0 && objective.shortened_by_s() > 0) text += " with the shortened fault";
-    if (objective.capability().empty()) text += "; probes cannot observe it";
+    if (objective.capability().empty()) {
+      const bool is_rpo = objective.measure() == "data_lost" && objective.has_is_at_risk();
+      if (!is_rpo) text += "; probes cannot observe it";
+      if (is_rpo && objective.is_at_risk()) text += "; stays unknown without a `writes` probe";
+    }
     table.add({{objective.name()},
                {has_bounds ? readable_text(in_words(bounds, objective.unit())) : ""},
                {text, missed == 0 ? Tone::dim : Tone::bad}});
@@ -130,8 +134,9 @@ std::string guards_of(const v1::GameDayPlan& plan, Colour colour) {
   const v1::Guards& guards = plan.deployment().guards();
   Table table({Align::left, Align::left});
   table.add({{"outside the band"},
-             {fmt::format("a capability has an unpredicted outage of {}",
-                          seconds(guards.outside_band()))}});
+             {fmt::format("a capability has an unpredicted outage of {}{}",
+                          seconds(guards.outside_band()),
+                          guards.tolerate_within_objectives() ? ", beyond its objectives" : "")}});
   table.add(
       {{"agent lost"}, {fmt::format("an agent is silent for {}", seconds(guards.agent_lost()))}});
   for (const std::string& capability : guards.never_down()) {

@@ -88,8 +88,11 @@ std::string game_day_verdicts(const v1::Comparison& comparison, const v1::RunRec
   }
   add_verdict_rows("objectives", comparison.objectives(), verdicts);
   add_verdict_rows("prediction", comparison.prediction(), verdicts);
-  if (comparison.has_prediction_as_written())
-    add_verdict_rows("as written", comparison.prediction_as_written(), verdicts);
+  if (comparison.has_prediction_as_written()) {
+    v1::GameDayVerdict written = comparison.prediction_as_written();
+    if (written.result() == comparison.prediction().result()) written.clear_reasons();
+    add_verdict_rows("as written", written, verdicts);
+  }
   const v1::GameDayOrigin& origin = record.game_day();
   Table corrections({Align::left, Align::left});
   for (const v1::Correction& one : origin.corrections()) corrections.add({{"-"}, {one.text()}});

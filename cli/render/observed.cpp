@@ -78,8 +78,7 @@ std::string measures_of(const v1::Comparison& comparison, Colour colour) {
                {one.has_observed() ? reading(one.observed(), one.unit()) : "-"},
                {distance(one)},
                judgement(one, comparison.is_whole())});
-    if (one.decides() && one.has_as_written() &&
-        band_text(one.as_written()) != band_text(one.predicted())) {
+    if (one.has_as_written()) {
       table.add({{""},
                  {"  as written", Tone::dim},
                  {band_text(one.as_written()), Tone::dim},

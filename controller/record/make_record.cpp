@@ -248,11 +248,12 @@ class Writer {
 
   // Tests are dated by their start, so a timeout blurs the dates only as far as tests used it.
   void set_resolutions() {
+    constexpr double kInjectionTakes = 1;  // at most, on a busy host
     for (const auto& [name, probe] : plan_.deployment().probes()) {
       const auto longest = longest_test_s_.find(name);
       if (longest == longest_test_s_.end()) continue;
-      (*record_.mutable_game_day()->mutable_resolution_s())[name] =
-          scenario_time(probe.every() + std::min(probe.timeout(), longest->second));
+      (*record_.mutable_game_day()->mutable_resolution_s())[name] = scenario_time(
+          probe.every() + std::min(probe.timeout(), std::max(kInjectionTakes, longest->second)));
     }
   }
 

@@ -111,6 +111,15 @@ void add_series(const Prediction& prediction, const v1::RunRecord& day,
   }
 }
 
+// By more than a quarter of their size, or of their distance from 100 %.
+bool differs_clearly(const v1::Band& one, const v1::Band& other) {
+  const double origin = one.unit() == v1::UNIT_RATIO ? 1 : 0;
+  const double size = std::max({std::abs(one.low() - origin), std::abs(one.high() - origin),
+                                std::abs(other.low() - origin), std::abs(other.high() - origin)});
+  return std::max(std::abs(one.low() - other.low()), std::abs(one.high() - other.high())) >
+         size / 4;
+}
+
 void add_measures(const Prediction& prediction, const v1::RunRecord& day,
                   v1::ComparedCapability& capability) {
   const std::string& name = capability.capability();
@@ -132,7 +141,8 @@ void add_measures(const Prediction& prediction, const v1::RunRecord& day,
     measure.set_tolerance(one.tolerance());
     measure.set_unpredicted_s(one.unpredicted_s);
     for (const Compared& other : as_written) {
-      if (other.predicted.measure() == measure.measure())
+      if (other.predicted.measure() == measure.measure() &&
+          differs_clearly(other.predicted, one.predicted))
         *measure.mutable_as_written() = other.predicted;
     }
   }

@@ -216,9 +216,9 @@ class ObjectiveCheck {
     const std::string text =
         writes->lost() == 0
             ? fmt::format("none of {} confirmed writes is lost", writes->confirmed())
-            : fmt::format("{} of {} confirmed writes are lost, from {}, {}", writes->lost(),
-                          writes->confirmed(), rounded_text(writes->lost_s(), v1::UNIT_DURATION),
-                          limit_text());
+            : fmt::format("{} of {} confirmed writes are lost: the writes of {}, {}",
+                          writes->lost(), writes->confirmed(),
+                          rounded_text(writes->lost_s(), v1::UNIT_DURATION), limit_text());
     if (is_broken_) return with(ObjectiveStatus::exceeded, text);
     if (!is_whole_) return ended_early(text);
     // The takeover that loses writes may not have happened yet.

@@ -53,7 +53,7 @@ function Measure({ measure }: { measure: ComparedMeasure }) {
       <b class={is_off ? 'bad' : ''}>{observed === undefined ? 'never' : say(observed)}</b>{' '}
       <small>
         {range === undefined ? 'no such prediction' : is_off && unit !== 'UNIT_RATIO' ? off_text : `predicted ${range}`}
-        {written !== undefined && written !== range && `; as written ${written}`}
+        {written !== undefined && `; as written ${written}`}
       </small>
     </div>
   );

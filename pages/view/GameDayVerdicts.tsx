@@ -115,13 +115,14 @@ export function GameDayVerdicts({ record, comparison }: { record: RunRecord | un
   const judged = comparison ?? origin;
   const faults = faults_of(record);
   const warnings = judged?.warnings ?? [];
+  const written = judged?.prediction_as_written;
   return (
     <dl class="day-verdicts">
       <System judgement={(comparison ?? record)?.judgement} />
       <Verdict title="Objectives" verdict={judged?.objectives} />
-      <Verdict title={judged?.prediction_as_written ? 'Prediction, corrected' : 'Prediction'} verdict={judged?.prediction} />
-      <Verdict title="Prediction, as written" verdict={judged?.prediction_as_written} />
-      <Notes title="Healthy system" lines={(origin?.corrections ?? []).map((one) => one.text)} />
+      <Verdict title="Prediction" verdict={judged?.prediction} />
+      <Verdict title="As written" verdict={written && written.result === judged?.prediction?.result ? { ...written, reasons: [] } : written} />
+      <Notes title="Baseline" lines={(origin?.corrections ?? []).map((one) => one.text)} />
       <Notes title="Confirmed writes" lines={(origin?.writes ?? []).map(writes_text)} />
       {faults.length > 0 && (
         <div>

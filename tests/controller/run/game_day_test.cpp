@@ -168,6 +168,7 @@ TEST_F(AGameDay, TakesEverythingBackWhenSomebodyAborts) {
 TEST_F(AGameDay, IsAbortedByAGuard) {
   v1::GameDayPlan plan = quick_plan();
   plan.mutable_windows(0)->set_to_s(0.06);
+  plan.mutable_deployment()->mutable_probes()->at("trade").set_timeout(10);
   begin(plan);
 
   const v1::GameDayStatus status = end();
@@ -176,7 +177,7 @@ TEST_F(AGameDay, IsAbortedByAGuard) {
   EXPECT_THAT(status.reason(), HasSubstr("unpredicted outage of 'trade'"));
   EXPECT_EQ(status.prediction().result(), v1::GameDayVerdict::RESULT_MISSED);
   EXPECT_EQ(record().game_day().guard().capability(), "trade");
-  EXPECT_NEAR(record().game_day().resolution_s().at("trade"), 0.021, 1e-6) << "no test timed out";
+  EXPECT_NEAR(record().game_day().resolution_s().at("trade"), 1.02, 1e-6) << "no test timed out";
   ASSERT_EQ(record().game_day().impacts_size(), 2);
   EXPECT_EQ(record().game_day().impacts(0).count(), 7);
   EXPECT_EQ(in_place_, 0);

@@ -160,7 +160,8 @@ TEST(CorrectedPrediction, DecidesAndTheWrittenOneIsJudgedToo) {
 
   EXPECT_EQ(comparison.outcome(), v1::OUTCOME_MET);
   EXPECT_EQ(comparison.prediction_as_written().result(), Verdict::RESULT_MISSED);
-  EXPECT_TRUE(comparison.capabilities(0).measures(0).has_as_written());
+  for (const v1::ComparedMeasure& one : comparison.capabilities(0).measures())
+    EXPECT_EQ(one.has_as_written(), one.measure() == "slow_response") << one.measure();
 }
 
 TEST(StoredResult, StaysAlthoughThisVersionWouldJudgeOtherwise) {
