@@ -79,7 +79,8 @@ class SymptomReader {
  private:
   // `fault` is null for the failures that a search makes up.
   void add_target(std::string_view kind, const std::string& target, const v1::Fault* fault) {
-    symptoms_.has_silence = symptoms_.has_silence || kind == kinds::kHang || kind == kinds::kCutOff;
+    symptoms_.has_silence = symptoms_.has_silence || kind == kinds::kHang || kind == kinds::kSlow ||
+                            kind == kinds::kCutOff;
     if (kind == kinds::kSurge) {
       stress_.surges[target] =
           fault == nullptr ? kSurgeFactor : 1 + (fault->by().value() - 1) * fault->share();

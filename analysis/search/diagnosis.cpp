@@ -123,6 +123,10 @@ class Diagnoser {
       if (is_gray_delay(failure)) explain_waiting(owner_of(scenario_, failure.name()));
       return;
     }
+    if (failure.kind() == kinds::kSlow) {
+      blame("{} still [answers|answer] in time, so nothing ends the wait", failure.name());
+      return explain_waiting(failure.name());
+    }
     if (failure.kind() != kinds::kFault) {
       explain_target(failure.kind(), failure.name());
       const bool is_silent = failure.kind() == kinds::kHang || failure.kind() == kinds::kCutOff;

@@ -10,6 +10,7 @@
 #include "analysis/search/dependencies.h"
 #include "analysis/search/disruptions.h"
 #include "analysis/search/gray_failures.h"
+#include "analysis/search/slowdowns.h"
 #include "base/sorted.h"
 #include "scenarios/model/names.h"
 #include "scenarios/model/placement.h"
@@ -22,7 +23,7 @@ namespace {
 
 v1::State state_of_kind(std::string_view kind) {
   if (is_disruption(kind)) return state_of_disruption(kind);
-  if (kind == kinds::kHang) return v1::STATE_SLOW;
+  if (kind == kinds::kHang || kind == kinds::kSlow) return v1::STATE_SLOW;
   if (kind == kinds::kErrors) return v1::STATE_FAILING;
   if (kind == kinds::kCutOff) return v1::STATE_CUT_OFF;
   if (kind == kinds::kBadVersion) return v1::STATE_BAD_VERSION;
@@ -45,16 +46,19 @@ double hang_delay(const v1::Scenario& scenario) {
 }
 
 // Health checks that remove hanging replicas make calls fail at once. Where waiting calls can fill
-// memory or get replicas ejected, the worse hang is one that the checks miss.
+// memory or get replicas ejected, or where callers would bypass it, the worse hang is one that the
+// checks miss.
 bool hangs_unnoticed(const v1::Scenario& scenario, const std::string& name) {
   const auto& components = scenario.components();
   const auto is_hurt = [](const auto& one) {
     return (mechanisms_of(one.second) & mechanisms::kFeedback) != 0;
   };
   const auto found = components.find(name);
-  if (found == components.end() || std::ranges::none_of(components, is_hurt)) return false;
+  if (found == components.end()) return false;
   const v1::Component& spec = found->second;
-  if (!balances_requests(spec) || spec.has_standby() || spec.replicas().most() < 2) return false;
+  if (spec.has_standby() || spec.replicas().most() < 2) return false;
+  if (is_bypassed_by_replica(spec)) return true;
+  if (!balances_requests(spec) || std::ranges::none_of(components, is_hurt)) return false;
   const Dependencies dependencies(scenario);
   return dependencies.matters(name) &&
          (dependencies.upstream(name) & (mechanisms::kFeedback | mechanisms::kFailover)) ==
@@ -81,6 +85,9 @@ v1::Fault fault_for(const v1::Scenario& scenario, const v1::Candidate& failure) 
     fault.mutable_by()->set_value(hang_delay(scenario));
     fault.mutable_by()->set_unit(v1::UNIT_DURATION);
     if (hangs_unnoticed(scenario, failure.name())) fault.set_gray(true);
+  } else if (kind == kinds::kSlow) {
+    fault.mutable_by()->set_value(unnoticed_delay(scenario, failure.name()));
+    fault.mutable_by()->set_unit(v1::UNIT_DURATION);
   } else if (kind == kinds::kSurge) {
     fault.mutable_by()->set_value(kSurgeFactor);
     fault.mutable_by()->set_unit(v1::UNIT_RATIO);
@@ -102,7 +109,7 @@ bool has_target(const Names& names, const v1::Candidate& failure) {
   if (failure.kind() == kinds::kNothing) return false;
   if (failure.kind() == kinds::kFault) return names.has(Kind::fault, failure.name());
   if (failure.kind() == kinds::kRack || failure.kind() == kinds::kExploit ||
-      failure.kind() == kinds::kDestroyed) {
+      failure.kind() == kinds::kDestroyed || failure.kind() == kinds::kSlow) {
     return names.has(Kind::component, failure.name());
   }
   return names.find(failure.name()).has_value();

@@ -7,6 +7,7 @@
 
 #include "analysis/search/disruptions.h"
 #include "analysis/search/gray_failures.h"
+#include "analysis/search/slowdowns.h"
 #include "analysis/trust/control_graph.h"
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
@@ -79,6 +80,7 @@ Failures impairments_of(const v1::Scenario& scenario, const Dependencies& depend
                         const Failures& crashes) {
   Failures found;
   std::set<std::string> liars;
+  const std::set<std::string> slow = risky_slowdowns(scenario);
   // Where funds are at stake, the count of compromises judges all lies.
   const bool counts_lies = !guarded_vaults(scenario).empty();
   for (const v1::Candidate& crash : crashes) {
@@ -87,6 +89,7 @@ Failures impairments_of(const v1::Scenario& scenario, const Dependencies& depend
         found.push_back(candidate(kind, crash.name()));
     } else if (crash.kind() == kinds::kComponent && dependencies.matters(crash.name())) {
       add_impairments(scenario, crash.name(), found);
+      if (slow.contains(crash.name())) found.push_back(candidate(kinds::kSlow, crash.name()));
       for (const v1::Candidate& one : disruptions_of(scenario, dependencies, crash.name()))
         found.push_back(one);
       if (!counts_lies) add_liars(scenario, crash.name(), liars);

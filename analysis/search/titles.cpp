@@ -32,6 +32,7 @@ std::string failure_verb(const v1::Scenario& scenario, const v1::Candidate& fail
   if (kind == kinds::kFault) return "happens";
   if (kind == kinds::kRestart) return "restarts";
   if (kind == kinds::kHang) return "hangs";
+  if (kind == kinds::kSlow) return "is slow within its timeouts";
   if (kind == kinds::kErrors) return "returns errors";
   if (kind == kinds::kCutOff) return "is cut off";
   if (kind == kinds::kBadVersion) return "gets a bad version";

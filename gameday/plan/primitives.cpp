@@ -84,8 +84,9 @@ Primitives freeze(const Members& members) {
                                                          in_quotes(member.cgroup()))});
     }
   }
-  return made.faults.empty() ? none("the deployment binds no process or control group to it")
-                             : made;
+  return made.faults.empty()
+             ? none("a freeze needs its process or control group; a port is not enough")
+             : made;
 }
 
 std::string_view lacks(const v1::Injection& injection) {

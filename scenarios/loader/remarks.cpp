@@ -80,7 +80,7 @@ class Remarks {
         "write only its place after 'in: ', if you know it");
     add(having(
             [](const v1::Component& c) { return c.standby().sync() && !c.standby().optional(); }),
-        "writes are assumed to fail while the standby is down: {}",
+        "writes are assumed to hang while the standby is down: {}",
         "if they continue, as in a Multi-AZ database, write 'optional: true' at the standby");
     add(having([](const v1::Component& c) { return c.backlog() > 0 && !c.has_threads(); }),
         "no request waits for a thread without 'threads', so 'backlog' changes nothing: {}",

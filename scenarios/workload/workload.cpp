@@ -30,12 +30,18 @@ void set_usual_rates(v1::Scenario& scenario) {
   }
 }
 
+std::map<std::string, double> usual_calls(const v1::Scenario& scenario) {
+  const workload::NeedGraph graph(scenario);
+  const auto loads = workload::offered_loads(scenario, graph, {scenario, false});
+  std::map<std::string, double> calls;
+  for (const auto& [name, index] : graph.index) calls[name] = loads[index].nominal;
+  return calls;
+}
+
 double seconds_until_full(const v1::Scenario& scenario, const std::string& queue) {
   const v1::Queue& spec = scenario.components().at(queue).queue();
   if (!spec.has_max_length()) return spec.full_after();
-  const workload::NeedGraph graph(scenario);
-  const double inflow =
-      workload::offered_loads(scenario, graph, {scenario, false})[graph.index.at(queue)].nominal;
+  const double inflow = usual_calls(scenario).at(queue);
   return inflow > 0 ? spec.max_length() / inflow : 0;
 }
 

@@ -2,6 +2,7 @@
 // Estimates the work of one run from the scenario alone. Each value may be allowed while their
 // product is not.
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,6 +21,9 @@ struct Excess {
 // Gives users with `clients` their usual `rate`: what they send while nothing fails and no request
 // waits, but no more than the components can serve. The scenario must be valid.
 void set_usual_rates(v1::Scenario& scenario);
+
+// Calls per second that reach each component at the users' stated rates, while nothing fails.
+std::map<std::string, double> usual_calls(const v1::Scenario& scenario);
 
 // Seconds without deliveries until this queue is full, at the usual inflow. 0: it never is.
 double seconds_until_full(const v1::Scenario& scenario, const std::string& queue);

@@ -45,5 +45,25 @@ class Cures(Workspace):
         self.assertIn("connection-age", moves)
 
 
+class Slowdowns(Workspace):
+    def findings(self, threads, *options):
+        tips = {"optional": True, "timeout": "2s", "breaker": {"after": 5}}
+        self.write("shop.yaml", {
+            "scenario": "shop", "capabilities": {"browse": "web"},
+            "components": {"web": {"threads": threads, "needs": {"tips": tips}}, "tips": {"replicas": 1}},
+            "users": {"people": {"rate": "20/s", "uses": "browse", "patience": "5s"}}})
+        done = self.chokepoint("search", "shop.yaml", "--max-failures", "1", "--without", "web", "--without", "people",
+                               "--json", *options)
+        return json.loads(done.stdout)
+
+    def test_a_breaker_does_not_see_a_need_that_is_slow_within_its_timeout(self):
+        before, after = self.findings(8, "--fix", "safer", "--dry-run")
+        self.assertEqual([one["title"] for one in before["findings"]], ["tips is slow within its timeouts"])
+        self.assertEqual(after.get("findings", []), [])
+
+    def test_enough_threads_need_no_run(self):
+        self.assertNotIn('"slow"', json.dumps(self.findings(100)))
+
+
 if __name__ == "__main__":
     unittest.main()
