@@ -7,6 +7,7 @@
 #   protocol     the product whose clients it serves; default: itself
 #   ports        on which programs, not people, connect to it
 #   durable      a cache that often holds the only copy of sessions, locks or jobs
+#   http         a store whose clients use HTTP or gRPC
 products:
   # Companions of stores. They come first, because their names often contain that of the store.
   - {names: [sentinel, redissentinel, valkeysentinel], role: failover, protocol: redis, ports: [26379]}
@@ -28,12 +29,12 @@ products:
   - {names: [memcache], type: cache, replication: peers, ports: [11211]}
   - {names: [hazelcast], type: cache, replication: peers, durable: true, ports: [5701]}
   - {names: [infinispan], type: cache, replication: peers, durable: true, ports: [11222]}
-  - {names: [varnish], type: cache, role: gateway}
+  - {names: [varnish], type: cache, role: gateway, http: true}
 
   # Coordination
   - {names: [zookeeper, clickhousekeeper], type: database, replication: quorum, ports: [2181, 9181]}
-  - {names: [etcd], type: database, replication: quorum, ports: [2379]}
-  - {names: [consul], type: database, replication: quorum}
+  - {names: [etcd], type: database, replication: quorum, ports: [2379], http: true}
+  - {names: [consul], type: database, replication: quorum, http: true}
 
   # Brokers
   - {names: [kafka, redpanda, cpserver, automq], type: queue, replication: peers, ports: [9092]}
@@ -45,10 +46,10 @@ products:
   - {names: [mqtt, mosquitto, emqx, vernemq, hivemq], type: queue, replication: peers}
   - {names: [nsqd], type: queue, ports: [4150]}
   - {names: [beanstalkd], type: queue, ports: [11300]}
-  - {names: [sqs, elasticmq], type: queue}
-  - {names: [pubsub], type: queue}
+  - {names: [sqs, elasticmq], type: queue, http: true}
+  - {names: [pubsub], type: queue, http: true}
   - {names: [servicebus], type: queue}
-  - {names: [kinesis], type: queue}
+  - {names: [kinesis], type: queue, http: true}
   - {names: [eventhub], type: queue}
 
   # Databases
@@ -67,29 +68,29 @@ products:
   - {names: [yugabyte], type: database, protocol: postgres, replication: quorum}
   - {names: [tidb], type: database, protocol: mysql, replication: peers}
   - {names: [tikv], type: database, replication: quorum}
-  - {names: [elasticsearch, opensearch], type: database, replication: quorum, ports: [9200]}
-  - {names: [clickhouse], type: database, replication: peers}
-  - {names: [couchdb], type: database, replication: peers, ports: [5984]}
+  - {names: [elasticsearch, opensearch], type: database, replication: quorum, ports: [9200], http: true}
+  - {names: [clickhouse], type: database, replication: peers, http: true}
+  - {names: [couchdb], type: database, replication: peers, ports: [5984], http: true}
   - {names: [couchbase], type: database, replication: peers}
   - {names: [neo4j], type: database, replication: quorum, ports: [7687]}
-  - {names: [arangodb], type: database, replication: peers}
+  - {names: [arangodb], type: database, replication: peers, http: true}
   - {names: [rethinkdb], type: database, replication: quorum, ports: [28015]}
   - {names: [foundationdb], type: database, replication: quorum}
-  - {names: [rqlite], type: database, replication: quorum}
+  - {names: [rqlite], type: database, replication: quorum, http: true}
   - {names: [aerospike], type: database, replication: peers}
-  - {names: [influxdb], type: database, replication: primary}
+  - {names: [influxdb], type: database, replication: primary, http: true}
   - {names: [questdb], type: database, replication: primary}
   - {names: [documentdb, ferretdb], type: database, protocol: mongo}
-  - {names: [surrealdb], type: database}
-  - {names: [solr], type: database, replication: peers, ports: [8983]}
-  - {names: [meilisearch], type: database, replication: primary, ports: [7700]}
-  - {names: [typesense], type: database, replication: quorum, ports: [8108]}
-  - {names: [qdrant], type: database, replication: peers, ports: [6333]}
-  - {names: [weaviate], type: database, replication: peers}
-  - {names: [minio], type: database, replication: quorum}
-  - {names: [seaweedfs], type: database}
-  - {names: [dynamodb], type: database}
-  - {names: [spanner], type: database}
+  - {names: [surrealdb], type: database, http: true}
+  - {names: [solr], type: database, replication: peers, ports: [8983], http: true}
+  - {names: [meilisearch], type: database, replication: primary, ports: [7700], http: true}
+  - {names: [typesense], type: database, replication: quorum, ports: [8108], http: true}
+  - {names: [qdrant], type: database, replication: peers, ports: [6333], http: true}
+  - {names: [weaviate], type: database, replication: peers, http: true}
+  - {names: [minio], type: database, replication: quorum, http: true}
+  - {names: [seaweedfs], type: database, http: true}
+  - {names: [dynamodb], type: database, http: true}
+  - {names: [spanner], type: database, http: true}
   - {names: [sqlite], type: database}
 
   # Around the system

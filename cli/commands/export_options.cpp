@@ -12,7 +12,8 @@ Subcommand add_export(CLI::App& app) {
   CLI::App* command =
       app.add_subcommand("export", "Write the faults for Chaos Mesh, AWS FIS or Istio");
   command->formatter(with_examples(
-      "  chokepoint export shop.yaml --fault payment-slow --as istio\n"
+      "  chokepoint export shop.yaml --fault payment-slow --as istio --name "
+      "payment=pay.example.com\n"
       "  kubectl get deploy,sts,svc,cm,hpa,ing,pods,nodes -A -o json > cluster.json\n"
       "  chokepoint export shop.yaml --as chaos-mesh --cluster cluster.json -o faults.yaml\n"
       "  chokepoint export shop.yaml --as aws-fis --name zone-a=eu-west-1a\n"));

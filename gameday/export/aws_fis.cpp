@@ -8,7 +8,9 @@
 
 #include "gameday/export/object_names.h"
 #include "gameday/export/objects.h"
+#include "gameday/export/reach.h"
 #include "gameday/export/replica_choice.h"
+#include "scenarios/model/places.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -25,6 +27,14 @@ constexpr std::size_t kLongestFisName = 63;
 long whole_minutes(double seconds) { return std::lround(std::ceil(seconds / kMinute - 1e-9)); }
 long minutes_of(const Occurrence& one) { return std::max(1L, whole_minutes(one.lasts_s())); }
 std::string iso_minutes(long minutes) { return fmt::format("PT{}M", minutes); }
+
+// A name such as eu-west-1a, or an ID such as use1-az4.
+bool is_availability_zone(const std::string& name) {
+  const std::size_t digit = name.find_last_of("0123456789");
+  if (digit == std::string::npos) return false;
+  if (digit + 1 == name.size()) return name.find("-az") != std::string::npos;
+  return digit + 2 == name.size() && std::ranges::count(name, '-') >= 2;
+}
 
 // The targets and actions so far. Waits form one chain, so only one of them runs at a time.
 struct FisTemplate {
@@ -117,10 +127,10 @@ class AwsFis {
     if (one.named.kind != Kind::component && one.named.kind != Kind::software) {
       return cannot("AWS FIS does not know the parts of a component", kUseChaosMesh);
     }
-    if (is_external(one.named.whole, scenario_)) {
-      return cannot("it runs outside your AWS account", kOtherTools);
-    }
     for (const std::string& component : components_of(one.named, scenario_)) {
+      if (is_external(component, scenario_)) {
+        return cannot(component + " runs outside your AWS account", kOtherTools);
+      }
       if (const Status added = add_instances(one, component); !added) return added;
     }
     return Ok{};
@@ -133,8 +143,19 @@ class AwsFis {
     if (!one.towards.empty() || one.share < 1) {
       return cannot("AWS FIS cuts off only whole zones, from everything", kUseChaosMesh);
     }
+    std::string last_zone;
     for (const std::string& place : zones_in(one.target, scenario_)) {
+      if (!last_zone.empty() && is_within(place, last_zone)) continue;
+      const auto& places = scenario_.places();
+      const bool is_region = std::ranges::any_of(
+          places, [&](const auto& other) { return other.first.starts_with(place + "/"); });
       const std::string zone = names_.of(place);
+      if (!is_availability_zone(zone)) {
+        if (is_region || !check_has_replicas(place, scenario_)) continue;
+        return cannot(fmt::format("no availability zone is called '{}'", zone),
+                      fmt::format("add --name {}=ZONE, such as eu-west-1a", place));
+      }
+      last_zone = place;
       const std::string target = template_.add_target(
           "subnets-" + zone, {{"resourceType", "aws:ec2:subnet"},
                               {"resourceTags", {{"chokepoint", "yes"}}},
@@ -142,8 +163,6 @@ class AwsFis {
                               {"selectionMode", "ALL"}});
       add_action(one, zone, "aws:network:disrupt-connectivity",
                  {{"duration", iso_minutes(minutes_of(one))}, {"scope", "all"}}, "Subnets", target);
-      objects_.assume(
-          fmt::format("{} is an availability zone. Otherwise: --name {}=eu-west-1a.", zone, place));
     }
     if (one.state == v1::STATE_DOWN) {
       objects_.assume("Instances in the zone lose their network, but keep running.");

@@ -6,6 +6,7 @@
 
 #include "gameday/export/chaos_mesh_documents.h"
 #include "gameday/export/objects.h"
+#include "gameday/export/reach.h"
 #include "gameday/export/replica_choice.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/places.h"
@@ -155,6 +156,8 @@ class ChaosMesh {
   Result<Experiment> failing(const std::string& component, const Object& pods) {
     const Result<Pods> target = names_.pods_of(component);
     if (!target) return target.error();
+    if (const Status speaks = check_speaks_http(component, scenario_, names_); !speaks)
+      return speaks.error();
     if (target->port == 0) {
       return cannot("Chaos Mesh needs its port",
                     fmt::format("add --name {}={}:PORT", component, names_.of(component)));
@@ -210,11 +213,9 @@ class ChaosMesh {
     if (!from) return from.error();
     Experiment made;
     if (is_external(component, scenario_)) {
-      const std::string host = names_.of(component);
-      if (host.find('.') == std::string::npos) {
-        return cannot("it runs outside the cluster",
-                      fmt::format("add --name {}=HOST, with the name that callers use", component));
-      }
+      const Result<std::string> named = external_host(component, names_);
+      if (!named) return named.error();
+      const std::string& host = *named;
       made = network_chaos(is_slow ? "delay" : "partition", *from, "to");
       made.spec["externalTargets"] = {host};
       objects_.assume(fmt::format("{} keeps its addresses: Chaos Mesh resolves it once.", host));
@@ -246,6 +247,7 @@ class ChaosMesh {
     const std::vector<std::string> here = zones_in(one.target, scenario_);
     Experiments all;
     for (const std::string& place : one.share < 1 ? std::vector{one.target} : here) {
+      if (!check_has_replicas(place, scenario_)) continue;
       const Result<Object> zone = nodes(place);
       if (!zone) return zone.error();
       if (one.share < 1) {

@@ -43,6 +43,17 @@ std::string stateful_set_of(const k8s::Workload& workload) {
   return workload.object->kind == "StatefulSet" ? workload.object->name : "";
 }
 
+// As Istio reads it: from `appProtocol`, or else from the start of the port's name.
+std::string declared_protocol(const k8s::Json& port) {
+  const std::set<std::string> known = {"http", "http2", "grpc",  "https", "tls",
+                                       "tcp",  "udp",   "mongo", "mysql", "redis"};
+  const std::string stated = k8s::text(k8s::at(port, "appProtocol"));
+  if (stated == "kubernetes.io/h2c") return "http2";
+  const std::string text = stated.empty() ? k8s::text(k8s::at(port, "name")) : stated;
+  const std::string first = text.substr(0, text.find('-'));
+  return known.contains(first) ? first : "";
+}
+
 Pods pods_behind(const k8s::Object& service, const k8s::Workloads& workloads) {
   const auto selector = k8s::Selector::read(k8s::at(service.spec(), "selector"));
   Pods pods{.labels = selector.exact_labels(),
@@ -53,6 +64,7 @@ Pods pods_behind(const k8s::Object& service, const k8s::Workloads& workloads) {
   const k8s::Json& ports = k8s::at(service.spec(), "ports");
   if (!ports.is_array() || ports.empty()) return pods;
   pods.port = k8s::target_port(ports[0], selected.empty() ? k8s::Json() : *selected[0]->pod).port;
+  pods.protocol = declared_protocol(ports[0]);
   pods.address = address_of(service, k8s::port_number(k8s::at(ports[0], "port")));
   return pods;
 }

@@ -20,6 +20,7 @@ struct Pods {
   std::string address = {};                        // of their service, with its port; empty: none
   std::vector<std::string> nodes = {};             // one for each running pod, sorted
   std::string stateful_set = {};                   // whose pods they are; empty: none
+  std::string protocol = {};  // that their service declares, such as http or tcp; empty: none
 };
 
 class Cluster {

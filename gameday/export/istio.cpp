@@ -9,6 +9,7 @@
 
 #include "gameday/export/object_names.h"
 #include "gameday/export/objects.h"
+#include "gameday/export/reach.h"
 #include "gameday/export/replica_choice.h"
 #include "scenarios/model/readable.h"
 
@@ -70,8 +71,24 @@ class Istio {
     if (needs_exact_replicas(one, scenario_)) {
       return cannot("Istio hits a share of the requests, not certain replicas", kUseChaosMesh);
     }
-    const bool has_users = caller.empty() && callers_of(component, scenario_).users;
-    if (has_users && names_.gateway().empty()) {
+    if (Status speaks = check_speaks_http(component, scenario_, names_); !speaks) return speaks;
+    const Callers callers = callers_of(component, scenario_);
+    // Requests of users and of other companies come through a gateway.
+    const bool has_users =
+        caller.empty() &&
+        (callers.users || std::ranges::any_of(callers.components, [&](const std::string& name) {
+           return is_external(name, scenario_);
+         }));
+    if (!has_users && callers.components.empty()) {
+      return cannot("nothing calls it", "add it to the 'needs' of its callers");
+    }
+    if (is_external(component, scenario_)) {
+      if (const auto named = external_host(component, names_); !named) return named.error();
+      if (callers.components.empty()) {
+        return cannot("only users call it, outside the mesh", "stop their load generator");
+      }
+    }
+    if (has_users && !is_external(component, scenario_) && names_.gateway().empty()) {
       return cannot("users call it, and rules for sidecars do not apply at a gateway",
                     "add --gateway GATEWAY=HOST, or --gateway mesh if the users have a sidecar");
     }
@@ -88,7 +105,7 @@ class Istio {
     }
     route["route"] = {{{"destination", {{"host", host}}}}};
     FaultyService& service = service_for(one.fault, component, host);
-    service.has_users = service.has_users || has_users;
+    service.has_users = service.has_users || (has_users && !is_external(component, scenario_));
     if (std::find(service.routes.begin(), service.routes.end(), route) == service.routes.end()) {
       // The first route that matches applies.
       service.routes.insert(caller.empty() ? service.routes.end() : service.routes.begin(), route);
@@ -106,7 +123,8 @@ class Istio {
   std::string host_of(const std::string& component) const {
     std::string name = names_.of(component);
     const Result<Pods> pods = names_.pods_of(component);
-    if (!pods || pods->in.empty() || pods->in == names_.home()) return name;
+    if (!pods || is_external(component, scenario_) || pods->in.empty() || pods->in == names_.home())
+      return name;
     return fmt::format("{}.{}.svc.cluster.local", name, pods->in);
   }
 

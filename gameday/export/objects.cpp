@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "base/sorted.h"
+#include "gameday/export/reach.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/quantity.h"
@@ -119,8 +120,17 @@ Status check_any_tool(const Occurrence& occurrence, const v1::Scenario& scenario
     case v1::STATE_ROBBED:
       return cannot("a staging system holds no money", "only simulate it");
     default:
-      return Ok{};
+      break;
   }
+  const Named& named = occurrence.named;
+  if (named.kind == Kind::place) return check_has_replicas(occurrence.target, scenario);
+  if (named.kind == Kind::need) {
+    if (!is_external(named.whole, scenario)) return check_gets_requests(named.part, scenario);
+    return cannot("its caller runs elsewhere", "write the fault for " + named.part);
+  }
+  const bool is_called =
+      named.kind == Kind::component && scenario.components().at(named.whole).called();
+  return is_called ? check_gets_requests(named.whole, scenario) : Ok{};
 }
 
 }  // namespace chokepoint::controller

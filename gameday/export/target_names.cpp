@@ -67,13 +67,16 @@ std::string TargetNames::of(const std::string& name) const {
   return name.substr(name.rfind('/') + 1);
 }
 
+int TargetNames::port_of(const std::string& name) const {
+  return is_renamed(name) ? address_in(options_.names.at(name)).port : 0;
+}
+
 Result<Pods> TargetNames::pods_of(const std::string& component) const {
-  const auto renamed = options_.names.find(component);
   if (!is_renamed(component) && !scenario_.components().contains(component)) {
     return cannot("it is a part of a component", fmt::format("add --name {}=NAME", component));
   }
   const std::string name = of(component);
-  const int port = is_renamed(component) ? address_in(renamed->second).port : 0;
+  const int port = port_of(component);
   if (!cluster_ && !is_renamed(component) && !is_dns_label(name)) {
     return cannot(fmt::format("no label can have the value '{}'", name),
                   fmt::format("add --name {}=NAME", component));

@@ -19,6 +19,8 @@ class TargetNames {
   // The name there, without a port. By default, a place has the last part of its name: eu/zone-a is
   // zone-a.
   std::string of(const std::string& name) const;
+  // The port that --name gives it; 0 if none.
+  int port_of(const std::string& name) const;
   bool is_renamed(const std::string& name) const { return options_.names.contains(name); }
 
   // Errors say why there are none: the cluster has no such workload, or nobody has named the pods

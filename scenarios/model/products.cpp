@@ -72,7 +72,8 @@ struct ProductTable {
                         {"", "balancer", "gateway", "ingress", "pooler", "tunnel", "failover",
                          "admin", "auxiliary", "flags", "telemetry", "load", "platform"}),
                     .replication = replication_named(product_field(row, "replication", "")),
-                    .is_durable = product_field(row, "durable", "") == "true"});
+                    .is_durable = product_field(row, "durable", "") == "true",
+                    .speaks_http = product_field(row, "http", "") == "true"});
   }
 
   std::size_t unknown() const { return rows.size() - 1; }

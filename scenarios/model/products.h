@@ -40,6 +40,7 @@ struct Product {
   ProductRole role = ProductRole::none;
   Replication replication = Replication::none;
   bool is_durable = false;
+  bool speaks_http = false;  // only stated for stores
 };
 
 // The product that a text contains, that is exactly this text, or that listens on a port. The

@@ -156,6 +156,41 @@ class Hits(unittest.TestCase):
         [service] = self.export("istio", errors, "--gateway", "mesh")
         self.assertTrue(rules.istio_fault(service, "web.default.svc.cluster.local", "load"))
 
+    def test_http_faults_are_left_out_for_other_protocols(self):
+        errors, types = {"errors": fault(failing="cart")}, {"store": {"type": "database"}}
+        for tool in ("istio", "chaos-mesh"):
+            for cart, name in (({"type": "database"}, "cart:80"), ({"type": "cache"}, "cart:80"), ({"type": "store"}, "cart:80"),
+                               ({"software": "mysql"}, "cart:80"), ({"replicas": 1}, "cart:6379"), ({"replicas": 1}, "cart:443")):
+                with self.subTest(tool=tool, cart=cart, name=name):
+                    self.assertEqual(self.export(tool, errors, "--name", f"cart={name}", cart=cart, types=types), [])
+                    self.assertIn("only plain HTTP", self.said)
+            self.assertTrue(self.export(tool, errors, "--name", "cart=elasticsearch:9200", cart={"type": "database"}))
+
+    def test_the_protocol_of_a_service_decides(self):
+        for port, kind, count in (({"appProtocol": "http"}, "database", 1), ({"name": "tcp-cart"}, "service", 0)):
+            cluster = cluster_of(*(rules.replicas(name, 1) for name in ("web", "api", "cart")))
+            cluster["items"].append({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "cart", "namespace": "default"},
+                                     "spec": {"selector": {"app": "cart"}, "ports": [{"port": 80, **port}]}})
+            made = self.export("istio", {"lost": fault(down="cart")}, cart={"type": kind}, cluster=cluster)
+            self.assertEqual(len(made), count, self.said)
+
+    def test_an_external_component_needs_its_host_name(self):
+        late, external = {"late": fault(slow="cart", by="1s")}, {"type": "external"}
+        for tool in ("istio", "chaos-mesh"):
+            self.assertEqual(self.export(tool, late, cart=external), [])
+            self.assertIn("--name cart=HOST", self.said)
+        [service] = self.export("istio", late, "--name", "cart=cart.example.com", cart=external)
+        self.assertTrue(rules.istio_fault(service, "cart.example.com", "web"))
+
+    def test_a_place_needs_own_replicas_and_for_aws_its_zone(self):
+        lost = {"lost": fault(down="zone-a")}
+        for tool in ("chaos-mesh", "aws-fis"):
+            self.assertEqual(self.export(tool, lost, cart={"type": "external", "in": "zone-a"}, places=ZONES), [])
+            self.assertIn("none of your own components", self.said)
+        self.assertEqual(self.export("aws-fis", lost, cart={"in": ZONES}, places=ZONES), [])
+        for zone in ("eu-west-1a", "use1-az4"):
+            self.assertTrue(self.export("aws-fis", lost, "--name", f"zone-a={zone}", cart={"in": ZONES}, places=ZONES))
+
     def test_aws_fis_stays_within_its_quotas_and_keeps_the_times(self):
         cases = {"20 actions": [(1 + 10 * i, 5) for i in range(12)], "10 actions": [(1, 5)] * 11 + [(3, 1)],
                  "12 hours": [(1, 5), (661, 60), (662, 60)]}
