@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <initializer_list>
 #include <iomanip>
 #include <map>
 #include <set>
@@ -28,10 +29,10 @@ Result<UnitProperties> unit_properties(const std::string& unit) {
   return properties;
 }
 
-std::set<std::string> direct_dependents(UnitProperties& properties) {
+std::set<std::string> units_in(UnitProperties& properties,
+                               std::initializer_list<const char*> names) {
   std::set<std::string> units;
-  for (const char* name :
-       {"RequiredBy", "RequisiteOf", "BoundBy", "ConsistsOf", "PropagatesStopTo"}) {
+  for (const char* name : names) {
     std::istringstream words(properties[name]);
     // systemctl quotes names that contain a backslash.
     for (std::string unit; words >> std::quoted(unit);) units.insert(unit);
@@ -49,15 +50,26 @@ bool contains_this_process(const std::string& cgroup) {
 
 }  // namespace
 
-Result<std::vector<std::string>> active_dependents(const std::string& unit) {
+Result<RelatedUnits> active_dependents(const std::string& unit) {
   std::vector<std::string> reached = {unit};
-  std::vector<std::string> active;
+  std::set<std::string> triggers;
+  RelatedUnits active;
   for (std::size_t next = 0; next < reached.size(); ++next) {
     Result<UnitProperties> shown = unit_properties(reached[next]);
     if (!shown) return shown.error();
     UnitProperties& properties = *shown;
+    const std::string& state = properties["ActiveState"];
+    const bool is_active = state == "active" || state == "reloading";
+    // Nothing stops a trigger that does not run.
+    if (!is_active && triggers.contains(reached[next])) continue;
     // A stop also passes through units that do not run.
-    for (const std::string& dependent : direct_dependents(properties)) {
+    std::set<std::string> related = units_in(
+        properties, {"RequiredBy", "RequisiteOf", "BoundBy", "ConsistsOf", "PropagatesStopTo"});
+    for (const std::string& trigger : units_in(properties, {"TriggeredBy"})) {
+      triggers.insert(trigger);
+      related.insert(trigger);
+    }
+    for (const std::string& dependent : related) {
       if (std::ranges::find(reached, dependent) == reached.end()) reached.push_back(dependent);
     }
     if (next == 0) continue;
@@ -67,16 +79,19 @@ Result<std::vector<std::string>> active_dependents(const std::string& unit) {
                                           reached[next], reason),
                    .hint = fmt::format("{}; nothing was changed", hint)};
     };
-    const std::string& state = properties["ActiveState"];
     if (state == "activating") return refuse(Code::conflict, "is starting", "try again later");
-    if (state != "active" && state != "reloading") continue;
+    if (!is_active) continue;
     if (properties["CanStart"] == "no" || properties["Transient"] == "yes") {
       return refuse(Code::denied, "cannot be started again", "use process_pause");
     }
     if (contains_this_process(properties["ControlGroup"])) {
       return refuse(Code::denied, "runs this agent", "use process_pause");
     }
-    active.push_back(reached[next]);
+    const bool is_trigger = triggers.contains(reached[next]);
+    if (is_trigger && properties["CanStop"] == "no") {
+      return refuse(Code::denied, "refuses to be stopped", "use process_pause");
+    }
+    (is_trigger ? active.triggers : active.dependents).push_back(reached[next]);
   }
   return active;
 }

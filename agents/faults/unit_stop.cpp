@@ -1,5 +1,5 @@
-// Kills a systemd service and keeps it down, also one with Restart=always. systemd starts it again,
-// with its own settings.
+// Kills a systemd service and keeps it down, also one with Restart=always or socket activation.
+// systemd starts it again, with its own settings.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -16,10 +16,11 @@ namespace {
 
 constexpr double kAskAgain = 0.5;  // seconds; each time starts a program
 
-Status systemctl(const std::vector<std::string>& words, const std::string& unit) {
+Status systemctl(const std::vector<std::string>& words, const std::vector<std::string>& units) {
   std::vector<std::string> command = {"/usr/bin/systemctl"};
   command.insert(command.end(), words.begin(), words.end());
-  command.insert(command.end(), {"--", unit});
+  command.emplace_back("--");
+  command.insert(command.end(), units.begin(), units.end());
   step("unit: change");
   const Result<std::string> done = output_of(command);
   step("unit: changed");
@@ -53,9 +54,13 @@ class UnitStopDriver : public Driver {
     prepared.object = "process " + name_;
     prepared.undo.mutable_start_unit()->set_unit(unit_);
     prepared.plan = {fmt::format("kill {} (process {}), and keep it down", unit_, process->pid())};
-    const Result<std::vector<std::string>> dependents = active_dependents(unit_);
-    if (!dependents) return dependents.error();
-    for (const std::string& dependent : *dependents) {
+    const Result<RelatedUnits> related = active_dependents(unit_);
+    if (!related) return related.error();
+    for (const std::string& trigger : related->triggers) {
+      prepared.undo.mutable_start_unit()->add_triggers(trigger);
+      prepared.plan.push_back(fmt::format("stop {}, which would start it again", trigger));
+    }
+    for (const std::string& dependent : related->dependents) {
       prepared.undo.mutable_start_unit()->add_dependents(dependent);
       prepared.plan.push_back(
           fmt::format("systemd also stops {}; the revert starts it again", dependent));
@@ -63,10 +68,13 @@ class UnitStopDriver : public Driver {
     return prepared;
   }
 
-  Status inject(const v1::Undo& /*undo*/, double /*lease*/) override {
+  Status inject(const v1::Undo& undo, double /*lease*/) override {
     connections_.start(process_);
-    if (Status killed = systemctl({"kill", "--signal=KILL"}, unit_); !killed) return killed;
-    return systemctl({"stop"}, unit_);
+    if (Status killed = systemctl({"kill", "--signal=KILL"}, {unit_}); !killed) return killed;
+    std::vector<std::string> units(undo.start_unit().triggers().begin(),
+                                   undo.start_unit().triggers().end());
+    units.push_back(unit_);
+    return systemctl({"stop"}, units);
   }
 
   Result<double> advance(const v1::Undo& undo) override {
@@ -96,11 +104,17 @@ Status revert_unit(const v1::StartUnit& undo) {
   // Active units are started too: that cancels a stop job that still waits.
   std::vector<std::string> pending = {undo.unit()};
   pending.insert(pending.end(), undo.dependents().begin(), undo.dependents().end());
+  // A socket does not start while its service runs, which somebody may have started.
+  const std::vector<std::string> triggers(undo.triggers().begin(), undo.triggers().end());
+  if (!triggers.empty() && !systemctl({"start"}, triggers)) {
+    (void)systemctl({"stop"}, pending);
+    pending.insert(pending.begin(), triggers.begin(), triggers.end());
+  }
   // A unit with Requisite= fails until that other unit runs, so repeat while there is progress.
   while (true) {
     Status first_failure = Ok{};
     const std::size_t started = std::erase_if(pending, [&](const std::string& unit) {
-      const Status status = systemctl({"start"}, unit);
+      const Status status = systemctl({"start"}, {unit});
       if (status || is_unit_active(unit)) return true;
       if (first_failure) first_failure = status;
       return false;
@@ -112,7 +126,9 @@ Status revert_unit(const v1::StartUnit& undo) {
 Seen look_at_unit(const v1::StartUnit& undo) {
   const Seen target = look_at_one_unit(undo.unit());
   if (target != Seen::baseline) return target;
-  return std::ranges::all_of(undo.dependents(), is_unit_active) ? Seen::baseline : Seen::unknown;
+  const bool are_back = std::ranges::all_of(undo.triggers(), is_unit_active) &&
+                        std::ranges::all_of(undo.dependents(), is_unit_active);
+  return are_back ? Seen::baseline : Seen::unknown;
 }
 
 }  // namespace chokepoint::agents

@@ -1,3 +1,7 @@
+#include <sys/socket.h>
+#include <sys/un.h>
+
+#include "base/descriptor.h"
 #include "tests/agents/systemd.h"
 
 namespace chokepoint::agents {
@@ -104,6 +108,52 @@ TEST_F(Unit, IsRefusedIfADependentCouldNotBeStartedAgain) {
 
   ASSERT_FALSE(injected);
   EXPECT_EQ(injected.error().code, Code::denied);
+  EXPECT_GT(Systemd::main_process(), 0);
+}
+
+class SocketUnit : public Unit {
+ protected:
+  void SetUp() override {
+    Unit::SetUp();
+    if (IsSkipped()) return;
+    std::ofstream("/run/units/practice.socket")
+        << "[Unit]\nDefaultDependencies=no\n[Socket]\nListenStream=" << kPath << "\n";
+    ASSERT_TRUE(Systemd::systemctl({"stop", "practice.service"}));
+    ASSERT_TRUE(Systemd::systemctl({"start", "practice.socket"}));
+    ASSERT_TRUE(Systemd::systemctl({"start", "practice.service"}));
+  }
+
+  static bool accepts_connections() {
+    const Descriptor client(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    sockaddr_un address{};
+    address.sun_family = AF_UNIX;
+    kPath.copy(address.sun_path, kPath.size());
+    return ::connect(client.number(), reinterpret_cast<sockaddr*>(&address), sizeof address) == 0;
+  }
+
+  static constexpr std::string_view kPath = "/run/practice.sock";
+  const v1::PrimitiveFault fault_ = fault_of(kStopUnit);
+};
+
+TEST_F(SocketUnit, IsNotStartedByAConnection) {
+  Result<Injected> injected = agent_.inject(fault_);
+
+  ASSERT_TRUE(injected) << injected.error().message;
+  EXPECT_FALSE(accepts_connections());
+  EXPECT_EQ(Systemd::main_process(), 0);
+  ASSERT_TRUE(agent_.revert(*injected));
+  EXPECT_TRUE(accepts_connections());
+  EXPECT_GT(Systemd::main_process(), 0);
+}
+
+TEST_F(SocketUnit, GetsItsSocketBackAfterSomebodyStartedIt) {
+  Result<Injected> injected = agent_.inject(fault_);
+  ASSERT_TRUE(injected) << injected.error().message;
+  ASSERT_TRUE(Systemd::systemctl({"start", "practice.service"}));
+
+  ASSERT_TRUE(agent_.revert(*injected));
+
+  EXPECT_TRUE(accepts_connections());
   EXPECT_GT(Systemd::main_process(), 0);
 }
 
