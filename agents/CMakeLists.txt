@@ -21,7 +21,7 @@ target_link_libraries(chokepoint_runtime PUBLIC protobuf::libprotobuf)
 
 chokepoint_layer(agents
   PUBLIC chokepoint::scenarios
-  PRIVATE fmt::fmt nlohmann_json::nlohmann_json PkgConfig::NFTABLES
+  PRIVATE chokepoint::discovery fmt::fmt nlohmann_json::nlohmann_json PkgConfig::NFTABLES
   FOLDERS bloat faults journal local system targets)
 target_link_libraries(chokepoint_agents PRIVATE chokepoint_proxy_messages chokepoint_runtime)
 

@@ -5,9 +5,12 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
+#include <sstream>
 
 #include "base/escape.h"
 #include "base/sorted.h"
+#include "discovery/config_format.h"
 #include "scenarios/text/yaml.h"
 
 namespace chokepoint::discovery {
@@ -15,11 +18,15 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string bloat_format(const fs::path& file) {
-  const std::map<std::string, std::string> formats = {
-      {".json", "json"}, {".yaml", "yaml"}, {".yml", "yaml"}, {".csv", "csv"}, {".ini", "ini"}};
-  const auto known = formats.find(file.extension());
-  return known == formats.end() ? "lines" : known->second;
+// By the name, or else by the content of a small file. Empty if it is not clear.
+std::string format_on_host(const std::string& path) {
+  constexpr std::uintmax_t kMaxBytes = 16 << 20;
+  std::error_code error;
+  if (std::string named = format_of_name(path); !named.empty()) return named;
+  if (fs::file_size(path, error) > kMaxBytes || error) return "";
+  std::ostringstream content;
+  content << std::ifstream(path, std::ios::binary).rdbuf();
+  return config_format(path, content.str());
 }
 
 class TargetDraft {
@@ -46,6 +53,13 @@ class TargetDraft {
       for (const auto& [name, fields] : targets) yaml[section][name] = fields;
     }
     return yaml.lines();
+  }
+
+  // After text().
+  std::string warnings() const {
+    std::string text;
+    for (const std::string& path : unknown_formats_) text += unknown_format_warning(path) + "\n";
+    return text;
   }
 
  private:
@@ -97,15 +111,12 @@ class TargetDraft {
     const Result<Assignment> file =
         parse_assignment(text, "--file COMPONENT=PATH", expected_, {"file"});
     if (!file) return file.error();
-    const auto fields = [](const fs::path& path) {
-      return Yaml::map({{"path", path.string()}, {"format", bloat_format(path)}});
-    };
     const std::size_t colon = file->value.find(":/");
     if (colon != std::string::npos) {
       const std::vector<std::string> containers = containers_of(file->value.substr(0, colon));
+      const std::string inner = file->value.substr(colon + 1);
       for (const std::string& container : containers) {
-        add("files", file->component, file->component,
-            fields(file->value.substr(colon + 1)).add("container", container));
+        add_file_target(file->component, inner, format_of_name(inner), container);
       }
       if (!containers.empty()) return Ok{};
     }
@@ -118,8 +129,18 @@ class TargetDraft {
                        "for a file in the container of a component, write "
                        "--file COMPONENT=CONTAINER:/PATH"};
     }
-    add("files", file->component, file->component, fields(path));
+    // The name of a link, such as app.toml, often says more than that of its target.
+    const std::string named = format_of_name(file->value);
+    add_file_target(file->component, path, named.empty() ? format_on_host(path) : named, "");
     return Ok{};
+  }
+
+  void add_file_target(const std::string& component, const std::string& path,
+                       const std::string& format, const std::string& container) {
+    add("files", component, component,
+        Yaml::non_empty({{"path", path}, {"format", format}, {"container", container}}),
+        format.empty() ? "FILL IN: its 'format', or a valid 'entry'" : "");
+    if (format.empty()) unknown_formats_.insert(path);
   }
 
   // Each container has its own network, so each calling container gets a target.
@@ -159,6 +180,7 @@ class TargetDraft {
   const Additions& additions_;
   std::map<std::string, std::map<std::string, Yaml>> sections_;
   std::set<std::string> with_service_;
+  std::set<std::string> unknown_formats_;  // paths
 };
 
 template <class Target>
@@ -181,8 +203,18 @@ std::string replica_name(const std::string& component, std::size_t index) {
 }
 
 Result<std::string> draft_targets(const Expected& expected, const Found& found,
-                                  const Additions& additions) {
-  return TargetDraft(expected, found, additions).text();
+                                  const Additions& additions, std::string* warnings) {
+  TargetDraft draft(expected, found, additions);
+  Result<std::string> text = draft.text();
+  if (warnings != nullptr) *warnings = draft.warnings();
+  return text;
+}
+
+std::string unknown_format_warning(const std::string& path) {
+  return fmt::format(
+      "the format of {} is not clear; for config bloat, write its 'format' or a valid 'entry' in "
+      "the agent's configuration",
+      escape_line(path));
 }
 
 std::string describe_targets(const v1::AgentConfig& config) {

@@ -21,9 +21,12 @@ struct Additions {
 std::string replica_name(const std::string& component, std::size_t index);
 
 // The sections of the agent's file, as YAML. A target names its `component` if it has another name.
-// Errors: invalid_input and not_found, for `additions`.
+// Errors: invalid_input and not_found, for `additions`. `warnings` gets a line for each file of
+// unknown format.
 Result<std::string> draft_targets(const Expected& expected, const Found& found,
-                                  const Additions& additions);
+                                  const Additions& additions, std::string* warnings = nullptr);
+
+std::string unknown_format_warning(const std::string& path);
 
 // One indented line for each target: what the agent may do to what.
 std::string describe_targets(const v1::AgentConfig& config);

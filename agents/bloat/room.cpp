@@ -7,6 +7,8 @@
 #include <vector>
 
 #include "agents/bloat/tree.h"
+#include "agents/bloat/xml.h"
+#include "discovery/config_format.h"
 
 namespace chokepoint::agents {
 namespace {
@@ -23,7 +25,12 @@ std::string entry_or(const v1::FileTarget& file, const std::string& harmless) {
 }
 
 Room behind(const std::string& original, const std::string& entry) {
-  return {.before = with_end_of_line(original), .entry = entry + "\n", .between = {}, .after = {}};
+  const std::string line_break = original.find("\r\n") == std::string::npos ? "\n" : "\r\n";
+  std::string before = original;
+  if (!before.empty() && before.back() != '\n') before += line_break;
+  // A backslash would continue the last line.
+  if (before.ends_with("\\" + line_break)) before += line_break;
+  return {.before = before, .entry = entry + line_break, .between = {}, .after = {}};
 }
 
 Room nginx_map(const std::string& original, const v1::FileTarget& file) {
@@ -54,14 +61,16 @@ std::string row_like(const std::string& original) {
   return entry;
 }
 
-Result<Room> ini(const std::string& original, const v1::FileTarget& file) {
+Result<Room> ini(const std::string& original, const v1::FileTarget& file, bool is_toml) {
   const std::string entry = entry_or(file, "chokepoint-{n} = 0");
   if (file.under().empty()) return behind(original, entry);
   const std::string text = with_end_of_line(original);
   const std::string head = "[" + file.under() + "]";
   for (std::size_t line = 0; line < text.size(); line = text.find('\n', line) + 1) {
-    if (text.compare(line, head.size(), head) != 0) continue;
-    const std::size_t next = text.find("\n[", line);
+    const std::size_t begin = text.find_first_not_of(" \t\xEF\xBB\xBF", line);
+    if (text.compare(begin, head.size(), head) != 0) continue;
+    // In TOML, a line that begins with a bracket can also be part of a value.
+    const std::size_t next = text.find(is_toml ? "\n" : "\n[", line);
     const std::size_t end = next == std::string::npos ? text.size() : next + 1;
     return Room{.before = text.substr(0, end),
                 .entry = entry + "\n",
@@ -70,6 +79,24 @@ Result<Room> ini(const std::string& original, const v1::FileTarget& file) {
   }
   return Error{.code = Code::invalid_input,
                .message = fmt::format("the file has no section {}", head)};
+}
+
+// Drafts of version 0.3 wrote `lines` for each unknown ending, also for .toml.
+Result<std::string> chosen_format(const std::string& original, const v1::FileTarget& file) {
+  if (file.format() == "lines" && file.entry().empty()) {
+    const std::string named = discovery::format_of_name(file.path());
+    return named.empty() ? file.format() : named;
+  }
+  if (file.format() != "auto") return file.format();
+  const std::string format = discovery::config_format(file.path(), original);
+  if (!format.empty()) return format;
+  if (!file.entry().empty()) return std::string("lines");
+  return Error{.message = fmt::format("the format of {} is not clear, so more entries could be a "
+                                      "syntax error",
+                                      file.path()),
+               .hint =
+                   "in the agent's configuration, write the file's 'format', or a valid line "
+                   "as its 'entry', such as 'feature-{n} on;'"};
 }
 
 }  // namespace
@@ -142,20 +169,29 @@ bool Room::write(std::uint64_t entries, const std::function<bool(std::string_vie
 }
 
 Result<Room> room_in(const std::string& original, const v1::FileTarget& file, bool is_nested) {
-  const std::string& format = file.format();
+  const Result<std::string> chosen = chosen_format(original, file);
+  if (!chosen) return chosen.error();
+  const std::string& format = *chosen;
+  if (format != "yaml" && original.find('\0') != std::string::npos) {
+    return Error{.message = fmt::format("{} is binary or UTF-16", file.path()),
+                 .hint = "config bloat needs a text file in UTF-8 or another 8-bit encoding"};
+  }
   const bool is_tree = format == "yaml" || format == "json";
   if (is_nested && !is_tree) {
     return Error{.code = Code::invalid_input,
                  .message = fmt::format("entries of {} cannot stand in each other", format),
                  .hint = "'nested' is for yaml and json"};
   }
-  if (!file.under().empty() && !is_tree && format != "ini") {
+  if (!file.under().empty() && !is_tree && format != "ini" && format != "toml" && format != "xml") {
     return Error{.code = Code::invalid_input,
                  .message = fmt::format("{} has nothing to stand 'under'", format)};
   }
   if (format == "yaml") return yaml_room(original, file, is_nested);
   if (format == "json") return json_room(original, file, is_nested);
-  if (format == "ini") return ini(original, file);
+  if (format == "xml") return xml_room(original, file);
+  if (format == "ini" || format == "toml") return ini(original, file, format == "toml");
+  if (format == "env") return behind(original, entry_or(file, "CHOKEPOINT_{n}=0"));
+  if (format == "properties") return behind(original, entry_or(file, "chokepoint.{n}=0"));
   if (format == "nginx-map") return nginx_map(original, file);
   if (format == "haproxy-map") return behind(original, entry_or(file, "chokepoint-{n} 0"));
   if (format == "csv") return behind(original, entry_or(file, row_like(original)));

@@ -129,8 +129,7 @@ Result<Room> room_in_document(std::string text, const yaml::Value& root, const v
   if (!is_nested && !is_yaml_entry(entry, is_map)) return no_entry(entry, "yaml");
   const std::string mark = is_map ? fmt::format("{}: 0", kEntriesMark) : std::string(kEntriesMark);
   const std::string between = insert_mark(text, *at, mark);
-  return around_mark(text, mark, is_nested && !is_map ? "" : entry, between, file.format(),
-                     is_nested);
+  return around_mark(text, mark, is_nested && !is_map ? "" : entry, between, "yaml", is_nested);
 }
 
 }  // namespace
@@ -158,7 +157,7 @@ Result<Room> json_room(const std::string& original, const v1::FileTarget& file, 
   } else {
     at->push_back(std::string(kEntriesMark));
   }
-  return around_mark(root.dump(2), mark, is_nested && !is_map ? "" : entry, ",\n", file.format(),
+  return around_mark(root.dump(2), mark, is_nested && !is_map ? "" : entry, ",\n", "json",
                      is_nested);
 }
 

@@ -68,8 +68,11 @@ Result<std::string> config_draft(const EnrolArguments& arguments, const v1::Bund
   const auto found =
       discovery::choose_targets(bundle.components(), discovery::running_here(), arguments.targets);
   if (!found) return found.error();
-  const auto targets = discovery::draft_targets(bundle.components(), *found, arguments.additions);
+  std::string warnings;
+  const auto targets =
+      discovery::draft_targets(bundle.components(), *found, arguments.additions, &warnings);
   if (!targets) return targets.error();
+  fmt::print("{}", warnings);
   const Result<std::string> interfaces = interface_section(arguments);
   if (!interfaces) return interfaces.error();
   const auto sibling = [&](const std::string& ending) {

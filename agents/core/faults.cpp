@@ -140,7 +140,7 @@ void Faults::plan(int client, const std::string& order, const v1::PlanOrder& pla
   ask(client, order, [&](MessageSocket& core) {
     const std::unique_ptr<Driver> driver = make_driver(setup_.config, fault);
     const Result<Draft> drafted = draft(setup_.config, fault, *driver, "planned");
-    core.send(drafted ? planned(drafted->entry.object(), drafted->plan)
+    core.send(drafted ? planned(drafted->entry.object(), drafted->plan, drafted->bytes)
                       : outcome_of(drafted.error()));
   });
 }

@@ -55,8 +55,7 @@ void add_offers(v1::Hello& hello, const v1::AgentConfig& config) {
   offer_all(hello, config, "containers", config.containers(), nothing_more);
   offer_all(hello, config, "files", config.files(),
             [](const v1::FileTarget& file, v1::OfferedTarget& offer) {
-              constexpr std::uint32_t kDefaultEntries = 100'000;
-              offer.set_entries(file.has_entries() ? file.entries() : kDefaultEntries);
+              offer.set_entries(file.entries());
             });
   offer_all(hello, config, "interfaces", config.interfaces(),
             [](const v1::InterfaceTarget& interface, v1::OfferedTarget& offer) {

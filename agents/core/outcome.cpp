@@ -48,9 +48,11 @@ v1::OrderOutcome done() {
   return outcome;
 }
 
-v1::OrderOutcome planned(const std::string& object, const std::vector<std::string>& plan) {
+v1::OrderOutcome planned(const std::string& object, const std::vector<std::string>& plan,
+                         double bytes) {
   v1::OrderOutcome outcome = done();
   outcome.set_object(object);
+  outcome.set_bytes(bytes);
   for (const std::string& line : plan) outcome.add_plan(line);
   return outcome;
 }

@@ -12,7 +12,8 @@ namespace chokepoint::agents {
 
 v1::OrderOutcome outcome_of(const Error& error);
 v1::OrderOutcome done();
-v1::OrderOutcome planned(const std::string& object, const std::vector<std::string>& plan);
+v1::OrderOutcome planned(const std::string& object, const std::vector<std::string>& plan,
+                         double bytes);
 // The fault ended without a command.
 v1::OrderOutcome ended(const Error& why);
 

@@ -90,7 +90,7 @@ Result<Draft> draft(const v1::AgentConfig& config, const v1::PrimitiveFault& fau
   if (!container) return container.error();
   Result<Prepared> prepared = driver.prepare(unique_name(id));
   if (!prepared) return prepared.error();
-  Draft draft{.entry = {}, .plan = std::move(prepared->plan)};
+  Draft draft{.entry = {}, .plan = std::move(prepared->plan), .bytes = prepared->bytes};
   draft.entry.set_id(id);
   draft.entry.set_object(prepared->object);
   draft.entry.set_network(network_cookie());
@@ -165,7 +165,7 @@ void hold(const Setup& setup, const v1::PrimitiveFault& requested, const std::st
   const double lease = setup.config.lease();
   const std::unique_ptr<Driver> driver = make_driver(setup.config, fault);
   const Result<Draft> drafted = draft(setup.config, fault, *driver, id);
-  core.send(drafted ? planned(drafted->entry.object(), drafted->plan)
+  core.send(drafted ? planned(drafted->entry.object(), drafted->plan, drafted->bytes)
                     : outcome_of(drafted.error()));
   if (!drafted || core.receive(kLongestWait) != std::string(1, kGo)) return;
   const Status made = make(setup.journal, drafted->entry, *driver, lease);

@@ -16,6 +16,7 @@ namespace chokepoint::agents {
 struct Draft {
   v1::JournalEntry entry;
   std::vector<std::string> plan;  // what would be done, line by line
+  double bytes = 0;               // as in Prepared
 };
 // Errors: denied when the configuration does not allow it; not_found; conflict with the state of
 // the target.

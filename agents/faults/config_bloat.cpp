@@ -48,6 +48,7 @@ class ConfigBloatDriver : public Driver {
     const Result<double> last = grow(original_.number(), -1, file_, fault_, fault_.stages());
     if (!last) return last.error();
 
+    prepared.bytes = *last;
     prepared.plan = {fmt::format("mount a copy of {} over {}",
                                  format_quantity(*first, v1::UNIT_BYTES), undo.path())};
     if (!file_.reload().empty()) {

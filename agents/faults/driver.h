@@ -29,6 +29,7 @@ struct Prepared {
   v1::Undo undo;
   std::string object;             // what no second fault may touch meanwhile
   std::vector<std::string> plan;  // what will be done, line by line, for people
+  double bytes = 0;               // for config_bloat: the final size of the file
 };
 
 constexpr double kNever = std::numeric_limits<double>::infinity();

@@ -23,6 +23,7 @@
 #include "cli/terminal/signals.h"
 #include "cli/terminal/watching.h"
 #include "gameday/plan/make_plan.h"
+#include "gameday/plan/size_search.h"
 #include "gameday/plan/states.h"
 
 namespace chokepoint::cli {
@@ -80,6 +81,7 @@ class GameDayRun {
     add_new_problems(controller::plan_errors(plan_), problems);
     const auto client = ControllerClient::dial(session->address());
     if (client) {
+      searches_ = controller::plan_size_searches(planner_.scenario(), calls_to(**client), plan_);
       add_controller_problems(**client, problems);
     } else {
       add_new_problems({client.error()}, problems);
@@ -149,14 +151,14 @@ class GameDayRun {
     return print(io_.out, is_json ? plan_json(plan_) : gameday_plan(plan_, colour_for(io_.out)));
   }
 
-  Result<std::string> start(ControllerClient& client) {
-    const Result<v1::SubmitReply> submitted = client.submit(plan_);
+  Result<std::string> start(ControllerClient& client, const v1::GameDayPlan& plan) {
+    const Result<v1::SubmitReply> submitted = client.submit(plan);
     if (!submitted) return submitted.error();
     if (is_interrupted()) return Error{.message = "interrupted"};
     v1::StartRequest request;
     request.set_id(submitted->id());
-    request.set_scenario_sha256(plan_.scenario_sha256());
-    request.set_deployment_sha256(plan_.deployment_sha256());
+    request.set_scenario_sha256(plan.scenario_sha256());
+    request.set_deployment_sha256(plan.deployment_sha256());
     notice_.set(still_active_text(submitted->id(), {}));
     const Result<v1::GameDayStatus> started = client.start(request);
     if (!started) return started.error();
@@ -192,6 +194,16 @@ class GameDayRun {
     return lost;
   }
 
+  controller::SizeSearchCalls calls_to(ControllerClient& client) {
+    return {.check = [&client](const v1::GameDayPlan& plan) { return client.check(plan); },
+            .play = [this, &client](const v1::GameDayPlan& plan) -> Result<v1::ShowReply> {
+              const Result<std::string> id = start(client, plan);
+              if (!id) return id.error();
+              if (Status watched = watch(client, *id); !watched) return watched.error();
+              return client.show(*id);
+            }};
+  }
+
   Status write_results(const v1::ShowReply& reply, RunFolder& folder) const {
     const std::string junit = junit_report(reply.plan(), reply.record());
     std::vector<RunFile> files = sparing_foreign_picture(folder_, files_of(reply));
@@ -220,7 +232,15 @@ class GameDayRun {
       const Result<AtomicFile> writable = AtomicFile::create(arguments_.junit);
       if (!writable) return refuse({writable.error()});
     }
-    const Result<std::string> id = start(client);
+    for (const controller::SizeSearch& search : searches_) {
+      (void)print(io_.err, fmt::format("searching for the size limit of {}\n", search.component));
+      const auto limit = controller::find_size_limit(search, calls_to(client), plan_);
+      const bool is_reverted = limit || limit.error().code != Code::not_reverted;
+      if (is_interrupted() && is_reverted) return Exit::interrupted;
+      if (!limit) return fail(io_, limit.error());
+      (void)print(io_.err, controller::text_of(*limit) + "\n");
+    }
+    const Result<std::string> id = start(client, plan_);
     if (!id) return refuse({id.error()});
     if (Status watched = watch(client, *id); !watched) return fail(io_, watched.error());
     const Result<v1::ShowReply> reply = client.show(*id);
@@ -240,6 +260,7 @@ class GameDayRun {
   FilePlanner planner_;
   std::filesystem::path folder_;
   v1::GameDayPlan plan_;
+  std::vector<controller::SizeSearch> searches_;
   InterruptionNotice notice_;
 };
 

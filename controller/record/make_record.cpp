@@ -43,6 +43,7 @@ class Writer {
     *origin.mutable_warnings() = plan.warnings();
     if (plan.has_baseline()) *origin.mutable_baseline() = plan.baseline();
     *origin.mutable_corrections() = plan.corrections();
+    *origin.mutable_size_limits() = plan.size_limits();
     for (const auto& [name, probe] : plan.deployment().probes()) {
       (*origin.mutable_resolution_s())[name] = resolution_of(plan, name);
     }

@@ -192,11 +192,17 @@ v1::CheckReply GameDays::check(const v1::GameDayPlan& plan) {
   }
   add(conflicts(plan));
   const std::lock_guard checking(checking_);
-  add(ask_for_previews(registry_, new_id(plan.scenario()), plan).errors);
+  const Previews previews = ask_for_previews(registry_, new_id(plan.scenario()), plan);
+  add(previews.errors);
   const PlanRequests requests = prepare_requests(plan.deployment(), config_);
   add(requests.errors);
   add(try_requests(plan.deployment(), requests));
-  return check_reply(errors);
+  v1::CheckReply reply = check_reply(errors);
+  for (v1::InjectionPreview preview : previews.accepted) {
+    preview.clear_lines();  // a plan can have thousands
+    *reply.add_previews() = std::move(preview);
+  }
+  return reply;
 }
 
 Result<v1::LocatePrimaryReply> GameDays::locate(const std::string& command) {

@@ -92,6 +92,7 @@ Previews ask_for_previews(Registry& registry, const std::string& id, const v1::G
     v1::InjectionPreview& preview = previews.accepted.emplace_back();
     preview.set_id(planned.id());
     preview.set_object(outcomes[i]->object());
+    preview.set_bytes(outcomes[i]->bytes());
     *preview.mutable_lines() = outcomes[i]->plan();
   }
   return previews;

@@ -45,8 +45,9 @@ Yaml member_yaml(const v1::MemberBinding& member) {
 
 Yaml component_yaml(const v1::ComponentBinding& binding) {
   const auto file_yaml = [](const v1::FileBinding& file) {
-    return Yaml::non_empty(
-        {{"agent", file.agent()}, {"file", file.file()}, {"entries", file.entries()}});
+    return Yaml::non_empty({{"agent", file.agent()},
+                            {"file", file.file()},
+                            {"entries", file.entries() > 0 ? Yaml(file.entries()) : Yaml()}});
   };
   return Yaml::non_empty({{"members", list_yaml(binding.members(), member_yaml)},
                           {"standby", member_yaml(binding.standby())},

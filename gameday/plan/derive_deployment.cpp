@@ -19,7 +19,6 @@
 namespace chokepoint::controller {
 namespace {
 
-constexpr std::uint32_t kDefaultEntries = 100000;
 constexpr double kDerivedProbeInterval = 0.25;
 constexpr double kLongestProbeTimeout = 600;
 constexpr double kUsualPatience = 10;
@@ -190,7 +189,7 @@ class Derivation {
     v1::FileBinding& file = *binding.add_files();
     file.set_agent(agent);
     file.set_file(offer.name());
-    file.set_entries(offer.entries() > 0 ? offer.entries() : kDefaultEntries);
+    file.set_entries(offer.entries());
   }
 
   static void add_service(const std::string& agent, const v1::OfferedTarget& offer,

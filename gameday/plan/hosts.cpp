@@ -37,8 +37,7 @@ Hosts::Hosts(const v1::Scenario& scenario, const v1::Deployment& deployment) {
       const std::string& agent = binding.agents(static_cast<int>(i));
       Host host;
       for (const std::string& interface : interfaces_of(agent, binding, deployment)) {
-        host.dark.push_back(
-            {agent, fmt::format("packet_loss: {{interface: {}}}\n", in_quotes(interface))});
+        host.dark.push_back(packet_fault(agent, {.interface = interface}));
       }
       if (host.dark.empty()) continue;
       const std::vector<std::string>& here = racks[place];

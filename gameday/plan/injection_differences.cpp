@@ -79,6 +79,7 @@ class InjectionCheck {
     for (const auto& [target, injection] : targets) {
       const Named named = names_.find(target).value_or(Named{.kind = Kind::team});
       has_racks |= named.kind == Kind::rack;
+      check_stoppable(injection, named);
       if (const v1::UnboundInjection* unbound = find_unbound(injection)) {
         gaps.push_back(fmt::format("{} is only simulated: {}", target, unbound->reason()));
       } else if (named.kind == Kind::component) {
@@ -135,6 +136,27 @@ class InjectionCheck {
                     "binds no more members",
                     reached.size(), spec.replicas().least(), name));
     played.insert(played.end(), reached.begin(), reached.end());
+  }
+
+  // Without a process or an interface, `down` only refuses the port.
+  void check_stoppable(const v1::Injection& injection, const Named& named) {
+    if (injection.state() != v1::STATE_DOWN || named.kind == Kind::need) return;
+    const auto spec = run_.scenario.components().find(named.whole);
+    if (spec != run_.scenario.components().end() && spec->second.external()) return;
+    const Primitives made = primitives_of(injection, names_, run_.scenario, run_.deployment);
+    if (std::ranges::none_of(made.faults, [](const BoundFault& fault) {
+          return fault.body.starts_with("service_block");
+        })) {
+      return;
+    }
+    found_.push_back(
+        {.text =
+             fmt::format("Agents cannot stop {}, and only refuse its port. It keeps running, so "
+                         "no restart follows, and a failover that watches the process may not "
+                         "begin.",
+                         named.whole),
+         .advice = "Allow its unit, its container, or its process with a 'restart' command, in "
+                   "the agent's configuration."});
   }
 
   // Number of the caller's members whose calls to `callee` an agent can disturb.

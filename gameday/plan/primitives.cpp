@@ -183,8 +183,8 @@ Primitives bad_version(const std::string& component, const v1::Deployment& deplo
     return none("the deployment binds no file to it");
   }
   for (const v1::FileBinding& file : bound->second.files()) {
-    made.faults.push_back({file.agent(), fmt::format("config_bloat: {{file: {}, entries: {}}}\n",
-                                                     in_quotes(file.file()), file.entries())});
+    const std::uint32_t entries = file.entries() > 0 ? file.entries() : kDefaultBloatEntries;
+    made.faults.push_back({file.agent(), bloat_fault(file.file(), entries)});
   }
   return made;
 }
@@ -250,19 +250,12 @@ Primitives on_network(const v1::Injection& injection, const v1::Deployment& depl
                               injection.towards().empty() ? "other places" : injection.towards()));
     }
   }
-  std::string more;
-  if (!peers.empty()) {
-    for (std::string& network : peers) network = in_quotes(network);
-    more = fmt::format(", peers: [{}]", fmt::join(peers, ", "));
-  }
-  if (is_slow) more += ", direction: both, delay: " + format_duration(injection.amount());
+  const std::string delay = is_slow ? format_duration(injection.amount()) : "";
   Primitives made;
   for (const v1::PlaceBinding* binding : bindings) {
     for (const std::string& agent : binding->agents()) {
       for (const std::string& interface : interfaces_of(agent, *binding, deployment)) {
-        made.faults.push_back({agent, fmt::format("{}: {{interface: {}{}}}\n",
-                                                  is_slow ? "packet_delay" : "packet_loss",
-                                                  in_quotes(interface), more)});
+        made.faults.push_back(packet_fault(agent, {interface, peers, delay}));
       }
     }
   }
@@ -275,6 +268,25 @@ std::string in_quotes(const std::string& text) {
   std::string all = "'";
   for (const char letter : text) all += letter == '\'' ? "''" : std::string(1, letter);
   return all + "'";
+}
+
+std::string bloat_fault(const std::string& file, std::uint32_t entries, const std::string& more) {
+  return fmt::format("config_bloat: {{file: {}, entries: {}{}}}\n", in_quotes(file), entries, more);
+}
+
+BoundFault packet_fault(const std::string& agent, const PacketScope& scope) {
+  std::string more;
+  if (!scope.peers.empty()) {
+    Networks peers = scope.peers;
+    for (std::string& network : peers) network = in_quotes(network);
+    more = fmt::format(", peers: [{}]", fmt::join(peers, ", "));
+  }
+  if (!scope.delay.empty()) more += ", direction: both, delay: " + scope.delay;
+  return {.agent = agent,
+          .body = fmt::format("{}: {{interface: {}{}}}\n",
+                              scope.delay.empty() ? "packet_loss" : "packet_delay",
+                              in_quotes(scope.interface), more),
+          .packets = scope};
 }
 
 Primitives primitives_of(const v1::Injection& injection, const Names& names,

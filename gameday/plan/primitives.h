@@ -1,6 +1,7 @@
 #pragma once
 // How agents imitate the states of a scenario.
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -24,5 +25,17 @@ Primitives primitives_of(const v1::Injection& injection, const Names& names,
 
 // As YAML writes a text.
 std::string in_quotes(const std::string& text);
+
+// Entries of a bad version whose size nobody has set or searched for.
+inline constexpr std::uint32_t kDefaultBloatEntries = 100'000;
+// Seconds beyond the planned end. The controller reverts the fault first; the agent's own limit
+// comes later.
+inline constexpr double kAgentMargin = 30;
+
+// The body of a config_bloat. `more` are further fields, each after a comma.
+std::string bloat_fault(const std::string& file, std::uint32_t entries,
+                        const std::string& more = "");
+
+BoundFault packet_fault(const std::string& agent, const PacketScope& scope);
 
 }  // namespace chokepoint::controller

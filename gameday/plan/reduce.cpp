@@ -6,16 +6,13 @@
 
 #include "gameday/plan/bindings.h"
 #include "gameday/plan/hosts.h"
+#include "gameday/plan/merge_peers.h"
 #include "gameday/plan/primitives.h"
 #include "gameday/plan/stretches.h"
 #include "scenarios/model/names.h"
 
 namespace chokepoint::controller {
 namespace {
-
-// Seconds beyond the planned end. The controller reverts the fault first; the agent's own limit
-// comes later.
-constexpr double kMargin = 30;
 
 class Reduction {
  public:
@@ -33,7 +30,7 @@ class Reduction {
     for (const v1::Injection& injection : record_.injections()) {
       is_dark(injection) ? change_power(injection) : change_faults(injection);
     }
-    for (const Stretch& stretch : stretches_.take()) add(stretch);
+    for (const Stretch& stretch : merge_peers(stretches_.take())) add(stretch);
     return std::move(reduced_);
   }
 
@@ -78,7 +75,7 @@ class Reduction {
     one.set_duration_s((stretch.to_s - stretch.from_s) / pace_);
     one.set_agent(stretch.fault.agent);
     one.set_fault(
-        fmt::format("duration: {:.3f}s\n{}", one.duration_s() + kMargin, stretch.fault.body));
+        fmt::format("duration: {:.3f}s\n{}", one.duration_s() + kAgentMargin, stretch.fault.body));
     one.set_cause(stretch.begun_by.fault());
     one.set_target(stretch.begun_by.target());
     one.set_state(stretch.begun_by.state());

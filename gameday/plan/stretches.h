@@ -11,10 +11,19 @@
 
 namespace chokepoint::controller {
 
+// The packets that a fault drops or delays.
+struct PacketScope {
+  std::string interface = {};           // empty: it is another kind of fault
+  std::vector<std::string> peers = {};  // empty: all
+  std::string delay = {};               // empty: they are dropped
+  auto operator<=>(const PacketScope&) const = default;
+};
+
 // One fault on one agent; `body` is the primitive fault in YAML, without its duration.
 struct BoundFault {
   std::string agent;
   std::string body;
+  PacketScope packets = {};
   auto operator<=>(const BoundFault&) const = default;
 };
 

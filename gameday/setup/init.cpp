@@ -157,8 +157,9 @@ Result<Drafts> init_this_host(const InitInput& input, const discovery::Candidate
     first.port = 8080;  // to be filled in
     first.what.clear();
   }
+  std::string warnings;
   const Result<std::string> targets =
-      discovery::draft_targets(expected, drafted, arguments.additions);
+      discovery::draft_targets(expected, drafted, arguments.additions, &warnings);
   if (!targets) return targets.error();
   const std::string agent = fmt::format(
       "# For the agent on a staging host that runs {}. It changes nothing that is not listed "
@@ -188,7 +189,7 @@ Result<Drafts> init_this_host(const InitInput& input, const discovery::Candidate
       "Or leave out --local, and keep these two running:\n"
       "  chokepoint-controller run --config {4}/controller.yaml\n"
       "  chokepoint-agent run --config {4}/agent.yaml\n",
-      found_lines(*found), arguments.folder, component, first_run(arguments.folder),
+      found_lines(*found) + warnings, arguments.folder, component, first_run(arguments.folder),
       shell_quoted(arguments.folder));
   return made;
 }

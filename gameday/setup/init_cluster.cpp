@@ -10,6 +10,8 @@
 
 #include "base/escape.h"
 #include "base/sorted.h"
+#include "discovery/allow_list.h"
+#include "discovery/config_format.h"
 #include "gameday/setup/init_cluster_inventory.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/products.h"
@@ -23,7 +25,7 @@ namespace chokepoint::controller {
 namespace {
 
 constexpr std::string_view kContainerdSocket = "/run/containerd/containerd.sock";
-constexpr int kConfigMapEntries = 10'000;  // a ConfigMap holds at most 1 MiB
+constexpr const char* kLargestConfigMap = "1MiB";
 
 // As in the name of its agent.
 std::string node_key(std::string node) {
@@ -59,15 +61,6 @@ std::string_view runtime_socket(const std::string& version) {
   if (!version.empty() && !version.starts_with("containerd:")) return "";
   const bool is_embedded = version.find("-k3s") != std::string::npos;  // also in RKE2
   return is_embedded ? "/run/k3s/containerd/containerd.sock" : kContainerdSocket;
-}
-
-const char* config_format(const std::string& path) {
-  const std::string extension = std::filesystem::path(path).extension();
-  if (extension == ".yml") return "yaml";
-  for (const char* format : {"json", "yaml", "csv", "ini"}) {
-    if (!extension.empty() && extension.substr(1) == format) return format;
-  }
-  return "lines";
 }
 
 // The files with the name of the configuration, or else those of a ConfigMap with its name.
@@ -264,20 +257,21 @@ class ClusterDrafter {
                       readers.front(), files.empty() ? "no file" : "several files", name));
       return;
     }
+    const std::string format = discovery::format_of_name(files.front().path);
+    if (format.empty()) note(discovery::unknown_format_warning(files.front().path));
     std::vector<std::string> targets;
     for (const std::string& reader : readers) {
       targets.push_back(claim(fmt::format("{}-{}", reader, name), ""));
       allow("files", targets.back(),
-            Yaml::map({{"path", files.front().path},
-                       {"format", config_format(files.front().path)},
-                       {"container", reader},
-                       {"component", name},
-                       {"entries", kConfigMapEntries}}));
+            Yaml::non_empty({{"path", files.front().path},
+                             {"format", format},
+                             {"container", reader},
+                             {"component", name},
+                             {"largest", kLargestConfigMap}}));
     }
     for (const Pod& one : pods) {
-      files_[name].push_back(Yaml::map({{"agent", node_agent(one.node)},
-                                        {"file", targets[one.number]},
-                                        {"entries", kConfigMapEntries}}));
+      files_[name].push_back(
+          Yaml::map({{"agent", node_agent(one.node)}, {"file", targets[one.number]}}));
       nodes_hit_[name].insert(one.node);
     }
   }

@@ -35,7 +35,7 @@ interfaces: {{web: {{interface: eth0, peers: [10.0.0.0/8, 172.16.0.0/12], contai
 services: {{web: {{port: 8080, speaks: http, container: web}}}}
 cgroups: {{web: {{container: web}}}}
 files:
-  switch: {{path: /etc/nsswitch.conf, container: web}}
+  switch: {{path: /etc/nsswitch.conf, format: lines, container: web}}
   linked: {{path: /bin/sh, container: web}} # /bin is a link
 """
 

@@ -161,6 +161,15 @@ class Init(unittest.TestCase):
         self.assertIn("write under 'capabilities'", done.stderr)
         self.assertEqual(list(self.folder.iterdir()), [])
 
+    def test_names_the_format_of_a_file_or_says_that_it_is_not_clear(self):
+        (self.folder / "flags.yaml").write_text(SHOP.replace("web: {needs: postgres,", "flags: {type: config}, web: {needs: flags,"))
+        for name, text, known in (("f.toml", "a = 1\n", "toml"), ("f.conf", "[s]\na = 1\n", "ini"), ("g.conf", "a {}\n", "")):
+            (self.folder / name).write_text(text)
+            done = self.run_program("init", "flags.yaml", "--out", f"{name}.d", "--file", f"flags={name}")
+            drafted = (self.folder / f"{name}.d/agent.yaml").read_text()
+            self.assertIn(f"format: {known}" if known else "FILL IN: its 'format'", drafted)
+            self.assertEqual(f"{name} is not clear" in done.stdout, not known)
+
     def test_never_overwrites(self):
         self.succeed("init", LIBRARY / "starter.yaml")
         before = (self.folder / "gameday/agent.yaml").read_text()

@@ -1,11 +1,16 @@
 """Faults on files and packets in the lab, where nobody needs root. Usage: lab_test.py FOLDER_OF_PROGRAMS"""
+import configparser
+import csv
+import json
 import os
 import pathlib
 import shutil
 import subprocess
 import sys
 import tempfile
+import tomllib
 import unittest
+from xml.etree import ElementTree
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
 from network import wait  # noqa: E402
@@ -47,6 +52,32 @@ class Lab(unittest.TestCase):
         inside = self.during("config_bloat: {file: features, entries: 99}", 'wc -l < "$1/features"')
         self.assertEqual(int(inside), 100)
         self.assertEqual((self.folder / "features").read_text(), "one\n")
+
+    def test_a_grown_file_is_valid_for_the_parser_of_its_format(self):
+        def ini_keys(text):
+            parser = configparser.ConfigParser()
+            parser.read_string(text)
+            return parser["s"]
+
+        def variables(text):
+            shown = subprocess.run(["env", "-i", "sh", "-eac", text + "\nunset PWD; /usr/bin/env -u _ -u SHLVL"],
+                                   capture_output=True, text=True, check=True)
+            return shown.stdout.splitlines()
+
+        cases = {"a.toml": ('x = """\n[t]\n"""\n[[s]]\na = [\n[1]]', lambda text: tomllib.loads(text)["s"][0]),
+                 "a.xml": ("<?xml version='1.0'?>\n<r><a/></r>\n<!-- </r> -->", ElementTree.fromstring),
+                 "web.config": ("<?xml version='1.0'?><r><a/></r>", ElementTree.fromstring),
+                 "state": ('{"a": 1}', json.loads),
+                 "a.cfg": ("[s]\r\na = 1", ini_keys),
+                 "a.csv": ("a,b", lambda text: list(csv.reader(text.splitlines(), strict=True))),
+                 ".env": ("A=1", variables)}
+        for name, (text, entries_of) in cases.items():
+            with self.subTest(name):
+                (self.folder / name).write_text(text)
+                (self.folder / "agent.yaml").write_text(
+                    f"agent: laptop\nstate: {self.folder}/state.d\nfiles: {{features: {{path: {self.folder}/{name}}}}}\n")
+                grown = self.during("config_bloat: {file: features, entries: 50}", f'cat "$1/{name}"')
+                self.assertEqual(len(entries_of(grown)), 51)
 
     def test_packets_are_late_in_the_lab(self):
         self.during("packet_delay: {interface: loop, delay: 50ms}", "true")  # which verifies it

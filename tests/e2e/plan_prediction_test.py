@@ -65,6 +65,12 @@ class Prediction(unittest.TestCase):
                           for one in plan["objectives"]], [("rto of buy", "buy", 5, 0), ("rpo of buy", "", 60, 1)])
         self.assertRegex(self.call("--fault", "zone-lost", *REGISTER_ONLY).stdout, "rto of buy .*missed in 2 of 2 runs")
 
+    def test_warns_when_down_only_refuses_a_port(self):
+        for target, warns in (("service", True), ("process", False)):
+            members = ", ".join(f"{{agent: {agent}, {target}: app}}" for agent in "abc")
+            plan = self.plan("--fault", "crash", *REGISTER_ONLY, components=f"{{app: {{members: [{members}]}}}}")
+            self.assertEqual(any("only refuse its port" in warning for warning in plan["warnings"]), warns)
+
     def test_one_member_of_three(self):
         plan = self.plan("--fault", "crash", *REGISTER_ONLY, components="{app: {members: [{agent: a, process: app}]}}")
         self.assertEqual(self.outage(plan), 0)

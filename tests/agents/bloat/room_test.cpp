@@ -79,6 +79,61 @@ TEST(Room, KeepsEveryByteOfYaml) {
   EXPECT_EQ(grown("d: []", "yaml", 2, "", "d"), "d: [chokepoint-0, chokepoint-1]");
 }
 
+TEST(Room, IsInATableOfToml) {
+  const std::string text = "[one]\na = [\n[1],\n]\n[two]\nb = 2";
+  EXPECT_EQ(grown(text, "toml", 1), text + "\nchokepoint-0 = 0\n");
+  EXPECT_EQ(grown(text, "toml", 1, "", "one"), "[one]\nchokepoint-0 = 0\n" + text.substr(6) + "\n");
+}
+
+TEST(Room, EndsAContinuedLineAndKeepsLineBreaks) {
+  EXPECT_EQ(grown("a=1\\\n", "properties", 1), "a=1\\\n\nchokepoint.0=0\n");
+  EXPECT_EQ(grown("A=1\r\nB=2", "env", 1), "A=1\r\nB=2\r\nCHOKEPOINT_0=0\r\n");
+  EXPECT_TRUE(grown(std::string("\xFF\xFEz\0", 4), "ini", 1).starts_with("error"));
+}
+
+TEST(Room, IsInAnElementOfXml) {
+  const std::string head = R"(<!DOCTYPE r [<!ENTITY e "</r>">]><r a=">"><![CDATA[</r>]]>)";
+  const std::string added = "<chokepoint id=\"0\"/>\n";
+  EXPECT_EQ(grown(head + "</r><!-- </r> -->", "xml", 1), head + added + "</r><!-- </r> -->");
+  EXPECT_EQ(grown("<r><a><b /></a></r>", "xml", 1, "", "a.b"),
+            "<r><a><b >" + added + "</b></a></r>");
+  for (const char* broken : {"", "<r>", "<r></s>", "<r><!-- </r>", "</r>", "<"}) {
+    EXPECT_TRUE(grown(broken, "xml", 1).starts_with("error")) << broken;
+  }
+  EXPECT_TRUE(grown("<r/>", "xml", 1, "<open>").starts_with("error"));
+  EXPECT_TRUE(grown("<r/>", "xml", 1, "", "nowhere").starts_with("error"));
+}
+
+// The text that one entry adds at the end.
+std::string appended(const std::string& path, const std::string& original,
+                     const std::string& format = "auto", const std::string& entry = "") {
+  v1::FileTarget file;
+  file.set_path(path);
+  file.set_format(format);
+  file.set_entry(entry);
+  const Result<Room> room = room_in(original, file, false);
+  return room ? written(*room, 1).substr(original.size()) : "refused";
+}
+
+TEST(Room, FollowsTheNameOrTheContentOfTheFile) {
+  EXPECT_EQ(appended("/a/Flags.TOML", "a = 1\n"), "chokepoint-0 = 0\n");
+  EXPECT_EQ(appended("/a/flags.toml", "a = 1\n", "lines"), "chokepoint-0 = 0\n");
+  EXPECT_EQ(appended("/a/.env.staging", ""), "CHOKEPOINT_0=0\n");
+  EXPECT_EQ(appended("/etc/default/app", "# c\nexport A=1\n"), "CHOKEPOINT_0=0\n");
+  EXPECT_EQ(appended("/a/app.conf", "[s]\na = 1\n"), "chokepoint-0 = 0\n");
+  EXPECT_EQ(appended("/a/hosts.map", "a b\n"), "chokepoint-0 0\n");
+  EXPECT_EQ(appended("/a/hosts.map", "a b;\n"), "chokepoint-0 0;\n");
+  EXPECT_EQ(appended("/a/features", "search\ncart\n"), "chokepoint-0\n");
+}
+
+TEST(Room, IsRefusedInAnUnknownFormatWithoutAnEntry) {
+  for (const char* text :
+       {"events {}\n", "maxmemory 1gb\n", "10.0.0.1\n", "<?php\n$a = 1;\n", ""}) {
+    EXPECT_EQ(appended("/a/app.conf", text), "refused") << text;
+  }
+  EXPECT_EQ(appended("/a/app.conf", "events {}\n", "auto", "env A{n};"), "env A0;\n");
+}
+
 TEST(Room, HoldsEntriesThatStandInEachOther) {
   EXPECT_EQ(grown(R"({"a": 1})", "json", 2, "", "", true),
             "{\n  \"a\": 1,\n  \"chokepoint\": {\"d\": {\"d\": 0}}\n}");

@@ -35,7 +35,7 @@ TEST(Offers, NameTheComponentOfEachTarget) {
   const std::vector<std::string> expected = {
       R"(kind: "processes" name: "cache" component: "redis" is_pause_only: true)",
       R"(kind: "containers" name: "web-2" component: "web")",
-      R"(kind: "files" name: "features" component: "web" container: "web-2" entries: 100000)",
+      R"(kind: "files" name: "features" component: "web" container: "web-2")",
       R"(kind: "files" name: "rules" component: "rules" entries: 7)",
       R"(kind: "interfaces" name: "uplink")",
       R"(kind: "services" name: "payment" component: "payment" container: "web-2" is_remote: true)"};

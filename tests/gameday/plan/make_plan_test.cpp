@@ -113,7 +113,7 @@ TEST(Plan, IsRefusedWhenTwoFaultsMeetOnOneThing) {
 
   v1::RunRecord cut = record_of_an_hour();
   begin(cut, 100, {.state = v1::STATE_CUT_OFF, .target = "zone-b", .towards = "zone-a"});
-  begin(cut, 200, {.state = v1::STATE_CUT_OFF, .target = "zone-b"});
+  begin(cut, 200, {.state = v1::STATE_SLOW, .target = "zone-b"});
   EXPECT_THAT(errors_of_plan(cut, staged_deployment()),
               ElementsAre(HasSubstr("two faults would be on b1")));
 }

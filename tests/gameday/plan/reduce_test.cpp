@@ -129,6 +129,33 @@ TEST(Reduce, CutsPlacesOffFromEachOtherByTheirNetworks) {
             Faults{"b1 packet_loss: {interface: 'eth', peers: ['10.0.1.0/24']}\n"});
 }
 
+TEST(Reduce, JoinsThePeersOfCutsThatOverlap) {
+  v1::Deployment deployment = staged_deployment();
+  (*deployment.mutable_places())["zone-c"].add_networks("10.0.3.0/24");
+  const Hit from_a{.state = v1::STATE_CUT_OFF, .target = "zone-b", .towards = "zone-a"};
+  const Hit from_c{.state = v1::STATE_CUT_OFF, .target = "zone-b", .towards = "zone-c"};
+  const Hit from_all{.state = v1::STATE_CUT_OFF, .target = "zone-b"};
+  v1::RunRecord record = record_of_an_hour();
+  begin(record, 10, from_a);
+  begin(record, 20, from_c);
+  begin(record, 30, from_all);
+  end(record, 40, from_a);
+  end(record, 50, from_all);
+  end(record, 60, from_c);
+
+  Faults faults;
+  for (const auto& one : reduce(record, staged_scenario(), deployment, 1).injections) {
+    faults.push_back(std::to_string(static_cast<int>(one.at_s())) + "+" +
+                     std::to_string(static_cast<int>(one.duration_s())) + " " +
+                     one.fault().substr(one.fault().find('{')));
+  }
+
+  EXPECT_EQ(faults, (Faults{"10+10 {interface: 'eth', peers: ['10.0.1.0/24']}\n",
+                            "20+10 {interface: 'eth', peers: ['10.0.1.0/24', '10.0.3.0/24']}\n",
+                            "30+20 {interface: 'eth'}\n",
+                            "50+10 {interface: 'eth', peers: ['10.0.3.0/24']}\n"}));
+}
+
 // Without peers an agent would delay what hosts of one place send each other, and that twice.
 TEST(Reduce, DelaysAPlaceFromAllOtherPlacesAndTheOutsideButNotFromItself) {
   v1::RunRecord record = record_of_an_hour();
