@@ -1,5 +1,5 @@
 # An agent on each node of a Kubernetes cluster. `chokepoint init --cluster` writes this file with your own pods.
-# docs/gameday-kubernetes.md says how to make the image. After a change of the ConfigMap, restart the agents:
+# docs/gameday-setup.md says how to make the image. After a change of the ConfigMap, restart the agents:
 # kubectl --namespace chokepoint rollout restart daemonset
 apiVersion: v1
 kind: Namespace

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Plays game days on the shop in a new cluster of three nodes, as docs/gameday-kubernetes.md describes them, and prints their
+"""Plays game days on the shop in a new cluster of three nodes, as staging/README.md describes them, and prints their
 verdicts. Then kills an agent during a fault. Needs root. Exit code: 0 if each prediction was right, otherwise 1."""
 
 import argparse
