@@ -90,6 +90,9 @@ std::optional<v1::TrippedGuard> capability_guard(const v1::GameDayPlan& plan,
                                                  const Sighting& seen) {
   const v1::Guards& guards = plan.deployment().guards();
   for (const auto& [capability, since_s] : seen.down_since_s) {
+    if (plan.is_size_search()) {
+      return guard_of(capability, fmt::format("the probe of '{}' fails at this size", capability));
+    }
     const auto& never = guards.never_down();
     if (std::find(never.begin(), never.end(), capability) != never.end()) {
       return guard_of(capability, fmt::format("'{}' is down, and never may be", capability));

@@ -5,8 +5,6 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
-#include <map>
-#include <optional>
 #include <set>
 #include <utility>
 
@@ -82,13 +80,9 @@ v1::GameDayPlan size_search_plan(const v1::GameDayPlan& plan, const SizeSearch& 
   if (plan.has_format_version()) made.set_format_version(plan.format_version());
   if (plan.has_baseline()) *made.mutable_baseline() = plan.baseline();
   *made.mutable_deployment() = plan.deployment();
-  v1::Guards& guards = *made.mutable_deployment()->mutable_guards();
-  guards.clear_never_down();
-  guards.set_watch_after(0);
+  made.mutable_deployment()->mutable_guards()->set_watch_after(0);
   double to_detect = 0;  // an outage in which all tests time out
-  for (const std::string& name : sorted_names(plan.deployment().probes())) {
-    const v1::Probe& probe = plan.deployment().probes().at(name);
-    guards.add_never_down(name);
+  for (const auto& [name, probe] : plan.deployment().probes()) {
     to_detect = std::max(to_detect, probe.timeout());
   }
   const double length = search.stages * search.stage_s + to_detect;
