@@ -11,6 +11,7 @@
 #include "analysis/luck/draws.h"
 #include "analysis/luck/luck.h"
 #include "analysis/outages/replay.h"
+#include "analysis/trust/control_graph.h"
 #include "base/atomic_file.h"
 #include "cli/commands/compare.h"
 #include "cli/commands/search.h"
@@ -140,9 +141,10 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
   if (!runs) return fail(io, runs);
   for (const v1::RunRecord& run : runs.value) *report.add_runs() = run;
   add_seed_warning(runs.value.front(), report, io);
-  if (loaded.scenario.capabilities().empty()) return Exit::met;
-  add_replays(source, runs.value.front(), report, io);
-  add_searches(source, arguments, runs.value, report, io);
+  const bool has_capabilities = !loaded.scenario.capabilities().empty();
+  if (has_capabilities) add_replays(source, runs.value.front(), report, io);
+  if (has_capabilities || !sim::guarded_vaults(loaded.scenario).empty())
+    add_searches(source, arguments, runs.value, report, io);
   return Exit::met;
 }
 

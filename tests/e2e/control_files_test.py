@@ -107,6 +107,11 @@ class Thefts(Workspace):
         self.assertEqual(self.chokepoint("search", "new.json", "--baseline", "old.json").returncode, 1)
         self.assertEqual(self.chokepoint("search", "old.json", "--baseline", "new.json").returncode, 0)
 
+    def test_a_report_has_the_review(self):
+        self.write("discovered.json", discovery(3))
+        self.assertEqual(self.chokepoint("report", "discovered.json", "--out", "page.html").returncode, 0)
+        self.assertIn("theft from portal", (self.folder / "page.html").read_text())
+
     def test_check_reads_these_files(self):
         self.write("route.yaml", route())
         self.write("broken.json", discovery(5))
