@@ -80,6 +80,16 @@ void drop_repeated_samples(v1::Report& report) {
 // neither ranked nor in the table, it shows only the title.
 void drop_unshown(v1::SearchReport& search) {
   search.clear_stored_runs();
+  search.clear_suspects();  // a stored search repeats its failures under their name of version 0.1
+  for (auto* cuts : {search.mutable_capabilities(), search.mutable_impairments()}) {
+    for (v1::CapabilityCuts& capability : *cuts) {
+      for (v1::CutSet& set : *capability.mutable_sets()) set.clear_suspects();
+    }
+  }
+  for (v1::Candidate& candidate : *search.mutable_candidates()) {
+    if (candidate.kind() != "place" && candidate.kind() != "fault")
+      candidate.Clear();  // only counted
+  }
   for (auto* findings : {search.mutable_findings(), search.mutable_unconfirmed()}) {
     for (v1::Finding& finding : *findings) {
       finding.clear_alike();
