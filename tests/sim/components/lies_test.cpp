@@ -11,7 +11,7 @@ namespace {
 
 v1::RunRecord with_signing_page(std::string_view page_needs, std::string_view funds,
                                 std::string_view fault, std::string_view rest = "") {
-  return simulate(fmt::format(R"(
+  return simulate_all(fmt::format(R"(
 scenario: signing
 horizon: 10d
 places: [account/eu, office]
@@ -26,7 +26,9 @@ faults:
   theft: {{at: 2h, robbed: vault}}
 {}
 )",
-                              page_needs, funds, fault, rest));
+                                  page_needs, funds, fault, rest),
+                      1)
+      .front();
 }
 
 double of_vault(const v1::RunRecord& record, std::string_view name) {
