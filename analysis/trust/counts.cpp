@@ -45,8 +45,8 @@ class CompromiseCounter {
   TrustCounts count() {
     for (const std::string& vault : guarded_vaults(scenario_)) add_vault(vault);
     std::ranges::stable_sort(paths_, {}, [](const Path& one) { return one.set.size(); });
-    std::vector<const Path*> leads;  // one for each attack
-    for (const Path& path : paths_) {
+    std::vector<Path*> leads;  // one for each attack
+    for (Path& path : paths_) {
       const auto lead =
           std::ranges::find_if(leads, [&](const Path* one) { return covers(*one, path); });
       if (lead == leads.end()) {
@@ -276,7 +276,12 @@ class CompromiseCounter {
     return attack;
   }
 
-  void join(const Path& path, const Path& lead, Attack& attack) const {
+  void join(const Path& path, Path& lead, Attack& attack) const {
+    for (auto index = std::ssize(lead.others); index-- > 0;) {
+      if (std::isfinite(time_of(path.root, *(lead.others.begin() + index)))) continue;
+      lead.others.erase(lead.others.begin() + index);
+      attack.others.erase(attack.others.begin() + index);
+    }
     const Attack more = trace_attack(graph_, path.vault, path.root, lead.set);
     if (std::ranges::count(attack.theft.vaults(), path.vault) == 0)
       attack.theft.add_vaults(path.vault);

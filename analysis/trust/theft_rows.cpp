@@ -49,7 +49,8 @@ std::string theft_row_title(const std::vector<std::string>& vaults) {
   constexpr std::size_t kLongestName = 32;
   std::string name = vaults.front();
   if (name.size() > kLongestName) name = name.substr(0, kLongestName - 3) + "...";
-  return "theft from " + name + (vaults.size() > 1 ? fmt::format(" +{}", vaults.size() - 1) : "");
+  return "theft from " + name +
+         (vaults.size() > 1 ? fmt::format(" and {} more", vaults.size() - 1) : "");
 }
 
 v1::EventVerdict row_for_theft(const v1::Scenario& scenario, const v1::SearchReport& report,
@@ -112,6 +113,19 @@ std::vector<v1::EventVerdict> rows_without_set(const v1::Scenario& scenario,
     }
     row->mutable_theft()->add_vaults(count.vault());
   }
+  v1::EventVerdict unstated;
+  for (const std::string& name : sorted_names(scenario.components())) {
+    const v1::Component& spec = scenario.components().at(name);
+    const v1::VaultCount* count = count_of(report, name);
+    if (spec.has_funds() && spec.funds().released_by().empty() &&
+        spec.funds().controlled_by().empty() && (count == nullptr || !count->has_theft()))
+      unstated.mutable_theft()->add_vaults(name);
+  }
+  if (!unstated.has_theft()) return rows;
+  unstated.set_answer(v1::ANSWER_UNKNOWN);
+  unstated.set_reason("Who can move these funds? State 'released_by' or 'controlled_by'.");
+  unstated.set_weak_point(unstated.theft().vaults(0));
+  rows.push_back(std::move(unstated));
   return rows;
 }
 

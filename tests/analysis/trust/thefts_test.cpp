@@ -177,6 +177,12 @@ TEST(Thefts, NeverTakeAnUnresolvedAuthorityForOneKey) {
   EXPECT_THAT(report.events(0).reason(), HasSubstr("Who votes"));
 }
 
+TEST(Thefts, AreUnknownForFundsWithoutAStatedPower) {
+  const auto report = thefts_in(kVault + "owner: {quorum: 1, members: [a]}, fees: {funds: 1MUSD}");
+  EXPECT_EQ(report.events(1).title(), "theft from fees");
+  EXPECT_EQ(report.events(1).answer(), v1::ANSWER_UNKNOWN);
+}
+
 TEST(Thefts, FailTheGateWhenTheirCountOrNoticeDrops) {
   const auto regressions = [](const std::string& owner) {
     const std::string before = kVault + "owner: {quorum: 3, timelock: 2d, members: [a, b, c, d]}";
