@@ -5,6 +5,7 @@
 #include <set>
 
 #include "analysis/experiment/experiment.h"
+#include "analysis/trust/control_graph.h"
 #include "base/sorted.h"
 #include "scenarios/model/any_target.h"
 #include "scenarios/model/names.h"
@@ -84,8 +85,12 @@ std::vector<v1::Candidate> candidates_of(const v1::Scenario& scenario) {
     if (!is_component) candidates.push_back(candidate("software", name));
   }
   std::vector<v1::Candidate> faults;
+  const bool counts_thefts = !guarded_vaults(scenario).empty();
   for (const std::string& name : sorted_names(scenario.faults())) {
     const v1::Fault& fault = scenario.faults().at(name);
+    // Alone, a lie or a robbery loses nothing. The count of compromises tries them together.
+    if (counts_thefts && (fault.has_lying() || (fault.has_robbed() && !fault.how().has_found_in())))
+      continue;
     if (fault.has_when() || is_among(scenario, fault, candidates)) continue;
     faults.push_back(candidate(kinds::kFault, name));
   }

@@ -32,6 +32,9 @@ Status choose_candidates(FailureSpace& space) {
   for (const auto& [name, spec] : space.scenario.components()) {
     for (const v1::Party& member : spec.members()) names.insert(name + "/" + member.name());
   }
+  for (const auto& [name, fault] : space.scenario.faults()) {
+    if (fault.has_lying() || fault.has_robbed()) names.insert(name);
+  }
   for (const std::string& name : space.options.without) {
     if (!names.contains(name)) {
       return Error{

@@ -48,7 +48,8 @@ std::string quorum_step(const std::string& name, const v1::Component& spec) {
 
 class AttackTracer {
  public:
-  AttackTracer(const ControlGraph& graph, ControlGraph::Id root, const std::vector<ControlGraph::Id>& set)
+  AttackTracer(const ControlGraph& graph, ControlGraph::Id root,
+               const std::vector<ControlGraph::Id>& set)
       : graph_(graph),
         scenario_(graph.scenario()),
         times_(graph.formula().true_from(graph.formula().below(root), set)),
@@ -70,17 +71,25 @@ class AttackTracer {
       if (!spec.members().empty()) add_council(name, spec);
     }
     attack_.theft.add_vaults(vault);
-    attack_.takes_control = std::ranges::any_of(
-        scenario_.components().at(vault).funds().controlled_by(),
-        [this](const std::string& name) { return is_on_path(name); });
+    attack_.takes_control =
+        std::ranges::any_of(scenario_.components().at(vault).funds().controlled_by(),
+                            [this](const std::string& name) { return is_on_path(name); });
     for (const TrustTarget& target : targets_)
-      attack_.failures.push_back(candidate(kinds::kLying, target.name));
+      attack_.failures.push_back(candidate(kinds::kLying, name_on_path(target)));
     return attack_;
   }
 
  private:
   bool is_on_path(const std::string& name) const {
-    return scenario_.components().contains(name) && deciding_.contains(graph_.deception(name).whole);
+    return scenario_.components().contains(name) &&
+           deciding_.contains(graph_.deception(name).whole);
+  }
+
+  // A key with several seats is named by one that the attack uses.
+  std::string name_on_path(const TrustTarget& target) const {
+    if (target.kind != TrustTarget::Kind::key) return target.name;
+    const auto seat = seats_.find(target.name.substr(target.name.find('/') + 1));
+    return seat == seats_.end() ? target.name : seat->second;
   }
 
   // The compromised software or place that reaches it; empty if there is none.
@@ -118,6 +127,9 @@ class AttackTracer {
         continue;
       }
       ++attack_.lying_members[name];
+      const std::string seat = name + "/" + member.name();
+      std::string& first = seats_.try_emplace(member.name(), seat).first->second;
+      if (seat < first) first = seat;
       votes += member.required() ? 0 : vote_of(spec, member);
       has_nested = has_nested || (is_on_path(member.name()) &&
                                   !scenario_.components().at(member.name()).members().empty());
@@ -142,6 +154,7 @@ class AttackTracer {
   std::vector<double> times_;
   std::set<ControlGraph::Id> deciding_;
   std::vector<TrustTarget> targets_;
+  std::map<std::string, std::string> seats_;  // on the path, by member
   Attack attack_;
 };
 

@@ -83,8 +83,6 @@ ControlGraph::Id ControlGraph::variable(TrustTarget::Kind kind, const std::strin
     entry->second = formula_.add_variable();
     targets_[entry->second] = {kind, name};
   }
-  std::string& first = targets_.at(entry->second).name;
-  if (name < first) first = name;
   return entry->second;
 }
 

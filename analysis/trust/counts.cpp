@@ -56,6 +56,13 @@ class CompromiseCounter {
         join(path, **lead, counts_.attacks[static_cast<std::size_t>(lead - leads.begin())]);
       }
     }
+    // The largest vault names the theft. Without amounts, the main one tends to have the shortest
+    // name.
+    for (Attack& attack : counts_.attacks) {
+      std::ranges::stable_sort(*attack.theft.mutable_vaults(), {}, [this](const std::string& name) {
+        return std::pair(-scenario_.components().at(name).funds().amount(), name.size());
+      });
+    }
     return std::move(counts_);
   }
 

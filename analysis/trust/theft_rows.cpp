@@ -49,8 +49,7 @@ std::string theft_row_title(const std::vector<std::string>& vaults) {
   constexpr std::size_t kLongestName = 32;
   std::string name = vaults.front();
   if (name.size() > kLongestName) name = name.substr(0, kLongestName - 3) + "...";
-  return "theft from " + name +
-         (vaults.size() > 1 ? fmt::format(" and {} more", vaults.size() - 1) : "");
+  return "theft from " + name + (vaults.size() > 1 ? fmt::format(" +{}", vaults.size() - 1) : "");
 }
 
 v1::EventVerdict row_for_theft(const v1::Scenario& scenario, const v1::SearchReport& report,

@@ -78,10 +78,13 @@ std::vector<std::string> theft_causes(const v1::Scenario& scenario, const Attack
   std::vector<std::string> causes = attack.steps;
   const std::string& vault = attack.theft.vaults(0);
   const v1::Funds& funds = scenario.components().at(vault).funds();
-  if (!attack.takes_control && scenario.components().at(funds.released_by()).members().empty())
+  const auto& path = attack.theft.path();
+  const bool is_released =
+      !attack.takes_control && std::ranges::count(path, funds.released_by()) > 0;
+  if (is_released && scenario.components().at(funds.released_by()).members().empty())
     causes.push_back(fmt::format("{} releases what {} asks for", vault, funds.released_by()));
   add_timelock_causes(scenario, attack, causes);
-  if (attack.takes_control) {
+  if (!is_released) {
     causes.push_back("that is enough to take control of " +
                      short_list({attack.theft.vaults().begin(), attack.theft.vaults().end()}, 2));
   } else if (funds.limits().has_lifted_in()) {

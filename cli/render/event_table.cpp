@@ -51,6 +51,8 @@ std::string one_design_table(const std::vector<EventRow>& rows, std::size_t most
         row_lines(cell.outcome(), reason_after({rows.begin(), at}, cell), width, most_lines);
     if (lines.back().ends_with("…"))
       lines = row_lines(cell.outcome(), cell.reason(), width, most_lines);
+    if (lines.back().ends_with("…") && cell.has_theft() && cell.answer() == v1::ANSWER_FAILS)
+      lines = row_lines(cell.outcome(), "", width, most_lines);
     const std::string answer = judged_cell(cell.answer()).text;
     text += fmt::format("  {:<{}}  {}", row.title, title_width,
                         paint(answer, judged_cell(cell.answer()).tone, colour));
