@@ -230,6 +230,9 @@ bool needs_baseline(const v1::GameDayPlan& plan, const Registry& registry) {
       seconds_since_1970() - plan.baseline().measured_at() < kRecentBaseline) {
     return false;
   }
+  for (const auto& [name, binding] : plan.deployment().components()) {
+    if (has_unlocated_standby(binding)) return true;
+  }
   return std::ranges::any_of(
       copies_to_count(plan.deployment(), agents_reply(registry)), [](const auto& component) {
         return std::ranges::any_of(component.copies(),

@@ -31,7 +31,7 @@ Result<Askers> baseline_askers(const v1::Deployment& deployment,
                                const v1::ControllerConfig& config);
 
 // Whether a game day must measure a baseline itself: its plan has no recent one, and agents can
-// count traffic.
+// count traffic, or a fault may hit a standby.
 bool needs_baseline(const v1::GameDayPlan& plan, const Registry& registry);
 
 // The deployment must have passed check_handed_in.

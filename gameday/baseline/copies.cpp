@@ -163,6 +163,17 @@ Copies copies_hit(const v1::PlannedInjection& injection, const v1::Deployment& d
   return hit;
 }
 
+bool is_of_unlocated_pair(const v1::CopyBaseline* copy, const v1::Deployment& deployment,
+                          const v1::Baseline& baseline) {
+  return copy->caller().empty() &&
+         std::ranges::any_of(baseline.components(), [&](const v1::ComponentBaseline& component) {
+           const auto bound = deployment.components().find(component.component());
+           return bound != deployment.components().end() && has_unlocated_standby(bound->second) &&
+                  std::ranges::any_of(component.copies(),
+                                      [&](const auto& other) { return &other == copy; });
+         });
+}
+
 // The baseline leaves out probes that send no request to the system, such as Prometheus queries.
 bool has_all_probes(const v1::Baseline& baseline, const v1::Deployment& deployment) {
   return baseline.capabilities_size() == deployment.probes_size();
@@ -173,6 +184,10 @@ bool has_all_probes(const v1::Baseline& baseline, const v1::Deployment& deployme
 std::vector<v1::ComponentBaseline> copies_to_count(const v1::Deployment& deployment,
                                                    const v1::AgentsReply& offered) {
   return CopyList(deployment, offered).list();
+}
+
+bool has_unlocated_standby(const v1::ComponentBinding& binding) {
+  return binding.has_standby() && binding.primary().empty();
 }
 
 bool is_counted(const v1::CopyBaseline& copy) { return !copy.with_probe().empty(); }
@@ -203,9 +218,11 @@ std::optional<v1::Reach> reach_of(const v1::PlannedInjection& injection,
     return std::ranges::any_of(hit, [&](const auto* copy) { return copy->reach() == reach; });
   };
   if (any_is(v1::REACH_REACHED)) return v1::REACH_REACHED;
-  if (hit.empty() || !has_all_probes(baseline, deployment) ||
-      !std::ranges::all_of(hit, [](const auto* copy) { return is_counted(*copy); })) {
-    return std::nullopt;
+  if (hit.empty() || !has_all_probes(baseline, deployment)) return std::nullopt;
+  if (!std::ranges::all_of(hit, [](const auto* copy) { return is_counted(*copy); })) {
+    const bool may_be_standby = std::ranges::all_of(
+        hit, [&](const auto* copy) { return is_of_unlocated_pair(copy, deployment, baseline); });
+    return may_be_standby ? std::optional(v1::REACH_UNKNOWN) : std::nullopt;
   }
   return any_is(v1::REACH_UNKNOWN) ? v1::REACH_UNKNOWN : v1::REACH_NOT_REACHED;
 }

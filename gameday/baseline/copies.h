@@ -17,6 +17,9 @@ namespace chokepoint::controller {
 std::vector<v1::ComponentBaseline> copies_to_count(const v1::Deployment& deployment,
                                                    const v1::AgentsReply& offered);
 
+// No command tells its primary from its standby.
+bool has_unlocated_standby(const v1::ComponentBinding& binding);
+
 bool is_counted(const v1::CopyBaseline& copy);
 
 // Makes the copy that the probes reach the first member, which the simulation takes for the
@@ -24,7 +27,7 @@ bool is_counted(const v1::CopyBaseline& copy);
 void bind_primary(const v1::ComponentBaseline& measured, v1::ComponentBinding& binding);
 
 // Whether the probes reach the target of the injection; for the interface of a host, any copy
-// there. Nothing if the baseline has no count that could tell.
+// there. Nothing if the baseline has no count that could tell, unless the target may be a standby.
 std::optional<v1::Reach> reach_of(const v1::PlannedInjection& injection,
                                   const v1::Deployment& deployment, const v1::Baseline& baseline);
 

@@ -161,8 +161,10 @@ TEST_F(MeasuredBaseline, NeverSeesAFault) {
   EXPECT_THAT(baseline.warnings(), testing::ElementsAre(HasSubstr("a fault is active on a1")));
 }
 
-TEST_F(MeasuredBaseline, IsNeededOnlyIfThePlanHasNoRecentOneAndAgentsCount) {
+TEST_F(MeasuredBaseline, IsNeededIfThePlanHasNoRecentOneAndItCanTellSomething) {
   join("a1", false);
+  EXPECT_TRUE(needs_baseline(plan_, registry_));
+  plan_.mutable_deployment()->mutable_components()->at("db").set_primary("command");
   EXPECT_FALSE(needs_baseline(plan_, registry_));
   join("b1");
   EXPECT_TRUE(needs_baseline(plan_, registry_));

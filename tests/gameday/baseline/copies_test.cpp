@@ -96,6 +96,8 @@ TEST_F(CountedCopies, OfAnOldAgentGetAWarningAndNoGuess) {
   offered_.mutable_agents(1)->mutable_hello()->set_counts_traffic(false);
   const v1::PlannedInjection injection = on("b", "service_block: {service: 'db'}");
 
+  EXPECT_EQ(reach_of(injection, deployment_, measured("a")), v1::REACH_UNKNOWN);
+  deployment_.mutable_components()->at("store").set_primary("command");
   EXPECT_FALSE(reach_of(injection, deployment_, measured("a")));
   EXPECT_THAT(reach_warnings({injection}, deployment_, measured("a")),
               ElementsAre(HasSubstr("needs an upgrade")));
