@@ -130,16 +130,19 @@ class BaselineRun {
     return reply_.problems().empty() && !is_cancelled_();
   }
 
-  void send_requests(const std::string& name) {
+  // Returns how long the last one took.
+  double send_requests(const std::string& name) {
     v1::CapabilityBaseline& capability = capabilities_[name];
     capability.set_capability(name);
     const double end = steady_s() + times_.probe_period;
-    for (int sent = 1; !is_cancelled_(); ++sent) {
+    for (int sent = 1;; ++sent) {
       const double next = steady_s() + gap_of(name);
       const Answer answer = askers_.at(name)->ask();
       capability.set_requests(capability.requests() + 1);
       if (answer.is_good) capability.add_response_s(static_cast<float>(answer.took_s));
-      if (sent == kRequestsPerRound || std::max(next, steady_s()) > end) break;
+      if (sent == kRequestsPerRound || std::max(next, steady_s()) > end || is_cancelled_()) {
+        return answer.took_s;
+      }
       pause_for(next - steady_s());
     }
   }
@@ -149,12 +152,17 @@ class BaselineRun {
     const double begun = steady_s();
     for (std::vector<TrafficRound>& own : rounds_) own.emplace_back();
     for (const auto& [name, asker] : askers_) {
-      send_requests(name);
-      if (!counts.counts_anything() || is_cancelled_()) continue;
-      pause_for(times_.after_probe);
-      const std::vector<v1::TrafficCount> period = counts.next_period();
-      for (std::size_t i = 0; i < period.size(); ++i)
-        rounds_[i].back().with_probe[name] = period[i];
+      if (is_cancelled_()) return;
+      const double last_s = send_requests(name);
+      if (!counts.counts_anything()) continue;
+      const std::vector<v1::TrafficCount> answering = counts.next_period();
+      pause_for(std::clamp(last_s, times_.shortest_after, times_.longest_after));
+      const std::vector<v1::TrafficCount> after = counts.next_period();
+      for (std::size_t i = 0; i < after.size(); ++i) {
+        TrafficRound& round = rounds_[i].back();
+        round.with_probe[name] = round.after_answer[name] = after[i];
+        add_period(answering[i], round.with_probe[name]);
+      }
     }
     if (!counts.counts_anything() || is_cancelled_()) return;
     pause_for(std::clamp(steady_s() - begun, times_.shortest_idle, times_.longest_idle));
@@ -163,7 +171,7 @@ class BaselineRun {
   }
 
   void play_rounds() {
-    pause_for(times_.after_probe);
+    pause_for(times_.shortest_after);
     TrafficCounts counts(registry_, copies_);
     const double end = steady_s() + times_.longest;
     for (int round = 1; !is_cancelled_(); ++round) {

@@ -19,7 +19,9 @@ struct BaselineTimes {
   double to_steady = 10;      // for which a failing probe is repeated, at least three times
   double to_settle = 3;       // for which a probe is repeated while its response times vary widely
   double probe_period = 0.7;  // after which a probe sends no further request in a round
-  double after_probe = 0.05;  // for work that continues after the answer
+  // For work that continues after an answer. Between these, it gets as long as the answer took.
+  double shortest_after = 0.05;
+  double longest_after = 0.2;
   double shortest_idle = 0.3;
   double longest_idle = 1.5;
   double longest = 15;  // after which no round begins, although the reach of a copy is unknown

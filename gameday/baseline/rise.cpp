@@ -139,13 +139,21 @@ void store_counts(const Rounds& rounds, v1::CopyBaseline& copy) {
   for (const TrafficRound& round : rounds) {
     *copy.add_without_probes() = round.without_probes;
     for (const auto& [capability, count] : round.with_probe) {
-      v1::TrafficCount& sum = (*copy.mutable_with_probe())[capability];
-      sum.set_seconds(sum.seconds() + count.seconds());
-      sum.set_packets(sum.packets() + count.packets());
-      sum.set_round_trips(sum.round_trips() + count.round_trips());
-      sum.set_connections(sum.connections() + count.connections());
+      add_period(count, (*copy.mutable_with_probe())[capability]);
     }
   }
+}
+
+// Round trips per request that follow the answer, so that users do not wait for them.
+double deferred_calls(const std::vector<const Rounds*>& copies, const std::string& capability) {
+  Rise deferred;
+  for (const Rounds* copy : copies) {
+    Rounds ends = *copy;
+    for (TrafficRound& round : ends) round.with_probe = round.after_answer;
+    deferred.add(rise_in(ends, round_trips_in, capability));
+  }
+  if (!deferred.exceeds_noise(kProvesRise)) return 0;
+  return deferred.total() / static_cast<double>(deferred.by_round.size());
 }
 
 void add_calls_per_request(const std::vector<const Rounds*>& copies, const Requests& requests,
@@ -157,7 +165,10 @@ void add_calls_per_request(const std::vector<const Rounds*>& copies, const Reque
       round_trips.add(rise_in(*copy, round_trips_in, capability));
       connections.add(rise_in(*copy, connections_in, capability));
     }
-    const double calls = std::max(0.0, round_trips.total()) / sent;
+    const double deferred = deferred_calls(copies, capability);
+    const double calls = std::max(0.0, round_trips.total()) / sent - deferred;
+    // Mostly work in the background, as behind a queue: the periods may have missed a part of it.
+    if (deferred > calls) continue;
     const double uncertainty = round_trips.margin() / sent;
     if (uncertainty > std::max(kCallsWithin, kCallsWithinShare * calls)) continue;
     v1::CallsPerRequest& one = *component.add_calls();
@@ -169,6 +180,13 @@ void add_calls_per_request(const std::vector<const Rounds*>& copies, const Reque
 }
 
 }  // namespace
+
+void add_period(const v1::TrafficCount& more, v1::TrafficCount& sum) {
+  sum.set_seconds(sum.seconds() + more.seconds());
+  sum.set_packets(sum.packets() + more.packets());
+  sum.set_round_trips(sum.round_trips() + more.round_trips());
+  sum.set_connections(sum.connections() + more.connections());
+}
 
 void judge_traffic(const std::vector<Rounds>& rounds, const Requests& requests,
                    v1::ComponentBaseline& component) {

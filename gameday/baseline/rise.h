@@ -15,7 +15,12 @@ namespace chokepoint::controller {
 struct TrafficRound {
   std::map<std::string, v1::TrafficCount> with_probe;  // by capability
   v1::TrafficCount without_probes;
+  // The end of each period of `with_probe`, from the probe's last answer on.
+  std::map<std::string, v1::TrafficCount> after_answer;
 };
+
+// Adds the period `more` to `sum`.
+void add_period(const v1::TrafficCount& more, v1::TrafficCount& sum);
 
 // Fills in the counts and the reach of each copy, the primary, and the calls per request. `rounds`
 // has an entry for each copy, which is empty if the copy was not counted. `requests` is the number

@@ -86,7 +86,8 @@ class MeasuredBaseline : public testing::Test {
                             {.to_steady = to_steady,
                              .to_settle = 60,
                              .probe_period = 60,
-                             .after_probe = 0,
+                             .shortest_after = 0,
+                             .longest_after = 0,
                              .shortest_idle = 0,
                              .longest_idle = 0,
                              .longest = 0});

@@ -100,6 +100,21 @@ TEST(TrafficRise, IsUnknownWhereOtherLoadHidesIt) {
   EXPECT_EQ(store.calls_size(), 0);
 }
 
+TEST(TrafficRise, LeavesOutCallsThatFollowTheAnswer) {
+  const auto with_deferred = [](std::uint64_t calls) {
+    std::vector<TrafficRound> rounds = ImitatedTraffic(1).rounds({50, 0}, 3);
+    for (TrafficRound& round : rounds) {
+      round.after_answer["read"].set_seconds(0.05);
+      round.after_answer["read"].set_round_trips(calls);
+    }
+    return judged_rounds({rounds});
+  };
+
+  EXPECT_EQ(with_deferred(20).calls(0).round_trips(), 30);
+  EXPECT_EQ(with_deferred(50).calls_size(), 0);
+  EXPECT_EQ(with_deferred(50).copies(0).reach(), v1::REACH_REACHED);
+}
+
 TEST(TrafficRise, NeedsMoreThanOneBurst) {
   std::vector<TrafficRound> rounds = ImitatedTraffic(1).rounds({}, 3);
   rounds[1].with_probe["read"].set_packets(60);
