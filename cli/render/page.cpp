@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstddef>
 #include <map>
 #include <set>
 #include <string_view>
@@ -117,6 +118,18 @@ void drop_unshown(v1::ComparedCapability& compared) {
   }
 }
 
+// Most intervals have neither a cause nor a rack. The page restores both fields.
+std::string without_empty_interval_fields(std::string_view json) {
+  constexpr std::string_view kEmptyFields = R"(,"cause":"","rack":"")";
+  std::string shorter;
+  for (std::size_t at = json.find(kEmptyFields); at != std::string_view::npos;
+       at = json.find(kEmptyFields)) {
+    shorter += json.substr(0, at);
+    json.remove_prefix(at + kEmptyFields.size());
+  }
+  return shorter.append(json);
+}
+
 }  // namespace
 
 void shorten(v1::RunRecord& record) {
@@ -205,7 +218,7 @@ Result<std::string> report_page(v1::Report report) {
       drop_unshown(compared);
   }
   std::string data;
-  for (const char c : json_text(report) + "\n") {
+  for (const char c : without_empty_interval_fields(json_text(report)) + "\n") {
     if (c == '<') {
       data += "\\u003c";  // else a name could end the script
     } else {

@@ -3,7 +3,9 @@ import type { Report, RunFindings, RunRecord } from '../generated/schema.ts';
 
 const SPECIAL: Record<string, number> = { NaN: NaN, Infinity: Infinity, '-Infinity': -Infinity };
 
-function revive(_key: string, value: unknown): unknown {
+function revive(key: string, value: unknown): unknown {
+  // A report leaves out these fields where they are empty.
+  if (key === 'intervals' && Array.isArray(value)) return value.map((one: object) => ({ cause: '', rack: '', ...one }));
   return typeof value === 'string' && typeof SPECIAL[value] === 'number' ? SPECIAL[value] : value;
 }
 
