@@ -60,11 +60,26 @@ class CapabilityComparison {
     return measure_of(observed_, capability_, name);
   }
 
+  // Percentiles jump with small changes, so they decide only where they change the answer: all runs
+  // meet the objective, and the game day misses it with clearly slower answers.
+  bool breaks_predicted_p95(const v1::Band& band) const {
+    const std::optional<double> seen = measure(band.measure());
+    if (!stayed_up_ || !seen || !prediction_.objectives || !is_slower(*seen, band.high()))
+      return false;
+    return std::ranges::any_of(*prediction_.objectives, [&](const v1::PlannedObjective& one) {
+      return one.capability() == capability_ && one.measure() == band.measure() &&
+             one.has_at_most() && band.high() <= one.at_most() && *seen > one.at_most();
+    });
+  }
+
   Compared compared(const v1::Band& band) const {
     const std::string& name = band.measure();
     if (name == "outage") return outage(band);
     if (name == "success_ratio" && errors_) return *errors_;
     if (name == kSlowTime) return slow_time(band);
+    if (name == "response_p95" && breaks_predicted_p95(band)) {
+      return {.predicted = band, .observed = measure(name)};
+    }
     const bool is_edge = name == "onset" || name == "recovery_time";
     const double tolerance = band.unit() == v1::UNIT_DURATION ? resolution_ : 0;
     return {.predicted = band,

@@ -246,6 +246,27 @@ TEST(ObjectivesVerdict, DoesNotTakeTheFastSurvivorsOfTimeoutsForAPercentile) {
   EXPECT_EQ(verdict(hangs), kMet) << "these requests fail in the prediction too";
 }
 
+TEST(PredictionVerdict, IsMissedWhenSlowAnswersBreakAPercentileThatAllRunsMeet) {
+  const auto verdict = [](double predicted_s, double observed_s) {
+    v1::GameDayPlan plan = plan_for({});
+    add_objective(plan, "p95 of buy", "response_p95", 2);
+    v1::Band& band = *plan.add_bands();
+    band.set_capability("buy");
+    band.set_measure("response_p95");
+    band.set_unit(v1::UNIT_DURATION);
+    band.set_share(1);
+    band.set_low(predicted_s);
+    band.set_high(predicted_s);
+    v1::RunRecord day = probed_day({});
+    add_measure(day, "buy", "response_p95", observed_s);
+    return judge_game_day(plan, day).prediction.result();
+  };
+  EXPECT_EQ(verdict(0.04, 2.9), kMissed);
+  EXPECT_EQ(verdict(0.04, 1.5), kMet) << "the objective holds, as predicted";
+  EXPECT_EQ(verdict(1.8, 2.1), kMet) << "it is hardly slower than predicted";
+  EXPECT_EQ(verdict(2.5, 9), kMet) << "the prediction misses the objective too";
+}
+
 TEST(ObjectivesVerdict, IsUnknownWhenOnlyTheEndOfAShortenedFaultKeptTheLimit) {
   const auto verdict = [](const ImitatedFault& effect, double shortened_by_s) {
     v1::GameDayPlan plan = plan_for(effect);
