@@ -6,6 +6,8 @@ chokepoint_layer(statistics HOT
 # Random streams and the traffic engine know nothing of SimGrid and can be used, tested and timed alone.
 chokepoint_layer(traffic HOT
   PUBLIC chokepoint::scenarios chokepoint::statistics PRIVATE fmt::fmt FOLDERS random traffic)
+# In a unity build it is one unit, so that calls between its files are inlined.
+set_target_properties(chokepoint_traffic PROPERTIES UNITY_BUILD_BATCH_SIZE 64)
 
 # Which places are zones. The judge needs this also where no simulation runs.
 add_library(chokepoint_zones STATIC places/sites.cpp places/zones.cpp)

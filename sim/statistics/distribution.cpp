@@ -1,20 +1,6 @@
 #include "sim/statistics/distribution.h"
 
-#include <algorithm>
-#include <bit>
-#include <cstdint>
-
 namespace chokepoint::sim {
-namespace {
-
-constexpr double kSmallest = 1e-6;  // anything below shares the first bucket
-
-// The exponent and the first five binary digits of a number: 32 buckets for each doubling.
-std::size_t bucket_of(double value) {
-  return std::bit_cast<std::uint64_t>(std::max(value, kSmallest)) >> 47;
-}
-
-}  // namespace
 
 // Makes room for the buckets [from, to).
 void Distribution::cover(std::size_t from, std::size_t to) {
@@ -24,14 +10,6 @@ void Distribution::cover(std::size_t from, std::size_t to) {
     first_ = from;
   }
   if (to > first_ + buckets_.size()) buckets_.resize(to - first_);
-}
-
-void Distribution::add(double value, double times) {
-  const std::size_t bucket = bucket_of(value);
-  if (bucket - first_ >= buckets_.size()) cover(bucket, bucket + 1);
-  buckets_[bucket - first_].count += times;
-  buckets_[bucket - first_].sum += times * value;
-  count_ += times;
 }
 
 void Distribution::add(const Distribution& other, double times) {

@@ -52,7 +52,7 @@ bool never_fails(const StationState& station) {
       !station.spec.picks_one ||
       station.route(static_cast<std::uint32_t>(station.calls.size() - 1)).to > 1 - kRounding;
   return station.status.answers() >= 1 && has_route &&
-         (!station.cache || station.status.hits <= 0 || station.cache->is_settled());
+         (!station.cache || station.status.hits <= 0 || station.cache->keeps_entries());
 }
 
 const PoolState& first_in_rotation(const StationState& station) {

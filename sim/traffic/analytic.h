@@ -2,10 +2,12 @@
 // The healthy part of a large system, computed instead of simulated. A station is analytic while
 // nothing fails in it or below it, it is far from all its limits, and it answers well within the
 // timeouts of its callers. A call to it draws a response time; its load is passed down as a sum.
+// A cache may still be filling, because that only takes load away.
 
 #include <array>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "sim/traffic/call_graph.h"
@@ -49,7 +51,10 @@ class AnalyticModel {
   // counts into rates.
   void begin_skip(double time, const std::vector<double>& inlets,
                   const std::vector<double>& per_second);
+  // In the whole skip, caches that fill pass on as many calls as they will at this time.
+  void average_caches_at(double time);
   void end_skip(double time);
+  double skipped_rate(StationId station) const;  // of the requests of users, while time is skipped
   double arrived(StationId station, double time) const;
   void add_to(StationTotals& totals, StationId station, double time) const;
 
@@ -107,7 +112,11 @@ class AnalyticModel {
   bool update_response(StationId id, double now);
   void resample(StationId id, std::uint32_t node);
   double draw_calls(const CallSite& site, std::uint32_t node, double times, Stream& draws) const;
-  void pass_down(std::vector<Amount>& amounts) const;
+  void pass_down(std::vector<Amount>& amounts, std::optional<double> caches_at = {}) const;
+  bool is_filling(StationId id) const {
+    const StationState& station = stations_[id];
+    return station.cache && station.is_analytic && !station.cache->is_settled();
+  }
   double users_arrived(StationId id) const;
 
   const CallGraph& graph_;
@@ -120,7 +129,8 @@ class AnalyticModel {
   std::vector<double> inlet_counts_;
   std::vector<Amount> pending_;  // by node
   bool has_pending_ = false;
-  std::vector<Amount> skip_rates_;  // by node; empty while time is simulated
+  std::vector<Amount> skip_inlets_;  // by node: the rates before they are passed down
+  std::vector<Amount> skip_rates_;   // by node; empty while time is simulated
   double booked_until_ = 0;
   std::uint64_t round_ = 0;  // counts the calls of classify
   bool has_new_paths_ = false;

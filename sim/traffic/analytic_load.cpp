@@ -1,6 +1,7 @@
 // The requests of analytic stations: counted where they enter, and passed down the call graph.
 #include <algorithm>
 #include <cmath>
+#include <optional>
 #include <utility>
 
 #include "sim/traffic/analytic.h"
@@ -26,20 +27,32 @@ void AnalyticModel::count(StationId station, FlowId flow, double requests) {
   has_pending_ = true;
 }
 
-void AnalyticModel::pass_down(std::vector<Amount>& amounts) const {
+void AnalyticModel::pass_down(std::vector<Amount>& amounts, std::optional<double> caches_at) const {
   for (std::size_t index = 0; index < amounts.size(); ++index) {
     if (amounts[index].all <= 0) continue;
     const CallGraph::Node& node = graph_.nodes()[index];
+    double misses = node.misses;
+    if (caches_at && is_filling(node.station)) {
+      const StationState& station = stations_[node.station];
+      misses = 1 - station.hits_when(station.cache->level_at(*caches_at).fresh);
+    }
     for (const CallGraph::Edge& edge : node.edges)
-      amounts[edge.to].add(amounts[index], node.misses * edge.calls);
+      amounts[edge.to].add(amounts[index], misses * edge.calls);
   }
 }
 
 void AnalyticModel::book(double time) {
   const double skipped = skip_rates_.empty() ? 0 : time - booked_until_;
   booked_until_ = time;
-  if (!has_pending_ && skipped <= 0) return;
-  if (std::exchange(has_pending_, false)) pass_down(pending_);
+  if (has_pending_) pass_down(pending_);
+  for (const StationId id : graph_.caches()) {
+    if (!is_filling(id)) continue;
+    CacheState& cache = *stations_[id].cache;
+    cache.advance(time);
+    for (std::uint32_t node = models_[id].first_node; node < models_[id].end_node; ++node)
+      cache.fill_by(pending_[node].of_users);
+  }
+  if (!std::exchange(has_pending_, false) && skipped <= 0) return;
   for (std::size_t node = 0; node < nodes_.size(); ++node) {
     Amount amount = std::exchange(pending_[node], {});
     if (skipped > 0) amount.add(skip_rates_[node], skipped);
@@ -82,15 +95,30 @@ void AnalyticModel::begin_skip(double time, const std::vector<double>& inlets,
     const auto [node, flow] = inlets_[index];
     skip_rates_[node].add({1, flows_[flow].is_test ? 0. : 1.}, inlets[index] * per_second[flow]);
   }
+  skip_inlets_ = skip_rates_;
   pass_down(skip_rates_);
   // Observation pauses: end_skip adds what has been counted by then.
   for (const StationId id : graph_.reached()) models_[id].arrived_before -= users_arrived(id);
+}
+
+void AnalyticModel::average_caches_at(double time) {
+  if (std::ranges::none_of(graph_.caches(), [this](StationId id) { return is_filling(id); }))
+    return;
+  skip_rates_ = skip_inlets_;
+  pass_down(skip_rates_, time);
 }
 
 void AnalyticModel::end_skip(double time) {
   book(time);
   skip_rates_.clear();
   for (const StationId id : graph_.reached()) models_[id].arrived_before += users_arrived(id);
+}
+
+double AnalyticModel::skipped_rate(StationId station) const {
+  double rate = 0;
+  for (std::uint32_t node = models_[station].first_node; node < models_[station].end_node; ++node)
+    rate += skip_rates_[node].of_users;
+  return rate;
 }
 
 double AnalyticModel::arrived(StationId station, double time) const {

@@ -2,6 +2,8 @@
 // How full a cache is. Answers add entries; entries expire while they cannot be renewed. Times
 // include skipped time.
 
+#include <algorithm>
+
 #include "sim/traffic/engine.h"
 
 namespace chokepoint::sim::traffic {
@@ -18,13 +20,18 @@ class CacheState {
   double missing_entries() const { return (1 - fresh_) * spec_.entries; }
   // Probability that a missing entry has a stale copy.
   double stale_share() const { return fresh_ < 1 ? (usable_ - fresh_) / (1 - fresh_) : 0; }
-  bool is_settled() const { return fresh_ >= 1 && renewed_share() >= 1; }
+  bool keeps_entries() const { return renewed_share() >= 1; }
+  bool is_settled() const { return fresh_ >= 1 && keeps_entries(); }
   CacheLevel level_at(double time) const;
 
   // Calls for `count` misses have ended.
   void on_calls_ended(double count, bool is_ok);
   // Stores the answers for `count` misses that happened while `missing` entries were absent.
   void fill(double count, double missing);
+  // The same for so many lookups that were only counted.
+  void fill_by(double lookups) {
+    fill(lookups * hits_ * (1 - fresh_), std::max(1.0, missing_entries()));
+  }
 
   // While time is skipped, lookups come at this rate and this share of their calls succeeds.
   void begin_skip(double lookups_per_second, std::optional<double> success);

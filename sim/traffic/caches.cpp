@@ -16,10 +16,18 @@ void Engine::State::go_on(std::uint32_t visit) {
   if (station.status.hits <= 0) return make_calls(visit);
   if (station.cache) station.cache->advance(now + skipped);
   const double absent = station.cache ? 1 - station.cache->fresh() : 0;
-  if (absent <= 0 && calls_of(visits[visit]).empty()) return finish(visit, true);
+  const double lookups = flows[visits[visit].flow].is_test ? 0 : visits[visit].count;
+  if (absent <= 0 && calls_of(visits[visit]).empty()) {
+    station.cache_counts.lookups += lookups;
+    return finish(visit, true);
+  }
   const Fact before = recall(visit, Fact::uncacheable, Fact::missing);
-  if (before == Fact::uncacheable || (before == Fact::missing && absent > 0))
+  if (before == Fact::uncacheable) return miss(visit, before);
+  if (before == Fact::missing && absent > 0) {
+    station.cache_counts.lookups += lookups / (station.status.hits * absent);
     return miss(visit, before);
+  }
+  station.cache_counts.lookups += lookups;
 
   const std::uint32_t uncacheable =
       absent > 0 ? take_coarsely(visit, 1 - station.status.hits, *station.draws)

@@ -1,6 +1,7 @@
 #include "sim/traffic/call_graph.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace chokepoint::sim::traffic {
 
@@ -26,6 +27,7 @@ CallGraph::CallGraph(const std::vector<StationState>& stations, const std::vecto
       if (!is_reached[slot(id, flow)]) continue;
       const bool is_first = reached_.empty() || reached_.back() != id;
       if (is_first) reached_.push_back(id);
+      if (is_first && stations[id].cache) caches_.push_back(id);
       if (is_first || depends_on_flow[id]) {
         nodes_.push_back({.station = id});
         flow_of_node.push_back(flow);
@@ -46,12 +48,16 @@ CallGraph::CallGraph(const std::vector<StationState>& stations, const std::vecto
 }
 
 void CallGraph::update() {
+  std::vector<double> inputs;
+  inputs.reserve(flows_.size() + caches_.size());
+  // A station that slows down waiting clients must count as congested.
+  for (const FlowState& flow : flows_) inputs.push_back(std::max(flow.rate, flow.given_rate));
+  for (const StationId id : caches_) inputs.push_back(stations_[id].hits());
+  if (inputs == inputs_) return;
+  inputs_ = std::move(inputs);
   std::vector<double> rates(nodes_.size(), 0);
   for (FlowId id = 0; id < flows_.size(); ++id) {
-    // A station that slows down waiting clients must count as congested.
-    const FlowState& flow = flows_[id];
-    if (!flow.is_test)
-      rates[node_of(flow.entry.spec.to, id)] += std::max(flow.rate, flow.given_rate);
+    if (!flows_[id].is_test) rates[node_of(flows_[id].entry.spec.to, id)] += inputs_[id];
   }
   std::ranges::fill(rates_, 0);
   for (std::size_t index = 0; index < nodes_.size(); ++index) {

@@ -28,6 +28,7 @@ class CallGraph {
 
   // Follows the present rates, routes and caches.
   void update();
+  void touch() { inputs_.clear(); }  // the status of a station has changed
 
   const std::vector<Node>& nodes() const { return nodes_; }  // callers first, grouped by station
   const std::vector<StationId>& reached() const { return reached_; }  // callers first
@@ -36,6 +37,9 @@ class CallGraph {
   }
   double rate(StationId station) const { return rates_[station]; }  // of users' requests
 
+  // Those that are reached.
+  const std::vector<StationId>& caches() const { return caches_; }
+
  private:
   const std::vector<StationState>& stations_;
   const std::vector<FlowState>& flows_;
@@ -43,6 +47,8 @@ class CallGraph {
   std::vector<StationId> reached_;
   std::vector<std::uint32_t> index_;  // kNone: the flow does not reach the station
   std::vector<double> rates_;
+  std::vector<StationId> caches_;
+  std::vector<double> inputs_;  // of the last update: the rate of each flow, the hits of each cache
 };
 
 }  // namespace chokepoint::sim::traffic

@@ -67,6 +67,7 @@ void Totals::add(const Totals& other, double times) {
     const StationWindow& more = other.stations[index];
     sum.totals.add(more.totals, times);
     sum.cache.calls += times * more.cache.calls;
+    sum.cache.lookups += times * more.cache.lookups;
     sum.cache.answered += times * more.cache.answered;
     for (std::size_t pool = 0; pool < sum.pools.size(); ++pool)
       sum.pools[pool].add(more.pools[pool], times);
@@ -141,7 +142,7 @@ void Engine::State::look_for_leap() {
       if (!is_last_window_old) like.add(*last_window, 1);
       if (begin_leap(std::move(like), totals)) return;
     }
-    if (last_window && !is_last_window_old && may_extend_window()) packets_wanted *= 2;
+    if (last_window && !is_last_window_old && may_extend_window(window)) packets_wanted *= 2;
     last_window = std::move(window);
     is_last_window_old = false;
   }
@@ -153,14 +154,18 @@ void Engine::State::look_for_leap() {
   ++window_number;
 }
 
-// Longer windows average out chance. But while a cache fills, they differ more the longer they are.
-bool Engine::State::may_extend_window() const {
-  constexpr double kWindowsOfATrend = 64;
-  const bool has_trend = is_over_budget() && std::ranges::any_of(simulated, [this](StationId id) {
-                           return stations[id].cache &&
-                                  stations[id].cache->level_at(now + skipped).changes_in < kNever;
-                         });
-  return !has_trend || packets_wanted <= std::max(kFewPackets, packets / kWindowsOfATrend);
+// Longer windows average out chance. But while a cache fills or a queue grows, they differ more the
+// longer they are.
+bool Engine::State::may_extend_window(const Totals& window) const {
+  constexpr double kWindowsOfACache = 64;
+  constexpr double kWindowsOfAQueue = 32;
+  if (!is_over_budget()) return true;
+  const bool fills = std::ranges::any_of(simulated, [this](StationId id) {
+    return stations[id].cache && stations[id].cache->level_at(now + skipped).changes_in < kNever;
+  });
+  if (fills) return packets_wanted <= std::max(kFewPackets, packets / kWindowsOfACache);
+  return !analytic || has_long_cycles(window) ||
+         packets_wanted <= std::max(kFewPackets, packets / kWindowsOfAQueue);
 }
 
 Totals Engine::State::snapshot() {
@@ -236,10 +241,11 @@ bool Engine::State::begin_leap(Totals like, const Totals& from) {
     lasts = std::min(lasts, std::max(longest_uncertain_leap(), planned.like.time));
   }
   lasts = std::min(lasts, plan_replicas(planned));
+  if (analytic) analytic->begin_skip(begins, planned.like.inlets, per_second);
   lasts = std::min(lasts, plan_caches(planned));
+  if (analytic && lasts < kNever) analytic->average_caches_at(begins + lasts / 2);
   planned.until = begins + lasts;
   packets_to_start_with = is_uncertain ? packets_wanted / 2 : 0;
-  if (analytic) analytic->begin_skip(begins, planned.like.inlets, per_second);
   leap = std::move(planned);
   return true;
 }
@@ -258,7 +264,8 @@ double Engine::State::plan_drifts(Leap& planned) const {
       if (!is_hopeless(station, pool, seen, like.time)) continue;
       // Counted for each request, so that the chance of the arrivals cancels.
       const double arrives = seen.offered * rate / like.requests();
-      const double leaves = (seen.offered - seen.queued) / like.time;
+      const double leaves =
+          rate_of_waves(pool, like.time).value_or((seen.offered - seen.queued) / like.time);
       const double drift = arrives - leaves;
       if (drift == 0) continue;
       const double limit =
@@ -276,7 +283,8 @@ double Engine::State::plan_drifts(Leap& planned) const {
 
 // Lets the caches fill or expire as in the window. Returns the seconds until that is noticeable.
 double Engine::State::plan_caches(Leap& planned) {
-  constexpr double kLongestGuess = 2;  // times as long as the windows
+  constexpr double kLongestGuess = 2;   // times as long as the windows
+  constexpr double kComputedSteps = 5;  // that one leap takes at once
   double fewest_misses = kNever;
   double lasts = kNever;
   for (std::size_t index = 0; index < simulated.size(); ++index) {
@@ -287,8 +295,15 @@ double Engine::State::plan_caches(Leap& planned) {
     if (seen.cache.calls > 0) success = seen.cache.answered / seen.cache.calls;
     if (success) fewest_misses = std::min(fewest_misses, seen.cache.calls);
     cache->advance(planned.from);
-    cache->begin_skip(seen.totals.of_users.served / planned.like.time, success);
+    cache->begin_skip(seen.cache.lookups / planned.like.time, success);
     lasts = std::min(lasts, cache->level_at(planned.from).changes_in);
+  }
+  // A computed cache changes only counts and response times.
+  for (const StationId id : graph->caches()) {
+    CacheState& cache = *stations[id].cache;
+    if (!analytic || !stations[id].is_analytic || cache.is_settled()) continue;
+    cache.begin_skip(analytic->skipped_rate(id), 1);
+    lasts = std::min(lasts, kComputedSteps * cache.level_at(planned.from).changes_in);
   }
   planned.is_stationary &= lasts == kNever;
   // Few misses tell their share badly, so more windows are added.
@@ -303,11 +318,9 @@ void Engine::State::end_leap() {
     resize_backlog(stations[drift.station].pools[drift.pool],
                    drift.per_second * (time - leap->from));
   }
-  for (const StationId id : simulated) {
-    const std::unique_ptr<CacheState>& cache = stations[id].cache;
-    if (!cache) continue;
-    cache->advance(time);
-    cache->end_skip();
+  for (const StationId id : graph->caches()) {
+    stations[id].cache->advance(time);
+    stations[id].cache->end_skip();
   }
   if (analytic) analytic->end_skip(time);
   leap.reset();

@@ -366,7 +366,7 @@ struct Engine::State {
   void expect_change(bool is_minor = false);
   void look_again();
   void look_for_leap();
-  bool may_extend_window() const;
+  bool may_extend_window(const Totals& window) const;
   Totals snapshot();
   bool has_seen_all_flows();
   bool begin_leap(Totals like, const Totals& from);
@@ -379,6 +379,9 @@ struct Engine::State {
   bool is_over_budget() const;
   bool look_alike(const Totals& before, const Totals& after) const;
   bool has_queues(const Totals& window) const;
+  bool has_long_cycles(const Totals& window) const;
+  std::optional<double> rate_of_waves(const PoolState& pool, double seconds) const;
+  bool is_rate_known(const PoolState& pool, const PoolCounts& seen, double seconds) const;
   bool has_hanging_calls(double since);
   bool is_hopeless(const StationState& station, const PoolState& pool, const PoolCounts& seen,
                    double seconds) const;

@@ -165,6 +165,8 @@ struct EndedFetch {
 struct CacheCounts {
   double calls = 0;
   double answered = 0;
+  // A retry of a miss misses again. It counts for as many lookups as lead to one miss by chance.
+  double lookups = 0;
 };
 
 struct StationState {
@@ -212,9 +214,8 @@ struct StationState {
   bool are_replicas_calm() const {
     return replicas->is_calm() && std::ranges::all_of(other_views, &ReplicaSet::is_calm);
   }
-  double hits() const {
-    return (cache ? status.hits * cache->fresh() : status.hits) * (1 - status.bypassed);
-  }
+  double hits_when(double fresh) const { return status.hits * fresh * (1 - status.bypassed); }
+  double hits() const { return hits_when(cache ? cache->fresh() : 1); }
   bool has_shards() const { return spec.shard_size > 0 && !status.shards.empty(); }
   bool has_replica_shards() const { return has_shards() && !spec.picks_one; }
   // Seconds until the answer of one request, for each second that it keeps a server busy.

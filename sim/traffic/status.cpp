@@ -67,7 +67,10 @@ void Engine::State::set_status(StationId id, const Status& status) {
       status.errors >= 0 && status.silence >= 0 && status.errors + status.silence <= 1 + 1e-9,
       "shares of the requests add up to at most all");
   StationState& station = stations[id];
+  // Earlier lookups must not fill a cache that this status empties.
+  if (analytic && station.cache) analytic->book(now + skipped);
   const Status old = std::exchange(station.status, status);
+  if (graph) graph->touch();
   if (analytic) analytic->touch(id);
   station.mean_service = status.service_time.value_or(mean_of(station.spec.service_time));
   if (station.cache) {

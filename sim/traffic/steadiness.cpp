@@ -3,6 +3,7 @@
 // that no queue has a trend.
 #include <algorithm>
 #include <cmath>
+#include <optional>
 
 #include "sim/traffic/state.h"
 
@@ -44,18 +45,45 @@ bool Engine::State::is_over_budget() const {
   return events_made - upset.events_made > (analytic ? kLargeSystemBudget : kSmallSystemBudget);
 }
 
+// In a large system, the rate at which a hanging pool starts requests. A window of so many seconds
+// could not measure it.
+std::optional<double> Engine::State::rate_of_waves(const PoolState& pool, double seconds) const {
+  if (!analytic || !pool.has_threads() || pool.rate <= 0 || 2 * pool.delay < seconds) return {};
+  return std::min(pool.rate, pool.threads / std::max(pool.delay, pool.mean_hold));
+}
+
+// Threads that are held for long are released in waves.
+bool Engine::State::is_rate_known(const PoolState& pool, const PoolCounts& seen,
+                                  double seconds) const {
+  constexpr double kLongHold = 120;  // seconds
+  return !pool.has_threads() || seen.started >= (coarse.is_on ? 1 : 2) * pool.threads ||
+         seconds >= kLongHold || rate_of_waves(pool, seconds);
+}
+
 // Whether every request that joins the backlog times out in it. Then its length changes no outcome.
 bool Engine::State::is_hopeless(const StationState& station, const PoolState& pool,
                                 const PoolCounts& seen, double seconds) const {
-  constexpr double kLongHold = 120;  // seconds
-  if (pool.parked <= 0 || seen.refused > 0) return false;
-  if (pool.has_threads()) {
-    // Threads that are held for long are released in waves.
-    const bool is_rate_known = seen.started >= 2 * pool.threads || seconds >= kLongHold;
-    if (!is_rate_known || station.spec.shed_above < kNever) return false;
-  }
+  if (pool.parked <= 0 || seen.refused > 0 || !is_rate_known(pool, seen, seconds)) return false;
+  if (pool.has_threads() && station.spec.shed_above < kNever) return false;
   const double shortest = pool.parked - std::max(0.0, seen.queued);
-  return shortest > 0 && shortest > 2 * station.patience * seen.started / seconds;
+  const double starts = rate_of_waves(pool, seconds).value_or(seen.started / seconds);
+  return shortest > 0 && shortest > 2 * station.patience * starts;
+}
+
+// Whether something comes and goes so slowly that only long windows hold its average.
+bool Engine::State::has_long_cycles(const Totals& window) const {
+  const auto has_blocked = [&](const CallSite& site) { return site.blocks_until > upset.time; };
+  for (std::size_t index = 0; index < simulated.size(); ++index) {
+    const StationState& station = stations[simulated[index]];
+    if (station.replicas || std::ranges::any_of(station.calls, has_blocked)) return true;
+    for (std::size_t number = 0; number < station.pools.size(); ++number) {
+      const PoolState& pool = station.pools[number];
+      if (pool.parked > 0 &&
+          !is_rate_known(pool, window.stations[index].pools[number], window.time))
+        return true;
+    }
+  }
+  return std::ranges::any_of(loops, &LoopState::is_closed);
 }
 
 // Whether some pool is so busy that chance may fill it.

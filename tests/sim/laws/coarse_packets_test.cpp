@@ -1,8 +1,10 @@
-// A large system that a slow zone overloads, so that its packets become coarse.
+// A large system that a slow zone overloads, so that its packets become coarse, or whose cache
+// fills.
 #include <fmt/format.h>
 
 #include <cstddef>
 #include <string>
+#include <utility>
 
 #include "tests/sim/simulate.h"
 
@@ -50,6 +52,46 @@ TEST_P(CoarsePackets, AgreeWithExactTraffic) {
   EXPECT_GT(of(1, "failed") / kRequestsInFault, .2);
   EXPECT_NEAR(of(0, "failed") / kRequestsInFault, of(1, "failed") / kRequestsInFault, .05);
   EXPECT_NEAR(of(0, "downtime"), of(1, "downtime"), 60);
+}
+
+// One measure of a large system whose cache is emptied: by default, and with exact traffic.
+std::pair<double, double> after_flush(const std::string& db, const char* scope, const char* subject,
+                                      const char* name) {
+  const v1::Scenario design = load(fmt::format(R"(
+scenario: refill
+horizon: 15min
+types: {{service: {{replicas: 3, takes: 3ms, capacity: 400/s}}}}
+components:
+  gateway: {{needs: front}}
+  front: {{needs: [left, right]}}
+  left: {{needs: prices}}
+  right: {{needs: names}}
+  names: {{}}
+  prices: {{retries: {{attempts: 4, backoff: 10ms}}, needs: cache}}
+  cache: {{type: cache, hits: 90%, warm_up: 4min, needs: db}}
+  db: {{type: database, takes: 2ms, {}}}
+capabilities: {{buy: gateway}}
+users: {{people: {{rate: 400/s, uses: buy, patience: 1s}}}}
+faults: {{flush: {{at: 1min, empty: cache}}}}
+)",
+                                               db));
+  const auto records = run_forked({{design, {}}, {design, {.exact = true}}}, 2);
+  EXPECT_TRUE(records[0] && records[1]);
+  return {measure(*records[0], scope, subject, name).value_or(0),
+          measure(*records[1], scope, subject, name).value_or(0)};
+}
+
+TEST(ColdCache, FillsAsFastAsWithExactTrafficWhileMissesAreRetried) {
+  const auto [usual, exact] =
+      after_flush("capacity: 150/s, threads: 40", "capability", "buy", "failed");
+  EXPECT_GT(exact, 10'000);
+  EXPECT_NEAR(usual / exact, 1, .1);
+}
+
+TEST(ColdCache, GivesAComputedBackendTheLoadOfExactTraffic) {
+  const auto [usual, exact] = after_flush("capacity: 1500/s", "component", "db", "arrived");
+  EXPECT_GT(exact, 2 * .1 * 400 * 900);
+  EXPECT_NEAR(usual / exact, 1, .05);
 }
 
 }  // namespace

@@ -39,5 +39,18 @@ TEST(EventQueue, GivesEventsInTheOrderOfASortedSet) {
   }
 }
 
+TEST(EventQueue, KeepsTheOrderOfACrowdAtOneTime) {
+  constexpr std::uint64_t kCrowd = 1000;
+  EventQueue queue;
+  std::uint64_t made = 0;
+  const auto push = [&] { queue.push({.time = 1, .order = made++, .visit = 0, .use = 0}); };
+  while (made < kCrowd) push();
+  for (std::uint64_t order = 0; order < made; ++order) {
+    ASSERT_EQ(queue.take().order, order);
+    if (made < 10 * kCrowd) push();
+  }
+  EXPECT_TRUE(queue.empty());
+}
+
 }  // namespace
 }  // namespace chokepoint::sim::traffic
