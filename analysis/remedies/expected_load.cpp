@@ -2,9 +2,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstddef>
 #include <limits>
 #include <map>
 #include <set>
+#include <string_view>
+#include <unordered_map>
 #include <vector>
 
 #include "analysis/remedies/design_edit.h"
@@ -48,14 +51,45 @@ class RequestFlow {
  public:
   RequestFlow(const v1::Scenario& scenario, const Stress& stress)
       : scenario_(scenario), stress_(stress), order_(in_order_of_needs(scenario)) {
+    for (const std::string& name : order_) index_.emplace(name, index_.size());
+    for (const std::string& name : order_) {
+      Node& node = nodes_.emplace_back(Node{.spec = &scenario.components().at(name)});
+      for (const v1::Need& need : node.spec->needs()) node.needs.push_back(index_.at(need.name()));
+      node.misses = miss_ratio(name, *node.spec);
+    }
+    // Only a choice can send requests elsewhere.
+    if (std::ranges::any_of(nodes_, [](const Node& one) { return !one.spec->one_of().empty(); }))
+      find_stopped();
+  }
+
+  void find_stopped() {
     for (const std::string& name : order_) {
       if (stops(name)) stopped_.insert(name);
     }
   }
-
   bool is_stopped(const std::string& name) const { return stopped_.contains(name); }
 
   NumberByName rates() const {
+    const std::vector<double> rates = rates_in_order();
+    NumberByName by_name;
+    for (std::size_t index = 0; index < rates.size(); ++index)
+      by_name[order_[index]] = rates[index];
+    return by_name;
+  }
+
+  double rate_of(const std::string& name) const {
+    const auto found = index_.find(name);
+    return found == index_.end() ? 0 : rates_in_order()[found->second];
+  }
+
+ private:
+  struct Node {
+    const v1::Component* spec;
+    std::vector<std::size_t> needs = {};  // positions in `order_`
+    double misses = 1;
+  };
+
+  std::vector<double> rates_in_order() const {
     const double peak = Demand(scenario_).peak();
     NumberByName requests;
     for (const std::string& group : sorted_names(scenario_.users())) {
@@ -64,14 +98,15 @@ class RequestFlow {
           users.rate() * level_at(users.demand(), peak) * value_or(stress_.surges, group, 1);
       for (const auto& [capability, share] : shares_of(users)) requests[capability] += rate * share;
     }
-    NumberByName rates;
+    std::vector<double> rates(nodes_.size());
     for (const auto& [capability, count] : requests) {
-      for (const auto& [name, visits] : visits_of(capability)) rates[name] += count * visits;
+      const std::vector<double> visits = visits_of(capability);
+      for (std::size_t index = 0; index < rates.size(); ++index)
+        rates[index] += count * visits[index];
     }
     return rates;
   }
 
- private:
   // Its needs are already known.
   bool stops(const std::string& name) const {
     const v1::Component& spec = scenario_.components().at(name);
@@ -90,9 +125,8 @@ class RequestFlow {
     });
   }
 
-  double calls_for(const v1::Need& need, const std::string& capability) const {
-    const bool is_called =
-        scenario_.components().at(need.name()).called() && !need.has_share() && !need.has_within();
+  double calls_for(const v1::Need& need, std::size_t to, const std::string& capability) const {
+    const bool is_called = nodes_[to].spec->called() && !need.has_share() && !need.has_within();
     if (!is_called || !is_for(need, capability)) return 0;
     const auto only = std::ranges::find(need.only_for(), capability, &v1::OnlyFor::name);
     return only != need.only_for().end() && only->has_calls() ? only->calls() : need.calls();
@@ -105,7 +139,7 @@ class RequestFlow {
     return 1 - spec.hits() * std::min(1.0, left) * (1 - value_or(stress_.emptied, name, 0));
   }
 
-  void choose(const v1::Component& spec, double count, NumberByName& visits) const {
+  void choose(const v1::Component& spec, double count, std::vector<double>& visits) const {
     NumberByName shares;
     double all = 0;
     for (const v1::Choice& choice : spec.one_of()) {
@@ -114,25 +148,29 @@ class RequestFlow {
         continue;
       all += shares[choice.name()] = choice.has_share() ? choice.share() : 1;
     }
-    for (const auto& [name, share] : shares) visits[name] += count * share / all;
+    for (const auto& [name, share] : shares) visits[index_.at(name)] += count * share / all;
   }
 
   // How often one request reaches each component.
-  NumberByName visits_of(const std::string& capability) const {
-    NumberByName entries;
-    for (const v1::Need& need : scenario_.capabilities().at(capability).needs())
-      entries[need.name()] = calls_for(need, capability);
-    NumberByName visits;
-    for (auto name = order_.rbegin(); name != order_.rend(); ++name) {
+  std::vector<double> visits_of(const std::string& capability) const {
+    std::vector<double> entries(nodes_.size());
+    for (const v1::Need& need : scenario_.capabilities().at(capability).needs()) {
+      const std::size_t to = index_.at(need.name());
+      entries[to] = calls_for(need, to, capability);
+    }
+    std::vector<double> visits(nodes_.size());
+    for (std::size_t index = nodes_.size(); index-- > 0;) {
       // When one need of a capability calls another, users call only the first.
-      double& count = visits[*name];
-      if (count <= 0) count = value_or(entries, *name, 0);
-      if (count <= 0) continue;
-      const v1::Component& spec = scenario_.components().at(*name);
-      const double misses = count * miss_ratio(*name, spec);
-      choose(spec, misses, visits);
-      for (const v1::Need& need : spec.needs())
-        visits[need.name()] += misses * calls_for(need, capability);
+      if (visits[index] <= 0) visits[index] = entries[index];
+      if (visits[index] <= 0) continue;
+      const Node& node = nodes_[index];
+      const double misses = visits[index] * node.misses;
+      choose(*node.spec, misses, visits);
+      auto to = node.needs.begin();
+      for (const v1::Need& need : node.spec->needs()) {
+        visits[*to] += misses * calls_for(need, *to, capability);
+        ++to;
+      }
     }
     return visits;
   }
@@ -140,6 +178,8 @@ class RequestFlow {
   const v1::Scenario& scenario_;
   const Stress& stress_;
   std::vector<std::string> order_;
+  std::unordered_map<std::string_view, std::size_t> index_;
+  std::vector<Node> nodes_;  // in that order
   std::set<std::string> stopped_;
 };
 
@@ -166,7 +206,7 @@ double throughput_of_replica(const v1::Scenario& scenario, const std::string& na
 }
 
 double peak_rate(const v1::Scenario& scenario, const Stress& stress, const std::string& name) {
-  return value_or(peak_rates(scenario, stress), name, 0);
+  return RequestFlow(scenario, stress).rate_of(name);
 }
 
 NumberByName peak_rates(const v1::Scenario& scenario, const Stress& stress) {
@@ -194,7 +234,9 @@ unsigned surviving_replicas(const v1::Scenario& scenario, const Stress& stress,
 }
 
 bool is_stopped_by(const v1::Scenario& scenario, const Stress& stress, const std::string& name) {
-  return RequestFlow(scenario, stress).is_stopped(name);
+  RequestFlow flow(scenario, stress);
+  flow.find_stopped();
+  return flow.is_stopped(name);
 }
 
 std::optional<unsigned> replicas_to_carry(const v1::Scenario& scenario, const Stress& stress,

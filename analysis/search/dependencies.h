@@ -42,6 +42,10 @@ class Dependencies {
   bool is_optional(const std::string& component) const { return nodes_.at(component).is_optional; }
   // How long caches, ttls and queues can hide its loss, seconds.
   double grace_period(const std::string& component) const { return nodes_.at(component).grace; }
+  // The components that matter and need it, also for starting only.
+  const std::vector<std::string>& callers(const std::string& component) const {
+    return nodes_.at(component).callers;
+  }
   // It, and all components that depend on it.
   std::set<std::string> with_dependents(const std::string& component) const;
 

@@ -124,8 +124,9 @@ bool is_capped_exploit(const v1::Component& spec, const v1::Harm& harm) {
 
 std::vector<std::string> direct_callers(const FailureSpace& space, const std::string& name) {
   std::vector<std::string> callers;
-  for (const auto& [caller, spec] : space.scenario.components()) {
-    if (space.dependencies.matters(caller) && std::ranges::count(needed_to_run(spec), name) > 0)
+  if (!space.dependencies.matters(name)) return callers;
+  for (const std::string& caller : space.dependencies.callers(name)) {
+    if (std::ranges::count(needed_to_run(space.scenario.components().at(caller)), name) > 0)
       callers.push_back(caller);
   }
   std::ranges::sort(callers);

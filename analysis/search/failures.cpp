@@ -105,14 +105,15 @@ v1::Fault fault_for(const v1::Scenario& scenario, const v1::Candidate& failure) 
 
 bool has_no_end(const v1::Fault& fault) { return !fault.has_for_() && !fault.has_empty(); }
 
-bool has_target(const Names& names, const v1::Candidate& failure) {
+bool has_target(const v1::Scenario& scenario, const v1::Candidate& failure) {
   if (failure.kind() == kinds::kNothing) return false;
-  if (failure.kind() == kinds::kFault) return names.has(Kind::fault, failure.name());
+  if (failure.kind() == kinds::kFault) return scenario.faults().contains(failure.name());
+  if (scenario.components().contains(failure.name())) return true;
   if (failure.kind() == kinds::kRack || failure.kind() == kinds::kExploit ||
       failure.kind() == kinds::kDestroyed || failure.kind() == kinds::kSlow) {
-    return names.has(Kind::component, failure.name());
+    return false;
   }
-  return names.find(failure.name()).has_value();
+  return Names(scenario).find(failure.name()).has_value();
 }
 
 }  // namespace
@@ -200,15 +201,14 @@ std::vector<std::string> seats_of(const v1::Scenario& scenario, const std::strin
 }
 
 bool is_open_ended(const v1::Scenario& scenario, const v1::Candidate& failure) {
-  return has_target(Names(scenario), failure) && has_no_end(fault_for(scenario, failure));
+  return has_target(scenario, failure) && has_no_end(fault_for(scenario, failure));
 }
 
 std::map<std::string, v1::Fault> faults_of(const v1::Scenario& scenario, const Failures& failures,
                                            std::optional<double> lasts) {
-  const Names names(scenario);
   std::map<std::string, v1::Fault> faults;
   for (const v1::Candidate& failure : failures) {
-    if (!has_target(names, failure)) continue;
+    if (!has_target(scenario, failure)) continue;
     if (is_disruption(failure.kind()) && !describes_disruption(scenario, failure)) continue;
     v1::Fault fault = fault_for(scenario, failure);
     fault.clear_at();

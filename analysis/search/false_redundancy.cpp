@@ -1,11 +1,11 @@
 #include "analysis/search/false_redundancy.h"
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "analysis/judge/thresholds.h"
-#include "base/sorted.h"
 #include "scenarios/model/pilot_light.h"
 
 namespace chokepoint::sim {
@@ -21,9 +21,12 @@ std::vector<FalseRedundancy> false_redundancy(const FailureSpace& space,
     return space.scenario.components().at(name).one_of_size() > 1 && seen(name).down_s() > 0;
   };
   std::vector<FalseRedundancy> found;
-  for (const std::string& name : sorted_names(space.scenario.components())) {
+  std::set<std::string> names;
+  for (const auto& [name, spec] : space.scenario.components()) {
+    if (spec.has_shard_size() || starts_without_replicas(spec)) names.insert(name);
+  }
+  for (const std::string& name : names) {
     const v1::Component& spec = space.scenario.components().at(name);
-    if (!spec.has_shard_size() && !starts_without_replicas(spec)) continue;
     const auto needs_it = [&](const v1::CapabilityHarm& harm) {
       return space.dependencies.is_needed_for(harm.capability(), name) &&
              (harm.has_user_share() || !spec.has_shard_size());

@@ -1,6 +1,6 @@
 #include "sim/components/order.h"
 
-#include <set>
+#include <unordered_set>
 #include <utility>
 
 #include "base/sorted.h"
@@ -16,7 +16,7 @@ std::vector<std::string> in_order_of_needs(const v1::Scenario& scenario) {
   };
   const auto& specs = scenario.components();
   std::vector<std::string> order;
-  std::set<std::string> known;
+  std::unordered_set<std::string> known;
   std::vector<Step> path;
   const auto enter = [&](const std::string& name) {
     // Members may be called like components, and need not.
