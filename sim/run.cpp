@@ -21,6 +21,7 @@
 #include "sim/results/objectives.h"
 #include "sim/results/outages.h"
 #include "sim/results/tally.h"
+#include "sim/shared_start.h"
 #include "sim/users/requests.h"
 #include "sim/world/cooling.h"
 
@@ -61,12 +62,7 @@ class Run {
   Run(const v1::Scenario& scenario, const RunOptions& options)
       : scenario_(scenario),
         options_(options),
-        time_limit_(longest(scenario, options.stop)),
-        horizon_(scenario.has_horizon() ? time_limit_
-                                        : std::max(time_limit_, options.stop.extended_limit)),
-        step_(scenario.has_horizon() ? sample_step(horizon_, options.most_samples)
-                                     : std::min(options.stop.check_every,
-                                                sample_step(time_limit_, options.most_samples))),
+        step_(sample_step_of(scenario, options)),
         world_(
             scenario,
             Streams(options.seed, options.replication, options.fault_seed.value_or(options.seed)),
@@ -75,6 +71,7 @@ class Run {
         plants_(plants_of(world_, places_)),
         components_(world_, places_),
         requests_(world_, components_, options.exact, options.demand_from) {
+    set_end(scenario);
     for (const auto& plant : plants_) apply_known_trips(*plant);
     for (const std::string& name : sorted_names(scenario.faults())) {
       faults_.push_back(std::make_unique<Fault>(world_, name, scenario.faults().at(name)));
@@ -84,21 +81,39 @@ class Run {
     }
   }
 
-  v1::RunRecord go() {
+  void begin(double pause) {
     world_.kernel.spawn("start", [this] { start(); });
-    v1::RunRecord record;
     const auto settle = [this] {
       report_clock(world_.now(), scenario_.horizon());
       ++dates_;
       return world_.settle();
     };
-    world_.kernel.run(horizon_, settle, [&] { record = finish(); });
+    world_.kernel.run_until(pause, horizon_, settle, [this] { record_ = finish(); });
+  }
+
+  // After a shared start, it becomes the run of `own`.
+  void branch(const v1::Scenario& own, const RunOptions& options) {
+    for (const auto& fault : faults_) {
+      if (!own.faults().contains(fault->name())) fault->cancel();
+    }
+    options_ = options;
+    set_end(own);
+  }
+
+  v1::RunRecord end() {
+    world_.kernel.run_on(horizon_);
     if (options_.on_work) options_.on_work(work());
-    if (options_.on_stress) options_.on_stress(stress_of(components_, requests_, record));
-    return record;
+    if (options_.on_stress) options_.on_stress(stress_of(components_, requests_, record_));
+    return std::move(record_);
   }
 
  private:
+  void set_end(const v1::Scenario& own) {
+    time_limit_ = longest(own, options_.stop);
+    horizon_ =
+        own.has_horizon() ? time_limit_ : std::max(time_limit_, options_.stop.extended_limit);
+  }
+
   double work() const {
     constexpr double kPerRun = 5e-3;
     constexpr double kPerComponent = 3e-4;
@@ -263,7 +278,8 @@ class Run {
                   .components = components_,
                   .requests = requests_,
                   .tally = *tally_,
-                  .noticed_at = noticed_at},
+                  .noticed_at = noticed_at,
+                  .is_brief = !options_.samples_components && scenario_.expect().empty()},
                  record);
     std::vector<v1::Outage> of_shards;
     for (const auto& [name, capability] : requests_.capabilities())
@@ -275,9 +291,9 @@ class Run {
   }
 
   const v1::Scenario& scenario_;
-  const RunOptions& options_;
-  double time_limit_;
-  double horizon_;
+  RunOptions options_;
+  double time_limit_ = 0;
+  double horizon_ = 0;
   double step_;       // of samples
   double dates_ = 0;  // that were settled
   World world_;
@@ -289,7 +305,18 @@ class Run {
   std::vector<std::unique_ptr<Team>> teams_;
   std::unique_ptr<Expectations> expectations_;
   std::unique_ptr<Tally> tally_;
+  v1::RunRecord record_;
 };
+
+// Actors still wait inside the run when the horizon comes, so it is never taken apart.
+Run* g_run = nullptr;
+
+void begin_run(const v1::Scenario& scenario, const RunOptions& options, double pause) {
+  CHOKEPOINT_ASSERT(g_run == nullptr, "a shared start comes before all runs of its process");
+  set_assert_context(options.seed);
+  g_run = new Run(scenario, options);
+  g_run->begin(pause);
+}
 
 Result<v1::RunRecord> parse_record(const Result<std::string>& bytes,
                                    const std::function<Job()>& job) {
@@ -310,15 +337,24 @@ v1::RunRecord run(const v1::Scenario& scenario, const RunOptions& options) {
   static bool has_run = false;
   CHOKEPOINT_ASSERT(!has_run, "one run per process: SimGrid's clock goes on in a second one");
   has_run = true;
-  set_assert_context(options.seed);
+  if (g_run != nullptr) {
+    g_run->branch(scenario, options);
+    return g_run->end();
+  }
   // The loader has checked the file, but analyses add faults and horizons of their own.
   if (const std::optional<Excess> excess = find_excess(scenario, options.at_random)) {
     abort_run(fmt::format("is too large: {}: {}", fmt::join(excess->path, "."), excess->message),
               excess->hint);
   }
-  // Actors still wait inside the run when the horizon comes, so it is never taken apart.
-  static Run* the_run = new Run(scenario, options);
-  return the_run->go();
+  begin_run(scenario, options, 0);
+  return g_run->end();
+}
+
+void begin_shared_run(const Job& all, double until) { begin_run(all.scenario, all.options, until); }
+
+double sample_step_of(const v1::Scenario& scenario, const RunOptions& options) {
+  const double step = sample_step(longest(scenario, options.stop), options.most_samples);
+  return scenario.has_horizon() ? step : std::min(options.stop.check_every, step);
 }
 
 Status check_results_fit(std::size_t bytes_each, std::size_t count) {

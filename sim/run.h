@@ -45,7 +45,7 @@ struct RunOptions {
   bool at_random = false;
   // How many samples the record has at most. Changes nothing else.
   double most_samples = 1500;
-  // False: only capabilities are sampled, which is enough to judge a run. Changes nothing else.
+  // False: components get no samples, and only the measures that judge a run. The run is the same.
   bool samples_components = true;
   // Seconds after the start of the users' demand at which the run begins.
   double demand_from = 0;

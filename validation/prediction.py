@@ -1,8 +1,7 @@
 """Runs the simulator and reads its figures."""
 import collections
-import csv
+import json
 import subprocess
-import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -15,14 +14,14 @@ HALF_SECOND_SAMPLES = ("--set", "horizon=151s")
 
 
 def simulate(program: str, scenario: Path, recovery_start: int, seed: int, *options: str) -> figures.Figures:
+    done = subprocess.run([program, "run", "--json", str(scenario), "--seed", str(seed), "--seeds", "1", *options],
+                          check=True, capture_output=True, text=True)
+    series = json.loads(done.stdout)["samples"]
     rows: dict[tuple[float, str], dict[str, float]] = collections.defaultdict(dict)
-    with tempfile.TemporaryDirectory() as folder:
-        subprocess.run([program, "run", "--json", str(scenario), "--seed", str(seed), "--out", f"{folder}/run", *options],
-                       check=True, capture_output=True, text=True)
-        with open(f"{folder}/run/series.csv") as series:
-            for row in csv.DictReader(series):
-                if row["scope"] == "capability":
-                    rows[float(row["t_s"]), row["subject"]][row["metric"]] = float(row["value"])
+    for column in series["columns"]:
+        if column["scope"] == "capability":
+            for index, value in enumerate(column["values"]):
+                rows[index * series["step_s"], column["subject"]][column["metric"]] = float(value)
     samples = [figures.Sample(*key, metrics["succeeded"], metrics["failed"], metrics["response_p50_s"], metrics["response_p95_s"])
                for key, metrics in rows.items()]
     return figures.from_samples(samples, recovery_start)

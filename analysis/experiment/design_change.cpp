@@ -1,14 +1,12 @@
 #include "analysis/experiment/design_change.h"
 
-#include <google/protobuf/io/coded_stream.h>
-#include <google/protobuf/io/zero_copy_stream_impl_lite.h>
-
 #include <algorithm>
 #include <array>
 #include <set>
 #include <utility>
 
 #include "base/sorted.h"
+#include "scenarios/model/canonical_bytes.h"
 #include "scenarios/model/needs.h"
 
 namespace chokepoint::sim {
@@ -107,17 +105,6 @@ std::string bytes_without_components(v1::Scenario design) {
 }
 
 }  // namespace
-
-std::string canonical_bytes(const google::protobuf::Message& message) {
-  std::string bytes;
-  {
-    google::protobuf::io::StringOutputStream stream(&bytes);
-    google::protobuf::io::CodedOutputStream coded(&stream);
-    coded.SetSerializationDeterministic(true);
-    message.SerializeToCodedStream(&coded);
-  }
-  return bytes;
-}
 
 v1::Scenario as_simulated(v1::Scenario design) {
   design.clear_scenario();

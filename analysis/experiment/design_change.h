@@ -13,9 +13,6 @@
 
 namespace chokepoint::sim {
 
-// Equal messages give equal bytes, also if they contain maps.
-std::string canonical_bytes(const google::protobuf::Message& message);
-
 // The design without what no run and no judgement reads, such as its prices.
 v1::Scenario as_simulated(v1::Scenario design);
 

@@ -9,7 +9,7 @@
 
 #include "base/assert.h"
 #include "base/sorted.h"
-#include "sim/in_children.h"
+#include "sim/shared_start.h"
 #include "sim/users/demand.h"
 
 namespace chokepoint::sim {
@@ -41,21 +41,28 @@ Error experiment_error(const Job& job, Error error) {
   return error;
 }
 
-// The summary, the stress of each component, and their number.
-std::string encode_run(std::string summary, std::vector<ComponentStress> stress) {
-  stress.push_back(static_cast<ComponentStress>(stress.size()));
-  summary.append(reinterpret_cast<const char*>(stress.data()),
-                 stress.size() * sizeof(ComponentStress));
-  return summary;
+// The summary, the stress of each component, their number, and the work.
+std::string encode_run(KnownRun run) {
+  run.stress.push_back(static_cast<ComponentStress>(run.stress.size()));
+  run.summary.append(reinterpret_cast<const char*>(run.stress.data()),
+                     run.stress.size() * sizeof(ComponentStress));
+  run.summary.append(reinterpret_cast<const char*>(&run.work), sizeof run.work);
+  return std::move(run.summary);
 }
 
-KnownRun decode_run(const std::string& bytes) {
+KnownRun decode_run(std::string bytes) {
+  const auto take_last = [&](void* into, std::size_t size) {
+    CHOKEPOINT_ASSERT(bytes.size() >= size, "a child that exits normally has sent all");
+    bytes.copy(static_cast<char*>(into), size, bytes.size() - size);
+    bytes.resize(bytes.size() - size);
+  };
+  KnownRun run;
   ComponentStress count = 0;
-  CHOKEPOINT_ASSERT(bytes.size() >= sizeof count, "a child that exits normally has sent all");
-  bytes.copy(reinterpret_cast<char*>(&count), sizeof count, bytes.size() - sizeof count);
-  const std::size_t summary_size = bytes.size() - (std::size_t{count} + 1) * sizeof count;
-  KnownRun run{bytes.substr(0, summary_size), std::vector<ComponentStress>(count)};
-  bytes.copy(reinterpret_cast<char*>(run.stress.data()), count * sizeof count, summary_size);
+  take_last(&run.work, sizeof run.work);
+  take_last(&count, sizeof count);
+  run.stress.resize(count);
+  take_last(run.stress.data(), count * sizeof count);
+  run.summary = std::move(bytes);
   return run;
 }
 
@@ -105,7 +112,7 @@ double demand_from_for_peak(const v1::Scenario& design, double at) {
 
 Status run_experiments(
     const Experiments& experiments,
-    const std::function<std::string(std::size_t, const Job&, ExperimentResult)>& summarize,
+    const std::function<std::string(std::size_t, const Job&, const ExperimentResult&)>& summarize,
     const std::function<Status(std::size_t, const std::string&)>& on_summary) {
   DesignRuns* const known = experiments.known;
   const bool has_keys = known != nullptr && experiments.key_at;
@@ -118,32 +125,43 @@ Status run_experiments(
   }
   Status status = Ok{};
   std::size_t next = 0;
+  double spent = 0;
+  const auto goes_on = [&] {
+    return status && (next < experiments.fewest || spent < experiments.budget);
+  };
   const auto pass_on = [&](const KnownRun& run) {
     if (known != nullptr && experiments.is_at_rest) known->add_at_rest(run.stress);
+    spent += run.work;
     status = on_summary(next++, run.summary);
   };
   const auto pass_on_found = [&] {
-    while (status && next < found.size() && found[next] != nullptr) pass_on(*found[next]);
+    while (goes_on() && next < found.size() && found[next] != nullptr) pass_on(*found[next]);
   };
-  const auto work = [&](std::size_t number) {
-    const Job job = experiments.job_at(missing[number]);
-    ExperimentResult result = run_until_recovery(job, known != nullptr);
-    const std::vector<ComponentStress> stress = std::move(result.stress);
-    return encode_run(summarize(missing[number], job, std::move(result)), stress);
+  const auto job_at = [&](std::size_t number) { return experiments.job_at(missing[number]); };
+  const auto work = [&](std::size_t number, const Job& job) {
+    // The child ends sooner without freeing it.
+    static const ExperimentResult result = run_until_recovery(job, known != nullptr);
+    return encode_run({summarize(missing[number], job, result), result.stress, result.work});
   };
   const auto collect = [&](std::size_t number, const Result<std::string>& bytes) {
     if (!bytes) {
-      status = experiment_error(experiments.job_at(missing[number]), bytes.error());
+      status = experiment_error(job_at(number), bytes.error());
       return false;
     }
     const KnownRun run = decode_run(*bytes);
     if (has_keys) known->add(keys[missing[number]], run);
     pass_on(run);
     pass_on_found();
-    return static_cast<bool>(status);
+    return goes_on();
   };
   pass_on_found();
-  if (status) in_children(missing.size(), experiments.workers, work, collect, experiments.progress);
+  if (!goes_on()) return status;
+  in_branches({.count = missing.size(),
+               .job_at = job_at,
+               .faults_at = experiments.are_similar ? kWarmUp : 0,
+               .workers = experiments.workers,
+               .progress = experiments.progress},
+              work, collect);
   return status;
 }
 

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <limits>
 #include <map>
 #include <string>
 #include <vector>
@@ -57,6 +58,11 @@ struct Experiments {
   DesignRuns* known = nullptr;
   std::function<std::string(std::size_t)> key_at = {};  // empty: they are only added at rest
   bool is_at_rest = false;                              // the runs have no failures
+  // Many runs have one design and seed, so that they can share their warm-up (sim/shared_start.h).
+  bool are_similar = false;
+  // After `fewest` runs, the batch ends once their work reaches `budget`. Known runs count too.
+  std::size_t fewest = 0;
+  double budget = std::numeric_limits<double>::infinity();
 };
 
 // Calls `on_result` in the order of the indices, on any number of workers. Stops at the first
@@ -67,7 +73,7 @@ Status run_experiments(const Experiments& experiments,
 // The same, but `summarize` reduces each result in its child process, so that no record is copied.
 Status run_experiments(
     const Experiments& experiments,
-    const std::function<std::string(std::size_t, const Job&, ExperimentResult)>& summarize,
+    const std::function<std::string(std::size_t, const Job&, const ExperimentResult&)>& summarize,
     const std::function<Status(std::size_t, const std::string&)>& on_summary);
 
 }  // namespace chokepoint::sim

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "scenarios/model/canonical_bytes.h"
+
 namespace chokepoint::sim {
 
 const KnownRun* DesignRuns::find(const std::string& key) {

@@ -18,6 +18,7 @@ namespace chokepoint::sim {
 struct KnownRun {
   std::string summary;
   std::vector<ComponentStress> stress;
+  double work = 0;  // see RunOptions::on_work
 };
 
 // Those of one design. A key names all that decides a summary, except for the design.

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "analysis/experiment/experiment.h"
+#include "analysis/experiment/further_seeds.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/judgement.h"
 #include "analysis/judge/risk.h"
@@ -121,21 +122,20 @@ Job job_with_later_seed(const v1::RunRecord& first, std::size_t offset, double d
 
 void judge_with_other_seeds(v1::RunRecord& first, const JudgingOptions& options) {
   std::vector<v1::RunRecord> runs = {first};
-  double work = 0;
-  const auto job_at = [&](std::size_t index) {
+  v1::Judgement& judgement = *first.mutable_judgement();
+  Experiments batch = further_seeds(
+      judgement.answer() == v1::ANSWER_FAILS ? SeedQuestion::frequency : SeedQuestion::collapse);
+  batch.job_at = [&](std::size_t index) {
     return job_with_later_seed(first, index + 1, options.demand_from);
   };
-  const auto keep = [&](std::size_t /*index*/, ExperimentResult result) {
+  batch.workers = options.workers;
+  batch.progress = options.progress;
+  const auto keep = [&](std::size_t /*index*/, ExperimentResult result) -> Status {
     *runs.emplace_back(std::move(result.record)).mutable_design() = first.design();
-    work += result.work;
-    const bool is_enough = runs.size() > kFewestRiskRuns &&
-                           work >= risk_budget(first.judgement().answer() == v1::ANSWER_FAILS);
-    return is_enough ? Status(Error{.message = "the budget is spent"}) : Status(Ok{});
+    return Ok{};
   };
-  const Status done =
-      run_experiments({kMostRiskRuns, job_at, options.workers, options.progress}, keep);
-  v1::Judgement& judgement = *first.mutable_judgement();
-  if (!done && runs.size() <= kFewestRiskRuns && judgement.answer() == v1::ANSWER_HOLDS) {
+  const Status done = run_experiments(batch, keep);
+  if (!done && runs.size() <= batch.fewest && judgement.answer() == v1::ANSWER_HOLDS) {
     judgement.set_answer(v1::ANSWER_UNKNOWN);
     judgement.set_reason(fmt::format("Chance may decide, and {}.", done.error().message));
     return;

@@ -2,7 +2,6 @@
 // Where overload feeds on itself, the timing of single requests can decide between recovery and
 // collapse. One run, or the median of many, then hides the risk.
 
-#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -13,12 +12,6 @@
 #include "chokepoint/v1/scenario.pb.h"
 
 namespace chokepoint::sim {
-
-// Further runs of a failure with feedback. Beyond the fewest, they end when their counted work
-// (RunOptions::on_work) reaches the budget. That is larger where they can change the answer.
-inline constexpr std::size_t kFewestRiskRuns = 4;
-inline constexpr std::size_t kMostRiskRuns = 19;
-constexpr double risk_budget(bool fails_anyway) { return fails_anyway ? .5 : 3; }
 
 // Whether overload fed on itself in this run, so that another seed may end differently.
 bool has_feedback(const v1::Scenario& design, const v1::RunRecord& record);

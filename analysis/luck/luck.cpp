@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "analysis/experiment/experiment.h"
+#include "analysis/experiment/further_seeds.h"
 #include "analysis/findings/findings.h"
 #include "analysis/findings/reading.h"
 #include "analysis/luck/draws.h"
@@ -15,9 +16,6 @@
 namespace chokepoint::sim {
 namespace {
 
-constexpr double kRepeatBudget = 1.5;  // as for RunOptions::on_work
-constexpr double kFewestRepeats = 3;
-constexpr double kMostRepeats = 19;
 constexpr double kSameAnswer = 0.75;  // the smallest result, as a share of the largest
 
 // One quantity in all runs, by seed.
@@ -91,19 +89,17 @@ std::string compare_with_next_seeds(const Job& job, const ExperimentResult& firs
   SeedComparison comparison;
   comparison.add(first.record);
   bool is_checked = false;
-  if (const double repeats = std::min(kMostRepeats, kRepeatBudget / first.work);
-      repeats >= kFewestRepeats) {
-    double spent = 0;
-    const auto job_at = [&](std::size_t index) { return with_later_seed(job, index + 1); };
-    const auto on_result = [&](std::size_t /*index*/, const ExperimentResult& result) {
+  if (can_afford_seeds(SeedQuestion::spread, first.work)) {
+    Experiments batch = further_seeds(SeedQuestion::spread, first.work);
+    batch.job_at = [&](std::size_t index) { return with_later_seed(job, index + 1); };
+    batch.workers = workers;
+    batch.progress = progress;
+    const auto on_result = [&](std::size_t index, const ExperimentResult& result) -> Status {
       comparison.add(result.record);
-      spent += result.work;
-      return spent <= kRepeatBudget ? Status(Ok{})
-                                    : Status(Error{.message = "the budget is spent"});
+      is_checked = 2 * (index + 1) >= kMostFurtherSeeds;
+      return Ok{};
     };
-    const Status done =
-        run_experiments({static_cast<std::size_t>(repeats), job_at, workers, progress}, on_result);
-    is_checked = done && 2 * repeats >= kMostRepeats && !has_rare_outcome(job.scenario);
+    if (!run_experiments(batch, on_result) || has_rare_outcome(job.scenario)) is_checked = false;
   }
   const std::string difference = comparison.difference(first.record.currency());
   if (!difference.empty()) return fmt::format("Other seeds give another answer: {}.", difference);

@@ -143,6 +143,7 @@ v1::SearchRun observe_run(const v1::Scenario& failing, const ExperimentResult& r
   observe_faults(failing, record, run);
   run.set_has_feedback(has_feedback(failing, record));
   run.set_work(result.work);
+  run.set_aftermath_s(aftermath_of(failing, record));
   const v1::RunFindings found = findings::assess(record);
   run.set_lost_writes_s(found.lost_writes_s());
   run.set_has_delays(found.slow_s() > 0 || found.message_delay_s() > 0);

@@ -6,9 +6,9 @@
 #include <cstddef>
 #include <vector>
 
-#include "analysis/experiment/design_change.h"
 #include "base/assert.h"
 #include "chokepoint/v1/search.pb.h"
+#include "scenarios/model/canonical_bytes.h"
 #include "sim/random/stream.h"
 #include "sim/results/stress.h"
 
@@ -32,7 +32,6 @@ std::string store_runs(const DesignRuns& runs, const std::string& version) {
   at_rest.set_key(kAtRestKey);
   at_rest.mutable_stress()->Assign(runs.at_rest().begin(), runs.at_rest().end());
   for (const auto& [key, run] : runs.runs()) {
-    if (!key.starts_with(kTrialKey)) continue;
     v1::StoredRun& one = *stored.add_runs();
     one.set_key(key);
     const bool is_parsed = one.mutable_result()->ParseFromString(run.summary);
@@ -59,7 +58,7 @@ void restore_runs(const std::string& text, const std::string& version, RunMemory
     if (one.key() == kAtRestKey) {
       runs.add_at_rest(stress);
     } else {
-      runs.add(one.key(), {one.result().SerializeAsString(), stress});
+      runs.add(one.key(), {one.result().SerializeAsString(), stress, one.result().work()});
     }
   }
 }

@@ -7,9 +7,7 @@
 
 namespace chokepoint::sim {
 
-// The keys of runs whose summary is a v1::SearchRun begin with this. Only those are stored.
-inline constexpr char kTrialKey = 'T';
-
+// The summary of each run must be a v1::SearchRun.
 std::string store_runs(const DesignRuns& runs, const std::string& version);
 
 // Ignores a text that is damaged or from another version: its runs are then made again.

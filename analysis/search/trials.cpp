@@ -10,7 +10,6 @@
 #include <string>
 #include <utility>
 
-#include "analysis/experiment/design_change.h"
 #include "analysis/experiment/experiment.h"
 #include "analysis/judge/harm.h"
 #include "analysis/search/calm.h"
@@ -21,6 +20,7 @@
 #include "analysis/search/titles.h"
 #include "base/assert.h"
 #include "base/sorted.h"
+#include "scenarios/model/canonical_bytes.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/user_share.h"
@@ -240,7 +240,7 @@ Job TrialRunner::job_of(const Trial& trial, std::uint64_t seed) const {
   Job job{.scenario = with_faults(design_, faults_in(trial)),
           .options = {.seed = seed,
                       .most_samples = kFewSamples,
-                      .samples_components = false,
+                      .samples_components = trial.failures.empty(),
                       .demand_from = demand_from_}};
   // A bad version arrives with the next automatic release, which may come after the experiment.
   for (const v1::Candidate& failure : trial.failures) {
@@ -287,6 +287,34 @@ std::optional<double> TrialRunner::stopped_at(const Trial& trial) const {
   return kWarmUp + kFailureLasts;
 }
 
+Status TrialRunner::run_batch(Experiments batch,
+                              const std::function<const Trial&(std::size_t)>& trial_at,
+                              const std::function<std::uint64_t(std::size_t)>& seed_at,
+                              const std::function<void(std::size_t, v1::SearchRun)>& on_run) {
+  batch.job_at = [&](std::size_t index) { return job_of(trial_at(index), seed_at(index)); };
+  batch.key_at = [&](std::size_t index) { return key_of(trial_at(index), seed_at(index)); };
+  batch.workers = options_.workers;
+  batch.progress = options_.progress;
+  batch.known = known_;
+  batch.is_at_rest = !baseline_.has_harm();
+  const auto summarize = [&](std::size_t index, const Job& job, const ExperimentResult& result) {
+    const Trial& trial = trial_at(index);
+    const std::optional<double> stop =
+        destroys_data(trial.failures)
+            ? end_without_restore(trial.failures.front().name(), result.record)
+            : stopped_at(trial);
+    return observe_run(job.scenario, result, baseline_, options_, stop).SerializeAsString();
+  };
+  return run_experiments(batch, summarize, [&](std::size_t index, const std::string& bytes) {
+    v1::SearchRun result;
+    const bool is_parsed = result.ParseFromString(bytes);
+    CHOKEPOINT_ASSERT(is_parsed, "a child that exits normally has sent its whole result");
+    ++runs_;
+    on_run(index, std::move(result));
+    return Ok{};
+  });
+}
+
 Result<std::vector<v1::SearchRun>> TrialRunner::run_trials(const std::vector<Trial>& given) {
   const std::size_t seeds = options_.seeds;
   std::vector<v1::SearchRun> results(given.size());
@@ -296,37 +324,14 @@ Result<std::vector<v1::SearchRun>> TrialRunner::run_trials(const std::vector<Tri
     for (Trial& one : with_each_choice(given[index])) trials.push_back(std::move(one));
     result_of.resize(trials.size(), index);
   }
-  const auto job_at = [&](std::size_t index) {
-    return job_of(trials[index / seeds], options_.seed + index % seeds);
-  };
-  const auto key_at = [&](std::size_t index) {
-    return kTrialKey + key_of(trials[index / seeds], options_.seed + index % seeds);
-  };
-  const auto summarize = [&](std::size_t index, const Job& job, const ExperimentResult& result) {
-    const Trial& trial = trials[index / seeds];
-    const std::optional<double> stop =
-        destroys_data(trial.failures)
-            ? end_without_restore(trial.failures.front().name(), result.record)
-            : stopped_at(trial);
-    return observe_run(job.scenario, result, baseline_, options_, stop).SerializeAsString();
-  };
-  const auto collect = [&](std::size_t index, const std::string& bytes) {
-    v1::SearchRun result;
-    const bool is_parsed = result.ParseFromString(bytes);
-    CHOKEPOINT_ASSERT(is_parsed, "a child that exits normally has sent its whole result");
-    work_ += result.work();
-    merge_seed(std::move(result), results[result_of[index / seeds]]);
-    ++runs_;
-    return Ok{};
-  };
-  const Status done = run_experiments({.count = trials.size() * seeds,
-                                       .job_at = job_at,
-                                       .workers = options_.workers,
-                                       .progress = options_.progress,
-                                       .known = known_,
-                                       .key_at = key_at,
-                                       .is_at_rest = !baseline_.has_harm()},
-                                      summarize, collect);
+  const Status done = run_batch(
+      {.count = trials.size() * seeds, .job_at = {}, .are_similar = true},
+      [&](std::size_t index) -> const Trial& { return trials[index % trials.size()]; },
+      [&](std::size_t index) { return options_.seed + index / trials.size(); },
+      [&](std::size_t index, v1::SearchRun result) {
+        work_ += result.work();
+        merge_seed(std::move(result), results[result_of[index % trials.size()]]);
+      });
   if (!done) return done.error();
   for (v1::SearchRun& result : results) {
     for (v1::SearchOutage& outage : *result.mutable_outages())

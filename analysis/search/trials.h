@@ -3,11 +3,13 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "analysis/experiment/experiment.h"
 #include "analysis/experiment/run_memory.h"
 #include "analysis/search/dependencies.h"
 #include "analysis/search/failures.h"
@@ -67,6 +69,11 @@ class TrialRunner {
   std::map<std::string, v1::Fault> faults_in(const Trial& trial) const;
   Job job_of(const Trial& trial, std::uint64_t seed) const;
   std::string key_of(const Trial& trial, std::uint64_t seed) const;  // see DesignRuns
+  // Makes the batch, in which run `index` is that of `trial_at(index)` with the seed
+  // `seed_at(index)`.
+  Status run_batch(Experiments batch, const std::function<const Trial&(std::size_t)>& trial_at,
+                   const std::function<std::uint64_t(std::size_t)>& seed_at,
+                   const std::function<void(std::size_t, v1::SearchRun)>& on_run);
   Result<std::vector<v1::SearchRun>> run_trials(const std::vector<Trial>& given);
   std::optional<double> stopped_at(const Trial& trial) const;
   Status add_hidden_harm(const std::vector<Failures>& sets, std::vector<v1::SearchRun>& results);
@@ -74,7 +81,7 @@ class TrialRunner {
                              std::vector<v1::SearchRun>& results);
   // trial_risks.cpp
   Status add_risks(const std::vector<Trial>& trials, std::vector<v1::SearchRun>& results);
-  Status add_risk(const Trial& trial, std::size_t count, v1::SearchRun& result);
+  Status add_risk(const Trial& trial, const Experiments& batch, v1::SearchRun& result);
 
   double hidden_for(const Failures& failures, const v1::SearchRun& result) const;
 

@@ -125,9 +125,11 @@ Exit run_seeds(const LoadResult& loaded, const RunArguments& arguments,
 }
 
 // Only people are told about luck, so output for programs costs no further runs.
-Result<sim::CheckedRun> run_one_seed(const sim::Job& job, Output output, const Io& io) {
+Result<sim::CheckedRun> run_one_seed(const sim::Job& job, const RunArguments& arguments,
+                                     const Io& io) {
   Progress progress(io.err);
-  if (output != Output::json && !sim::draw_of_run(job.scenario, job.options.at_random).empty()) {
+  if (arguments.tries_other_seeds && arguments.output != Output::json &&
+      !sim::draw_of_run(job.scenario, job.options.at_random).empty()) {
     return sim::run_and_check_luck(job, std::max(1U, std::thread::hardware_concurrency()),
                                    progress.callback());
   }
@@ -234,11 +236,11 @@ Exit run(const RunArguments& given, const Io& io) {
 
   if (!arguments.outage.empty()) return run_outages(loaded.scenario, arguments, folder, io);
 
-  Result<sim::CheckedRun> checked = run_one_seed({loaded.scenario, options}, arguments.output, io);
+  Result<sim::CheckedRun> checked = run_one_seed({loaded.scenario, options}, arguments, io);
   if (!checked) return fail(io, checked.error());
   v1::RunRecord& record = checked->record;
   complete(record, arguments, loaded.scenario);
-  judge_records({&record, 1}, !arguments.at_random, io);
+  judge_records({&record, 1}, arguments.tries_other_seeds && !arguments.at_random, io);
   const Status written = folder ? write_files(*folder, record, arguments.folder) : Status(Ok{});
   const Status printed = print(io.out, shown(*checked, arguments.output, io));
   if (!written) return fail(io, written.error());

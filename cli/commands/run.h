@@ -24,10 +24,11 @@ struct RunArguments {
   std::uint32_t seeds = 1;                       // runs, each with the next seed
   std::optional<std::uint64_t> fault_seed = {};  // as in sim::RunOptions
   bool exact = false;                            // as in sim::RunOptions
-  std::string folder = {};       // for the files of the run; empty: none are written
-  Output output = Output::text;  // of several seeds a summary, or an array of records
-  std::string outage = {};       // a real outage or "all", played instead of the scenario's faults
-  bool in_my_region = false;     // as in sim::ReplayOptions
+  std::string folder = {};        // for the files of the run; empty: none are written
+  Output output = Output::text;   // of several seeds a summary, or an array of records
+  std::string outage = {};        // a real outage or "all", played instead of the scenario's faults
+  bool in_my_region = false;      // as in sim::ReplayOptions
+  bool tries_other_seeds = true;  // where they may give another answer
 };
 
 // Exit::met or Exit::missed after a run, with several seeds the worst of them. As fail() says when

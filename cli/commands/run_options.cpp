@@ -49,7 +49,8 @@ Subcommand add_run(CLI::App& app) {
   command
       ->add_flag("--in-my-region", arguments.in_my_region, "Play it as if it had hit your region")
       ->needs(outage);
-  return {command, [parsed, flags](const Io& io) {
+  return {command, [parsed, flags, seeds](const Io& io) {
+            parsed->tries_other_seeds = seeds->empty();
             parsed->output = flags->output();
             return run(*parsed, io);
           }};

@@ -68,6 +68,7 @@ void Fault::live(bool is_random) {
       const double due = spec_.at() + static_cast<double>(times) * spec_.every();
       if (due > now()) world_.kernel.sleep_until(due);
     }
+    if (is_cancelled_) return;
     happen_by_chance();
     if (!spec_.has_every()) return;
   }

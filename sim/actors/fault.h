@@ -20,6 +20,8 @@ class Fault : public Progress {
 
   // `is_at_random`: it begins again and again, also if it only says how often.
   void start(bool is_at_random);
+  // It does not begin at its `at` after all.
+  void cancel() { is_cancelled_ = true; }
   // It is there and will end by itself, or a sampler has planned another occurrence.
   bool will_end() const {
     return is_pending_ || (has_started() && !is_done() && (spec_.has_for_() || spec_.has_until()));
@@ -52,6 +54,7 @@ class Fault : public Progress {
   unsigned occurrences_ = 0;
   unsigned number_ = 0;  // of the sampled occurrence
   bool is_pending_ = false;
+  bool is_cancelled_ = false;
 };
 
 }  // namespace chokepoint::sim

@@ -136,7 +136,9 @@ struct Kernel::Impl {
   std::vector<Baton> back = {};  // of actors whose transfer has ended
   Baton paused = {};             // released by the actor that was resumed
   Baton woken = {};              // released when a transfer ends
+  double horizon = 0;
   bool is_stopped = false;
+  bool is_done = false;
 
   sg4::Host* host(RackId rack) const { return rack == kOutside ? outside : racks.at(rack); }
 
@@ -151,7 +153,7 @@ struct Kernel::Impl {
     mine->acquire();
   }
 
-  void conduct(double horizon, const std::function<bool()>& settle) {
+  void conduct(const std::function<bool()>& settle) {
     int rounds = 0;  // at one date
     while (now < horizon) {
       run_due();
@@ -232,18 +234,31 @@ Kernel::Kernel(const std::vector<ZoneSpec>& zones) : impl_(new Impl{.engine = st
 Kernel::~Kernel() = default;
 
 void Kernel::run(double horizon, std::function<bool()> settle, std::function<void()> at_end) {
-  bool is_done = false;
+  run_until(0, horizon, std::move(settle), std::move(at_end));
+  run_on(horizon);
+}
+
+void Kernel::run_until(double pause, double horizon, std::function<bool()> settle,
+                       std::function<void()> at_end) {
   // Calls that take no time recurse, up to kMaxInstantCalls deep. Unused pages cost no memory.
   constexpr unsigned kStackKiB = 128 * 1024;
-  sg4::Actor::init("conductor", impl_->outside)->set_stacksize(kStackKiB)->start([&] {
-    impl_->conduct(horizon, settle);
-    sg4::Actor::kill_all();  // nobody acts after the end, nor at it
-    at_end();
-    is_done = true;
-  });
+  impl_->horizon = horizon;
+  sg4::Actor::init("conductor", impl_->outside)
+      ->set_stacksize(kStackKiB)
+      ->start([this, settle = std::move(settle), at_end = std::move(at_end)] {
+        impl_->conduct(settle);
+        sg4::Actor::kill_all();  // nobody acts after the end, nor at it
+        at_end();
+        impl_->is_done = true;
+      });
+  if (pause > 0) impl_->engine.run_until(pause);
+}
+
+void Kernel::run_on(double horizon) {
   constexpr double kBeyond = 1e-3;  // SimGrid compares dates with a precision of 1e-5 s
+  impl_->horizon = horizon;
   impl_->engine.run_until(horizon + kBeyond);
-  CHOKEPOINT_ASSERT(is_done, "virtual time stopped before the horizon");
+  CHOKEPOINT_ASSERT(impl_->is_done, "virtual time stopped before the horizon");
 }
 
 void Kernel::stop() { impl_->is_stopped = true; }

@@ -39,6 +39,11 @@ class Kernel {
   // date has been done, `settle` is called; true if it changed something, so that waiting actors
   // look again. Last of all `at_end` is called, when no actor acts any more.
   void run(double horizon, std::function<bool()> settle, std::function<void()> at_end);
+  // The same in two parts, between which the process may fork. The first ends at `pause`; something
+  // must be due between that and both horizons.
+  void run_until(double pause, double horizon, std::function<bool()> settle,
+                 std::function<void()> at_end);
+  void run_on(double horizon);
   void stop();
 
   double now() const;

@@ -147,6 +147,24 @@ void add_users(const Sources& from, v1::RunRecord& record) {
   }
 }
 
+void add_own_measures(Writer& writer, const Component& component) {
+  for (const auto& feature : component.features()) {
+    for (const OwnMeasure& one : feature->measures())
+      writer.add(one.name, component.name(), one.value);
+  }
+}
+
+void add_harm_to_components(const Sources& from, v1::RunRecord& record) {
+  Writer writer(record, "component");
+  for (const auto& [name, component] : from.components.all()) {
+    const Tally::OfComponent& sums = from.tally.component(name);
+    if (sums.down_time > 0) writer.add("downtime", name, sums.down_time);
+    if (!component->replicas().empty() && sums.most_off > 0)
+      writer.add("replicas_off_peak", name, sums.most_off);
+    add_own_measures(writer, *component);
+  }
+}
+
 void add_components(const Sources& from, v1::RunRecord& record) {
   Writer writer(record, "component");
   const double horizon = record.horizon_s();
@@ -163,9 +181,7 @@ void add_components(const Sources& from, v1::RunRecord& record) {
     if (component->spec().has_price()) {
       writer.add("price_per_year", name, component->spec().price().per_year());
     }
-    for (const auto& feature : component->features()) {
-      for (const OwnMeasure& one : feature->measures()) writer.add(one.name, name, one.value);
-    }
+    add_own_measures(writer, *component);
     const traffic::StationTotals& station = from.requests.of_component(name);
     if (station.arrived <= 0) continue;
     writer.add("arrived", name, station.of_users.arrived);
@@ -230,7 +246,7 @@ void add_costs(const v1::Scenario& scenario, v1::RunRecord& record) {
 void add_measures(const Sources& sources, v1::RunRecord& record) {
   add_capabilities(sources, record);
   add_users(sources, record);
-  add_components(sources, record);
+  sources.is_brief ? add_harm_to_components(sources, record) : add_components(sources, record);
   add_places(sources, record);
   add_costs(sources.world.scenario, record);
 }

@@ -20,6 +20,7 @@ struct Sources {
   const Requests& requests;
   const Tally& tally;
   const std::vector<double>& noticed_at;  // by teams, in order, seconds
+  bool is_brief = false;                  // of components, only what has gone wrong
 };
 
 // Adds every measure that has a meaning in this run, grouped by scope, then subject. The intervals

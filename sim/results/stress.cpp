@@ -42,7 +42,10 @@ std::vector<ComponentStress> stress_of(const Components& components, const Reque
     (found == by_name.end() ? of_all : found->second) |= bits;
   };
   for (const v1::Injection& injection : record.injections()) {
-    mark(injection.target(), stress::kHit);
+    // A surge presses on all components, but takes none of their replicas by itself.
+    const bool is_surge = injection.state() == v1::STATE_BUSY;
+    mark(injection.target(),
+         is_surge ? stress::kQueued | stress::kLoaded | stress::kImpaired : stress::kHit);
     if (!injection.towards().empty()) mark(injection.towards(), stress::kHit);
   }
   for (const v1::Event& event : record.events()) {

@@ -37,6 +37,11 @@ class RestartLoop(Workspace):
         counted = self.chokepoint("run", "shop.yaml", "--seed", "6", "--seeds", str(risk["runs"])).stdout
         self.assertIn(f"collapses in {risk['bad_runs']} of {risk['runs']} runs", counted)
 
+    def test_one_seed_is_judged_as_one_of_several(self):
+        self.design(horizon="110s")
+        for record in self.data("run", "--seeds", "3"):
+            self.assertEqual(self.data("run", "--seed", str(record["seed"]), "--seeds", "1")["judgement"], record["judgement"])
+
     def test_the_named_seed_shows_the_collapse(self):
         self.design(horizon="110s")
         records = self.data("run", "--seeds", "6")

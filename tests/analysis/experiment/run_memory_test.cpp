@@ -120,7 +120,8 @@ std::set<std::string> reused_failures(const Edit& edit) {
   std::set<std::string> reused;
   for (const v1::Candidate& failure :
        {candidate(kinds::kPlace, "eu/c"), candidate(kinds::kComponent, "orders-db"),
-        candidate(kinds::kErrors, "orders"), candidate(kinds::kErrors, "files")}) {
+        candidate(kinds::kErrors, "orders"), candidate(kinds::kErrors, "files"),
+        candidate(kinds::kSurge, "people")}) {
     EXPECT_TRUE(try_failures(load(kShop), {{failure}}, options));
     const std::uint64_t before = options.memory->reused();
     EXPECT_TRUE(try_failures(shop_with(edit), {{failure}}, options));
@@ -132,7 +133,8 @@ std::set<std::string> reused_failures(const Edit& edit) {
 using FailureNames = std::set<std::string>;
 
 TEST(RunMemory, RepeatsTheFailuresThatHitAChangedStandby) {
-  EXPECT_EQ(reused_failures({"takes: 10s", "takes: 20s"}), (FailureNames{"files", "orders"}));
+  EXPECT_EQ(reused_failures({"takes: 10s", "takes: 20s"}),
+            (FailureNames{"files", "orders", "people"}));
 }
 
 TEST(RunMemory, RepeatsTheFailuresBelowAChangedTimeout) {

@@ -111,7 +111,7 @@ def draw(seed, highest_rate):
 
 def run(program, path, *options):
     """For each capability: success during the fault and after it, in points, and the outage, five points for a minute."""
-    done = subprocess.run([program, "run", path, "--json", *options], capture_output=True, text=True, timeout=300, check=False)
+    done = subprocess.run([program, "run", path, "--json", "--seeds", "1", *options], capture_output=True, text=True, timeout=300, check=False)
     if done.returncode != 0:
         sys.exit(f"{path} {' '.join(options)}: {done.stderr}")
     record = json.loads(done.stdout)
