@@ -151,10 +151,19 @@ class CapabilityComparison {
       const double length = seen.to_s() - seen.from_s();
       if (is_by_chance) {
         chance_outage_s_ += length;
-      } else if (!is_predicted(resolution_)) {
+      } else if (!is_predicted(resolution_) && !is_among_random_outages(seen, predicted)) {
         unpredicted_s_ += length;
       }
     }
+  }
+
+  // Where the runs differ in their number of outages, chance decides when these come. A few runs
+  // then do not cover all possible times.
+  bool is_among_random_outages(const v1::DownWindow& seen,
+                               const std::vector<v1::DownWindow>& predicted) const {
+    const v1::Band* outages = prediction_.band(capability_, "outages");
+    return outages != nullptr && outages->low() < outages->high() && !predicted.empty() &&
+           predicted.front().from_s() < seen.to_s() && seen.from_s() < predicted.back().to_s();
   }
 
   // Samples also hold the failures next to an outage, so the probe's interval bounds the count.

@@ -149,6 +149,25 @@ TEST(Tolerance, OfOneOutageExcusesNoOther) {
               ElementsAre("buy: outage of 1 s at a time when no run predicts one"));
 }
 
+TEST(Tolerance, LetsRandomOutagesComeBetweenThePredictedOnes) {
+  const auto is_inside = [](int outages_of_second_run) {
+    SampledRecord first(50);
+    first.add_outage(5, 10);
+    first.add_outage(30, 35);
+    SampledRecord second(50);
+    second.add_outage(5, 10);
+    if (outages_of_second_run == 2) second.add_outage(30, 35);
+    SampledRecord day(50);
+    day.add_outage(5, 10);
+    day.add_outage(18, 23);
+    (*day.record.mutable_game_day()->mutable_resolution_s())["buy"] = 1.5;
+    return compare_with_game_day(prediction_of({first.finish(), second.finish()}), day.finish())
+        .is_inside();
+  };
+  EXPECT_TRUE(is_inside(1));
+  EXPECT_FALSE(is_inside(2));
+}
+
 TEST(CorrectedPrediction, DecidesAndTheWrittenOneIsJudgedToo) {
   const v1::GameDayPlan written = plan_for({.delay_s = 0.15});
   v1::GameDayPlan plan = plan_for({.delay_s = 0.8});
