@@ -37,7 +37,8 @@ faults: {gone: {at: 1h, down: certificate}}
 }
 
 // A failure is noticed misses - 1 periods and a timeout after the first question that it meets,
-// which comes after half a period in the mean.
+// which comes after half a period in the mean. A crashed process refuses its checks, which saves
+// the timeout.
 TEST(HealthCheckLaw, FailoverTakesHalfAPeriodAndTheOtherMissesInTheMean) {
   constexpr std::uint64_t kSeeds = 60;
   constexpr double kPeriod = 60;
@@ -61,7 +62,7 @@ faults: {broken: {at: 20min, down: [old, a]}}
 
   const double expected = kPeriod / 2 + 2 * kPeriod + 10;
   const double deviation = kPeriod / std::sqrt(12.) / std::sqrt(double{kSeeds});
-  EXPECT_NEAR(choice / kSeeds, expected, 3 * deviation);
+  EXPECT_NEAR(choice / kSeeds, expected - 10, 3 * deviation);
   EXPECT_NEAR(standby / kSeeds, expected, 3 * deviation);
 }
 
