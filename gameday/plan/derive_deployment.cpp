@@ -331,4 +331,18 @@ void fit_to_prediction(const v1::Scenario& scenario, const std::vector<v1::RunRe
   guards.set_outside_band(std::ceil(std::min(margin, kMostMargin) + longest_answer));
 }
 
+void limit_probe_rates(const v1::Scenario& scenario, const std::vector<v1::PlannedRate>& rates,
+                       double pace, v1::Deployment& deployment) {
+  constexpr double kLongestInterval = 1;
+  constexpr double kTestsPerRto = 20;
+  for (const v1::PlannedRate& rate : rates) {
+    const auto probe = deployment.mutable_probes()->find(rate.capability());
+    if (probe == deployment.mutable_probes()->end() || rate.per_second() <= 0) continue;
+    double every = std::min(kLongestInterval, 1 / rate.per_second());
+    const double rto = scenario.capabilities().at(rate.capability()).slo().rto();
+    if (rto > 0) every = std::min(every, rto / pace / kTestsPerRto);
+    probe->second.set_every(std::max(kDerivedProbeInterval, std::round(every * 100) / 100));
+  }
+}
+
 }  // namespace chokepoint::controller

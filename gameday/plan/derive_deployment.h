@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "chokepoint/v1/deployment.pb.h"
+#include "chokepoint/v1/game_day.pb.h"
 #include "chokepoint/v1/game_days.pb.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
@@ -25,6 +26,11 @@ DerivedDeployment derive_deployment(const v1::Scenario& scenario, const v1::Agen
 // Lets probes wait as long as users do, and at least as long as the objectives allow. Sets the
 // guards so that they tolerate a late recovery, and any harm within the objectives.
 void fit_to_prediction(const v1::Scenario& scenario, const std::vector<v1::RunRecord>& predictions,
+                       double pace, v1::Deployment& deployment);
+
+// Slows probes down to the rate of the scenario's users, so that they cause no overload that the
+// prediction lacks. Each still tests once per second, and often enough for its `rto`.
+void limit_probe_rates(const v1::Scenario& scenario, const std::vector<v1::PlannedRate>& rates,
                        double pace, v1::Deployment& deployment);
 
 }  // namespace chokepoint::controller

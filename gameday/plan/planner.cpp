@@ -299,7 +299,10 @@ Errors GameDayPlanner::plan(v1::GameDayPlan& made) {
   }
   if (Errors errors = fits_horizon_ ? fit_horizon() : Errors{}; !errors.empty()) return errors;
   if (Status done = simulate(arguments_.seeds); !done) return {done.error()};
+  const std::vector<v1::PlannedRate> rates =
+      simulator_.rates(scenario(), records_.front().horizon_s());
   if (is_partial_) {
+    limit_probe_rates(scenario(), rates, arguments_.pace, derived_);
     fit_to_prediction(scenario(), records_, arguments_.pace, derived_);
     if (Errors errors = complete(); !errors.empty()) return errors;
   }
@@ -315,7 +318,7 @@ Errors GameDayPlanner::plan(v1::GameDayPlan& made) {
                     .pace = arguments_.pace,
                     .now = seconds_since_1970(),
                     .objectives = objectives,
-                    .rates = simulator_.rates(scenario(), records_.front().horizon_s()),
+                    .rates = rates,
                     .warnings = warnings_,
                     .baseline = baseline_,
                     .corrections = corrections_,

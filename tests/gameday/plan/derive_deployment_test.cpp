@@ -115,6 +115,26 @@ v1::Deployment fitted(const v1::Scenario& scenario, double slowest = 0.01, doubl
   return deployment;
 }
 
+TEST(DeriveDeployment, LetsProbesSendNoMoreThanTheUsers) {
+  v1::Scenario scenario = loaded(kOffered);
+  v1::Slo& slo = *scenario.mutable_capabilities()->at("buy").mutable_slo();
+  slo.clear_rto();
+  const auto every = [&](double per_second) {
+    v1::PlannedRate rate;
+    rate.set_capability("buy");
+    rate.set_per_second(per_second);
+    v1::Deployment deployment = derive_deployment(scenario, two_hosts()).deployment;
+    limit_probe_rates(scenario, {rate}, 1, deployment);
+    return deployment.probes().at("buy").every();
+  };
+  EXPECT_EQ(every(100), 0.25);
+  EXPECT_EQ(every(2), 0.5);
+  EXPECT_EQ(every(0.01), 1);
+
+  slo.set_rto(2);
+  EXPECT_EQ(every(0.01), 0.25);
+}
+
 TEST(DeriveDeployment, LetsProbesWaitAsLongAsUsersAndObjectives) {
   v1::Scenario scenario = loaded(kOffered);
   const auto timeout = [&](double slowest = 0.01, double pace = 1) {
