@@ -11,10 +11,12 @@ import urllib3
 from .environment import HOST, Lab, write
 
 
-def nginx(lab: Lab, backends: Sequence[int], http: str = "", server: str = "", backend: str = "") -> int:
+def nginx(lab: Lab, backends: Sequence[int], http: str = "", server: str = "", backend: str = "",
+          backups: Sequence[int] = ()) -> int:
     """Logs its warnings, and a line for each request: "status 200 after 500, 200 cache MISS"."""
     port = lab.free_port()
     upstream = "".join(f"server {HOST}:{target} {backend};" for target in backends)
+    upstream += "".join(f"server {HOST}:{target} backup;" for target in backups)
     paths = "".join(f"{kind}_temp_path {kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
     write("nginx.conf", f"""daemon off; pid nginx.pid; error_log stderr warn; events {{ worker_connections 8000; }}
         http {{ log_format lab 'status $status after $upstream_status cache $upstream_cache_status'; access_log nginx.log lab;
@@ -48,9 +50,14 @@ def tell_haproxy(command: str) -> None:
 
 def varnish(lab: Lab, origin: int) -> int:
     """A request for /flush empties the cache."""
-    port = lab.free_port()
-    file = write("lab.vcl", f"""vcl 4.1; backend origin {{ .host = "{HOST}"; .port = "{origin}"; }}
+    return varnish_with(lab, f"""backend origin {{ .host = "{HOST}"; .port = "{origin}"; }}
         sub vcl_recv {{ if (req.url == "/flush") {{ ban("obj.status != 0"); return (synth(200)); }} }}""")
+
+
+def varnish_with(lab: Lab, vcl: str) -> int:
+    """`varnishstat -n $PWD/varnish` reads its counters."""
+    port = lab.free_port()
+    file = write("lab.vcl", f"vcl 4.1; {vcl}")
     options = f"-F -j none -T none -a {HOST}:{port} -t 3600 -s malloc,32m -p vsl_space=1m".split()
     return lab.start("varnish", port, ["/usr/sbin/varnishd", *options, "-f", str(file), "-n", f"{Path.cwd()}/varnish"])
 
