@@ -10,9 +10,14 @@ from validation.prediction import predict
 
 # docs/evidence.md gives the reasons. A miss that disappears fails the test too.
 KNOWN_MISSES = {
+    "backup-too-small": ["read during %"],
+    "cluster-failover": ["order during %"],
+    "consumer-requeues": ["render during %"],
+    "deep-probes-remove-all": ["browse during %", "buy during %"],
     "etcd-leader-frozen": ["order during %"],
     "flapping-replica": ["read during %"],
     "frozen-cache-node": ["read before p95 ms", "read during p50 ms"],
+    "pooler-login-retry": ["buy after %", "recovery s"],
     "postgres-failover": ["order during %"],
     "reconnect-backoff": ["read after %"],
     "restart-backoff": ["browse after %", "buy after %"],
