@@ -146,6 +146,8 @@ class GameDayEvidence {
         (failures.size() > 1 && !gives_answer)) {
       return false;
     }
+    // Another failure of the same kind does not confirm the one that the row names.
+    if (row.answer() == v1::ANSWER_FAILS && !gives_answer) return false;
     if (record.judgement().answer() == v1::ANSWER_FAILS) {
       // An answer that holds leaves out the failures that no design contains.
       return harms_searched(record.judgement().harm()) &&

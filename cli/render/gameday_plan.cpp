@@ -114,7 +114,7 @@ std::string objectives_of(const v1::GameDayPlan& plan, Colour colour) {
     if (objective.capability().empty()) {
       const bool is_rpo = objective.measure() == "data_lost" && objective.has_is_at_risk();
       if (!is_rpo) text += "; probes cannot observe it";
-      if (is_rpo && objective.is_at_risk()) text += "; stays unknown without a `writes` probe";
+      if (is_rpo && objective.is_at_risk()) text += "; only a `writes` probe can test it";
     }
     table.add({{objective.name()},
                {has_bounds ? readable_text(in_words(bounds, objective.unit())) : ""},

@@ -279,7 +279,10 @@ Status GameDays::is_small_enough(const v1::GameDayPlan& plan) {
   const std::lock_guard lock(mutex_);
   std::size_t others = 0;
   for (const auto& [id, game_day] : running_) {
-    if (!game_day->is_done()) others += game_day->agents_at_once();
+    // One that is over may still wait for its probes, but has faults only if a revert failed.
+    const v1::GameDayState state = game_day->status().state();
+    const bool may_have_faults = !is_final(state) || state == v1::GAME_DAY_STATE_NOT_REVERTED;
+    if (may_have_faults && !game_day->is_done()) others += game_day->agents_at_once();
   }
   const std::size_t most = config_.blast_radius();
   const std::size_t agents = agents_at_once(plan);

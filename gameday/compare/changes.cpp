@@ -101,7 +101,11 @@ std::vector<std::string> describe_changes(const v1::RunRecord& previous,
   const v1::GameDayOrigin& now = current.game_day();
   add_verdict_change("objectives", before.objectives(), now.objectives(), changes);
   add_verdict_change("prediction", before.prediction(), now.prediction(), changes);
-  if (previous.digest() != current.digest()) changes.emplace_back("the scenario has changed");
+  if (previous.digest() != current.digest()) {
+    changes.emplace_back(before.corrections().empty() && now.corrections().empty()
+                             ? "the scenario has changed"
+                             : "the scenario or its corrections have changed");
+  }
   if (is_whole(previous) != is_whole(current)) {
     changes.emplace_back(is_whole(current) ? "it ran to its end; the previous one ended early"
                                            : "it ended early; the previous one ran to its end");

@@ -305,7 +305,8 @@ std::string rounded_text(double value, v1::Unit unit) {
 std::string text_of(const Compared& compared) {
   const auto text = [&](double value) { return rounded_text(value, compared.predicted.unit()); };
   const v1::Band& band = compared.predicted;
-  if (compared.unpredicted_s > 0 && band.high() > 0) {
+  if (compared.unpredicted_s > 0 && band.high() > 0 &&
+      compared.outside_by() <= compared.tolerance()) {
     return fmt::format("{}: outage of {} at a time when no run predicts one", band.capability(),
                        text(compared.unpredicted_s));
   }

@@ -123,7 +123,8 @@ DayVerdict judge_objectives(const Prediction& prediction, const v1::RunRecord& r
   }
   // Harm counts whatever caused it. All else says something only if the faults hit.
   if (!texts(exceeded).empty()) {
-    return make_verdict(DayVerdict::RESULT_MISSED, {texts(exceeded), texts(missed)});
+    return make_verdict(DayVerdict::RESULT_MISSED,
+                        {texts(exceeded), texts(missed), is_whole ? texts(undecided) : Reasons()});
   }
   if (is_whole && !idle.empty()) return make_verdict(DayVerdict::RESULT_NOT_EXERCISED, {idle});
   if (!texts(missed).empty()) return make_verdict(DayVerdict::RESULT_MISSED, {texts(missed)});

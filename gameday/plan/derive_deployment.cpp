@@ -105,6 +105,14 @@ class Derivation {
         if (is_host_interface(offer)) ++hosts_with[offer.name()];
       }
     }
+    // An uplink stays one when a component on its host is bound to it.
+    for (const v1::Hello* hello : hosts) {
+      for (const v1::OfferedTarget& offer : hello->offers()) {
+        const bool is_bound = offer.kind() == "interfaces" && !offer.is_absent() &&
+                              offer.container().empty() && !offer.component().empty();
+        if (is_bound && hosts_with.contains(offer.name())) ++hosts_with[offer.name()];
+      }
+    }
     binding.mutable_networks()->Assign(networks.begin(), networks.end());
     std::erase_if(hosts_with, [&](const auto& entry) { return entry.second < hosts.size(); });
     if (hosts_with.empty()) return;

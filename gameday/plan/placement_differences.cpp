@@ -144,8 +144,9 @@ class Placement {
     }
     if (!std::ranges::equal(standby, spec_.standby().in())) {
       difference.text +=
-          fmt::format("{}The standby of {} is in {}.", difference.text.empty() ? "" : " ", name_,
-                      fmt::join(standby, ", "));
+          fmt::format("{}The standby of {} is in {}, but the scenario has it in {}.",
+                      difference.text.empty() ? "" : " ", name_, fmt::join(standby, ", "),
+                      fmt::join(spec_.standby().in(), ", "));
       difference.overrides.push_back(
           fmt::format("{}.standby.in=[{}]", path, fmt::join(standby, ", ")));
     }

@@ -104,6 +104,17 @@ TEST(DeriveDeployment, KeepsPodsApartAndSkipsThoseOfOtherNodes) {
   EXPECT_THAT(derived.differences[1].overrides, ElementsAre("components.app.replicas=3"));
 }
 
+TEST(DeriveDeployment, KeepsTheUplinkOfAPlaceWhenOneHostBindsAComponentToIt) {
+  const DerivedDeployment derived = derive_deployment(loaded(kOffered), parsed_offers(R"(
+    agents {is_connected: true hello {agent: 'web' places: 'zone-b'
+      offers {kind: 'interfaces' name: 'uplink'}}}
+    agents {is_connected: true hello {agent: 'store' places: 'zone-b'
+      offers {kind: 'interfaces' name: 'uplink' component: 'redis'}}})"));
+
+  EXPECT_EQ(derived.deployment.places().at("eu/zone-b").interface(), "uplink");
+  EXPECT_EQ(derived.deployment.components().at("redis").members(0).interface(), "uplink");
+}
+
 v1::Deployment fitted(const v1::Scenario& scenario, double slowest = 0.01, double pace = 1) {
   v1::RunRecord record;
   v1::Measure& measure = *record.add_measures();
