@@ -23,13 +23,10 @@ std::string hidden_trust_question(const v1::Scenario& scenario, const std::strin
   const std::set<std::string> behind = behind_funds(scenario, vault);
   for (const std::string& name : sorted_names(scenario.assumptions())) {
     const v1::Assumption& open = scenario.assumptions().at(name);
-    const v1::Topic topic = open.topic();
     const auto is_behind = [&](const std::string& subject) {
       return behind.contains(owner_of(scenario, subject));
     };
-    if (open.if_wrong() != v1::IF_WRONG_BETTER &&
-        (topic == v1::TOPIC_UNSPECIFIED || topic == v1::TOPIC_CALLS || topic == v1::TOPIC_UNREAD ||
-         topic == v1::TOPIC_PLACEMENT) &&
+    if (open.if_wrong() != v1::IF_WRONG_BETTER && can_concern_trust(open) &&
         (open.about().empty() || std::ranges::any_of(open.about(), is_behind)))
       return open.question().empty() ? open.text() : open.question();
   }
@@ -69,7 +66,8 @@ v1::EventVerdict row_for_theft(const v1::Scenario& scenario, const v1::SearchRep
                        : theft_outcome(theft, scenario.currency())) +
                   objective);
   std::string question = finding.question();
-  if (theft.at_least() < (finding.is_inherent() ? demanded : theft.compromises()))
+  if (question.empty() &&
+      theft.at_least() < (finding.is_inherent() ? demanded : theft.compromises()))
     question = question_about_count(report, theft);
   for (const std::string& vault : theft.vaults()) {
     if (question.empty() && finding.is_inherent())

@@ -32,7 +32,8 @@ std::string freeze_text(const v1::VaultCount& count);
 const v1::VaultCount* count_of(const v1::SearchReport& report, const std::string& vault);
 
 inline constexpr const char* kSeparatePartiesNote =
-    "The counts take each name or address for a separate party. A component of that name can say "
-    "who and what stands behind it, with 'needs', 'software' and 'in'.";
+    "Only the stated powers count, and each name or address is a separate party. A component of "
+    "that "
+    "name can say what stands behind it. 'min_compromises' says how many are enough.";
 
 }  // namespace chokepoint::sim

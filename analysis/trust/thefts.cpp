@@ -46,6 +46,25 @@ double theft_score(const v1::Finding& finding, double per_vault) {
          (theft.absent_teams().empty() ? 1 : kWithoutTeams);
 }
 
+// The question of an assumption without which the theft may not exist.
+std::string question_of_guess(const v1::Scenario& scenario, const v1::Theft& theft) {
+  std::string question;
+  std::set<std::string> doubted;  // vaults
+  for (const std::string& name : sorted_names(scenario.assumptions())) {
+    const v1::Assumption& guess = scenario.assumptions().at(name);
+    if ((guess.if_wrong() != v1::IF_WRONG_BETTER && guess.if_wrong() != v1::IF_WRONG_EITHER) ||
+        !can_concern_trust(guess))
+      continue;
+    const std::string& own = guess.question().empty() ? guess.text() : guess.question();
+    for (const std::string& subject : guess.about()) {
+      if (std::ranges::count(theft.path(), owner_of(scenario, subject)) > 0) return own;
+      if (std::ranges::count(theft.vaults(), subject) == 0) continue;
+      if (doubted.insert(subject).second && question.empty()) question = own;
+    }
+  }
+  return std::ssize(doubted) == theft.vaults_size() ? question : "";
+}
+
 class TheftReviewer {
  public:
   TheftReviewer(const v1::Scenario& scenario, const SearchOptions& options)
@@ -118,7 +137,8 @@ class TheftReviewer {
 
   void plan_trials() {
     for (const Attack& attack : counts_.attacks) {
-      const std::vector<std::string> vaults(attack.theft.vaults().begin(), attack.theft.vaults().end());
+      const std::vector<std::string> vaults(attack.theft.vaults().begin(),
+                                            attack.theft.vaults().end());
       plan(attack.failures, true, vaults, vaults.front());
       for (const Failures& other : attack.others) plan(other, true, vaults, vaults.front());
     }
@@ -168,12 +188,15 @@ class TheftReviewer {
     if (lead.harm().lost_money() > 0) attack.theft.set_amount(lead.harm().lost_money());
     v1::Finding finding = finding_of_attack(scenario_, attack);
     *finding.mutable_harm() = lead.harm();
-    std::string text = (is_shown ? "Loses " : "May lose ") + theft_text(finding.theft(), scenario_.currency());
+    std::string text =
+        (is_shown ? "Loses " : "May lose ") + theft_text(finding.theft(), scenario_.currency());
     if (is_clearly_worse(unguarded, lead.harm(), {}) && unguarded.lost_money() > 0) {
-      text += "; " + findings::reading(unguarded.lost_money(), v1::UNIT_MONEY, scenario_.currency()) +
+      text += "; " +
+              findings::reading(unguarded.lost_money(), v1::UNIT_MONEY, scenario_.currency()) +
               " if no team pauses it";
     }
     finding.mutable_harm()->set_text(text + ".");
+    finding.set_question(question_of_guess(scenario_, finding.theft()));
     if (!is_shown) {
       finding.set_question(fmt::format(
           "A run with these compromises loses nothing. Does more than timing protect {}?", vault));
@@ -211,6 +234,12 @@ class TheftReviewer {
 
 }  // namespace
 
+bool can_concern_trust(const v1::Assumption& assumption) {
+  const v1::Topic topic = assumption.topic();
+  return topic == v1::TOPIC_UNSPECIFIED || topic == v1::TOPIC_CALLS || topic == v1::TOPIC_UNREAD ||
+         topic == v1::TOPIC_PLACEMENT;
+}
+
 unsigned demanded_compromises(const v1::Scenario& scenario, const v1::Theft& theft) {
   return scenario.components().at(theft.vaults(0)).funds().min_compromises();
 }
@@ -220,7 +249,8 @@ v1::Finding finding_of_attack(const v1::Scenario& scenario, const Attack& attack
   v1::Theft& theft = *finding.mutable_theft() = attack.theft;
   for (const std::string& vault : theft.vaults()) {
     const v1::Funds& funds = scenario.components().at(vault).funds();
-    if (funds.has_exit_time()) theft.set_exit_time_s(std::max(theft.exit_time_s(), funds.exit_time()));
+    if (funds.has_exit_time())
+      theft.set_exit_time_s(std::max(theft.exit_time_s(), funds.exit_time()));
   }
   std::vector<std::string> weak(theft.path().begin(), theft.path().end());
   std::ranges::stable_partition(

@@ -24,6 +24,10 @@ Result<TheftReview> review_thefts(const v1::Scenario& scenario, const SearchOpti
 // The finding about an attack, without what only runs show.
 v1::Finding finding_of_attack(const v1::Scenario& scenario, const Attack& attack);
 
+// Whether it may be about a source, a place or a power behind funds. Those with the topic `control`
+// are part of the count instead.
+bool can_concern_trust(const v1::Assumption& assumption);
+
 // The least number of compromises that the vault's objective demands; 0 if it states none.
 unsigned demanded_compromises(const v1::Scenario& scenario, const v1::Theft& theft);
 

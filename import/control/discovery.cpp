@@ -201,6 +201,8 @@ class DiscoveryReader {
 
   void merge() {
     all_.projects.insert(project_);
+    for (const Json& name : list_at(record_.value, "sharedModules"))
+      all_.shared_modules.insert(text(name));
     const bool has_own_chain = chains_.size() > 1 || short_chain_name(project_) == chain_;
     for (const Account& key : keys_) {
       all_.keys.insert(key);

@@ -61,6 +61,7 @@ struct Discoveries {
   std::set<Account> possible_aliases = {};  // keys that may stand for a parent chain's contract
   std::map<Account, std::string> references = {};  // the projects that describe these contracts
   std::set<std::string> projects = {};
+  std::set<std::string> shared_modules = {};  // projects that describe further contracts of these
 
   const Contract* find(const Account& account) const;
   // Errors: an entry has no address; a delay, or a Safe's signers or threshold, are impossible.

@@ -33,6 +33,7 @@ struct Doubt {
   std::string text = {};
   std::string question = {};
   PartyId other = kNobody;
+  bool may_be_harmless = false;  // true: the doubt is whether the vault holds funds at all
   bool operator==(const Doubt&) const = default;
 };
 

@@ -115,7 +115,8 @@ Assumption assumption_of(PartyId id, const Doubt& doubt, const Names& names) {
   };
   return {.text = with_names(doubt.text),
           .about = {names.at(id)},
-          .topic = v1::TOPIC_CONTROL,
+          .topic = doubt.may_be_harmless ? v1::TOPIC_UNREAD : v1::TOPIC_CONTROL,
+          .if_wrong = doubt.may_be_harmless ? v1::IF_WRONG_EITHER : v1::IF_WRONG_UNSPECIFIED,
           .question = with_names(doubt.question)};
 }
 

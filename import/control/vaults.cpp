@@ -38,13 +38,16 @@ class VaultReader {
     }
   }
 
-  void add(const Contract& contract) {
+  // `is_guess`: nothing suggests that it holds funds.
+  void add(const Contract& contract, bool is_guess) {
     Powers powers{.released_by = validators(contract),
                   .controlled_by = authorities_.upgraders(contract),
                   .paused_by = authorities_.controllers(pausers(contract))};
+    add_pausing_modules(contract, powers.paused_by);
     std::erase(powers.controlled_by, kNobody);
     if (powers.controlled_by.empty()) powers.controlled_by = {unknown_power(contract)};
     const PartyId vault = graph_.add_vault(label_of(contract), powers);
+    if (is_guess) graph_.add_doubt(vault, doubt_about_funds());
     if (powers.released_by != kNobody) return;
     static const RE2 kMessenger("(?i).*(bridge|messenger|amb)(contract|address)?");
     for (const Account& account : accounts_in(contract, kMessenger)) {
@@ -60,6 +63,34 @@ class VaultReader {
   }
 
  private:
+  Doubt doubt_about_funds() const {
+    std::set<std::string> missing = discoveries_.shared_modules;
+    for (const std::string& project : discoveries_.projects) missing.erase(project);
+    return {.text = "no contract seems to hold funds, so <self> is taken for a vault",
+            .question = missing.empty()
+                            ? "Does <self> hold funds, or decide about them?"
+                            : "Which contract holds the funds? Add the discovered.json of " +
+                                  words::name_list(missing, 3) + ".",
+            .may_be_harmless = true};
+  }
+
+  // A module of a multisig that can pause may do so without its signers.
+  void add_pausing_modules(const Contract& contract, PartyIds& paused_by) {
+    for (const Account& account : pausers(contract)) {
+      const Contract* safe = discoveries_.find(account);
+      if (safe == nullptr) continue;
+      for (const Account& one : safe->modules) {
+        const Contract* module = discoveries_.find(one);
+        if (module == nullptr || !module->functions.contains("pause")) continue;
+        const Label label = label_of(*module, "users");
+        const PartyId users = graph_.unknown(
+            label.origin.resource + "users", label, "the module " + module->title() + " can pause",
+            "Who can use this module? Give <self> `members` and a `quorum`.");
+        if (std::ranges::count(paused_by, users) == 0) paused_by.push_back(users);
+      }
+    }
+  }
+
   PartyId unknown_power(const Contract& contract) {
     const std::vector<Account> owners = contract.accounts({"owner", "admin", "governance"});
     const PartyId owner = owners.empty() ? kNobody : authorities_.controller(owners.front());
@@ -146,10 +177,11 @@ void add_discovered_vaults(const Discoveries& discoveries, Authorities& authorit
       others.push_back(&contract);
     }
   }
-  if (vaults.empty()) vaults.swap(others);
+  const bool are_guesses = vaults.empty();
+  if (are_guesses) vaults.swap(others);
   if (vaults.empty()) return graph.add_note("no contract seems to hold funds or can be upgraded");
   VaultReader reader(discoveries, authorities, graph);
-  for (const Contract* vault : vaults) reader.add(*vault);
+  for (const Contract* vault : vaults) reader.add(*vault, are_guesses);
   graph.add_note(
       "a vault is controlled by those who can replace its code; the count leaves out its other "
       "roles, and the contracts and proofs that it relies on");

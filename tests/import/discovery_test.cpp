@@ -54,6 +54,14 @@ TEST(Discovery, FollowsAProxyAdminToNestedMultisigsWithSharedSigners) {
   EXPECT_NE(control.text().find("each address is taken for a separate person"), std::string::npos);
 }
 
+TEST(Discovery, AsksForTheSharedModuleIfNoContractSeemsToHoldFunds) {
+  const Control control(old_file(
+      R"({"name": "Committee", "address": "#c0", "upgradeability": {"type": "EIP1967 proxy", "admin": "#a1"}})",
+      "", R"("name": "one", "sharedModules": ["shared-bridge"])"));
+  EXPECT_NE(control.text().find("Add the discovered.json of shared-bridge"), std::string::npos);
+  EXPECT_NE(control.text().find("if_wrong: either"), std::string::npos);
+}
+
 TEST(Discovery, ATimelockNeedsAProposerAndAnExecutorOrItsAdmin) {
   const auto timelock = [](const std::string& executors, const std::string& admins) {
     return Control(old_file(bridge("#c1") + kCouncil +

@@ -177,6 +177,14 @@ TEST(Thefts, NeverTakeAnUnresolvedAuthorityForOneKey) {
   EXPECT_THAT(report.events(0).reason(), HasSubstr("Who votes"));
 }
 
+TEST(Thefts, AreUnconfirmedIfTheyRestOnAGuess) {
+  const auto report =
+      thefts_in(kVault + "owner: {quorum: 1, members: [a]}",
+                "assumptions: {guess: {text: Is it a vault, about: vault, if_wrong: either}}");
+  EXPECT_EQ(report.findings(0).question(), "Is it a vault");
+  EXPECT_EQ(report.events(0).answer(), v1::ANSWER_UNKNOWN);
+}
+
 TEST(Thefts, AreUnknownForFundsWithoutAStatedPower) {
   const auto report = thefts_in(kVault + "owner: {quorum: 1, members: [a]}, fees: {funds: 1MUSD}");
   EXPECT_EQ(report.events(1).title(), "theft from fees");
