@@ -75,7 +75,7 @@ class BaselineGate {
         known_(baseline.report, report, design) {}
 
   Status compare() {
-    compare_thefts(baseline_.report, report_);
+    compare_thefts(design_, baseline_.report, report_);
     Result<v1::Harm> cured = design_.capabilities().empty()
                                  ? v1::Harm()
                                  : cured_harm(design_, report_, baseline_, options_);

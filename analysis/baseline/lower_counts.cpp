@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/judge/harm.h"
+#include "analysis/judge/thresholds.h"
 #include "analysis/trust/counts.h"
 #include "analysis/trust/theft_words.h"
 
@@ -13,70 +13,111 @@ namespace {
 
 using Thefts = std::vector<const v1::Finding*>;
 
-// A vault that the report lacks may have been renamed, so it is compared with all thefts.
-Thefts thefts_from(const v1::SearchReport& report, const std::string& vault) {
-  const bool is_known = count_of(report, vault) != nullptr;
-  Thefts thefts;
-  for (const v1::Finding& finding : report.findings()) {
-    if (is_theft_finding(finding) &&
-        (!is_known || std::ranges::count(finding.theft().vaults(), vault) > 0))
-      thefts.push_back(&finding);
-  }
-  return thefts;
+bool robs(const v1::Finding& finding, const std::string& vault) {
+  return std::ranges::count(finding.theft().vaults(), vault) > 0;
 }
 
-bool is_no_easier(const v1::Finding& now, const v1::Finding& old) {
-  const v1::Theft& theft = now.theft();
-  if (!old.has_theft())
-    return theft.compromises() >= compromises_in({old.failures().begin(), old.failures().end()});
-  // Vaults join and leave a theft when other counts change, and so does their money.
-  const bool has_same_vaults = std::ranges::equal(theft.vaults(), old.theft().vaults());
-  return theft.compromises() >= old.theft().compromises() &&
-         theft.notice_s() >= old.theft().notice_s() &&
-         (old.theft().absent_teams().empty() || !theft.absent_teams().empty()) &&
-         !(has_same_vaults && old.theft().has_amount() &&
-           theft.compromises() == old.theft().compromises() &&
-           is_clearly_worse(now.harm(), old.harm(), {}));
-}
+class TheftComparison {
+ public:
+  TheftComparison(const v1::Scenario& design, const v1::SearchReport& baseline,
+                  const v1::SearchReport& report)
+      : design_(design), baseline_(baseline), report_(report) {}
 
-v1::FindingBaseline theft_change(const v1::SearchReport& baseline, const v1::SearchReport& report,
-                                 const v1::Finding& finding) {
-  v1::FindingBaseline change;
-  change.set_state(v1::BASELINE_STATE_NOT_WORSE);
-  for (const std::string& vault : finding.theft().vaults()) {
-    const Thefts before = thefts_from(baseline, vault);
-    const v1::VaultCount* old = count_of(baseline, vault);
-    const v1::SmallestSet& keys = count_of(report, vault)->keys();
-    const bool has_fewer_keys =
-        old != nullptr && keys.has_at_most() && keys.at_most() < old->keys().at_most();
-    const auto covers = [&](const v1::Finding* one) { return is_no_easier(finding, *one); };
-    if (std::ranges::any_of(before, covers) && !has_fewer_keys) continue;
-    // An older result has no counts, and an unresolved authority may have been as weak.
-    const bool was_unknown =
-        old != nullptr
-            ? old->has_theft() && !old->theft().has_at_most() &&
-                  old->theft().at_least() <= finding.theft().compromises()
-            : baseline.vaults().empty() && before.empty() &&
-                  std::ranges::count(baseline.candidates(), vault, &v1::Candidate::name) > 0;
-    if (was_unknown) {
-      change.set_state(v1::BASELINE_STATE_UNCERTAIN);
-      continue;
+  v1::FindingBaseline change_of(const v1::Finding& finding) const {
+    v1::FindingBaseline worst;
+    for (const std::string& vault : finding.theft().vaults()) {
+      const v1::FindingBaseline change = change_at(finding, vault);
+      if (change.state() > worst.state()) worst = change;
     }
-    change.set_state(before.empty() || old == nullptr ? v1::BASELINE_STATE_NEW
-                                                      : v1::BASELINE_STATE_WORSE);
-    if (!before.empty() && old != nullptr) *change.mutable_harm() = before.front()->harm();
-    if (has_fewer_keys && std::ranges::any_of(before, covers))
-      change.mutable_harm()->set_text("Needs " + std::to_string(old->keys().at_most()) + " keys.");
-    break;
+    return worst;
   }
-  return change;
-}
+
+ private:
+  // A vault that the baseline lacks may have been renamed, or may have joined a known theft.
+  Thefts earlier_thefts(const v1::Finding& finding, const std::string& vault) const {
+    const bool is_known = count_of(baseline_, vault) != nullptr;
+    const auto is_related = [&](const std::string& old) {
+      return is_known ? old == vault : count_of(report_, old) == nullptr || robs(finding, old);
+    };
+    Thefts thefts;
+    for (const v1::Finding& old : baseline_.findings()) {
+      if (std::ranges::any_of(old.theft().vaults(), is_related)) thefts.push_back(&old);
+    }
+    return thefts;
+  }
+
+  bool is_no_easier(const v1::Finding& now, const v1::Finding& old) const {
+    const v1::Theft& theft = now.theft();
+    // Known vaults join a theft when their own counts change. They are judged by their own thefts.
+    double amount = theft.amount();
+    for (const std::string& vault : theft.vaults()) {
+      if (!robs(old, vault) && count_of(baseline_, vault) != nullptr)
+        amount -= design_.components().at(vault).funds().amount();
+    }
+    return theft.compromises() >= old.theft().compromises() &&
+           theft.notice_s() >= old.theft().notice_s() &&
+           (old.theft().absent_teams().empty() || !theft.absent_teams().empty()) &&
+           (!old.theft().has_amount() || amount <= kClearFactor * old.theft().amount());
+  }
+
+  // A result without counts knows only a greedy set, and no places or travelling lies.
+  v1::BaselineState state_against_greedy_sets(const v1::Finding& finding,
+                                              const std::string& vault) const {
+    const v1::SmallestSet& keys = count_of(report_, vault)->keys();
+    v1::BaselineState state = v1::BASELINE_STATE_UNCERTAIN;
+    for (const v1::Finding& old : baseline_.findings()) {
+      if (!is_theft_finding(old) || std::ranges::count(old.affected(), vault) == 0) continue;
+      const unsigned before = compromises_in({old.failures().begin(), old.failures().end()});
+      if (finding.theft().compromises() >= before) return v1::BASELINE_STATE_NOT_WORSE;
+      if (keys.has_at_most() && keys.at_most() < before) state = v1::BASELINE_STATE_WORSE;
+    }
+    return state;
+  }
+
+  v1::FindingBaseline change_at(const v1::Finding& finding, const std::string& vault) const {
+    v1::FindingBaseline change;
+    if (baseline_.vaults().empty() &&
+        std::ranges::count(baseline_.candidates(), vault, &v1::Candidate::name) > 0) {
+      change.set_state(state_against_greedy_sets(finding, vault));
+      return change;
+    }
+    const Thefts before = earlier_thefts(finding, vault);
+    const v1::VaultCount* old = count_of(baseline_, vault);
+    const v1::SmallestSet& keys = count_of(report_, vault)->keys();
+    const bool is_covered = std::ranges::any_of(
+        before, [&](const v1::Finding* one) { return is_no_easier(finding, *one); });
+    if (is_covered && old != nullptr && keys.has_at_most() &&
+        keys.at_most() < old->keys().at_most()) {
+      change.set_state(v1::BASELINE_STATE_WORSE);
+      change.mutable_harm()->set_text("Needs " + std::to_string(old->keys().at_most()) + " keys.");
+    } else if (is_covered || (old == nullptr && before.empty() && finding.is_inherent())) {
+      change.set_state(v1::BASELINE_STATE_NOT_WORSE);
+    } else if (old != nullptr && old->has_theft() && !old->theft().has_at_most() &&
+               old->theft().at_least() <= finding.theft().compromises()) {
+      change.set_state(
+          v1::BASELINE_STATE_UNCERTAIN);  // its unresolved authority may have been as weak
+    } else if (before.empty()) {
+      change.set_state(v1::BASELINE_STATE_NEW);
+    } else {
+      change.set_state(v1::BASELINE_STATE_WORSE);
+      const auto same = std::ranges::find(before, finding.id(), &v1::Finding::id);
+      *change.mutable_harm() = (same == before.end() ? before.front() : *same)->harm();
+    }
+    return change;
+  }
+
+  const v1::Scenario& design_;
+  const v1::SearchReport& baseline_;
+  const v1::SearchReport& report_;
+};
 
 }  // namespace
 
-void compare_thefts(const v1::SearchReport& baseline, v1::SearchReport& report) {
+void compare_thefts(const v1::Scenario& design, const v1::SearchReport& baseline,
+                    v1::SearchReport& report) {
   for (v1::Finding& finding : *report.mutable_findings()) {
-    if (finding.has_theft()) *finding.mutable_baseline() = theft_change(baseline, report, finding);
+    if (finding.has_theft())
+      *finding.mutable_baseline() = TheftComparison(design, baseline, report).change_of(finding);
   }
 }
 

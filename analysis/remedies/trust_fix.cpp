@@ -5,6 +5,7 @@
 #include <limits>
 #include <map>
 #include <optional>
+#include <tuple>
 #include <utility>
 
 #include "analysis/remedies/remedies.h"
@@ -37,13 +38,7 @@ class CountRaiser {
       raise_vault(count.vault(), count.has_min_compromises() ? count.min_compromises()
                                                              : count.theft().at_most() + 1);
     }
-    for (const v1::VaultCount& count : original) {
-      const Attack* attack = smallest_attack(count.vault());
-      const double exit_time = now_.design.components().at(count.vault()).funds().exit_time();
-      if (attack == nullptr || attack->theft.notice_s() > exit_time) continue;
-      if (std::optional<State> next = best_step(*attack, count.vault(), true))
-        now_ = *std::move(next);
-    }
+    for (const v1::VaultCount& count : original) add_timelocks(count.vault());
     now_.fix.moves_tried = static_cast<unsigned>(rows_.size());
     return now_.fix;
   }
@@ -86,6 +81,21 @@ class CountRaiser {
       if (known_count(now_.counts, vault) > known_count(kept.counts, vault)) kept = now_;
     }
     now_ = std::move(kept);
+  }
+
+  void add_timelocks(const std::string& vault) {
+    constexpr int kMostTimelocks = 4;
+    const double exit_time = now_.design.components().at(vault).funds().exit_time();
+    for (int added = 0; added < kMostTimelocks; ++added) {
+      std::optional<State> next;
+      for (const Attack& attack : now_.counts.attacks) {
+        if (!next && attack.theft.notice_s() <= exit_time &&
+            std::ranges::count(attack.theft.vaults(), vault) > 0)
+          next = best_step(attack, vault, true);
+      }
+      if (!next) return;
+      now_ = *std::move(next);
+    }
   }
 
   // Of the timelocks, or of the other moves: the one after which the vault's count is highest.
@@ -135,13 +145,18 @@ void add_theft_outcomes(const v1::SearchReport& before, const v1::SearchReport& 
   for (const v1::Finding& old : before.findings()) {
     if (!old.has_theft() || old.is_inherent()) continue;
     const std::string& vault = old.theft().vaults(0);
-    const auto now = std::ranges::find_if(after.findings(), [&](const v1::Finding& one) {
-      return std::ranges::count(one.theft().vaults(), vault) > 0;
-    });
+    const auto likeness = [&](const v1::Finding& one) {
+      if (std::ranges::count(one.theft().vaults(), vault) == 0)
+        return std::tuple(false, false, false, 0.0);
+      const auto& path = one.theft().path();
+      return std::tuple(true, std::ranges::count(path, *old.theft().path().rbegin()) > 0,
+                        one.id() == old.id(), -static_cast<double>(one.theft().compromises()));
+    };
+    const auto now = std::ranges::max_element(after.findings(), {}, likeness);
     v1::FixOutcome outcome;
     outcome.set_title("theft from " + vault);
     *outcome.mutable_before() = old.harm();
-    if (now == after.findings().end()) {
+    if (now == after.findings().end() || !std::get<0>(likeness(*now))) {
       outcome.mutable_after()->set_text("No known set of compromises takes the funds.");
     } else {
       *outcome.mutable_after() = now->harm();

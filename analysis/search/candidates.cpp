@@ -85,11 +85,16 @@ std::vector<v1::Candidate> candidates_of(const v1::Scenario& scenario) {
     if (!is_component) candidates.push_back(candidate("software", name));
   }
   std::vector<v1::Candidate> faults;
-  const bool counts_thefts = !guarded_vaults(scenario).empty();
+  const std::set<std::string> counted = behind_guarded_vaults(scenario);
+  const auto are_counted = [&](const v1::Names& targets) {
+    return !targets.of().empty() && std::ranges::all_of(targets.of(), [&](const std::string& one) {
+      return counted.contains(owner_of(scenario, one));
+    });
+  };
   for (const std::string& name : sorted_names(scenario.faults())) {
     const v1::Fault& fault = scenario.faults().at(name);
     // Alone, a lie or a robbery loses nothing. The count of compromises tries them together.
-    if (counts_thefts && (fault.has_lying() || (fault.has_robbed() && !fault.how().has_found_in())))
+    if (are_counted(fault.lying()) || (are_counted(fault.robbed()) && !fault.how().has_found_in()))
       continue;
     if (fault.has_when() || is_among(scenario, fault, candidates)) continue;
     faults.push_back(candidate(kinds::kFault, name));

@@ -181,8 +181,10 @@ v1::Fault persistent_robbery(const v1::Scenario& scenario, const std::string& na
   for (const std::string& other : sorted_names(scenario.components()))
     timelocks += scenario.components().at(other).timelock();
   // They may take control later than they get their first release.
-  if (timelocks > 0 && !scenario.components().at(name).funds().controlled_by().empty())
+  if (timelocks > 0 && !scenario.components().at(name).funds().controlled_by().empty()) {
     withdraw(timelocks + 1);
+    lasts += timelocks;  // withdrawals count from that first release
+  }
   set_duration(fault, lasts + timelocks);
   return fault;
 }

@@ -81,8 +81,6 @@ Failures impairments_of(const v1::Scenario& scenario, const Dependencies& depend
   Failures found;
   std::set<std::string> liars;
   const std::set<std::string> slow = risky_slowdowns(scenario);
-  // Where funds are at stake, the count of compromises judges all lies.
-  const bool counts_lies = !guarded_vaults(scenario).empty();
   for (const v1::Candidate& crash : crashes) {
     if (crash.kind() == kinds::kPlace) {
       for (const auto kind : {kinds::kHang, kinds::kCutOff})
@@ -92,14 +90,24 @@ Failures impairments_of(const v1::Scenario& scenario, const Dependencies& depend
       if (slow.contains(crash.name())) found.push_back(candidate(kinds::kSlow, crash.name()));
       for (const v1::Candidate& one : disruptions_of(scenario, dependencies, crash.name()))
         found.push_back(one);
-      if (!counts_lies) add_liars(scenario, crash.name(), liars);
+      add_liars(scenario, crash.name(), liars);
     }
   }
   for (const v1::Candidate& crash : crashes) {
     if (crash.kind() == kinds::kComponent && !dependencies.matters(crash.name())) continue;
     for (v1::Candidate& twin : gray_twins(scenario, crash)) found.push_back(std::move(twin));
   }
-  for (const std::string& name : liars) found.push_back(candidate(kinds::kLying, name));
+  const std::set<std::string> counted = behind_guarded_vaults(scenario);
+  for (const std::string& name : liars) {
+    const std::string owner = owner_of(scenario, name);
+    const auto runs_it = [&](const std::string& user) {
+      const v1::Component& spec = scenario.components().at(user);
+      return spec.software() == name ||
+             std::ranges::count(spec.members(), name, &v1::Party::software) > 0;
+    };
+    if (!counted.contains(owner) && std::ranges::none_of(counted, runs_it))
+      found.push_back(candidate(kinds::kLying, name));
+  }
   for (const std::string& name : sorted_names(scenario.users()))
     found.push_back(candidate(kinds::kSurge, name));
   return found;

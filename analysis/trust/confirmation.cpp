@@ -17,9 +17,11 @@ namespace {
 
 // Teams, faults and lenders may react to anything in the design.
 bool reacts_to_thefts(const v1::Scenario& scenario) {
-  return !scenario.teams().empty() ||
-         std::ranges::any_of(scenario.faults(), [](const auto& one) { return one.second.has_when(); }) ||
-         std::ranges::any_of(scenario.components(), [](const auto& one) { return one.second.has_lending(); });
+  return !scenario.teams().empty() || std::ranges::any_of(scenario.faults(), [](const auto& one) {
+    return one.second.has_when();
+  }) || std::ranges::any_of(scenario.components(), [](const auto& one) {
+    return one.second.has_lending();
+  });
 }
 
 v1::Scenario design_around(const v1::Scenario& scenario, const std::vector<std::string>& vaults) {
@@ -45,6 +47,7 @@ Job trust_job(const v1::Scenario& scenario, const TrustTrial& trial, std::uint64
   for (const std::string& vault : trial.vaults) {
     v1::Funds& funds = *design.mutable_components()->at(vault).mutable_funds();
     if (funds.amount() <= 0) funds.set_amount(1);
+    if (std::ranges::count(trial.released_only, vault) > 0) funds.clear_controlled_by();
     const v1::Fault robbery = persistent_robbery(design, vault);
     lasts = std::max(lasts, robbery.for_().to());
     if (trial.robs) faults["theft from " + vault] = robbery;
@@ -53,12 +56,13 @@ Job trust_job(const v1::Scenario& scenario, const TrustTrial& trial, std::uint64
   const bool loses_keys = !trial.robs && compromises_in(trial.failures) == 0;
   for (const v1::Candidate& failure : trial.failures) {
     const bool lies = failure.kind() == kinds::kLying;
-    for (const std::string& target : lies || loses_keys ? seats_of(scenario, failure.name())
-                                                        : std::vector{failure.name()}) {
+    for (const std::string& target :
+         lies || loses_keys ? seats_of(scenario, failure.name()) : std::vector{failure.name()}) {
       if (!names.find(target)) continue;
       const v1::Fault first = make_fault(lies ? v1::STATE_LYING : v1::STATE_DOWN, target);
       const auto [entry, is_new] = faults.emplace(lies ? "the compromise" : "the outage", first);
-      if (!is_new) (lies ? entry->second.mutable_lying() : entry->second.mutable_down())->add_of(target);
+      if (!is_new)
+        (lies ? entry->second.mutable_lying() : entry->second.mutable_down())->add_of(target);
       set_duration(entry->second, lasts);
     }
   }
@@ -104,7 +108,8 @@ Result<std::vector<TrustOutcome>> play_trust_trials(const v1::Scenario& scenario
   std::vector<TrustOutcome> outcomes;
   const Status done = run_experiments(
       {.count = trials.size(),
-       .job_at = [&](std::size_t index) { return trust_job(scenario, trials[index], options.seed); },
+       .job_at =
+           [&](std::size_t index) { return trust_job(scenario, trials[index], options.seed); },
        .workers = options.workers,
        .progress = options.progress},
       [&](std::size_t index, const ExperimentResult& result) -> Status {

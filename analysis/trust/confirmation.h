@@ -15,6 +15,7 @@ struct TrustTrial {
   Failures failures = {};
   std::vector<std::string> vaults = {};
   bool robs = true;  // false: it shows whether the vaults stop their releases
+  std::vector<std::string> released_only = {};  // vaults of which attackers do not take control
 };
 
 struct TrustOutcome {

@@ -1,6 +1,7 @@
 #include "analysis/trust/control_graph.h"
 
 #include <algorithm>
+#include <cstddef>
 
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
@@ -19,8 +20,11 @@ std::map<std::string, std::string> unresolved_names(const v1::Scenario& scenario
     const v1::Assumption& open = scenario.assumptions().at(name);
     if (open.topic() != v1::TOPIC_CONTROL) continue;
     const std::string& question = open.question().empty() ? open.text() : open.question();
-    for (const std::string& subject : open.about())
-      questions.emplace(subject.substr(subject.find('/') + 1), question);
+    for (const std::string& subject : open.about()) {
+      const std::size_t slash = subject.find('/');
+      if (scenario.components().contains(subject.substr(0, slash)))
+        questions.emplace(subject.substr(slash + 1), question);
+    }
     if (!open.about().empty()) continue;
     for (const auto& [component, spec] : scenario.components()) {
       if (spec.has_funds()) questions.emplace(component, question);
@@ -38,6 +42,13 @@ double timelock_of(const v1::Component& spec) {
 
 ControlGraph::ControlGraph(const v1::Scenario& scenario, const std::string& only_vault)
     : scenario_(scenario), unresolved_(unresolved_names(scenario)) {
+  for (const auto& [name, team] : scenario.teams()) {
+    for (const auto& [step_name, step] : team.runbook()) {
+      const auto paused = scenario.components().find(step.pause());
+      if (paused != scenario.components().end() && timelock_of(paused->second) > 0)
+        watched_.insert(paused->first);
+    }
+  }
   const std::set<std::string> wanted = behind_funds(scenario, only_vault);
   // In this order no call goes deep, however long the chains are.
   for (const std::string& name : in_order_of_needs(scenario)) {
@@ -48,7 +59,7 @@ ControlGraph::ControlGraph(const v1::Scenario& scenario, const std::string& only
       const auto found = longest_notice_.find(needed);
       if (found != longest_notice_.end()) longest = std::max(longest, found->second);
     }
-    longest_notice_[name] = longest + timelock_of(spec);
+    longest_notice_[name] = watched_.contains(name) ? kAnyNotice : longest + timelock_of(spec);
     deceived(name, kAnyNotice);
     lost(name);
   }
@@ -140,6 +151,12 @@ ControlGraph::Id ControlGraph::deceived(const std::string& name, double notice) 
         ways.push_back(variable(TrustTarget::Kind::component, name, name));
       nodes.whole = formula_.any_of(ways);
     }
+  }
+  if (notice == kPastTeams && watched_.contains(name)) {
+    std::vector<Id> all = {nodes.whole};
+    for (const std::string& canceller : spec.cancelled_by())
+      all.push_back(deception(canceller).whole);
+    nodes.whole = spec.cancelled_by().empty() ? ThresholdFormula::kFalse : formula_.all_of(all);
   }
   // The extra gate tells the component from its only source.
   nodes.whole = formula_.add_gate(1, {{nodes.whole}, {unresolved(name)}});
@@ -254,6 +271,13 @@ std::vector<std::string> guarded_vaults(const v1::Scenario& scenario) {
             !unresolved.contains(name));
   });
   return vaults;
+}
+
+std::set<std::string> behind_guarded_vaults(const v1::Scenario& scenario) {
+  std::set<std::string> all;
+  for (const std::string& vault : guarded_vaults(scenario))
+    all.merge(behind_funds(scenario, vault));
+  return all;
 }
 
 }  // namespace chokepoint::sim

@@ -32,6 +32,9 @@ class ControlGraph {
  public:
   using Id = ThresholdFormula::Id;
   static constexpr double kAnyNotice = std::numeric_limits<double>::infinity();
+  // In the place of a notice: any, but attackers must also have all who can cancel the proposals
+  // that a team watches.
+  static constexpr double kPastTeams = std::numeric_limits<double>::max();
 
   // With `only_vault`, it knows only the components behind that one.
   explicit ControlGraph(const v1::Scenario& scenario, const std::string& only_vault = "");
@@ -70,7 +73,8 @@ class ControlGraph {
 
   const v1::Scenario& scenario_;
   std::map<std::string, std::string> unresolved_;  // questions by component, or name of a member
-  std::map<std::string, double> longest_notice_;
+  std::map<std::string, double> longest_notice_;   // infinity behind a timelock that a team watches
+  std::set<std::string> watched_;
   ThresholdFormula formula_;
   std::map<Id, TrustTarget> targets_;
   std::map<std::pair<TrustTarget::Kind, std::string>, Id> variables_;
@@ -84,5 +88,8 @@ std::set<std::string> behind_funds(const v1::Scenario& scenario, const std::stri
 
 // The components with funds that somebody is stated to release or control; sorted.
 std::vector<std::string> guarded_vaults(const v1::Scenario& scenario);
+
+// The components whose lies the count judges.
+std::set<std::string> behind_guarded_vaults(const v1::Scenario& scenario);
 
 }  // namespace chokepoint::sim

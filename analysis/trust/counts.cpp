@@ -75,6 +75,7 @@ class CompromiseCounter {
     unsigned at_least;
     double notice;
     std::vector<VariableSet> others = {};
+    ControlGraph::Id past_teams = ThresholdFormula::kFalse;  // if it is the set for that formula
   };
 
   bool is_allowed(ControlGraph::Id variable, Reach reach) const {
@@ -199,6 +200,23 @@ class CompromiseCounter {
     return paths;
   }
 
+  void add_path_past_teams(const std::string& vault, ControlGraph::Id root) {
+    const ControlGraph::Id unstopped = graph_.theft(vault, ControlGraph::kPastTeams);
+    const VariableSet& set = fewest(unstopped, Reach::known).set;
+    const auto is_known = [&](const Path& one) {
+      return one.vault == vault && one.set.size() <= set.size() &&
+             std::isfinite(time_of(unstopped, one.set));
+    };
+    if (set.empty() || std::ranges::any_of(paths_, is_known)) return;
+    paths_.push_back(
+        {.vault = vault,
+         .root = root,
+         .set = set,
+         .at_least = static_cast<unsigned>(fewest(unstopped, Reach::unresolved_too).at_least),
+         .notice = time_of(root, set),
+         .past_teams = unstopped});
+  }
+
   void add_thefts(const std::string& vault, v1::VaultCount& count) {
     const ControlGraph::Id root = graph_.theft(vault);
     const std::optional<v1::SmallestSet> bounds = bounds_of(root);
@@ -222,6 +240,7 @@ class CompromiseCounter {
           *instant, vault, root, paths.back().notice > 0 ? VariableSet() : paths.back().set);
     }
     paths_.insert(paths_.end(), paths.begin(), paths.end());
+    add_path_past_teams(vault, root);
     const v1::Funds& funds = scenario_.components().at(vault).funds();
     const bool is_limited = funds.has_limits() || funds.has_breaker() || funds.has_monitor();
     if (!is_limited || funds.released_by().empty()) return;
@@ -271,6 +290,9 @@ class CompromiseCounter {
     const auto objective = [this](const Path& one) {
       return scenario_.components().at(one.vault).funds().min_compromises();
     };
+    if (path.past_teams != ThresholdFormula::kFalse &&
+        !std::isfinite(time_of(path.past_teams, lead.set)))
+      return false;
     return lead.set.size() == path.set.size() && lead.notice == path.notice &&
            objective(lead) == objective(path) && time_of(path.root, lead.set) == path.notice;
   }
@@ -278,6 +300,7 @@ class CompromiseCounter {
   Attack attack_for(const Path& path) const {
     Attack attack = trace_attack(graph_, path.vault, path.root, path.set);
     attack.theft.set_at_least(path.at_least);
+    attack.evades_teams = path.past_teams != ThresholdFormula::kFalse;
     for (const VariableSet& set : path.others)
       attack.others.push_back(trace_attack(graph_, path.vault, path.root, set).failures);
     return attack;
@@ -293,6 +316,7 @@ class CompromiseCounter {
     if (std::ranges::count(attack.theft.vaults(), path.vault) == 0)
       attack.theft.add_vaults(path.vault);
     attack.theft.set_at_least(std::min(attack.theft.at_least(), path.at_least));
+    attack.evades_teams = attack.evades_teams && path.past_teams != ThresholdFormula::kFalse;
     attack.takes_control = attack.takes_control && more.takes_control;
     attack.lying_members.insert(more.lying_members.begin(), more.lying_members.end());
     for (const std::string& name : more.theft.path()) {

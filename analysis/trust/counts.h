@@ -23,12 +23,13 @@ struct Attack {
   // How the lie gets from the compromised parts to the components above them, for readers.
   std::vector<std::string> steps = {};
   bool takes_control = false;  // of all its vaults, so that their limits do not help
+  bool evades_teams = false;   // it matters only if teams stop the smaller sets
 };
 
 struct TrustCounts {
   std::vector<v1::VaultCount> vaults = {};  // sorted by name
-  // For each vault the smallest set, and each larger one that gives less notice or evades its
-  // limits. Vaults with the same set and notice share one. Small sets first.
+  // For each vault the smallest set, and each larger one that gives less notice, or evades its
+  // limits or the teams. Vaults with the same set and notice share one. Small sets first.
   std::vector<Attack> attacks = {};
 };
 

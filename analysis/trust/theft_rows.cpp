@@ -14,9 +14,20 @@
 #include "analysis/trust/control_graph.h"
 #include "analysis/trust/theft_words.h"
 #include "base/sorted.h"
+#include "scenarios/model/places.h"
 
 namespace chokepoint::sim {
 namespace {
+
+// The component or one of its members.
+bool has_place_or_software(const v1::Component& spec, const std::string& name) {
+  const auto has_it = [&](const auto& part) {
+    return part.software() == name || std::ranges::any_of(part.in(), [&](const std::string& place) {
+             return places_overlap(place, name);
+           });
+  };
+  return has_it(spec) || std::ranges::any_of(spec.members(), has_it);
+}
 
 // The question of an assumption that may hide a source, a place or a power behind the vault.
 std::string hidden_trust_question(const v1::Scenario& scenario, const std::string& vault) {
@@ -24,9 +35,14 @@ std::string hidden_trust_question(const v1::Scenario& scenario, const std::strin
   for (const std::string& name : sorted_names(scenario.assumptions())) {
     const v1::Assumption& open = scenario.assumptions().at(name);
     const auto is_behind = [&](const std::string& subject) {
-      return behind.contains(owner_of(scenario, subject));
+      const std::string owner = owner_of(scenario, subject);
+      if (!owner.empty()) return behind.contains(owner) && open.topic() != v1::TOPIC_CONTROL;
+      return std::ranges::any_of(behind, [&](const std::string& one) {
+        return has_place_or_software(scenario.components().at(one), subject);
+      });
     };
-    if (open.if_wrong() != v1::IF_WRONG_BETTER && can_concern_trust(open) &&
+    if (open.if_wrong() != v1::IF_WRONG_BETTER &&
+        (can_concern_trust(open) || (open.topic() == v1::TOPIC_CONTROL && !open.about().empty())) &&
         (open.about().empty() || std::ranges::any_of(open.about(), is_behind)))
       return open.question().empty() ? open.text() : open.question();
   }
@@ -148,9 +164,11 @@ void add_theft_rows(const v1::Scenario& scenario, const TheftReview& review,
     const std::string number =
         ++seen[vaults.front()] > 1 ? std::to_string(seen[vaults.front()]) : "";
     row.set_title(theft_row_title(vaults) + (number.empty() ? "" : ", way " + number));
-    row.set_event(&row == &rows.front() ? std::string(events::kTheft)
-                                        : fmt::format("{}:{}{}{}", events::kTheft, vaults.front(),
-                                                      number.empty() ? "" : ":", number));
+    row.set_event(&row == &rows.front() &&
+                          std::ranges::count(table, events::kTheft, &v1::EventVerdict::event) == 0
+                      ? std::string(events::kTheft)
+                      : fmt::format("{}:{}{}{}", events::kTheft, vaults.front(),
+                                    number.empty() ? "" : ":", number));
     *table.Add() = row;
   }
   std::rotate(table.pointer_begin() + position, table.pointer_end() - std::ssize(rows),

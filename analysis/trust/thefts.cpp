@@ -79,7 +79,14 @@ class TheftReviewer {
     if (!outcomes) return outcomes.error();
     outcomes_ = *std::move(outcomes);
     TheftReview review{.runs = trials_.size()};
-    for (const Attack& attack : counts_.attacks) review.findings.push_back(finding_for(attack));
+    std::set<std::string> unstopped;  // vaults from which no team stops a theft
+    for (const Attack& attack : counts_.attacks) {
+      const auto& vaults = attack.theft.vaults();
+      const auto is_unstopped = [&](const std::string& vault) { return unstopped.contains(vault); };
+      if (attack.evades_teams && std::ranges::all_of(vaults, is_unstopped)) continue;
+      const v1::Finding& finding = review.findings.emplace_back(finding_for(attack));
+      if (finding.theft().absent_teams().empty()) unstopped.insert(vaults.begin(), vaults.end());
+    }
     rank(review.findings);
     for (v1::VaultCount& count : counts_.vaults) {
       for (const auto& [set, robs] : sets_of(count)) {
@@ -123,11 +130,16 @@ class TheftReviewer {
     return {names, robs, purpose};
   }
 
+  static std::string purpose_of(const Attack& attack) {
+    return attack.theft.vaults(0) + (attack.takes_control ? " control" : " release");
+  }
+
   void plan(const Failures& failures, bool robs, const std::vector<std::string>& vaults,
-            const std::string& purpose = "") {
+            const std::string& purpose = "", const std::vector<std::string>& released_only = {}) {
     for (const Failures& set : {failures, robs ? without_guards(failures) : failures}) {
       const auto [entry, is_new] = numbers_.emplace(key_of(set, robs, purpose), trials_.size());
-      if (is_new) trials_.push_back({.failures = set, .robs = robs});
+      if (is_new)
+        trials_.push_back({.failures = set, .robs = robs, .released_only = released_only});
       std::vector<std::string>& known = trials_[entry->second].vaults;
       for (const std::string& vault : vaults) {
         if (std::ranges::count(known, vault) == 0) known.push_back(vault);
@@ -139,8 +151,15 @@ class TheftReviewer {
     for (const Attack& attack : counts_.attacks) {
       const std::vector<std::string> vaults(attack.theft.vaults().begin(),
                                             attack.theft.vaults().end());
-      plan(attack.failures, true, vaults, vaults.front());
-      for (const Failures& other : attack.others) plan(other, true, vaults, vaults.front());
+      std::vector<std::string> released_only = vaults;
+      std::erase_if(released_only, [&](const std::string& vault) {
+        const auto& controllers = scenario_.components().at(vault).funds().controlled_by();
+        return controllers.empty() ||
+               std::ranges::find_first_of(attack.theft.path(), controllers) !=
+                   attack.theft.path().end();
+      });
+      plan(attack.failures, true, vaults, purpose_of(attack), released_only);
+      for (const Failures& other : attack.others) plan(other, true, vaults, purpose_of(attack));
     }
     for (v1::VaultCount& count : counts_.vaults) {
       for (const auto& [set, robs] : sets_of(count)) plan(failures_of(*set), robs, {count.vault()});
@@ -152,7 +171,10 @@ class TheftReviewer {
       TrustTrial& trial = trials_[number];
       std::ranges::sort(trial.vaults);
       const auto [entry, is_new] = first.emplace(
-          std::tuple(key_of(trial.failures, trial.robs, ""), trial.vaults), distinct.size());
+          std::tuple(key_of(trial.failures, trial.robs,
+                            short_list(trial.released_only, trial.released_only.size())),
+                     trial.vaults),
+          distinct.size());
       if (is_new) distinct.push_back(trial);
       number = entry->second;
     }
@@ -167,19 +189,20 @@ class TheftReviewer {
   }
 
   // With the teams at work, or without them if only that loses funds.
-  v1::FailureSet harmful_set(const Failures& failures, const std::string& vault) const {
-    const bool is_stopped = outcome_of(failures, true, vault)->hit.empty();
+  v1::FailureSet harmful_set(const Failures& failures, const std::string& purpose) const {
+    const bool is_stopped = outcome_of(failures, true, purpose)->hit.empty();
     const Failures played = is_stopped ? without_guards(failures) : failures;
     v1::FailureSet set;
     set.mutable_failures()->Assign(played.begin(), played.end());
-    *set.mutable_harm() = outcome_of(played, true, vault)->harm;
+    *set.mutable_harm() = outcome_of(played, true, purpose)->harm;
     return set;
   }
 
   v1::Finding finding_for(Attack attack) const {
     const std::string vault = attack.theft.vaults(0);
-    const v1::FailureSet lead = harmful_set(attack.failures, vault);
-    const v1::Harm& unguarded = outcome_of(without_guards(attack.failures), true, vault)->harm;
+    const v1::FailureSet lead = harmful_set(attack.failures, purpose_of(attack));
+    const v1::Harm& unguarded =
+        outcome_of(without_guards(attack.failures), true, purpose_of(attack))->harm;
     const bool is_shown = is_harmful(lead.harm());
     if (is_shown && lead.failures(0).kind() == kinds::kAbsentTeam) {
       attack.failures = without_guards(attack.failures);
@@ -202,7 +225,7 @@ class TheftReviewer {
           "A run with these compromises loses nothing. Does more than timing protect {}?", vault));
     }
     for (const Failures& other : attack.others) {
-      v1::FailureSet set = harmful_set(other, vault);
+      v1::FailureSet set = harmful_set(other, purpose_of(attack));
       if (is_harmful(set.harm())) *finding.add_alike() = std::move(set);
     }
     return finding;

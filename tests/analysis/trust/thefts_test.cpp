@@ -209,5 +209,52 @@ TEST(Thefts, FailTheGateWhenTheirCountOrNoticeDrops) {
       1);
 }
 
+unsigned gate_regressions(const std::string& before, const std::string& after,
+                          const std::string& rest = "") {
+  v1::SearchReport report = thefts_in(after, rest);
+  EXPECT_TRUE(compare_with_baseline(
+      funds_design(after, rest), {.name = "old", .report = thefts_in(before, rest)}, {}, report));
+  return report.baseline().regressions();
+}
+
+TEST(Thefts, OfLittleMoneyExcuseNoEasierTakeover) {
+  const auto design = [](const char* vault, int quorum) {
+    return fmt::format(
+        "{}: {{funds: {{amount: 100MUSD, released_by: hot, controlled_by: cold, limits: "
+        "{{per_window: "
+        "{{amount: 1MUSD, window: 7d}}}}}}}}, hot: {{quorum: 1, members: [a]}}, "
+        "cold: {{quorum: {}, members: [b, c, d, e]}}",
+        vault, quorum);
+  };
+  EXPECT_EQ(gate_regressions(design("vault", 3), design("renamed", 3)), 0);
+  EXPECT_EQ(gate_regressions(design("vault", 3), design("vault", 2)), 1);
+  EXPECT_EQ(gate_regressions(design("vault", 3), design("renamed", 2)), 1);
+}
+
+TEST(Thefts, ThatNoTeamCanStopHaveTheirOwnRow) {
+  const auto design = [](int vetoes) {
+    return kVault + fmt::format(
+                        "owner: {{quorum: 2, members: [a, b], timelock: 2d, cancelled_by: veto}}, "
+                        "veto: {{quorum: {}, members: [c, d, e]}}",
+                        vetoes);
+  };
+  const auto report = thefts_in(design(3), kGuards);
+  ASSERT_EQ(report.findings_size(), 2);
+  EXPECT_EQ(report.findings(1).theft().compromises(), 5);
+  EXPECT_EQ(report.findings(1).theft().absent_teams_size(), 0);
+  EXPECT_EQ(gate_regressions(design(3), design(1), kGuards), 1);
+}
+
+TEST(Thefts, ByReleaseAndByTakeoverHaveTheirOwnAmounts) {
+  const auto report = thefts_in(
+      "vault: {funds: {amount: 100MUSD, released_by: hot, controlled_by: cold, limits: "
+      "{per_window: {amount: 1MUSD, window: 30d}}}}, "
+      "keys: {quorum: 1, members: [a]}, hot: {quorum: 1, members: [keys], timelock: 2d}, cold: "
+      "{quorum: 1, members: [keys], timelock: 7d}");
+  ASSERT_EQ(report.findings_size(), 2);
+  EXPECT_EQ(report.findings(0).theft().amount(), 1e8);
+  EXPECT_EQ(report.findings(1).theft().amount(), 1e6);
+}
+
 }  // namespace
 }  // namespace chokepoint::sim
