@@ -10,7 +10,7 @@ components:
     takes: 100ms..300ms
     threads: 4
     backlog: 2048
-    health_check: {every: 2s, misses: 3, hits: 2, timeout: 2s, queued: true}
+    health_check: {every: 4s, misses: 3, timeout: 2s, queued: true}  # HAProxy waits 2 s after a check has timed out
     ejects: {after: 10, for: 4s, takes_out: 100%}
 capabilities:
   read: {needs: proxy}
