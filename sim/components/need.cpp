@@ -43,8 +43,7 @@ bool Need::is_for_startup() const { return is_only_for_startup(spec_); }
 double Need::timeout() const { return timeout_of(owner_.spec(), spec_); }
 
 double Need::answer_time(const Rack* from) const {
-  const bool is_asked = is_called() && spec_.only_for().empty() && !is_bypassed();
-  if (!is_asked) return 0;
+  if (!is_called() || is_bypassed()) return 0;
   const double median =
       works_ > 0 ? response_times(*this, {from}, Queues::measured).median() : kNever;
   const double time = std::max(0.0, median - to_.usual_response());

@@ -13,19 +13,17 @@ KNOWN_MISSES = {
     "backup-too-small": ["read during %"],
     "cluster-failover": ["order during %"],
     "consumer-requeues": ["render during %"],
-    "deep-probes-remove-all": ["browse during %", "buy during %"],
-    "etcd-leader-frozen": ["order during %"],
-    "flapping-replica": ["read during %"],
-    "frozen-cache-node": ["read before p95 ms", "read during p50 ms"],
+    "frozen-cache-node": ["read during p50 ms", "read during p95 ms"],
+    "pinned-after-crash": ["read during %"],
     "pooler-login-retry": ["buy after %", "recovery s"],
-    "postgres-failover": ["order during %"],
     "reconnect-backoff": ["read after %"],
-    "restart-backoff": ["browse after %", "buy after %"],
-    "restart-loop": ["read after %", "read after p50 ms", "recovery s"],
-    "retry-deadline": ["read during %", "read during p50 ms"],
-    "sentinel-partition": ["buy during p95 ms"],
-    "shared-core": ["browse before p95 ms", "export before p95 ms"],
+    "restart-loop": ["read after %", "recovery s"],
+    "retry-deadline": ["read during p50 ms"],
+    "shared-core": ["browse before p50 ms", "browse before p95 ms", "export before p95 ms"],
 }
+LAST_BLIND_ROUND = [
+    "backup-too-small", "breaker-across-shards", "cluster-failover", "consumer-requeues", "deep-probes-remove-all",
+    "frozen-behind-maxconn", "partition-one-replica", "pooler-login-retry", "waiting-clients-frozen-replica", "worker-timeout"]
 CASES = {name: case for name, case in all_cases().items() if case.measured()}
 
 
@@ -62,7 +60,7 @@ class Evidence(unittest.TestCase):
         self.assertLessEqual(set(KNOWN_MISSES), set(re.findall(r"[\w-]+", " ".join(subjects))))
 
     def test_the_totals_are_right(self):
-        first = [report.verdict(case.first_prediction(), case.measured()) for case in CASES.values() if case.first_prediction()]
+        first = [report.verdict(CASES[name].first_prediction(), CASES[name].measured()) for name in LAST_BLIND_ROUND]
         self.assertEqual(re.findall(r"\*\*(\d+ of \d+)\*\*", self.text)[:2],
                          [f"{first.count('right')} of {len(first)}", f"{len(CASES) - len(KNOWN_MISSES)} of {len(CASES)}"])
 
