@@ -107,7 +107,11 @@ Status revert_unit(const v1::StartUnit& undo) {
   // A socket does not start while its service runs, which somebody may have started.
   const std::vector<std::string> triggers(undo.triggers().begin(), undo.triggers().end());
   if (!triggers.empty() && !systemctl({"start"}, triggers)) {
-    (void)systemctl({"stop"}, pending);
+    const auto is_blocked = [](const std::string& trigger) {
+      return trigger.ends_with(".socket") && !is_unit_active(trigger);
+    };
+    if (is_unit_active(undo.unit()) && std::ranges::any_of(triggers, is_blocked))
+      (void)systemctl({"stop"}, pending);
     pending.insert(pending.begin(), triggers.begin(), triggers.end());
   }
   // A unit with Requisite= fails until that other unit runs, so repeat while there is progress.

@@ -77,6 +77,8 @@ class GameDayEvidence {
  private:
   // Returns why the record does not count; empty if it does.
   std::string add_faults(const v1::RunRecord& record, const std::vector<v1::Fault>& faults) {
+    if (record.game_day().prediction().result() == v1::GameDayVerdict::RESULT_NOT_EXERCISED)
+      return "the fault was not exercised";
     std::vector<Failures> sets;
     Failures together;
     for (const v1::Fault& fault : faults) {

@@ -9,6 +9,7 @@
 #include <future>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <thread>
 #include <utility>
@@ -80,11 +81,12 @@ class BaselineRun {
 
  private:
   std::string active_fault() const {
-    for (const v1::CopyBaseline* copy : copies_) {
-      const std::optional<KnownAgent> agent = registry_.find(copy->agent());
-      if (agent && agent->is_connected && !agent->standing.empty()) {
-        return fmt::format("a fault is active on {}", copy->agent());
-      }
+    std::set<std::string> names = agents_in(deployment_);
+    for (const v1::CopyBaseline* copy : copies_) names.insert(copy->agent());
+    for (const std::string& name : names) {
+      const std::optional<KnownAgent> agent = registry_.find(name);
+      if (agent && agent->is_connected && !agent->standing.empty())
+        return fmt::format("a fault is active on {}", name);
     }
     return "";
   }

@@ -35,17 +35,6 @@ std::string key_of_copy(const v1::CopyBaseline& copy) {
   return fmt::format("{}\n{}\n{}", copy.agent(), copy.target().service(), copy.target().process());
 }
 
-std::set<std::string> agents_in(const v1::Deployment& deployment) {
-  std::set<std::string> agents;
-  for (const auto& [name, place] : deployment.places()) {
-    agents.insert(place.agents().begin(), place.agents().end());
-  }
-  for (const auto& [name, binding] : deployment.components()) {
-    for (const v1::MemberBinding* member : all_members(binding)) agents.insert(member->agent());
-  }
-  return agents;
-}
-
 bool offers_target(const v1::Hello& hello, const v1::CountedTarget& target) {
   return std::ranges::any_of(hello.offers(), [&](const v1::OfferedTarget& offer) {
     if (offer.is_absent() || offer.is_remote()) return false;
@@ -181,6 +170,18 @@ bool has_all_probes(const v1::Baseline& baseline, const v1::Deployment& deployme
 
 }  // namespace
 
+std::set<std::string> agents_in(const v1::Deployment& deployment) {
+  std::set<std::string> agents;
+  for (const auto& [name, place] : deployment.places()) {
+    agents.insert(place.agents().begin(), place.agents().end());
+  }
+  for (const auto& [name, binding] : deployment.components()) {
+    for (const v1::MemberBinding* member : all_members(binding)) agents.insert(member->agent());
+    for (const v1::FileBinding& file : binding.files()) agents.insert(file.agent());
+  }
+  return agents;
+}
+
 std::vector<v1::ComponentBaseline> copies_to_count(const v1::Deployment& deployment,
                                                    const v1::AgentsReply& offered) {
   return CopyList(deployment, offered).list();
@@ -212,14 +213,28 @@ void bind_primary(const v1::ComponentBaseline& measured, v1::ComponentBinding& b
 
 std::optional<v1::Reach> reach_of(const v1::PlannedInjection& injection,
                                   const v1::Deployment& deployment, const v1::Baseline& baseline) {
-  if (baseline.components().empty()) return std::nullopt;
+  if (baseline.components().empty()) {
+    // It was skipped, so nobody knows which copy is the primary.
+    const auto may_hit_standby = [&](const auto& entry) {
+      const auto is_there = [&](const v1::MemberBinding* one) {
+        return one->agent() == injection.agent();
+      };
+      return has_unlocated_standby(entry.second) &&
+             std::ranges::any_of(all_members(entry.second), is_there);
+    };
+    return !baseline.warnings().empty() &&
+                   std::ranges::any_of(deployment.components(), may_hit_standby)
+               ? std::optional(v1::REACH_UNKNOWN)
+               : std::nullopt;
+  }
   const Copies hit = copies_hit(injection, deployment, baseline);
   const auto any_is = [&](v1::Reach reach) {
     return std::ranges::any_of(hit, [&](const auto* copy) { return copy->reach() == reach; });
   };
   if (any_is(v1::REACH_REACHED)) return v1::REACH_REACHED;
-  if (hit.empty() || !has_all_probes(baseline, deployment)) return std::nullopt;
-  if (!std::ranges::all_of(hit, [](const auto* copy) { return is_counted(*copy); })) {
+  if (hit.empty()) return std::nullopt;
+  if (!has_all_probes(baseline, deployment) ||
+      !std::ranges::all_of(hit, [](const auto* copy) { return is_counted(*copy); })) {
     const bool may_be_standby = std::ranges::all_of(
         hit, [&](const auto* copy) { return is_of_unlocated_pair(copy, deployment, baseline); });
     return may_be_standby ? std::optional(v1::REACH_UNKNOWN) : std::nullopt;

@@ -2,6 +2,7 @@
 // The copies whose traffic a baseline counts, and what that says about the targets of a plan.
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,9 @@ namespace chokepoint::controller {
 // `reason`.
 std::vector<v1::ComponentBaseline> copies_to_count(const v1::Deployment& deployment,
                                                    const v1::AgentsReply& offered);
+
+// Those of its places, members and files.
+std::set<std::string> agents_in(const v1::Deployment& deployment);
 
 // No command tells its primary from its standby.
 bool has_unlocated_standby(const v1::ComponentBinding& binding);

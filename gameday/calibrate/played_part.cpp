@@ -13,7 +13,13 @@ namespace chokepoint::controller {
 PlayedPart played_part(const v1::RunRecord& record) {
   PlayedPart part;
   if (!is_whole(record)) {
-    part.until_s = record.horizon_s();
+    // Probes go on while writes are read back, but the abort has reverted the faults by then.
+    double reverted_s = 0;
+    for (const v1::Injection& one : record.injections()) {
+      if (one.is_reverted()) reverted_s = std::max(reverted_s, one.at_s());
+    }
+    const bool has_read_back = !record.game_day().writes().empty() && reverted_s > 0;
+    part.until_s = has_read_back ? std::min(reverted_s, record.horizon_s()) : record.horizon_s();
     part.idle_faults = {record.game_day().faults().begin(), record.game_day().faults().end()};
     for (const v1::Injection& one : record.injections()) part.idle_faults.erase(one.fault());
   }

@@ -33,8 +33,11 @@ double failed_tests_s(const Prediction& prediction, const v1::RunRecord& record,
   double failures = 0;
   // Sample 0 holds the steady-state check.
   for (int i = 1; i < samples.size(); ++i) failures += samples.failures(i);
+  // Commands run one at a time, so those that hang make fewer tests than planned.
+  const double planned_s = probe->second.every() * pace_of(record);
+  const double seen_s = seconds_per_test(record, capability);
   // The first and the last test of an outage can each stand for less than an interval.
-  return std::max(outage, (failures - 1) * probe->second.every() * pace_of(record));
+  return std::max(outage, (failures - 1) * (seen_s > 2 * planned_s ? seen_s : planned_s));
 }
 
 const v1::WriteCheck* write_check_of(const v1::RunRecord& record, const std::string& capability) {

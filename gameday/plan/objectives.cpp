@@ -121,7 +121,8 @@ std::vector<v1::PlannedObjective> planned_objectives(
     objective.set_of(objective.capability());
     if (played.capabilities().contains(objective.of()) && objective.measure() == "data_lost") {
       objective.set_is_at_risk(can_lose_writes(played, predictions.front(), objective.of()));
-    } else if (played.capabilities().contains(objective.of()) && limits_harm(objective)) {
+    } else if (played.capabilities().contains(objective.of()) &&
+               (limits_harm(objective) || is_share_of_run(objective.measure()))) {
       objective.set_is_at_risk(can_harm(played, predictions.front(), objective.of()));
     }
     if (!deployment.probes().contains(objective.capability()) ||
