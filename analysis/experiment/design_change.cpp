@@ -30,7 +30,9 @@ bool is_autoscaled(const v1::Component& spec) {
 
 void clear_recovery(v1::Component& spec) {
   const v1::HealthCheck& check = spec.health_check();
-  if (!check.queued() && !check.restarts() && !check.deep()) spec.clear_health_check();
+  // New replicas of an autoscaler wait for their checks.
+  if (!is_autoscaled(spec) && !check.queued() && !check.restarts() && !check.deep())
+    spec.clear_health_check();
   if (!spec.standby().sync()) spec.clear_standby();
   if (!is_autoscaled(spec)) spec.clear_startup();
   spec.clear_backup();
@@ -38,12 +40,13 @@ void clear_recovery(v1::Component& spec) {
 
 void clear_call_settings(v1::Component& spec) {
   spec.clear_timeout();
-  spec.clear_retries();
+  // With `next_replica`, each replica has its own queue, also at rest.
+  if (!spec.retries().next_replica()) spec.clear_retries();
   spec.clear_breaker();
   for (v1::Need& need : *spec.mutable_needs()) {
     need.clear_optional();
     need.clear_timeout();
-    need.clear_retries();
+    if (!need.retries().next_replica()) need.clear_retries();
     need.clear_breaker();
   }
 }

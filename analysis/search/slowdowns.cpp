@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 
+#include "analysis/search/dependencies.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/workload/workload.h"
@@ -35,33 +36,38 @@ bool waits_for_answers(const v1::Component& caller, const v1::Need& need) {
 double unnoticed_delay(const v1::Scenario& scenario, const std::string& name) {
   constexpr double kShareOfLimit = .9;
   const v1::Component& spec = scenario.components().at(name);
-  double limit = checks_remove_replicas(spec) ? spec.health_check().timeout() : kNever;
+  double limit = 0;  // of the most patient caller
   for (const auto& [other, caller] : scenario.components()) {
     for (const v1::Need& need : caller.needs()) {
       if (need.name() == name && waits_for_answers(caller, need))
-        limit = std::min(limit, timeout_of(caller, need) - mean_of(spec.takes()));
+        limit = std::max(limit, timeout_of(caller, need) - mean_of(spec.takes()));
     }
   }
-  return limit < kNever ? kShareOfLimit * std::max(0.0, limit) : 0;
+  if (checks_remove_replicas(spec)) limit = std::min(limit, spec.health_check().timeout());
+  return limit < kNever ? kShareOfLimit * limit : 0;
 }
 
 // Of the callers that are built to survive a hang, Little's law finds those whose waiting calls may
-// take half of their room.
+// take half of their room, or of that of their own callers.
 std::set<std::string> risky_slowdowns(const v1::Scenario& scenario) {
   std::set<std::string> names;
   std::map<std::string, double> calls;
+  const Dependencies dependencies(scenario);
   for (const auto& [name, caller] : scenario.components()) {
-    if (room_of(caller) == kNever) continue;
+    if (!dependencies.matters(name)) continue;
     for (const v1::Need& need : caller.needs()) {
       const v1::Component& callee = scenario.components().at(need.name());
       const bool has_breaker = need.has_breaker() || caller.has_breaker();
       const bool survives_hang = need.optional() ? has_breaker || checks_remove_replicas(callee)
                                                  : has_breaker && !need.only_for().empty();
       if (!survives_hang || !callee.called() || !waits_for_answers(caller, need)) continue;
+      double room = kNever;
+      for (const std::string& above : dependencies.with_dependents(name))
+        room = std::min(room, room_of(scenario.components().at(above)));
+      if (room == kNever) continue;
       if (calls.empty()) calls = usual_calls(scenario);
       const double rate = std::min(calls.at(need.name()), calls.at(name) * need.calls());
-      if (2 * rate * unnoticed_delay(scenario, need.name()) >= room_of(caller))
-        names.insert(need.name());
+      if (2 * rate * unnoticed_delay(scenario, need.name()) >= room) names.insert(need.name());
     }
   }
   return names;

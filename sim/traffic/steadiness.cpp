@@ -102,7 +102,7 @@ bool Engine::State::has_queues(const Totals& window) const {
 // left. When they fail at last, that may eject a replica. A frozen process collects them.
 bool Engine::State::has_hanging_calls(double since) {
   for (const StationId id : simulated) {
-    if (stations[id].last_kept >= since && !is_over_budget()) return true;
+    if (stations[id].last_kept >= since) return true;
     const Station& spec = stations[id].spec;
     const bool has_limit = spec.concurrency_limit < kNever || spec.crashes_above < kNever;
     for (CallSite& site : stations[id].calls) {
