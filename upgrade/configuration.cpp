@@ -131,7 +131,7 @@ class DeploymentConverter {
       } else {
         add_note(conversion_.notes,
                  "components." + name +
-                     ".files: now need the 'entries' that a bad version adds; "
+                     ".files: have no 'entries', so a game day searches for a size that fails; "
                      "write them, or name a scenario with such a fault with --scenario");
       }
     }

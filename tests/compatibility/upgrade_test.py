@@ -162,7 +162,8 @@ class GameDays(ReleasedFiles):
         self.assertEqual(read_yaml("mini-exchange-edge.agents.yaml")["edge"]["files"]["features"]["format"], "nginx-map")
 
     def test_the_size_of_a_bad_file_is_not_guessed(self):
-        self.assertIn("--scenario", self.call("upgrade 0.1/deployments/mini-exchange-edge.yaml -o new.yaml", (1,)).stdout)
+        self.assertIn("--scenario", self.call("upgrade 0.1/deployments/mini-exchange-edge.yaml -o new.yaml").stdout)
+        self.assertNotIn("entries", Path("new.yaml").read_text())
 
     def test_commands_of_a_controller_become_probes(self):
         Path("old.yaml").write_text("controller: a\ncommands: {order: {command: [/bin/true]}}\n")

@@ -67,7 +67,7 @@ class Nginx(Drafts):
 
     def test_defaults_are_facts(self):
         self.assertEqual(self.proxied(),
-                         (NGINX_DEFAULTS, {"timeout": "1min", "retries": {"attempts": 2, "errors": False}}))
+                         (NGINX_DEFAULTS, {"timeout": "1min", "retries": {"attempts": 2, "errors": False, "next_replica": True}}))
         self.assertRegex(self.text, r"ejects: .*# configured")
 
     def test_stated_values_count_and_the_nearest_wins(self):
@@ -75,7 +75,7 @@ class Nginx(Drafts):
             ["max_fails=3 fail_timeout=1m"] * 3, "proxy_read_timeout 2; proxy_next_upstream_tries 2;",
             "proxy_read_timeout 9s; proxy_connect_timeout 500ms; proxy_next_upstream error timeout http_500;")
         self.assertEqual(ejects, {"after": 3, "within": "1min", "for": "1min"})
-        self.assertEqual(need, {"timeout": "2s", "connect_timeout": "500ms", "retries": {"attempts": 1}})
+        self.assertEqual(need, {"timeout": "2s", "connect_timeout": "500ms", "retries": {"attempts": 1, "next_replica": True}})
 
     def test_what_turns_ejection_or_retries_off(self):
         for rest in ("max_fails=0", "fail_timeout=0", "max_fails=${FAILS}"):

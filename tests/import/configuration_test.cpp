@@ -69,8 +69,7 @@ TEST(ImportKubernetes, TakesTimeoutsAndRetriesOfAMesh) {
 {apiVersion: networking.istio.io/v1, kind: VirtualService, metadata: {name: cart},
  spec: {hosts: [cart], http: [{timeout: 2s, retries: {attempts: 3, perTryTimeout: 500ms}}]}}
 )"});
-  EXPECT_THAT(text,
-              HasSubstr("retries: {attempts: 3, deadline: 2s, errors: false, next_replica: true}"));
+  EXPECT_THAT(text, HasSubstr("retries: {attempts: 3, deadline: 2s, errors: false}"));
   EXPECT_THAT(text, HasSubstr("timeout: 500ms"));
 }
 

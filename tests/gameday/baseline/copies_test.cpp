@@ -88,8 +88,11 @@ TEST_F(CountedCopies, GiveTheReachOfEachKindOfTarget) {
 TEST_F(CountedCopies, ExcludeNoPathWhileAProbeWasLeftOut) {
   const v1::Baseline baseline = measured("a");
   (*deployment_.mutable_probes())["by-query"].set_every(1);
+  const v1::PlannedInjection injection = on("b", "service_block: {service: 'db'}");
 
-  EXPECT_FALSE(reach_of(on("b", "service_block: {service: 'db'}"), deployment_, baseline));
+  EXPECT_EQ(reach_of(injection, deployment_, baseline), v1::REACH_UNKNOWN);
+  deployment_.mutable_components()->at("store").set_primary("command");
+  EXPECT_FALSE(reach_of(injection, deployment_, baseline));
 }
 
 TEST_F(CountedCopies, OfAnOldAgentGetAWarningAndNoGuess) {

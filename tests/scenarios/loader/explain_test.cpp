@@ -66,11 +66,11 @@ TEST(Explain, KnowsTheSectionsOfTheReferenceByName) {
   EXPECT_EQ(wrong.error().message, "a component has no 'thread'");
 }
 
-TEST(Explain, SaysThatHealthChecksAreAlwaysOn) {
+TEST(Explain, SaysThatHealthChecksAreOnByDefault) {
   const auto text = explain("health_check");
 
   ASSERT_TRUE(text);
-  EXPECT_THAT(*text, HasSubstr("Checks are always on."));
+  EXPECT_THAT(*text, HasSubstr("Checks are on unless they are `disabled`."));
   EXPECT_THAT(*text, HasSubstr("When all replicas miss their checks, every request fails"));
 }
 
