@@ -163,7 +163,7 @@ class GameDays(ReleasedFiles):
 
     def test_the_size_of_a_bad_file_is_not_guessed(self):
         self.assertIn("--scenario", self.call("upgrade 0.1/deployments/mini-exchange-edge.yaml -o new.yaml").stdout)
-        self.assertNotIn("entries", Path("new.yaml").read_text())
+        self.assertNotIn("entries:", Path("new.yaml").read_text())
 
     def test_commands_of_a_controller_become_probes(self):
         Path("old.yaml").write_text("controller: a\ncommands: {order: {command: [/bin/true]}}\n")

@@ -101,7 +101,7 @@ component:
   threads: {value: 1, in: [rush, hard-work]}
   backlog: {value: 1, in: [rush, hard-work], with: {threads: 1}}
   crashes_above: {value: 2, in: [rush, hard-work]}
-  balance: {value: least_conn, in: [half, hard-work], with: {replicas: 5, fail_open: false}}
+  balance: {value: least_conn, in: [half, rush], with: {replicas: 5, fail_open: false}}
   rate_limit: {value: 2/s, in: rush}
   queue_limit: {value: 1, in: rush, with: {capacity: 6/s}}
   shed_above: {value: 100ms, in: rush, with: {capacity: 6/s}}
