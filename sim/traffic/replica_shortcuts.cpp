@@ -41,6 +41,8 @@ double Engine::State::grain_for_replicas(StationState& station, double rate) {
   // That must be small next to the free memory.
   double inside = std::exchange(station.most_inside, 0);
   for (const PoolState& pool : station.pools) inside = std::max(inside, pool.inside);
+  // A replica that has just started fills up by Little's law, and its first packets stay meanwhile.
+  inside = std::max(inside, rate * station.replicas->busiest_share() * mean_of(spec.service_time));
   const double limit = spec.crashes_above;
   const double assumed = std::min(limit, inside + (limit - inside) / 4);
   const double free_memory = limit - assumed;
