@@ -24,7 +24,7 @@ Status TrialRunner::add_risk(const Trial& trial, const Experiments& batch, v1::S
   std::vector<SeedOutcome> outcomes;
   std::vector<v1::SearchRun> runs;
   const Status done = run_batch(
-      batch, [&](std::size_t /*index*/) -> const Trial& { return trial; },
+      batch, [same = &trial](std::size_t /*index*/) -> const Trial& { return *same; },
       [&](std::size_t index) { return options_.seed + index; },
       [&](std::size_t index, v1::SearchRun run) {
         outcomes.push_back({options_.seed + index, !is_harmful(run.harm()), run.aftermath_s()});

@@ -40,7 +40,8 @@ class ThresholdFormula {
 
   // By id: the time at which each of `nodes` becomes true if these variables are true from the
   // start, or infinity. `nodes` comes from below().
-  std::vector<double> true_from(const std::vector<Id>& nodes, const std::vector<Id>& variables) const;
+  std::vector<double> true_from(const std::vector<Id>& nodes,
+                                const std::vector<Id>& variables) const;
 
  private:
   std::vector<Node> nodes_ = {Node()};

@@ -42,8 +42,8 @@ std::string GameDay::unsteady_part() const {
     return fmt::format("'{}' failed its steady-state check: {}", name, probe_texts_.at(name));
   }
   const std::string silent = progress_.unknown_capability();
-  return silent.empty() ? checks_->unsteady()
-                        : fmt::format("'{}' failed its steady-state check", silent);
+  if (!silent.empty()) return fmt::format("'{}' failed its steady-state check", silent);
+  return checks_ ? checks_->unsteady() : "";
 }
 
 // All capabilities are up, for as long as the guards ask for; else nothing is begun.
@@ -68,7 +68,7 @@ bool GameDay::is_steady() {
       steady_since = now;
     } else if (now - steady_since >= clock_span(wanted)) {
       zero_ = now;
-      checks_->arm();
+      if (checks_) checks_->arm();
       return true;
     }
     if (now - begun > clock_span(wanted + timeout + kToSteady)) break;

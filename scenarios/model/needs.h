@@ -28,7 +28,8 @@ std::vector<std::string> needed_by(const v1::Component& component);
 // The same without what only its start needs. These form no circle.
 std::vector<std::string> needed_to_run(const v1::Component& component);
 
-// Those, and the ones that can take control of its funds or pause them. These form no circle either.
+// Those, and the ones that can take control of its funds or pause them. These form no circle
+// either.
 std::vector<std::string> observed_by(const v1::Component& component);
 
 // Components that requests for the capability depend on, directly or through others. What replicas

@@ -191,7 +191,8 @@ class Funds : public Money {
   void release_honestly(Honest& kind) {
     while (kind.next <= component_.now()) {
       const double amount = kind.spec->amount();
-      const bool is_released = !is_paused() && first_deceived(spec_.paused_by()).empty() && !has_nobody_to_release() && releasable() >= amount;
+      const bool is_released = !is_paused() && first_deceived(spec_.paused_by()).empty() &&
+                               !has_nobody_to_release() && releasable() >= amount;
       (is_released ? honest_released_ : honest_blocked_) += amount;
       if (is_released) note_outflow(amount);
       kind.next += kind.draws.exponential(kind.spec->every());
@@ -244,7 +245,7 @@ class Funds : public Money {
   double limits_end_ = kNever;         // when attackers have lifted them
   std::vector<Outflow> outflows_;      // to anybody
   std::vector<Outflow> thefts_;
-  double refused_ = 0;  // withdrawals of attackers
+  double refused_ = 0;       // withdrawals of attackers
   double honest_delay_ = 0;  // by timelocks
   double honest_released_ = 0;
   double honest_blocked_ = 0;

@@ -267,7 +267,8 @@ class Members : public Council {
 
   bool is_enough(const Side& side, const Vote& vote) const {
     if (side.required < required_ || side.required + side.counted <= 0) return false;
-    return side.counted >= needed_ || (spec_.quorum().shrinks() && side.counted >= vote.all.counted);
+    return side.counted >= needed_ ||
+           (spec_.quorum().shrinks() && side.counted >= vote.all.counted);
   }
 
   bool can_restart(double counted) const {
