@@ -124,8 +124,8 @@ void Engine::State::tell_breaker(const Visit& visit, const Breaker& spec, bool i
   } else if (spec.after > 0) {
     const double at_once = graph->rate(visit.site->spec.to) * grain;
     // NOLINTNEXTLINE(bugprone-unchecked-optional-access): each flow has its streams
-    opens =
-        breaker.series.add({visit.count, !is_ok, at_once}, spec.after, *flows[visit.flow].draws);
+    Stream& draws = *flows[visit.flow].draws;
+    opens = breaker.series.add({visit.count, !is_ok, at_once}, spec.after, draws);
   } else {
     opens = count_in_window(breaker, spec, ended);
   }

@@ -31,6 +31,7 @@ class TrafficCounting : public testing::Test {
 TEST_F(TrafficCounting, CountsRoundTripsOnPooledAndNewConnections) {
   const RunningCore core(host_);
   auto agent = core.connect();
+  if (!agent) FAIL() << "the agent accepts no connection";
   const Server server(7700, [](const std::string& said) {
     return said.ends_with('?') ? std::string(300'000, 'x') : "";  // many packets
   });
@@ -57,6 +58,7 @@ TEST_F(TrafficCounting, FindsThePortsOfAProcess) {
   host_.let_sleeper_listen(7710);
   const RunningCore core(host_);
   auto agent = core.connect();
+  if (!agent) FAIL() << "the agent accepts no connection";
   v1::ToAgent command;
   command.mutable_count()->set_id("one");
   command.mutable_count()->add_targets()->set_process("sleeper");
@@ -70,6 +72,7 @@ TEST_F(TrafficCounting, FindsThePortsOfAProcess) {
 TEST_F(TrafficCounting, RefusesTargetsThatAreNotAllowed) {
   const RunningCore core(host_);
   auto agent = core.connect();
+  if (!agent) FAIL() << "the agent accepts no connection";
 
   const v1::OrderOutcome outcome = count(*agent, {"ssh"});
 
@@ -81,6 +84,7 @@ TEST_F(TrafficCounting, RefusesTargetsThatAreNotAllowed) {
 TEST_F(TrafficCounting, KeepsFewCountsAndLeavesNothingWhenKilled) {
   const RunningCore core(host_);
   auto agent = core.connect();
+  if (!agent) FAIL() << "the agent accepts no connection";
   EXPECT_EQ(count(*agent, std::vector<std::string>(257, "direct")).code(),
             v1::OUTCOME_CODE_INVALID_INPUT);
   for (int i = 0; i < 4; ++i) EXPECT_EQ(count(*agent, {"direct"}).code(), v1::OUTCOME_CODE_DONE);
