@@ -28,8 +28,8 @@ struct Room {
   bool write(std::uint64_t entries, const std::function<bool(std::string_view)>& put) const;
 };
 
-// Errors: invalid_input for an unknown format, a text that is not of the format, an entry that is
-// none there, and for `under` where there is no such thing.
+// Errors: invalid_input for an unknown format, a text or an entry that is invalid in the format,
+// and an `under` that the file lacks.
 Result<Room> room_in(const std::string& original, const v1::FileTarget& file, bool is_nested);
 
 }  // namespace chokepoint::agents

@@ -156,7 +156,7 @@ class GameDayEvidence {
              (finding == nullptr || !finding->is_inherent());
     }
     if (row.answer() != v1::ANSWER_FAILS) return true;
-    // If the game day went as simulated, it was too short for the harm, or had luck.
+    // If the game day went as simulated, it was too short for the harm, or missed it by chance.
     return gives_answer && !finding->harm().has_risk() && surprised_simulation(record.game_day());
   }
 

@@ -124,10 +124,7 @@ void Dependencies::add_with_needs(const v1::Scenario& scenario, const std::strin
     const auto found = scenario.components().find(open.back());
     open.pop_back();
     if (found == scenario.components().end() || !nodes_.try_emplace(found->first).second) continue;
-    for (std::string& name : needed_by(found->second)) open.push_back(std::move(name));
-    for (const auto& names :
-         {controllers_and_pausers(found->second), pause_authorities(found->second)})
-      open.insert(open.end(), names.begin(), names.end());
+    for (std::string& name : needs_and_authorities(found->second)) open.push_back(std::move(name));
   }
 }
 

@@ -253,10 +253,7 @@ std::set<std::string> behind_funds(const v1::Scenario& scenario, const std::stri
     const auto entry = scenario.components().find(open.back());
     open.pop_back();
     if (entry == scenario.components().end() || !found.insert(entry->first).second) continue;
-    const v1::Component& spec = entry->second;
-    for (const auto& names :
-         {needed_by(spec), controllers_and_pausers(spec), pause_authorities(spec)})
-      open.insert(open.end(), names.begin(), names.end());
+    for (std::string& name : needs_and_authorities(entry->second)) open.push_back(std::move(name));
   }
   return found;
 }

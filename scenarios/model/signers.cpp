@@ -88,6 +88,13 @@ std::vector<std::string> pause_authorities(const v1::Component& spec) {
   return names;
 }
 
+std::vector<std::string> needs_and_authorities(const v1::Component& spec) {
+  std::vector<std::string> names = needed_by(spec);
+  for (const auto& more : {controllers_and_pausers(spec), pause_authorities(spec)})
+    names.insert(names.end(), more.begin(), more.end());
+  return names;
+}
+
 std::vector<std::string> trusted_components(const v1::Component& spec) {
   std::vector<std::string> names;
   if (spec.has_queue()) return names;  // its needs receive its messages

@@ -30,6 +30,9 @@ std::vector<std::string> controllers_and_pausers(const v1::Component& spec);
 // Those of which a team needs one to pause the component; empty if it needs nobody.
 std::vector<std::string> pause_authorities(const v1::Component& spec);
 
+// What it needs, and all who can control it, pause it or cancel its proposals. Names may repeat.
+std::vector<std::string> needs_and_authorities(const v1::Component& spec);
+
 // The components whose lies it passes on: its alternatives, and the needs that it does not verify.
 std::vector<std::string> trusted_components(const v1::Component& spec);
 
