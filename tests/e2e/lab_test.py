@@ -43,6 +43,7 @@ class Lab(unittest.TestCase):
 
     def during(self, fault, command):
         (self.folder / "fault").write_text(f"duration: 1min\n{fault}\n")
+        (self.folder / "log").write_text("")  # or TRY could find the word of an earlier fault
         done = subprocess.run(lab("sh", "-c", TRY, str(AGENT), str(self.folder), command),
                               capture_output=True, text=True, timeout=30, check=False)
         self.assertEqual(done.returncode, 0, done.stderr + (self.folder / "log").read_text())

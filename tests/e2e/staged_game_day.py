@@ -15,7 +15,10 @@ Shop.bin = pathlib.Path(sys.argv[1])
 
 
 class Staged(Certificates, Shop):
+    lease = 20  # only the page may end the game day, even if the browser starves the agent
+
     def runTest(self):
+        self.write("deployment.yaml", self.deployment(guards="outside_band: 20s").replace("agent_lost: 3s", "agent_lost: 30s"))
         self.write("scenario.yaml", SCENARIO.replace("horizon: 8s", "horizon: 60s").replace("for: 3s", "for: 50s"))
         self.begin()
         print(self.link(), flush=True)

@@ -78,7 +78,8 @@ test('a game day is watched and stopped', { skip, timeout: 120_000 }, async () =
 
   // A double click stops nothing.
   await operator.getByRole('button', { name: 'Stop' }).dblclick();
-  await operator.getByText('as predicted so far').waitFor();
+  await operator.getByRole('button', { name: 'Stop', exact: true }).waitFor();
+  assert.match(await operator.getByRole('heading', { level: 1 }).innerText(), /is running: as predicted so far/);
   await operator.getByRole('button', { name: 'Stop', exact: true }).click();
   await operator.getByRole('button', { name: 'Stop now' }).click();
 
