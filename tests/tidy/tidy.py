@@ -10,6 +10,8 @@ from pathlib import Path
 
 import yaml
 
+from manual import check_manual, is_pointer
+
 LINE_LIMIT = 500
 CODE = {".cpp", ".h", ".proto", ".py", ".cmake"}
 BANNED_NAMES = {"utils", "util", "common", "helpers", "helper", "misc"}
@@ -225,7 +227,7 @@ def check_pages(root: Path, names):
         for target in re.findall(r"\]\(([^)#]+)", text_of(root, name)):
             linked.add(Path(os.path.normpath(name.parent / target)))
     for name in pages:
-        if name not in linked:
+        if name not in linked and not is_pointer(text_of(root, name)):
             yield f"{name}: no other page links to it"
 
 
@@ -305,6 +307,7 @@ def breaches(root: Path):
     yield from check_tests(root, names)
     yield from check_pages(root, names)
     yield from check_readme(root)
+    yield from check_manual({name: text_of(root, name) for name in names})
 
 
 if __name__ == "__main__":

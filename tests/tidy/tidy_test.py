@@ -98,6 +98,20 @@ class Tidy(unittest.TestCase):
     def test_refuses_pages_that_no_other_page_links_to(self):
         self.expect({"README.md": "[x](docs/a.md)\n", "docs/a.md": "", "docs/b.md": ""}, "docs/b.md: no other page")
 
+    def test_refuses_a_manual_of_more_than_30000_words(self):
+        tree = {"README.md": "[x](CHANGELOG.md) " + "word " * 29_999, "CHANGELOG.md": "not counted"}
+        self.assertEqual(self.complaints(tree), [])
+        self.expect({**tree, "README.md": tree["README.md"] + "more"}, "30001 words")
+
+    def test_refuses_links_to_missing_headings(self):
+        tree = {"README.md": "[x](docs/a.md#the---fix-flag) [y](docs/a.md#gone)\n", "docs/a.md": "# A\n## The `--fix` flag\n"}
+        self.assertEqual(self.complaints(tree), ["README.md: docs/a.md has no heading 'gone'"])
+
+    def test_accepts_a_merged_page_only_if_nothing_names_it(self):
+        tree = {"README.md": "# A\n\ntext\n", "docs/a.md": "Moved to [the README](../README.md#a).\n"}
+        self.assertEqual(self.complaints(tree), [])
+        self.expect({**tree, "sim/a.cpp": "// See docs/a.md.\n"}, "docs/a.md has moved")
+
     def test_refuses_notebooks_with_outputs(self):
         cell = {"cell_type": "code", "outputs": [{}], "execution_count": 1, "source": ""}
         self.expect({"notebooks/a.ipynb": json.dumps({"cells": [cell]})}, "output")

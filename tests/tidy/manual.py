@@ -1,0 +1,38 @@
+"""The rules of the manual as a whole: its length, and the headings that links name."""
+
+import os
+import re
+from pathlib import Path
+
+MOST_WORDS = 30_000
+NOT_COUNTED = {Path("CHANGELOG.md"), Path("docs/reference.md")}
+
+
+def is_pointer(text):
+    """A merged page keeps one line, for those who know its name."""
+    return len(text.strip().splitlines()) == 1 and "](" in text
+
+
+def anchors_of(text):
+    """As GitHub derives them from headings."""
+    prose = re.sub(r"^```.*?^```", "", text, flags=re.M | re.S)
+    return {re.sub(r"[^\w\- ]", "", title.lower()).replace(" ", "-") for title in re.findall(r"^#+ (.*)", prose, re.M)}
+
+
+def check_manual(texts):
+    """Takes the text of each file of the tree by its name."""
+    pages = {name: text for name, text in texts.items() if name.suffix == ".md"}
+    words = sum(len(text.split()) for name, text in pages.items() if name not in NOT_COUNTED)
+    if words > MOST_WORDS:
+        yield f"the manual has {words} words; shorten it to {MOST_WORDS}"
+    for name, text in texts.items():
+        links = re.findall(r"\]\(([\w./-]*)#([\w-]+)\)", text) if name.suffix in {".md", ".ipynb"} else []
+        for target, anchor in links:
+            page = Path(os.path.normpath(name.parent / target)) if target else name
+            if page in pages and anchor not in anchors_of(pages[page]):
+                yield f"{name}: {page} has no heading '{anchor}'"
+        if name.is_relative_to("tests"):
+            continue
+        for page in re.findall(r"\bdocs/[\w-]+\.md\b", text):
+            if is_pointer(pages.get(Path(page), "")):
+                yield f"{name}: {page} has moved; name its new place"
