@@ -1,5 +1,5 @@
 #pragma once
-// The two ways in which an evaluation ends early, and the limits of HCL files (docs/limits.md).
+// The two ways in which an evaluation ends early, and the limits of HCL files.
 // Neither exception leaves import/hcl and import/terraform.
 
 #include <cstddef>

@@ -1,3 +1,13 @@
+// The tree is that of PyYAML, with these rules:
+// - `~`, `null`, `Null`, `NULL` and an empty value are null, unless they have a tag but `!!null`.
+// - Lines end with LF, CR LF or CR. U+0085, U+2028 and U+2029 are ordinary, as in YAML 1.2.
+// - A list or mapping as a key is an error, and so is an alias inside its own value.
+// - An alias means the last anchor of that name in its document.
+// - In a merge, written keys win, then the earlier mapping of a list. Merged mappings bring their
+//   own merges. A `<<` with any other value is an ordinary key.
+// - The forms of repairs.h are read, although PyYAML refuses them.
+// Like PyYAML, it refuses empty keys, keys that span lines without `?`, and a top-level block
+// scalar without indentation.
 #include "scenarios/yaml/tree.h"
 
 #include <fmt/format.h>

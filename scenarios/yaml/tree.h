@@ -1,6 +1,6 @@
 #pragma once
 // The YAML reader of scenarios, imports and agents. It gives each document as a compact tree whose
-// scalars are all text. docs/yaml.md states its rules.
+// scalars are all text. tree.cpp lists where it differs from PyYAML.
 
 #include <cstddef>
 #include <cstdint>

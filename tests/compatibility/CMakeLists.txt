@@ -1,4 +1,7 @@
-# The two promises of docs/compatibility.md.
+# The two promises of docs/compatibility.md. The tests compare the programs with the baselines in released/, so they need
+# no git history. Never write a baseline again. For a release, add the output of interface.py and an archive of files
+# that the release stored. In 0.3.tar.xz, outputs.txt has the command of each result, and the drafts have a user's edits.
+# In 0.1.tar.xz, the database was assembled with the schema of 0.1, from a plan and a recorded game day.
 function(compatibility_test name script)
   add_test(NAME Compatibility.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py)
   set_tests_properties(Compatibility.${name} PROPERTIES

@@ -1,10 +1,11 @@
-"""The reader gives the tree that PyYAML gives, or the difference is a rule of docs/yaml.md.
+"""The reader gives the tree that PyYAML gives, or the difference is a rule of scenarios/yaml/tree.cpp.
 
     yaml_comparison_test.py PRINT_YAML             seeded drawn files, and the project's own
     yaml_comparison_test.py PRINT_YAML FOLDER...   all YAML files in these folders
 
 In the YAML test suite, a text beside a file `error` is invalid and left out. Where PyYAML refuses or misreads a
-text, the suite's `in.json` decides.
+text, the suite's `in.json` decides. Of the 308 valid texts of github.com/yaml/yaml-test-suite (data-2022-01-17), 237 are
+equal, 32 follow the suite unlike PyYAML, 1 has no reference, 14 have a key that is no scalar, and both refuse 24.
 """
 import collections
 import functools

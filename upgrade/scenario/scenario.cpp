@@ -1,3 +1,9 @@
+// Comments move above their entries, and YAML aliases are written out. Each change of meaning gets
+// a note. Without one, outages of a converted scenario can still differ from those of 0.1:
+// - Rebuilt replicas need their `startup`, and requests fail during the grace of a gate.
+// - An outage begins when half of the requests fail, and lasts until 60 % succeed. Version 0.1
+//   judged requests only at intervals.
+// - Bad versions and failed health checks are drawn differently.
 #include "upgrade/scenario/scenario.h"
 
 #include <fmt/format.h>
