@@ -1,4 +1,18 @@
-"""Where everything stands: six hosts in three zones, and the edge that users, operators and zones meet at."""
+"""Where everything stands: six hosts in three zones, and the edge that users, operators and zones meet at.
+
+                 10.78.0.1   edge: users, operators, nginx :8080, controller :7443, agent `edge`
+                    |
+       +------------+------------+
+   10.78.1.1    10.78.2.1    10.78.3.1        one network bridge per zone
+       |            |            |
+   a1   a2      b1   b2      c1   c2          10.78.1.11, 10.78.1.12, 10.78.2.11, ...
+        lane         lane         lane        HAProxy :8000
+
+The deployment says which hosts have the five members of the order book. They are etcd with its default timeouts, which
+does not wait for the disk. The agents of the zones offer these members, `lane` and the interface `uplink`. The agent of the
+edge offers `nginx`, `roll-out`, which restarts nginx, and the files `features` (with a restart) and `features-by-reload`.
+For Prometheus metrics, run: ./dev staging exec edge curl -s 127.0.0.1:9464/metrics
+"""
 
 import json
 import os

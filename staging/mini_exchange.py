@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """A small exchange to practise game days on, on one machine: three zones of two hosts behind an edge, with a controller
-and an agent on every host. staging/README.md says what stands where.
+and an agent on every host. layout.py says what runs where.
 """
 
 import argparse

@@ -1,5 +1,5 @@
 #pragma once
-// What was predicted beside what happened, capability by capability. docs/verdicts.md derives the
+// What was predicted beside what happened, capability by capability. docs/verdicts.md lists the
 // tolerances.
 
 #include <optional>

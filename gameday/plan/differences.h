@@ -1,5 +1,16 @@
 #pragma once
 // Where a staging system, and what agents can do to it, differ from a simulated run.
+//
+// The prediction then has these changes, unless the user's own --set decides the value:
+// - Only the replicas that agents reach fail.
+// - Members, primaries and leaders are where they really run.
+// - A lost place is only cut off, so nothing restarts, if a start takes more than 5 s.
+// - Where only pods are cut off, readiness probes detect the loss.
+// - Agents replace a file at once, so the canary and the default rollout of a config are skipped.
+// - A fault that no agent can inject does not happen; `gameday run` refuses it if it was named.
+//   `busy` stays, for a load generator.
+// Some differences get only a warning: faults and restarts in a scenario with teams or `when`, a
+// share of errors on only some replicas, and a need with only some callers bound.
 
 #include <map>
 #include <string>

@@ -1,5 +1,9 @@
 #pragma once
 // The objectives and expectations by which a game day is judged.
+//
+// Entries of `expect` apply when the timed faults are played as written, or when there are none.
+// Upper limits on outages and response times also apply to fewer faults, or to another duration.
+// Probes cannot observe measures of components, or the `target` of an `slo`.
 
 #include <optional>
 #include <string>

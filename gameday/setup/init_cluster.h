@@ -1,5 +1,11 @@
 #pragma once
 // Drafts for a game day on a Kubernetes cluster, where an agent runs on each node.
+//
+// - Pods give targets for the container with the port, and for its network.
+// - A node is in the place with the name of its zone label, or with its own name.
+// - A mounted ConfigMap or file with the name of a needed configuration gives a file for config
+//   bloat, up to 1 MiB.
+// - The runtime of the nodes (containerd, k3s, RKE2 or CRI-O) gives the socket.
 
 #include <cstdint>
 #include <map>

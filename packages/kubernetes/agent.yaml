@@ -1,6 +1,14 @@
 # An agent on each node of a Kubernetes cluster. `chokepoint init --cluster` writes this file with your own pods.
 # docs/gameday-setup.md says how to make the image. After a change of the ConfigMap, restart the agents:
 # kubectl --namespace chokepoint rollout restart daemonset
+#
+# - A failed liveness probe restarts a container, and the fault stays. The kubelet's back-off can then delay the
+#   recovery by five minutes.
+# - A fault ends early when its pod is deleted, and with CRI-O also when the container restarts.
+# - Kubernetes evicts the pods of a node that is cut off for five minutes. The simulator does not move them.
+# - Pods with hostNetwork get no network faults of their own.
+# - When an agent's pod is killed, the next one reverts all faults.
+# - Copy the DaemonSet for node pools with another runtime socket or interface name.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,6 +1,16 @@
 #!/usr/bin/python3
 """Plays game days on the shop in a new cluster of three nodes, as staging/README.md describes them, and prints their
-verdicts. Then kills an agent during a fault. Needs root. Exit code: 0 if each prediction was right, otherwise 1."""
+verdicts. Then kills an agent during a fault. Needs root. Exit code: 0 if each prediction was right, otherwise 1.
+
+These game days have run on Kubernetes 1.34, with containerd 1.6 and kube-proxy with iptables. Other tests cover less:
+
+- The agent in its own cgroup namespace has run with containerd, on a kernel with control groups of version 1.
+  No kubelet has run with version 2.
+- A sidecar that starts before the application has run with containerd, without a kubelet.
+- Mocks stand in for CRI-O, for kubectl.kubernetes.io/default-container, and for versions of Docker after 20.10.
+- For IPv6 and the sockets of k3s, RKE2 and CRI-O, only the drafts are tested.
+- The ResourceQuota that GKE demands for system-node-critical has run only on this cluster.
+"""
 
 import argparse
 import json

@@ -1,6 +1,13 @@
 """The shop in three zones, as processes on hosts or as Compose projects. Each host is a network namespace.
 
-Everything belongs to the PID, mount and network namespaces of this process, and ends with it."""
+Everything belongs to the PID, mount and network namespaces of this process, and ends with it.
+
+10.79.0.1    HAProxy, Prometheus, the controller, and load from curl
+10.79.0.11   zone-a: the application, PostgreSQL
+10.79.0.12   zone-b: the application, Redis
+10.79.0.13   zone-c: the application
+10.79.0.20   a payment provider, known by its host name
+"""
 
 import abc
 import os

@@ -49,7 +49,7 @@ class FileKinds(unittest.TestCase):
                     jsonschema.validate(yaml.safe_load(text + "other: 1\n"), schema)
 
     def test_the_shipped_files_pass(self):
-        self.command("check", *(ROOT / "scenarios/deployments").glob("*.yaml"), *(ROOT / "scenarios/sweeps").glob("*.yaml"))
+        self.command("check", *(ROOT / "scenarios/deployments").rglob("*.yaml"), *(ROOT / "scenarios/sweeps").glob("*.yaml"))
 
     def test_reports_all_errors_with_their_lines(self):
         self.assertEqual(self.lines_with_errors(

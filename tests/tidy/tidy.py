@@ -194,9 +194,9 @@ def check_architecture(root: Path, names):
 
 
 def check_tests(root: Path, names):
-    """Tests that the page on security quotes exist."""
-    page = root / "docs" / "security.md"
-    if not page.exists():
+    """Each guarantee of security names a test that exists."""
+    guarantees = Path("tests/security_guarantees.yaml")
+    if not (root / guarantees).exists():
         return
     tests = set()
     for name in names:
@@ -206,9 +206,10 @@ def check_tests(root: Path, names):
             tests |= set(re.findall(r"^add_test\(NAME (\w+)\.(\w+)", text_of(root, name), re.M))
             for items, suite in re.findall(r"IN ITEMS ([\w ]+)\)\n +add_test\(NAME (\w+)\.\$", text_of(root, name)):
                 tests |= {(suite, item) for item in items.split()}
-    for quoted in quotations(page.read_text(encoding="utf-8")):
-        if re.fullmatch(r"[A-Z]\w+\.[A-Z]\w+", quoted) and tuple(quoted.split(".")) not in tests:
-            yield f"docs/security.md: there is no test '{quoted}'"
+    for attempts in yaml.safe_load(text_of(root, guarantees)).values():
+        for attempt in attempts:
+            if tuple(attempt.get("test", "").split(".")) not in tests:
+                yield f"{guarantees}: there is no test '{attempt.get('test', '')}' for '{attempt['attempt']}'"
 
 
 def check_links(root: Path, name: Path, text: str):

@@ -86,11 +86,11 @@ class Tidy(unittest.TestCase):
     def test_refuses_symbols_in_the_architecture_that_do_not_exist(self):
         self.expect({"docs/ARCHITECTURE.md": "see `run_away`\n", "sim/a.cpp": "int run;\n"}, "run_away")
 
-    def test_refuses_tests_of_the_page_on_security_that_do_not_exist(self):
-        tree = {"README.md": "[x](docs/security.md)\n", "docs/security.md": "`Core.ObeysUs` `Core.ObeysYou`\n",
-                "tests/a.cpp": "TEST_F(Core, ObeysUs) {}\n"}
-        found = self.complaints(tree)
-        self.assertEqual(found, ["docs/security.md: there is no test 'Core.ObeysYou'"])
+    def test_refuses_guarantees_of_security_without_a_test(self):
+        guarantees = "user: [{attempt: a, test: Core.ObeysUs}, {attempt: b, test: Core.ObeysYou}, {attempt: c}]\n"
+        found = self.complaints({"tests/security_guarantees.yaml": guarantees, "tests/a.cpp": "TEST_F(Core, ObeysUs) {}\n"})
+        self.assertEqual(found, ["tests/security_guarantees.yaml: there is no test 'Core.ObeysYou' for 'b'",
+                                 "tests/security_guarantees.yaml: there is no test '' for 'c'"])
 
     def test_refuses_links_that_lead_nowhere(self):
         self.expect({"README.md": "[x](docs/gone.md)\n"}, "leads nowhere")

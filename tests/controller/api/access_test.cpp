@@ -1,4 +1,4 @@
-// Who may call what: the table of docs/security.md, row by row.
+// Who may call what: the roles of docs/security.md, call by call.
 #include <map>
 #include <set>
 

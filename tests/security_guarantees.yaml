@@ -1,0 +1,192 @@
+# The guarantees of docs/security.md, by attacker: each attempt, its result, and the test that tries it.
+# tests/tidy/tidy.py checks that these tests exist.
+
+hostile controller:
+  - attempt: write text to a file, a request or a DNS answer
+    result: a fault has no field for it
+    test: Limits.LeaveAFaultNoTextButNamesAndFilters
+  - attempt: exceed a limit of the host
+    result: refused, with the name of the field
+    test: Limits.AllowOnATargetOnlyWhatIsAtMostAsBad
+  - attempt: name a target or network that is not configured
+    result: refused
+    test: Refusal.OfTargetsThatAreNotAllowed
+  - attempt: count the traffic of another port
+    result: refused
+    test: TrafficCounting.RefusesTargetsThatAreNotAllowed
+  - attempt: fill the packet filter with counters
+    result: 4 counts of 256 targets; they end with the agent
+    test: TrafficCounting.KeepsFewCountsAndLeavesNothingWhenKilled
+  - attempt: hide a stronger fault in unknown fields
+    result: refused
+    test: Core.RefusesAFaultWithUnknownFields
+  - attempt: write outside the journal, with a path as ID
+    result: refused
+    test: Core.RefusesAFaultWhoseIdIsAPath
+  - attempt: damage a file
+    result: the agent only mounts a copy over it
+    test: ConfigBloat.CoversTheFileWithALargerOneAndNeverChangesIt
+  - attempt: use up memory with a plan
+    result: the agent only counts the size of a copy
+    test: ConfigBloat.PlansTheLargestCopyInLittleMemory
+  - attempt: start thousands of processes with commands
+    result: 32 at once
+    test: Core.AnswersManyCommandsAndStartsFewWorkersAtOnce
+  - attempt: take over the program that reads its messages
+    result: that program is not root, and has no capabilities
+    test: Attend.GivesTheLinkNoRights
+  - attempt: cut the agent off from its controller
+    result: the connection is spared
+    test: Touching.TheControllerNeverHappens
+  - attempt: block SSH through a service
+    result: refused
+    test: ServiceFilter.RefusesWhatItMustNotOrCannotReach
+  - attempt: leave faults behind by disappearing
+    result: the agent reverts them when the lease ends
+    test: Attend.RevertsWhatNobodyRenews
+
+hostile operator:
+  - attempt: change a plan after it was made
+    result: refused
+    test: HandedIn.PlansThatWereChangedAreRefused
+  - attempt: exceed the blast radius
+    result: refused
+    test: HandedIn.ABlastRadiusThatThePlanOnlySaysItKeepsIsRefused
+  - attempt: send any request or run any program with a probe
+    result: only requests that the controller names
+    test: MakeAsker.MakesOnlyRequestsThatTheControllerNames
+  - attempt: do so with a baseline
+    result: the same
+    test: HandedIn.BaselinesMakeOnlyRequestsThatTheControllerNames
+  - attempt: run any program to locate a primary
+    result: only commands that the controller names
+    test: HandedIn.PrimariesAreLocatedOnlyByCommandsThatTheControllerNames
+  - attempt: send the controller's credentials elsewhere with a `writes` probe
+    result: only the controller fills in numbers, and never in a host or program
+    test: WritesProbe.NeedsAValueInItsWriteAndNoneInItsHost
+  - attempt: start thousands of threads with checks
+    result: refused
+    test: HandedIn.ChecksCountTowardsTheLimitOfProbes
+  - attempt: mention a whole chat channel in the reason for an abort
+    result: the webhook escapes it
+    test: WebhookMessage.KeepsTheTextOfUsersFromMentioningAnybody
+  - attempt: kill `gameday run --local` during a fault
+    result: its controller and agent revert and end
+    test: DerivedSetup.OneHost
+  - attempt: do more than the role allows
+    result: refused and logged
+    test: Access.OfObserversIsToLookingAndToTakingBack
+
+changed bundle:
+  - attempt: name a target in the bundle
+    result: a bundle has no field for it
+    test: Enrol.TurnsBundlesIntoConfigurations
+  - attempt: widen the targets of an enrolled host with a new bundle
+    result: only the certificate is replaced
+    test: Enrol.TurnsBundlesIntoConfigurations
+
+server that the controller calls:
+  - attempt: redirect a probe to another host or port
+    result: only with `redirects`; it gets no headers and no body
+    test: HttpClientOfProbes.GivesAnotherServerNoHeadersAndNoBody
+  - attempt: redirect it in a circle, or to a file
+    result: the test fails
+    test: HttpClientOfProbes.FollowsFewRedirectsAndOnlyToHttp
+  - attempt: redirect it from https to http
+    result: the test fails
+    test: HttpsProbe.FollowsNoRedirectToPlainHttp
+  - attempt: get requests as the proxy of the environment
+    result: the controller uses no proxy
+    test: HttpClientOfProbes.UsesNoProxyOfTheEnvironment
+  - attempt: repeat a token in an error, so that a record shows it
+    result: the value is masked
+    test: PrometheusProbe.ShowsNoHeaderThatTheServerRepeats
+  - attempt: send an answer that never ends
+    result: the probe reads 1 MiB
+    test: HttpProbeOfStrangers.ReadsNoMoreThanAMebibyte
+  - attempt: hold up a revert by not answering the webhook
+    result: no game day waits for it
+    test: Controller.RunsLoadPostsToAWebhookAndKeepsAHistory
+
+load command:
+  - attempt: ignore SIGTERM
+    result: its process group is killed after 2 s
+    test: LoadCommand.IsKilledWithItsChildren
+  - attempt: continue after the controller was killed
+    result: a shell in its process group ends it
+    test: LoadCommand.DoesNotOutliveAKilledController
+
+local user:
+  - attempt: send commands to the socket of the agent
+    result: only root and the agent's own user can
+    test: Core.ObeysNoOtherUser
+  - attempt: listen on the port of a controller without certificates
+    result: the agent hangs up
+    test: Attend.ObeysNoControllerOfAnotherUser
+  - attempt: change the agent's file that `gameday run --local` reads as root
+    result: refused
+    test: DerivedSetup.OneHost
+  - attempt: prepare the folder of the journal
+    result: refused
+    test: Journal.RefusesAFolderOfAnotherUser
+  - attempt: write to a folder of the journal that is open to others
+    result: refused
+    test: Journal.RefusesAFolderThatOthersCanWriteTo
+  - attempt: fill the disk of the journal during a fault
+    result: the agent reverts it
+    test: ProcessStop.StartsTheProcessAgainWhenTheDiskOfTheJournalIsFull
+  - attempt: replace a configured file by a link
+    result: refused
+    test: ConfigBloat.FollowsNoLinkInAnyPartOfThePath
+  - attempt: do so while the agent copies the file
+    result: it copies the file that it opened
+    test: ConfigBloat.CopiesTheFileThatItOpenedAndNoOther
+  - attempt: replace the metrics file by a link
+    result: the agent writes as the owner of the folder
+    test: WriteMetrics.FollowsNoLinkToAFileOfRoot
+  - attempt: replace a folder by a link to another disk
+    result: refused
+    test: Load.FillsNoDiskBehindALink
+  - attempt: do so with a folder, after the agent checked it
+    result: refused
+    test: Load.FillsNoOtherDiskThanTheAgentLookedAt
+  - attempt: write the PID of a process of root to a PID file
+    result: refused
+    test: Process.OfRootIsNotFoundThroughAPidFileThatAUserCanChange
+  - attempt: have a process restarted as root, while it runs a setuid program
+    result: it restarts as its user
+    test: Process.BelongsToItsUserAlsoInASetuidProgram
+  - attempt: have a process restarted in a folder of root
+    result: it enters the folder as its user
+    test: Process.ThatIsStartedEntersNoFolderThatItsUserMayNotEnter
+
+neighbouring container:
+  - attempt: connect to the agent
+    result: it listens on no port
+    test: Attend.ListensOnNoPort
+  - attempt: use the proxy of a fault as an open DNS resolver
+    result: unreachable
+    test: ServiceFault.OpensTheResolverToNobodyWhoDidNotReachItBefore
+  - attempt: call the controller without a certificate
+    result: refused
+    test: Access.IsNobodysWithoutACertificate
+  - attempt: use up the connections of the controller
+    result: the oldest are closed
+    test: ListenerForStrangers.ClosesTheOldestToMakeRoom
+  - attempt: send headers that never end
+    result: the connection is closed
+    test: Http2Limits.EndHeadersThatNeverEnd
+
+container that is a target:
+  - attempt: replace a configured file by a link to a file of the host
+    result: the agent follows no link, and sees only files of the container
+    test: Compose.ContainersFailAndRecover
+  - attempt: use the network of its node, so that a fault hits the node
+    result: refused
+    test: Pods.ContainersFailAndRecover
+  - attempt: leave a fault behind by restarting
+    result: the fault ends with the container
+    test: Compose.ContainersFailAndRecover
+  - attempt: keep a covered file of the host by restarting during the fault
+    result: the revert reaches all containers
+    test: ConfigBloat.GivesTheFileBackToThoseWhoMadeTheirOwnMountsMeanwhile
