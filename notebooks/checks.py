@@ -109,7 +109,7 @@ def check_signatures(answer):
     attackers, council = at_least(needed, 0.4), at_least(needed, 0.9)
     text = f"With {needed} of 5, attackers get enough signatures with a probability of {attackers:.0%}."
     if attackers >= 0.1:
-        return False, text
+        return False, f"{text} Compare both lines of the picture at 3, 4 and 5."
     if needed == 5:
         return False, f"{text} But one signer who is ill blocks everything: the council can act only {council:.0%} of the time."
     return True, f"{text} The council can act {council:.0%} of the time."
@@ -136,7 +136,7 @@ def check_weakest_rule(answer):
     lost = stolen(variant=variant)
     text = f"With '{variant}', they take {lost:.0f} million USD."
     if lost < stolen() / 2:
-        return False, text
+        return False, f"{text} Which rule acts only after money has left?"
     return True, f"{text} A breaker reacts after the first withdrawal, and that one alone was 159 million. A limit works before it."
 
 
@@ -167,7 +167,7 @@ def check_safe_rate(answer):
         rate = safe_rate(capacity, retries)
         text = f"With a capacity of {capacity} per second and {retries} retries, you say {rate:.0f} per second."
         if not recovers(capacity, retries, 0.8 * rate):
-            return False, f"{text} The shop does not even recover with 20 % less."
+            return False, f"{text} The shop does not even recover with 20 % less. How many requests does one user send?"
         if recovers(capacity, retries, 1.2 * rate):
             return False, f"{text} The shop also recovers with 20 % more."
     return True, ("A user without an answer sends 1 + retries requests. So the shop recovers by itself only below "
@@ -179,7 +179,8 @@ def check_useless_remedy(answer):
     variant = one_of(answer, ["backoff", "one-retry", "shedding"])
     minutes = simulate(RETRIES, variant=variant).measure("outage", "buy") / 60
     if minutes < 30:
-        return False, f"With '{variant}', buy is down for {minutes:.0f} min. Then the shop recovers."
+        return False, (f"With '{variant}', buy is down for {minutes:.0f} min. Then the shop recovers. Which remedy changes "
+                       "neither the number of requests nor the work for each?")
     return True, (f"With '{variant}', buy is down for {minutes:.0f} min. Backoff delays retries, but users send as many as "
                   "before. It helps against a short peak, not against a permanent overload.")
 
@@ -204,7 +205,7 @@ def check_requests_per_click(answer):
     if abs(requests - run.measure("arrived", "database") / run.measure("requested", "click")) > 0.5:
         return False, ("How often does the website call the service for one click? And how often does each of these calls reach "
                        "the database?")
-    return True, ("Each layer multiplies: 3 × 3 × 3 = 27. So retry in one layer only, best in the one that is closest to the "
+    return True, ("Each layer multiplies: 3 × 3 × 3 = 27. So retry in one layer only, preferably the one closest to the "
                   "user.")
 
 
@@ -233,7 +234,8 @@ def check_chokepoint(answer, scenario):
     if component == "web":
         return False, "'web' stops both, because all requests begin there. Which other component stops both?"
     if len(stopped) < 2:
-        return False, f"'{component}' stops {f'only {stopped[0]}' if stopped else 'nothing'}."
+        return False, (f"'{component}' stops {f'only {stopped[0]}' if stopped else 'nothing'}. "
+                       "What do both `bikes` and `rides` need?")
     return True, f"'{component}' stops {' and '.join(stopped)}."
 
 
@@ -247,7 +249,8 @@ def check_setting(answer, scenario):
         names = re.findall(r"^  (\w+)", explain("components.NAME.needs.NAME"), re.M)
         raise UnclearAnswer(f'Write a setting with its value, such as "retries=3". Settings: {", ".join(names)}.') from None
     if stopped:
-        return False, f"With '{setting}', a failure of the forecast still stops {' and '.join(stopped)}."
+        return False, (f"With '{setting}', a failure of the forecast still stops {' and '.join(stopped)}. Which setting lets a "
+                       "request succeed without it?")
     if name != "optional":
         return False, f"With '{setting}', `web` calls the forecast less often. But a search that calls it still fails."
     return True, "In the real system, `web` must then show its page without a forecast. Does it? A game day tests that."

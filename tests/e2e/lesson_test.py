@@ -69,7 +69,8 @@ def main():
             names[variable] = answer
             said = run(identifier)
             assert said.startswith("Write "), f"question {number}: {answer!r} is no answer\n{said}"
-    last_texts = ["".join(cell["source"]) for cell in notebook if cell is notebook[-1] or "Go on" in "".join(cell["source"][:1])]
+    last_texts = ["".join(cell["source"]) for cell in notebook
+                  if cell is notebook[-1] or "Further exercises" in "".join(cell["source"][:1])]
     for code in re.findall(r"`(\w+\(.+?\))`", "\n".join(last_texts)):
         print("suggested:", code, eval(code, names), sep="\n   ")
     check_pictures()
