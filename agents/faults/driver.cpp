@@ -1,3 +1,10 @@
+// To add a primitive fault:
+// - Add a message to primitive_fault.proto. The Bound of each field says how limits compare it.
+// - Add a file here that injects, verifies and reverts it. The revert must check the state first,
+//   so that it can be interrupted and repeated.
+// - Describe the revert with a message of journal.proto, and count what it hits in touched.cpp.
+// - List it in this file, driver.h, agents/local/preflight.cpp, agents/README.md and
+//   tests/agents/every_fault.h.
 #include "agents/faults/driver.h"
 
 #include "agents/faults/touched.h"

@@ -1,3 +1,5 @@
+// Latency is injected by delaying packets. A proxy would get only new connections, so it would miss
+// connection pools, and it cannot read TLS or gRPC.
 #include <fmt/format.h>
 #include <linux/membarrier.h>
 #include <sys/syscall.h>

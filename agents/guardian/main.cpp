@@ -1,5 +1,6 @@
 // Keeps the core of an agent alive. When the core dies or hangs, the guardian kills it with all its
-// workers, waits until they are dead, and starts another one, which reverts what is left.
+// workers, waits until they are dead, and starts another one, which reverts what is left. Each
+// core starts from an open file, so an upgrade cannot remove the code that reverts.
 //
 // chokepoint-guardian FOLDER MODE SILENCE_MS, with the descriptors of descriptors.h. FOLDER and
 // MODE go to the core; FOLDER only tells people what the process is for. Exit: that of the core.

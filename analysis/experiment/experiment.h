@@ -1,6 +1,6 @@
 #pragma once
-// Runs chosen faults against a design until it recovers. All analyses run their faults through
-// here.
+// Runs chosen faults against a design until it recovers. Search, year, outage replays and the
+// confirmation of thefts use it.
 
 #include <cstddef>
 #include <functional>

@@ -1,3 +1,6 @@
+// To add a failure, put its kind and fault here, its targets into impairments.cpp, its words into
+// titles.cpp, its row of the review into events.cpp, and its weight into exposure.cpp. doubts.cpp
+// decides when its answer is unknown.
 #include "analysis/search/failures.h"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// After a restart, the controller reverts a game day instead of continuing it. It has missed
+// probes, so the comparison would be wrong.
 #include "controller/run/game_day.h"
 
 #include <fmt/format.h>

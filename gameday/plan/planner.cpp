@@ -1,3 +1,5 @@
+// A plan repeats one run, and is judged by many: the first seed decides the faults, and all seeds
+// decide the predicted range.
 #include "gameday/plan/planner.h"
 
 #include <fmt/format.h>

@@ -1,3 +1,16 @@
+// To add a state that faults cause:
+// - Give it the same name and number in state.proto, fault.proto and condition.proto. The number
+//   must be free in all three.
+// - Add it to is_fault (sim/world/states.h), and add a row here that says what can be in this
+//   state.
+// - Read it in a feature of components.
+// - Say in gameday/plan/primitives.cpp how agents inject it, or why they cannot. Say the same for
+//   other tools in gameday/export.
+// - Add its words to pages/records/states.ts, or the report will not show what the fault hits.
+//
+// An action of teams is a state too, so a runbook needs no code of its own. Give it the same name
+// and number in state.proto and team.proto, add a row here, and read it in a feature. Team::act
+// applies the effect, and waits until the component is ready.
 #include <fmt/format.h>
 
 #include <algorithm>

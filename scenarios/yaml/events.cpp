@@ -1,3 +1,5 @@
+// We use libyaml because libfyaml refuses some CloudFormation templates, and Debian 12's version of
+// it contains code under the GPL. repairs.cpp respells the harmless forms that libyaml refuses.
 #include "scenarios/yaml/events.h"
 
 #include <yaml.h>

@@ -1,6 +1,8 @@
 // Which requests the limits of a station admit. A single request is admitted if there is room. Of a
 // packet, the admitted share is the room over the recent arrivals, so that all flows and retries
 // have the same chance.
+//
+// A fixed threshold would prefer small flows, whose packets always fit.
 #include <algorithm>
 #include <cmath>
 

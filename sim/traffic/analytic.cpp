@@ -9,7 +9,7 @@ namespace {
 
 constexpr double kHighestLoad = .9;     // of the capacity or of a rate limit
 constexpr double kLongestResponse = 5;  // seconds; a crash loses no analytic request
-constexpr std::size_t kSamples = 256;   // of each response time
+constexpr std::size_t kSamples = 256;   // of each response time, so its p99 is rough
 constexpr double kResampleAt = .05;     // relative change of the mean
 constexpr double kFirstBackoff = 2;     // seconds until a congested station may be analytic again
 constexpr double kMostDrawnCalls = 32;  // of one site; the others take as long on average

@@ -1,4 +1,7 @@
 // Which pool of a station gets a request.
+//
+// Limitation: `least_conn` sees neither network delays nor that a replica is cut off from a need. A
+// scenario can write the latter as a slow replica.
 #include <algorithm>
 #include <cmath>
 

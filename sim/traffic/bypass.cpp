@@ -1,5 +1,7 @@
 // Stations that fail open. A caller whose replica refuses, or stays silent for too long, makes the
 // calls of the station itself.
+//
+// Limitation: `bypass_after` does not count network delays.
 #include <algorithm>
 #include <cstdint>
 

@@ -1,5 +1,9 @@
 // Requests at a cache. `Status::hits` of them ask for one of its entries, which may be missing. The
 // others always need its calls.
+//
+// A cache has `warm_up` x usual rate x `hits` equally popular entries. While its calls fail, they
+// expire evenly over the `ttl`. Without copies, the keys of a lost replica miss at the others, and
+// once more when it returns.
 #include <algorithm>
 #include <cmath>
 

@@ -1,6 +1,9 @@
 // Callers stop using a replica whose requests fail. Envoy counts failures in a row, and takes the
 // replica back when the time is over. nginx counts failures that are close in time, and first tests
 // the replica with one request.
+//
+// Limitations: Envoy's panic mode is missing, and `ejects.callers` does not affect calls with
+// `connections`.
 #include <algorithm>
 #include <cmath>
 

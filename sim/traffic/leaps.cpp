@@ -1,5 +1,8 @@
 // Quiet time is skipped. When two stretches of time (windows) in a row look alike, the same goes on
 // until something changes, and the totals follow from them.
+//
+// Filling caches and backlogs in which every request times out are skipped too, in steps. Where
+// chance may still change the outcome, a skip is no longer than the time since the last change.
 #include <algorithm>
 #include <cmath>
 #include <utility>

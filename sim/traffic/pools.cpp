@@ -1,4 +1,6 @@
 // Waiting for a thread and for a server, both first come, first served.
+//
+// Limitation: a full `backlog` refuses at once, whereas Linux drops the connection attempt.
 #include <algorithm>
 #include <cmath>
 #include <functional>

@@ -1,5 +1,7 @@
 // Limits on packets and on skipped time, so that neither hides nor invents a crash, an ejection or
 // a move of connections.
+//
+// A crash loop is never skipped, so its cost grows with its length, and `check` cannot foresee it.
 #include <algorithm>
 #include <cmath>
 #include <utility>

@@ -1,4 +1,8 @@
 // Which stations are simulated, and in packets of what size.
+//
+// Packets keep the true capacities. Simulating one request in k with 1/k of the capacity would be
+// wrong where calls are rare. A continuous flow would lose the order of arrivals, which decides who
+// times out.
 #include <algorithm>
 #include <iterator>
 

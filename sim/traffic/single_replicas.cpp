@@ -1,5 +1,8 @@
 // Requests at a station whose replicas are followed one by one. The caller chooses a replica before
 // it sends the request, and remembers what became of it. Too many requests crash a replica.
+//
+// Limitations: a promoted standby has no single replicas, and `next_replica` does not act on a need
+// that a fault names.
 #include <algorithm>
 #include <cmath>
 #include <functional>

@@ -95,7 +95,8 @@ TEST(RetryStorm, ThreeLayersOfThreeAttemptsMakeTwentySeven) {
 // Bronson et al. / Huang et al., "Metastable failures in the wild" (OSDI 2022), MongoDB replication
 // experiment: inserts at 13,333/s (10,000/s in the last), timeout 3 s, 4 resends; the primary is
 // limited from 2 CPUs to a share for a while. Two parameters: operations per second and CPU, and a
-// ceiling.
+// ceiling. The published outcomes appear only in a small range of both, so this tests the
+// mechanism, not the values.
 struct Experiment {
   double rate;
   double cpus;
