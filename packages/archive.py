@@ -124,8 +124,8 @@ def make_portable(top: Path, launcher: Path, libraries: dict[str, Path]) -> None
 
 def add_documents(top: Path, libraries: dict[str, Path]) -> None:
     documents = Path("share/doc/chokepoint")
-    for name in ("README.md", "LICENSE", "THIRD-PARTY-NOTICES.txt", "docs", "notebooks", "scenarios"):
-        (top / name).symlink_to(documents / name)
+    for entry in (top / documents).iterdir():  # so that the README's links work from here too
+        (top / entry.name).symlink_to(documents / entry.name)
     with (top / "THIRD-PARTY-NOTICES.txt").open("a", encoding="utf-8") as notices:
         notices.write(notices_of(libraries))
     for folder in top.glob("share/doc/chokepoint-*"):

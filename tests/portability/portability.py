@@ -1,8 +1,8 @@
 """Installs and runs the last commit on new, minimal Debian systems in build/portability. Needs root.
 
   archive    the archive of ./dev package, without root: in an empty chroot and on Debian 13; the first game day
-  debian12   a clone, built with GCC and installed to a prefix, runs after the clone is deleted
-  debian13   the same; its Debian packages install on another Debian 13
+  debian12   a clone, built with GCC and installed to a prefix, runs after the clone is deleted; so do its packages elsewhere
+  debian13   the same on Debian 13
   readme     ./dev demo and ./dev test, by a user with sudo on Debian 12
 """
 
@@ -13,6 +13,7 @@ import shutil
 import subprocess
 import sys
 import time
+from functools import partial
 from pathlib import Path
 
 from main_job import check_main_job
@@ -102,14 +103,10 @@ def root_with_gcc(name, suite, options, *lists):
     return root
 
 
-def check_debian12(options):
-    check_source(root_with_gcc("debian12", "bookworm", options), options)
-
-
-def check_debian13(options):
-    root = root_with_gcc("debian13", "trixie", options, "package")
+def check_release(name, suite, options):
+    root = root_with_gcc(name, suite, options, "package")
     check_source(root, options, then="rm -rf ~/packages; cpack --config build/CPackConfig.cmake -B ~/packages")
-    other = Root("debian13-packages", "trixie")
+    other = Root(f"{name}-packages", suite)
     for package in (root / HOME).glob("packages/*.deb"):
         shutil.copy(package, other / "tmp")
     other.install("/tmp/*.deb")
@@ -124,11 +121,14 @@ def check_readme(options):
         f'Defaults env_keep += "http_proxy https_proxy no_proxy"\n{USER} ALL=(ALL) NOPASSWD: ALL\n')
     clone = clone_into(root, options.host_cache)
     for command in options.commands or ["./dev demo", "./dev test"]:
+        start = time.monotonic()
         root.run(f"cd {shlex.quote(str(clone))}; {command}")
+        say(f"{command} took {time.monotonic() - start:.0f} s")
 
 
 def main():
-    parts = {"archive": check_archive, "debian12": check_debian12, "debian13": check_debian13, "readme": check_readme}
+    parts = {"archive": check_archive, "debian12": partial(check_release, "debian12", "bookworm"),
+             "debian13": partial(check_release, "debian13", "trixie"), "readme": check_readme}
     parser = argparse.ArgumentParser(prog="./dev portability", description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("parts", nargs="*", metavar="PART", help="all, if none is named")
