@@ -15,7 +15,7 @@ set(documentation ${CMAKE_INSTALL_DATADIR}/doc/chokepoint)
 install(FILES README.md CHANGELOG.md CONTRIBUTING.md LICENSE DESTINATION ${documentation} COMPONENT chokepoint)
 install(DIRECTORY docs notebooks DESTINATION ${documentation} COMPONENT chokepoint
         REGEX "/(__pycache__|\\.ipynb_checkpoints)$" EXCLUDE)
-install(DIRECTORY scenarios/cloud scenarios/deployments scenarios/sweeps scenarios/schema
+install(DIRECTORY scenarios/cloud scenarios/deployments scenarios/recipes scenarios/sweeps scenarios/schema
         DESTINATION ${documentation}/scenarios COMPONENT chokepoint)
 foreach(folder IN ITEMS agents controller staging validation)
   install(FILES ${folder}/README.md DESTINATION ${documentation}/${folder} COMPONENT chokepoint)

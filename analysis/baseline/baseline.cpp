@@ -1,3 +1,12 @@
+// The seeds that confirm a difference are always simulated, and never reused:
+// - Against a design, both run with the same 10 to 48 seeds, until a sign test gives p < 0.001.
+// - Against a stored result, the new design must be clearly worse with each of 24 seeds.
+// - Against a result of 0.3, both are judged as 0.3 did: without `rto`, and with failures of 30
+//   minutes. Against 0.1 or 0.2, only outages that last as long as a crash are compared.
+//
+// An outage without an end is worse than any that a runbook ends. A component that replaces a
+// removed one, with no more harm, counts as renamed. A lost node, a drain, a release, destroyed
+// data or a gray replica counts only if the baseline has tried it too.
 #include "analysis/baseline/baseline.h"
 
 #include <fmt/format.h>

@@ -1,3 +1,12 @@
+// The runs that a change to a component reaches:
+// - An asynchronous `standby`, a plain `health_check`, `startup` or `backup`: those in which it was
+//   hit, or its needs were under stress.
+// - `shed_above`, `queue_limit` or `backlog`: those in which it was hit, got more load, or had
+//   waiting requests.
+// - `timeout`, `retries`, `breaker`, `optional`, `threads`, `rate_limit`, or fixed `replicas` and
+//   their `capacity`: those in which it or its needs were hit, impaired, queueing or more loaded.
+// - Anything else, or a change that shows without any failure: all runs.
+// The failure of a place hits all components, and a surge puts all under stress.
 #include "analysis/experiment/design_change.h"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// An obstacle takes nothing down, but prevents an election, a takeover, a start or a team's step.
+// It is left out if the outage ended before the blocked recovery could have ended it.
 #include "analysis/findings/explanations.h"
 
 #include <fmt/format.h>

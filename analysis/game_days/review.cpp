@@ -1,3 +1,5 @@
+// A game day of a calibrated variant, or of one whose primary has moved, counts for the original
+// design. A fault of the scenario may keep its own duration, even if that is under a minute.
 #include "analysis/game_days/review.h"
 
 #include <fmt/format.h>

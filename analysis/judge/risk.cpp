@@ -1,3 +1,7 @@
+// After a collapse in some of the runs, the answer is at best unknown, unless even the slowest
+// recovery takes under a quarter of the `rto`. A failure that breaks the objectives anyway is
+// repeated only if that is cheap, and by a search only if it is a fault of the scenario. The
+// further runs are never exact.
 #include "analysis/judge/risk.h"
 
 #include <fmt/format.h>

@@ -1,3 +1,6 @@
+// Where the design is silent: without any place, all its own components are in the lost zone, and
+// run on virtual machines. A CDN or bucket of no known provider is the one that failed. A service
+// without a place is in the design's region, unless its name contains another region.
 #include "analysis/outages/exposure.h"
 
 #include <fmt/format.h>

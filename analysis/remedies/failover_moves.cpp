@@ -15,7 +15,10 @@
 namespace chokepoint::sim::move_rules {
 namespace {
 
-// Upper limits, in seconds. docs/fix.md names the products that reach them.
+// Upper limits, in seconds. The move takes the first pace that meets the `rto`, and makes no value
+// longer. Aurora, Multi-AZ DB clusters of RDS, Patroni and AWS load balancers reach kManagedPace.
+// Redis Sentinel, HAProxy and readiness probes reach kTunedPace. Cloud resources and external
+// services get only the first.
 struct FailoverPace {
   double check_every;
   double check_timeout;

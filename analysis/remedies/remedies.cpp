@@ -1,3 +1,45 @@
+// The moves, each with its symptom and its change:
+// - spread: a place holds too many replicas. Two places, or three for a quorum or queue, with
+//   enough replicas for the load. It adds zones, but no region.
+// - node-spread: replicas share a node, or are tied to one. Different nodes, with a disruption
+//   budget. A tied component gets no other spread.
+// - rack-spread: replicas share a rack. One replica per rack.
+// - standby: a single database, cache or singleton fails. A fenced standby in another place,
+//   synchronous for a database.
+// - failover: a standby is manual, lags or is not fenced. It becomes automatic, synchronous or
+//   fenced.
+// - faster-failover: the time of a failover explains much of the harm. See failover_moves.cpp.
+// - capacity: for one replica, two, or three for a quorum or queue. For an overload, more replicas,
+//   a higher limit of the autoscaler or more `capacity`, up to kPlannedLoad. For a pilot light that
+//   starts too late, running replicas.
+// - shard-size: a failure takes all shards of some users. A size that leaves each user a shard.
+// - second-provider: an external service fails. A copy behind `one_of`.
+// - timeout, bulkhead, breaker: a call hangs that requests could do without. Seven times the usual
+//   response time; a pool with half of the `threads`; a circuit breaker.
+// - retry-budget: retries feed an overload. At most 10 % retries.
+// - load-shedding: a queue outgrows the patience of callers. `shed_above`, or `admit` for leases.
+// - concurrency-limit: replicas run out of memory. `threads` and `backlog` for four fifths of
+//   `crashes_above`.
+// - ejection-limit: failed requests eject healthy replicas. At most half of them.
+// - liveness: checks restart overloaded replicas. No restarts.
+// - connection-age: `connections` stay with overloaded replicas. A `ttl` of 30 s.
+// - rolling-update, readiness: a good release stops too many replicas. New replicas start first,
+//   and get requests when they are ready.
+// - disruption-budget: a drain stops too many replicas, or none. One replica at a time.
+// - retry: one of at least four replicas returns errors and passes its checks. Up to three retries,
+//   with a budget for that replica's share.
+// - deep-check: a replica or primary without needs does the same. `health_check.deep`.
+// - check-timeout: a slow replica passes its checks. Half of the callers' shortest timeout, or of
+//   the `p95`.
+// - least-conn: the same, and its checks are deep. `balance: least_conn`.
+// - canary: a bad version goes everywhere. 1 % first, for up to five minutes.
+// - verify: members trust a source that can lie. `verified: true`.
+// - quorum: too few members can deceive or stop it. A larger quorum that does not shrink, with
+//   independent new members.
+// - timelock: a theft gives no notice. 24 hours more than owners need to leave, and a team that
+//   cancels.
+// - backup: a restore loses more writes than the `rpo` allows. A backup no older than that.
+// - relocate: a fault of a place triggers a fault with `when`. Other places.
 #include "analysis/remedies/remedies.h"
 
 #include <algorithm>

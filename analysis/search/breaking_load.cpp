@@ -1,3 +1,5 @@
+// The search starts from the stated capacities; the default threads of a database are not stated. A
+// large design gets three runs instead of six.
 #include "analysis/search/breaking_load.h"
 
 #include <algorithm>

@@ -1,3 +1,26 @@
+// Open points of a review, and the events that each can change:
+// - A component without `in`, or a guessed level of a place: zones, regions and the network.
+// - A region without zones: zones.
+// - A component that no capability needs: the events that stop it, since a call may be missing.
+// - No `timeout` for an optional need or a cache: a dependency, if its hang does harm with
+//   kLongTimeout. The same if callers bypass a cache too late, or not when it returns errors.
+// - No `capacity` behind a cache: a dependency, if the cache is emptied.
+// - No `rollout` while other components have one: releases.
+// - No `backup`, restore or `rpo`: destroyed data.
+// - The default number of `racks`: a machine, if replicas must share a rack.
+// - No `retries` or `health_check`: gray failures.
+// - No `takes` at a standby: an outage whose verdict differs between kFastFailover and, with a
+//   stated `rto`, kSlowFailover.
+// - No `takes` on the path of a capability with a `p95`, or errors below 1 % at the peak that
+//   exceed the `target`: "nothing fails".
+// - No `users` or `capacity`: traffic.
+// - An assumed `capacity` of needs whose callers state no `crashes_above`: a dependency and
+//   traffic. This is asked last.
+// - A queue that stops delivering, and no need with `within`: the event that stops it.
+// - A standby with `crashes_above`, which never runs out of memory: the event that crashed the
+//   primary.
+// - An untried failure, or overload that fed on itself and was too costly to repeat: its event.
+// - An entry of `assumptions`: the events of its `topic` that hit what it is `about`.
 #include "analysis/search/doubts.h"
 
 #include <fmt/format.h>

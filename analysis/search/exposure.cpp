@@ -1,3 +1,13 @@
+// A finding ranks by its harm times a weight. Zones, machines and releases weigh most. Then come
+// shared parts, the only site, providers, the scenario's own faults, and failures that get past
+// redundancy. Regions, surges and regional services come last. A surge weighs as much as a zone if
+// a quarter more load breaks the design.
+//
+// The loss of the only region, or of all replicas of a required component, is not ranked, unless:
+// - the harm spreads to other requests, or goes on for kSlowRecovery after the failure;
+// - callers with `threads` wait longer than that for the component; or
+// - it is a shared part: a quarter of the other components call it, and at least three. Two are
+//   enough if it has a quorum or leases.
 #include "analysis/search/exposure.h"
 
 #include <algorithm>

@@ -1,3 +1,12 @@
+// A slow replica answers after 90 % of its check's `timeout`, or of a shorter `election` timeout.
+// In a zone, the longest timeout counts. Of a quorum, the leader is hit. A synchronous standby is
+// also tried as slow. Of equal zones, only the first is tried, and none whose loss is an outage
+// anyway.
+//
+// Where only plain calls lead to a replica, the design gives the harm without a run. Elsewhere, the
+// two worst predictions of harm get a run. "Holds" needs a run of each other failure; once harm is
+// certain, only a few of them get one. Harm is amplified when it exceeds the target's share by over
+// a quarter, as with a primary, a leader, exhausted threads, fan-out or `least_conn`.
 #include "analysis/search/gray.h"
 
 #include <fmt/format.h>

@@ -1,3 +1,13 @@
+// What each impairment does:
+// - hang: a place, a component or a synchronous standby answers after twice the longest timeout,
+//   and after at least a minute. With `fail_open`, or where callers have `ejects` or
+//   `crashes_above`, the hanging replicas pass their checks.
+// - cut off: the same targets cannot be reached.
+// - errors: a component or a synchronous standby answers only with errors.
+// - restart: a component restarts alone, and while a need for its start is down.
+// - lying: a member, its source or its software is compromised.
+// - exploit: attackers take funds without approval, or borrow against worthless collateral.
+// The sets for restarts and thefts are tried with any --max-failures.
 #include "analysis/search/impairments.h"
 
 #include <algorithm>

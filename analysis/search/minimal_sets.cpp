@@ -1,3 +1,6 @@
+// A listed set contains a smaller one only when its outage is more than twice as long. An example
+// is a database whose standby takes over after a minute, and the same database without its standby.
+// The outage must exceed --min-outage, whatever the `rto`.
 #include "analysis/search/minimal_sets.h"
 
 #include <algorithm>

@@ -1,3 +1,6 @@
+// A slow component takes nine tenths of its callers' timeout. It is tried only where a breaker, or
+// the health checks of an optional need, would end a hang, and where the waiting calls may take
+// half of a caller's `threads` or memory.
 #include "analysis/search/slowdowns.h"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// A single failure needs no run where the design or a milder failure already shows harm, where a
+// worse failure does none, or for a stateless replica whose peers stay below 85 % load.
 #include "analysis/search/triage.h"
 
 #include <algorithm>

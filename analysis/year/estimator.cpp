@@ -1,3 +1,7 @@
+// A run lasts until the system is restored, including repairs that users do not notice, and faults
+// overlap until then. Where users ask less than once in five seconds, test requests measure the
+// loss. Drawn times are cut off at two years. The interval can exceed 20 % where overlapping
+// repairs have long tails, or where a large design overloads only at its peak.
 #include "analysis/year/estimator.h"
 
 #include <algorithm>

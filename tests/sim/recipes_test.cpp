@@ -1,8 +1,8 @@
-// Each block of YAML in docs/recipes.md is a scenario, and does what its expectations say.
+// Each scenario in scenarios/recipes meets its expectations, and docs/recipes.md links to it.
 #include <gtest/gtest.h>
 
+#include <filesystem>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "scenarios/loader/library.h"
@@ -13,12 +13,12 @@ namespace chokepoint::sim {
 namespace {
 
 TEST(Recipes, MeetTheirExpectations) {
-  constexpr std::string_view kBegin = "```yaml\n";
   const std::string page = *read_scenario_text(source_path("docs/recipes.md"));
   std::vector<Job> jobs;
-  for (auto at = page.find(kBegin); at != std::string::npos; at = page.find(kBegin, at)) {
-    at += kBegin.size();
-    jobs.push_back({.scenario = load(page.substr(at, page.find("```", at) - at)), .options = {}});
+  for (const auto& entry : std::filesystem::directory_iterator(source_path("scenarios/recipes"))) {
+    const std::string link = "(../scenarios/recipes/" + entry.path().filename().string() + ")";
+    EXPECT_NE(page.find(link), std::string::npos) << "docs/recipes.md lacks the link " << link;
+    jobs.push_back({.scenario = load(*read_scenario_text(entry.path().string())), .options = {}});
   }
   ASSERT_FALSE(jobs.empty());
   for (const Result<v1::RunRecord>& record : run_forked(jobs, 2)) {
