@@ -189,21 +189,24 @@ void add_enrol_options(CLI::App& command, EnrolArguments& arguments) {
   command.add_option("BUNDLE", arguments.bundle, "File from `chokepoint init --host`")->required();
   command.add_flag("--yes", arguments.is_confirmed, "Allow the targets without asking");
   repeatable("--target", arguments.targets, "COMPONENT=CHOICE",
-             "Choose what a component is, by its name or port");
-  repeatable("--file", arguments.additions.files, "COMPONENT=PATH", "File of a configuration");
+             "Process or container of a component, by name or port");
+  repeatable("--file", arguments.additions.files, "COMPONENT=PATH",
+             "File of a configuration component");
   repeatable("--calls", arguments.additions.calls, "COMPONENT=HOST:PORT",
-             "Component elsewhere that this host calls");
-  repeatable("--http", arguments.additions.http, "COMPONENT", "Allow HTTP errors on its port");
+             "Address of a remote component that this host calls");
+  repeatable("--http", arguments.additions.http, "COMPONENT",
+             "Allow HTTP faults on this component's port");
   command
       .add_option("--interface", arguments.interface,
-                  "Network interface that the loss of the place cuts off, or none (the only one)")
+                  "Interface to cut off when this host's place is lost, or 'none' (the only one)")
       ->type_name("NAME");
   repeatable("--peers", arguments.peers, "NETWORK", "Cut off only this network");
   command.add_option("--state", arguments.state, "Folder of the journal (/var/lib/chokepoint)")
       ->type_name("FOLDER");
   command.add_flag("--replace", arguments.replaces,
                    "Replace an existing configuration, and keep a copy");
-  command.add_flag("--no-start", arguments.only_writes, "Write the files only");
+  command.add_flag("--no-start", arguments.only_writes,
+                   "Write the files, and do not start the agent");
 }
 
 }  // namespace
@@ -217,8 +220,8 @@ int main_of(int argc, char** argv) {
   app.set_version_flag("--version", "chokepoint-agent " CHOKEPOINT_VERSION);
   app.set_help_all_flag("--help-all", "Print the help of all commands and exit");
   app.footer(
-      "Exit codes: 0 done and verified, 1 a fault is not supported (preflight), 2 invalid use or "
-      "file, or\nrefused, 3 ended early, 4 not reverted, 130 interrupted and reverted.");
+      "Exit codes: 0 done and verified, 1 a fault is not supported (preflight), 2 invalid input\n"
+      "or refused, 3 ended early, 4 a fault may still be active, 130 interrupted and reverted.");
   app.require_subcommand(1);
   Arguments arguments;
   const auto add = [&](const std::string& name, const std::string& about) {
@@ -237,7 +240,8 @@ int main_of(int argc, char** argv) {
   apply_command->add_option("FAULT", arguments.faults, "YAML files, each with a fault")->required();
   apply_command->add_flag("--dry-run", arguments.is_dry_run, "Show the planned changes only");
   CLI::App* revert_command = add("revert", "Revert all faults in the journal");
-  revert_command->add_option("--id", arguments.id, "Only this fault");
+  revert_command->add_option("--id", arguments.id,
+                             "Revert only the fault with this ID, from `status`");
   CLI::App* status_command = add("status", "Verify and list the active faults");
   CLI::App* run_command = add("run", "Connect to the controller, and carry out its commands");
   run_command->add_option("--node", arguments.node,

@@ -18,12 +18,13 @@ namespace chokepoint::cli {
 namespace {
 
 std::vector<Subcommand> describe(CLI::App& app, bool& is_quiet) {
-  app.formatter(
-      with_examples("  chokepoint run may-2026        replay a real outage of the library\n"
-                    "  chokepoint new shop.yaml       write a scenario to start from\n"
-                    "  chokepoint run shop.yaml       see what its faults do to users\n"
-                    "  chokepoint search shop.yaml    find its single points of failure\n"
-                    "  chokepoint studio shop.yaml    change it in a browser\n"));
+  app.formatter(with_examples(
+      "  chokepoint search .            review the system that this repository deploys\n"
+      "  chokepoint run may-2026        replay a real outage of the library\n"
+      "  chokepoint new shop.yaml       write a scenario to start from\n"
+      "  chokepoint run shop.yaml       see what its faults do to users\n"
+      "  chokepoint search shop.yaml    find its weaknesses, and their remedies\n"
+      "  chokepoint studio shop.yaml    change it in a browser\n"));
   app.set_version_flag("--version", "chokepoint " CHOKEPOINT_VERSION);
   app.set_help_all_flag("--help-all", "Help for all commands");
   app.add_flag("-q,--quiet", is_quiet, "Print only results and errors");
@@ -40,7 +41,9 @@ std::vector<Subcommand> describe(CLI::App& app, bool& is_quiet) {
   group("Game days",
         {add_init(app), add_gameday(app), add_calibrate(app), add_export(app), add_pki(app)});
   app.footer(
-      "Exit codes: 0 met, 1 missed, 2 invalid input, 3 aborted, 4 not reverted, 130 interrupted.");
+      "In the help of a flag, the default is in parentheses.\n"
+      "Exit codes: 0 nothing missed, 1 missed, 2 invalid input or refused, 3 no verdict,\n"
+      "4 a fault may still be active, 130 interrupted.");
   return commands;
 }
 
@@ -79,8 +82,9 @@ Exit offer(const CLI::App& app, const std::vector<std::string>& words, const Io&
 int run_app(int argc, const char* const* argv, const Io& io) {
   handle_signals();
   CLI::App app(
-      "Predicts outages: which single point of failure takes the system down, for how long, and "
-      "which change would help.",
+      "Finds single points of failure. It simulates the failures of a design, and gives a "
+      "verdict:\n"
+      "holds, fails or unknown. Game days test that prediction on a staging system.",
       "chokepoint");
   bool is_quiet = false;
   const std::vector<Subcommand> commands = describe(app, is_quiet);

@@ -123,13 +123,12 @@ int main_of(int argc, char** argv) {
   app.set_version_flag("--version", "chokepoint-controller " CHOKEPOINT_VERSION);
   app.set_help_all_flag("--help-all", "Print the help of all commands and exit");
   app.footer(
-      "Exit codes: 0 all faults are reverted, 2 invalid use or file, or refused, 3 a resource is "
-      "not\n"
-      "available, 4 a fault may be active, or the audit log was changed.");
+      "Exit codes: 0 all faults are reverted, 2 invalid input or refused, 3 a resource is\n"
+      "unavailable, 4 a fault may still be active, or the audit log was changed.");
   app.require_subcommand(1);
   std::string config = "/etc/chokepoint/controller.yaml";
   CLI::App* run_command =
-      app.add_subcommand("run", "Serve agents and people until a signal ends it");
+      app.add_subcommand("run", "Serve agents and operators until a signal stops the controller");
   CLI::App* audit_command = app.add_subcommand(
       "audit", "Print the audit log as JSON lines, and check the hashes that link its entries");
   for (CLI::App* command : {run_command, audit_command}) {

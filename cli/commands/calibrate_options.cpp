@@ -11,16 +11,17 @@ Subcommand add_calibrate(CLI::App& app) {
   CalibrateArguments& arguments = *parsed;
   const auto flags = std::make_shared<OutputFlags>();
   CLI::App* command =
-      app.add_subcommand("calibrate", "Fit scenario parameters to recorded game days");
+      app.add_subcommand("calibrate", "Correct a scenario with what game days measured");
   command->formatter(
       with_examples("  chokepoint calibrate shop.yaml records --out shop.yaml\n"
                     "  chokepoint calibrate zone-loss.yaml records/first \\\n"
                     "    --free components.book.quorum.election.to=1s..6s \\\n"
                     "    --out calibrated.yaml\n"));
-  command->add_option("SCENARIO", arguments.file, "The scenario")->required();
-  command->add_option("GAMEDAY", arguments.game_days, "Records or folders of game days")
+  command->add_option("SCENARIO", arguments.file, "Scenario that the game days played")->required();
+  command->add_option("GAMEDAY", arguments.game_days, "Records of game days, or folders of them")
       ->required();
-  command->add_option("--free", arguments.free, "Parameter to fit, with its range; repeatable")
+  command
+      ->add_option("--free", arguments.free, "Also fit this field, within this range; repeatable")
       ->type_name("PATH=FROM..TO")
       ->allow_extra_args(false);
   command
@@ -29,9 +30,11 @@ Subcommand add_calibrate(CLI::App& app) {
   command->add_option("--name", arguments.name, "Name of the new variant (calibrated)");
   command->add_option("--seed", arguments.seed, "First random seed (1)")
       ->check(CLI::Range(0, 1000000000));
-  command->add_option("--seeds", arguments.seeds, "Runs per parameter set (10)")
+  command->add_option("--seeds", arguments.seeds, "Runs for each set of values (10)")
       ->check(CLI::Range(1, 1000));
-  command->add_option("--out", arguments.out, "File for the scenario with the new variant")
+  command
+      ->add_option("--out", arguments.out,
+                   "File for the scenario with the new variant; it can be SCENARIO")
       ->type_name("FILE");
   command->add_flag("--json", flags->is_json, "Print only the result, as JSON");
   return {command, [parsed, flags](const Io& io) {

@@ -10,8 +10,8 @@ Subcommand add_check(CLI::App& app) {
   CheckArguments& arguments = *parsed;
   CLI::App* command = app.add_subcommand("check", "Check files and report every error");
   command->formatter(
-      with_examples("  chokepoint check outage.yaml\n"
-                    "  chokepoint check scenarios/library/*/*.yaml\n"
+      with_examples("  chokepoint check shop.yaml\n"
+                    "  chokepoint check shop.yaml --deployment staging.yaml\n"
                     "  chokepoint check gameday/*.yaml\n"
                     "  generate | chokepoint check -\n"));
   command
@@ -23,7 +23,7 @@ Subcommand add_check(CLI::App& app) {
                       "Check this deployment against each scenario");
   command->add_flag("--falsify", arguments.is_falsified,
                     "Simulate the changes in 'falsified_by': each must make its expectation fail");
-  command->add_flag("--json", arguments.is_json, "Print all errors and remarks as JSON");
+  command->add_flag("--json", arguments.is_json, "Print all errors and warnings as JSON");
   return {command, [parsed](const Io& io) { return check(*parsed, io); }};
 }
 

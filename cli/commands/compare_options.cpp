@@ -19,13 +19,17 @@ Subcommand add_compare(CLI::App& app) {
                     "  chokepoint compare plan.json records/first\n"));
   add_common(*command, arguments.file, arguments.overrides, arguments.seed, flags->is_json);
   add_faults(*command, arguments.faults);
+  command->get_option("--fault")->description(
+      "Play this fault once; repeatable (the scheduled faults, or else each recurring one in "
+      "turn)");
   add_details(*command, flags->is_detailed);
   command->add_option("GAMEDAY", arguments.game_day,
                       "Record or folder of a game day; FILE is then a plan, a simulated run's "
                       "record, or a folder with one of them");
   command
-      ->add_option("--variant", arguments.variants,
-                   "Variants to compare; the first is the baseline (base and all variants)")
+      ->add_option(
+          "--variant", arguments.variants,
+          "Variant to compare with the first one named; repeatable (base and all variants)")
       ->type_name("NAME")
       ->allow_extra_args(false);
   return {command, [parsed, flags](const Io& io) {

@@ -8,14 +8,17 @@ namespace chokepoint::cli {
 Subcommand add_explain(CLI::App& app) {
   const auto parsed = std::make_shared<ExplainArguments>();
   ExplainArguments& arguments = *parsed;
-  CLI::App* command =
-      app.add_subcommand("explain", "Explain a field or a measure, and its value in a file");
+  CLI::App* command = app.add_subcommand("explain", "Explain a field, a measure or a term");
   command->formatter(with_examples(
       "  chokepoint explain components.web.timeout\n"
-      "  chokepoint explain shop.yaml components.web\n"
+      "  chokepoint explain shop.yaml components.web   # with its value in this file\n"
+      "  chokepoint explain 'cut set'\n"
       "  chokepoint explain deployment.guards          # also: agent, controller, sweep\n"
       "  chokepoint explain --all > reference.md\n"));
-  command->add_option("WORDS", arguments.words, "[FILE] PATH")->expected(0, 2);
+  command
+      ->add_option("WORDS", arguments.words,
+                   "[FILE] PATH, where PATH is a field, a measure or a term")
+      ->expected(0, 2);
   command->add_flag("--all", arguments.is_all, "Print the whole reference, in Markdown");
   return {command, [parsed](const Io& io) { return explain(*parsed, io); }};
 }

@@ -20,7 +20,7 @@ Result<controller::ExportOptions> options_of(const ExportArguments& arguments) {
   for (const std::string& name : arguments.names) {
     const std::size_t equals = name.find('=');
     if (equals == 0 || equals == std::string::npos || equals + 1 == name.size()) {
-      return Error{.message = fmt::format("--name must be NAME=THERE, not '{}'", name),
+      return Error{.message = fmt::format("--name must be NAME=REAL, not '{}'", name),
                    .hint = "for example --name zone-a=eu-west-1a"};
     }
     options.names[name.substr(0, equals)] = name.substr(equals + 1);

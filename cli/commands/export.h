@@ -17,7 +17,7 @@ struct ExportArguments {
   std::vector<std::string> overrides = {};
   std::vector<std::string> faults = {};  // that happen once, as soon as all is steady
   std::uint64_t seed = 1;
-  std::vector<std::string> names = {};  // NAME=THERE
+  std::vector<std::string> names = {};  // NAME=REAL
   std::string cluster = {};             // a file; empty: unknown
   controller::ExportOptions options = {};
   std::string out = {};  // a file; empty: standard output

@@ -14,7 +14,8 @@ Subcommand add_export(CLI::App& app) {
   command->formatter(with_examples(
       "  chokepoint export shop.yaml --fault payment-slow --as istio --name "
       "payment=pay.example.com\n"
-      "  kubectl get deploy,sts,svc,cm,hpa,ing,pods,nodes -A -o json > cluster.json\n"
+      "  kubectl get deploy,sts,ds,svc,cm,hpa,pdb,ing,pods,nodes,pv,pvc -A -o json \\\n"
+      "    > cluster.json\n"
       "  chokepoint export shop.yaml --as chaos-mesh --cluster cluster.json -o faults.yaml\n"
       "  chokepoint export shop.yaml --as aws-fis --name zone-a=eu-west-1a\n"));
   using controller::ChaosTool;
@@ -29,17 +30,19 @@ Subcommand add_export(CLI::App& app) {
                                                        {"istio", ChaosTool::istio}})
                       .description(""));
   add_faults(*command, arguments.faults);
-  command->add_option("--variant", arguments.variant, "Variant (base)")->type_name("NAME");
+  command->add_option("--variant", arguments.variant, "Variant to simulate (base)")
+      ->type_name("NAME");
   add_overrides(*command, arguments.overrides);
   add_seed(*command, arguments.seed);
   command
-      ->add_option("--cluster", arguments.cluster,
-                   "Output of `kubectl get ... -o json`: it has labels, namespaces and ports")
+      ->add_option(
+          "--cluster", arguments.cluster,
+          "Read labels, namespaces and ports from this output of `kubectl get ... -o json`")
       ->type_name("FILE");
   command
       ->add_option("--name", arguments.names,
-                   "Name of a component, replica or place there, if it is another one; repeatable")
-      ->type_name("NAME=THERE[:PORT]")
+                   "Real name of a component, replica or place, if it differs; repeatable")
+      ->type_name("NAME=REAL[:PORT]")
       ->allow_extra_args(false);
   command
       ->add_option("--label", options.label,
@@ -50,7 +53,7 @@ Subcommand add_export(CLI::App& app) {
       ->type_name("ARN");
   command
       ->add_option("--gateway", options.gateway,
-                   "For Istio: gateway and host that users call, or mesh if they have a sidecar")
+                   "For Istio: gateway and host that users call, or 'mesh' if they have a sidecar")
       ->type_name("GATEWAY=HOST");
   command->add_option("-o,--out", arguments.out, "Write to this file")->type_name("FILE");
   return {command, [parsed](const Io& io) { return export_faults(*parsed, io); }};

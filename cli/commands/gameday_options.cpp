@@ -51,11 +51,15 @@ void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
   GameDayPlanArguments& arguments = request.run.plan;
   add_common(command, arguments.file, arguments.overrides, arguments.seed, is_json);
   add_faults(command, arguments.faults);
+  command.get_option("--fault")->description(
+      "Inject this fault, besides the scheduled ones; repeatable");
   const auto repeated = [&](const char* name, std::vector<std::string>& values, const char* type,
                             const char* about) {
     return command.add_option(name, values, about)->type_name(type)->allow_extra_args(false);
   };
-  command.add_option("--finding", arguments.finding, "Play this finding of `search`, for 1min")
+  command
+      .add_option("--finding", arguments.finding,
+                  "Play this finding of `search`; by default for 1min")
       ->type_name("NUMBER")
       ->check(CLI::Range(1, 100000));
   command.add_option("--for", request.duration, "Let the faults last this long")
@@ -63,7 +67,7 @@ void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
   command.add_option("--deployment", arguments.deployment,
                      "Deployment file: maps scenario names to hosts (derived from the agents)");
   repeated("--check", arguments.checks, "NAME",
-           "Abort when this request of the controller fails, such as a Prometheus query");
+           "Abort when this probe of the controller fails, such as a Prometheus query; repeatable");
   command.add_option("--variant", arguments.variant, "Variant to simulate (base)")
       ->type_name("NAME");
   command.add_option("--pace", request.pace, "Pace; 60x plays one scenario minute per second (1x)");
@@ -73,11 +77,13 @@ void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
   add_controller(command, session);
   CLI::Option* local = command.add_flag("--local", session.is_local,
                                         "Start a controller and an agent for this host alone");
-  repeated("--probe", session.probes, "CAPABILITY=URL", "Request that tests a capability");
+  repeated("--probe", session.probes, "CAPABILITY=URL",
+           "Request that tests a capability; repeatable");
   repeated("--target", session.targets, "COMPONENT=CHOICE",
            "With --local: container, process or port of a component")
       ->needs(local);
-  repeated("--file", session.files, "COMPONENT=PATH", "With --local: file of a configuration")
+  repeated("--file", session.files, "COMPONENT=PATH",
+           "With --local: file of a configuration component")
       ->needs(local);
   repeated("--calls", session.calls, "COMPONENT=HOST:PORT",
            "With --local: address of an external component")
@@ -89,9 +95,9 @@ void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
 void add_plan(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
   CLI::App* command =
       gameday.add_subcommand("plan", "Simulate and list the planned faults; inject nothing");
-  command->formatter(
-      with_examples("  chokepoint gameday plan scenarios/library/gamedays/zone-loss.yaml \\\n"
-                    "    --deployment scenarios/deployments/mini-exchange.yaml --out plan.json\n"));
+  command->formatter(with_examples(
+      "  chokepoint gameday plan shop.yaml --fault zone-lost --for 1min --out plan.json\n"
+      "  chokepoint gameday plan shop.yaml --deployment staging.yaml --out plan.json\n"));
   add_planning(*command, request, is_json);
   command
       ->add_option("--out", request.run.plan.out,
@@ -106,15 +112,18 @@ void add_play(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
       "  chokepoint gameday run shop.yaml --fault zone-lost --for 1min --junit result.xml\n"
       "  chokepoint gameday run shop.yaml --finding 1 --dry-run\n"));
   add_planning(*command, request, is_json);
+  command->get_option("--fault")->description(
+      "Inject only this fault; repeatable (the scheduled faults)");
   GameDayRunArguments& arguments = request.run;
   command->add_option("--out", arguments.folder, "Folder for the results (records/DATE-FAULT)")
       ->type_name("FOLDER");
-  command->add_option("--junit", arguments.junit, "Also write the verdicts there, as JUnit XML")
+  command
+      ->add_option("--junit", arguments.junit, "Also write the verdicts to this file, as JUnit XML")
       ->type_name("FILE");
   command->add_option("--fail-on", request.fail_on, "Verdicts that set exit code 1 (both)")
       ->check(CLI::IsMember({"objectives", "prediction", "both"}));
   command->add_flag("--as-written", arguments.plan.is_as_written,
-                    "Do not correct the scenario where the healthy system differs");
+                    "Do not correct the scenario with measurements of the healthy system");
   command->add_flag("--dry-run", arguments.is_dry_run, "Check and plan; inject nothing");
 }
 
@@ -173,18 +182,20 @@ Subcommand add_gameday(CLI::App& app) {
   GameDayRequest& request = *parsed;
   const auto flags = std::make_shared<OutputFlags>();
   bool& is_json = flags->is_json;
-  CLI::App* gameday = app.add_subcommand("gameday", "Play a scenario on a staging system");
+  CLI::App* gameday =
+      app.add_subcommand("gameday", "Inject faults into a staging system, and test the prediction");
   gameday->require_subcommand(1);
   gameday->formatter(with_examples(
       "  chokepoint gameday run shop.yaml --fault zone-lost\n"
-      "  chokepoint gameday plan outage.yaml --deployment staging.yaml --out plan.json\n"
+      "  chokepoint gameday plan shop.yaml --deployment staging.yaml --out plan.json\n"
       "  chokepoint gameday start plan.json --out records/first\n"
       "  chokepoint gameday list\n"));
   add_play(*gameday, request, is_json);
   add_plan(*gameday, request, is_json);
   GameDayArguments& arguments = request.others;
-  const auto add = [&](const char* name, const char* about) {
+  const auto add = [&](const char* name, const char* about, const char* example = "") {
     CLI::App* command = gameday->add_subcommand(name, about);
+    command->formatter(with_examples(fmt::format("  chokepoint gameday {}{}\n", name, example)));
     add_controller(*command, request.session);
     command->add_flag("--json", is_json, "Print only the controller's answer, as JSON");
     return command;
@@ -194,23 +205,28 @@ Subcommand add_gameday(CLI::App& app) {
     return command;
   };
   const auto add_out = [&](CLI::App* command) {
-    command->add_option("--out", arguments.folder, "Also write record, tables and plan there")
+    command
+        ->add_option("--out", arguments.folder,
+                     "Also write the record, tables and plan to this folder")
         ->type_name("FOLDER");
   };
-  CLI::App* start = add("start", "Start a game day and follow it to the end");
+  CLI::App* start = add("start", "Start a planned game day, and follow it to the end",
+                        " plan.json --out records/first");
   start->add_option("PLAN", arguments.plan, "Plan file from `gameday plan --out`")->required();
   start->add_flag("--detach", arguments.is_detached, "Print the ID and exit without waiting");
   add_out(start);
-  add_out(add_id(add("watch", "Follow a game day to the end")));
-  CLI::App* abort = add_id(add("abort", "Abort a game day and revert its faults"));
+  add_out(add_id(add("watch", "Follow a game day to the end", " ID")));
+  CLI::App* abort =
+      add_id(add("abort", "Abort a game day and revert its faults", " ID --reason 'wrong zone'"));
   abort->add_option("--reason", arguments.reason, "Reason, for the record");
-  CLI::App* stop = add("stop", "Abort all game days and block new ones");
+  CLI::App* stop = add("stop", "Abort all game days, and block new ones until `lift`",
+                       " --reason 'real incident'");
   stop->add_option("--reason", arguments.reason, "Reason, for the record");
   add("lift", "Allow game days again after `stop`");
   add("list", "List all game days and their results");
-  add_out(add_id(add("show", "Compare a game day with its prediction")));
+  add_out(add_id(add("show", "Show the verdicts of a game day, next to its prediction", " ID")));
   add("agents", "List agents and their allowed targets");
-  add("page", "Print a link that opens the controller's live page with your rights, once");
+  add("page", "Print a one-time link to the controller's live page, with your rights");
   return {gameday, [gameday, parsed, flags](const Io& io) {
             return run_gameday(*gameday, *parsed, flags->output(), io);
           }};

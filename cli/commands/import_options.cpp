@@ -8,21 +8,20 @@ namespace chokepoint::cli {
 Subcommand add_import(CLI::App& app) {
   const auto parsed = std::make_shared<ImportArguments>();
   ImportArguments& arguments = *parsed;
-  CLI::App* command =
-      app.add_subcommand("import", "Draft a scenario from traces, manifests, metrics or a diagram");
-  command->formatter(
-      with_examples("  echo 'users -> web -> postgres' | chokepoint import - --out shop.yaml\n"
-                    "  chokepoint import deploy/ state.json --out shop.yaml\n"
-                    "  chokepoint import traces.json --out shop.yaml\n"
-                    "  kubectl get deploy,sts,svc,cm,hpa,pdb,ing,pods,nodes -A -o json | \\\n"
-                    "    chokepoint import traces.json - --out shop.yaml\n"
-                    "  docker compose config | chokepoint import -\n"));
+  CLI::App* command = app.add_subcommand(
+      "import", "Draft a scenario from a repository, Terraform, manifests, traces or a diagram");
+  command->formatter(with_examples(
+      "  chokepoint import . --out shop.yaml\n"
+      "  echo 'users -> web -> postgres' | chokepoint import - --out shop.yaml\n"
+      "  chokepoint import deploy/ state.json --out shop.yaml\n"
+      "  chokepoint import traces.json --out shop.yaml\n"
+      "  kubectl get deploy,sts,ds,svc,cm,hpa,pdb,ing,pods,nodes,pv,pvc -A -o json | \\\n"
+      "    chokepoint import traces.json - --out shop.yaml\n"
+      "  docker compose config | chokepoint import -\n"));
   command
-      ->add_option(
-          "FILES", arguments.files,
-          "Traces (OTLP, Jaeger, Zipkin), Kubernetes objects, a Compose file, service graphs, "
-          "Terraform state or plan, CloudFormation, diagrams, or folders of them; - is standard "
-          "input")
+      ->add_option("FILES", arguments.files,
+                   "Files or folders: Terraform, CloudFormation, Kubernetes, Helm, Kustomize, "
+                   "Compose, traces, metrics, diagrams, Hyperlane or L2BEAT; - is standard input")
       ->required();
   command
       ->add_option("-o,--out", arguments.out,

@@ -8,13 +8,14 @@ namespace chokepoint::cli {
 Subcommand add_init(CLI::App& app) {
   const auto parsed = std::make_shared<InitArguments>();
   InitArguments& arguments = *parsed;
-  CLI::App* command = app.add_subcommand("init", "Draft the files of a first game day");
-  command->formatter(
-      with_examples("  chokepoint init shop.yaml --host a=zone-a --host b=zone-b \\\n"
-                    "    --controller 10.0.0.7 --probe buy=http://shop.staging/buy\n"
-                    "  chokepoint init shop.yaml                     # on one staging host\n"
-                    "  kubectl get deploy,sts,svc,cm,hpa,ing,pods,nodes -A -o json > cluster.json\n"
-                    "  chokepoint init shop.yaml --cluster cluster.json\n"));
+  CLI::App* command = app.add_subcommand("init", "Write the set-up files for game days");
+  command->formatter(with_examples(
+      "  chokepoint init shop.yaml --host a=zone-a --host b=zone-b \\\n"
+      "    --controller 10.0.0.7 --probe buy=http://shop.staging/buy\n"
+      "  chokepoint init shop.yaml                     # on one staging host\n"
+      "  kubectl get deploy,sts,ds,svc,cm,hpa,pdb,ing,pods,nodes,pv,pvc -A -o json \\\n"
+      "    > cluster.json\n"
+      "  chokepoint init shop.yaml --cluster cluster.json\n"));
   const auto repeatable = [&](const char* name, std::vector<std::string>& values, const char* form,
                               const std::string& about) {
     return command->add_option(name, values, about + "; repeatable")
@@ -34,14 +35,15 @@ Subcommand add_init(CLI::App& app) {
   CLI::Option* controller =
       command
           ->add_option("--controller", arguments.controller,
-                       "Where agents reach this machine (its address, port 7443)")
+                       "Address at which agents reach the controller (this machine, port 7443)")
           ->type_name("HOST[:PORT]");
-  CLI::Option* probe = repeatable("--probe", arguments.probes, "CAPABILITY=URL",
-                                  "Request that shows whether users can do this");
-  CLI::Option* radius = command
-                            ->add_option("--blast-radius", arguments.blast_radius,
-                                         "Most agents with faults at once (enough for one place)")
-                            ->check(CLI::PositiveNumber);
+  CLI::Option* probe =
+      repeatable("--probe", arguments.probes, "CAPABILITY=URL", "Request that tests a capability");
+  CLI::Option* radius =
+      command
+          ->add_option("--blast-radius", arguments.blast_radius,
+                       "Maximum number of agents with faults at once (enough for one place)")
+          ->check(CLI::PositiveNumber);
   CLI::Option* renew =
       command
           ->add_flag("--renew", arguments.is_renewal,
@@ -55,17 +57,18 @@ Subcommand add_init(CLI::App& app) {
                  "Let a lost zone cut off its nodes, not only the pods of the scenario")
       ->needs(cluster);
   repeatable("--target", arguments.targets, "COMPONENT=CHOICE",
-             "Choose what a component is, by its name or port")
+             "Process, container or workload of a component, by name or port")
       ->excludes(host, renew);
   repeatable("--file", arguments.additions.files, "COMPONENT=PATH",
-             "File of a configuration on this host")
+             "File of a configuration component on this host")
       ->excludes(host, cluster, renew);
   repeatable("--calls", arguments.additions.calls, "COMPONENT=HOST:PORT",
-             "Component elsewhere that this host calls")
+             "Address of a remote component that this host calls")
       ->excludes(host, cluster, renew);
-  repeatable("--http", arguments.additions.http, "COMPONENT", "Allow HTTP errors on its port")
+  repeatable("--http", arguments.additions.http, "COMPONENT",
+             "Allow HTTP faults on this component's port")
       ->excludes(host, cluster, renew);
-  command->add_option("--out", arguments.folder, "Write the files there (gameday)")
+  command->add_option("--out", arguments.folder, "Folder for the files (gameday)")
       ->type_name("FOLDER");
   return {command, [parsed](const Io& io) { return init(*parsed, io); }};
 }

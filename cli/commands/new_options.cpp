@@ -10,7 +10,7 @@ Subcommand add_new(CLI::App& app) {
   NewArguments& arguments = *parsed;
   CLI::App* command = app.add_subcommand("new", "Write a commented scenario to start from");
   command->formatter(
-      with_examples("  chokepoint new outage.yaml\n"
+      with_examples("  chokepoint new shop.yaml\n"
                     "  chokepoint new | less\n"));
   command->add_option("FILE", arguments.file, "New file; without it, the scenario is printed");
   return {command, [parsed](const Io& io) { return new_scenario(*parsed, io); }};

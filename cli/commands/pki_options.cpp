@@ -64,7 +64,7 @@ Subcommand add_pki(CLI::App& app) {
   add_days(
       issue, arguments.days,
       fmt::format("Validity in days ({}, or until the CA expires)", controller::pki::kLeafDays));
-  issue.add_flag("--renew", arguments.is_renewal, "Replace the certificate of a name that has one");
+  issue.add_flag("--renew", arguments.is_renewal, "Replace this name's certificate");
 
   CLI::App& revoke = add_step(*all, arguments, PkiStep::revoke, "revoke",
                               "Revoke all certificates issued to a name");

@@ -9,16 +9,20 @@ namespace chokepoint::cli {
 Subcommand add_report(CLI::App& app) {
   const auto parsed = std::make_shared<ReportArguments>();
   ReportArguments& arguments = *parsed;
-  CLI::App* command = app.add_subcommand("report", "Write a page that explains results to others");
+  CLI::App* command =
+      app.add_subcommand("report", "Write an HTML report of a design or of stored results");
   command->formatter(
-      with_examples("  chokepoint report shop.yaml -o shop.html\n"
+      with_examples("  chokepoint report .\n"
+                    "  chokepoint report shop.yaml -o shop.html\n"
                     "  chokepoint report shop.yaml --fault zone-lost\n"
                     "  chokepoint report records/first runs/late search.json\n"));
   command
       ->add_option("WHAT", arguments.inputs,
-                   "Scenarios to simulate; folders of runs, game days and sweeps; output of --json")
+                   "Scenarios; files or folders to import; folders of runs, game days and sweeps; "
+                   "output of --json")
       ->required();
-  command->add_option("-o,--out", arguments.out, "The page (report.html)")->type_name("FILE");
+  command->add_option("-o,--out", arguments.out, "File for the report (report.html)")
+      ->type_name("FILE");
   command->add_option("--title", arguments.title, "Title (the name of the scenario)");
   command
       ->add_option("--variant", arguments.variants,

@@ -18,7 +18,7 @@ void add_repository_options(CLI::App& command, import::repository::Options& opti
         });
   };
   add_list("--unit", options.units, "NAME",
-           "Environment, application or path to read; repeatable (production)");
+           "Environment, application or path to read; repeatable (production first)");
   add_list("--values", options.values, "FILE", "Values for the Helm charts; repeatable");
   // Their order matters, as with Terraform.
   const auto add_variables = [&](const char* flag, bool is_file, const char* type,
@@ -38,7 +38,7 @@ void add_repository_options(CLI::App& command, import::repository::Options& opti
   add_variables("--var", false, "NAME=VALUE", "Value for one Terraform variable; repeatable");
   command
       .add_flag_callback(
-          "--no-render", [&options] { options.may_render = false; }, "Never run helm or kustomize")
+          "--no-render", [&options] { options.may_render = false; }, "Do not run helm or kustomize")
       ->group(kGroup);
 }
 

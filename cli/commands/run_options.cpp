@@ -11,7 +11,8 @@ Subcommand add_run(CLI::App& app) {
   const auto parsed = std::make_shared<RunArguments>();
   RunArguments& arguments = *parsed;
   const auto flags = std::make_shared<OutputFlags>();
-  CLI::App* command = app.add_subcommand("run", "Simulate a scenario and show the result");
+  CLI::App* command =
+      app.add_subcommand("run", "Simulate faults, and show whether the design holds");
   command->formatter(
       with_examples("  chokepoint run shop.yaml --fault zone-lost\n"
                     "  chokepoint run shop.yaml --fault zone-lost --variant three-zones\n"
@@ -23,31 +24,36 @@ Subcommand add_run(CLI::App& app) {
       ->type_name("NAME");
   command
       ->add_option("--fault-seed", arguments.fault_seed,
-                   "Seed for placements and failures (--seed)")
+                   "Separate seed for placements and failures (that of --seed)")
       ->type_name("SEED")
       ->check(CLI::NonNegativeNumber);
   add_hidden_alias(*command, "--circumstances-of", "--fault-seed");
   add_faults(*command, arguments.faults);
   add_details(*command, flags->is_detailed);
   command->add_flag("--at-random", arguments.at_random,
-                    "Faults with 'every' happen at random times, again and again");
-  CLI::Option* seeds = command->add_option("--seeds", arguments.seeds,
-                                           "Number of runs, each with the next seed (1)");
+                    "Repeat the faults with 'every' at random times");
+  CLI::Option* seeds = command->add_option(
+      "--seeds", arguments.seeds,
+      "Number of runs, each with the next seed (1, and more if chance may decide)");
   seeds->check(CLI::Range(1, 100000));
   command->add_flag("--exact", arguments.exact,
-                    "Simulate each request by itself; slow, for checks of the simulator");
-  command->add_option("--out", arguments.folder, "Also write record, tables and picture there")
+                    "Simulate each request separately; slow, for checks of the simulator");
+  command
+      ->add_option("--out", arguments.folder,
+                   "Also write the record, CSV tables and a timeline to this folder")
       ->type_name("FOLDER")
       ->excludes(seeds);
   CLI::Option* outage =
       command
-          ->add_option("--outage", arguments.outage,
-                       "Play a real outage, or 'all'; see `chokepoint outages`")
+          ->add_option(
+              "--outage", arguments.outage,
+              "Play a real outage, or 'all', instead of the faults; see `chokepoint outages`")
           ->type_name("NAME")
           ->check([](const std::string& name) { return name.empty() ? "needs a name" : ""; })
           ->excludes("--fault", "--at-random", "--seeds", "--fault-seed", "--exact");
   command
-      ->add_flag("--in-my-region", arguments.in_my_region, "Play it as if it had hit your region")
+      ->add_flag("--in-my-region", arguments.in_my_region,
+                 "Play the outage as if it had hit your regions")
       ->needs(outage);
   return {command, [parsed, flags, seeds](const Io& io) {
             parsed->tries_other_seeds = seeds->empty();

@@ -18,15 +18,20 @@ void add_fix_and_baseline(CLI::App& command, SearchArguments& arguments) {
         });
   };
   CLI::Option* fix =
-      add("--fix", arguments.fix, "NAME", "Test remedies, and add those that help as a variant");
-  command.add_flag("--dry-run", arguments.is_dry_run, "Only print that variant")->needs(fix);
-  fix->excludes(add("--baseline", arguments.baseline, "OLD",
-                    "Design or stored search; exit 1 if a finding is new or worse"));
-  fix->excludes(command
-                    .add_option("--game-days", arguments.game_days,
-                                "Records of game days that test the answers; repeatable")
-                    ->type_name("FOLDER")
-                    ->allow_extra_args(false));
+      add("--fix", arguments.fix, "NAME",
+          "Simulate remedies, and add those that help to the scenario as this variant");
+  command
+      .add_flag("--dry-run", arguments.is_dry_run, "Print the variant of --fix, and write nothing")
+      ->needs(fix);
+  fix->excludes(
+      add("--baseline", arguments.baseline, "OLD",
+          "Earlier design or stored search; exit with 1 if a finding is new or clearly worse"));
+  fix->excludes(
+      command
+          .add_option("--game-days", arguments.game_days,
+                      "Show which verdicts these game days confirm or contradict; repeatable")
+          ->type_name("FOLDER")
+          ->allow_extra_args(false));
   fix->excludes(add("--markdown", arguments.markdown, "FILE",
                     "Write the findings as Markdown; - is standard output"));
   fix->excludes(
@@ -39,34 +44,43 @@ Subcommand add_search(CLI::App& app) {
   const auto parsed = std::make_shared<SearchArguments>();
   SearchArguments& arguments = *parsed;
   const auto flags = std::make_shared<OutputFlags>();
-  CLI::App* command = app.add_subcommand("search", "Rank the weaknesses of a design");
+  CLI::App* command =
+      app.add_subcommand("search", "Review a design: try its failures, and rank its weaknesses");
   command->formatter(
-      with_examples("  chokepoint search shop.yaml\n"
+      with_examples("  chokepoint search .\n"
+                    "  chokepoint search shop.yaml\n"
                     "  chokepoint search shop.yaml --fix safer\n"
                     "  chokepoint search shop.yaml --baseline old.yaml --sarif findings.sarif\n"
                     "  chokepoint search shop.yaml --variant base --variant three-zones\n"
                     "  chokepoint search shop.yaml --capability buy --max-failures 3\n"));
   add_common(*command, arguments.file, arguments.overrides, arguments.seed, flags->is_json);
-  command->add_option("--variant", arguments.variants, "Variant to search; repeatable (base)")
+  command->add_option("--variant", arguments.variants, "Variant to review; repeatable (base)")
       ->type_name("NAME")
       ->allow_extra_args(false);
   command
-      ->add_option("--capability", arguments.capabilities, "Capability to search; repeatable (all)")
+      ->add_option("--capability", arguments.capabilities, "Capability to review; repeatable (all)")
       ->type_name("NAME")
       ->allow_extra_args(false);
-  command->add_option("--without", arguments.without, "Failure to exclude; repeatable")
+  command
+      ->add_option("--without", arguments.without,
+                   "Assume that this failure never happens; repeatable")
       ->type_name("NAME")
       ->allow_extra_args(false);
-  command->add_option("--max-failures", arguments.max_failures, "Maximum failures per set (2)")
+  command
+      ->add_option("--max-failures", arguments.max_failures,
+                   "Maximum number of simultaneous failures (2)")
       ->check(CLI::Range(1, 8));
-  command->add_option("--min-outage", arguments.min_outage, "Ignore outages up to this long (1min)")
+  command
+      ->add_option("--min-outage", arguments.min_outage,
+                   "Longest acceptable outage of a capability without an 'rto' (1min)")
       ->type_name("DURATION");
-  command->add_option("--seeds", arguments.seeds, "Runs per set (1)")->check(CLI::Range(1, 1000));
+  command->add_option("--seeds", arguments.seeds, "Runs for each set of failures (1)")
+      ->check(CLI::Range(1, 1000));
   command
       ->add_option("--max-runs", arguments.max_runs,
                    "Maximum number of simulated runs (enough for all single failures)")
       ->check(CLI::PositiveNumber);
-  command->add_flag("--all", arguments.shows_all, "Show all findings, and all sets of crashes");
+  command->add_flag("--all", arguments.shows_all, "Show all findings in full, and all cut sets");
   add_fix_and_baseline(*command, arguments);
   add_hidden_alias(*command, "--most", "--max-failures");
   add_hidden_alias(*command, "--let-pass", "--min-outage");

@@ -17,7 +17,7 @@ void add_details(CLI::App& command, bool& is_detailed) {
 void add_faults(CLI::App& command, std::vector<std::string>& faults) {
   command
       .add_option("--fault", faults,
-                  "Fault that happens once, after 10 minutes or a tenth of the horizon; repeatable")
+                  "Play this fault once: at its 'at', or else at the peak of demand; repeatable")
       ->type_name("NAME")
       ->allow_extra_args(false);
 }
@@ -30,7 +30,7 @@ void add_seed(CLI::App& command, std::uint64_t& seed) {
 void add_overrides(CLI::App& command, std::vector<std::string>& overrides) {
   command
       .add_option("--set", overrides,
-                  "Change one value, for example faults.chillers-fail.at=3min; repeatable")
+                  "Set one field to a YAML value, such as components.web.replicas=3; repeatable")
       ->type_name("PATH=VALUE")
       ->allow_extra_args(false);
 }

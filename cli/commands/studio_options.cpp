@@ -9,7 +9,7 @@ Subcommand add_studio(CLI::App& app) {
   const auto parsed = std::make_shared<StudioArguments>();
   StudioArguments& arguments = *parsed;
   CLI::App* command =
-      app.add_subcommand("studio", "Edit a scenario in the browser and see at once what it does");
+      app.add_subcommand("studio", "Edit a scenario in the browser, next to its results");
   command->formatter(
       with_examples("  chokepoint studio shop.yaml\n  chokepoint studio may-2026\n"));
   command->add_option("FILE", arguments.file, "Scenario, or its name in the library")->required();

@@ -21,7 +21,7 @@ void add_output(CLI::App& command, SweepArguments& arguments, bool& is_json) {
 
 void add_submit(CLI::App& sweep, SubmitArguments& arguments) {
   CLI::App* submit =
-      sweep.add_subcommand("submit", "Run the missing shards on the machines of a batch system");
+      sweep.add_subcommand("submit", "Run the missing shards on Slurm or Kubernetes");
   submit->formatter(with_examples(
       "  chokepoint sweep submit halls.yaml --out /shared/halls --to slurm -- --partition=short\n"
       "  chokepoint sweep submit halls.yaml --out halls --to kubernetes --claim results\n"));
@@ -74,16 +74,17 @@ Subcommand add_sweep(CLI::App& app) {
   bool& is_json = flags->is_json;
   SweepArguments& arguments = request.sweep;
   CLI::App* sweep =
-      app.add_subcommand("sweep", "Run a scenario many times and summarise the results");
+      app.add_subcommand("sweep", "Run a scenario with many values, and summarise the results");
   sweep->require_subcommand(1);
   sweep->formatter(
-      with_examples("  chokepoint sweep plan scenarios/sweeps/halls.yaml\n"
-                    "  chokepoint sweep run scenarios/sweeps/halls.yaml --out halls\n"
+      with_examples("  chokepoint sweep plan halls.yaml\n"
+                    "  chokepoint sweep run halls.yaml --out halls\n"
                     "  chokepoint sweep report halls --csv > runs.csv\n"));
   CLI::App* plan = sweep->add_subcommand("plan", "Estimate the total run time");
   plan->add_option("SWEEP", arguments.file, "Sweep file")->required();
 
-  CLI::App* run = sweep->add_subcommand("run", "Run the missing shards and print the report");
+  CLI::App* run =
+      sweep->add_subcommand("run", "Run the missing shards (groups of runs), and print the report");
   run->add_option("SWEEP", arguments.file, "Sweep file, or a results folder to continue")
       ->required();
   run->add_option("--out", arguments.folder, "Results folder; finished shards are kept")

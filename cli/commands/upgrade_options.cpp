@@ -8,7 +8,8 @@ namespace chokepoint::cli {
 Subcommand add_upgrade(CLI::App& app) {
   const auto parsed = std::make_shared<UpgradeArguments>();
   UpgradeArguments& arguments = *parsed;
-  CLI::App* command = app.add_subcommand("upgrade", "Convert a file or results of version 0.1");
+  CLI::App* command =
+      app.add_subcommand("upgrade", "Convert a file or a results folder of version 0.1");
   command->formatter(with_examples("  chokepoint upgrade old/shop.yaml --out shop.yaml\n"));
   command
       ->add_option("OLD", arguments.input, "Scenario, sweep, deployment, configuration or result")

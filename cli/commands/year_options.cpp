@@ -18,10 +18,13 @@ Subcommand add_year(CLI::App& app) {
                     "  chokepoint year shop.yaml --set faults.payment-down.every=30d\n"));
   add_common(*command, arguments.file, arguments.overrides, arguments.seed, flags->is_json);
   command
-      ->add_option("--variant", arguments.variants, "Variant; repeatable (base and all variants)")
+      ->add_option("--variant", arguments.variants,
+                   "Variant to simulate; repeatable (base and all variants)")
       ->type_name("NAME")
       ->allow_extra_args(false);
-  command->add_option("--seeds", arguments.seeds, "Effort; more runs narrow the interval (5)")
+  command
+      ->add_option("--seeds", arguments.seeds,
+                   "Amount of simulation; more narrows the confidence interval (5)")
       ->check(CLI::Range(1, 1000));
   return {command, [parsed, flags](const Io& io) {
             parsed->output = flags->output();

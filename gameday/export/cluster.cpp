@@ -74,7 +74,7 @@ Pods pods_behind(const k8s::Object& service, const k8s::Workloads& workloads) {
 Result<Cluster> Cluster::read(const std::string& text, const std::string& name) {
   const std::optional<k8s::Objects> objects = k8s::parse_list(text);
   const std::string hint =
-      "write it with: kubectl get deploy,sts,svc,cm,hpa,ing,pods,nodes -A -o json";
+      "write it with: kubectl get deploy,sts,ds,svc,cm,hpa,pdb,ing,pods,nodes,pv,pvc -A -o json";
   if (!objects) {
     return Error{.message = name + " must be a list of Kubernetes objects, as JSON", .hint = hint};
   }

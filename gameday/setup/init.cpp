@@ -137,7 +137,7 @@ Result<Found> find_pods(const InitInput& input, const std::string& cluster_text)
       .message = arguments.cluster + " contains no running pod of the scenario's components",
       .hint =
           "write it again while they run: "
-          "kubectl get deploy,sts,svc,cm,hpa,ing,pods,nodes -A -o json"};
+          "kubectl get deploy,sts,ds,svc,cm,hpa,pdb,ing,pods,nodes,pv,pvc -A -o json"};
 }
 
 }  // namespace
