@@ -20,6 +20,7 @@ install(DIRECTORY scenarios/cloud scenarios/deployments scenarios/recipes scenar
 foreach(folder IN ITEMS agents controller staging validation)
   install(FILES ${folder}/README.md DESTINATION ${documentation}/${folder} COMPONENT chokepoint)
 endforeach()
+install(FILES validation/results.csv DESTINATION ${documentation}/validation COMPONENT chokepoint)
 install(DIRECTORY scenarios/library/ DESTINATION ${documentation}/examples COMPONENT chokepoint)
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/links)
 file(CREATE_LINK ../examples ${PROJECT_BINARY_DIR}/links/library SYMBOLIC)

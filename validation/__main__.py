@@ -17,7 +17,9 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--runs", type=int, default=1, help="real runs of each experiment (%(default)s)")
     parser.add_argument("--jobs", type=int, default=8, help="experiments at the same time (%(default)s)")
     parser.add_argument("--first-port", type=int, default=21000, help="lowest port of the servers (%(default)s)")
-    parser.add_argument("--table", action="store_true", help="print tables, as in validation/RESULTS.md")
+    output = parser.add_mutually_exclusive_group()
+    output.add_argument("--table", action="store_true", help="print Markdown tables")
+    output.add_argument("--csv", action="store_true", help="print CSV, as in validation/results.csv; totals go to standard error")
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--recorded", action="store_true", help="start no servers: use the recorded measurements")
     mode.add_argument("--smoke", action="store_true", help="only check that the servers answer, without faults")
@@ -72,17 +74,21 @@ def main() -> int:
     for case, result in results.items():
         if arguments.record or arguments.add:
             (case.add_measured if arguments.add else case.save_measured)(*result)
-        if not arguments.table:
+        if not (arguments.table or arguments.csv):
             print(report.details(case, predicted[case], *result))
+    relapses = {case: chance.relapses(arguments.program, case, result.measured) for case, result in results.items()}
     if arguments.table:
         print(report.tables(predicted, results))
-    for case, result in results.items():
-        if relapses := chance.relapses(arguments.program, case, result.measured):
-            print(f"Chance decides `{case.name}`: {relapses}.\n")
+    if arguments.csv:
+        print(report.csv_text(predicted, results, relapses), end="")
+    totals = sys.stderr if arguments.csv else sys.stdout
+    for case, odds in relapses.items():
+        if odds:
+            print(f"Chance decides `{case.name}`: {odds}.\n", file=totals)
     right = sum(not figures.misses(predicted[case], result.measured) for case, result in results.items())
-    print(f"{right} of {len(results)} predictions are right.")
+    print(f"{right} of {len(results)} predictions are right.", file=totals)
     if missing := [case.name for case in cases if case not in results]:
-        print(f"Not measured: {', '.join(missing)}")
+        print(f"Not measured: {', '.join(missing)}", file=totals)
     return 1 if missing else 0
 
 

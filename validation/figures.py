@@ -2,6 +2,9 @@
 
 A request counts in the phase in which it ends. Response times are those of successes. On both sides, they are
 estimated from the percentiles of each half second, because the simulator records nothing finer.
+
+Response times that jump with small changes are not judged: the p95 after the fault, all below 20 % of success, and
+those of `checks-overload` once the fault has begun.
 """
 import collections
 import statistics

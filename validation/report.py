@@ -1,13 +1,16 @@
 """Formats predicted against measured figures."""
+import csv
+import io
+
 from . import figures
 from .case import Case
+from .chance import Relapses
 from .figures import Figures, Measurements
 from .measurement import Result
 
 INTRODUCTION = """# Results on real servers
 
-`./dev validate --recorded --table > validation/RESULTS.md` writes this page. [Evidence](../docs/evidence.md#real-servers) has the
-method, and explains the misses.
+[Evidence](../docs/evidence.md#real-servers) has the method, and explains the misses.
 
 Cells show the success in % during / after the fault, and the time to recover. With several capabilities, they show the first
 in the alphabet. A verdict covers all capabilities and their response times. Measurements and proofs are means.
@@ -22,6 +25,12 @@ These measurements were known when the mechanisms or the scenarios were written,
 
 | experiment | what happens | proof | runs | measured | today |
 |---|---|---|---|---|---|"""
+CSV_COLUMNS = [
+    "experiment", "runs", "capability",
+    "measured_during_percent", "measured_after_percent", "measured_recovery_s",
+    "first_during_percent", "first_after_percent", "first_recovery_s", "first_verdict", "first_missed_figures",
+    "today_during_percent", "today_after_percent", "today_recovery_s", "today_verdict", "today_missed_figures",
+    "relapses", "about", "correction", "proof"]
 
 
 def verdict(predicted: Figures, measured: Measurements) -> str:
@@ -39,28 +48,67 @@ def details(case: Case, predicted: Figures, measured: Measurements, proof: Measu
     return "\n".join(lines) + "\n"
 
 
+def first_capability(values: Figures) -> str:
+    return min(name.split()[0] for name in values if name.endswith("%"))
+
+
+def recovers(case: Case, values: Figures) -> bool:
+    return case.recovery_start() + values[figures.RECOVERY] < figures.RUN_END
+
+
 def summary(case: Case, values: Figures) -> str:
     """Success of the first capability during and after the fault, and the recovery time."""
-    capability = min(name.split()[0] for name in values if name.endswith("%"))
-    seconds = values[figures.RECOVERY]
-    recovery = "never" if case.recovery_start() + seconds >= figures.RUN_END else f"{seconds:.0f} s"
+    capability = first_capability(values)
+    recovery = f"{values[figures.RECOVERY]:.0f} s" if recovers(case, values) else "never"
     return f"{values[f'{capability} during %']:.0f} / {values[f'{capability} after %']:.0f}, {recovery}"
+
+
+def proof_text(proof: Measurements) -> str:
+    return "; ".join(f"{claim}: {value:.0f}" for claim, value in figures.mean(proof).items())
 
 
 def table_row(case: Case, predicted: Figures, measured: Measurements, proof: Measurements) -> str:
     about = case.about() + (f" **Corrected:** {case.correction()}" if case.correction() else "")
-    claims = "; ".join(f"{claim}: {value:.0f}" for claim, value in figures.mean(proof).items())
     predictions = [f"{summary(case, values)}: **{verdict(values, measured)}**"
                    for values in (case.first_prediction(), predicted) if values]
-    cells = [f"`{case.name}`", about, claims, str(len(measured[figures.RECOVERY])), summary(case, figures.mean(measured))]
+    runs = len(measured[figures.RECOVERY])
+    cells = [f"`{case.name}`", about, proof_text(proof), str(runs), summary(case, figures.mean(measured))]
     return f"| {' | '.join(cells + predictions)} |"
 
 
 def tables(predicted: dict[Case, Figures], results: dict[Case, Result]) -> str:
-    """The text of RESULTS.md."""
+    """The results as a Markdown page."""
     lines = [INTRODUCTION]
     for heading, is_blind in (BLIND, True), (KNOWN, False):
         if rows := [table_row(case, predicted[case], *result) for case, result in results.items()
                     if bool(case.first_prediction()) == is_blind]:
             lines += [heading, *rows, ""]
     return "\n".join(lines)
+
+
+def csv_row(case: Case, predicted: Figures, result: Result, relapses: Relapses | None) -> dict[str, str]:
+    """Shows the first capability in the alphabet. Verdicts cover all capabilities. Measurements and proofs are means."""
+    measured = figures.mean(result.measured)
+    capability = first_capability(measured)
+    row = {"experiment": case.name, "runs": str(len(result.measured[figures.RECOVERY])), "capability": capability,
+           "relapses": str(relapses or ""), "about": case.about(), "correction": case.correction(),
+           "proof": proof_text(result.proof)}
+    for source, values in ("measured", measured), ("first", case.first_prediction()), ("today", predicted):
+        if not values:
+            continue
+        for phase in "during", "after":
+            row[f"{source}_{phase}_percent"] = f"{values[f'{capability} {phase} %']:.0f}"
+        row[f"{source}_recovery_s"] = f"{values[figures.RECOVERY]:.0f}" if recovers(case, values) else "inf"
+        if source != "measured":
+            row[f"{source}_verdict"] = verdict(values, result.measured)
+            row[f"{source}_missed_figures"] = "; ".join(figures.misses(values, result.measured))
+    return row
+
+
+def csv_text(predicted: dict[Case, Figures], results: dict[Case, Result], relapses: dict[Case, Relapses | None]) -> str:
+    """The content of results.csv: one row for each experiment."""
+    text = io.StringIO()
+    writer = csv.DictWriter(text, CSV_COLUMNS, lineterminator="\n")
+    writer.writeheader()
+    writer.writerows(csv_row(case, predicted[case], result, relapses[case]) for case, result in results.items())
+    return text.getvalue()

@@ -1,4 +1,6 @@
-"""Compares the program, validation/RESULTS.md and docs/evidence.md with the recorded measurements. Starts no servers."""
+"""Compares the program, validation/results.csv and docs/evidence.md with the recorded measurements. Starts no servers."""
+import csv
+import io
 import os
 import re
 import unittest
@@ -6,6 +8,7 @@ from pathlib import Path
 
 from validation import chance, figures, report
 from validation.case import all_cases
+from validation.measurement import Result
 from validation.prediction import predict
 
 # docs/evidence.md gives the reasons. A miss that disappears fails the test too.
@@ -25,6 +28,9 @@ LAST_BLIND_ROUND = [
     "backup-too-small", "breaker-across-shards", "cluster-failover", "consumer-requeues", "deep-probes-remove-all",
     "frozen-behind-maxconn", "partition-one-replica", "pooler-login-retry", "waiting-clients-frozen-replica", "worker-timeout"]
 CASES = {name: case for name, case in all_cases().items() if case.measured()}
+ROOT = Path(__file__).parents[2]
+STORED = list(csv.DictReader(io.StringIO((ROOT / "validation/results.csv").read_text())))
+UPDATE = "run ./dev validate --recorded --csv > validation/results.csv"
 
 
 class Predictions(unittest.TestCase):
@@ -41,19 +47,29 @@ class Predictions(unittest.TestCase):
 
 
 class Evidence(unittest.TestCase):
-    text = (Path(__file__).parents[2] / "docs/evidence.md").read_text()
-    results = (Path(__file__).parents[2] / "validation/RESULTS.md").read_text()
+    text = (ROOT / "docs/evidence.md").read_text().split("\n## Real servers\n")[1].split("\n## ")[0]
 
     def test_each_measurement_has_its_proof(self):
         self.assertEqual([name for name, case in CASES.items() if not case.proof()], [])
 
     def test_each_case_has_its_measurements_and_verdicts(self):
-        for name, case in CASES.items():
+        self.assertEqual([row["experiment"] for row in STORED], list(CASES), UPDATE)
+        for row, (name, case) in zip(STORED, CASES.items()):
             with self.subTest(name):
-                recorded_cells = report.table_row(case, {}, case.measured(), case.proof()).rstrip(" |")
-                verdict = "miss" if name in KNOWN_MISSES else "right"
-                rows = re.findall(re.escape(recorded_cells) + r" \| [^|]*\*\*(\w+)\*\* \|\n", self.results)
-                self.assertEqual(rows, [verdict], "run ./dev validate --recorded --table > validation/RESULTS.md")
+                expected = report.csv_row(case, {}, Result(case.measured(), case.proof()), None)
+                del expected["relapses"]  # needs the simulator
+                expected["today_verdict"] = "miss" if name in KNOWN_MISSES else "right"
+                expected["today_missed_figures"] = "; ".join(KNOWN_MISSES.get(name, []))
+                self.assertEqual({column: row[column] for column in expected}, expected, UPDATE)
+
+    def test_both_formats_show_the_same_figures(self):
+        case = CASES["backup-too-small"]
+        predicted, results = {case: case.first_prediction()}, {case: Result(case.measured(), case.proof())}
+        (row,) = csv.DictReader(io.StringIO(report.csv_text(predicted, results, {case: None})))
+        self.assertEqual([row[f"today_{column}"] for column in ("during_percent", "after_percent", "recovery_s", "verdict")],
+                         ["31", "94", "3", "miss"])
+        self.assertEqual(row["about"], case.about())
+        self.assertIn("| 31 / 94, 3 s: **miss** |\n", report.tables(predicted, results))
 
     def test_each_miss_has_a_reason(self):
         subjects = re.findall(r"^- (`.+?`):", self.text, re.MULTILINE)
@@ -61,7 +77,7 @@ class Evidence(unittest.TestCase):
 
     def test_the_totals_are_right(self):
         first = [report.verdict(CASES[name].first_prediction(), CASES[name].measured()) for name in LAST_BLIND_ROUND]
-        self.assertEqual(re.findall(r"\*\*(\d+ of \d+)\*\*", self.text)[:2],
+        self.assertEqual(re.findall(r"\*\*(\d+ of \d+)\*\*", self.text),
                          [f"{first.count('right')} of {len(first)}", f"{len(CASES) - len(KNOWN_MISSES)} of {len(CASES)}"])
 
 

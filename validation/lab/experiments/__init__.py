@@ -1,7 +1,20 @@
 """The real side of each case. Every module of this package is loaded.
 
 An experiment starts the servers, schedules the fault, states its proof, and returns the traffic.
-The `about` of the scenario with the same name describes it.
+The `about` of the scenario with the same name describes it. A run lasts 110 s, and the fault usually lasts from second 20 to 50.
+
+    @experiment
+    def frozen_nginx(lab: Lab) -> Traffic:
+        proxy = nginx(lab, three_replicas(lab), server="proxy_read_timeout 1s;")
+        freeze(lab, "app0")
+        lab.prove("ejections", logged("nginx", "upstream server temporarily disabled"))
+        return Traffic(proxy, {"read": 45}, patience=3)
+
+Prove the mechanism, never the success rate that you expect. The scenario's capabilities must have the names of the traffic.
+servers.py, proxies.py and stores.py start servers, faults.py has the faults, and proof.py the readings.
+
+To start another server, take a port from `lab.free_port()`, `write` its configuration, and call `lab.start`. It must stay in
+the foreground. Add its package to packages/apt/validate.txt or, if Debian lacks it, to validation/conda-forge.txt.
 """
 import importlib
 import pkgutil
