@@ -30,6 +30,21 @@ from typing import Any
 
 import yaml
 
+# The ten unseen systems of docs/evidence.md, by GitHub repository, commit and path. None was deployed or dropped.
+#   overleaf/overleaf 05565653 develop/
+#   firecrawl/firecrawl 61e38dc8 docker-compose.yaml (missed, with a warning: a worker that requests wait for)
+#   apache/apisix-docker 5c25f5dc example/docker-compose.yml
+#   Winson-030/dify-kubernetes cdb9e53a dify-deployment.yaml
+#   aws-samples/eks-workshop-v2 bb1b3000 manifests/base-application/
+#   CrunchyData/postgres-operator-examples bf03957b kustomize/keycloak/
+#   outerbounds/metaflow-tools d24572c0 aws/cloudformation/metaflow-cfn-template.yml
+#   aws-samples/aws-bookstore-demo-app d1e59f00 template/master-fullstack.yaml
+#   Cloud-4ever/User-Terraform 87a32efe terraform/tfplan.json
+#   HHS/Head-Start-TTADP bd0a699f docs, boundary_diagram.md (all four false alarms, such as CircleCI)
+# The ten further cloud systems are five plans from the tests of patrickchugh/terravision and iriusrisk/startleft, and five
+# sets of templates from widdix/aws-cf-templates, aws-samples/ecs-refarch-cloudformation and
+# aws-cloudformation/aws-cloudformation-templates. Their one silent miss is a wrong label: no route leads to that bucket.
+
 LASTING_S = 900
 TIMEOUT_S = 600
 Document = dict[str, Any]

@@ -1,4 +1,8 @@
 // What the collected calls say, as facts.
+//
+// A need is optional if, in each journey that makes the call, it failed while the request
+// succeeded. HTTP 4xx and successful retries do not count. Rates are corrected by `ot=th:` in the
+// trace state, `sampler.param` or `SampleRate`.
 #include <fmt/format.h>
 
 #include <algorithm>

@@ -1,5 +1,11 @@
 #pragma once
 // The nodes and arrows of a diagram, in whatever language it is written.
+//
+// An arrow is a need, with these exceptions:
+// - Replication is no need, and gives no automatic takeover.
+// - An arrow from a database to a service means that the service needs the database, unless it
+//   continues the only path to that service.
+// - Developers who deploy or monitor, and maintenance pages, are only named in an assumption.
 
 #include <map>
 #include <set>

@@ -1,5 +1,9 @@
 #pragma once
 // Decides which services and peers of the traces are the same component.
+//
+// A peer without spans is identified by `peer.service`, its address or the host of its URL. Topics
+// with a broker's address form one queue; others get one each, with shared `software`. Several
+// addresses of a cluster, such as Kafka, are replicas of one component.
 
 #include <map>
 #include <set>

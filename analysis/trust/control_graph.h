@@ -1,6 +1,10 @@
 #pragma once
 // The powers over a design's funds as threshold formulas, down to keys, software, places and
 // sources. They restate the rules of sim/components/features/{lies,members,funds}.cpp.
+//
+// Any alternative of `one_of` can deceive its callers. What is needed only for startup, and the
+// receivers of a queue, cannot. Members that attackers only silence, in a quorum that shrinks, are
+// named but not counted.
 
 #include <limits>
 #include <map>

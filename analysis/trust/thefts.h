@@ -1,5 +1,8 @@
 #pragma once
 // The thefts of a design, confirmed by runs and ranked: the findings and rows of a review.
+//
+// Each set is tried again without the teams that could pause something. Flaws in code get a row of
+// their own, and only in designs with capabilities and an `amount`.
 
 #include <cstdint>
 #include <string>

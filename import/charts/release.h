@@ -2,6 +2,9 @@
 // Kubernetes objects for a Helm release whose chart is not on disk, from its values alone.
 // What the values leave open gets the harmless choice, so it causes no finding. The caller must
 // report the chart as unread, so that it causes no "holds" either.
+//
+// Replicas that the values do not state are one for bjw-s's app-template, the default of a recent
+// version for a chart in charts.yaml, and a question for any other.
 
 #include <cstdint>
 #include <string>

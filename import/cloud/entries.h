@@ -1,6 +1,8 @@
 #pragma once
 // What users need of the cloud resources. It is decided last, when all sources have added their
 // calls.
+//
+// No journey needs a function that a schedule, a bucket or a table's stream starts.
 
 #include "import/facts.h"
 

@@ -1,5 +1,11 @@
 #pragma once
 // Follows owners, roles, timelocks and multisigs from an address down to keys.
+//
+// To pass a timelock, attackers need a proposer and an executor, or the admin of these roles.
+// Unresolved are an address that no file describes or that may stand for a contract on another
+// chain, a vote, a contract with its own kind of roles, and a permission with a condition. So is a
+// module of a Safe, unless its controller is known or it can only pause, block, configure or
+// remove.
 
 #include <cstddef>
 #include <map>

@@ -1,5 +1,9 @@
 #pragma once
 // Reads the deployment configuration of a Hyperlane warp route: one router for each chain.
+//
+// An owner may be a Safe, so it is unknown unless a discovery file describes it. Also unknown are a
+// default security module, one that is only an address, and types such as a weighted multisig.
+// Modules that only pause or limit add no key.
 
 #include <map>
 #include <string>

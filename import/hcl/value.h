@@ -1,5 +1,8 @@
 #pragma once
 // The values of HCL expressions. They are immutable, and cheap to copy.
+//
+// Numbers have 15 digits, not Terraform's 150. A conditional converts its result only if the other
+// result is a written string.
 
 #include <cstddef>
 #include <cstdint>

@@ -1,5 +1,10 @@
 #pragma once
 // How the pods of a workload lie on nodes, and how drains and releases replace them.
+//
+// - Anti-affinity, topology spread, a host port, or running pods on several nodes give `apart`.
+// - `nodeName`, selectors that admit one node, a local volume or data in a `hostPath` give `node`
+//   without `moves_after`. A ReadWriteOnce claim or affinity to one pod gives `node`.
+// - Operators are assumed to allow one eviction. Taints are not evaluated.
 
 #include <map>
 #include <optional>

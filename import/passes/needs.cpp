@@ -1,4 +1,7 @@
 // Which calls and caches a request needs. Where the files cannot tell, it needs them.
+//
+// `depends_on` or `links` alone is a call, unless traces show that there is none, or the callee is
+// a script or on the host's network.
 #include <algorithm>
 
 #include "import/passes/graph.h"

@@ -1,4 +1,8 @@
 // Writes the timeouts, retries and ejections of nginx.
+//
+// An upstream with several servers gives `ejects` from `max_fails` and `fail_timeout`, and a retry
+// for each further server. Unlike nginx, the draft also retries POST requests, and retries timeouts
+// whenever it retries. `stream` blocks, and one name with several addresses, give no `ejects`.
 #include <fmt/format.h>
 
 #include <algorithm>

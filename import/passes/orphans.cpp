@@ -1,5 +1,9 @@
 // Many programs have the addresses of their stores and neighbours built in. Without a guess, the
 // loss of these would look harmless.
+//
+// A store gets its caller from the service with its name, or else from the entries; among many
+// applications, only from its own folder. An entry without any addresses calls the servers that
+// nothing else calls.
 #include <algorithm>
 #include <filesystem>
 #include <utility>

@@ -1,3 +1,8 @@
+// Turns the addresses in settings into calls.
+// - A Service that exists only in another namespace or Helm release gives an assumed call.
+// - A store or private host that no file defines becomes a component whose redundancy is a
+//   question.
+// - Another public host is called if its setting names it, and is otherwise an assumption.
 #include <fmt/format.h>
 
 #include <algorithm>

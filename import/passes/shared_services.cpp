@@ -1,5 +1,8 @@
 // What requests depend on although no caller has its address: cluster DNS, what admits new pods,
 // and tunnels through which users enter.
+//
+// Each pod that calls others needs cluster DNS. Webhooks that fail closed and registries in the
+// cluster are needed only for startup.
 #include <algorithm>
 #include <map>
 

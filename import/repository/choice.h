@@ -1,5 +1,14 @@
 #pragma once
 // Chooses the units that form one system. It never takes two copies of anything.
+//
+// - Production comes first, then units without an environment, staging, development and examples.
+// - Units are copies if their paths differ only in the environment, or if most of their workloads
+//   have the same names. The best copy is an export of a cluster, then what Flux or Argo CD
+//   deploys, then what can be rendered, then the largest.
+// - Terraform roots and templates without an environment are copies only if each has its own
+//   network or cluster.
+// - All other units of that environment and cluster are read together, except further Compose files
+//   beside a main one, unused bases, and leftovers beside GitOps.
 
 #include <string>
 #include <vector>

@@ -1,5 +1,10 @@
 #pragma once
 // What the objects of Flux and Argo CD deploy.
+//
+// A path that exists in the repository is taken to mean this repository, at the checked-out
+// revision. Post-renderers and Argo CD's `include` and `exclude` are not evaluated. ApplicationSets
+// may use the generators `list`, `git`, `clusters` and `matrix`, and no template functions in their
+// path.
 
 #include <optional>
 #include <string>

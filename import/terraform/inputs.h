@@ -1,5 +1,8 @@
 #pragma once
 // The values of a root module's variables, from its files and from the command line.
+//
+// Later sources win: the default, terraform.tfvars, *.auto.tfvars, then --var-file and --var in
+// their order. TF_VAR_ is never read, and `validation` blocks are not checked.
 
 #include <filesystem>
 #include <set>

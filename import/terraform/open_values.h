@@ -1,5 +1,9 @@
 #pragma once
 // Turns the unknown values that can change a review into assumptions, each with its next step.
+//
+// Unknown are data sources that need an account, variables without a value, hashes, times and
+// expressions that fail. An unknown id, ARN or address still links two resources, also through
+// templates, JSON and Base64.
 
 #include <cstddef>
 #include <map>

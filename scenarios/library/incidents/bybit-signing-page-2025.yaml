@@ -8,6 +8,8 @@
 #   [CR]  crypto.ro, on the preliminary forensic reports;  [FI] followin.io/en/feed/16551675, on both parties' statements
 #   [HT]  hextrust.com, "The Bybit Crypto Hack - An Analysis by Hex Trust";  [SH] SINOHOPE, at odaily.news/en/post/5201988
 #   [MS]  multisight.app, "Bybit incident explained";  [BD] blockdefenders.com/?p=423
+#
+# The stolen amount and its time are given. The model shows only which rule would have stopped the theft.
 scenario: bybit-signing-page-2025
 about: >-
   Three of six signers must approve each transfer from a cold wallet. All of them read the transfer on one web page, which

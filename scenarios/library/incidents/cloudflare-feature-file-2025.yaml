@@ -9,6 +9,8 @@
 #   [KX]  news.kxz.solutions, list of crypto front ends that were down
 #
 # The file usually lists about 60 features, and its readers accept 200 (A [TE]). The bad ones had more than 200.
+#
+# The first bad file is given, and later ones are drawn. The share of requests that failed was not published.
 scenario: cloudflare-feature-file-2025
 about: >-
   After a change of permissions, some database replicas write a feature file that is too large for its readers. A new

@@ -7,6 +7,8 @@
 #   [BS]  blocksec.com, "Drift Protocol Incident: Multisig Governance Compromise via Durable Nonce ..."
 #   [4P]  4pillars.io, "Reflections on the Drift Protocol Exploit";  [LO] loricaapi.com, case study
 #   [BZ]  blockzeit.com, "Circle under fire"
+#
+# The stolen amount and its time are given. The model shows only which rule would have stopped the theft.
 scenario: drift-multisig-2026
 about: >-
   Attackers deceive two of five signers, who approve their proposal days before it is used. Approvals by durable nonce

@@ -6,6 +6,8 @@
 #   [AWS] aws.amazon.com/message/101925, "Summary of the Amazon DynamoDB Service Disruption in us-east-1"
 #   [AI]  aissential.tech
 #   [R53] docs.aws.amazon.com/Route53: a zone's SOA record has a ttl of 900 s, which bounds negative answers
+#
+# The sizes of all components are guesses, chosen so that the three phases appear.
 scenario: dynamodb-dns-2025
 about: >-
   DynamoDB's DNS record is empty, and a region's hosts lose their leases. When the record is back, all hosts ask for new
