@@ -91,8 +91,8 @@ def csv_row(case: Case, predicted: Figures, result: Result, relapses: Relapses |
     measured = figures.mean(result.measured)
     capability = first_capability(measured)
     row = {"experiment": case.name, "runs": str(len(result.measured[figures.RECOVERY])), "capability": capability,
-           "relapses": str(relapses or ""), "about": case.about(), "correction": case.correction(),
-           "proof": proof_text(result.proof)}
+           "relapses": str(relapses or ""), "proof": proof_text(result.proof),
+           "about": case.about().replace("`", ""), "correction": case.correction().replace("`", "")}
     for source, values in ("measured", measured), ("first", case.first_prediction()), ("today", predicted):
         if not values:
             continue

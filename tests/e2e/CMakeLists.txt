@@ -30,7 +30,8 @@ set_tests_properties(${lesson_tests} PROPERTIES LABELS "e2e;apt-python" TIMEOUT 
 
 # The commands of these pages work, and print what the pages show.
 foreach(page IN ITEMS README.md docs/first-design.md docs/first-game-day.md docs/outages.md docs/search.md
-                      agents/README.md docs/security.md)
+                      agents/README.md docs/security.md
+                      docs/import.md docs/cloud.md docs/trust.md)
   add_test(NAME Docs.ShowWhatTheirCommandsPrint.${page}
     COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/page_test.py ${PROJECT_BINARY_DIR}/bin ${page})
   set_tests_properties(Docs.ShowWhatTheirCommandsPrint.${page} PROPERTIES
