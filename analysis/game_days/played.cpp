@@ -9,6 +9,7 @@
 
 #include "base/sorted.h"
 #include "scenarios/loader/digest.h"
+#include "scenarios/model/corrections.h"
 #include "scenarios/model/origins.h"
 
 namespace chokepoint::sim {
@@ -63,6 +64,7 @@ bool is_calibration_of(const ReviewedDesign& design, const Selection& later,
 
 bool is_same_system(const ReviewedDesign& design, Selection played, const v1::RunRecord& record) {
   for (const v1::Correction& correction : record.game_day().corrections()) {
+    if (moves_copies(correction)) continue;
     for (const std::string& change : correction.overrides()) std::erase(played.overrides, change);
   }
   // The planner drops the default rollout, because agents replace all files at once.

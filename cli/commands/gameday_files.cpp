@@ -36,25 +36,25 @@ std::vector<v1::PlannedRate> planned_rates(const v1::Scenario& scenario, double 
   return rates;
 }
 
-Errors search_for_faults(const ScenarioSource& source, const GameDayPlanArguments& arguments,
+Errors search_for_faults(const ScenarioSource& source, const controller::PlanRequest& request,
                          const Io& io, const v1::Scenario& scenario,
                          std::map<std::string, v1::Fault>& faults) {
   const auto reports =
       search_designs(source,
-                     {.variants = {arguments.variant == "base" ? "" : arguments.variant},
-                      .overrides = arguments.overrides,
-                      .seed = arguments.seed},
+                     {.variants = {request.variant == "base" ? "" : request.variant},
+                      .overrides = request.overrides,
+                      .seed = request.seed},
                      io);
   if (!reports) return reports.errors;
   const auto& findings = reports.value.front().findings();
-  if (arguments.finding > static_cast<std::uint32_t>(findings.size())) {
+  if (request.finding > static_cast<std::uint32_t>(findings.size())) {
     return {{.code = Code::not_found,
-             .message = fmt::format("there is no finding {}: the search has {}", arguments.finding,
+             .message = fmt::format("there is no finding {}: the search has {}", request.finding,
                                     findings.size()),
              .hint = "`chokepoint search FILE --all` lists them"}};
   }
-  const v1::Finding& finding = findings[static_cast<int>(arguments.finding) - 1];
-  (void)print(io.err, fmt::format("finding {}: {}\n", arguments.finding, finding.title()));
+  const v1::Finding& finding = findings[static_cast<int>(request.finding) - 1];
+  (void)print(io.err, fmt::format("finding {}: {}\n", request.finding, finding.title()));
   const sim::Failures failures(finding.failures().begin(), finding.failures().end());
   faults = sim::faults_of(scenario, failures, kFindingSeconds);
   for (auto& [name, fault] : faults) fault.set_every(sim::kYear);
@@ -83,35 +83,21 @@ Result<std::vector<v1::RunRecord>> run_predictions(const controller::PredictingR
   return records;
 }
 
-controller::PlanRequest plan_request_of(const GameDayPlanArguments& arguments) {
-  return {.variant = arguments.variant,
-          .overrides = arguments.overrides,
-          .faults = arguments.faults,
-          .finding = arguments.finding,
-          .plays_only_chosen = arguments.plays_only_chosen,
-          .duration = arguments.duration,
-          .checks = arguments.checks,
-          .pace = arguments.pace,
-          .seed = arguments.seed,
-          .seeds = arguments.seeds,
-          .corrects = !arguments.is_as_written};
-}
-
 // The result refers to all three arguments.
 controller::PlanSimulator plan_simulator_of(const ScenarioSource& source,
-                                            const GameDayPlanArguments& arguments, const Io& io) {
+                                            const controller::PlanRequest& request, const Io& io) {
   return {.load = [&](const Selection& selection) { return source.load(selection); },
           .load_with_faults =
               [&](Selection& selection, const std::vector<std::string>& faults) {
-                return source.load_with_faults(selection, faults, arguments.seed);
+                return source.load_with_faults(selection, faults, request.seed);
               },
           .faults_of_finding =
               [&](const v1::Scenario& scenario, std::map<std::string, v1::Fault>& faults) {
-                return search_for_faults(source, arguments, io, scenario, faults);
+                return search_for_faults(source, request, io, scenario, faults);
               },
           .run =
               [&](const controller::PredictingRuns& runs) {
-                return run_predictions(runs, arguments.seed, io);
+                return run_predictions(runs, request.seed, io);
               },
           .rates = planned_rates};
 }
@@ -121,7 +107,7 @@ controller::PlanSimulator plan_simulator_of(const ScenarioSource& source,
 FilePlanner::FilePlanner(const GameDayPlanArguments& arguments, const Io& io)
     : arguments_(arguments),
       source_(arguments.file, io),
-      planner_(plan_request_of(arguments), plan_simulator_of(source_, arguments, io)) {}
+      planner_(arguments.request, plan_simulator_of(source_, arguments.request, io)) {}
 
 Errors FilePlanner::load() {
   if (Errors errors = planner_.load(); !errors.empty()) return errors;

@@ -20,6 +20,7 @@ struct GameDayRequest {
   std::string pace = "1x";
   std::string duration;
   std::string fail_on = "both";
+  bool is_as_written = false;
   SessionOptions session;
   GameDayArguments others;
 };
@@ -49,8 +50,8 @@ void add_controller(CLI::App& command, SessionOptions& session) {
 // The flags that `plan` and `run` share.
 void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
   GameDayPlanArguments& arguments = request.run.plan;
-  add_common(command, arguments.file, arguments.overrides, arguments.seed, is_json);
-  add_faults(command, arguments.faults);
+  add_common(command, arguments.file, arguments.request.overrides, arguments.request.seed, is_json);
+  add_faults(command, arguments.request.faults);
   command.get_option("--fault")->description(
       "Inject this fault, besides the scheduled ones; repeatable");
   const auto repeated = [&](const char* name, std::vector<std::string>& values, const char* type,
@@ -58,7 +59,7 @@ void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
     return command.add_option(name, values, about)->type_name(type)->allow_extra_args(false);
   };
   command
-      .add_option("--finding", arguments.finding,
+      .add_option("--finding", arguments.request.finding,
                   "Play this finding of `search`; by default for 1min")
       ->type_name("NUMBER")
       ->check(CLI::Range(1, 100000));
@@ -66,12 +67,12 @@ void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
       ->type_name("DURATION");
   command.add_option("--deployment", arguments.deployment,
                      "Deployment file: maps scenario names to hosts (derived from the agents)");
-  repeated("--check", arguments.checks, "NAME",
+  repeated("--check", arguments.request.checks, "NAME",
            "Abort when this probe of the controller fails, such as a Prometheus query; repeatable");
-  command.add_option("--variant", arguments.variant, "Variant to simulate (base)")
+  command.add_option("--variant", arguments.request.variant, "Variant to simulate (base)")
       ->type_name("NAME");
   command.add_option("--pace", request.pace, "Pace; 60x plays one scenario minute per second (1x)");
-  command.add_option("--seeds", arguments.seeds, "Number of runs for the prediction (10)")
+  command.add_option("--seeds", arguments.request.seeds, "Number of runs for the prediction (10)")
       ->check(CLI::Range(1, 1000));
   SessionOptions& session = request.session;
   add_controller(command, session);
@@ -122,7 +123,7 @@ void add_play(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
       ->type_name("FILE");
   command->add_option("--fail-on", request.fail_on, "Verdicts that set exit code 1 (both)")
       ->check(CLI::IsMember({"objectives", "prediction", "both"}));
-  command->add_flag("--as-written", arguments.plan.is_as_written,
+  command->add_flag("--as-written", request.is_as_written,
                     "Do not correct the scenario with measurements of the healthy system");
   command->add_flag("--dry-run", arguments.is_dry_run, "Check and plan; inject nothing");
 }
@@ -131,7 +132,8 @@ Status read_planning_flags(GameDayRequest& request) {
   GameDayPlanArguments& arguments = request.run.plan;
   const Result<double> pace = pace_of(request.pace);
   if (!pace) return pace.error();
-  arguments.pace = *pace;
+  arguments.request.pace = *pace;
+  arguments.request.corrects = !request.is_as_written;
   arguments.session = request.session;
   arguments.session.scenario_file = arguments.file;
   if (request.duration.empty()) return Ok{};
@@ -141,7 +143,7 @@ Status read_planning_flags(GameDayRequest& request) {
         .message = fmt::format("--for must be a duration above 0, not '{}'", request.duration),
         .hint = "write it with its unit: --for 1min"};
   }
-  arguments.duration = duration->value;
+  arguments.request.duration = duration->value;
   return Ok{};
 }
 
@@ -159,7 +161,7 @@ Exit run_gameday(const CLI::App& gameday, GameDayRequest& request, Output output
   if (name == "plan" || name == "run") {
     if (Status read = read_planning_flags(request); !read) return fail(io, read.error());
     if (name == "plan") return gameday_plan(request.run.plan, io);
-    request.run.plan.plays_only_chosen = true;
+    request.run.plan.request.plays_only_chosen = true;
     if (request.fail_on == "objectives") request.run.fail_on = FailOn::objectives;
     if (request.fail_on == "prediction") request.run.fail_on = FailOn::prediction;
     return gameday_run(request.run, io);

@@ -41,9 +41,10 @@ class JunitCases {
           return one.status == FaultImpact::Status::not_exercised;
         })) {}
 
-  std::vector<JunitCase> collect() && {
+  std::vector<JunitCase> collect(const controller::GameDayVerdicts& verdicts) && {
     add_objectives();
     add_predictions();
+    if (verdicts.is_misplaced) add_placement(verdicts.prediction);
     if (!controller::unproven_faults(record_).empty()) skip_passed_cases();
     add_faults();
     const std::string& ended = record_.game_day().ended();
@@ -104,6 +105,13 @@ class JunitCases {
       }
       cases_.push_back(std::move(made));
     }
+  }
+
+  void add_placement(const v1::GameDayVerdict& verdict) {
+    const bool is_missed = verdict.result() == v1::GameDayVerdict::RESULT_MISSED;
+    cases_.push_back({"prediction", "placement of copies",
+                      is_missed ? CaseResult::failure : CaseResult::skipped,
+                      fmt::to_string(fmt::join(verdict.reasons(), "; "))});
   }
 
   void skip_passed_cases() {
@@ -172,9 +180,9 @@ std::string properties_xml(const v1::RunRecord& record,
 }  // namespace
 
 std::string junit_report(const v1::GameDayPlan& plan, const v1::RunRecord& record) {
-  const std::vector<JunitCase> cases = JunitCases(plan, record).collect();
   const controller::GameDayVerdicts verdicts = controller::judge_game_day(
       controller::prediction_of(plan), record, controller::is_whole(record));
+  const std::vector<JunitCase> cases = JunitCases(plan, record).collect(verdicts);
   const auto count = [&](CaseResult result) {
     return std::ranges::count(cases, result, &JunitCase::result);
   };

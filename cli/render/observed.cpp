@@ -142,6 +142,7 @@ std::string verdict_of(const v1::Comparison& comparison, Colour colour) {
   for (const auto& [capability, one] : by_error(comparison)) {
     if (!one.is_inside()) outside.push_back(fmt::format("{} {}", capability, one.measure()));
   }
+  if (outside.empty() && result == v1::GameDayVerdict::RESULT_MISSED) return "";
   if (outside.empty()) return paint("inside the prediction", Tone::good, colour) + "\n";
   return paint(fmt::format("outside the prediction: {}", fmt::join(outside, ", ")), Tone::bad,
                colour) +

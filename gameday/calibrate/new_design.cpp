@@ -10,6 +10,7 @@
 
 #include "gameday/calibrate/corrections.h"
 #include "gameday/compare/comparison.h"
+#include "scenarios/model/corrections.h"
 #include "scenarios/model/origins.h"
 #include "scenarios/text/yaml.h"
 
@@ -180,6 +181,7 @@ MeasuredValues measured_values(const std::vector<v1::RunRecord>& records,
   }
   if (latest == nullptr) return measured;
   for (const v1::Correction& correction : latest->corrections()) {
+    if (moves_copies(correction)) continue;
     measured.texts.push_back(correction.text());
     for (const std::string& change : correction.overrides()) {
       if (!is_decided_by(change, fitted)) measured.changes.push_back(change);

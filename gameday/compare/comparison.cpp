@@ -245,7 +245,7 @@ v1::Comparison compare_with_game_day(const Prediction& prediction, const v1::Run
     }
   }
   GameDayVerdicts verdicts = judge_game_day(prediction, game_day, comparison.is_whole());
-  comparison.set_is_inside(is_inside && comparison.is_whole() &&
+  comparison.set_is_inside(is_inside && comparison.is_whole() && !verdicts.is_misplaced &&
                            verdicts.prediction.result() !=
                                v1::GameDayVerdict::RESULT_NOT_EXERCISED);
   comparison.set_outcome(comparison.is_whole() ? outcome_of(verdicts) : game_day.outcome());

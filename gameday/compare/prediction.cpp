@@ -69,6 +69,7 @@ Prediction prediction_of(const v1::GameDayPlan& plan) {
   }
   prediction.probes = {plan.deployment().probes().begin(), plan.deployment().probes().end()};
   prediction.injections = {plan.injections().begin(), plan.injections().end()};
+  prediction.corrections = {plan.corrections().begin(), plan.corrections().end()};
   if (plan.has_as_written()) prediction.as_written = plan.as_written();
   return prediction;
 }
@@ -78,6 +79,7 @@ std::optional<Prediction> uncorrected(const Prediction& prediction) {
   const v1::WrittenPrediction& source = *prediction.as_written;
   Prediction written = prediction;
   written.as_written.reset();
+  written.corrections.clear();
   written.digest = source.digest();
   written.bands = {source.bands().begin(), source.bands().end()};
   written.windows = {source.windows().begin(), source.windows().end()};

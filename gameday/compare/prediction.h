@@ -29,6 +29,7 @@ struct Prediction {
   std::map<std::string, v1::Probe> probes;
   std::vector<v1::PlannedInjection> injections;
   std::optional<v1::WrittenPrediction> as_written = {};
+  std::vector<v1::Correction> corrections = {};
 
   // Null if no run has the measure.
   const v1::Band* band(const std::string& capability, std::string_view measure) const;
@@ -37,7 +38,7 @@ struct Prediction {
 };
 
 Prediction prediction_of(const v1::GameDayPlan& plan);
-// The prediction without the corrections from the baseline; absent when none changed the scenario.
+// The prediction without the plan's corrections; absent when none changed the scenario.
 std::optional<Prediction> uncorrected(const Prediction& prediction);
 // The records, at least one, are of one design; they differ in their seeds.
 Prediction prediction_of(const std::vector<v1::RunRecord>& records);

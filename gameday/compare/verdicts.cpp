@@ -13,6 +13,7 @@
 #include "gameday/compare/observation.h"
 #include "gameday/compare/service_bands.h"
 #include "gameday/plan/service.h"
+#include "scenarios/model/corrections.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -174,6 +175,32 @@ DayVerdict judge_prediction(const Prediction& prediction, const v1::RunRecord& r
                       {waiting});
 }
 
+// A prediction with moved copies confirms the scenario only if the one as written is met too. If
+// other values were corrected as well, the cause of a miss is unknown.
+void judge_placement(const Prediction& prediction, GameDayVerdicts& verdicts) {
+  const DayVerdict written = verdicts.prediction_as_written.value_or(DayVerdict());
+  Reasons moved;
+  bool is_only_cause = written.result() == DayVerdict::RESULT_MISSED;
+  for (const v1::Correction& correction : prediction.corrections) {
+    if (moves_copies(correction)) {
+      moved.push_back(correction.text());
+    } else if (!correction.overrides().empty()) {
+      is_only_cause = false;
+    }
+  }
+  if (moved.empty() || verdicts.prediction.result() != DayVerdict::RESULT_MET ||
+      written.result() == DayVerdict::RESULT_MET) {
+    return;
+  }
+  verdicts.is_misplaced = true;
+  verdicts.prediction = make_verdict(
+      is_only_cause ? DayVerdict::RESULT_MISSED : DayVerdict::RESULT_UNKNOWN,
+      {Reasons{fmt::format("the prediction {} right only because the plan moved copies; correct "
+                           "their places in the scenario or in staging",
+                           is_only_cause ? "is" : "may be")},
+       moved});
+}
+
 // Where a probe cannot see what the simulated users see.
 void check_probes(const Prediction& prediction, Reasons& warnings) {
   for (const auto& [capability, probe] : prediction.probes) {
@@ -222,6 +249,7 @@ GameDayVerdicts judge_game_day(const Prediction& prediction, const v1::RunRecord
     verdicts.prediction_as_written =
         if_proven(judge_prediction(*written, record, is_whole, idle), unproven);
   }
+  judge_placement(prediction, verdicts);
   if (prediction.objectives) {
     v1::Judgement judgement = observed_harm(prediction, record, is_whole).judgement;
     sim::add_open_points(open_points_of(prediction, record, is_whole, idle), judgement);

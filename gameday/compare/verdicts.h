@@ -23,8 +23,10 @@ struct GameDayVerdicts {
   // The judge's answer, as for a simulated run: unlike `objectives`, it counts default objectives
   // and no expectations. Absent if the objectives are not known.
   std::optional<v1::Judgement> judgement = {};
-  // Absent when the baseline corrected nothing.
+  // Absent when the plan corrected nothing.
   std::optional<v1::GameDayVerdict> prediction_as_written = {};
+  // The corrected prediction was right, but `prediction` is not met because copies were misplaced.
+  bool is_misplaced = false;
 };
 
 // Reads `impacts`, `guard` and `writes` of the record's origin. A record with the outcome ABORTED,

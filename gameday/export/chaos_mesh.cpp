@@ -247,7 +247,7 @@ class ChaosMesh {
     const std::vector<std::string> here = zones_in(one.target, scenario_);
     Experiments all;
     for (const std::string& place : one.share < 1 ? std::vector{one.target} : here) {
-      if (!check_has_replicas(place, scenario_)) continue;
+      if (!is_zone_with_pods(place)) continue;
       const Result<Object> zone = nodes(place);
       if (!zone) return zone.error();
       if (one.share < 1) {
@@ -258,6 +258,7 @@ class ChaosMesh {
         return added.error();
       }
     }
+    if (all.empty()) return cannot("no zone of it has pods", "write the fault for one zone");
     objects_.assume(
         fmt::format("Nodes have the label `{}` with the name of their place.", kZoneLabel));
     if (names_.namespaces().size() < 2) {
@@ -305,6 +306,7 @@ class ChaosMesh {
         one.towards.empty() ? places_with_components() : zones_in(one.towards, scenario_);
     for (const std::string& other : others) {
       if (std::find(here.begin(), here.end(), other) != here.end()) continue;
+      if (!is_zone_with_pods(other)) continue;
       const Result<Object> there = nodes(other);
       if (!there) return there.error();
       Experiment made = network_chaos(is_slow ? "delay" : "partition", zone, "both");
@@ -318,13 +320,24 @@ class ChaosMesh {
     return Ok{};
   }
 
+  // False for a region that the cluster knows only by its zones.
+  bool is_zone_with_pods(const std::string& place) const {
+    return check_has_replicas(place, scenario_) &&
+           (names_.zone_of(place) || zones_in(place, scenario_).size() <= 1);
+  }
+
   std::vector<std::string> places_with_components() const {
     std::vector<std::string> all;
     for (const std::string& place : zones_in_all()) {
+      const auto is_there = [&](const auto& in) {
+        return std::ranges::any_of(in,
+                                   [&](const std::string& one) { return is_within(place, one); });
+      };
       const auto is_used = [&](const auto& component) {
-        const auto& in = component.second.in();
-        return std::any_of(in.begin(), in.end(),
-                           [&](const std::string& one) { return is_within(place, one); });
+        const v1::Component& spec = component.second;
+        return is_there(spec.in()) || is_there(spec.standby().in()) ||
+               std::ranges::any_of(spec.members(),
+                                   [&](const v1::Party& member) { return is_there(member.in()); });
       };
       const auto& components = scenario_.components();
       if (std::any_of(components.begin(), components.end(), is_used)) all.push_back(place);

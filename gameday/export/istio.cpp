@@ -6,6 +6,8 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <tuple>
+#include <utility>
 
 #include "gameday/export/object_names.h"
 #include "gameday/export/objects.h"
@@ -35,8 +37,12 @@ class Istio {
 
   Objects run(const Occurrences& occurrences) {
     for (const Occurrence& one : occurrences) {
+      // A fault in software has several targets, and is exported whole or not at all.
+      auto before = std::tuple(services_, times_, objects_);
       const Status added = add(one);
-      if (!added) objects_.leave_out(one, added.error());
+      if (added) continue;
+      std::tie(services_, times_, objects_) = std::move(before);
+      objects_.leave_out(one, added.error());
     }
     for (const FaultyService& service : services_) write(service);
     if (!objects_.documents.empty()) explain();
@@ -73,19 +79,17 @@ class Istio {
     }
     if (Status speaks = check_speaks_http(component, scenario_, names_); !speaks) return speaks;
     const Callers callers = callers_of(component, scenario_);
+    const auto is_outside = [&](const std::string& name) { return is_external(name, scenario_); };
     // Requests of users and of other companies come through a gateway.
     const bool has_users =
-        caller.empty() &&
-        (callers.users || std::ranges::any_of(callers.components, [&](const std::string& name) {
-           return is_external(name, scenario_);
-         }));
+        caller.empty() && (callers.users || std::ranges::any_of(callers.components, is_outside));
     if (!has_users && callers.components.empty()) {
       return cannot("nothing calls it", "add it to the 'needs' of its callers");
     }
     if (is_external(component, scenario_)) {
       if (const auto named = external_host(component, names_); !named) return named.error();
-      if (callers.components.empty()) {
-        return cannot("only users call it, outside the mesh", "stop their load generator");
+      if (std::ranges::all_of(callers.components, is_outside)) {
+        return cannot("all its callers are outside the mesh", "stop their requests instead");
       }
     }
     if (has_users && !is_external(component, scenario_) && names_.gateway().empty()) {

@@ -4,12 +4,15 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstddef>
+#include <set>
 
 #include "base/sorted.h"
 #include "gameday/export/reach.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/quantity.h"
+#include "scenarios/model/replicas.h"
 
 namespace chokepoint::controller {
 
@@ -53,17 +56,24 @@ std::string words_of(const Occurrence& occurrence) {
 }
 
 Callers callers_of(const std::string& component, const v1::Scenario& scenario) {
-  Callers callers;
-  for (const std::string& name : sorted_names(scenario.components())) {
-    const std::vector<std::string> needed = needed_by(scenario.components().at(name));
-    if (std::find(needed.begin(), needed.end(), component) != needed.end()) {
-      callers.components.push_back(name);
+  std::set<std::string> callers;
+  bool has_users = false;
+  std::vector<std::string> callees = {component};  // and the direct choices that lead to it
+  for (std::size_t i = 0; i < callees.size(); ++i) {
+    const std::string callee = callees[i];
+    for (const auto& [name, spec] : scenario.components()) {
+      if (is_direct_choice(spec) &&
+          std::ranges::count(spec.one_of(), callee, &v1::Choice::name) > 0) {
+        if (std::ranges::count(callees, name) == 0) callees.push_back(name);
+      } else if (std::ranges::count(needed_by(spec), callee) > 0) {
+        callers.insert(name);
+      }
+    }
+    for (const auto& [name, capability] : scenario.capabilities()) {
+      for (const v1::Need& need : capability.needs()) has_users |= need.name() == callee;
     }
   }
-  for (const auto& [name, capability] : scenario.capabilities()) {
-    for (const v1::Need& need : capability.needs()) callers.users |= need.name() == component;
-  }
-  return callers;
+  return {.components = {callers.begin(), callers.end()}, .users = has_users};
 }
 
 std::vector<std::string> zones_in(const std::string& place, const v1::Scenario& scenario) {

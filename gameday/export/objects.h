@@ -47,7 +47,7 @@ std::string whole_duration(double seconds);
 std::string words_of(const Occurrence& occurrence);
 
 // Components that send requests to this one, sorted; `users` is true if capabilities need it
-// directly.
+// directly. A choice without machines sends none: its own callers count instead.
 struct Callers {
   std::vector<std::string> components = {};
   bool users = false;

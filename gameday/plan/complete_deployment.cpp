@@ -114,6 +114,19 @@ bool is_partial(const DeploymentFile& file) {
          (lacks("deployment") || lacks("probes") || (lacks("places") && lacks("components")));
 }
 
+OwnGuards own_guards(const DeploymentFile& file, const v1::Guards& completed) {
+  OwnGuards own{.never_down = {completed.never_down().begin(), completed.never_down().end()}};
+  const Source source(file.name, file.text, 0);
+  Problems problems;
+  const NodePtr root = parse_document(source, problems);
+  const Entry* guards = root == nullptr ? nullptr : root->find("guards");
+  const Entry* limit = guards == nullptr ? nullptr : guards->value->find("outside_band");
+  if (limit != nullptr && limit->value->kind != Node::Kind::null) {
+    own.outside_band = completed.outside_band();
+  }
+  return own;
+}
+
 LoadedDeployment complete_deployment(const DeploymentFile& file, const v1::Deployment& derived,
                                      const std::vector<std::string>& checks,
                                      const v1::Scenario& scenario) {

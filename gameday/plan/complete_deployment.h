@@ -1,6 +1,7 @@
 #pragma once
 // Completes a partial deployment file with derived parts.
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,6 +22,15 @@ struct DeploymentFile {
 
 // Whether it lacks its name, its probes, or both places and components. False if it is not YAML.
 bool is_partial(const DeploymentFile& file);
+
+// The guards that a user wrote, and that depend on probes.
+struct OwnGuards {
+  std::vector<std::string> never_down = {};
+  std::optional<double> outside_band = {};
+};
+
+// `completed` are the guards of the completed file.
+OwnGuards own_guards(const DeploymentFile& file, const v1::Guards& completed);
 
 // The file, with the sections of `derived` that it lacks, and with `checks` added to its guards.
 // A complete file without further checks keeps its text. Errors: as load_deployment.

@@ -305,6 +305,15 @@ double highest_measure(const std::vector<v1::RunRecord>& records, const std::str
   return highest;
 }
 
+// The longest timeout that does not delay the user's guards. A command probe needs two tests, one
+// after the other, to report a hang.
+double guarded_timeout(const OwnGuards& own, const std::string& capability,
+                       const v1::Probe& probe) {
+  if (std::ranges::count(own.never_down, capability) > 0) return 0;
+  return own.outside_band ? std::floor(*own.outside_band / 2 - probe.every())
+                          : kLongestProbeTimeout;
+}
+
 }  // namespace
 
 DerivedDeployment derive_deployment(const v1::Scenario& scenario, const v1::AgentsReply& offered) {
@@ -312,7 +321,7 @@ DerivedDeployment derive_deployment(const v1::Scenario& scenario, const v1::Agen
 }
 
 void fit_to_prediction(const v1::Scenario& scenario, const std::vector<v1::RunRecord>& predictions,
-                       double pace, v1::Deployment& deployment) {
+                       double pace, const OwnGuards& own, v1::Deployment& deployment) {
   constexpr double kLeastMargin = 10;
   constexpr double kMostMargin = 60;
   v1::GameDayPlan plan;
@@ -328,8 +337,9 @@ void fit_to_prediction(const v1::Scenario& scenario, const std::vector<v1::RunRe
     const HarmLimits limits = harm_limits_of(plan, capability);
     const double allowed = limits.response_s.value_or(0);
     // A longer wait would hide an outage from the guards, and could not save an objective.
-    const double useful = std::max(
+    double useful = std::max(
         {answer, 2 * allowed, std::max(kUsualPatience, limits.outage_s.value_or(0)) / pace});
+    useful = std::min(useful, std::max(answer, guarded_timeout(own, capability, probe)));
     probe.set_timeout(
         std::clamp(std::max(allowed, std::min(patience, useful)), 0.01, kLongestProbeTimeout));
     if (limits.outage_s || limits.response_s) guards.set_tolerate_within_objectives(true);

@@ -9,6 +9,7 @@
 #include "chokepoint/v1/game_days.pb.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
+#include "gameday/plan/complete_deployment.h"
 #include "gameday/plan/differences.h"
 
 namespace chokepoint::controller {
@@ -24,9 +25,10 @@ struct DerivedDeployment {
 DerivedDeployment derive_deployment(const v1::Scenario& scenario, const v1::AgentsReply& offered);
 
 // Lets probes wait as long as users do, and at least as long as the objectives allow. Sets the
-// guards so that they tolerate a late recovery, and any harm within the objectives.
+// guards so that they tolerate a late recovery, and any harm within the objectives. Probes wait
+// less where one of the user's `own` guards would otherwise see a hang late.
 void fit_to_prediction(const v1::Scenario& scenario, const std::vector<v1::RunRecord>& predictions,
-                       double pace, v1::Deployment& deployment);
+                       double pace, const OwnGuards& own, v1::Deployment& deployment);
 
 // Slows probes down to the rate of the scenario's users, so that they cause no overload that the
 // prediction lacks. Each still tests once per second, and often enough for its `rto`.

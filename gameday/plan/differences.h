@@ -28,6 +28,8 @@ struct Difference {
   std::vector<std::string> overrides = {};
   std::string advice = {};          // one sentence
   std::string unplayed_fault = {};  // no agent injects any part of it
+  // A copy is in a place where the scenario has none. A failover alone does not cause that.
+  bool is_misplaced = false;
 };
 
 struct StagedRun {

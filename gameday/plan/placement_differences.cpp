@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "base/sorted.h"
 #include "gameday/plan/bindings.h"
@@ -38,6 +39,20 @@ std::map<std::string, std::string> first_racks(const v1::RunRecord& record) {
     }
   }
   return racks;
+}
+
+// Whether each of `real` has its own counterpart in `written`.
+bool fits_into(const Places& real, Places written) {
+  for (const std::string& place : real) {
+    auto found = std::ranges::find(written, place);
+    if (found == written.end()) {
+      found = std::ranges::find_if(
+          written, [&](const std::string& other) { return places_overlap(place, other); });
+    }
+    if (found == written.end()) return false;
+    written.erase(found);
+  }
+  return true;
 }
 
 // Compares the members of one component with its simulated replicas.
@@ -120,11 +135,19 @@ class Placement {
     return bound.empty() || std::ranges::any_of(places, holds_it) ? places : Places{bound};
   }
 
+  bool is_misplaced(Places real, const Places& standby) const {
+    real.insert(real.end(), standby.begin(), standby.end());
+    Places written = simulated_;
+    written.insert(written.end(), spec_.standby().in().begin(), spec_.standby().in().end());
+    return !fits_into(real, std::move(written));
+  }
+
   std::optional<Difference> moved_copies() const {
     const Places real = real_places();
     const Places standby = real_standby_places(real);
     const std::string path = "components." + name_;
     Difference difference;
+    difference.is_misplaced = is_misplaced(real, standby);
     if (real != simulated_) {
       Places known = bound_;
       std::erase(known, "");
@@ -160,7 +183,8 @@ class Placement {
     if (place.empty() || place == spec_.quorum().first_leader()) return std::nullopt;
     return Difference{
         .text = fmt::format("The leader of {} is now in {}.", name_, place),
-        .overrides = {fmt::format("components.{}.quorum.first_leader={}", name_, place)}};
+        .overrides = {fmt::format("components.{}.quorum.first_leader={}", name_, place)},
+        .is_misplaced = !fits_into({place}, simulated_)};
   }
 
   const StagedRun& run_;

@@ -197,6 +197,12 @@ void GameDayPlanner::account_for(const Difference& difference) {
                                                   return contradicts(arguments_.overrides, change);
                                                 }) &&
                            apply(difference.overrides);
+  if (is_included && difference.is_misplaced) {
+    v1::Correction& correction = corrections_.emplace_back();
+    correction.set_text(difference.text);
+    correction.mutable_overrides()->Assign(difference.overrides.begin(),
+                                           difference.overrides.end());
+  }
   std::string warning = difference.text;
   warning += is_included ? " The prediction allows for this." : " The prediction ignores this.";
   if (!difference.advice.empty()) warning += " " + difference.advice;
@@ -305,7 +311,8 @@ Errors GameDayPlanner::plan(v1::GameDayPlan& made) {
       simulator_.rates(scenario(), records_.front().horizon_s());
   if (is_partial_) {
     limit_probe_rates(scenario(), rates, arguments_.pace, derived_);
-    fit_to_prediction(scenario(), records_, arguments_.pace, derived_);
+    fit_to_prediction(scenario(), records_, arguments_.pace,
+                      own_guards(file_, bound_.deployment.guards()), derived_);
     if (Errors errors = complete(); !errors.empty()) return errors;
   }
   const std::vector<v1::PlannedObjective> objectives =

@@ -53,10 +53,11 @@ class GameDayPlanner {
   bool apply(const std::vector<std::string>& overrides);
   void correct(v1::Correction correction);
   Result<v1::RunRecord> run_once(const v1::Scenario& design) const;
-  // Nothing if no correction has changed the scenario.
+  // Nothing if no correction has changed the scenario, or if the plan is invalid without them.
   Result<std::optional<v1::WrittenPrediction>> predict_as_written() const;
   double recovery_check_interval() const;
-  // Applies the overrides if the scenario accepts them, and adds a warning.
+  // Applies the overrides if the scenario accepts them, and adds a warning. Misplaced copies also
+  // become a correction.
   void account_for(const Difference& difference);
   // Extends `records_` to this many seeds.
   Status simulate(std::size_t seeds);

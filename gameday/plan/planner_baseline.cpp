@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "gameday/baseline/copies.h"
@@ -63,11 +64,15 @@ void GameDayPlanner::correct(v1::Correction correction) {
 Result<std::optional<v1::WrittenPrediction>> GameDayPlanner::predict_as_written() const {
   Selection written = selection_;
   for (const v1::Correction& correction : corrections_) {
-    for (const std::string& change : correction.overrides()) std::erase(written.overrides, change);
+    for (const std::string& change : correction.overrides()) {
+      // An earlier override can be the same, such as the number of replicas.
+      const auto last = std::find(written.overrides.rbegin(), written.overrides.rend(), change);
+      if (last != written.overrides.rend()) written.overrides.erase(std::next(last).base());
+    }
   }
   if (written.overrides == selection_.overrides) return {std::nullopt};
   const LoadResult loaded = simulator_.load(written);
-  if (!loaded.errors.empty()) return loaded.errors.front();
+  if (!loaded.errors.empty()) return {std::nullopt};
   const Result<std::vector<v1::RunRecord>> records =
       simulator_.run({.loaded = loaded,
                       .selection = written,

@@ -81,9 +81,10 @@ v1::GameDayPlan size_search_plan(const v1::GameDayPlan& plan, const SizeSearch& 
   if (plan.has_baseline()) *made.mutable_baseline() = plan.baseline();
   *made.mutable_deployment() = plan.deployment();
   made.mutable_deployment()->mutable_guards()->set_watch_after(0);
-  double to_detect = 0;  // an outage in which all tests time out
+  // An outage in which all tests time out. Those of a command probe run one after the other.
+  double to_detect = 0;
   for (const auto& [name, probe] : plan.deployment().probes()) {
-    to_detect = std::max(to_detect, probe.timeout());
+    to_detect = std::max(to_detect, probe.failures() * (probe.timeout() + probe.every()));
   }
   const double length = search.stages * search.stage_s + to_detect;
   std::set<std::string> objects;

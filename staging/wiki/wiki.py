@@ -45,7 +45,7 @@ def wait(holds: Callable[[], bool], otherwise: str) -> None:
 class Wiki:
     def __init__(self, folder: Path, programs: Path) -> None:
         self.folder, self.programs, self.hosts = folder, programs, Hosts(folder)
-        self.setup = folder / "gameday"
+        self.setup = folder / "wiki-setup"  # not "gameday": `down` deletes it, and users keep their keys there
 
     def must(self, host: str, *words: str | Path) -> None:
         done = subprocess.run(self.hosts.command(host, *words), stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)

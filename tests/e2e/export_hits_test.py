@@ -132,6 +132,43 @@ class Hits(unittest.TestCase):
             delays = [rules.chaos_mesh_delays(experiment["spec"], [web, api, cart], one, cart) for one in (web, api)]
             self.assertEqual(delays, [1, of_api], target)
 
+    def test_callers_reach_an_alternative_without_passing_its_choice(self):
+        late = {"late": fault(slow="cart", by="300ms")}
+        components = {"web": {"needs": "carts"}, "api": {}, "carts": {"one_of": ["cart", "spare"]}, "cart": {}, "spare": {}}
+        web, cart = (rules.Replica(name, name) for name in ("web", "cart"))
+        [experiment] = self.export("chaos-mesh", late, components=components)
+        self.assertEqual(rules.chaos_mesh_delays(experiment["spec"], [web, cart], web, cart), 1)
+        self.assertEqual(self.export("istio", late, components=components, capabilities={"buy": "carts", "sell": "api"}), [])
+        self.assertIn("add --gateway", self.said)
+
+    def test_istio_writes_no_part_of_a_fault_that_it_leaves_out(self):
+        components = {"web": {"needs": ["cart", "store"]}, "api": {}, "cart": {"software": "v1"},
+                      "store": {"software": "v1", "type": "database"}}
+        made = self.export("istio", {"bug": fault(down="v1"), "late": fault(slow="cart", by="1s")}, components=components)
+        self.assertEqual([one["metadata"]["name"] for one in made], ["late-cart"])
+        self.assertNotIn("bug starts", self.text)
+
+    def test_a_fault_between_zones_needs_pods_on_both_sides(self):
+        layout = {"cart": {"type": "database", "in": "zone-a", "standby": "zone-b"}, "places": [*ZONES, "empty"]}
+        [experiment] = self.export("chaos-mesh", {"late": fault(slow="zone-a", by="1s")}, **layout)
+        self.assertEqual(list(experiment["spec"]["target"]["selector"]["nodeSelectors"].values()), ["zone-b"])
+        self.assertEqual(self.export("chaos-mesh", {"split": fault(cut_off="zone-a", towards="empty")}, **layout), [])
+
+    def test_a_region_is_the_zones_that_the_cluster_has(self):
+        cluster = cluster_of(rules.replicas("cart", 2, ZONES))
+        cluster["items"] += [{"apiVersion": "v1", "kind": "Node",
+                              "metadata": {"name": zone, "labels": {"topology.kubernetes.io/zone": zone}}} for zone in ZONES]
+        zones = [f"eu/{zone}" for zone in ZONES]
+        made = self.export("chaos-mesh", {"lost": fault(down="eu")}, cart={"in": zones}, places=["eu", *zones], cluster=cluster)
+        self.assertEqual([zone for one in made for zone in one["spec"]["selector"]["nodeSelectors"].values()], ZONES)
+
+    def test_istio_needs_a_caller_in_the_mesh(self):
+        components = {"web": {"needs": "cdn"}, "api": {}, "cdn": {"type": "external", "needs": "cart"},
+                      "cart": {"type": "external"}}
+        made = self.export("istio", {"lost": fault(down="cart")}, "--name", "cart=c.example.com", components=components)
+        self.assertEqual(made, [])
+        self.assertIn("outside the mesh", self.said)
+
     def test_a_share_of_one_need_is_a_share_of_its_requests(self):
         some = {"some": fault(down="web/cart", share="30%")}
         self.assertEqual(self.export("chaos-mesh", some), [])

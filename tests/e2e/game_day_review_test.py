@@ -62,7 +62,7 @@ class Loop(unittest.TestCase):
                                             "--json", codes=(0, 1)))
         record["judgement"] = {"answer": f"ANSWER_{answer}", "reason": "buy is down for 50 s"}
         record["game_day"] = {"id": f"day-{self.days}", "started_at": self.days, "pace": 1, "resolution_s": {"buy": 1},
-                              "prediction": {"result": prediction}}
+                              "prediction": {"result": prediction}, "corrections": plan["corrections"]}
         if corrected:
             record["game_day"].update(baseline={}, corrections=[{"overrides": [CORRECTION], "text": "web is slower."}])
         (self.folder / f"records/{self.days}").mkdir()
@@ -101,6 +101,13 @@ class Loop(unittest.TestCase):
         self.assertEqual(checks, {})
         for day, reason in enumerate(("ended too soon", "is unknown", "the design was 'quick'", "another design"), 1):
             self.assertRegex("\n".join(days["ignored"]), f"day-{day}, because .*{reason}")
+
+    def test_moved_copies_make_another_design(self):
+        (self.folder / "staging.yaml").write_text(STAGING.replace("standby: {agent: b", "standby: {agent: a"))
+        self.play("FAILS", "--fault", "a-lost")
+        checks, days = self.review()
+        self.assertEqual(checks, {})
+        self.assertIn("another design", days["ignored"][0])
 
     def test_a_changed_scenario_loses_its_confirmations(self):
         self.play("HOLDS", "--fault", "a-lost")

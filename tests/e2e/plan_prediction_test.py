@@ -86,6 +86,18 @@ class Prediction(unittest.TestCase):
         self.assertGreater(self.outage(insisted), 100)
         self.assertIn("ignores this", insisted["warnings"][0])
 
+    def test_a_misplaced_standby_keeps_the_prediction_as_written(self):
+        def plan(primary, standby):
+            return self.plan("--fault", "zone-lost", *REGISTER_ONLY, "--set", "components.store.standby={in: zone-b, takes: 5s}",
+                             components=f"{{store: {{members: [{{agent: {primary}, process: store}}],"
+                                        f" standby: {{agent: {standby}, process: store}}}}}}")
+        together = plan("a", "a")
+        self.assertEqual([one["overrides"] for one in together["corrections"]], [["components.store.standby.in=[zone-a]"]])
+        self.assertGreater(self.outage(together), 100)
+        self.assertLess(self.outage(together["as_written"]), 100)
+        after_failover = plan("b", "a")
+        self.assertEqual((after_failover["corrections"], self.outage(after_failover)), ([], 0))
+
     def test_members_in_another_order_are_no_difference(self):
         members = ", ".join(f"{{agent: {agent}, process: app}}" for agent in "cab")
         plan = self.plan("--fault", "zone-lost", *REGISTER_ONLY, components=f"{{app: {{members: [{members}]}}}}")

@@ -19,6 +19,17 @@ class Wiki(unittest.TestCase):
         self.assertIn(done.returncode, codes, done.stdout + done.stderr)
         return done.stdout
 
+    def test_nothing_outside_the_wiki_is_changed(self):
+        for script in ("edge.sh", "zone.sh"):
+            # Without a PATH, a script that did not refuse would fail at its first command.
+            done = subprocess.run(["/bin/bash", WIKI / script, "a"], env={"PATH": "/nonexistent"},
+                                  capture_output=True, check=False)
+            self.assertEqual(done.returncode, 2)
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.folder / "state/gameday").mkdir(parents=True)
+        self.wiki("down")
+        self.assertTrue((self.folder / "state/gameday").exists())
+
     def test_the_search_finds_a_size_that_stops_the_wiki(self):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.wiki("up")

@@ -50,6 +50,14 @@ TEST(Junit, PassesNoObjectiveOrPredictionOfAFaultThatMayHaveReachedNobody) {
   EXPECT_THAT(junit_report(plan, day), HasSubstr(R"(skipped="3")"));
 }
 
+TEST(Junit, FailsAPredictionThatNeededCopiesInOtherPlaces) {
+  v1::GameDayPlan plan = controller::plan_for(kOutage);
+  *plan.mutable_as_written()->mutable_bands() = controller::plan_for({}).bands();
+  plan.add_corrections()->add_overrides("components.db.standby.in=[zone-a]");
+  EXPECT_THAT(junit_report(plan, controller::probed_day(kOutage)),
+              HasSubstr(R"(<failure type="prediction")"));
+}
+
 TEST(Junit, FailsWhenAFaultMayBeActiveAndKeepsTextAsText) {
   v1::RunRecord day = controller::probed_day({});
   day.set_outcome(v1::OUTCOME_NOT_REVERTED);

@@ -154,5 +154,16 @@ TEST(Calibrate, OmitsExpectationsThatAreMissedAndSaysSo) {
   EXPECT_THAT(variant.comment, Contains(HasSubstr("miss 'comes-back-soon'")));
 }
 
+TEST(MeasuredValues, OmitMovedCopies) {
+  v1::RunRecord record;
+  v1::GameDayOrigin& day = *record.mutable_game_day();
+  day.mutable_baseline();
+  day.add_corrections()->add_overrides("components.web.takes=70ms");
+  day.add_corrections()->add_overrides("components.db.standby.in=[zone-a]");
+
+  EXPECT_EQ(measured_values({record}, "", {}).changes,
+            std::vector<std::string>{"components.web.takes=70ms"});
+}
+
 }  // namespace
 }  // namespace chokepoint::controller

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "gameday/compare/comparison.h"
 #include "gameday/compare/verdicts.h"
@@ -181,6 +182,25 @@ TEST(CorrectedPrediction, DecidesAndTheWrittenOneIsJudgedToo) {
   EXPECT_EQ(comparison.prediction_as_written().result(), Verdict::RESULT_MISSED);
   for (const v1::ComparedMeasure& one : comparison.capabilities(0).measures())
     EXPECT_EQ(one.has_as_written(), one.measure() == "slow_response") << one.measure();
+}
+
+TEST(CorrectedPrediction, IsNotMetIfItNeededCopiesInOtherPlaces) {
+  constexpr const char* kMove = "components.db.standby.in=[zone-a]";
+  constexpr const char* kTime = "components.web.takes=70ms";
+  const auto compared = [](const ImitatedFault& model, const std::vector<std::string>& changes) {
+    const v1::GameDayPlan written = plan_for(model);
+    v1::GameDayPlan plan = plan_with_rto(kFifteenSeconds, 40);
+    *plan.mutable_as_written()->mutable_bands() = written.bands();
+    *plan.mutable_as_written()->mutable_windows() = written.windows();
+    *plan.mutable_as_written()->mutable_levels() = written.levels();
+    for (const std::string& change : changes) plan.add_corrections()->add_overrides(change);
+    return compare_with_game_day(prediction_of(plan), probed_day(kFifteenSeconds));
+  };
+  EXPECT_EQ(compared({}, {kMove}).outcome(), v1::OUTCOME_MISSED);
+  EXPECT_FALSE(compared({}, {kMove}).is_inside());
+  EXPECT_EQ(compared({}, {kTime, kMove}).outcome(), v1::OUTCOME_INCONCLUSIVE);
+  EXPECT_EQ(compared({}, {kTime}).outcome(), v1::OUTCOME_MET);
+  EXPECT_EQ(compared(kFifteenSeconds, {kMove}).outcome(), v1::OUTCOME_MET) << "it decides nothing";
 }
 
 TEST(StoredResult, StaysAlthoughThisVersionWouldJudgeOtherwise) {

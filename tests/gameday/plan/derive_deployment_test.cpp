@@ -115,14 +115,15 @@ TEST(DeriveDeployment, KeepsTheUplinkOfAPlaceWhenOneHostBindsAComponentToIt) {
   EXPECT_EQ(derived.deployment.components().at("redis").members(0).interface(), "uplink");
 }
 
-v1::Deployment fitted(const v1::Scenario& scenario, double slowest = 0.01, double pace = 1) {
+v1::Deployment fitted(const v1::Scenario& scenario, double slowest = 0.01, double pace = 1,
+                      const OwnGuards& own = {}) {
   v1::RunRecord record;
   v1::Measure& measure = *record.add_measures();
   measure.set_subject("buy");
   measure.set_name("response_p99");
   measure.set_value(slowest);
   v1::Deployment deployment = derive_deployment(scenario, two_hosts()).deployment;
-  fit_to_prediction(scenario, {record}, pace, deployment);
+  fit_to_prediction(scenario, {record}, pace, own, deployment);
   return deployment;
 }
 
@@ -165,6 +166,25 @@ TEST(DeriveDeployment, LetsProbesWaitAsLongAsUsersAndObjectives) {
   EXPECT_EQ(timeout(20), 30);
   slo.set_rto(40);
   EXPECT_EQ(timeout(), 40);
+}
+
+TEST(DeriveDeployment, LetsNoProbeHideAHangFromTheUsersGuards) {
+  v1::Scenario scenario = loaded(kOffered);
+  scenario.mutable_users()->at("fans").set_patience(300);
+  const auto timeout = [&](const std::string& file, double slowest = 0.01) {
+    const OwnGuards own =
+        own_guards({.name = "part.yaml", .text = file}, completed(file).deployment.guards());
+    return fitted(scenario, slowest, 1, own).probes().at("buy").timeout();
+  };
+  EXPECT_EQ(timeout(""), 10);
+  EXPECT_EQ(timeout("guards: {never_down: [browse]}"), 10);
+  EXPECT_EQ(timeout("guards: {never_down: [buy]}"), 1);
+  EXPECT_EQ(timeout("guards: {never_down: [buy]}", 2), 3) << "predicted answers are no outage";
+  EXPECT_EQ(timeout("guards: {outside_band: 7s}"), 3);
+  EXPECT_EQ(timeout("guards: {outside_band: 1min}"), 10);
+
+  scenario.mutable_capabilities()->at("buy").mutable_slo()->set_p95(2);
+  EXPECT_EQ(timeout("guards: {never_down: [buy]}"), 2) << "nor are those within the objective";
 }
 
 TEST(CompleteDeployment, ToleratesHarmWithinObjectivesUnlessTheFileSetsTheGuard) {

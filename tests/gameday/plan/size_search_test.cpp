@@ -65,6 +65,7 @@ class SizeSearchTest : public testing::Test {
       if (number_after("entries", injection.fault()) / std::exp2(stages - 1 - stage) <= limit_)
         continue;
       const double from = injection.at_s() + stage * 3 + delay_;
+      if (from + to_report_ > injection.at_s() + injection.duration_s()) break;
       add_down(*reply.mutable_record(), "buy", from, from + 1);
       reply.mutable_status()->set_state(v1::GAME_DAY_STATE_ABORTED);
       break;
@@ -77,7 +78,8 @@ class SizeSearchTest : public testing::Test {
   v1::GameDayPlan plan_;
   double allowed_ = 1e6;
   double limit_ = 5000;
-  double delay_ = 0.5;  // from the start of a stage to that of the first failed test
+  double delay_ = 0.5;    // from the start of a stage to that of the first failed test
+  double to_report_ = 0;  // from there until the probe reports the outage
   std::optional<v1::GameDayState> ending_;
   const SizeSearchCalls calls_{.check = [this](const v1::GameDayPlan& plan) { return check(plan); },
                                .play = [this](const v1::GameDayPlan& plan) { return play(plan); }};
@@ -101,6 +103,19 @@ TEST_F(SizeSearchTest, BracketsTheLimitAndPlaysTheFailingSize) {
       EXPECT_EQ(plan_.plan_sha256(), digest_of_plan(plan_));
     }
   }
+}
+
+TEST_F(SizeSearchTest, WaitsForACommandProbeThatHangsAtTheLastStage) {
+  v1::Probe& probe = deployment_.mutable_probes()->at("buy");
+  probe.set_timeout(10);
+  probe.set_failures(2);
+  to_report_ = 2 * probe.timeout() + probe.every();
+  allowed_ = 8192;
+
+  const Result<v1::SizeLimit> found = search();
+
+  ASSERT_TRUE(found);
+  EXPECT_EQ(found->failing_entries(), 8192U);
 }
 
 TEST_F(SizeSearchTest, StaysWithinWhatAgentsAllow) {
