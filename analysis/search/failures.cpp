@@ -164,6 +164,7 @@ std::vector<std::string> replicas_in_one_rack(const v1::Scenario& scenario,
   return largest;
 }
 
+// Attackers wait for timelocks, and try for a day to get past limits.
 v1::Fault persistent_robbery(const v1::Scenario& scenario, const std::string& name) {
   constexpr double kHourSeconds = 3600;
   v1::Fault fault = make_fault(v1::STATE_ROBBED, name);

@@ -34,6 +34,8 @@ Failures absent_guards(const v1::Scenario& scenario) {
 }
 
 // An order of concern, not a probability. Each further key is harder to get than the one before.
+// So the amount is divided by the square of the compromises, and by one plus the days of usable
+// notice. A theft that needs absent teams counts a quarter.
 // `per_vault` stands for an amount that is unknown.
 double theft_score(const v1::Finding& finding, double per_vault) {
   constexpr double kDaySeconds = 86400;

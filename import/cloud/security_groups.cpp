@@ -22,6 +22,7 @@ struct Ports {
   double to = 65'535;
 
   bool has(double port) const { return from <= port && port <= to; }
+  // SSH and RDP are for operators, so their rules suggest no call.
   bool is_administrative() const { return to < from || (from == to && (has(22) || has(3389))); }
 };
 

@@ -89,7 +89,8 @@ Environment environment_of_values(const Tree& tree, const Path& file) {
 }
 
 // The lists of variable files with which a root may be applied; the last file names each. Files of
-// one environment belong together unless they set the same variable.
+// one environment belong together unless they set the same variable. Shared files, such as
+// common.tfvars, come first in each list.
 std::vector<std::vector<Path>> deployments_of(const Tree& tree, const terraform::Root& root) {
   std::vector<Path> shared;
   std::map<std::string, std::vector<const terraform::VariableFile*>> by_label;
