@@ -22,6 +22,7 @@ jobs:
           git archive HEAD^1 | tar -x -C "$RUNNER_TEMP/old"
           git init -q "$RUNNER_TEMP/old" # marks the top of the repository
           # For modules from a registry, add: terraform -chdir="$DESIGN" get, and the same for the old copy.
+          # If DESIGN is a draft with your objectives, add: chokepoint import infra --out "$DESIGN"
           chokepoint search "$DESIGN" --baseline "$RUNNER_TEMP/old/$DESIGN" \
             --markdown "$GITHUB_STEP_SUMMARY" --sarif findings.sarif
       - uses: github/codeql-action/upload-sarif@v4

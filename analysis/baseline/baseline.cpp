@@ -114,6 +114,7 @@ class BaselineGate {
       }
     }
     add_stopped_components(design_, baseline_.report, report_);
+    add_lost_backups(design_, baseline_.report, report_);
     summarize();
     return Ok{};
   }

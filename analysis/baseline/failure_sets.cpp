@@ -23,4 +23,17 @@ FailureKey failure_key(const Failures& failures) {
   return key;
 }
 
+std::optional<v1::Harm> reported_harm(const v1::SearchReport& report,
+                                      const v1::Candidate& failure) {
+  const FailureKey key = failure_key({failure});
+  for (const auto* findings : {&report.findings(), &report.unconfirmed()}) {
+    for (const v1::Finding& finding : *findings) {
+      for (const v1::FailureSet& set : failure_sets(finding)) {
+        if (failure_key(failures_in(set)) == key) return set.harm();
+      }
+    }
+  }
+  return std::nullopt;
+}
+
 }  // namespace chokepoint::sim

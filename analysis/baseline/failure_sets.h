@@ -2,6 +2,7 @@
 // The sets of failures in a finding, and how to recognize them in another search.
 
 #include <cstddef>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -24,5 +25,8 @@ std::size_t count_failures(const v1::FailureSet& set);
 // Identifies failures in any order, across searches.
 using FailureKey = std::set<std::string>;
 FailureKey failure_key(const Failures& failures);
+
+// Of a finding, confirmed or not. Nothing if the failure did no harm in that search.
+std::optional<v1::Harm> reported_harm(const v1::SearchReport& report, const v1::Candidate& failure);
 
 }  // namespace chokepoint::sim

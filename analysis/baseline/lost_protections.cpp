@@ -5,8 +5,10 @@
 #include <string>
 #include <vector>
 
+#include "analysis/baseline/failure_sets.h"
 #include "analysis/judge/harm.h"
 #include "analysis/remedies/remedies.h"
+#include "analysis/search/data_loss.h"
 #include "analysis/search/events.h"
 #include "analysis/search/failures.h"
 #include "analysis/search/titles.h"
@@ -66,6 +68,34 @@ Status add_lost_rollouts(const v1::Scenario& design, const v1::SearchReport& bas
     *report.add_findings() = finding;
   }
   return Ok{};
+}
+
+void add_lost_backups(const v1::Scenario& design, const v1::SearchReport& baseline,
+                      v1::SearchReport& report) {
+  for (const v1::Finding& question : report.unconfirmed()) {
+    for (const v1::FailureSet& set : failure_sets(question)) {
+      if (!destroys_data(failures_in(set)) || !set.harm().loses_all_data()) continue;
+      const v1::Harm before = reported_harm(baseline, set.failures(0)).value_or(v1::Harm());
+      if (before.loses_all_data() || before.lost_writes_s() <= 0) continue;
+      const std::string& store = set.failures(0).name();
+      v1::Finding& finding = *report.add_findings();
+      finding.set_id("backup:" + store);
+      finding.set_event(std::string(events::kData));
+      finding.set_title(store + " loses its data");
+      finding.set_cause(store + " had a backup, and now has none.");
+      *finding.mutable_failures() = set.failures();
+      *finding.mutable_harm() = set.harm();
+      if (const auto origin = design.origins().find(store); origin != design.origins().end())
+        *finding.mutable_location() = origin->second;
+      finding.add_weak_points(store);
+      v1::Remedy& remedy = *finding.add_remedies();
+      remedy.set_move("question");
+      remedy.set_component(store);
+      remedy.set_text("Can " + store + " be rebuilt from other data? If not, keep its backup.");
+      finding.mutable_baseline()->set_state(v1::BASELINE_STATE_WORSE);
+      *finding.mutable_baseline()->mutable_harm() = before;
+    }
+  }
 }
 
 bool has_lost_spread(const v1::Finding& finding, const v1::Scenario& design,

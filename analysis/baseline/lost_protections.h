@@ -13,6 +13,11 @@ namespace chokepoint::sim {
 Status add_lost_rollouts(const v1::Scenario& design, const v1::SearchReport& baseline,
                          const SearchOptions& options, v1::SearchReport& report);
 
+// Without an `rpo`, the loss of a store's data is only a question. This adds a finding for each
+// store that had a backup in the baseline and has none now.
+void add_lost_backups(const v1::Scenario& design, const v1::SearchReport& baseline,
+                      v1::SearchReport& report);
+
 // Whether the finding is about a place that now holds all of a component that was spread before.
 // Another weak point of that place may already cause the same harm.
 bool has_lost_spread(const v1::Finding& finding, const v1::Scenario& design,

@@ -17,20 +17,6 @@
 namespace chokepoint::sim {
 namespace {
 
-// Nothing if it did no harm in that search.
-std::optional<v1::Harm> reported_harm(const v1::SearchReport& report,
-                                      const v1::Candidate& failure) {
-  const FailureKey key = failure_key({failure});
-  for (const auto* findings : {&report.findings(), &report.unconfirmed()}) {
-    for (const v1::Finding& finding : *findings) {
-      for (const v1::FailureSet& set : failure_sets(finding)) {
-        if (failure_key(failures_in(set)) == key) return set.harm();
-      }
-    }
-  }
-  return std::nullopt;
-}
-
 bool spared_users(const v1::SearchReport& baseline, const v1::Candidate& failure) {
   const bool was_tried = std::ranges::any_of(baseline.candidates(), [&](const v1::Candidate& one) {
     return one.kind() == failure.kind() && one.name() == failure.name();

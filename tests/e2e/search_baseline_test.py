@@ -44,6 +44,15 @@ class Baseline(Workspace):
         self.store(design(web={"replicas": 6, "rollout": {"over": "10min", "canary": {"share": "1%", "watch": "1min"}}}))
         self.expect({"NEW"}, design(web={"replicas": 6}))
 
+    def test_fails_for_a_lost_backup_even_without_an_rpo(self):
+        backed_up, bare = DB | {"backup": "5min"}, DB | {"no_backup": True}
+        web = WEB | {"needs": ["db", "logs"]}
+        self.store(design(web=web, db=backed_up, logs=bare))
+        report = self.expect({"WORSE"}, design(web=web, db=bare, logs=bare))
+        self.assertEqual([one["cause"] for one in report["findings"] if one["id"].startswith("backup:")],
+                         ["db had a backup, and now has none."])
+        self.expect(set(), design(web=web, db=backed_up, logs=bare))
+
     def test_fails_when_an_optional_need_becomes_required(self):
         self.store(design(web={"needs": [{"ads": {"optional": True}}]}, ads={"replicas": 2}))
         self.expect({"NEW"}, design(web={"needs": "ads"}, ads={"replicas": 2}))
