@@ -191,8 +191,10 @@ std::vector<Question> questions_of(const Facts& facts) {
       questions.push_back(about_timeout(*one.name, type.empty() ? "service" : type));
       has_timeouts = true;
     }
-    const bool may_be_single = text_of(fields, "replicas").empty() ||
-                               text_of(fields, "replicas") == "1" || !is_known(fields, "replicas");
+    const bool may_be_single =
+        !fields.contains("standby") &&
+        (text_of(fields, "replicas").empty() || text_of(fields, "replicas") == "1" ||
+         !is_known(fields, "replicas"));
     if (is_store(facts.components.at(*one.name))
             ? may_be_single
             : type != "external" && !is_known(fields, "replicas")) {

@@ -24,8 +24,11 @@ void add_health_check(const Resource& check, Node& node) {
   const int every = setting_of(check, pattern("check_interval"), 3600, 0);
   const int misses = setting_of(check, pattern("check_misses"), 100, 0);
   if (every == 0 || misses == 0) return;
-  node.component.fields["health_check"] = {fmt::format("{{every: {}s, misses: {}}}", every, misses),
-                                           Witness::configured};
+  const int timeout = setting_of(check, pattern("check_timeout"), 3600, 0);
+  node.component.fields["health_check"] = {
+      fmt::format("{{every: {}s, misses: {}{}}}", every, misses,
+                  timeout == 0 ? "" : fmt::format(", timeout: {}s", timeout)),
+      Witness::configured};
 }
 
 bool fails_over(const Node& front, const Resource& primary) {

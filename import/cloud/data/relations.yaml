@@ -86,6 +86,7 @@ patterns:
     google_spanner_instance|google_secret_manager_secret|azurerm_storage_account|azurerm_container_app_environment_storage"
   service_names: OTEL_SERVICE_NAME|DD_SERVICE|SERVICE_NAME
   check_interval: healthcheck.interval|healthcheckintervalseconds|*requestinterval
+  check_timeout: healthcheck.timeout|healthchecktimeoutseconds
   check_misses: healthcheck.unhealthythreshold|unhealthythresholdcount|*failurethreshold
   receiving: sqs:receivemessage|kinesis:getrecords|kafka-cluster:readdata
   sending: sqs:send*|kinesis:put*|kafka-cluster:writedata

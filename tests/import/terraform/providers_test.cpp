@@ -197,12 +197,12 @@ TEST(TerraformProviders, StatedBackupsAreFacts) {
 
 TEST(TerraformProviders, ASingleTaskHasTheCheckOfItsTargetGroup) {
   const ReadSource read({{"main.tf", R"(
-    resource "aws_lb_target_group" "api" { health_check = { interval = 60, unhealthy_threshold = 3 } }
+    resource "aws_lb_target_group" "api" { health_check = { interval = 60, unhealthy_threshold = 3, timeout = 7 } }
     resource "aws_ecs_service" "api" {
       desired_count = 1
       load_balancer { target_group_arn = aws_lb_target_group.api.arn }
     })"}});
-  EXPECT_EQ(read.field("api", "health_check"), "{every: 60s, misses: 3}");
+  EXPECT_EQ(read.field("api", "health_check"), "{every: 60s, misses: 3, timeout: 7s}");
 }
 
 TEST(TerraformProviders, FargateNeedsItsGatewayToStartPods) {
