@@ -1,6 +1,7 @@
 #include "sim/shared_start.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -15,6 +16,7 @@
 #include "base/sanitizers.h"
 #include "scenarios/model/canonical_bytes.h"
 #include "scenarios/model/placement.h"
+#include "scenarios/model/single_replicas.h"
 #include "scenarios/workload/workload.h"
 #include "sim/child_status.h"
 #include "sim/in_children.h"
@@ -55,10 +57,12 @@ std::string start_of(Job& job, const TimedFaults& timed, double at) {
       options.sampler || options.at_random ||
       std::ranges::any_of(job.scenario.components(), is_unplaced))
     return "";
+  // Faults decide which components have single replicas.
   const std::string settings = fmt::format(
-      "{} {} {} {} {} {} {} {} ", options.seed, options.fault_seed.value_or(options.seed),
+      "{} {} {} {} {} {} {} {} {} ", options.seed, options.fault_seed.value_or(options.seed),
       options.replication, options.exact, options.samples_components, options.demand_from,
-      options.update_every, sample_step_of(job.scenario, options));
+      options.update_every, sample_step_of(job.scenario, options),
+      fmt::join(with_single_replicas(job.scenario), ","));
   auto& faults = *job.scenario.mutable_faults();
   for (const auto& [name, fault] : timed) faults.erase(name);
   const std::string design = canonical_bytes(job.scenario);

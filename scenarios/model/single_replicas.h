@@ -1,13 +1,17 @@
 #pragma once
 // The components whose replicas are simulated one by one, because requests choose or hurt them.
 
+#include <algorithm>
 #include <set>
 #include <string>
 
 #include "chokepoint/v1/scenario.pb.h"
+#include "scenarios/model/any_target.h"
 #include "scenarios/model/needs.h"
+#include "scenarios/model/places.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/model/shards.h"
+#include "scenarios/model/work_limits.h"
 
 namespace chokepoint {
 
@@ -39,8 +43,33 @@ inline std::set<std::string> partly_frozen(const v1::Scenario& scenario) {
   return names;
 }
 
-// Those with `ejects` or `crashes_above`, those that freeze in part, and those whose callers keep
-// `connections` or retry on the `next_replica`.
+// Whether the fault can slow or cut a network path for only some replicas of the component.
+inline bool divides_replicas(const v1::Fault& fault, const v1::Component& spec) {
+  if (!fault.has_slow() && (!fault.has_cut_off() || fault.towards().empty())) return false;
+  const auto divides = [&](const std::string& place) {
+    const auto overlaps = [&](const std::string& own) { return places_overlap(own, place); };
+    const auto is_inside = [&](const std::string& own) { return is_within(own, place); };
+    return (place == kAnyZone || std::ranges::any_of(spec.in(), overlaps)) &&
+           !std::ranges::all_of(spec.in(), is_inside);
+  };
+  return std::ranges::any_of((fault.has_slow() ? fault.slow() : fault.cut_off()).of(), divides) ||
+         (!fault.towards().empty() && divides(fault.towards()));
+}
+
+// Whether a fault that does not name the component can make its replicas differ in a way that a
+// shared queue would hide. Beyond the limit of single replicas, they still share it.
+inline bool is_singled_out(const v1::Scenario& scenario, const v1::Component& spec) {
+  if (spec.replicas().most() < 2 || spec.replicas().most() > kMaxSingleReplicas) return false;
+  return std::ranges::any_of(scenario.faults(), [&](const auto& entry) {
+    const v1::Fault& fault = entry.second;
+    if (fault.frozen())
+      return runs_on_machines(spec) && std::ranges::count(fault.cut_off().of(), kAnyMachine) > 0;
+    return spec.balance() == v1::BALANCE_LEAST_CONN && divides_replicas(fault, spec);
+  });
+}
+
+// Those with `ejects` or `crashes_above`, those that freeze in part, those whose `least_conn` meets
+// a network fault, and those whose callers keep `connections` or retry on the `next_replica`.
 inline std::set<std::string> with_single_replicas(const v1::Scenario& scenario) {
   std::set<std::string> names = partly_frozen(scenario);
   const auto add_if_called = [&](const v1::Need& need) {
@@ -49,7 +78,8 @@ inline std::set<std::string> with_single_replicas(const v1::Scenario& scenario) 
       names.insert(need.name());
   };
   for (const auto& [name, spec] : scenario.components()) {
-    if (spec.has_ejects() || spec.has_crashes_above()) names.insert(name);
+    if (spec.has_ejects() || spec.has_crashes_above() || is_singled_out(scenario, spec))
+      names.insert(name);
     for (const v1::Need& need : spec.needs()) {
       const v1::Retry& retry = need.has_retries() ? need.retries() : spec.retries();
       if (!spec.has_queue() && (need.has_connections() || retry.next_replica()))

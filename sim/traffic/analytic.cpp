@@ -163,6 +163,7 @@ bool AnalyticModel::update_wait(StationId id) {
   StationModel& model = models_[id];
   if (station.has_replica_shards() && !std::ranges::all_of(status.shards, &Shard::is_plain))
     return false;
+  if (station.spec.least_connections && station.has_uneven_paths) return false;
   const PoolState& first = first_in_rotation(station);
   if (first.delay >= station.spec.bypass_after) return false;
   double queue_limit = 0;
@@ -179,7 +180,7 @@ bool AnalyticModel::update_wait(StationId id) {
   // Of single replicas, the busiest one stands for all.
   const bool is_single = station.replicas && station.replicas->is_active();
   if (is_single && !station.are_replicas_calm()) return false;
-  model.share = is_single ? station.replicas->busiest_share() : 1;
+  model.share = is_single ? station.busiest_share() : 1;
   const double rate = model.rate * model.share;
   const double servers = is_single ? first.servers : status.servers;
   if (is_single) queue_limit = first.queue_limit;

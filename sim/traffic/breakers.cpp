@@ -63,9 +63,11 @@ BreakerState& breaker_of(const Visit& visit) {
 }  // namespace
 
 void Engine::State::add_breakers(CallSite& site, const Station& caller, const Station& callee) {
+  if (callee.ejection) site.views = callee.ejection->callers;
+  if (site.spec.connections > 0)  // each caller needs one
+    site.views = std::min(site.views, site.spec.connections);
   site.breakers.resize(site.spec.breaker ? site.spec.breaker->callers : 0);
-  const std::size_t processes =
-      std::max<std::size_t>(site.breakers.size(), callee.ejection ? callee.ejection->callers : 1);
+  const std::size_t processes = std::max<std::size_t>(site.breakers.size(), site.views);
   if (processes < 2) return;
   site.open_by_process.resize(processes);
   site.threads_per_process = std::ceil(caller.concurrency_limit / static_cast<double>(processes));

@@ -47,8 +47,9 @@ double Engine::State::finer_grain(double usual) {
   if (is_over_budget()) return finer;
   for (const StationId id : simulated) {
     if (!may_eject_soon(stations[id])) continue;
-    const auto replicas = static_cast<double>(stations[id].pools.size());
-    finer = std::min(finer, replicas / graph->rate(id));  // one request for each
+    // One request for each replica that is still in use.
+    const auto in_use = static_cast<double>(stations[id].replicas->rotation().size());
+    finer = std::min(finer, std::max(1.0, in_use) / graph->rate(id));
   }
   return finer;
 }

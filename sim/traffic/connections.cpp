@@ -8,11 +8,11 @@
 
 namespace chokepoint::sim::traffic {
 
-std::uint32_t ReplicaSet::add_connections(std::uint32_t count, double age) {
-  std::size_t earlier = 0;  // so that the first replica does not get the first of every caller
-  for (const Connections& others : connections_) earlier += others.owners.size();
-  connections_.push_back(
-      {.owners = std::vector<ReplicaId>(count, kNoReplica), .age = age, .next_replica = earlier});
+std::uint32_t ReplicaSet::add_connections(const KeptConnections& kept) {
+  connections_.push_back({.owners = std::vector<ReplicaId>(kept.count, kNoReplica),
+                          .age = kept.age,
+                          .phase = kept.count > 0 ? kept.phase : 0,
+                          .next_replica = kept.earlier});
   return static_cast<std::uint32_t>(connections_.size() - 1);
 }
 
@@ -50,8 +50,8 @@ void ReplicaSet::mend_connections() {
 void ReplicaSet::renew_connections(double outside) {
   for (Connections& connections : connections_) {
     const std::size_t count = connections.owners.size();
-    const auto due =
-        static_cast<std::uint64_t>(outside / connections.age * static_cast<double>(count));
+    const auto due = static_cast<std::uint64_t>(
+        outside / connections.age * static_cast<double>(count) + connections.phase);
     if (due > connections.renewals + count) {  // only the last renewal of each one matters
       connections.next_replica += due - count - connections.renewals;
       connections.renewals = due - count;
@@ -68,9 +68,10 @@ double ReplicaSet::connections_move_in(double outside) const {
     if (connections.age == kNever) continue;
     const auto count = static_cast<double>(connections.owners.size());
     const double gap = connections.age / count;
-    const double renewals = std::floor(outside / gap);
+    const double renewals = std::floor(outside / gap + connections.phase);
     if (renewals >= static_cast<double>(connections.settled_at)) continue;
-    soonest = std::min(soonest, (renewals + std::ceil(count / kSteps)) * gap - outside);
+    const double next = renewals + std::ceil(count / kSteps) - connections.phase;
+    soonest = std::min(soonest, next * gap - outside);
   }
   return soonest;
 }

@@ -61,9 +61,6 @@ Engine::State::State(Model model, const Streams& streams)
     if (station.spec.cache) station.cache = std::make_unique<CacheState>(*station.spec.cache);
     if (station.spec.has_single_replicas)
       station.replicas = std::make_unique<ReplicaSet>(station.spec, *station.draws);
-    for (std::uint32_t view = 1; station.spec.ejection && view < station.spec.ejection->callers;
-         ++view)
-      station.other_views.emplace_back(station.spec, *station.draws);
     station.patience = station.spec.monitored_wait;
     set_status(id, {.servers = station.spec.servers});
     double& queue_limit = station.spec.queue_limit;
@@ -105,12 +102,7 @@ Engine::State::State(Model model, const Streams& streams)
   }
   call_debts.resize(sites.size() * flows.size());
   for (std::uint32_t number = 0; number < sites.size(); ++number) sites[number]->number = number;
-  for (CallSite* site : sites) {
-    const Call& call = site->spec;
-    site->replicas = stations[call.to].replicas.get();
-    if (site->replicas != nullptr && call.connections > 0)
-      site->connections = site->replicas->add_connections(call.connections, call.connection_age);
-  }
+  connect_to_replicas();
   graph = std::make_unique<CallGraph>(stations, flows, order);
   const auto add_caller = [this](const CallSite& site) {
     double& patience = stations[site.spec.to].patience;
@@ -365,8 +357,10 @@ void Engine::set_entry_delays(FlowId flow, const std::vector<PathDelay>& delays)
   state_->set_delays(state_->flows[flow].entry, delays);
 }
 
-void Engine::set_segments(StationId station, const std::vector<std::uint16_t>& segments) {
+void Engine::set_segments(StationId station, const std::vector<std::uint16_t>& segments,
+                          bool are_uneven) {
   state_->stations[station].replicas->set_segments(segments);
+  state_->stations[station].has_uneven_paths = are_uneven;
 }
 
 Feedback Engine::take_feedback(StationId station) {

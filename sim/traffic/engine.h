@@ -143,8 +143,9 @@ class Engine {
   void set_call_delays(StationId station, std::uint32_t call, const std::vector<PathDelay>& delays);
   void set_entry_delays(FlowId flow, const std::vector<PathDelay>& delays);
 
-  // For a station with single replicas: the network segment of each pool.
-  void set_segments(StationId station, const std::vector<std::uint16_t>& segments);
+  // For a station with single replicas: the network segment of each pool. `are_uneven`: they differ
+  // while a fault slows or cuts a path.
+  void set_segments(StationId station, const std::vector<std::uint16_t>& segments, bool are_uneven);
   // What has happened there since the last call. A crashed replica refuses requests until this
   // call; from then on, the status must say so.
   Feedback take_feedback(StationId station);

@@ -164,8 +164,15 @@ void Engine::State::start(std::uint32_t visit) {
   pool.counts.started += visits[visit].count;
   if (station.mean_service > 0 || pool.rate <= 0) {
     // Packets may overfill the queue for a moment; with single requests, nobody waits for that.
-    serve(visit,
-          grain > 0 ? std::min(pool.queue_limit / pool.rate, station.spec.shed_above) : kNever);
+    const double longest_wait =
+        std::min({pool.queue_limit / pool.rate, station.spec.shed_above, pool.longest_wait});
+    serve(visit, grain > 0 ? longest_wait : kNever);
+    // Threads do not see by how much packets overfill the queue. Beyond one more filling, that is
+    // an accumulated error, which would delay the recovery.
+    if (grain > 0 && !pool.lanes.empty()) {
+      const double filling = pool.longest_wait + station.mean_service / pool.speed;
+      pool.lanes.front() = std::min(pool.lanes.front(), now + 2 * filling + shedding_margin());
+    }
   } else {
     pool.present += visits[visit].count;
     complete(visit);  // it takes no time

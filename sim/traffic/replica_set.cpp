@@ -74,7 +74,7 @@ double ReplicaSet::errors_of(ReplicaId id) const {
 }
 
 std::uint16_t ReplicaSet::segment_of(ReplicaId id) const {
-  return id < segments_.size() ? segments_[id] : 0;
+  return id < segments_.size() ? segments_[id] : kAnySegment;
 }
 
 bool ReplicaSet::is_in_rotation(ReplicaId id) const {
@@ -116,14 +116,20 @@ void ReplicaSet::deal(double count, ReplicaId avoided, bool shuffles,
   close_portions(portions);
 }
 
-double ReplicaSet::busiest_share() const {
+double ReplicaSet::busiest_share(const std::vector<ReplicaSet>& others) const {
   double share = 1 / std::max(1.0, static_cast<double>(rotation_.size()));
-  for (const Connections& connections : connections_) {
+  for (std::size_t number = 0; number < connections_.size(); ++number) {
     std::vector<double> kept(replicas_.size(), 0);
-    for (const ReplicaId owner : connections.owners) {
-      if (owner == kNoReplica) continue;
-      share = std::max(share, ++kept[owner] / static_cast<double>(connections.owners.size()));
-    }
+    double all = 0;
+    const auto count = [&](const ReplicaSet& view) {
+      for (const ReplicaId owner : view.connections_[number].owners) {
+        ++all;
+        if (owner != kNoReplica) ++kept[owner];
+      }
+    };
+    count(*this);
+    std::ranges::for_each(others, count);
+    for (const double one : kept) share = std::max(share, one / all);
   }
   return share;
 }
@@ -150,8 +156,6 @@ Feedback ReplicaSet::take_feedback(const Clock& clock) {
     member.has_crashed = false;
     feedback.is_ejected.push_back(member.is_out());
   }
-  constexpr double kLopsided = 1.2;  // times an even share
-  feedback.is_lopsided = busiest_share() * static_cast<double>(rotation_.size()) > kLopsided;
   if (!feedback.crashes.empty()) update_rotation();
   return feedback;
 }

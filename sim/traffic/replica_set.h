@@ -30,6 +30,15 @@ struct Portion {
   double count;
 };
 
+// The connections that one caller keeps for one call.
+struct KeptConnections {
+  std::uint32_t count;
+  double age;  // at which one is renewed, seconds
+  std::size_t
+      earlier;   // of other callers, so that the first replica does not get the first of each
+  double phase;  // share of the gap between two renewals by which they come early
+};
+
 class ReplicaSet {
  public:
   // `draws` must outlive it.
@@ -54,8 +63,8 @@ class ReplicaSet {
   // Round robin, without `avoided` if there are others. With `shuffles`, each round has a new
   // order, so that the packets of different flows meet replicas as single requests would.
   void deal(double count, ReplicaId avoided, bool shuffles, std::vector<Portion>& portions);
-  // The largest share of the requests that one replica gets.
-  double busiest_share() const;
+  // The largest share of the requests that one replica gets. `others`: the sets of further callers.
+  double busiest_share(const std::vector<ReplicaSet>& others) const;
   // Requests have left no trace that still matters.
   bool is_calm() const;
   void crash(ReplicaId id, const Clock& clock);
@@ -77,7 +86,7 @@ class ReplicaSet {
   // connections.cpp
 
   // Returns the number by which the other functions know these connections.
-  std::uint32_t add_connections(std::uint32_t count, double age);
+  std::uint32_t add_connections(const KeptConnections& kept);
   void deal_to_connections(std::uint32_t number, double count, std::vector<Portion>& portions);
   // Seconds until renewed connections may have moved a noticeable part of the load.
   double connections_move_in(double outside) const;
@@ -102,6 +111,7 @@ class ReplicaSet {
   struct Connections {
     std::vector<ReplicaId> owners;
     double age;                    // at which one is renewed, seconds
+    double phase;                  // see KeptConnections
     std::size_t next_replica;      // that gets a new connection
     std::size_t next_call = 0;     // the connection that carries it
     std::uint64_t renewals = 0;    // since the start, evenly spread over time

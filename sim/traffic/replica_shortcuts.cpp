@@ -44,7 +44,7 @@ double Engine::State::grain_for_replicas(StationState& station, double rate) {
   double inside = std::exchange(station.most_inside, 0);
   for (const PoolState& pool : station.pools) inside = std::max(inside, pool.inside);
   // A replica that has just started fills up by Little's law, and its first packets stay meanwhile.
-  inside = std::max(inside, rate * station.replicas->busiest_share() * mean_of(spec.service_time));
+  inside = std::max(inside, rate * station.busiest_share() * mean_of(spec.service_time));
   const double limit = spec.crashes_above;
   const double assumed = std::min(limit, inside + (limit - inside) / 4);
   const double free_memory = limit - assumed;
@@ -52,7 +52,7 @@ double Engine::State::grain_for_replicas(StationState& station, double rate) {
                                  free_memory * free_memory / (kDeviations * kDeviations * assumed));
   station.grain_fits_until = kNever;
   if (packet > 1) station.grain_fits_until = assumed;
-  return std::min(for_ejection, std::max(1.0, packet) / (rate * station.replicas->busiest_share()));
+  return std::min(for_ejection, std::max(1.0, packet) / (rate * station.busiest_share()));
 }
 
 // Whether the replicas will go on as in two windows in a row.
@@ -86,7 +86,9 @@ double Engine::State::plan_replicas(Leap& planned) const {
   for (std::size_t index = 0; index < simulated.size(); ++index) {
     const StationState& station = stations[simulated[index]];
     if (!station.replicas) continue;
-    const double moves_in = station.replicas->connections_move_in(planned.from);
+    double moves_in = station.replicas->connections_move_in(planned.from);
+    for (const ReplicaSet& view : station.other_views)
+      moves_in = std::min(moves_in, view.connections_move_in(planned.from));
     planned.is_stationary &= moves_in == kNever;
     lasts = std::min(lasts, moves_in);
     if (sum_of(planned.like.stations[index], &PoolCounts::close_calls) > 0)

@@ -99,8 +99,8 @@ void Engine::State::choose_grain() {
       const double throughput = std::min(rate, status.servers / station.mean_service);
       for_threads = std::min(for_threads, std::max(1.0, threads / kPacketsAtOnce) / throughput);
     }
-    const bool is_uneven =
-        status.errors + status.silence > 0 || std::ranges::any_of(status.pools, &Pool::is_slow);
+    const bool is_uneven = station.has_uneven_paths || status.errors + status.silence > 0 ||
+                           std::ranges::any_of(status.pools, &Pool::is_slow);
     if (station.spec.least_connections && is_uneven) {
       finest = std::min(finest, std::max(station.mean_service / 8, 1 / rate));
     }

@@ -69,12 +69,35 @@ void deal_to_untried(const StationState& station, std::vector<ReplicaId> rotatio
 
 }  // namespace
 
-// Connections belong to the first view.
+// Gives each caller that ejects for itself a view of the replicas, and its part of the connections.
+void Engine::State::connect_to_replicas() {
+  for (CallSite* site : sites) {
+    StationState& station = stations[site->spec.to];
+    site->replicas = station.replicas.get();
+    while (station.replicas && station.other_views.size() + 1 < site->views)
+      station.other_views.emplace_back(station.spec, *station.draws);
+  }
+  std::vector<std::size_t> earlier(stations.size(), 0);  // connections
+  for (CallSite* site : sites) {
+    const Call& call = site->spec;
+    if (site->replicas == nullptr || call.connections == 0) continue;
+    StationState& station = stations[call.to];
+    std::uint32_t left = call.connections;
+    for (std::uint32_t view = 0; view <= station.other_views.size(); ++view) {
+      const std::uint32_t count = view < site->views ? left / (site->views - view) : 0;
+      site->connections =
+          station.view(view).add_connections({.count = count,
+                                              .age = call.connection_age,
+                                              .earlier = earlier[call.to],
+                                              .phase = static_cast<double>(view) / site->views});
+      earlier[call.to] += count;
+      left -= count;
+    }
+  }
+}
+
 ReplicaSet& Engine::State::view_of(const Visit& visit) {
-  StationState& station = station_of(visit);
-  if (station.other_views.empty() || visit.site->connections != kNone) return *station.replicas;
-  const std::size_t view = visit.process % (station.other_views.size() + 1);
-  return view == 0 ? *station.replicas : station.other_views[view - 1];
+  return station_of(visit).view(visit.process % visit.site->views);
 }
 
 // Divides the visit over the replicas, and goes on with `next` for each part.
@@ -150,11 +173,11 @@ bool Engine::State::assign_replica(std::uint32_t visit, ReplicaId id) {
   return true;
 }
 
-// The replica decides the path.
+// The replica decides the path, and where its own calls start.
 void Engine::State::send_to_replica(std::uint32_t visit) {
-  const Visit& call = visits[visit];
-  if (call.site->delays.empty()) return send(visit, 0);
-  choose_path(visit, station_of(call).replicas->segment_of(call.pool));
+  Visit& call = visits[visit];
+  call.segment = station_of(call).replicas->segment_of(call.pool);
+  call.site->delays.empty() ? send(visit, 0) : choose_path(visit, call.segment);
 }
 
 // False if the station has no single replicas at the moment.
@@ -211,6 +234,7 @@ void Engine::State::crash_full_replicas(StationId id) {
       tests += flows[visits[visit].flow].is_test ? visits[visit].count : 0;
     if (pool.inside - tests <= station.spec.crashes_above) continue;
     station.replicas->crash(replica, clock());
+    for (ReplicaSet& view : station.other_views) view.crash(replica, clock());
     resize_backlog(pool, -pool.anonymous);
     pool.lanes.clear();
     for (const std::uint32_t visit : here) reset(visit);
@@ -240,7 +264,13 @@ void Engine::State::judge_replica(std::uint32_t visit, CallResult result) {
 
 // A replica counts as ejected when most callers have ejected it.
 Feedback Engine::State::take_feedback(StationState& station) const {
+  constexpr double kLopsided = 1.2;  // times an even share
+  station.replicas->advance(clock());
+  for (ReplicaSet& view : station.other_views) view.advance(clock());
+  const auto in_rotation = static_cast<double>(station.replicas->rotation().size());
+  const bool is_lopsided = station.busiest_share() * in_rotation > kLopsided;
   Feedback feedback = station.replicas->take_feedback(clock());
+  feedback.is_lopsided = is_lopsided;
   if (station.other_views.empty()) return feedback;
   std::vector<std::size_t> votes(feedback.is_ejected.begin(), feedback.is_ejected.end());
   for (ReplicaSet& view : station.other_views) {

@@ -261,6 +261,7 @@ struct Engine::State {
 
   // single_replicas.cpp
   Clock clock() const { return {.simulated = now, .outside = now + skipped}; }
+  void connect_to_replicas();
   ReplicaSet& view_of(const Visit& visit);  // the replicas as its caller knows them
   void choose_replicas(std::uint32_t visit, void (State::*next)(std::uint32_t));
   bool assign_replica(std::uint32_t visit, ReplicaId id);

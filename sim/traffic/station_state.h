@@ -61,6 +61,7 @@ struct CallSite {
   double threads_per_process = kNever;
   ReplicaSet* replicas = nullptr;     // of the called station, if it has single ones
   std::uint32_t connections = kNone;  // their number there
+  std::uint32_t views = 1;            // callers that eject for themselves
   Recent first_attempts = {};         // with a retry budget
   Recent retries = {};
   // Deadlines of its attempts, in order. Most are out of date before they come, so the event queue
@@ -117,6 +118,7 @@ struct PoolState {
   double concurrency_limit = kNever;  // threads and backlog
   double queue_limit = kNever;
   double scheduled_limit = kNever;  // of `present`; further requests wait in the backlog
+  double longest_wait = kNever;     // of a single request for a server, seconds
 
   std::vector<double> lanes = {};  // heap: when each busy server is free (packets: when all are)
   double inside = 0;               // requests, those waiting for calls included
@@ -179,6 +181,7 @@ struct StationState {
   bool is_analytic = false;      // also all that it calls: it gets no visits
   bool has_random_hold = false;  // its service time varies widely, or that of a station it calls
   bool has_wake_event = false;
+  bool has_uneven_paths = false;  // a fault of the network meets only some of its single replicas
   std::vector<CallSite> calls = {};
   std::vector<PoolState> pools = {};
   double last_failure = -kNever;  // that counted towards an ejection
@@ -214,6 +217,8 @@ struct StationState {
   bool are_replicas_calm() const {
     return replicas->is_calm() && std::ranges::all_of(other_views, &ReplicaSet::is_calm);
   }
+  ReplicaSet& view(std::size_t number) { return number == 0 ? *replicas : other_views[number - 1]; }
+  double busiest_share() const { return replicas->busiest_share(other_views); }
   double hits_when(double fresh) const { return status.hits * fresh * (1 - status.bypassed); }
   double hits() const { return hits_when(cache ? cache->fresh() : 1); }
   bool has_shards() const { return spec.shard_size > 0 && !status.shards.empty(); }

@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "base/assert.h"
+#include "sim/traffic/queueing.h"
 #include "sim/traffic/state.h"
 
 namespace chokepoint::sim::traffic {
@@ -55,6 +56,19 @@ Stall stall_after(const Status& old, const Status& status) {
 bool resets(const Status& old, const Status& status, std::size_t index) {
   if (status.pools.empty()) return !old.pools.empty() && status.errors >= 1 && status.cut_off <= 0;
   return pool_in(status, index).resets > pool_in(old, index).resets;
+}
+
+// Seconds that a request waits for a server at most, if only so many `threads` let requests in.
+// Only a constant service time gives such a bound. Behind a backlog, it would release threads in
+// waves.
+double longest_wait_within(double threads, const StationState& station, const PoolState& pool) {
+  if (threads == kNever || pool.has_threads() || pool.rate <= 0 || pool.rate == kNever)
+    return kNever;
+  if (!station.status.service_time && moments_of(station.spec.service_time).variance > 0)
+    return kNever;
+  const double ahead = threads - pool.servers * std::min(1.0, station.answers_at());
+  // It gets its thread after another request has left, so it waits a little less.
+  return std::max(0.0, ahead / pool.rate - kRounding);
 }
 
 }  // namespace
@@ -125,6 +139,7 @@ void Engine::State::set_limits(const StationState& station, PoolState& pool) con
   pool.threads = spec.backlog > 0 ? there * spec.concurrency_limit : kNever;
   pool.concurrency_limit = there * (spec.concurrency_limit + spec.backlog) - kRounding;
   pool.queue_limit = there * spec.queue_limit;
+  pool.longest_wait = longest_wait_within(there * spec.concurrency_limit, station, pool);
   // A request beyond this limit is served long after its caller has left.
   constexpr double kMargin = 64;  // requests
   const double seconds = 1.5 * station.patience + 8 * largest_grain;

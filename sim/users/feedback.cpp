@@ -92,12 +92,16 @@ Causes Requests::causes_of_feedback(const Component& component) const {
 
 // A request meets the delays of the path to its own replica.
 void Requests::set_segments(const Node& node) {
+  const Places& places = components_.places();
   std::vector<std::uint16_t> segments;
+  std::vector<const Rack*> racks;
   for (const auto& replica : node.component->replicas()) {
     segments.resize(std::max(segments.size(), replica->pool() + 1));
-    segments[replica->pool()] = components_.places().segments({replica->rack()}).front().id;
+    segments[replica->pool()] = places.segments({replica->rack()}).front().id;
+    racks.push_back(replica->rack());
   }
-  engine_->set_segments(node.station, segments);
+  engine_->set_segments(node.station, segments,
+                        places.has_faulty_paths() && places.segments(racks).size() > 1);
 }
 
 }  // namespace chokepoint::sim

@@ -285,6 +285,13 @@ bool Places::has_delays() const {
                              [](const Border& one) { return !one.is_cut || one.other != nullptr; });
 }
 
+bool Places::has_faulty_paths() const {
+  look_at_borders();
+  return std::ranges::any_of(borders_, [](const Border& one) {
+    return !one.is_usual && (!one.is_cut || one.other != nullptr);
+  });
+}
+
 Causes Places::slow_between(const std::vector<const Rack*>& from,
                             const std::vector<const Rack*>& to) const {
   look_at_borders();

@@ -95,6 +95,8 @@ class Places {
   double round_trip(const Rack* from, const Rack* to) const;
   // Whether a path between two racks in reach is delayed or cut.
   bool has_delays() const;
+  // The same without the usual `latency`.
+  bool has_faulty_paths() const;
   // Racks with no border between them.
   struct Segment {
     std::uint16_t id;

@@ -62,7 +62,7 @@ teams: {ops: {watches: {down: buy}, detection: 1min, runbook: {restart: {restart
 )";
 
 // Some of them cannot share their start: another seed, another time, a need, a surge, a second
-// fault of one name, and another design.
+// fault of one name, another design, and a frozen replica.
 std::vector<Job> jobs_of_shop() {
   const v1::Scenario design = load(kBusyShop);
   const auto fault_of = [](v1::State state, const std::string& target, double seconds) {
@@ -93,6 +93,9 @@ std::vector<Job> jobs_of_shop() {
       .scenario.mutable_users()
       ->at("people")
       .set_rate(30);
+  v1::Fault freeze = fault_of(v1::STATE_CUT_OFF, "pay/0", 50);
+  freeze.set_frozen(true);
+  add({{"freeze", freeze}});
   add({{"panic", design.faults().at("panic")}});
   add({{"last", fault_of(v1::STATE_FAILING, "pay", 50)}});
   return jobs;

@@ -155,5 +155,46 @@ users: {{people: {{rate: 1000/s, uses: {{buy: 25%, look: 75%}}, patience: {}}}}}
   EXPECT_LT(success_with("990ms", false), .02);
 }
 
+// Twenty threads for each worker hold the work of exactly one second.
+TEST(Overload, LetsNobodyWaitLongerThanAllThreadsTake) {
+  const auto success_with = [](const char* patience, bool is_exact) {
+    const v1::Scenario scenario = load(fmt::format(R"(
+scenario: full-threads
+horizon: 2min
+components: {{web: {{replicas: 4, capacity: 200/s, takes: 50ms, threads: 200, backlog: 0}}}}
+capabilities: {{buy: web, look: web}}
+users: {{people: {{rate: 1600/s, uses: {{buy: 25%, look: 75%}}, patience: {}}}}}
+)",
+                                                   patience));
+    const auto record = run_forked({{.scenario = scenario, .options = {.exact = is_exact}}}, 1)[0];
+    return *measure(*record, "capability", "look", "success_ratio");
+  };
+
+  for (const bool is_exact : {true, false}) {
+    EXPECT_NEAR(success_with("1s", is_exact), .5, .02) << is_exact;
+    EXPECT_LT(success_with("900ms", is_exact), .02) << is_exact;
+  }
+}
+
+// A replica that returns alone gets all requests, and is ejected again. The system recovers when
+// three return together, so their phases must not drift apart.
+TEST(Overload, EjectedReplicasReturnTogether) {
+  for (const v1::RunRecord& record : simulate_all(R"(
+scenario: ejected-in-turn
+horizon: 10min
+places: [a, b]
+components:
+  s0: {in: [a, b], replicas: 4, takes: 5ms, capacity: 400/s, threads: 200, backlog: 0, needs: s1,
+       ejects: {after: 1, within: 10s, for: 10s, errors: false}}
+  s1: {in: [a, b], replicas: 4, takes: 5ms, capacity: 400/s}
+capabilities: {buy: s0, look: s0}
+users: {people: {rate: 1000/s, uses: {buy: 20%, look: 80%}, patience: 1s}}
+faults: {trouble: {at: 3min, for: 4min, slow: s0, by: 800ms}}
+)",
+                                                  10)) {
+    EXPECT_LT(*measure(record, "capability", "look", "outage"), 6.5 * 60) << record.seed();
+  }
+}
+
 }  // namespace
 }  // namespace chokepoint::sim
