@@ -62,13 +62,11 @@ void predict_gray_losses(FailureSpace& space) {
   for (std::size_t index = 0; index < space.candidates.size(); ++index) {
     const v1::Candidate& failure = space.candidates[index];
     if (!is_gray(failure)) continue;
-    const std::string owner = owner_of(space.scenario, failure.name());
-    const bool is_local = !is_gray_zone(failure) && space.dependencies.matters(owner);
-    const std::set<std::string> exposed =
-        is_local ? space.dependencies.with_dependents(owner) : std::set<std::string>();
+    const std::optional<std::set<std::string>> exposed =
+        exposed_to_gray(space.scenario, space.dependencies, failure);
     for (const auto& [name, capability] : space.capabilities) {
       space.gray_losses[index][name] =
-          gray_loss(space.scenario, failure, name, is_local ? &exposed : nullptr);
+          gray_loss(space.scenario, failure, name, exposed ? &*exposed : nullptr);
     }
   }
 }

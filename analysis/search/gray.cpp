@@ -356,9 +356,12 @@ bool is_beyond_its_share(const FailureSpace& space, std::size_t index, const v1:
   if (harm.lost_writes_s() > 0 || harm.split_brain_s() > 0) return true;
   const v1::Candidate& failure = space.candidates[index];
   const GrayRole role = gray_role(space.scenario, failure);
+  const std::optional<std::set<std::string>> exposed =
+      exposed_to_gray(space.scenario, space.dependencies, failure);
   return std::ranges::any_of(harm.capabilities(), [&](const v1::CapabilityHarm& one) {
     if (one.is_too_slow() && (role == GrayRole::leader || role == GrayRole::standby)) return true;
-    const double share = gray_share(space.scenario, failure, one.capability());
+    const double share =
+        gray_share(space.scenario, failure, one.capability(), exposed ? &*exposed : nullptr);
     // A run estimates its counts from about a thousand requests, so this is three standard errors.
     const double chance = std::sqrt(share) / 10 + kRareErrorShare;
     return std::min(1.0, one.lost_s() / kFailureLasts) > kClearFactor * share + chance;

@@ -143,14 +143,22 @@ class GrayPaths {
 
 }  // namespace
 
+std::optional<std::set<std::string>> exposed_to_gray(const v1::Scenario& scenario,
+                                                     const Dependencies& dependencies,
+                                                     const v1::Candidate& failure) {
+  const std::string owner = owner_of(scenario, failure.name());
+  if (is_gray_zone(failure) || !dependencies.matters(owner)) return std::nullopt;
+  return dependencies.with_dependents(owner);
+}
+
 double gray_loss(const v1::Scenario& scenario, const v1::Candidate& failure,
                  const std::string& capability, const std::set<std::string>* exposed) {
   return GrayPaths(scenario, failure, capability, false, exposed).lost();
 }
 
 double gray_share(const v1::Scenario& scenario, const v1::Candidate& failure,
-                  const std::string& capability) {
-  return GrayPaths(scenario, failure, capability, true, nullptr).lost();
+                  const std::string& capability, const std::set<std::string>* exposed) {
+  return GrayPaths(scenario, failure, capability, true, exposed).lost();
 }
 
 double share_in_zone(const v1::Scenario& scenario, const v1::Component& spec,
