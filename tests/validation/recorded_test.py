@@ -15,7 +15,6 @@ from validation.prediction import predict
 KNOWN_MISSES = {
     "backup-too-small": ["read during %"],
     "cluster-failover": ["order during %"],
-    "consumer-requeues": ["render during %"],
     "frozen-cache-node": ["read during p50 ms", "read during p95 ms"],
     "pinned-after-crash": ["read during %"],
     "pooler-login-retry": ["buy after %", "recovery s"],
