@@ -2,8 +2,7 @@
 // replica back when the time is over. nginx counts failures that are close in time, and first tests
 // the replica with one request.
 //
-// Limitations: Envoy's panic mode is missing, and `ejects.callers` does not affect calls with
-// `connections`.
+// Limitation: Envoy's panic mode is missing.
 #include <algorithm>
 #include <cmath>
 
