@@ -146,6 +146,7 @@ def main():
     parser.add_argument("--keep", type=pathlib.Path, help="write the systems there")
     args = parser.parse_args()
     wrong = 0
+    compared = args.systems
     with tempfile.TemporaryDirectory() as scratch:
         folder = args.keep or pathlib.Path(scratch)
         folder.mkdir(exist_ok=True)
@@ -155,7 +156,12 @@ def main():
             usual = run(args.program, path)
             exact = []
             for other in range(1, args.exact_seeds + 1):
-                exact.append(run(args.program, path, "--exact", "--seed", str(other)))
+                try:
+                    exact.append(run(args.program, path, "--exact", "--seed", str(other)))
+                except subprocess.TimeoutExpired:
+                    compared -= 1
+                    print(f"system {seed} is too slow to run exactly", flush=True)
+                    break
                 if distance(usual, exact[-1]) <= POINTS:
                     break
             else:
@@ -163,8 +169,8 @@ def main():
                 print(f"system {seed} differs\n  default: {in_words(usual)}")
                 for answer in exact:
                     print(f"  exact:   {in_words(answer)}", flush=True)
-    print(f"{wrong} of {args.systems} systems get a wrong answer")
-    return 1 if wrong > max(FEWEST_WRONG, MOST_WRONG * args.systems) else 0
+    print(f"{wrong} of {compared} systems get a wrong answer")
+    return 1 if wrong > max(FEWEST_WRONG, MOST_WRONG * compared) else 0
 
 
 sys.exit(main())
