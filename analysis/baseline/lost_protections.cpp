@@ -70,6 +70,17 @@ Status add_lost_rollouts(const v1::Scenario& design, const v1::SearchReport& bas
   return Ok{};
 }
 
+void ask_about(const v1::Scenario& design, const std::string& component,
+               const std::string& question, v1::Finding& finding) {
+  if (const auto origin = design.origins().find(component); origin != design.origins().end())
+    *finding.mutable_location() = origin->second;
+  finding.add_weak_points(component);
+  v1::Remedy& remedy = *finding.add_remedies();
+  remedy.set_move("question");
+  remedy.set_component(component);
+  remedy.set_text(question);
+}
+
 void add_lost_backups(const v1::Scenario& design, const v1::SearchReport& baseline,
                       v1::SearchReport& report) {
   for (const v1::Finding& question : report.unconfirmed()) {
@@ -85,13 +96,8 @@ void add_lost_backups(const v1::Scenario& design, const v1::SearchReport& baseli
       finding.set_cause(store + " had a backup, and now has none.");
       *finding.mutable_failures() = set.failures();
       *finding.mutable_harm() = set.harm();
-      if (const auto origin = design.origins().find(store); origin != design.origins().end())
-        *finding.mutable_location() = origin->second;
-      finding.add_weak_points(store);
-      v1::Remedy& remedy = *finding.add_remedies();
-      remedy.set_move("question");
-      remedy.set_component(store);
-      remedy.set_text("Can " + store + " be rebuilt from other data? If not, keep its backup.");
+      ask_about(design, store,
+                "Can " + store + " be rebuilt from other data? If not, keep its backup.", finding);
       finding.mutable_baseline()->set_state(v1::BASELINE_STATE_WORSE);
       *finding.mutable_baseline()->mutable_harm() = before;
     }

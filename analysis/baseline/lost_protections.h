@@ -1,6 +1,8 @@
 #pragma once
 // Regressions that a comparison of ranked harms cannot see.
 
+#include <string>
+
 #include "analysis/search/search.h"
 #include "base/result.h"
 #include "chokepoint/v1/scenario.pb.h"
@@ -12,6 +14,10 @@ namespace chokepoint::sim {
 // harmful one that only the baseline has tried.
 Status add_lost_rollouts(const v1::Scenario& design, const v1::SearchReport& baseline,
                          const SearchOptions& options, v1::SearchReport& report);
+
+// Makes the component the finding's weak point and location, with a question as the remedy.
+void ask_about(const v1::Scenario& design, const std::string& component,
+               const std::string& question, v1::Finding& finding);
 
 // Without an `rpo`, the loss of a store's data is only a question. This adds a finding for each
 // store that had a backup in the baseline and has none now.

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "analysis/baseline/failure_sets.h"
+#include "analysis/baseline/lost_protections.h"
 #include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
 #include "analysis/remedies/remedies.h"
@@ -109,12 +110,8 @@ void add_stopped_components(const v1::Scenario& design, const v1::SearchReport& 
     finding.set_cause(name + " is scaled to zero, although requests still lead to it.");
     *finding.add_failures() = crash;
     *finding.mutable_harm() = *harm;
-    *finding.mutable_location() = origin;
-    finding.add_weak_points(name);
-    v1::Remedy& remedy = *finding.add_remedies();
-    remedy.set_move("question");
-    remedy.set_component(name);
-    remedy.set_text("Should " + name + " go away? Then remove its routes and its address too.");
+    ask_about(design, name,
+              "Should " + name + " go away? Then remove its routes and its address too.", finding);
     finding.mutable_baseline()->set_state(v1::BASELINE_STATE_NEW);
   }
 }
