@@ -11,6 +11,7 @@
 
 #include "chokepoint/v1/provenance.pb.h"
 #include "import/cloud/traits.h"
+#include "import/line.h"
 #include "import/network.h"
 #include "import/runtime.h"
 #include "import/spread.h"
@@ -34,6 +35,7 @@ struct Fact {
   std::string value;  // as a scenario writes it; may be empty for facts that are only there
   Witness witness = Witness::assumed;
   std::uint64_t samples = 0;  // observations behind it; 0 when it was not counted
+  Lines lines = {};
 };
 
 using Fields = std::map<std::string, Fact>;  // by the name of the field in a scenario
@@ -92,6 +94,8 @@ struct Component {
   Fields for_routers = {};            // timeout and retries of such forwarded requests to it
   cloud::Traits cloud = {};
   std::set<std::string> aliases = {};  // other names that an earlier draft may have given it
+  // By field: the lines that leave it out, such as `multi_az = false` for `standby`.
+  std::map<std::string, Lines> omitted = {};
 };
 
 // Something that users do: the requests that enter the system in the same way.

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "import/line.h"
+
 namespace chokepoint::import {
 
 // A text that may contain addresses. Its value may be secret: never print it.
@@ -17,6 +19,7 @@ struct Setting {
   bool is_shared = false;   // from a set that several components load whole, so it may be unused
   std::string bundle = {};  // the name of such a set: a ConfigMap or an environment file
   bool is_secret = false;   // not even its host may be printed
+  Lines lines = {};
 };
 
 struct Network {

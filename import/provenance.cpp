@@ -87,16 +87,56 @@ void add_assumption_entries(const Facts& facts, Draft& draft) {
   for (const auto& [name, value] : values) draft.entries.push_back({{"assumptions", name}, value});
 }
 
+Yaml line_entry(const std::string& field, const Line& line, bool is_guess) {
+  const auto flag = [](bool is_set) { return is_set ? Yaml(true) : Yaml(); };
+  return Yaml::non_empty({{"of", Yaml::quoted(field)},
+                          {"file", Yaml::quoted(line.file)},
+                          {"line", line.line > 0 ? Yaml(line.line) : Yaml()},
+                          {"setting", Yaml::quoted(mask_secrets(line.setting))},
+                          {"value", Yaml::quoted(line.value)},
+                          {"is_default", flag(line.is_default)},
+                          {"is_guess", flag(is_guess)},
+                          {"meaning", Yaml::quoted(masked_prose(line.meaning))}});
+}
+
+// The fields that say how many copies there are, or where.
+bool is_of_redundancy(const std::string& field) {
+  static const std::set<std::string> fields = {"in",     "one_of",   "one_place",
+                                               "quorum", "replicas", "standby"};
+  return fields.contains(field);
+}
+
+// A guessed count, place or call has an entry even if it has no line.
+Yaml line_entries(const Component& component) {
+  std::vector<Yaml> entries;
+  const auto add = [&](const std::string& field, const Fact& fact, bool is_always_listed) {
+    const bool is_guess = fact.witness <= Witness::ordered;
+    for (const Line& line : fact.lines) entries.push_back(line_entry(field, line, is_guess));
+    if (fact.lines.empty() && is_guess && is_always_listed)
+      entries.push_back(line_entry(field, {}, true));
+  };
+  for (const auto& [field, fact] : component.fields) add(field, fact, is_of_redundancy(field));
+  for (const auto& [field, lines] : component.omitted) {
+    if (!component.fields.contains(field)) add(field, {"", Witness::configured, 0, lines}, false);
+  }
+  for (const auto& [callee, call] : component.calls) add("needs." + callee, call.seen, true);
+  return Yaml::list(entries);
+}
+
 void add_origin_entries(const Facts& facts, Draft& draft) {
   std::map<std::string, Origin> origins = facts.stopped;
   for (const auto& [name, component] : facts.components) origins[name] = component.origin;
   for (const auto& [name, party] : facts.parties) origins[name] = party.origin;
   for (const auto& [name, origin] : origins) {
     if (!origin.is_known()) continue;
+    const auto component = facts.components.find(name);
+    const Yaml lines =
+        component == facts.components.end() ? Yaml() : line_entries(component->second);
     const Yaml fields = Yaml::non_empty({{"file", Yaml::quoted(origin.file)},
                                          {"line", origin.line > 0 ? Yaml(origin.line) : Yaml()},
                                          {"resource", Yaml::quoted(origin.resource)},
-                                         {"type", Yaml::quoted(origin.type)}});
+                                         {"type", Yaml::quoted(origin.type)},
+                                         {"lines", lines}});
     draft.entries.push_back({{"origins", name}, fields.line()});
     if (!origin.root.empty()) draft.roots[name] = origin.root;
   }

@@ -14,6 +14,7 @@
 #include "analysis/review/identity.h"
 #include "analysis/search/trials.h"
 #include "analysis/words/titles.h"
+#include "scenarios/model/origins.h"
 #include "scenarios/model/placement.h"
 
 namespace chokepoint::sim {
@@ -106,7 +107,7 @@ Status add_lost_rollouts(const v1::Scenario& design, const v1::SearchReport& bas
 void ask_about(const v1::Scenario& design, const std::string& component,
                const std::string& question, v1::Finding& finding) {
   if (const auto origin = design.origins().find(component); origin != design.origins().end())
-    *finding.mutable_location() = origin->second;
+    *finding.mutable_location() = location_of(origin->second);
   finding.add_weak_points(component);
   v1::Remedy& remedy = *finding.add_remedies();
   remedy.set_move("question");

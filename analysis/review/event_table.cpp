@@ -10,6 +10,7 @@
 #include "analysis/judge/open_points.h"
 #include "analysis/places/zones.h"
 #include "base/sorted.h"
+#include "scenarios/model/origins.h"
 #include "scenarios/model/user_share.h"
 
 namespace chokepoint::sim {
@@ -91,7 +92,8 @@ class EventTable {
       if (row.verdict.answer() == v1::ANSWER_UNSPECIFIED) continue;
       relate_to_earlier_rows(row);
       const auto origin = design_.origins().find(owner_of(design_, row.verdict.weak_point()));
-      if (origin != design_.origins().end()) *row.verdict.mutable_location() = origin->second;
+      if (origin != design_.origins().end())
+        *row.verdict.mutable_location() = location_of(origin->second);
       rows_.push_back(std::move(row));
     }
     return std::move(rows_);

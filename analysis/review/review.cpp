@@ -14,6 +14,7 @@
 #include "analysis/failures/redundancy.h"
 #include "analysis/judge/harm.h"
 #include "analysis/review/repeated_causes.h"
+#include "scenarios/model/origins.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -343,7 +344,7 @@ void set_lead(const v1::Scenario& design, const Outcome& lead, v1::Finding& find
   finding.mutable_weak_points()->Assign(weak_points.begin(), weak_points.end());
   if (weak_points.empty()) return;
   const auto origin = design.origins().find(owner_of(design, weak_points.front()));
-  if (origin != design.origins().end()) *finding.mutable_location() = origin->second;
+  if (origin != design.origins().end()) *finding.mutable_location() = location_of(origin->second);
 }
 
 std::vector<RankedFinding> ranked_findings(const FailureSpace& space, const DesignView& view,

@@ -15,6 +15,7 @@
 #include "analysis/trust/control_graph.h"
 #include "analysis/trust/theft_words.h"
 #include "base/sorted.h"
+#include "scenarios/model/origins.h"
 #include "scenarios/model/places.h"
 
 namespace chokepoint::sim {
@@ -123,7 +124,8 @@ std::vector<v1::EventVerdict> rows_without_set(const v1::Scenario& scenario,
       row->set_weak_point(count.vault());
       row->mutable_theft()->set_at_least(least);
       const auto origin = scenario.origins().find(count.vault());
-      if (origin != scenario.origins().end()) *row->mutable_location() = origin->second;
+      if (origin != scenario.origins().end())
+        *row->mutable_location() = location_of(origin->second);
     }
     row->mutable_theft()->add_vaults(count.vault());
   }

@@ -19,6 +19,7 @@
 #include "analysis/trust/theft_words.h"
 #include "analysis/words/titles.h"
 #include "base/sorted.h"
+#include "scenarios/model/origins.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -297,7 +298,7 @@ v1::Finding finding_of_attack(const v1::Scenario& scenario, const Attack& attack
   for (const std::string& name : {weak.front(), theft.vaults(0)}) {
     const auto origin = scenario.origins().find(name);
     if (origin != scenario.origins().end() && !finding.has_location())
-      *finding.mutable_location() = origin->second;
+      *finding.mutable_location() = location_of(origin->second);
   }
   return finding;
 }

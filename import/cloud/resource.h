@@ -33,6 +33,7 @@ struct Attribute {
   std::string key = {};    // the last key, as written
   std::string value = {};
   int block = 0;  // the same for the attributes of one object
+  Lines lines = {};
 };
 
 enum class Evidence {
@@ -46,6 +47,7 @@ struct Link {
   Id other = 0;
   int block = kAnyBlock;
   Evidence evidence = Evidence::exact;
+  Lines lines = {};
 };
 
 struct Resource {

@@ -1,7 +1,9 @@
 #pragma once
-// Values of Origin.type that name no format.
+// Values of Origin.type that name no format, and the place that an origin names.
 
 #include <string_view>
+
+#include "chokepoint/v1/provenance.pb.h"
 
 namespace chokepoint {
 
@@ -10,5 +12,11 @@ inline constexpr std::string_view kStoppedOrigin = "stopped";
 
 // `calibrate` took a value from game days. `resource` is the change, as for --set.
 inline constexpr std::string_view kGameDayOrigin = "game day";
+
+// The definition alone, without the lines of its values.
+inline v1::Origin location_of(v1::Origin origin) {
+  origin.clear_lines();
+  return origin;
+}
 
 }  // namespace chokepoint
