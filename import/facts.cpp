@@ -40,13 +40,21 @@ void merge_network(Network& network, Network other) {
   std::ranges::move(other.settings, std::back_inserter(network.settings));
 }
 
+// A measurement has no lines, so it takes those of the configuration that it confirms.
+void keep_better(Fact& fact, Fact other) {
+  if (other.witness > fact.witness) std::swap(fact, other);
+  const bool is_as_good = other.witness >= std::min(fact.witness, Witness::configured);
+  if (fact.lines.empty() && is_as_good && other.value == fact.value)
+    fact.lines = std::move(other.lines);
+}
+
 void merge_call(Call& call, Call other) {
   if (call.per_request.empty() || other.seen.witness > call.seen.witness) {
     if (!other.per_request.empty()) call.per_request = std::move(other.per_request);
   }
   call.purposes.merge(other.purposes);
   if (other.position < call.position) call.position = other.position;
-  if (other.seen.witness > call.seen.witness) call.seen = std::move(other.seen);
+  keep_better(call.seen, std::move(other.seen));
   for (auto& [name, fact] : other.fields) Facts::add(call.fields, name, std::move(fact));
 }
 
@@ -86,6 +94,7 @@ void merge_component(Component& component, Component more) {
   component.routes.merge(more.routes);
   component.for_routers.merge(more.for_routers);
   component.aliases.merge(more.aliases);
+  component.omitted.merge(more.omitted);
   if (component.cloud.role == cloud::Role::none) component.cloud = std::move(more.cloud);
 }
 
@@ -109,7 +118,7 @@ std::string renamed_in(const std::string& text, const Renames& renames) {
 
 void Facts::add(Fields& fields, const std::string& name, Fact fact) {
   const auto [found, is_new] = fields.try_emplace(name, fact);
-  if (!is_new && fact.witness > found->second.witness) found->second = std::move(fact);
+  if (!is_new) keep_better(found->second, std::move(fact));
 }
 
 void Facts::add_unread(std::string text, std::string next_step, std::vector<std::string> about) {

@@ -121,6 +121,7 @@ struct Clue {
   std::string origin = {};    // of the address; the same origin means the same component
   std::string callee = {};    // empty while it is unknown
   std::string protocol = {};  // of the product that the setting names
+  Lines lines = {};
 };
 
 // A vault, or an authority over one. It serves no requests, so no pass changes it.

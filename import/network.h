@@ -2,6 +2,7 @@
 // What a source knows about the names and addresses of a component. Sources only collect them;
 // resolver.h connects them once, when all files have been read.
 
+#include <cstdint>
 #include <map>
 #include <set>
 #include <string>
@@ -20,6 +21,7 @@ struct Setting {
   std::string bundle = {};  // the name of such a set: a ConfigMap or an environment file
   bool is_secret = false;   // not even its host may be printed
   Lines lines = {};
+  std::uint32_t text_line = 0;  // where a value of several lines begins, if it is written as it is
 };
 
 struct Network {

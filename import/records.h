@@ -5,6 +5,7 @@
 #include <functional>
 #include <istream>
 #include <map>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
@@ -17,6 +18,8 @@ namespace chokepoint::import {
 
 using Json = nlohmann::json;
 
+class Locator;  // lines/locator.h
+
 // One element of a long list, or a whole document without its long lists.
 struct Record {
   std::string list = {};  // the list that it is from: "resourceSpans", "items", "" for a document
@@ -28,7 +31,8 @@ struct Record {
   bool is_on_disk = false;   // false for uploads and pipes: files that it names must not be opened
   bool is_chosen = false;    // as a part of a deployable unit, so it is no alternative to others
   std::string project = {};  // the folder of the main Compose file, if this one adapts it
-  std::vector<std::string> notes = {};  // about labels that have two values
+  std::vector<std::string> notes = {};          // about labels that have two values
+  std::shared_ptr<const Locator> locator = {};  // null: only `line` is known
 
   // The line of `key` in the top-level mapping `section`, or else that of the record.
   std::uint32_t line_of(const std::string& section, const std::string& key) const {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "import/line.h"
 #include "kubernetes/selector.h"
 #include "scenarios/model/products.h"
 
@@ -29,6 +30,8 @@ struct NodeRules {
   bool has_readiness = true;
   std::string max_unavailable = {};
   std::string max_surge = {};
+  Lines scheduling_lines = {};
+  Lines rollout_lines = {};
 };
 
 // What a component does for the other pods of its cluster.
@@ -45,6 +48,7 @@ struct PodSet {
   ZoneSpread spread = ZoneSpread::unspecified;
   int min_zones = 0;
   NodeRules rules = {};
+  Lines zone_lines = {};  // of the rule that decides its zones, or of the pod that has none
 };
 
 // The `absence` of a component that is scaled to zero.
@@ -73,6 +77,8 @@ struct Runtime {
   bool asks_cluster_dns = false;
   std::set<std::string> needed_to_start = {};  // webhooks and registries
   std::string node_loss_check = {};  // the `health_check` that applies when whole nodes fail
+  std::string machine = {};          // that all replicas share, as those of a Compose project do
+  Lines route_lines = {};            // of the first route that leads to it
 };
 
 }  // namespace chokepoint::import

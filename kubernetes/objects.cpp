@@ -18,7 +18,8 @@ std::string Object::annotation(const std::string& key) const {
   return text(at(json, {"metadata", "annotations", key}));
 }
 
-void Objects::add(const Json& value, const std::string& file, std::uint32_t line) {
+void Objects::add(const Json& value, const std::string& file, std::uint32_t line,
+                  const std::any& locator) {
   for (const Json& item : at(value, "items")) add(item, file, line);
   const std::string version = text(at(value, "apiVersion"));
   const std::size_t slash = version.find('/');
@@ -28,7 +29,8 @@ void Objects::add(const Json& value, const std::string& file, std::uint32_t line
                 .space = text(at(value, {"metadata", "namespace"})),
                 .labels = read_labels(at(value, {"metadata", "labels"})),
                 .file = file,
-                .line = line};
+                .line = line,
+                .locator = locator};
   if (object.kind.empty() || object.kind.ends_with("List")) return;
   if (object.name.empty()) object.name = "unnamed-" + std::to_string(objects_.size());
   if (object.kind == "Service" && object.group == "serving.knative.dev") {

@@ -1,6 +1,7 @@
 #pragma once
 // Kubernetes objects from manifests or `kubectl get`, whatever their order and their files.
 
+#include <any>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -29,6 +30,7 @@ struct Object {
   std::string file = {};
   std::uint32_t line = 0;
   bool is_ambiguous = false;  // another definition of it differs
+  std::any locator = {};      // with which the reader of its file finds the lines of its values
 
   const Json& spec() const { return at(json, "spec"); }
   std::string annotation(const std::string& key) const;
@@ -41,7 +43,8 @@ class Objects {
  public:
   // Adds an object or a list of them. Of two definitions of one object, the longer one stays: the
   // other is usually a patch.
-  void add(const Json& value, const std::string& file = {}, std::uint32_t line = 0);
+  void add(const Json& value, const std::string& file = {}, std::uint32_t line = 0,
+           const std::any& locator = {});
 
   bool is_empty() const { return objects_.empty(); }
   // Sorted by kind, name and namespace. The Service of Knative has the kind KnativeService.

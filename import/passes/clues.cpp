@@ -60,7 +60,7 @@ class ClueFollower {
   }
 
   void guess(const Clue& clue, const std::string& callee) {
-    Call& call = link(facts_, clue.caller, callee, Witness::assumed);
+    Call& call = link(facts_, clue.caller, callee, Witness::assumed, clue.lines);
     call.purposes.insert(clue.setting);
     Assumption assumption{
         .text = fmt::format("the files have no value for {}. It is assumed to lead to {}",

@@ -103,8 +103,12 @@ NameSet reached_by_users(const Facts& facts) {
   return reached;
 }
 
-Call& link(Facts& facts, const std::string& caller, const std::string& callee, Witness witness) {
+Call& link(Facts& facts, const std::string& caller, const std::string& callee, Witness witness,
+           const Lines& lines) {
   Call& call = facts.components.at(caller).calls[callee];
+  const bool is_better = witness > call.seen.witness;
+  const bool is_as_good = witness >= std::min(call.seen.witness, Witness::configured);
+  if (is_better || (is_as_good && call.seen.lines.empty())) call.seen.lines = lines;
   call.seen.witness = std::max(call.seen.witness, witness);
   return call;
 }

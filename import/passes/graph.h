@@ -43,7 +43,8 @@ std::map<std::string, NameSet> callers_by_callee(const Facts& facts);
 NameSet reached_by_users(const Facts& facts);
 
 // Adds a call, or better evidence for it.
-Call& link(Facts& facts, const std::string& caller, const std::string& callee, Witness witness);
+Call& link(Facts& facts, const std::string& caller, const std::string& callee, Witness witness,
+           const Lines& lines = {});
 
 // Removes components, the references to them, and what is known only through them.
 void remove_components(Facts& facts, NameSet names);

@@ -4,8 +4,10 @@
 //   question.
 // - Another public host is called if its setting names it, and is otherwise an assumption.
 #include <fmt/format.h>
+#include <re2/re2.h>
 
 #include <algorithm>
+#include <sstream>
 #include <utility>
 
 #include "import/passes/addresses.h"
@@ -62,6 +64,20 @@ const Product& product_at(const std::string& label, const HostReference& address
     if (!product_in(text).type.empty()) return product_in(text);
   }
   return product_at_port(address.port);
+}
+
+// In a configuration file, the only line that has the host. Otherwise those of the whole setting.
+Lines lines_with(const std::string& host, const Setting& setting) {
+  if (setting.text_line == 0 || setting.lines.empty()) return setting.lines;
+  const RE2 word(R"(^[^#]*(?:^|[^\w.#-]))" + RE2::QuoteMeta(host) + R"((?:$|[^\w.-]))");
+  Lines found;
+  std::istringstream text(setting.value);
+  std::uint32_t number = setting.text_line;
+  for (std::string line; std::getline(text, line) && found.size() < 2; ++number) {
+    if (line.find(host) != std::string::npos && RE2::PartialMatch(line, word))
+      found.push_back({.file = setting.lines.front().file, .line = number});
+  }
+  return found.size() == 1 ? found : setting.lines;
 }
 
 class AddressLinker {
@@ -179,13 +195,15 @@ class AddressLinker {
         return;
       }
     }
+    const Lines lines = lines_with(address.host, setting);
     if (find(address.host).empty() && resolver_.find_namesake(address.host) == callee) {
-      link(facts_, caller_, callee, Witness::assumed).purposes.insert(setting.name);
+      link(facts_, caller_, callee, Witness::assumed, lines).purposes.insert(setting.name);
       elsewhere_.insert(caller_ + "/" + callee);
       return;
     }
     const bool is_guess = is_doubtful && !is_to_store;
-    Call& call = link(facts_, caller_, callee, is_guess ? Witness::assumed : Witness::configured);
+    Call& call =
+        link(facts_, caller_, callee, is_guess ? Witness::assumed : Witness::configured, lines);
     call.position = std::min(call.position, call.seen.samples > 0 ? call.position : position_++);
     call.purposes.insert(setting.name.empty() ? address.key : setting.name);
     if (is_guess) guessed_.insert(caller_ + "/" + callee);
@@ -335,7 +353,8 @@ class AddressLinker {
                             .setting = setting.name,
                             .type = type,
                             .origin = setting.origin.empty() ? value : setting.origin,
-                            .protocol = type.empty() ? "" : product_in(described).protocol});
+                            .protocol = type.empty() ? "" : product_in(described).protocol,
+                            .lines = setting.lines});
   }
 
   Facts& facts_;
