@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <istream>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -9,6 +10,7 @@
 #include "import/decoded_input.h"
 #include "import/diagram.h"
 #include "import/file_kind.h"
+#include "import/lines/locator.h"
 #include "import/records.h"
 
 namespace chokepoint::import {
@@ -29,7 +31,10 @@ std::optional<Rejection> read_data(const Input& input, std::istream& stream, std
   bool is_known = false;
   bool is_reply = false;
   std::optional<Error> mistake;
+  const auto outlined = std::make_shared<OutlinedFile>(input.name);
   Status read = read_records(stream, [&](Record record) {
+    if (input.is_on_disk && record.line > 0)
+      record.locator = document_locator(outlined, record.line);
     record.file = input.name;
     record.is_on_disk = input.is_on_disk;
     const Result<bool> added = sources.add_checked(record);

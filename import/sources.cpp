@@ -35,7 +35,7 @@ bool Sources::collect(const Record& record) {
   if (add_spans(record) || graph_.add(record)) return true;
 
   if (manifests::is_kubernetes_object(record.value)) {
-    cluster_.add(record.value, record.file, record.line);
+    cluster_.add(record.value, record.file, record.line, record.locator);
     return true;
   }
   if (manifests::is_compose_file(record.value)) {

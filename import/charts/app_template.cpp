@@ -66,6 +66,8 @@ class AppTemplate {
     Part part{.name = name, .keys = is_flat_ ? Keys{"controller"} : Keys{"controllers", id}};
     if (controller.contains("type")) part.kind = workload_kind(at(controller, "type"));
     if (part.kind.empty()) return;  // a job
+    part.count = part.keys;
+    part.count.emplace_back("replicas");
     if (controller.contains("replicas")) {
       part.replicas = count_in(at(controller, "replicas"));
       part.keys.emplace_back("replicas");

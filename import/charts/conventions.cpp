@@ -270,6 +270,7 @@ class ConventionalChart {
     Keys count = replica_keys(value_at(values_, keys));
     if (!count.empty()) count = extended(keys, count);
     if (row.contains("count")) count = split_at_dots(text(at(row, "count")));
+    if (!count.empty()) part.count = extended(scope_, count);
     const bool knows_defaults = row_ != nullptr && release_.has_all_values;
     if (!count.empty() && !value_at(release_.values, count).is_null()) {
       part.keys = extended(scope_, count);

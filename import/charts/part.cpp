@@ -63,6 +63,7 @@ Json& ObjectList::add(const char* version, const std::string& kind, const std::s
 void ObjectList::add_part(const Part& part) {
   const Json selector = object_with(kPartLabel, part.name);
   Json& workload = add("apps/v1", part.kind, part.name, part.keys);
+  objects_.back().count = part.count;
   if (!part.replicas) workload["metadata"]["annotations"][manifests::kUnknownReplicas] = "true";
   Json& spec = workload["spec"];
   if (part.replicas && part.kind != "DaemonSet") spec["replicas"] = *part.replicas;

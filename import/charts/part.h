@@ -16,6 +16,7 @@ struct Part {
   std::string kind = "Deployment";
   std::optional<int> replicas = {};  // nothing: unknown
   Keys keys = {};
+  Keys count = {};  // as in `StatedObject`
   Json labels = Json::object();
   Json pod = Json::object();
   Json strategy = {};

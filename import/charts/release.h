@@ -28,7 +28,8 @@ struct Release {
 
 struct StatedObject {
   Json object = {};
-  Keys keys = {};  // of the value that sets its replicas, or else of its section
+  Keys keys = {};   // of the value that sets its replicas, or else of its section
+  Keys count = {};  // of the value that would set its replicas; empty if that is unknown
 };
 
 // Empty if the chart is unknown and the values show no server.

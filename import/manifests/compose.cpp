@@ -75,7 +75,9 @@ std::vector<Setting> service_settings(const ComposeService& service, const std::
   std::map<std::string, Setting> environment = service.env_files;
   for (const auto& [name, value] : at(service.spec, "environment").items()) {
     if (value.is_null() && environment.contains(name)) continue;
-    environment[name] = {name, text(value)};
+    Setting& setting = environment[name] = {name, text(value)};
+    setting.lines = service_lines(service, {"environment", name});
+    for (Line& line : setting.lines) line.value.clear();  // it may be secret
   }
   std::vector<Setting> settings;
   settings.reserve(environment.size() + 1 + service.configuration.size());
@@ -86,13 +88,31 @@ std::vector<Setting> service_settings(const ComposeService& service, const std::
   }
   // Shells and configuration templates use the variables of the container.
   std::set<std::string> unset;
-  settings.push_back({{}, interpolate(command, variables, unset)});
-  for (const std::string& content : service.configuration) {
-    settings.push_back({{}, interpolate(content, variables, unset)});
+  const Lines home = {{service.origin.file, service.origin.line}};
+  const bool has_both = service.spec.contains("entrypoint") && service.spec.contains("command");
+  const char* key = service.spec.contains("command") ? "command" : "entrypoint";
+  settings.push_back({.value = interpolate(command, variables, unset),
+                      .lines = has_both ? home : service_lines(service, {key})});
+  for (const auto& [content, file] : service.configuration) {
+    Setting& setting = settings.emplace_back(
+        Setting{.value = interpolate(content, variables, unset), .lines = home});
+    if (file.empty()) continue;
+    setting.lines = {{file, 1}};
+    if (std::ranges::count(setting.value, '\n') == std::ranges::count(content, '\n'))
+      setting.text_line = 1;
   }
   for (const std::string& address : service.file_servers)
-    settings.push_back({.name = "NFS_SERVER", .value = address});
+    settings.push_back({.name = "NFS_SERVER", .value = address, .lines = home});
   return settings;
+}
+
+Lines count_lines(const ComposeService& service) {
+  if (!at(service.spec, {"deploy", "replicas"}).is_null())
+    return service_lines(service, {"deploy", "replicas"});
+  if (service.spec.contains("scale")) return service_lines(service, {"scale"});
+  if (text(at(service.spec, {"deploy", "mode"})) == "global")
+    return service_lines(service, {"deploy", "mode"});
+  return {{service.origin.file, service.origin.line, "replicas", "1", true}};
 }
 
 class ProjectReader {
@@ -205,7 +225,11 @@ class ProjectReader {
     const bool is_unknown = text(at(spec, {"deploy", "mode"})) == "global" ||
                             (!written.is_null() && number(written, -1) < 0);
     added.fields["replicas"] = {std::to_string(std::max(1, replicas_of(spec))),
-                                is_unknown ? Witness::assumed : Witness::configured};
+                                is_unknown ? Witness::assumed : Witness::configured, 0,
+                                count_lines(service)};
+    const std::string& scope = added.network.scope;
+    if (!project_.is_for_swarm)
+      added.runtime.machine = (scope.empty() ? "compose" : scope) + "-host";
     if (replicas_of(spec) == 0) added.runtime.absence = kNoReplicas;
     if (looks_like_a_job(name, spec) || is_script(spec, project_)) {
       added.runtime.absence = "it seems to run once";
@@ -248,7 +272,12 @@ class ProjectReader {
         continue;
       }
       Call& call = component(name).calls[names_.at(other)];
-      call.seen = {{}, other == host ? Witness::configured : Witness::ordered};
+      const ComposeService& service = project_.services.at(name);
+      call.seen = {{},
+                   other == host ? Witness::configured : Witness::ordered,
+                   0,
+                   other == host ? service_lines(service, {"network_mode"})
+                                 : service_lines(service, {"depends_on", other})};
       if (other != host && mode != "host" && !component(other).runtime.is_server &&
           !is_store(component(other)))
         call.fields["only_for"] = {"startup"};

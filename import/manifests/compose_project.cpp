@@ -5,6 +5,7 @@
 #include <re2/re2.h>
 
 #include <algorithm>
+#include <ranges>
 #include <sstream>
 #include <utility>
 
@@ -54,6 +55,7 @@ void override_with(Json& base, const Json& other) {
 void override_service(ComposeService& base, ComposeService other) {
   override_with(base.spec, other.spec);
   for (auto& [name, setting] : other.env_files) base.env_files[name] = std::move(setting);
+  base.written.insert(base.written.end(), other.written.begin(), other.written.end());
   base.configuration.merge(other.configuration);
   base.unread.merge(other.unread);
   base.unread_mounts.merge(other.unread_mounts);
@@ -75,6 +77,24 @@ int merge_rank(const Record* record) {
   const std::string stem = Path(record->file).stem().string();
   if (stem == "compose" || stem == "docker-compose") return 0;
   return stem.ends_with("compose.override") ? 1 : 2;
+}
+
+// Whether it has settings that only `docker stack deploy` uses, or is named for it.
+bool asks_for_swarm(const Record& record) {
+  const auto is_scheduled = [](const Json& service) {
+    const Json& deploy = at(service, "deploy");
+    return text(at(deploy, "mode")) == "global" ||
+           std::ranges::any_of(deploy.items(), [](const auto& entry) {
+             return !entry.value().empty() &&
+                    words::is_one_of(entry.key(), {"placement", "update_config", "rollback_config",
+                                                   "endpoint_mode", "labels"});
+           });
+  };
+  const auto is_overlay = [](const Json& one) { return text(at(one, "driver")) == "overlay"; };
+  return words::has_word(Path(record.file).stem().string(), {"swarm", "stack"}) ||
+         words::has_word(folder_of(record).filename().string(), {"swarm"}) ||
+         std::ranges::any_of(at(record.value, "services"), is_scheduled) ||
+         std::ranges::any_of(at(record.value, "networks"), is_overlay);
 }
 
 class ProjectLoader {
@@ -171,6 +191,7 @@ class ProjectLoader {
       if (!read_records(input, [&](Record one) { record = std::move(one); })) record = {};
       record.file = path.string();
       record.is_on_disk = true;
+      record.locator = whole_file(record.file).locator;
       referenced_.insert(entry->first);
     }
     return record.value.is_object() ? &record : nullptr;
@@ -178,6 +199,7 @@ class ProjectLoader {
 
   void add_file(const Record& record) {
     if (!added_.insert(&record).second) return;
+    project_.is_for_swarm |= asks_for_swarm(record);
     for (const Json& entry : interpolated(at(record.value, "include"))) {
       for (const Json& path : entry.is_object() ? at(entry, "path") : entry) {
         const Record* included = open(record, text(path));
@@ -203,7 +225,7 @@ class ProjectLoader {
   }
 
   ComposeService read_service(const Record& record, const std::string& name, int depth) {
-    ComposeService service;
+    ComposeService service{.written = {{record.locator, {{"services"}, {name}}}}};
     const Json& written = at(record.value, {"services", name});
     if (written.is_object()) service.spec = interpolated(written);
     for (const char* key : {"environment", "labels", "depends_on", "networks"}) {
@@ -237,8 +259,11 @@ class ProjectLoader {
       const bool is_extra =
           parse_boolean(text(at(entry, "required"))) == false && !service.env_files.empty();
       if (!content && !is_extra) service.unread.insert("env_file " + file);
+      const std::string path = (folder_of(record) / file).lexically_normal().string();
+      const auto lines = lines_of_variables(content.value_or(""));
       for (const auto& [name, value] : parse_env_file(content.value_or(""), variables_)) {
-        service.env_files[name] = {.name = name, .value = value, .bundle = file};
+        service.env_files[name] = {
+            .name = name, .value = value, .bundle = file, .lines = {{path, lines.at(name), name}}};
       }
     }
   }
@@ -255,7 +280,7 @@ class ProjectLoader {
     for (const Json& used : at(service.spec, "configs")) {
       const std::string name = text(used.is_object() ? at(used, "source") : used);
       const Json config = interpolated(at(record.value, {"configs", name}));
-      service.configuration.insert(text(at(config, "content")));
+      service.configuration.try_emplace(text(at(config, "content")));
       paths.push_back(text(at(config, "file")));
     }
     const Json& build = at(service.spec, "build");
@@ -266,7 +291,9 @@ class ProjectLoader {
     if (!record.is_on_disk) return;
     for (const std::string& path : paths) {
       Configuration read = read_configuration(folder_of(record), path);
-      for (std::string& content : read.texts) service.configuration.insert(std::move(content));
+      for (auto& [file, content] : read.texts)
+        service.configuration[std::move(content)] =
+            (folder_of(record) / file).lexically_normal().string();
       if (!read.is_complete) service.unread_mounts.insert(path);
     }
   }
@@ -298,6 +325,17 @@ std::vector<Mount> mounts_of(const Json& service) {
     }
   }
   return mounts;
+}
+
+Lines service_lines(const ComposeService& service, const std::vector<std::string>& keys) {
+  const Steps path = steps_of(keys);
+  for (const Excerpt& definition : std::views::reverse(service.written)) {
+    Found found = definition.find(path, value_at(service.spec, path));
+    for (Line& line : found.lines) line.slot = {};
+    if (!found.lines.empty()) return found.lines;
+    if (found.is_written) break;
+  }
+  return {{service.origin.file, service.origin.line}};
 }
 
 std::vector<ComposeProject> load_compose_projects(const std::vector<Record>& records) {

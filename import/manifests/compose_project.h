@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "import/facts.h"
+#include "import/lines/locator.h"
 #include "import/records.h"
 
 namespace chokepoint::import::manifests {
@@ -17,11 +18,12 @@ namespace chokepoint::import::manifests {
 struct ComposeService {
   Json spec = Json::object();  // `environment`, `labels`, `depends_on`, `networks` are mappings
   Origin origin = {};
-  std::map<std::string, Setting> env_files = {};  // by the name of the variable
-  std::set<std::string> configuration = {};       // texts of mounted files
-  std::set<std::string> file_servers = {};        // addresses behind its volumes
-  std::set<std::string> unread = {};              // files that it refers to
-  std::set<std::string> unread_mounts = {};       // configuration files and folders
+  std::vector<Excerpt> written = {};                      // its definitions; a later one wins
+  std::map<std::string, Setting> env_files = {};          // by the name of the variable
+  std::map<std::string, std::string> configuration = {};  // mounted files, by their texts
+  std::set<std::string> file_servers = {};                // addresses behind its volumes
+  std::set<std::string> unread = {};                      // files that it refers to
+  std::set<std::string> unread_mounts = {};               // configuration files and folders
 };
 
 struct ComposeProject {
@@ -29,6 +31,7 @@ struct ComposeProject {
   std::map<std::string, ComposeService> services = {};
   std::set<std::string> profiles = {};  // that COMPOSE_PROFILES enables
   bool is_rendered = false;             // by `docker compose config`, so all its services run
+  bool is_for_swarm = false;            // otherwise it runs on one machine
   std::set<std::string> missing = {};   // included files
   std::vector<std::string> notes = {};
 };
@@ -39,6 +42,9 @@ struct Mount {
 };
 
 std::vector<Mount> mounts_of(const Json& service);
+
+// The line that sets a value of the service, or else that of the service. No patch changes it.
+Lines service_lines(const ComposeService& service, const std::vector<std::string>& keys);
 
 // One project for each folder, and for each project name in it.
 std::vector<ComposeProject> load_compose_projects(const std::vector<Record>& records);

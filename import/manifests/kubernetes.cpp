@@ -7,6 +7,7 @@
 #include <set>
 
 #include "base/boolean.h"
+#include "import/lines/locator.h"
 #include "import/manifests/cluster_services.h"
 #include "import/manifests/kinds.h"
 #include "import/manifests/mesh.h"
@@ -52,6 +53,14 @@ void add_target_load(const Json& spec, Fields& fields) {
   }
 }
 
+// A patch must not raise the least above the most.
+Lines least_lines(const Object& autoscaler, bool is_keda, bool has_room) {
+  Lines lines = lines_of(autoscaler, {"spec", is_keda ? "minReplicaCount" : "minReplicas"});
+  if (lines.front().is_default) lines.front().value = is_keda ? "0" : "1";
+  if (!has_room) lines.front().slot = {};
+  return lines;
+}
+
 class ClusterReader {
  public:
   explicit ClusterReader(const kubernetes::Objects& objects)
@@ -82,10 +91,10 @@ class ClusterReader {
   }
 
  private:
-  const Json* autoscaler_of(const Unit& unit) const {
+  const Object* autoscaler_of(const Unit& unit) const {
     const auto [begin, end] = autoscalers_.equal_range(unit.object().name);
     for (auto one = begin; one != end && unit.row == nullptr; ++one) {
-      if (one->second->may_be_in(unit.object().space)) return &one->second->spec();
+      if (one->second->may_be_in(unit.object().space)) return one->second;
     }
     return nullptr;
   }
@@ -141,7 +150,7 @@ class ClusterReader {
         if (&other.object() != &object || other.workload.name != expand_name(need, object.name)) {
           continue;
         }
-        component.calls[other.component].seen = {{}, Witness::configured};
+        component.calls[other.component].seen = {{}, Witness::configured, 0, {home_of(object)}};
       }
     }
   }
@@ -189,16 +198,23 @@ class ClusterReader {
   void add_replicas(const Unit& unit, Component& component) {
     PodSet set = pod_set_of(unit, units_);
     int most = 0;
-    if (const Json* spec = autoscaler_of(unit)) {
+    Lines lines;
+    if (const Object* autoscaler = autoscaler_of(unit)) {
+      const Json* spec = &autoscaler->spec();
       constexpr int kMostOfKeda = 100;  // its default
       const bool is_keda = spec->contains("triggers");
       set.replicas =
           std::max(1, replica_count(at(*spec, is_keda ? "minReplicaCount" : "minReplicas"), 1));
       most = is_keda ? replica_count(at(*spec, "maxReplicaCount"), kMostOfKeda)
                      : replica_count(at(*spec, "maxReplicas"), 0);
+      lines = least_lines(*autoscaler, is_keda, most > set.replicas);
+      const int least = set.replicas;
       if (text(at(*spec, {"behavior", "scaleDown", "selectPolicy"})) == "Disabled")
         set.replicas = std::max(set.replicas, std::min(unit.replicas, most));
+      if (set.replicas != least) lines = units_.replica_lines(unit);
       if (most > set.replicas) add_target_load(*spec, component.fields);
+    } else {
+      lines = units_.replica_lines(unit);
     }
     const int running = static_cast<int>(set.observed.size());
     if (running > 0 && running < set.replicas) {
@@ -210,6 +226,7 @@ class ClusterReader {
     }
     if (running > 0 && (most == 0 || running < set.replicas)) {
       set.missing = std::max(0, set.replicas - running);
+      if (set.replicas != running) lines = {home_of(unit.object())};
       set.replicas = running;
     }
     auto& [all_least, all_most] = ranges_[unit.component];
@@ -224,10 +241,12 @@ class ClusterReader {
     const bool is_unknown =
         running == 0 && !unit.object().json.contains("status") &&
         (set.is_on_every_node || lacks_count || unit.object().kind == "KnativeService");
-    component.fields["replicas"] = {all_most > all_least
-                                        ? fmt::format("{}..{}", all_least, all_most)
-                                        : std::to_string(all_least),
-                                    is_unknown ? Witness::assumed : Witness::configured};
+    if (is_unknown && lines.front().is_default) lines = {home_of(unit.object())};
+    Fact& replicas = component.fields["replicas"];
+    replicas.value = all_most > all_least ? fmt::format("{}..{}", all_least, all_most)
+                                          : std::to_string(all_least);
+    replicas.witness = is_unknown ? Witness::assumed : Witness::configured;
+    add_lines(replicas.lines, lines);
     component.runtime.is_persistent |= set.has_volume;
     set.rules = node_rules_.read(unit, set);
     component.runtime.pods.push_back(std::move(set));

@@ -2,6 +2,7 @@
 
 #include <set>
 #include <sstream>
+#include <vector>
 
 #include "import/border.h"
 #include "import/decoded_input.h"
@@ -65,7 +66,7 @@ Configuration read_configuration(const std::filesystem::path& project,
   Configuration result;
   for (const auto& file : files) {
     const auto content = read_local_file(file);
-    if (content) result.texts.push_back(*content);
+    if (content) result.texts[file.lexically_relative(folder)] = *content;
     result.is_complete &= content.has_value();
   }
   return result;

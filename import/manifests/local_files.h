@@ -2,9 +2,9 @@
 // Files beside a Compose file that it refers to.
 
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string>
-#include <vector>
 
 namespace chokepoint::import::manifests {
 
@@ -12,7 +12,7 @@ namespace chokepoint::import::manifests {
 std::optional<std::string> read_local_file(const std::filesystem::path& path);
 
 struct Configuration {
-  std::vector<std::string> texts = {};
+  std::map<std::filesystem::path, std::string> texts = {};  // by the path from the project
   bool is_complete = true;
 };
 

@@ -5,8 +5,10 @@
 #include <set>
 
 #include "base/boolean.h"
+#include "import/lines/locator.h"
 #include "import/manifests/kinds.h"
 #include "import/manifests/kubernetes.h"
+#include "import/manifests/scheduling.h"
 #include "import/words.h"
 
 namespace chokepoint::import::manifests {
@@ -63,20 +65,37 @@ bool uses_host_port(const Json& pod) {
   });
 }
 
-// Preferred rules count too: the scheduler follows them while it has the nodes.
-bool is_kept_apart(const Unit& unit, int replicas) {
+// The rule that keeps its pods on different nodes, or null. Preferred rules count too: the
+// scheduler follows them while it has the nodes.
+const Json* rule_for_nodes(const Unit& unit, int replicas) {
   const Json& pod = *unit.workload.pod;
   const Json& affinity = at(pod, "affinity");
-  const auto is_apart = [&](const Json* rule) { return keeps_itself_apart(*rule, unit); };
-  const auto spreads = [&](const Json& rule) {
-    return is_apart(&rule) && number(at(rule, "maxSkew"), 1) < std::max(2, replicas);
-  };
+  if (keeps_itself_apart(affinity, unit)) return &affinity;
+  for (const Json& rule : at(pod, "topologySpreadConstraints")) {
+    if (keeps_itself_apart(rule, unit) && number(at(rule, "maxSkew"), 1) < std::max(2, replicas))
+      return &rule;
+  }
   const Json rules = {"requiredDuringSchedulingIgnoredDuringExecution",
                       "preferredDuringSchedulingIgnoredDuringExecution.podAffinityTerm"};
-  return unit.object().kind == "DaemonSet" || uses_host_port(pod) || is_apart(&affinity) ||
+  for (const Json* rule : values_at(at(affinity, "podAntiAffinity"), rules)) {
+    if (keeps_itself_apart(*rule, unit)) return rule;
+  }
+  return nullptr;
+}
+
+bool is_kept_apart(const Unit& unit, int replicas) {
+  return unit.object().kind == "DaemonSet" || uses_host_port(*unit.workload.pod) ||
          (unit.row != nullptr && unit.row->contains("apart")) ||
-         std::ranges::any_of(at(pod, "topologySpreadConstraints"), spreads) ||
-         std::ranges::any_of(values_at(at(affinity, "podAntiAffinity"), rules), is_apart);
+         rule_for_nodes(unit, replicas) != nullptr;
+}
+
+Lines lines_for_nodes(const Unit& unit, const PodSet& set, const NodeRules& rules) {
+  if (!rules.node.empty() && set.spread == ZoneSpread::single_zone) return set.zone_lines;
+  const Json* rule = rules.node.empty() ? rule_for_nodes(unit, set.replicas) : nullptr;
+  if (rule != nullptr && rule->contains("topologyKey"))
+    return rule_lines(unit.object(), *rule, {"topologyKey"}, "keeps its pods on different nodes");
+  const bool is_open = rules.node.empty() && !rules.is_apart && set.observed.empty();
+  return is_open && set.replicas > 1 ? lines_without_rule(unit, "nodes") : Lines();
 }
 
 // The only node that its selectors admit, or "".
@@ -167,14 +186,18 @@ void read_strategy(const Unit& unit, NodeRules& rules) {
   if (unit.row != nullptr) return set("1", "0");
   const bool is_bare_pod =
       object.kind == "Pod" && !at(object.json, "metadata").contains("ownerReferences");
+  if (text(at(strategy, "type")) == "Recreate")
+    rules.rollout_lines = rule_lines(object, strategy, {"type"}, "a release stops all pods first");
   if (text(at(strategy, "type")) == "Recreate" || is_bare_pod) return set("100%", "0");
   if (strategy.contains("blueGreen")) return set("0", "100%");
   if (object.kind == "StatefulSet" || object.kind == "DaemonSet") set("1", "0");
   const Json paths = {"strategy.rollingUpdate", "strategy.rollingParams", "strategy.canary",
                       "updateStrategy.rollingUpdate"};
   for (const Json* limits : values_at(object.spec(), paths)) {
-    if (const auto amount = read_amount(at(*limits, "maxUnavailable")))
+    if (const auto amount = read_amount(at(*limits, "maxUnavailable"))) {
       rules.max_unavailable = amount->written();
+      rules.rollout_lines = rule_lines(object, *limits, {"maxUnavailable"});
+    }
     if (const auto amount = read_amount(at(*limits, "maxSurge")))
       rules.max_surge = amount->written();
   }
@@ -194,7 +217,7 @@ NodeRuleReader::NodeRuleReader(const Units& units) : units_(units) {
         if (unit.object().may_be_in(budget->space)) selected.push_back(&unit);
       }
     }
-    Budget read{.spec = &budget->spec()};
+    Budget read{.object = budget};
     for (const Unit* unit : selected) read.replicas += unit->replicas;
     for (const Unit* unit : selected) budgets_[unit].push_back(read);
   }
@@ -209,9 +232,9 @@ std::string NodeRuleReader::budget_of(const Unit& unit, int replicas) const {
   if (found->second.size() > 1) return "0";
   const Budget& budget = found->second.front();
   const int all = budget.replicas - unit.replicas + replicas;
-  if (const auto most = read_amount(at(*budget.spec, "maxUnavailable")))
+  if (const auto most = read_amount(at(budget.object->spec(), "maxUnavailable")))
     return all == replicas ? most->written() : std::to_string(rounded_up(*most, all));
-  const auto least = read_amount(at(*budget.spec, "minAvailable"));
+  const auto least = read_amount(at(budget.object->spec(), "minAvailable"));
   return least ? std::to_string(std::max(0, all - rounded_up(*least, all))) : "";
 }
 
@@ -269,6 +292,13 @@ NodeRules NodeRuleReader::read(const Unit& unit, const PodSet& set) const {
                   .has_readiness = has_readiness_check(unit)};
   bind(unit, set, rules);
   read_strategy(unit, rules);
+  rules.scheduling_lines = lines_for_nodes(unit, set, rules);
+  if (const auto found = budgets_.find(&unit); found != budgets_.end()) {
+    const Object& budget = *found->second.front().object;
+    const char* limit = budget.spec().contains("minAvailable") ? "minAvailable" : "maxUnavailable";
+    add_lines(rules.scheduling_lines,
+              {rule_lines(budget, budget.spec(), {limit}, "its disruption budget").front()});
+  }
   return rules;
 }
 

@@ -25,7 +25,7 @@ class NodeRuleReader {
 
  private:
   struct Budget {
-    const Json* spec = nullptr;
+    const kubernetes::Object* object = nullptr;
     int replicas = 0;  // of all workloads that it selects
   };
 

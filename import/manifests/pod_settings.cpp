@@ -7,8 +7,10 @@
 
 #include "base/boolean.h"
 #include "base/secrets.h"
+#include "import/lines/locator.h"
 #include "import/manifests/kinds.h"
 #include "import/manifests/variables.h"
+#include "import/passes/addresses.h"
 #include "import/words.h"
 
 namespace chokepoint::import::manifests {
@@ -31,6 +33,25 @@ std::string decode_base64(std::string_view encoded) {
     bytes += static_cast<char>(buffer >> bits & 0xffU);
   }
   return bytes;
+}
+
+// Most settings have no address, and need no lines.
+bool may_have_address(const Setting& setting) {
+  return passes::is_address_name(setting.name) || setting.name.ends_with("_CONFIG") ||
+         !passes::find_hosts(setting).empty();
+}
+
+// The value may be secret, and no patch changes it.
+void add_setting_lines(const kubernetes::Object& object, const Json& part, Setting& setting) {
+  Found found = locate(object, part);
+  for (Line& line : found.lines) {
+    line.value.clear();
+    line.slot = {};
+  }
+  const bool is_unchanged =
+      std::ranges::count(setting.value, '\n') == std::ranges::count(text(part), '\n');
+  if (setting.lines.empty() && is_unchanged) setting.text_line = found.text_line;
+  add_lines(setting.lines, found.lines);
 }
 
 class PodReader {
@@ -67,6 +88,9 @@ class PodReader {
       setting.value =
           plain.is_null() ? decode_base64(text(at(object->json, {"data", key}))) : text(plain);
       if (setting.value.starts_with("ENC[")) setting.value.clear();  // by SOPS
+      const Json& written = plain.is_null() ? at(object->json, {"data", key}) : plain;
+      if (!written.is_null() && may_have_address(setting))
+        add_setting_lines(*object, written, setting);
       if (!setting.is_secret) return setting;
     } else if (setting.is_secret && !units_.host_in_secret(name).empty()) {
       setting.value = "tcp://" + units_.host_in_secret(name);
@@ -125,6 +149,11 @@ class PodReader {
       setting.value = unit_.object().space;
     }
     setting.name = text(at(written, "name"));
+    if (!may_have_address(setting)) return setting;
+    add_setting_lines(unit_.object(), at(written, written.contains("value") ? "value" : "name"),
+                      setting);
+    Line& first = setting.lines.front();
+    if (words::is_one_of(first.setting, {"value", "name"})) first.meaning = "of " + setting.name;
     return setting;
   }
 
@@ -151,6 +180,8 @@ class PodReader {
            {std::pair("ConfigMap", "configMapRef"), std::pair("Secret", "secretRef")}) {
         for (Setting& setting : entries(kind, text(at(source, {field, "name"})), true)) {
           setting.name.insert(0, text(at(source, "prefix")));
+          if (setting.lines.empty() && may_have_address(setting))
+            add_setting_lines(unit_.object(), at(source, field), setting);
           define(std::move(setting));
         }
       }
@@ -158,13 +189,31 @@ class PodReader {
     for (const Json& written : at(container, "env")) define(variable(written));
     const std::string command = command_line(at(container, "command"), at(container, "args"));
     result_.settings.push_back(literal(command));
+    add_command_lines(container, result_.settings.back());
     if (role == ProductRole::tunnel) {
-      result_.settings.push_back({.name = "Cloud SQL database host", .origin = "proxy " + command});
+      result_.settings.push_back({.name = "Cloud SQL database host",
+                                  .origin = "proxy " + command,
+                                  .lines = {home_of(unit_.object())}});
     }
   }
 
+  void add_command_lines(const Json& container, Setting& command) const {
+    const char* key = container.contains("args") ? "args" : "command";
+    if (!may_have_address(command)) return;
+    if (container.contains("args") && container.contains("command")) {
+      const Setting program = literal(command_line(at(container, "command"), Json()));
+      if (std::ranges::any_of(passes::find_hosts(program), &passes::HostReference::is_certain))
+        add_setting_lines(unit_.object(), at(container, "command"), command);
+    }
+    add_setting_lines(unit_.object(), at(container, key), command);
+    command.text_line = 0;
+  }
+
   void add_file_server(const std::string& host) {
-    if (!host.empty()) result_.settings.push_back({"NFS_SERVER", "nfs://" + host});
+    if (host.empty()) return;
+    Line line = home_of(unit_.object());
+    line.meaning = "one of its volumes is on this server";
+    result_.settings.push_back({.name = "NFS_SERVER", .value = "nfs://" + host, .lines = {line}});
   }
 
   // The NFS server of the claim's volume, of its class, or of the provisioner of that class.
@@ -223,6 +272,9 @@ class PodReader {
       Setting setting = literal(file.value);
       setting.is_secret |= is_secret;
       setting.bundle = file.bundle;
+      setting.lines = file.lines;
+      if (std::ranges::count(setting.value, '\n') == std::ranges::count(file.value, '\n'))
+        setting.text_line = file.text_line;
       // A file with a single value is named like a variable.
       if (file.value.find_first_of(" \n") >= file.value.size() - 1) setting.name = file.name;
       result_.settings.push_back(std::move(setting));
@@ -243,6 +295,7 @@ PodSettings operator_settings(const Unit& unit, const Units& units) {
   for (const Json& path : at(*unit.row, "needs_at")) {
     for (const Json* host : values_at(object.spec(), path)) {
       result.settings.push_back({text(path) + " address", text(*host)});
+      add_setting_lines(object, *host, result.settings.back());
     }
   }
   for (const Json* config : values_at(object.spec(), at(*unit.row, "config"))) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "import/lines/locator.h"
 #include "import/manifests/forward_auth.h"
 #include "import/manifests/gateways.h"
 #include "import/manifests/kinds.h"
@@ -59,11 +60,17 @@ class RouteReader {
     const std::string controller = controller_of(route, row);
     std::set<std::string> backends;
     for (const Json* backend : values_at(route.spec(), at(row, "backends"))) {
-      if (number(at(*backend, "weight"), 1) > 0) backends.insert(backend_of(*backend, route));
+      if (number(at(*backend, "weight"), 1) <= 0) continue;
+      const auto found =
+          facts_.components.find(*backends.insert(backend_of(*backend, route)).first);
+      if (found == facts_.components.end() || controller.empty()) continue;
+      Lines& lines = found->second.runtime.route_lines;
+      if (lines.empty()) lines = rule_lines(route, *backend, {}, "a route to it");
     }
     backends.erase("");
     backends.erase(controller);
-    const std::vector<Setting> logins = logins_.settings_of(route);
+    std::vector<Setting> logins = logins_.settings_of(route);
+    for (Setting& login : logins) login.lines = {home_of(route)};
     for (const std::string& backend : backends) {
       facts_.journeys["use-" + backend] = {.enters = backend, .is_published = true};
       if (controller.empty()) {

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "base/boolean.h"
+#include "import/lines/locator.h"
+#include "import/manifests/kubernetes.h"
 #include "import/words.h"
 
 namespace chokepoint::import::manifests {
@@ -65,16 +67,32 @@ void restrict_nodes(const Json& terms, PodSet& set) {
   }
 }
 
+// A later rule is a stricter one.
+void add_zone_lines(Lines lines, PodSet& set) {
+  add_lines(lines, set.zone_lines);
+  set.zone_lines = std::move(lines);
+}
+
 // Some operators have `nodeSelector` inside `affinity`, or `nodeAffinity` outside it.
-void add_node_rules(const Json& pod, PodSet& set) {
+void add_node_rules(const Unit& unit, PodSet& set) {
+  const Json& pod = *unit.workload.pod;
+  const auto add_lines_of = [&](const Json& rule) {
+    const std::string written = rule.dump(-1, ' ', false, Json::error_handler_t::replace);
+    if (written.find("/zone\"") != std::string::npos ||
+        written.find(kHostLabel) != std::string::npos)
+      add_zone_lines(rule_lines(unit.object(), rule, {}, "limits the nodes of its pods"), set);
+  };
   for (const Json* rules : {&pod, &at(pod, "affinity")}) {
     const Json& selector = at(*rules, "nodeSelector");
     if (!selector.empty()) restrict_nodes(Json::array({selector}), set);
     restrict_nodes(at(*rules, {"nodeAffinity", kRequired, "nodeSelectorTerms"}), set);
+    add_lines_of(selector);
+    add_lines_of(at(*rules, {"nodeAffinity", kRequired}));
     if (selector.contains(kHostLabel)) set.spread = ZoneSpread::single_zone;
   }
   if (const std::string node = text(at(pod, "nodeName")); !node.empty()) {
     restrict_nodes(Json::array({Json::object({{kHostLabel, node}})}), set);
+    add_zone_lines(rule_lines(unit.object(), pod, {"nodeName"}), set);
     set.spread = ZoneSpread::single_zone;
   }
 }
@@ -93,7 +111,14 @@ bool spreads_itself(const Json& rule, const Unit& unit) {
 
 void add_spread_rules(const Unit& unit, PodSet& set) {
   const Json& pod = *unit.workload.pod;
-  const auto spread = [&](ZoneSpread how, int zones) {
+  const auto spread = [&](const Json& rule, ZoneSpread how, int zones) {
+    if (how > set.spread) {
+      set.zone_lines =
+          rule_lines(unit.object(), rule,
+                     {rule.contains("topologyKey") ? "topologyKey" : "antiAffinityTopologyKey"},
+                     how == ZoneSpread::required ? "its pods must be in several zones"
+                                                 : "its pods prefer several zones");
+    }
     set.spread = std::max(set.spread, how);
     set.min_zones = std::max(set.min_zones, zones);
   };
@@ -101,16 +126,17 @@ void add_spread_rules(const Unit& unit, PodSet& set) {
     if (!spreads_itself(rule, unit)) continue;
     const bool is_soft = text(at(rule, "whenUnsatisfiable")) == "ScheduleAnyway" ||
                          number(at(rule, "maxSkew"), 1) >= std::max(2, set.replicas);
-    spread(is_soft ? ZoneSpread::preferred : ZoneSpread::required,
+    spread(rule, is_soft ? ZoneSpread::preferred : ZoneSpread::required,
            replica_count(at(rule, "minDomains"), 0));
   }
   const Json& affinity = at(pod, "affinity");
-  if (is_by_zone(affinity)) spread(ZoneSpread::preferred, 0);
+  if (is_by_zone(affinity)) spread(affinity, ZoneSpread::preferred, 0);
   for (const Json& rule : at(affinity, {"podAntiAffinity", kRequired})) {
-    if (spreads_itself(rule, unit)) spread(ZoneSpread::required, set.replicas);
+    if (spreads_itself(rule, unit)) spread(rule, ZoneSpread::required, set.replicas);
   }
   for (const Json& rule : at(affinity, {"podAntiAffinity", kPreferred})) {
-    if (spreads_itself(at(rule, "podAffinityTerm"), unit)) spread(ZoneSpread::preferred, 0);
+    if (spreads_itself(at(rule, "podAffinityTerm"), unit))
+      spread(at(rule, "podAffinityTerm"), ZoneSpread::preferred, 0);
   }
 }
 
@@ -120,8 +146,11 @@ void add_pod_affinity(const Unit& unit, const Units& units, PodSet& set) {
     const auto others =
         units.select(Selector::read(at(rule, "labelSelector")), unit.object().space);
     if (others.size() != 1) continue;
-    add_node_rules(*others[0]->workload.pod, set);
-    if (others[0] == &unit || others[0]->replicas == 1) set.spread = ZoneSpread::single_zone;
+    add_node_rules(*others[0], set);
+    if (others[0] != &unit && others[0]->replicas != 1) continue;
+    set.spread = ZoneSpread::single_zone;
+    add_zone_lines(rule_lines(unit.object(), rule, {"topologyKey"}, "keeps its pods together"),
+                   set);
   }
 }
 
@@ -150,6 +179,9 @@ void add_volume_rules(const Unit& unit, const kubernetes::Objects& objects, PodS
     // Only one node can mount it.
     const auto is_for_many = [](const Json& mode) { return text(mode).ends_with("Many"); };
     if (std::ranges::none_of(at(claim->spec(), "accessModes"), is_for_many)) {
+      add_zone_lines(rule_lines(unit.object(), volume, {"persistentVolumeClaim", "claimName"},
+                                "only one node can mount this volume"),
+                     set);
       set.spread = ZoneSpread::single_zone;
     }
   }
@@ -163,10 +195,25 @@ PodSet pod_set_of(const Unit& unit, const Units& units) {
              .has_volume = unit.row != nullptr,
              .observed = observed_pods(unit, units.objects())};
   add_spread_rules(unit, set);
-  add_node_rules(*unit.workload.pod, set);
+  add_node_rules(unit, set);
   add_pod_affinity(unit, units, set);
   add_volume_rules(unit, units.objects(), set);
+  if (!set.observed.empty()) set.zone_lines = {home_of(unit.object())};
+  if (set.zone_lines.empty()) set.zone_lines = lines_without_rule(unit, "zones");
   return set;
+}
+
+Lines lines_without_rule(const Unit& unit, const std::string& places) {
+  const Json& pod = *unit.workload.pod;
+  const std::string meaning = "no rule spreads its pods over " + places;
+  Line home = home_of(unit.object());
+  if (!unit.object().annotation(kUnknownReplicas).empty()) return {home};
+  for (const char* key : {"topologySpreadConstraints", "affinity"}) {
+    Lines lines = rule_lines(unit.object(), pod, {key}, meaning);
+    if (!lines.front().is_default && !lines.front().setting.empty()) return lines;
+  }
+  home.meaning = meaning;
+  return {home};
 }
 
 std::vector<NodeGroup> node_groups_of(const kubernetes::Objects& objects) {

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "base/boolean.h"
+#include "import/charts/release.h"
+#include "import/lines/locator.h"
 #include "import/manifests/kinds.h"
 #include "import/words.h"
 
@@ -23,17 +25,24 @@ bool row_applies(const Json& row, const Object& object) {
          });
 }
 
+// The other objects that carry its replicas.
+std::vector<const Object*> pools_of(const Json& row, const Object& object,
+                                    const kubernetes::Objects& objects) {
+  const Json& pools = at(row, "pools");
+  if (!pools.is_array()) return {};
+  std::vector<const Object*> found = objects.of(text(pools[0]));
+  std::erase_if(found, [&](const Object* pool) {
+    return kubernetes::label_value(pool->labels, text(pools[1])) != object.name ||
+           !pool->may_be_in(object.space) ||
+           at(pool->spec(), "roles") == Json::array({"controller"});
+  });
+  return found;
+}
+
 int operated_replicas(const Json& row, const Object& object, const kubernetes::Objects& objects) {
   double sum = 0;
-  if (const Json& pools = at(row, "pools"); pools.is_array()) {
-    for (const Object* pool : objects.of(text(pools[0]))) {
-      if (kubernetes::label_value(pool->labels, text(pools[1])) == object.name &&
-          pool->may_be_in(object.space) &&
-          at(pool->spec(), "roles") != Json::array({"controller"})) {
-        sum += replica_count(at(pool->spec(), "replicas"), 0);
-      }
-    }
-  }
+  for (const Object* pool : pools_of(row, object, objects))
+    sum += replica_count(at(pool->spec(), "replicas"), 0);
   if (sum > 0) return replica_count(sum, 1);
   const auto counts = values_at(object.spec(), row.value("replicas", "replicas"));
   for (const Json* count : counts) sum += replica_count(*count, 1);
@@ -259,6 +268,26 @@ void Units::add_namespaces_to_names() {
     if (namespaces.at(unit.component).size() == 1 || unit.object().space.empty()) continue;
     unit.component += "-" + plain_name(unit.object().space);
   }
+}
+
+Lines Units::replica_lines(const Unit& unit) const {
+  const Object& object = unit.object();
+  if (words::is_one_of(object.kind, {"DaemonSet", "KnativeService", "Pod"}))
+    return {home_of(object)};
+  const std::string path =
+      unit.row == nullptr ? "replicas" : unit.row->value("replicas", "replicas");
+  Lines lines;
+  if (unit.row != nullptr) {
+    for (const Object* pool : pools_of(*unit.row, object, objects_))
+      add_lines(lines, lines_of(*pool, {"spec", "replicas"}));
+  }
+  if (!lines.empty()) return lines;
+  for (const Json* count : values_at(object.spec(), path))
+    add_lines(lines, locate(object, *count).lines);
+  if (!lines.empty()) return lines;
+  lines = lines_of(object, charts::split_at_dots("spec." + path));
+  if (lines.front().is_default) lines.front().value = std::to_string(unit.replicas);
+  return lines;
 }
 
 std::string Units::host_in_secret(const std::string& name) const {

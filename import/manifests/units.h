@@ -37,6 +37,8 @@ class Units {
                                   const std::string& space) const;
   // Services that select no pods of the files.
   const std::vector<const kubernetes::Object*>& unbacked_services() const { return unbacked_; }
+  // The lines that set `Unit::replicas`.
+  Lines replica_lines(const Unit& unit) const;
   // The host that a Secret of an operator contains, or "".
   std::string host_in_secret(const std::string& name) const;
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <vector>
 
 namespace chokepoint::import::manifests {
 namespace {
@@ -87,6 +88,33 @@ std::string_view take_value(std::string_view& text) {
   return value.substr(0, value.find_last_not_of(" \t") + 1);
 }
 
+struct Assignment {
+  std::size_t offset = 0;
+  std::string name = {};
+  bool is_literal = false;
+  std::string_view value = {};
+};
+
+std::vector<Assignment> assignments_in(std::string_view text) {
+  std::vector<Assignment> all;
+  const std::size_t size = text.size();
+  for (skip_any(text, " \t\r\n"); !text.empty(); skip_any(text, " \t\r\n")) {
+    if (text.starts_with("export ")) text.remove_prefix(std::string_view("export ").size());
+    const std::size_t offset = size - text.size();
+    const std::string name(text.substr(0, text.find_first_of("=: \t\r\n")));
+    text.remove_prefix(name.size());
+    skip_any(text, " \t");
+    if (identifier_length(name) > 0 && (text.starts_with('=') || text.starts_with(':'))) {
+      text.remove_prefix(1);
+      skip_any(text, " \t");
+      const bool is_literal = text.starts_with('\'');
+      all.push_back({offset, name, is_literal, take_value(text)});
+    }
+    text.remove_prefix(std::min(text.find_first_of("\r\n"), text.size()));
+  }
+  return all;
+}
+
 }  // namespace
 
 std::string interpolate(std::string_view text, const Variables& variables,
@@ -98,22 +126,23 @@ Variables parse_env_file(std::string_view text, const Variables& outer) {
   Variables own;
   Variables visible = outer;
   std::set<std::string> unset;
-  for (skip_any(text, " \t\r\n"); !text.empty(); skip_any(text, " \t\r\n")) {
-    if (text.starts_with("export ")) text.remove_prefix(std::string_view("export ").size());
-    const std::string name(text.substr(0, text.find_first_of("=: \t\r\n")));
-    text.remove_prefix(name.size());
-    skip_any(text, " \t");
-    if (identifier_length(name) > 0 && (text.starts_with('=') || text.starts_with(':'))) {
-      text.remove_prefix(1);
-      skip_any(text, " \t");
-      const bool is_literal = text.starts_with('\'');
-      const std::string_view value = take_value(text);
-      own[name] = is_literal ? std::string(value) : interpolate(value, visible, unset);
-      visible[name] = own[name];
-    }
-    text.remove_prefix(std::min(text.find_first_of("\r\n"), text.size()));
+  for (const Assignment& one : assignments_in(text)) {
+    own[one.name] =
+        one.is_literal ? std::string(one.value) : interpolate(one.value, visible, unset);
+    visible[one.name] = own[one.name];
   }
   return own;
+}
+
+std::map<std::string, std::uint32_t> lines_of_variables(std::string_view text) {
+  std::map<std::string, std::uint32_t> lines;
+  std::uint32_t line = 1;
+  std::size_t counted = 0;
+  for (const Assignment& one : assignments_in(text)) {
+    for (; counted < one.offset; ++counted) line += text[counted] == '\n' ? 1 : 0;
+    lines[one.name] = line;
+  }
+  return lines;
 }
 
 }  // namespace chokepoint::import::manifests

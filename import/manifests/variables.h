@@ -1,6 +1,7 @@
 #pragma once
 // Environment files and the interpolation of variables, as the Compose specification defines them.
 
+#include <cstdint>
 #include <map>
 #include <set>
 #include <string>
@@ -17,5 +18,8 @@ std::string interpolate(std::string_view text, const Variables& variables,
 
 // Lines of NAME=VALUE. Values may refer to earlier lines and to `outer`.
 Variables parse_env_file(std::string_view text, const Variables& outer);
+
+// The line of each variable of such a file.
+std::map<std::string, std::uint32_t> lines_of_variables(std::string_view text);
 
 }  // namespace chokepoint::import::manifests

@@ -92,7 +92,8 @@ bool is_for_developers(const Facts& facts, const std::string& name) {
 void route_journey(Facts& facts, const std::string& router, const std::string& name) {
   Journey& journey = facts.journeys.at(name);
   const std::string backend = std::exchange(journey.enters, router);
-  Call& call = link(facts, router, backend, Witness::configured);
+  Call& call = link(facts, router, backend, Witness::configured,
+                    facts.components.at(backend).runtime.route_lines);
   call.per_request.try_emplace(name, 1);
   for (const auto& [field, fact] : facts.components.at(backend).for_routers) {
     call.fields[field] = fact;

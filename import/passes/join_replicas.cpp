@@ -4,6 +4,7 @@
 #include <tuple>
 #include <utility>
 
+#include "import/lines/locator.h"
 #include "import/passes/cache_shards.h"
 #include "import/passes/graph.h"
 #include "import/passes/passes.h"
@@ -194,6 +195,7 @@ class ReplicaJoiner {
     Runtime runtime = component(primary).runtime;
     runtime.is_joined = true;
     int replicas = 0;
+    Lines lines;
     for (const std::string& member : members) {
       const std::vector<PodSet>& pods = component(member).runtime.pods;
       runtime.has_memory_limit |= component(member).runtime.has_memory_limit;
@@ -202,10 +204,13 @@ class ReplicaJoiner {
         runtime.ejected_percent = component(member).runtime.ejected_percent;
       if (member != primary) runtime.pods.insert(runtime.pods.end(), pods.begin(), pods.end());
       replicas += least_replicas(component(member));
+      const auto count = component(member).fields.find("replicas");
+      if (count != component(member).fields.end() && !count->second.lines.empty())
+        add_lines(lines, {count->second.lines.front()});
     }
     for (const std::string& member : members) {
       component(member).runtime = runtime;
-      component(member).fields["replicas"] = {std::to_string(replicas)};
+      component(member).fields["replicas"] = {.value = std::to_string(replicas), .lines = lines};
       component(member).fields.erase("load");
       renames_[member] = name;
     }

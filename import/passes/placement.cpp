@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "import/lines/locator.h"
 #include "import/passes/graph.h"
 #include "import/passes/passes.h"
 #include "import/words.h"
@@ -297,6 +298,7 @@ class Scheduler {
     component.fields["replicas"].value = "1";
     component.fields["standby"] = {fmt::format("{{in: {}, {}}}", written_places(others),
                                                is_automatic ? "takes: 10s" : "automatic: false")};
+    component.fields["standby"].lines = component.fields["replicas"].lines;
     if (!is_automatic)
       return note(name, "no file shows an automatic failover, so a team must promote a replica of");
     remark(name,
@@ -327,7 +329,11 @@ class Scheduler {
     if (has_standby_replicas(component)) add_standby(name, component, location);
     const NameSet distinct(location.places.begin(), location.places.end());
     const bool is_spread = distinct.size() > 1 && !location.is_one_of;
+    Lines lines;
+    for (const PodSet& set : component.runtime.pods) add_lines(lines, set.zone_lines);
     if (is_implicit_ && !is_spread && !(used_.size() > 1 && component.fields.contains("standby"))) {
+      if (least_replicas(component) > 1 || component.fields.contains("standby"))
+        component.omitted["in"] = lines;
       return;
     }
     used_.insert(distinct.begin(), distinct.end());
@@ -335,9 +341,10 @@ class Scheduler {
     const bool is_in_turn = location.samples == 0 && component.runtime.pods.size() == 1 &&
                             !component.runtime.pods.front().is_on_every_node;
     if (is_in_turn) location.places.assign(distinct.begin(), distinct.end());
-    component.fields["in"] = {written_places(location.places), location.witness, location.samples};
+    component.fields["in"] = {written_places(location.places), location.witness, location.samples,
+                              lines};
     if (location.is_one_of && distinct.size() > 1 && least_replicas(component) > 1) {
-      component.fields["one_place"] = {"true"};
+      component.fields["one_place"] = {.value = "true", .lines = lines};
     }
     if (is_spread && !component.runtime.node_loss_check.empty()) {
       component.fields["health_check"] = {component.runtime.node_loss_check};

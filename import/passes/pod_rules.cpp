@@ -74,18 +74,31 @@ void write_rules(const NodeRules& rules, Component& component) {
   if (!rules.disruption_budget.empty())
     scheduling.add("disruption_budget", Yaml::literal(rules.disruption_budget));
   if (!rules.has_readiness) scheduling.add("readiness", Yaml::literal("false"));
-  component.fields["scheduling"] = {scheduling.line(), Witness::configured};
+  component.fields["scheduling"] = {scheduling.line(), Witness::configured, 0,
+                                    rules.scheduling_lines};
   if (rules.max_unavailable.empty() && rules.max_surge.empty()) return;
   const Yaml rollout =
       Yaml::non_empty({{"max_unavailable", optional_literal(rules.max_unavailable)},
                        {"max_surge", optional_literal(rules.max_surge)}});
-  Facts::add(component.fields, "rollout", {rollout.line(), Witness::configured});
+  Facts::add(component.fields, "rollout",
+             {rollout.line(), Witness::configured, 0, rules.rollout_lines});
+}
+
+// Without this, each copy would count as a machine of its own.
+void share_machine(Component& component) {
+  const bool has_copies = most_replicas(component) > 1 || component.fields.contains("standby");
+  if (component.runtime.machine.empty() || !has_copies) return;
+  const Line service{.file = component.origin.file,
+                     .line = component.origin.line,
+                     .meaning = "Compose starts all copies on one machine"};
+  write_rules({.node = component.runtime.machine, .scheduling_lines = {service}}, component);
 }
 
 }  // namespace
 
 void add_pod_rules(Facts& facts) {
   for (auto& [name, component] : facts.components) {
+    share_machine(component);
     if (!has_node_rules(component)) continue;
     NodeRules rules = joint_rules(component);
     follow_running_pods(facts, component, rules);

@@ -146,7 +146,8 @@ void add_replication(Facts& facts) {
     if (is_queue) {
       if (!add_queue_copies(component)) unknown_copies.insert(name);
     } else if (replication == Replication::quorum) {
-      Facts::add(component.fields, "quorum", {"majority"});
+      Facts::add(component.fields, "quorum",
+                 {.value = "majority", .lines = component.fields["replicas"].lines});
     } else if (replication == Replication::primary && !component.runtime.is_joined) {
       Facts::add(component.fields, "writes", {"100%"});
       unknown_failover.insert(name);

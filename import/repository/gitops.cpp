@@ -153,16 +153,19 @@ void add_values_file(const Tree& tree, const Path& file, bool is_optional, Unit&
   }
 }
 
-void add_inline_values(const Json& values, const Record& object, Unit& unit) {
+// `path` leads to them in the object.
+void add_inline_values(const Json& values, const Record& object, const Steps& path, Unit& unit) {
+  unit.source.own_values = {object.locator, path};
   if (values.empty()) return;
   unit.source.values.push_back(
       {values.is_string()
            ? text(values)
            : with_guessed_types(values).dump(1, ' ', false, Json::error_handler_t::replace),
-       object.file, std::max(1U, object.line)});
+       object.file, std::max(1U, object.line), unit.source.own_values});
 }
 
-void add_kustomize_fields(const Json& from, Source& source) {
+void add_kustomize_fields(const Json& from, Excerpt written, Source& source) {
+  source.written_additions = std::move(written);
   for (const char* key : {"patches", "components", "namePrefix", "nameSuffix", "replicas"}) {
     if (at(from, key).empty()) continue;
     source.additions[key] = key[0] == 'r' ? with_guessed_types(at(from, key)) : at(from, key);
@@ -187,7 +190,7 @@ Unit unit_of_flux(const Tree& tree, const Record& object, const KnownObjects& kn
                  .space = text(at(spec, "targetNamespace")),
                  .overrides_space = true,
                  .substitutes = spec.contains("postBuild")};
-  add_kustomize_fields(spec, unit.source);
+  add_kustomize_fields(spec, {object.locator, {{"spec"}}}, unit.source);
   for (const Json& reference : at(spec, {"postBuild", "substituteFrom"})) {
     const Record* settings = find_object(known, reference, object);
     if (settings == nullptr || kind_of(*settings) != "ConfigMap") {
@@ -206,15 +209,19 @@ Unit unit_of_flux(const Tree& tree, const Record& object, const KnownObjects& kn
   return unit;
 }
 
-void add_argo_parameters(const Json& helm, Unit& unit) {
+void add_argo_parameters(const Json& helm, const Excerpt& written, Unit& unit) {
   for (const Json& parameter : at(helm, "parameters")) {
     std::string value;
     for (const char c : text(at(parameter, "value"))) value += c == ',' ? "\\," : std::string(1, c);
     unit.source.parameters.push_back(text(at(parameter, "name")) + "=" + value);
+    unit.source.parameter_lines[text(at(parameter, "name"))] =
+        written.below({{"parameters"}, item_step(0, parameter), {"value"}});
   }
 }
 
-void add_argo_values(const Tree& tree, const Record& object, const Json& helm, Unit& unit) {
+// `path` leads to the source in the object.
+void add_argo_values(const Tree& tree, const Record& object, const Json& helm, Steps path,
+                     Unit& unit) {
   unit.source.release = helm.contains("releaseName") ? text(at(helm, "releaseName")) : unit.name;
   const bool is_optional = parse_boolean(text(at(helm, "ignoreMissingValueFiles"))) == true;
   for (const Json& entry : at(helm, "valueFiles")) {
@@ -233,9 +240,11 @@ void add_argo_values(const Tree& tree, const Record& object, const Json& helm, U
     }
     add_values_file(tree, file, is_optional, unit);
   }
-  add_inline_values(at(helm, helm.contains("valuesObject") ? "valuesObject" : "values"), object,
-                    unit);
-  add_argo_parameters(helm, unit);
+  path.push_back({"helm"});
+  add_argo_parameters(helm, {object.locator, path}, unit);
+  path.push_back(
+      {helm.contains("values") && !helm.contains("valuesObject") ? "values" : "valuesObject"});
+  add_inline_values(at(helm, path.back().key), object, path, unit);
 }
 
 void list_manifests(const Path& folder, bool recurses, std::vector<Path>& files) {
@@ -248,7 +257,8 @@ void list_manifests(const Path& folder, bool recurses, std::vector<Path>& files)
   }
 }
 
-void use_argo_source(const Tree& tree, const Record& object, const Json& source, Unit& unit) {
+void use_argo_source(const Tree& tree, const Record& object, const Json& source, const Steps& steps,
+                     Unit& unit) {
   const std::string address = text(at(source, "repoURL"));
   if (const std::string chart = text(at(source, "chart")); !chart.empty()) {
     const bool is_oci = !address.starts_with("http");
@@ -257,13 +267,13 @@ void use_argo_source(const Tree& tree, const Record& object, const Json& source,
         tree, object,
         {is_oci ? registry + "/" + chart : address, chart, text(at(source, "targetRevision"))},
         unit);
-    return add_argo_values(tree, object, at(source, "helm"), unit);
+    return add_argo_values(tree, object, at(source, "helm"), steps, unit);
   }
   const std::string path = text(at(source, "path"));
   const Path folder = local_folder(tree, object, path, address);
   if (folder.empty() && source.contains("helm")) {
     leave_foreign_chart(unit, object, path, address);
-    return add_argo_values(tree, object, at(source, "helm"), unit);
+    return add_argo_values(tree, object, at(source, "helm"), steps, unit);
   }
   if (folder.empty()) return leave_foreign(unit, path, address);
   const bool has_jsonnet = std::ranges::any_of(
@@ -285,14 +295,16 @@ void use_argo_source(const Tree& tree, const Record& object, const Json& source,
   unit.source.folder = folder;
   if (is_file(folder / "Chart.yaml")) {
     unit.source.format = Format::chart;
-    add_argo_values(tree, object, at(source, "helm"), unit);
+    add_argo_values(tree, object, at(source, "helm"), steps, unit);
     for (const std::string& name : {std::string(".argocd-source"), ".argocd-source-" + unit.name}) {
       const Path file = folder / (name + ".yaml");
-      add_argo_parameters(at(typed_document(content_of(file)), "helm"), unit);
+      add_argo_parameters(at(typed_document(content_of(file)), "helm"),
+                          whole_file(tree.shown(file)).below({{"helm"}}), unit);
     }
   } else if (!kustomization_in(folder).empty()) {
     unit.source.format = Format::kustomization;
-    add_kustomize_fields(at(source, "kustomize"), unit.source);
+    add_kustomize_fields(at(source, "kustomize"),
+                         Excerpt{object.locator, steps}.below({{"kustomize"}}), unit.source);
   } else {
     list_manifests(folder, parse_boolean(text(at(source, {"directory", "recurse"}))) == true,
                    unit.source.files);
@@ -315,7 +327,11 @@ void add_argo_units(const Tree& tree, const Record& object, const Json& applicat
     if (!source.contains("path") && !source.contains("chart")) continue;  // it only holds values
     Unit unit{.name = text(at(application, {"metadata", "name"})),
               .source = {.space = text(at(destination, "namespace"))}};
-    use_argo_source(tree, object, source, unit);
+    Steps steps = {{"spec"}, {at(spec, "sources").is_array() ? "sources" : "source"}};
+    if (at(spec, "sources").is_array())
+      steps.push_back(item_step(static_cast<std::size_t>(&source - &sources.front())));
+    if (&application != &object.value) steps.insert(steps.begin(), {{"spec"}, {"template"}});
+    use_argo_source(tree, object, source, steps, unit);
     std::vector<Environment> named = {environment_of(cluster), environment_of(unit.source.space)};
     for (const Json& file : at(source, {"helm", "valueFiles"})) {
       named.push_back(environment_of_variant(text(file)));
@@ -341,9 +357,11 @@ Unit unit_of_rancher_chart(const Tree& tree, const Record& release) {
                     last_segment(chart), text(at(spec, "version"))},
                    unit);
   unit.source.release = unit.name;
-  add_inline_values(at(spec, "valuesContent"), release, unit);
-  for (const auto& [name, value] : at(spec, "set").items())
+  add_inline_values(at(spec, "valuesContent"), release, {{"spec"}, {"valuesContent"}}, unit);
+  for (const auto& [name, value] : at(spec, "set").items()) {
     unit.source.parameters.push_back(name + "=" + text(value));
+    unit.source.parameter_lines[name] = {release.locator, {{"spec"}, {"set"}, {name}}};
+  }
   return unit;
 }
 
@@ -443,7 +461,7 @@ Unit unit_of_release(Tree& tree, const Record& release, const KnownObjects& know
     const char* section = text(at(from, "kind")) == "Secret" ? "stringData" : "data";
     const std::string values = holder == nullptr ? "" : text(at(holder->value, {section, key}));
     if (holder != nullptr && !values.empty() && !values.starts_with("ENC[")) {
-      add_inline_values(values, *holder, unit);
+      add_inline_values(values, *holder, {{section}, {key}}, unit);
     } else if (parse_boolean(text(at(from, "optional"))) != true) {
       // Beside other values, a Secret holds only the passwords.
       note_missing_values(unit,
@@ -452,7 +470,7 @@ Unit unit_of_release(Tree& tree, const Record& release, const KnownObjects& know
                           text(at(from, "kind")) != "Secret" || at(spec, "values").empty());
     }
   }
-  add_inline_values(at(spec, "values"), release, unit);
+  add_inline_values(at(spec, "values"), release, {{"spec"}, {"values"}}, unit);
   return unit;
 }
 

@@ -11,6 +11,7 @@
 #include "import/charts/release.h"
 #include "import/facts.h"
 #include "import/repository/chart_copy.h"
+#include "import/repository/chart_lines.h"
 #include "import/repository/render.h"
 #include "import/words.h"
 #include "scenarios/model/products.h"
@@ -51,8 +52,9 @@ class Chart {
  public:
   Chart(Renderer& renderer, const Source& source)
       : renderer_(renderer), tree_(renderer.tree()), source_(source) {
-    layers_.push_back(
-        {content_of(source.folder / "values.yaml"), tree_.shown(source.folder / "values.yaml")});
+    layers_.push_back({.content = content_of(source.folder / "values.yaml"),
+                       .file = tree_.shown(source.folder / "values.yaml"),
+                       .is_default = true});
     layers_.insert(layers_.end(), source.values.begin(), source.values.end());
     release_ = source.release;
     if (release_.empty()) {
@@ -123,7 +125,11 @@ class Chart {
   }
 
   void add_missing_dependencies() {
-    const Source values{.release = release_, .values = layers_, .parameters = source_.parameters};
+    const Source values{.release = release_,
+                        .values = layers_,
+                        .parameters = source_.parameters,
+                        .parameter_lines = source_.parameter_lines,
+                        .own_values = source_.own_values};
     const bool has_workloads = !result_.workloads.empty();
     for (AbsentChart chart : missing_) {
       chart.next_step = fmt::format("run `{}`", download_command());
@@ -270,7 +276,11 @@ class Chart {
   void add_defaults(const Path& file, const std::vector<std::string>& scope) {
     const Json values = nested_below(scope, typed_document(content_of(file)));
     layers_.insert(layers_.begin(), {values.dump(1, ' ', false, Json::error_handler_t::replace),
-                                     tree_.shown(file), 1});
+                                     tree_.shown(file),
+                                     0,
+                                     {},
+                                     scope,
+                                     true});
   }
 
   void add_files(const Path& folder, const Path& copy, int links = 0) {
@@ -302,6 +312,8 @@ class Chart {
   Result<std::vector<Record>> run(const Path& tool) {
     const Result<std::string> output = copy_.render(tool, release_, source_);
     if (!output) return output.error();
+    const auto lines = std::make_shared<ChartLines>(copy_, tool, release_, source_);
+    lines->values().add_defaults(tree_.shown(source_.folder / "values.yaml"), {});
     // Each part begins with the name of its template.
     constexpr std::string_view kStart = "---\n# Source: ";
     std::vector<Record> objects;
@@ -319,7 +331,7 @@ class Chart {
         continue;
       }
       for (Record& object : *records) {
-        locate(object, rest.substr(0, rest.find('\n')));
+        locate(object, rest.substr(0, rest.find('\n')), *lines);
         if (is_cluster_object(object)) objects.push_back(std::move(object));
       }
     }
@@ -328,38 +340,23 @@ class Chart {
 
   // Points the object to the value that sets its replicas, or else to its template.
   // `printed` is "shop/charts/db/templates/pods.yaml".
-  void locate(Record& object, const std::string& printed) const {
+  void locate(Record& object, const std::string& printed, ChartLines& lines) const {
     Path file = source_.folder;
     std::vector<std::string> scope;  // of the subchart's values
     bool is_subchart = false;
     for (const Path& segment : Path(printed.substr(printed.find('/') + 1))) {
       const auto local = is_subchart ? folders_.find(segment.string()) : folders_.end();
       file = local == folders_.end() ? file / segment : local->second;
-      if (is_subchart) scope.push_back(segment.string());
+      if (is_subchart) {
+        scope.push_back(segment.string());
+        lines.values().add_defaults(tree_.shown(file / "values.yaml"), scope);
+      }
       is_subchart = segment == "charts";
     }
     const std::string content = content_of(file);
     object.file = tree_.shown(content.empty() ? source_.folder / "Chart.yaml" : file);
     object.line = line_with(content, "kind: " + kind_of(object));
-    if (!workload_of(object)) return;
-    static const RE2 kReplicas(R"(replicas:([^\n]*))");
-    static const RE2 kValue(R"(\.Values\.([\w.]+))");
-    std::string expression;
-    re2::StringPiece rest(content);
-    if (!RE2::FindAndConsume(&rest, kReplicas, &expression) || RE2::PartialMatch(rest, kReplicas)) {
-      return;
-    }
-    rest = expression;
-    for (std::string path; RE2::FindAndConsume(&rest, kValue, &path);) {
-      std::vector<std::string> keys = scope;
-      for (const std::string& key : split_at_dots(path)) keys.push_back(key);
-      for (const Values& layer : std::views::reverse(layers_)) {
-        if (!value_in(layer.content, keys).is_number()) continue;
-        object.file = layer.file;
-        object.line = layer.line > 0 ? layer.line : line_of_key(layer.content, keys);
-        return;
-      }
-    }
+    lines.attach(object, scope);
   }
 
   Renderer& renderer_;

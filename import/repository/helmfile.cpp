@@ -89,12 +89,14 @@ class HelmfileReader {
 
   // Appends the layers that a list of files and mappings has. Returns whether all were read.
   bool add_layers(const Path& file, const Json& entries, const Json& context,
-                  std::vector<Values>& layers) {
+                  std::vector<Values>& layers, const Excerpt& written = {}) {
     bool has_all = true;
     for (const Json& entry : entries) {
       if (entry.is_object()) {
         const std::string content = entry.dump(1, ' ', false, Json::error_handler_t::replace);
-        layers.push_back({content, tree_.shown(file), line_of_release_});
+        layers.push_back(
+            {content, tree_.shown(file), line_of_release_,
+             written.below({item_step(static_cast<std::size_t>(&entry - &entries.front()))})});
         continue;
       }
       const std::string path = expand_template(text(entry), context).text;
@@ -187,13 +189,18 @@ class HelmfileReader {
               .is_managed = true,
               .parents = {tree_.relative(top_)}};
     Source& source = unit.source;
-    const bool has_all = add_layers(file, at(release, "values"), context, source.values);
+    const Excerpt written =
+        whole_file(tree_.shown(file)).below({{"releases"}, item_step(0, release)});
+    const bool has_all = add_layers(file, at(release, "values"), context, source.values,
+                                    written.below({{"values"}}));
     for (const char* key : {"strategicMergePatches", "jsonPatches", "transformers", "postRenderer",
                             "valuesTemplate", "setTemplate", "setString"}) {
       if (!at(release, key).empty())
         unit.gaps.push_back({fmt::format("the {} of {}", key, name), next_step()});
     }
     for (const Json& entry : at(release, "set")) {
+      source.parameter_lines[text(at(entry, "name"))] =
+          written.below({{"set"}, item_step(0, entry), {"value"}});
       if (!text(at(entry, "value")).empty())
         source.parameters.push_back(text(at(entry, "name")) + "=" + text(at(entry, "value")));
     }

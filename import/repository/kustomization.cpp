@@ -120,8 +120,11 @@ std::vector<Source> charts_of_kustomization(const Tree& tree, const Path& file,
         }
       };
       add_files(at(entry, "valuesFile"));
+      const auto index = static_cast<std::size_t>(&entry - &at(document, key).front());
+      source.own_values = whole_file(chart.file).below({{key}, item_step(index), {"valuesInline"}});
       if (entry.contains("valuesInline"))
-        source.values.push_back({dumped(at(entry, "valuesInline")), chart.file, chart.line});
+        source.values.push_back(
+            {dumped(at(entry, "valuesInline")), chart.file, chart.line, source.own_values});
       add_files(at(entry, "additionalValuesFiles"));
       if (source.folder.empty()) {
         source.absent = std::move(chart);

@@ -7,6 +7,7 @@
 
 #include "base/secrets.h"
 #include "import/repository/kustomization.h"
+#include "import/repository/overlay_lines.h"
 #include "import/repository/render.h"
 #include "import/repository/tool.h"
 #include "import/words.h"
@@ -43,6 +44,8 @@ class Overlay {
   Overlay(Renderer& renderer, const Source& source)
       : renderer_(renderer), tree_(renderer.tree()), source_(source) {
     visit(source.folder, source.additions);
+    lines_.add_application(tree_, source.folder, source.additions, source.written_additions,
+                           result_.objects.size());
   }
 
   Rendering render(bool is_sketch) && {
@@ -55,7 +58,7 @@ class Overlay {
     std::optional<Path> tool = renderer_.tool("kustomize");
     const bool is_kubectl = !tool;
     if (is_kubectl) tool = renderer_.tool("kubectl");
-    if (!needs_tool_) return std::move(result_);
+    if (!needs_tool_) return unrendered();
     if (!tool) return without_tool(renderer_.absence_of("kustomize"));
     if (is_sketch) return std::move(result_);
     Result<std::vector<Record>> objects = build(*tool, is_kubectl);
@@ -70,21 +73,20 @@ class Overlay {
   }
 
  private:
-  // A patch that sets the replicas of an object.
-  struct Scaling {
-    std::string name;
-    std::string file;
-    std::uint32_t line = 0;
-  };
-
   std::string command(const char* flags = "") const {
     return fmt::format("run `kubectl kustomize {}{} > rendered.yaml`, and use that file", flags,
                        tree_.quoted(source_.folder));
   }
 
+  Rendering unrendered() {
+    for (std::size_t i = 0; i < result_.objects.size(); ++i)
+      lines_.attach(result_.objects[i], &result_.objects[i], i);
+    return std::move(result_);
+  }
+
   // Without patches, the sources are what runs.
   Rendering without_tool(const std::string& why) {
-    if (!has_patches_) return std::move(result_);
+    if (!has_patches_) return unrendered();
     result_.is_usable = false;
     result_.gaps.push_back(
         {fmt::format("the Kustomize overlay {} ({})", tree_.shown(source_.folder), why), command(),
@@ -103,8 +105,7 @@ class Overlay {
     open_.push_back(folder);
     result_.used.insert(folder);
     const Path file = kustomization_in(folder);
-    const std::string content = content_of(file);
-    const Json written = typed_document(content);
+    const Json written = typed_document(content_of(file));
     Json document = written.is_object() ? written : Json::object();
     if (file.empty()) list_resources(folder, folder, document["resources"] = Json::array());
     if (!file.empty() && (!written.is_object() || !tree_.documents(file))) add_broken(file);
@@ -119,13 +120,17 @@ class Overlay {
     }
     const std::size_t first = result_.objects.size();
     const std::size_t remotes = remotes_;
+    // The patches of a component apply to the resources of the kustomization that names it.
+    const std::size_t outer_first = first_patched_;
+    if (text(at(document, "kind")) != "Component") first_patched_ = first;
     accept_old_patches(document);
     add_resources(folder, document);
     add_other_files(folder, document);
     drop_plugins(folder, document);
-    add_scalings(folder, document, file, content);
     add_charts(folder, file, document);
     if (remotes_ > remotes) add_patched_workloads(folder, document);
+    lines_.add_kustomization(tree_, folder, written, std::exchange(first_patched_, outer_first),
+                             final_names_);
     for (std::size_t i = first; i < result_.objects.size(); ++i) {
       set_space(result_.objects[i], text(at(document, "namespace")), true);
       final_names_[i] =
@@ -350,43 +355,6 @@ class Overlay {
     document["resources"].push_back(name);
   }
 
-  void add_scalings(const Path& folder, const Json& document, const Path& file,
-                    const std::string& content) {
-    for (const char* key : {"patchesStrategicMerge", "patches", "patchesJson6902"}) {
-      for (const Json& entry : at(document, key)) {
-        const std::string path = text(entry.is_object() ? at(entry, "path") : entry);
-        const bool is_in_file = !path.empty() && !is_inline(path);
-        const std::string patch = is_in_file     ? content_of(joined(folder, path))
-                                  : path.empty() ? text(at(entry, "patch"))
-                                                 : path;
-        if (line_with(patch, "replicas") == 0 || (!is_in_file && file.empty())) continue;
-        const Result<std::vector<Record>> parts = parse_documents(patch);
-        if (!parts) continue;
-        for (const Record& part : *parts) {
-          const bool is_operations = kind_of(part).empty();
-          if (!is_operations && at(part.value, {"spec", "replicas"}).is_null()) continue;
-          add_scaling(
-              entry, name_of(part), is_in_file ? joined(folder, path) : file,
-              is_in_file ? line_with(patch, "replicas", part.line) : line_of_key(content, {key}));
-        }
-        if (parts->empty()) {
-          add_scaling(entry, "", is_in_file ? joined(folder, path) : file,
-                      is_in_file ? line_with(patch, "replicas") : line_of_key(content, {key}));
-        }
-      }
-    }
-    for (const Json& entry : at(document, "replicas")) {
-      const std::string name = text(at(entry, "name"));
-      add_scaling({}, name, file, line_with(content, name, line_of_key(content, {"replicas"})));
-    }
-  }
-
-  void add_scaling(const Json& patch, const std::string& name, const Path& file,
-                   std::uint32_t line) {
-    const std::string target = text(at(patch, {"target", "name"}));
-    if (line > 0) scalings_.push_back({target.empty() ? name : target, tree_.shown(file), line});
-  }
-
   Result<std::vector<Record>> build(const Path& tool, bool is_kubectl) const {
     Sandbox sandbox;
     for (const auto& [copy, file] : files_) sandbox.copy(file, copy);
@@ -431,23 +399,18 @@ class Overlay {
     const Path file = kustomization_in(source_.folder);
     object.file = tree_.shown(file.empty() ? source_.folder : file);
     object.line = 0;
-    std::string original = name;
-    bool is_found = false;
+    const Record* found = nullptr;
+    std::size_t index = 0;
     for (std::size_t i = 0; i < result_.objects.size(); ++i) {
       const Record& source = result_.objects[i];
       if (final_names_[i] != name || kind_of(source) != kind_of(object)) continue;
-      if (is_found && space_of(source) != space_of(object)) continue;
-      is_found = true;
-      original = name_of(source);
+      if (found != nullptr && space_of(source) != space_of(object)) continue;
+      found = &source;
+      index = i;
       object.file = source.file;
       object.line = source.line;
     }
-    if (at(object.value, {"spec", "replicas"}).is_null()) return;
-    for (const Scaling& scaling : scalings_) {
-      if (scaling.name != name && scaling.name != original) continue;
-      object.file = scaling.file;
-      object.line = scaling.line;
-    }
+    lines_.attach(object, found, index);
   }
 
   Renderer& renderer_;
@@ -459,8 +422,9 @@ class Overlay {
   std::map<Path, Path> files_;            // that the tool gets, by their copies
   std::map<Path, std::string> generated_;
   std::map<Path, std::map<std::string, std::string>> moved_;  // references, by folder
-  std::vector<Scaling> scalings_;                             // in the order in which they apply
-  std::vector<Path> open_;                                    // folders that are being visited
+  OverlayLines lines_;
+  std::size_t first_patched_ = 0;  // of result_.objects, by the kustomization that is being visited
+  std::vector<Path> open_;         // folders that are being visited
   std::size_t visits_ = 0;
   std::size_t remotes_ = 0;  // resources that were left out
   bool is_endless_ = false;

@@ -9,6 +9,7 @@
 #include "base/shell.h"
 #include "import/decoded_input.h"
 #include "import/file_kind.h"
+#include "import/lines/locator.h"
 #include "import/repository/go_template.h"
 #include "scenarios/yaml/tree.h"
 
@@ -100,7 +101,9 @@ const Result<std::vector<Record>>& Tree::documents(const Path& file) {
     if (filled.is_complete && second) records = std::move(second);
   }
   if (records) {
+    const auto outlined = std::make_shared<OutlinedFile>(shown(file));
     for (Record& record : *records) {
+      record.locator = document_locator(outlined, std::max(1U, record.line));
       record.file = shown(file);
       record.is_on_disk = true;
     }
@@ -152,20 +155,6 @@ Json with_guessed_types(Json value) {
   if (!value.is_structured()) return value;
   for (Json& child : value) child = with_guessed_types(std::move(child));
   return value;
-}
-
-std::uint32_t line_of_key(const std::string& content, const std::vector<std::string>& keys) {
-  std::uint32_t line = 0;
-  visit_first_document(content, [&](const yaml::Value& root) {
-    const yaml::Value* value = &root;
-    for (const std::string& key : keys) {
-      value = value->kind == yaml::Kind::map ? value->find(key) : nullptr;
-      if (value == nullptr) return;
-    }
-    const std::string_view before = std::string_view(content).substr(0, value->begin);
-    line = static_cast<std::uint32_t>(std::ranges::count(before, '\n')) + 1;
-  });
-  return line;
 }
 
 std::uint32_t line_with(std::string_view content, std::string_view part, std::uint32_t first) {

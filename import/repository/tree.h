@@ -55,8 +55,6 @@ int line_of_mistake(const std::string& content);
 Json typed_document(const std::string& content);
 // The value with numbers and booleans for all texts that look like them.
 Json with_guessed_types(Json value);
-// The line of a nested key in the first document, or 0.
-std::uint32_t line_of_key(const std::string& content, const std::vector<std::string>& keys);
 // The first line from `first` on that contains `part`, or 0.
 std::uint32_t line_with(std::string_view content, std::string_view part, std::uint32_t first = 1);
 

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "import/lines/locator.h"
 #include "import/repository/environment.h"
 #include "import/repository/tree.h"
 
@@ -20,7 +21,10 @@ enum class Format { compose, cloudformation, terraform, state, manifests, chart,
 struct Values {
   std::string content = {};
   std::string file = {};
-  std::uint32_t line = 0;  // of the object that contains them; 0 for a values file
+  std::uint32_t line = 0;               // of the object that contains them; 0 for a values file
+  Excerpt written = {};                 // in that object
+  std::vector<std::string> scope = {};  // the keys above the defaults of a subchart
+  bool is_default = false;              // the values.yaml of a chart
 };
 
 // A chart that is not on disk.
@@ -45,13 +49,16 @@ struct Source {
   std::string space = {};           // the namespace of objects that name none
   bool overrides_space = false;     // also of those that name one
 
-  std::string release = {};                  // of a chart
-  std::vector<Values> values = {};           // a later one wins
-  std::vector<std::string> parameters = {};  // NAME=VALUE
-  std::optional<AbsentChart> absent = {};    // then only the values are read
+  std::string release = {};                             // of a chart
+  std::vector<Values> values = {};                      // a later one wins
+  std::vector<std::string> parameters = {};             // NAME=VALUE
+  std::map<std::string, Excerpt> parameter_lines = {};  // by NAME
+  Excerpt own_values = {};  // where the object that installs the chart can have values
+  std::optional<AbsentChart> absent = {};  // then only the values are read
 
   Json additions = Json::object();  // to a kustomization: patches, components, replicas, ...
-  bool substitutes = false;         // Flux replaces ${NAME} in the result
+  Excerpt written_additions = {};
+  bool substitutes = false;  // Flux replaces ${NAME} in the result
   std::map<std::string, std::string> variables = {};
 };
 

@@ -73,7 +73,7 @@ class Rendering(Repository):
             "images": [{"name": "shop/web", "newTag": "12"}], "secretGenerator": [{"name": "a", "envs": [".env"]}]})
         self.assertEqual(self.replicas(), {"a-web": 2, "a-api": 1, "a-cart": 3})
         self.assertEqual(self.origin("a-api"), ("prod/few.yaml", "replicas: 1"))
-        self.assertEqual(self.origin("a-web"), ("prod/kustomization.yaml", "- name: web"))
+        self.assertEqual(self.origin("a-web"), ("prod/kustomization.yaml", "count: 2"))
         self.assertEqual(self.origin("a-cart")[0], "base/app.yaml")
         self.assertIn("example.invalid", self.unread())
 
