@@ -52,6 +52,12 @@ bool acts_in(const Guess& guess, std::string_view event) {
   return std::ranges::count(events, event) > 0;
 }
 
+// How long a caller waits for a silent callee: its timeout, once for each attempt.
+bool sets_wait(const Guess& guess) {
+  return !guess.callee.empty() && (guess.field->number() == v1::Need::kTimeoutFieldNumber ||
+                                   guess.field->number() == v1::Need::kRetriesFieldNumber);
+}
+
 // Those of `hit` that have no copy outside the place, and their dependents. Callers wait for them
 // as long as it is lost, whereas health checks soon remove the lost replicas of others.
 std::set<std::string> silenced_by(const DesignView& view, const std::string& place,
@@ -271,9 +277,7 @@ std::vector<std::size_t> Guesses::on_paths(const Outcome& outcome) const {
     const auto add = [&](const auto& by_name, const std::string& name) {
       for (auto [at, end] = by_name.equal_range(name); at != end; ++at) {
         const Guess& guess = all_[at->second];
-        const bool is_timeout =
-            !guess.callee.empty() && guess.field->number() == v1::Need::kTimeoutFieldNumber;
-        if (is_timeout && is_place_event(event) && !silent.contains(guess.callee)) continue;
+        if (sets_wait(guess) && is_place_event(event) && !silent.contains(guess.callee)) continue;
         if (acts_in(guess, event) || (is_load && acts_in(guess, events::kTraffic)))
           found.insert(at->second);
       }

@@ -159,7 +159,14 @@ std::vector<TurningPoint> turning_points(const v1::Scenario& design, const Guess
                                          const std::vector<TurningPoint>& known,
                                          const HoldsAt& holds_at) {
   TurningSearch search(design, guesses, start, known, holds_at);
-  search.widen(open, false);
+  // The upper end of a usual precondition that can help or hurt, such as retries, is no worse case
+  // that the others must bear. It gets the room that they leave.
+  Group first;
+  Group last;
+  for (const std::size_t one : open)
+    (guesses[one].is_usual && guesses[one].hurts_at_both_ends() ? last : first).push_back(one);
+  search.widen(first, false);
+  search.widen(last, false);
   Group two_sided = open;
   std::erase_if(two_sided, [&](std::size_t one) { return !guesses[one].hurts_at_both_ends(); });
   for (const std::size_t one : two_sided) {

@@ -79,7 +79,8 @@ def drawn_design(seed):
 
 
 def hide(design, ranges, seed, knows_load):
-    """The design without a third of its doubtful numbers, these by path, and how many lie outside the ranges."""
+    """The design without a third of its doubtful numbers, these by path, and how many more stay because they lie
+    outside the ranges."""
     hidden, values, outside = copy.deepcopy(design), {}, 0
     draws = random.Random(seed)
 
@@ -94,8 +95,10 @@ def hide(design, ranges, seed, knows_load):
             elif field in ranges and field not in ("replicas", "takes") and (is_capacity or number(value) is not None) \
                     and draws.random() < 1 / 3:
                 true = RATE / component.get("replicas", 1) / float(value[:-2]) if is_capacity else number(value)
+                if not is_capacity and not ranges[field][0] <= true <= ranges[field][1]:
+                    outside += 1
+                    continue
                 values[".".join(inner)] = true
-                outside += not is_capacity and not ranges[field][0] <= true <= ranges[field][1]
                 del holder[key]
 
     for name, component in hidden["components"].items():
@@ -126,8 +129,8 @@ def play(program, designs):
     ranges, counts = plausible_ranges(), Counter()
     for seed, (design, knows_load) in designs.items():
         hidden, values, outside = hide(design, ranges, seed, knows_load)
-        counts.update(hidden=len(values), outside=outside)
-        if not values or outside:
+        counts.update(hidden=len(values) + outside, outside=outside)
+        if not values:
             continue
         truth = rows(program, design)
         for event, row in rows(program, hidden).items():

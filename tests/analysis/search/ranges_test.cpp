@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "analysis/ranges/bisection.h"
 #include "analysis/review/event_table.h"
@@ -52,6 +53,18 @@ TEST(Conditions, ALostZoneAsksForTheTimeoutOfWhatRunsOnlyThere) {
       "zone", "web: {in: [a, b, c], needs: {tips: {optional: true}}}, tips: {in: a, replicas: 1}");
   EXPECT_EQ(row.answer(), v1::ANSWER_UNKNOWN);
   EXPECT_LT(condition_on(row, "web.needs.tips.timeout").at_most(), 10);
+}
+
+// Three attempts of 5 s outlast the users' patience, and one does not.
+TEST(Conditions, AHangingOptionalCallHoldsOnlyWithFewRetries) {
+  const std::string web = "web: {in: [a, b, c], needs: {tips: {optional: true, timeout: 5s";
+  for (const auto& [event, tips] :
+       {std::pair("dependency", "{type: external}"), std::pair("zone", "{in: a, replicas: 1}")}) {
+    const std::string rest = std::string("}}}, tips: ") + tips;
+    EXPECT_LT(condition_on(row_with_ranges(event, web + rest), "web.needs.tips.retries").at_most(),
+              2);
+    EXPECT_EQ(row_with_ranges(event, web + ", retries: 2" + rest).answer(), v1::ANSWER_FAILS);
+  }
 }
 
 TEST(Conditions, WhatCuresOneFailoverDoesNotExcuseASlowerOne) {
@@ -160,6 +173,7 @@ TEST(Conditions, AHangNeedsATimeoutBelowThePatienceOfUsers) {
       "dependency",
       "web: {in: [a, b, c], needs: {reviews: {optional: true}}}, reviews: {type: external}");
   EXPECT_EQ(row.answer(), v1::ANSWER_UNKNOWN);
+  EXPECT_EQ(condition_on(row, "web.needs.reviews.retries").at_most(), 0);
   EXPECT_EQ(condition_on(row, "web.needs.reviews.timeout").text(),
             "web waits at most 9 s for reviews");
 }
