@@ -3,10 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
 #include "base/sorted.h"
 #include "scenarios/loader/digest.h"
 #include "scenarios/loader/library.h"
+#include "scenarios/loader/stated_ranges.h"
 #include "scenarios/loader/sweep_points.h"
 #include "scenarios/loader/text_file.h"
 #include "scenarios/loader/validation.h"
@@ -32,6 +35,7 @@ class SweepCheck {
     if (!size()) return {};
     points();
     if (read_.problems.empty() && errors_.empty()) measures();
+    draw_stated_ranges();
     return std::move(errors_);
   }
 
@@ -95,6 +99,21 @@ class SweepCheck {
       for (const Error& error : loaded.errors) report(error);
       if (index == 0) first_ = loaded.scenario;
       if (!errors_.empty()) return;
+      for (const v1::ValueRange& range : loaded.scenario.ranges())
+        ++points_with_[{range.path(), format_range(loaded.scenario, range)}];
+    }
+  }
+
+  // All points must draw alike, so a range that only some have keeps its usual value. So does one
+  // with an open end.
+  void draw_stated_ranges() {
+    for (const auto& [stated, points] : points_with_) {
+      const auto& [path, range] = stated;
+      if (points < std::min(count_points(sweep_), kPointsTried) || !parse_range(range)) continue;
+      v1::DrawnValue drawn;
+      drawn.add_set(path);
+      drawn.set_range(range);
+      sweep_.mutable_draw()->insert({path, drawn});
     }
   }
 
@@ -159,6 +178,8 @@ class SweepCheck {
   ScenarioFile& file_;
   const Reading& read_;
   v1::Scenario first_;  // of the first point
+  // By the path and the text of a range in the scenario.
+  std::map<std::pair<std::string, std::string>, std::uint64_t> points_with_;
   Errors errors_;
 };
 

@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "analysis/sweep/summary.h"
 #include "tests/analysis/sweep/swept.h"
 
 namespace chokepoint::sim {
@@ -40,6 +41,21 @@ TEST_F(RunShard, OfTheSameSeedDrawsTheSameInEachDesign) {
     different.insert(outage_of(shard, shard.runs(i)));
   }
   EXPECT_EQ(different.size(), 5U);
+}
+
+TEST_F(RunShard, DrawsTheRangesOfTheScenarioUnlessTheSweepSetsThem) {
+  const std::string stated = "set: [components.web.startup=between 10s and 50s]\nruns: 30\n";
+  const LoadedSweep loaded = load(stated);
+  const v1::MeasureReport outage =
+      summary_of(loaded.sweep, {shard_of(loaded)}).points(0).measures(0);
+  EXPECT_THAT(outage.least(), testing::AllOf(testing::Ge(70), testing::Lt(80)));
+  EXPECT_THAT(outage.most(), testing::AllOf(testing::Gt(100), testing::Le(120)));
+  ASSERT_EQ(outage.influences_size(), 1);
+  EXPECT_EQ(outage.influences(0).drawn(), "components.web.startup");
+  EXPECT_GT(outage.influences(0).explained(), .8);
+  EXPECT_TRUE(load(stated + "vary: {start: {set: components.web.startup, values: [5s, 9s]}}\n")
+                  .sweep.draw()
+                  .empty());
 }
 
 TEST_F(RunShard, IsTheSameRunsInPartsAsInOne) {
