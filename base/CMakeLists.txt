@@ -5,6 +5,9 @@ add_library(chokepoint_base STATIC ${base_sources})
 add_library(chokepoint::base ALIAS chokepoint_base)
 target_include_directories(chokepoint_base PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(chokepoint_base PRIVATE fmt::fmt nlohmann_json::nlohmann_json chokepoint::warnings)
+if(CHOKEPOINT_QUICK)
+  target_compile_options(chokepoint_base PRIVATE -O1)  # it escapes each byte of the output
+endif()
 
 # Logging of the daemons.
 chokepoint_layer(daemon PRIVATE chokepoint::base fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json FOLDERS daemon)

@@ -199,32 +199,14 @@ class Run {
   void watch_outages() {
     if (limits_ == nullptr) {
       if (world_.now() < first_fault_time(scenario_)) return;
-      limits_ = std::make_unique<OutageLimits>(world_, requests_, options_.stop.outage_limits);
-      work_before_faults_ = work();
-      for (const auto& [name, component] : components_.all()) {
-        if (component->spec().has_standby()) with_standby_.push_back(&*component);
-      }
+      limits_ = std::make_unique<OutageLimits>(world_, components_, requests_,
+                                               options_.stop.outage_limits, work());
     }
     limits_->observe();
   }
 
-  // What follows a takeover cannot be extrapolated from the requests that failed during it.
-  bool awaits_takeover() {
-    constexpr double kAfterTakeover = 15;  // seconds in which waiting requests still fail
-    const bool is_running = std::ranges::any_of(with_standby_, &Component::is_busy);
-    if (std::exchange(is_taking_over_, is_running) || is_running)
-      takeover_shows_at_ = world_.now() + kAfterTakeover;
-    return takeover_shows_at_ > 0 && limits_->counts_since() < takeover_shows_at_;
-  }
-
-  // Sets no timer, so a run that it does not end is the same with any `spare_work`.
   void stop_at_limit() {
-    constexpr double kWhileRecovering = 4;
-    limits_->count_requests();
-    if (options_.stop.spare_work > 0 && awaits_takeover()) return;
-    const double done = work() - work_before_faults_;
-    if (!limits_->is_exceeded() || done < options_.stop.spare_work) return;
-    if (done < kWhileRecovering * options_.stop.spare_work && requests_.impaired().empty()) return;
+    if (!limits_->ends_run(work(), options_.stop.spare_work)) return;
     if (options_.stop.on_limit) options_.stop.on_limit(limits_->failing_shares());
     world_.kernel.stop();
   }
@@ -354,10 +336,6 @@ class Run {
   double horizon_ = 0;
   double step_;       // of samples
   double dates_ = 0;  // that were settled
-  double work_before_faults_ = 0;
-  std::vector<const Component*> with_standby_;
-  bool is_taking_over_ = false;
-  double takeover_shows_at_ = 0;
   World world_;
   Places places_;
   std::vector<std::unique_ptr<CoolingPlant>> plants_;

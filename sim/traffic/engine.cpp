@@ -392,8 +392,11 @@ StationLoad Engine::load(StationId station) const {
   return {.arrived = totals.arrived + computed,
           .retried = totals.retried,
           .in_vain = totals.refused + totals.wasted,
-          .wasted = totals.wasted,
-          .rate_limited = state_->stations[station].rate_limited};
+          .wasted = totals.wasted};
+}
+
+double Engine::rate_limited(StationId station) const {
+  return state_->stations[station].rate_limited;
 }
 
 Pressure Engine::pressure(StationId id) const {
@@ -405,15 +408,14 @@ Pressure Engine::pressure(StationId id) const {
   return pressure;
 }
 
-std::vector<PoolLoad> Engine::pools(StationId id) const {
+void Engine::read_pools(StationId id, std::vector<PoolLoad>& loads) const {
   const StationState& station = state_->stations[id];
-  std::vector<PoolLoad> loads;
+  loads.clear();
   for (const PoolState& pool : station.pools) {
     loads.push_back({.wait = std::min(state_->wait_at(pool), station.spec.shed_above),
                      .offered = pool.counts.offered,
                      .refused = pool.counts.refused});
   }
-  return loads;
 }
 
 CacheLevel Engine::cache(StationId station) const {

@@ -57,9 +57,8 @@ struct StationTotals : Counts {
 struct StationLoad {
   double arrived = 0;
   double retried = 0;
-  double in_vain = 0;       // refused, or done too late
-  double wasted = 0;        // done too late
-  double rate_limited = 0;  // simulated requests only
+  double in_vain = 0;  // refused, or done too late
+  double wasted = 0;   // done too late
 };
 
 // What a station has gone through since the start. Small systems count as having met all of it.
@@ -157,8 +156,9 @@ class Engine {
   double queue_length(StationId station) const;  // waiting now
   StationLoad load(StationId station) const;
   Pressure pressure(StationId station) const;
-  std::vector<PoolLoad> pools(StationId station) const;
-  CacheLevel cache(StationId station) const;  // the station must have one
+  void read_pools(StationId station, std::vector<PoolLoad>& loads) const;
+  double rate_limited(StationId station) const;  // simulated requests since the start
+  CacheLevel cache(StationId station) const;     // the station must have one
 
   // While traffic is steady, all goes on as it did, until something is changed or `until` comes.
   // Not steady: both are now().

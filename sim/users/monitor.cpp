@@ -14,7 +14,9 @@ constexpr double kEnoughRequests = 20;  // to know a share
 constexpr double kShareWindow = 5;      // seconds
 constexpr double kShareSteps = 20;
 
-double rounded_share(double share) { return std::round(share * kShareSteps) / kShareSteps; }
+double rounded_share(double share) {
+  return share == 0 ? 0 : std::round(share * kShareSteps) / kShareSteps;
+}
 
 // To eight steps for each doubling.
 double rounded_size(double value) { return std::exp2(std::round(8 * std::log2(value)) / 8); }
@@ -42,15 +44,14 @@ void Requests::monitor() {
   double next = steady.until;
   for (Node* node : monitored_) {
     if (node->component->has_single_replicas()) take_feedback(*node);
-    Measured measured = node->component->measured();
     if (node->component->is_monitored() && now - steady.since <= kPollEvery)
-      measure_pools(*node, measured);
-    if (node->component->spec().hits() > 0) {
-      const traffic::CacheLevel level = engine_->cache(node->station);
-      measured.fresh = rounded_level(level.fresh);
-      measured.usable = rounded_level(level.usable);
-      next = std::min(next, now + level.changes_in);
-    }
+      measure_pools(*node, steady.until > now);
+    if (node->component->spec().hits() <= 0) continue;
+    const traffic::CacheLevel level = engine_->cache(node->station);
+    Measured measured = node->component->measured();
+    measured.fresh = rounded_level(level.fresh);
+    measured.usable = rounded_level(level.usable);
+    next = std::min(next, now + level.changes_in);
     node->component->set_measured(measured);
   }
   for (Delivery& delivery : deliveries_) {
@@ -61,15 +62,18 @@ void Requests::monitor() {
   monitor_at(std::max(next, now + kPollEvery));
 }
 
-void Requests::measure_pools(Node& node, Measured& measured) {
-  const std::vector<traffic::PoolLoad> pools = engine_->pools(node.station);
+// Runs twice a second for each component, so it allocates nothing while no request waits.
+void Requests::measure_pools(Node& node, bool is_last_look) {
+  std::vector<traffic::PoolLoad>& pools = polled_pools_;
+  engine_->read_pools(node.station, pools);
   node.pools.resize(pools.size());
-  measured.pools.resize(pools.size());
-  const double limited = engine_->load(node.station).rate_limited - node.rate_limited;
+  const std::vector<Congestion>& known = node.component->measured().pools;
+  std::vector<Congestion>& loads = polled_congestion_ = known;
+  loads.resize(pools.size());
+  const double limited = engine_->rate_limited(node.station) - node.rate_limited;
   double offered = limited;
   for (std::size_t index = 0; index < pools.size(); ++index)
     offered += pools[index].offered - node.pools[index].offered;
-  const bool is_last_look = engine_->steady().until > world_.now();
   const bool is_idle = offered <= 0 && node.idle_polls++ > 0;
   if (offered > 0) node.idle_polls = 0;
   const bool is_window_over =
@@ -78,7 +82,7 @@ void Requests::measure_pools(Node& node, Measured& measured) {
       (is_last_look && is_idle);
   for (std::size_t index = 0; index < pools.size(); ++index) {
     const traffic::PoolLoad& pool = pools[index];
-    Congestion& load = measured.pools[index];
+    Congestion& load = loads[index];
     load.wait = pool.wait < kShortestWait ? 0 : rounded_size(pool.wait);
     if (!is_window_over) continue;
     const traffic::PoolLoad& before = node.pools[index];
@@ -91,11 +95,14 @@ void Requests::measure_pools(Node& node, Measured& measured) {
     node.rate_limited += limited;
     node.refusals_since = world_.now();
   }
-  if (std::ranges::all_of(measured.pools,
-                          [](const Congestion& load) { return load == Congestion{}; }))
-    measured.pools.clear();
-  const bool needs_causes = !measured.pools.empty() && checks_wait(node.component->spec());
+  if (std::ranges::all_of(loads, [](const Congestion& load) { return load == Congestion{}; }))
+    loads.clear();
+  if (loads.empty() && known.empty()) return;
+  Measured measured = node.component->measured();
+  measured.pools = loads;
+  const bool needs_causes = !loads.empty() && checks_wait(node.component->spec());
   measured.causes = needs_causes ? causes_of_strain(*node.component, {}) : Causes();
+  node.component->set_measured(measured);
 }
 
 void Requests::start_window(Delivery& delivery) const {

@@ -33,9 +33,12 @@ double failed_share_between(const Capability::Seen& before, const Capability::Se
 
 }  // namespace
 
-OutageLimits::OutageLimits(World& world, Requests& requests,
-                           const std::map<std::string, double>& limits)
-    : world_(world), requests_(requests), began_at_(world.now()) {
+OutageLimits::OutageLimits(World& world, const Components& components, Requests& requests,
+                           const std::map<std::string, double>& limits, double work)
+    : world_(world), requests_(requests), began_at_(world.now()), work_before_(work) {
+  for (const auto& [name, component] : components.all()) {
+    if (component->spec().has_standby()) with_standby_.push_back(&*component);
+  }
   const bool is_constant = has_constant_rate(world.scenario);
   for (const auto& [name, limit] : limits) {
     const auto found = requests.capabilities().find(name);
@@ -49,6 +52,24 @@ OutageLimits::OutageLimits(World& world, Requests& requests,
                         .looked_at = began_at_,
                         .seen = seen});
   }
+}
+
+bool OutageLimits::ends_run(double work, double spare_work) {
+  constexpr double kWhileRecovering = 4;
+  count_requests();
+  if (spare_work > 0 && awaits_takeover()) return false;
+  const double done = work - work_before_;
+  if (!is_exceeded_ || done < spare_work) return false;
+  return done >= kWhileRecovering * spare_work || !requests_.impaired().empty();
+}
+
+// What follows a takeover cannot be extrapolated from the requests that failed during it.
+bool OutageLimits::awaits_takeover() {
+  constexpr double kAfterTakeover = 15;  // seconds in which waiting requests still fail
+  const bool is_running = std::ranges::any_of(with_standby_, &Component::is_busy);
+  if (std::exchange(is_taking_over_, is_running) || is_running)
+    takeover_shows_at_ = world_.now() + kAfterTakeover;
+  return takeover_shows_at_ > 0 && counts_since_ < takeover_shows_at_;
 }
 
 void OutageLimits::count_requests() {

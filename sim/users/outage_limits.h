@@ -1,5 +1,6 @@
 #pragma once
-// Tells when a capability has surely exceeded its limit: see StopRule::outage_limits.
+// Decides when a run ends early, because a capability has surely exceeded its limit: see
+// StopRule::outage_limits.
 
 #include <map>
 #include <string>
@@ -11,19 +12,19 @@ namespace chokepoint::sim {
 
 class OutageLimits {
  public:
-  // To be made when the first fault begins. Names that are no capabilities are ignored.
-  OutageLimits(World& world, Requests& requests, const std::map<std::string, double>& limits);
+  // To be made when the first fault begins, with the work of the run so far. Names that are no
+  // capabilities are ignored.
+  OutageLimits(World& world, const Components& components, Requests& requests,
+               const std::map<std::string, double>& limits, double work);
 
   // To be called after every change of state.
   void observe();
-  // To be called at every date.
-  void count_requests();
+  // To be called at every date. Sets no timer, so a run that it does not end is the same with any
+  // `spare_work`: see StopRule.
+  bool ends_run(double work, double spare_work);
 
-  bool is_exceeded() const { return is_exceeded_; }
   // By capability: the share of its latest requests that failed.
   std::map<std::string, double> failing_shares() const;
-  // The time from which `failing_shares` counts.
-  double counts_since() const { return counts_since_; }
 
  private:
   struct Limited {
@@ -39,6 +40,8 @@ class OutageLimits {
     Capability::Seen counted_before = seen;
   };
 
+  void count_requests();
+  bool awaits_takeover();
   double down_since(const Limited& one) const;
   double next_look(const Limited& one) const;
   bool exceeds(Limited& one) const;
@@ -48,11 +51,15 @@ class OutageLimits {
   World& world_;
   Requests& requests_;
   double began_at_;
+  double work_before_;
   std::vector<Limited> limited_;
   double next_look_ = kNever;
-  double counts_since_ = 0;
+  double counts_since_ = 0;  // for `failing_shares`
   double counted_at_ = began_at_;
   bool is_exceeded_ = false;
+  std::vector<const Component*> with_standby_;
+  bool is_taking_over_ = false;
+  double takeover_shows_at_ = 0;
 };
 
 }  // namespace chokepoint::sim

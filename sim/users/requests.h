@@ -144,7 +144,7 @@ class Requests {
   // monitor.cpp
   void monitor();
   void monitor_at(double time);
-  void measure_pools(Node& node, Measured& measured);
+  void measure_pools(Node& node, bool is_last_look);
   void start_window(Delivery& delivery) const;
   void measure_deliveries(Delivery& delivery);
   void measure_pace();
@@ -205,6 +205,9 @@ class Requests {
   std::unordered_map<const Component*, traffic::StationId> stations_;
   std::vector<Node> nodes_;  // by station, without the first
   std::vector<Node*> monitored_;
+  // Buffers of measure_pools.
+  std::vector<traffic::PoolLoad> polled_pools_;
+  std::vector<Congestion> polled_congestion_;
   std::vector<Delivery> deliveries_;
   std::map<std::string, WaitingUsers> waiting_users_;  // by group
   double next_monitoring_ = kNever;
