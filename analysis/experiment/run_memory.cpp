@@ -31,7 +31,7 @@ const v1::StoredRun* DesignRuns::find_cached(const std::string& key) const {
     const v1::StoredRun& run = found->second;
     if (change.is_empty()) return &run;
     if (has_fingerprint_ && run.result().fingerprint() == 0 && !change.reaches(at_rest_) &&
-        !change.reaches(known_run(run).stress))
+        !change.reaches(stored_stress(run)))
       return &run;
   }
   return nullptr;
@@ -91,27 +91,34 @@ void RunMemory::add_cached(const RunCache& cache, DesignRuns& runs) {
   }
 }
 
+const std::map<std::string, v1::StoredRun>& DesignRuns::own_cached_runs() const {
+  static const std::map<std::string, v1::StoredRun> none;
+  return !cached_.empty() && cached_.front().second.is_empty() ? cached_.front().first->runs : none;
+}
+
+bool DesignRuns::is_unsaved(const std::string& key) const {
+  return !own_cached_runs().contains(key) && !taken_over_.contains(key);
+}
+
 RunMemory::~RunMemory() {
   constexpr double kWorthSaving = .5;  // see RunOptions::on_work
   if (!cache_) return;
   double work = 0;
+  for (const auto& [bytes, design] : by_bytes_) {
+    for (const auto& [key, run] : design->runs_) work += design->is_unsaved(key) ? run.work : 0;
+  }
+  if (work < kWorthSaving) return;
   std::vector<v1::StoredRuns> files;
   for (const auto& [bytes, design] : by_bytes_) {
-    const bool has_file = !design->cached_.empty() && design->cached_.front().second.is_empty();
-    const DesignRuns::Cached none;
-    const auto& old = (has_file ? *design->cached_.front().first : none).runs;
     v1::StoredRuns file;
     for (const auto& [key, run] : design->runs_) {
-      if (old.contains(key) || design->taken_over_.contains(key)) continue;
-      work += run.work;
-      *file.add_runs() = stored_run(key, run);
+      if (design->is_unsaved(key)) *file.add_runs() = stored_run(key, run);
     }
     if (file.runs().empty()) continue;
-    for (const auto& [key, run] : old) *file.add_runs() = run;
+    for (const auto& [key, run] : design->own_cached_runs()) *file.add_runs() = run;
     *file.mutable_design() = design->design();
     files.push_back(std::move(file));
   }
-  if (work < kWorthSaving) return;
   // The latest files are read first, so those with most runs come last.
   std::ranges::sort(files, {}, &v1::StoredRuns::runs_size);
   for (v1::StoredRuns& file : files) cache_->write(std::move(file));

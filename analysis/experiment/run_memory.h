@@ -57,6 +57,9 @@ class DesignRuns {
   };
 
   const v1::StoredRun* find_cached(const std::string& key) const;
+  const std::map<std::string, v1::StoredRun>& own_cached_runs() const;
+  // Whether the cache should get the run with this key.
+  bool is_unsaved(const std::string& key) const;
 
   v1::Scenario design_;
   std::map<std::string, KnownRun> runs_;

@@ -55,9 +55,11 @@ v1::StoredRun stored_run(const std::string& key, const KnownRun& run) {
 }
 
 KnownRun known_run(const v1::StoredRun& stored) {
-  return {stored.result().SerializeAsString(),
-          {stored.stress().begin(), stored.stress().end()},
-          stored.result().work()};
+  return {stored.result().SerializeAsString(), stored_stress(stored), stored.result().work()};
+}
+
+std::vector<ComponentStress> stored_stress(const v1::StoredRun& stored) {
+  return {stored.stress().begin(), stored.stress().end()};
 }
 
 std::string store_runs(const DesignRuns& runs, const std::string& version) {
@@ -77,7 +79,7 @@ void restore_runs(const std::string& text, const std::string& version, RunMemory
   DesignRuns& runs = memory.add_stored(stored->design());
   for (const v1::StoredRun& one : stored->runs()) {
     if (one.key() == kAtRestKey) {
-      runs.add_at_rest(known_run(one).stress);
+      runs.add_at_rest(stored_stress(one));
     } else {
       runs.add(one.key(), known_run(one));
     }

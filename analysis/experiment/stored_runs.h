@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "analysis/experiment/run_memory.h"
 
@@ -18,6 +19,7 @@ std::optional<v1::StoredRuns> decode_runs(const std::string& text, const std::st
 // The summary of each run must be a v1::SearchRun.
 v1::StoredRun stored_run(const std::string& key, const KnownRun& run);
 KnownRun known_run(const v1::StoredRun& stored);
+std::vector<ComponentStress> stored_stress(const v1::StoredRun& stored);
 
 std::string store_runs(const DesignRuns& runs, const std::string& version);
 

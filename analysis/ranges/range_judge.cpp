@@ -63,8 +63,9 @@ bool is_beyond_defaults(const DesignView& view, const Outcome& outcome) {
     return (one.until_repaired() || harm.is_estimate()) &&
            std::ranges::any_of(outcome.effects, is_needed);
   };
+  // An extrapolation only assumes that the harm lasts until the repair.
   return std::ranges::any_of(outcome.causes, lacks_copy) ||
-         std::ranges::any_of(harm.capabilities(), is_lost_for);
+         (!harm.is_extrapolated() && std::ranges::any_of(harm.capabilities(), is_lost_for));
 }
 
 }  // namespace
@@ -119,27 +120,31 @@ void RangeJudge::set_doubt(Outcome& outcome, std::size_t index) const {
       is_harmful(outcome.harm) && outcome.effects.size() == 1 && is_gray(outcome.effects.front());
 }
 
+// Tries one corner after the other, until the answer is unknown.
 void RangeJudge::decide_harmless(const std::vector<Outcome*>& outcomes) {
-  std::vector<Probe> probes;
-  std::vector<std::pair<Outcome*, Setting>> tried;
+  std::vector<std::pair<Outcome*, std::vector<Setting>>> open;
   for (Outcome* outcome : outcomes) {
     Judged& judged = judged_.at(outcome);
     judged.holds_at = Setting();
     const auto is_stated = [&](std::size_t index) { return guesses_[index].is_stated; };
-    if (has_stand_in(*outcome) && std::ranges::none_of(judged.open, is_stated)) continue;
-    for (Setting& corner : worse_corners(judged.open)) {
-      probes.push_back(probe_of(*outcome, corner));
-      tried.emplace_back(outcome, std::move(corner));
-    }
+    if (!has_stand_in(*outcome) || std::ranges::any_of(judged.open, is_stated))
+      open.emplace_back(outcome, worse_corners(judged.open));
   }
-  const std::vector<bool> answers = try_probes_(probes);
-  for (std::size_t index = 0; index < tried.size(); ++index) {
-    const auto& [outcome, corner] = tried[index];
-    if (answers[index] || outcome->doubt) continue;
-    const std::vector<std::size_t>& open = judged_.at(outcome).open;
-    set_doubt(*outcome, *std::ranges::find_if(open, [&moved = corner](std::size_t one) {
-      return moved.contains(one);
-    }));
+  for (std::size_t round = 0; !open.empty(); ++round) {
+    std::erase_if(open,
+                  [&](const auto& one) { return one.first->doubt || round >= one.second.size(); });
+    std::vector<Probe> probes;
+    for (const auto& [outcome, corners] : open)
+      probes.push_back(probe_of(*outcome, corners[round]));
+    const std::vector<bool> answers = try_probes_(probes);
+    for (std::size_t index = 0; index < open.size(); ++index) {
+      if (answers[index]) continue;
+      Outcome& outcome = *open[index].first;
+      const auto is_moved = [&](std::size_t one) {
+        return open[index].second[round].contains(one);
+      };
+      set_doubt(outcome, *std::ranges::find_if(judged_.at(&outcome).open, is_moved));
+    }
   }
 }
 
@@ -166,7 +171,7 @@ std::optional<Setting> RangeJudge::find_better_values(const Outcome& outcome) {
   const auto found = std::ranges::find_if(
       corners, [&](const Setting& corner) { return !corner.empty() && holds_at(outcome, corner); });
   if (found == corners.end()) return std::nullopt;
-  if (destroys_data(outcome.effects)) return *found;
+  if (destroys_data(outcome.effects) || (are_runs_costly_ && are_runs_costly_())) return *found;
   for (const std::vector<std::size_t>& group : groups) {
     Setting alone = *found;
     std::erase_if(alone,

@@ -3,10 +3,12 @@
 // fails if it fails at the better ones. Otherwise it holds if some conditions are true.
 
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "analysis/outcomes/design_view.h"
@@ -20,8 +22,13 @@ namespace chokepoint::sim {
 // Keeps references to its arguments, and pointers to the outcomes.
 class RangeJudge {
  public:
-  RangeJudge(const DesignView& view, const TryProbes& try_probes)
-      : view_(view), guesses_(view), try_probes_(try_probes) {}
+  // While `are_runs_costly`, `decide` does not seek the one field that decides.
+  RangeJudge(const DesignView& view, const TryProbes& try_probes,
+             std::function<bool()> are_runs_costly = {})
+      : view_(view),
+        guesses_(view),
+        try_probes_(try_probes),
+        are_runs_costly_(std::move(are_runs_costly)) {}
 
   // Makes the answer unknown where an open question decides it. Usual preconditions can only keep
   // an answer from being "fails".
@@ -70,6 +77,7 @@ class RangeJudge {
   const DesignView& view_;
   const Guesses guesses_;
   const TryProbes& try_probes_;
+  std::function<bool()> are_runs_costly_;
   std::map<const Outcome*, Judged> judged_;
   std::vector<TurningPoint> known_;  // the latest first
   std::size_t probes_ = 0;           // that sought turning points

@@ -1,6 +1,10 @@
 #include "analysis/ranges/run_ends.h"
 
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <array>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -15,19 +19,30 @@
 namespace chokepoint::sim {
 namespace {
 
+// Turning points take tens of runs, so each must be cheap. See RunOptions::on_work.
+constexpr double kMostWorkForConditions = 1;
+
+// Raises `most_work` to that of the costliest run.
 std::vector<bool> holds_in_runs(const Job& job, const Usual& usual,
-                                const std::vector<Probe>& probes) {
-  const std::string holds = v1::Answer_Name(v1::ANSWER_HOLDS);
+                                const std::vector<Probe>& probes, double& most_work) {
   std::vector<bool> answers(probes.size());
   const auto work = [&](std::size_t index) {
     const v1::Scenario design = with_values(job.scenario, probes[index].values);
+    double done = 0;
     RunOptions options = job.options;
     options.samples_components = false;
     options.stop.outage_limits = outage_limits(design, {});
-    return v1::Answer_Name(judgement_of(design, run(design, options), usual).answer());
+    options.on_work = [&done](double amount) { done = amount; };
+    const bool holds =
+        judgement_of(design, run(design, options), usual).answer() == v1::ANSWER_HOLDS;
+    return fmt::format("{:d} {}", holds, done);
   };
-  in_children(probes.size(), 1, work, [&](std::size_t index, const Result<std::string>& answer) {
-    answers[index] = answer && *answer == holds;
+  in_children(probes.size(), 1, work, [&](std::size_t index, const Result<std::string>& text) {
+    bool holds = false;
+    double done = 0;
+    if (text) std::istringstream(*text) >> holds >> done;
+    answers[index] = holds;
+    most_work = std::max(most_work, done);
     return true;
   });
   return answers;
@@ -45,10 +60,12 @@ void judge_ends(const Job& job, const v1::RunRecord& record, const Usual& usual,
   const OutcomeJudge judge(design);
   v1::SearchRun observed;
   Outcome outcome = played_outcome(judge, record, judgement, observed);
+  double most_work = 0;
   const TryProbes try_probes = [&](const std::vector<Probe>& probes) {
-    return holds_in_runs(job, usual, probes);
+    return holds_in_runs(job, usual, probes, most_work);
   };
-  RangeJudge ranges(judge.view(), try_probes);
+  const auto are_runs_costly = [&] { return most_work > kMostWorkForConditions; };
+  RangeJudge ranges(judge.view(), try_probes, are_runs_costly);
   ranges.decide(std::array{&outcome});
   if (!outcome.doubt) {  // a stated floor, such as that of a capacity, may still be too low
     if (!seeks_conditions || design.ranges().empty() || !ranges.may_hold(outcome)) return;
@@ -58,8 +75,8 @@ void judge_ends(const Job& job, const v1::RunRecord& record, const Usual& usual,
     add_worded(design, stated, *judgement.mutable_conditions());
     return;
   }
-  const auto conditions =
-      seeks_conditions && ranges.may_hold(outcome) ? ranges.conditions({&outcome}) : std::nullopt;
+  const bool explores = seeks_conditions && !are_runs_costly() && ranges.may_hold(outcome);
+  const auto conditions = explores ? ranges.conditions({&outcome}) : std::nullopt;
   if (conditions)
     add_worded(design, shortened_conditions(*conditions), *judgement.mutable_conditions());
   const bool has_conditions = !judgement.conditions().empty();

@@ -26,11 +26,8 @@ constexpr std::size_t kMostTriedDesigns = 8;
 constexpr std::size_t kMostMovesAlone = 3;
 // Of one finding, besides the failure that it leads with.
 constexpr std::size_t kMostOtherFailures = 4;
-
 // A remedy that only shortens an outage needs time to show that.
-double work_for_remedy(const SearchOptions& options) {
-  return options.saves_work() ? 4 * kWorkOfFirstRun : kPlayToEnd;
-}
+constexpr double kWorkOfRemedy = 4 * kWorkOfFirstRun;
 
 // The confirmed findings in the order of the first screen. Single replicas that share a table count
 // as the first of them.
@@ -58,7 +55,7 @@ class MoveChoice {
         capability_(leading_capability(finding)),
         trial_(trials.add_trial({finding.failures().begin(), finding.failures().end()})),
         margin_{.min_outage = options.min_outage},
-        spare_work_(work_for_remedy(options)) {}
+        options_(options) {}
 
   // Of `moves`, the earlier ones are preferred. Empty if they do not help.
   Result<IdSet> choose(const std::vector<std::size_t>& moves) {
@@ -105,7 +102,9 @@ class MoveChoice {
       return false;
     tried_.insert(chosen);
     if (!trials_.is_viable(chosen)) return false;
-    if (Status done = trials_.measure(chosen, {trial_}, spare_work_); !done) return done.error();
+    // Once some moves end the harm, those that only shorten it are no better.
+    const double work = spare_work_for(options_, is_ended() ? kWorkOfFirstRun : kWorkOfRemedy);
+    if (Status done = trials_.measure(chosen, {trial_}, work); !done) return done.error();
     return is_gain(chosen) && !may_only_seem_better(chosen);
   }
 
@@ -141,7 +140,7 @@ class MoveChoice {
   std::string capability_;
   std::size_t trial_;
   HarmMargin margin_;
-  double spare_work_;
+  const SearchOptions& options_;
   std::set<IdSet> tried_;
   IdSet best_;
 };
@@ -173,8 +172,8 @@ Result<std::vector<Failures>> uncured_failures(const v1::SearchReport& report,
   sets.resize(std::min(sets.size(), kMostOtherFailures));
   IdSet others;
   for (const v1::FailureSet& set : sets) others.insert(trials.add_trial(failures_in(set)));
-  const double spare_work = options.saves_work() ? kWorkOfFirstRun : kPlayToEnd;
-  if (Status done = trials.measure(chosen, others, spare_work); !done) return done.error();
+  if (Status done = trials.measure(chosen, others, spare_work_for(options)); !done)
+    return done.error();
   const auto suffers = [&](std::size_t id) {
     return is_harmful(harm_of_capability(trials.harm(chosen, id), leading_capability(finding)));
   };

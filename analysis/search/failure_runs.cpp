@@ -190,12 +190,12 @@ Status FailureRuns::simulate(const std::vector<Indices>& sets, bool may_end_earl
   for (const Indices& set : sets) {
     if (failures.size() < runner_.sets_left()) failures.push_back(space_.failures_in(set));
   }
-  const bool ends_early = may_end_early && space_.options.saves_work();
-  const auto runs = runner_.run(failures, ends_early ? kWorkOfFirstRun : kPlayToEnd,
-                                [&](std::size_t index, const v1::SearchRun& run) {
-                                  store(sets[index], run);
-                                  on_result_();
-                                });
+  const auto runs =
+      runner_.run(failures, may_end_early ? spare_work_for(space_.options) : kPlayToEnd,
+                  [&](std::size_t index, const v1::SearchRun& run) {
+                    store(sets[index], run);
+                    on_result_();
+                  });
   return runs ? Status(Ok{}) : runs.error();
 }
 

@@ -142,8 +142,11 @@ class FailureSearch {
     }
   }
 
-  // Other pairs of failures use the plain values.
+  // Other pairs of failures use the plain values. An unknown answer gets no conditions if a limit
+  // on the runs has left it without one.
   bool is_undecided(const Evidence& one) const {
+    if (runner_.sets_left() == 0 && one.outcome.doubt && one.outcome.harm.is_estimate())
+      return false;
     const std::string& last = one.outcome.failures.back().kind();
     return (one.set.size() == 1 || last == kinds::kRestart || last == kinds::kSurge) &&
            !decided_.contains(one.set);
@@ -293,10 +296,6 @@ class FailureSearch {
 
   bool is_open(const Evidence& one) {
     if (needs_probes(one)) return true;
-    // Only the whole run shows whether the harm ends, so that a faster failover could avoid it.
-    if (one.outcome.harm.is_extrapolated() &&
-        std::ranges::count(one.outcome.causes, v1::FLAW_SLOW_FAILOVER, &v1::Cause::flaw) > 0)
-      return true;
     if (!is_harmful(one.outcome.harm))
       return runs_.lacks_run(one.set) ||
              (one.outcome.harm.is_estimate() && !runner_.baseline().has_harm());

@@ -367,7 +367,7 @@ Result<std::vector<v1::SearchRun>> TrialRunner::run(const std::vector<Failures>&
 Result<v1::SearchRun> TrialRunner::run_load(double factor) {
   Trial trial{.load = factor,
               .values = worse_stated_values(design_),
-              .spare_work = options_.saves_work() ? kWorkOfFirstRun : kPlayToEnd};
+              .spare_work = spare_work_for(options_)};
   for (const std::string& name : sorted_names(design_.users()))
     trial.failures.push_back(candidate(kinds::kSurge, name));
   Result<std::vector<v1::SearchRun>> results = run_trials({trial});

@@ -27,6 +27,11 @@ namespace chokepoint::sim {
 inline constexpr double kPlayToEnd = std::numeric_limits<double>::infinity();
 inline constexpr double kWorkOfFirstRun = .05;
 
+// For a run that may end early, unless the options turn such savings off.
+inline double spare_work_for(const SearchOptions& options, double work = kWorkOfFirstRun) {
+  return options.saves_work() ? work : kPlayToEnd;
+}
+
 // What each set of failures does to the scenario, judged as a search with these options judges it.
 // The sets may come from another design: see faults_of. harm.h compares the results.
 // Errors: as those of search.

@@ -1,5 +1,8 @@
 #include <gtest/gtest.h>
 
+#include <cstdint>
+
+#include "analysis/review/event_table.h"
 #include "analysis/search/search.h"
 #include "analysis/search/trials.h"
 #include "tests/sim/simulate.h"
@@ -26,6 +29,21 @@ TEST(Focus, ARunThatEndsEarlyDoesNotExtendAFailover) {
     return try_failures(load(kBusyShop), {lost}, {}, spare_work)->front().capabilities(0).lost_s();
   };
   EXPECT_NEAR(lost_seconds(1e-9), lost_seconds(kPlayToEnd), 5);
+}
+
+// With few runs, all else in a large design would be tried at the ends of its guesses.
+TEST(Focus, ALimitOnTheRunsAlsoLimitsThoseForConditions) {
+  const v1::Scenario design = load(R"(
+scenario: choices
+components: {web: {needs: any}, any: {one_of: [left, right]}, left: {}, right: {}}
+capabilities: {use: web}
+)");
+  const auto gray_row = [&](std::uint64_t max_runs) {
+    return *row_of(*search(design, {.max_failures = 1, .max_runs = max_runs}), "gray");
+  };
+  EXPECT_EQ(gray_row(1).answer(), v1::ANSWER_UNKNOWN);
+  EXPECT_TRUE(gray_row(1).conditions().empty());
+  EXPECT_FALSE(gray_row(100).conditions().empty());
 }
 
 TEST(Focus, PlaysTheFirstFindingToItsEndOnAnyNumberOfWorkers) {
