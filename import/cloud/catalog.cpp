@@ -89,6 +89,13 @@ const Json& Kind::operator[](std::string_view key) const {
 
 std::string_view Kind::get(std::string_view key) const { return view_of((*this)[key]); }
 
+std::string_view Kind::condition_of(std::string_view key) const {
+  for (auto row = rows_.rbegin(); row != rows_.rend(); ++row) {
+    if (!at(**row, key).is_null()) return view_of(at(**row, "when"));
+  }
+  return {};
+}
+
 const Json& relation(std::string_view name) { return at(catalog(), {"relations", name}); }
 
 const Json& selectors() { return at(catalog(), "selectors"); }

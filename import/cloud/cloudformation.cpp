@@ -10,6 +10,7 @@
 
 #include "import/cloud/catalog.h"
 #include "import/cloud/intrinsics.h"
+#include "import/cloud/lines.h"
 #include "import/cloud/naming.h"
 #include "import/cloud/pattern.h"
 
@@ -119,11 +120,12 @@ class TemplateReader {
         .type = terraform_type(type),
         .name = (names_stack ? "" : stack.name) + without_hash(name),
         .module = stack.name};
-    resource.add_attributes(properties);
+    resource.add_attributes(properties, [&](const KeyPath&) { return object_lines(resource); });
     for (const Attribute& attribute : resource.attributes) {
       for (const Id other : references_in(attribute.value)) {
         if (other < resources_.size())
-          resource.links.push_back({attribute.field, other, attribute.block});
+          resource.links.push_back({attribute.field, other, attribute.block, Evidence::exact,
+                                    reference_lines(attribute.lines)});
       }
     }
     return resource;

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "import/cloud/lines.h"
 #include "import/cloud/naming.h"
 #include "import/cloud/pattern.h"
 
@@ -43,12 +44,20 @@ std::vector<Target> primaries_of(const Topology& topology, const Node& node) {
 
 // A read replica takes over only when somebody promotes it. Until then, the writes of another
 // region need the primary.
-void connect_replica(Topology& topology, Node& replica, Node& primary) {
+void connect_replica(Topology& topology, Node& replica, Node& primary, const Lines& lines) {
   if (replica.zones.empty()) return;
   const Fact standby{fmt::format("{{in: {}, automatic: false}}", *replica.zones.rbegin()),
-                     replica.component.fields.at("in").witness};
+                     replica.component.fields.at("in").witness, 0,
+                     meaning(lines, "a read replica, which somebody must promote")};
   const bool is_standby = primary.component.fields.try_emplace("standby", standby).second;
-  if (replica.region() == primary.region() || !topology.connect(replica, primary, true)) return;
+  // What would make the takeover automatic still decides.
+  if (auto omitted = primary.component.omitted.extract("standby"); is_standby && !omitted.empty()) {
+    Lines& own = primary.component.fields["standby"].lines;
+    append_lines(omitted.mapped(), own);
+    own = std::move(omitted.mapped());
+  }
+  if (replica.region() == primary.region() || !topology.connect(replica, primary, true, lines))
+    return;
   topology.assume(
       {fmt::format("{} is a read replica, so its callers are assumed to need {} for writes{}",
                    replica.name, primary.name,
@@ -224,7 +233,8 @@ void connect_copies(Topology& topology) {
     report_twins(topology, *node);
     if (node->kind.role() != Role::store) continue;
     const std::vector<Target> primaries = primaries_of(topology, *node);
-    for (const Target& primary : primaries) connect_replica(topology, *node, *primary.node);
+    for (const Target& primary : primaries)
+      connect_replica(topology, *node, *primary.node, primary.lines);
     if (primaries.empty()) report_missing_primary(topology, *node);
     split_global_table(topology, *node);
   }

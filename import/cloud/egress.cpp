@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "import/cloud/lines.h"
 #include "import/cloud/naming.h"
 #include "import/cloud/pattern.h"
 #include "import/cloud/placement.h"
@@ -22,6 +23,7 @@ struct Routes {
   std::map<std::string, Node*> gateways = {};        // by name
   std::map<std::string, Places> foreign_zones = {};  // other zones that use a gateway, by its name
   bool is_guessed = false;
+  Lines lines = {};  // of the routes
 };
 
 // CloudFormation replaces such a reference by its value when it deploys.
@@ -53,17 +55,17 @@ class Egress {
     const Use use = connect_endpoints(node, routes.tables) ? Use::requests : Use::startup;
     if (routes.gateways.empty()) return;
     if (routes.gateways.size() == 1) {
-      add_need(node, *routes.gateways.begin()->second, use, routes.is_guessed);
+      add_need(node, *routes.gateways.begin()->second, use, routes);
       return;
     }
     if (routes.foreign_zones.size() < routes.gateways.size())
-      add_need(node, pool_of(routes.gateways), use, routes.is_guessed);
+      add_need(node, pool_of(routes.gateways), use, routes);
     // When the zone of such a gateway is lost, these servers survive but fail their requests.
     for (const auto& [name, zones] : routes.foreign_zones) {
       Node& gateway = *routes.gateways.at(name);
       const auto survivors = std::ranges::count_if(
           node.zones, [&](const std::string& zone) { return !gateway.zones.contains(zone); });
-      if (add_need(node, gateway, use, routes.is_guessed) && use == Use::requests &&
+      if (add_need(node, gateway, use, routes) && use == Use::requests &&
           std::ssize(zones) < survivors) {
         node.component.calls[name].per_request[""] =
             static_cast<double>(zones.size()) / static_cast<double>(survivors);
@@ -103,6 +105,8 @@ class Egress {
       });
       for (const Target& nat : gateways) {
         routes.gateways[nat.node->name] = nat.node;
+        if (routes.lines.empty() && !nat.lines.empty() && !nat.lines.front().setting.empty())
+          routes.lines = nat.lines;
         routes.is_guessed |= own.is_guessed || nat.is_guessed;
         if (is_foreign) routes.foreign_zones[nat.node->name].insert(zone.front());
       }
@@ -130,9 +134,31 @@ class Egress {
                       fmt::format("Do the routes move when a server of {} fails?", nat->name)});
   }
 
-  bool add_need(Node& node, Node& way, Use use, bool is_guessed) {
+  // The line that puts the node into private subnets, and then their route.
+  Lines way_lines(const Node& node, const Node& way, const Routes& routes) const {
+    if (way.kind.is("endpoint")) {
+      const Lines service = field_lines(graph_[way.members.front()], "servicename");
+      return meaning(reference_lines(service), "the only way to this service");
+    }
+    const Resource& first = graph_[node.members.front()];
+    Lines lines = field_lines(first, "*assignpublicip");
+    if (first.satisfies("*assignpublicip=false") && !lines.empty() &&
+        !lines.front().value.empty()) {
+      lines = meaning({lines.front()}, "tasks reach the internet only through NAT");
+      lines.front().slot = {};
+    } else {
+      lines = reference_lines(field_lines(first, pattern("subnet_ids")));
+      lines = meaning(lines.empty() ? object_lines(first) : lines,
+                      "its subnets reach the internet only through NAT");
+    }
+    append_lines(lines, routes.lines);
+    return lines;
+  }
+
+  bool add_need(Node& node, Node& way, Use use, const Routes& routes) {
     way.component.cloud.role = Role::nat;
-    if (!topology_.connect(node, way, is_guessed || use == Use::startup)) return false;
+    const bool is_guessed = routes.is_guessed || use == Use::startup;
+    if (!topology_.connect(node, way, is_guessed, way_lines(node, way, routes))) return false;
     if (use == Use::requests) return true;
     node.component.calls[way.name].fields["only_for"] = {"startup"};
     // entries.cpp settles the needs of functions when all calls are known.
@@ -163,14 +189,17 @@ class Egress {
                        .origin = first.component.origin,
                        .cloud = first.component.cloud};
     Fields& fields = pool->component.fields;
+    Lines lines;
     for (const auto& [name, gateway] : gateways) {
       pool->zones.insert(gateway->zones.begin(), gateway->zones.end());
       fields["in"].witness =
           std::min(fields["in"].witness, gateway->component.fields["in"].witness);
+      append_lines(lines, gateway->component.omitted["replicas"]);
+      append_lines(fields["in"].lines, gateway->component.fields["in"].lines);
       gateway->is_pooled = true;
     }
     fields["in"].value = place_list(pool->zones);
-    fields["replicas"] = {std::to_string(gateways.size()), Witness::configured};
+    fields["replicas"] = {std::to_string(gateways.size()), Witness::configured, 0, lines};
     return *pool;
   }
 
@@ -193,7 +222,7 @@ class Egress {
       const auto endpoint =
           std::ranges::find_if(endpoints, [&](Id id) { return graph_[id].satisfies(names); });
       if (endpoint == endpoints.end()) return false;
-      if (Node* interface = topology_.node_of(*endpoint)) add_need(node, *interface, use, false);
+      if (Node* interface = topology_.node_of(*endpoint)) add_need(node, *interface, use, {});
       return true;
     };
     bool needs_nat = false;

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "import/cloud/lines.h"
 #include "import/cloud/naming.h"
 #include "import/cloud/pattern.h"
 
@@ -20,12 +21,13 @@ void add_health_check(const Resource& check, Node& node) {
   node.component.fields["health_check"] = {
       fmt::format("{{every: {}s, misses: {}{}}}", every, misses,
                   timeout == 0 ? "" : fmt::format(", timeout: {}s", timeout)),
-      Witness::configured};
+      Witness::configured, 0, field_lines(check, pattern("check_interval"))};
 }
 
 // `senders` are the pools and rules that pass requests to the node.
 void report_missing_checks(Topology& topology, Node& node, const Ids& senders) {
   std::vector<std::string> unchecked;
+  Lines lines;
   bool has_checked = false;
   for (const Id id : senders) {
     const Resource& sender = topology.graph[id];
@@ -33,12 +35,14 @@ void report_missing_checks(Topology& topology, Node& node, const Ids& senders) {
     if (condition.is_null() || sender.is_data) continue;
     if (sender.satisfies(text(condition))) {
       unchecked.push_back(without_keys(sender.origin.resource));
+      append_lines(lines, meaning(object_lines(sender),
+                                  "no health check, so dead servers keep getting requests"));
     } else {
       has_checked = true;
     }
   }
   if (unchecked.empty()) return;
-  node.component.fields["health_check"] = {"{disabled: true}", witness_of(has_checked)};
+  node.component.fields["health_check"] = {"{disabled: true}", witness_of(has_checked), 0, lines};
   const std::string names = listed(unchecked);
   const std::string said =
       fmt::format("no health check is set for {}, so dead servers of {} keep getting requests",

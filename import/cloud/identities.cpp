@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "import/cloud/catalog.h"
+#include "import/cloud/lines.h"
 #include "import/cloud/pattern.h"
 
 namespace chokepoint::import::cloud {
@@ -71,7 +72,8 @@ std::vector<Link> links_in(const Attribute& attribute, const Resource& resource,
     keep_nearest(resource, resources, found);
     for (const Link& link : found) {
       if (&resources[link.other] == &resource) continue;
-      links.push_back({attribute.field, link.other, attribute.block, link.evidence});
+      links.push_back({attribute.field, link.other, attribute.block, link.evidence,
+                       reference_lines(attribute.lines)});
     }
   }
   return links;
@@ -191,7 +193,9 @@ void link_by_selectors(std::vector<Resource>& resources) {
       for (Id id = 0; id < resources.size() && !terms.empty(); ++id) {
         if (resources[id].type == to &&
             std::ranges::all_of(terms, [&](auto term) { return fits(resources[id], term); })) {
-          resource.links.push_back({field, id});
+          resource.links.push_back({.field = field,
+                                    .other = id,
+                                    .lines = reference_lines(field_lines(resource, field))});
         }
       }
     }

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "import/cloud/lines.h"
 #include "import/cloud/pattern.h"
 #include "import/cloud/sizes.h"
 #include "import/cloud/zone_limits.h"
@@ -200,7 +201,7 @@ class Placer {
 
   Size size_of(Id member) const { return cloud::size_of(graph_, member); }
 
-  void set_replicas(Size size, bool heals) {
+  void set_replicas(const Size& size, bool heals) {
     if (kind_.is("managed")) return;
     if (size.count == 0) {
       assume("{} is scaled to zero; one replica is assumed", v1::TOPIC_REPLICAS,
@@ -209,7 +210,7 @@ class Placer {
     const int count = std::clamp(size.count, 1, kMostCloudReplicas);
     const int most = std::clamp(size.most, count, kMostCloudReplicas);
     fields_["replicas"] = {heals ? fmt::format("{}..{}", count, most) : std::to_string(count),
-                           witness_of(size.is_guessed || size.count == 0)};
+                           witness_of(size.is_guessed || size.count == 0), 0, size.lines};
     node_.replicas = count;
   }
 
@@ -253,7 +254,7 @@ class Placer {
       if (is_exact) node_.member_zones[member] = location.zones;
       if (location.unresolved.size() == 1) all.unresolved.merge(location.unresolved);
       all.zones.merge(location.zones);
-      total = {total.count + size.count, total.most + size.most, size.is_guessed};
+      add_size(size, 1, total);
     }
     if (is_exact && !is_guessed_) {
       all.zones = served_zones(topology_, node_, all.zones);
@@ -293,9 +294,7 @@ class Placer {
       const Size size = size_of(member);
       node_.member_zones[member] = location.zones;
       const int zones = location.zones.empty() ? 3 : static_cast<int>(location.zones.size());
-      const int times = kind_.is("count_per_zone") ? zones : 1;
-      total = {std::min(total.count + size.count * times, kMostCloudReplicas),
-               std::min(total.most + size.most * times, kMostCloudReplicas), size.is_guessed};
+      add_size(size, kind_.is("count_per_zone") ? zones : 1, total);
       all.zones.merge(location.zones);
       all.unresolved.merge(location.unresolved);
     }
@@ -365,11 +364,14 @@ class Placer {
       Node& host = *node_.hosts.front();
       host.is_dropped = false;
       host.component.cloud.is_auxiliary = true;
-      topology_.connect(node_, host, false);
+      topology_.connect(
+          node_, host, false,
+          meaning(reference_lines(field_lines(graph_[node_.members.front()], "cluster")),
+                  "this cluster has one machine"));
     }
     if (machines == 1 && size.count > 1) {
       remark("all tasks of {} run on one machine, so they count as one replica");
-      size = {1, 1, true};
+      size = {1, 1, true, 1, node_.hosts.front()->component.fields["replicas"].lines};
     }
     set_replicas(size, heals || machines > 1);
     is_one_place ? set_one_place(zones) : set_places(zones);
@@ -459,7 +461,10 @@ std::string place_list(const Places& places) {
   return places.size() == 1 ? *places.begin() : fmt::format("[{}]", fmt::join(places, ", "));
 }
 
-void place_node(Topology& topology, Node& node) { Placer(topology, node).place(); }
+void place_node(Topology& topology, Node& node) {
+  Placer(topology, node).place();
+  add_place_lines(topology.graph, node);
+}
 
 void place_nodes(Topology& topology) {
   // Balancers limit their targets, and machines their containers.

@@ -14,21 +14,28 @@ constexpr int kDeepestAttribute = 40;
 
 class Flattener {
  public:
-  explicit Flattener(std::vector<Attribute>& attributes)
-      : attributes_(attributes), blocks_(static_cast<int>(attributes.size())) {}
+  Flattener(std::vector<Attribute>& attributes, const LineFinder& find_lines)
+      : attributes_(attributes),
+        find_lines_(find_lines),
+        blocks_(static_cast<int>(attributes.size())) {}
 
   void add(const Json& json, const Attribute& place, int depth) {
     if (depth > kDeepestAttribute || place.field.size() > kLongestField) return;
     if (json.is_object()) {
       add_object(json, place, depth);
     } else if (json.is_array()) {
-      for (const Json& element : json) add(element, place, depth + 1);
+      for (std::size_t i = 0; i < json.size(); ++i) {
+        path_.push_back(std::to_string(i));
+        add(json[i], place, depth + 1);
+        path_.pop_back();
+      }
     } else if (std::string value = text(json); !value.empty()) {
       if (value.front() == '{' || value.front() == '[') {
         const Json document = Json::parse(value, nullptr, false);
         if (document.is_structured()) return add(document, place, depth + 1);
       }
       attributes_.push_back({place.field, place.key, std::move(value), place.block});
+      if (find_lines_ && !path_.empty()) attributes_.back().lines = find_lines_(path_);
     }
   }
 
@@ -39,19 +46,23 @@ class Flattener {
       if (value.empty()) continue;
       const std::string name = field_name(key);
       if (matches("tagsall|description|egress|securitygroupegress", name)) continue;
+      path_.push_back(key);
       add(value, {place.field.empty() ? name : place.field + "." + name, key, {}, block},
           depth + 1);
+      path_.pop_back();
     }
   }
 
   std::vector<Attribute>& attributes_;
+  const LineFinder& find_lines_;
+  KeyPath path_ = {};
   int blocks_;
 };
 
 }  // namespace
 
-void Resource::add_attributes(const Json& json) {
-  Flattener(attributes).add(json, {}, 0);
+void Resource::add_attributes(const Json& json, const LineFinder& find_lines) {
+  Flattener(attributes, find_lines).add(json, {}, 0);
   if (type != "aws_elastic_beanstalk_environment") return;
   // Its options are pairs of a name and a value.
   std::vector<Attribute> options;
@@ -60,8 +71,12 @@ void Resource::add_attributes(const Json& json) {
     if (matches("setting.name|optionsettings.optionname", option.field) &&
         matches("minsize|maxsize|subnets|environmenttype|securitygroups|iaminstanceprofile",
                 field)) {
-      for (const auto one : split(value("*.value", option.block), ", "))
-        options.push_back({field, field, std::string(one)});
+      const auto given = std::ranges::find_if(attributes, [&](const Attribute& one) {
+        return one.block == option.block && matches("*.value", one.field);
+      });
+      if (given == attributes.end()) continue;
+      for (const auto one : split(given->value, ", "))
+        options.push_back({field, field, std::string(one), 0, given->lines});
     }
   }
   attributes.insert(attributes.end(), options.begin(), options.end());
@@ -108,7 +123,7 @@ ResourceGraph::ResourceGraph(std::vector<Resource> resources)
     : resources_(std::move(resources)), backlinks_(resources_.size()), steps_(resources_.size()) {
   for (Id id = 0; id < resources_.size(); ++id) {
     for (const Link& link : resources_[id].links) {
-      backlinks_[link.other].push_back({link.field, id, link.block, link.evidence});
+      backlinks_[link.other].emplace_back(id, &link);
     }
   }
 }
@@ -119,21 +134,28 @@ const Reached& ResourceGraph::step(Id from, std::string_view step) const {
   if (!is_new) return reached;
   const std::size_t arrow = step.find_first_of("<>");
   const std::string_view types = step.substr(arrow + 1);
-  for (const Link& link : step[arrow] == '>' ? resources_[from].links : backlinks_[from]) {
-    const bool fits = types.empty() ? link.evidence != Evidence::name
-                                    : matches(types, resources_[link.other].type);
-    if (!fits || !matches(step.substr(0, arrow), link.field)) continue;
-    reached.ids.push_back(link.other);
+  const auto take = [&](Id other, const Link& link) {
+    const bool fits =
+        types.empty() ? link.evidence != Evidence::name : matches(types, resources_[other].type);
+    if (!fits || !matches(step.substr(0, arrow), link.field)) return;
+    reached.ids.push_back(other);
+    reached.links.push_back(&link);
     reached.is_guessed |= link.evidence == Evidence::guessed;
+  };
+  if (step[arrow] == '>') {
+    for (const Link& link : resources_[from].links) take(link.other, link);
+  } else {
+    for (const auto& [other, link] : backlinks_[from]) take(other, *link);
   }
   return reached;
 }
 
 Reached ResourceGraph::follow(const Ids& from, const Json& paths) const {
   const auto append = [](Reached& to, const Reached& more, std::set<Id>& seen) {
-    for (const Id id : more.ids) {
-      if (!seen.insert(id).second) continue;
-      to.ids.push_back(id);
+    for (std::size_t i = 0; i < more.ids.size(); ++i) {
+      if (!seen.insert(more.ids[i]).second) continue;
+      to.ids.push_back(more.ids[i]);
+      to.links.push_back(i < more.links.size() ? more.links[i] : nullptr);
       to.is_guessed |= more.is_guessed;
     }
   };

@@ -2,6 +2,7 @@
 // Cloud resources in one form, whether they come from Terraform or CloudFormation.
 
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -32,9 +33,12 @@ struct Attribute {
   std::string field = {};  // `field_name`s without list indices: ingress.fromport
   std::string key = {};    // the last key, as written
   std::string value = {};
-  int block = 0;  // the same for the attributes of one object
-  Lines lines = {};
+  int block = 0;     // the same for the attributes of one object
+  Lines lines = {};  // where the value is written; the last is where the resource sets it
 };
+
+using KeyPath = std::vector<std::string>;  // keys and list indices, also within JSON texts
+using LineFinder = std::function<Lines(const KeyPath&)>;
 
 enum class Evidence {
   exact,    // a reference, id, ARN or host name
@@ -62,12 +66,16 @@ struct Resource {
   std::string root = {};  // the folder of its root module, if it comes from Terraform source
   // What its source leaves open. They concern the components that it describes.
   std::vector<Assumption> assumptions = {};
+  Lines count_lines = {};             // what decides the number of instances of its block
+  Slot insertion = {};                 // where a patch adds a setting
+  std::vector<Attribute> unset = {};  // its arguments that are null, with their lines
+  bool is_in_download = false;        // `origin` is the call of a published module
 
   // The state, template or root module that deploys it.
   const std::string& deployment() const { return root.empty() ? origin.file : root; }
 
   // Adds all scalars of `json`, including those of JSON documents in strings.
-  void add_attributes(const Json& json);
+  void add_attributes(const Json& json, const LineFinder& find_lines = {});
 
   // The values of the fields that match the pattern.
   std::vector<std::string_view> values(std::string_view fields, int block = kAnyBlock) const;
@@ -81,6 +89,7 @@ struct Resource {
 struct Reached {
   Ids ids = {};  // in the order of discovery, each once
   bool is_guessed = false;
+  std::vector<const Link*> links = {};  // the last link to each of `ids`; empty if unknown
 };
 
 // Linked resources. Thread rule: one thread.
@@ -98,7 +107,7 @@ class ResourceGraph {
   const Reached& step(Id from, std::string_view step) const;
 
   std::vector<Resource> resources_;
-  std::vector<std::vector<Link>> backlinks_;
+  std::vector<std::vector<std::pair<Id, const Link*>>> backlinks_;
   // Thousands of resources may share a subnet or a role. The keys point into the catalog.
   mutable std::vector<std::map<std::string_view, Reached>> steps_;
 };

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "import/cloud/health_checks.h"
+#include "import/cloud/lines.h"
 #include "scenarios/model/import_gaps.h"
 
 namespace chokepoint::import::cloud {
@@ -36,19 +37,38 @@ void ask_about_regions(Topology& topology, const Node& front) {
        fmt::format("Does {} fail over between its regions? Then use 'one_of'.", front.name)});
 }
 
+// Says at each record why its targets do not cover for each other.
+void add_unchecked_lines(const ResourceGraph& graph, Node& name) {
+  const std::string flaw = "no health check, so a dead target keeps getting requests";
+  Lines& lines = name.component.omitted["one_of"];
+  for (const Id id : name.members) {
+    const bool is_template = graph[id].origin.type.starts_with("cloudformation/");
+    const Lines record =
+        graph[id].type != "aws_route53_record"
+            ? object_lines(graph[id])
+            : default_lines(graph[id], is_template ? "HealthCheckId" : "health_check_id");
+    append_lines(lines, meaning(record, flaw));
+  }
+  for (auto& [callee, call] : name.component.calls)
+    call.seen.lines = meaning(call.seen.lines, flaw);
+}
+
 // Turns the calls of a front into alternatives, if it notices when one fails.
 void add_failover(Topology& topology, Node& front, const Resource& primary) {
   if (front.callees.size() < 2) return;
   if (!fails_over(front, primary)) {
     if (front.kind.is("regions_may_fail_over")) ask_about_regions(topology, front);
     if (!front.kind.is("dns")) return;
+    add_unchecked_lines(topology.graph, front);
     topology.remark(front.name + " has no health check, so it is assumed not to fail over",
                     front.name);
     return;
   }
   std::vector<std::string> names;
   bool is_guessed = false;
+  Lines lines = condition_lines(primary, front.kind.get("fails_over_if"));
   for (const Node* callee : front.callees) {
+    append_lines(lines, front.component.calls[callee->name].seen.lines);
     names.push_back(callee->name);
     is_guessed |= front.component.calls[callee->name].seen.witness == Witness::assumed;
   }
@@ -64,7 +84,8 @@ void add_failover(Topology& topology, Node& front, const Resource& primary) {
          fmt::format("Can one target of {} serve all its requests?", front.name)});
   }
   front.component.calls.clear();
-  fields["one_of"] = {fmt::format("[{}]", fmt::join(names, ", ")), witness_of(is_guessed)};
+  fields["one_of"] = {fmt::format("[{}]", fmt::join(names, ", ")), witness_of(is_guessed), 0,
+                      lines};
   if (!front.kind.is("dns")) return;
   const int ttl = setting_of(primary, "ttl", 604'800, 0);
   fields["ttl"] = {fmt::format("{}s", ttl == 0 ? 60 : ttl), witness_of(ttl == 0)};
@@ -78,14 +99,14 @@ void connect_targets(Topology& topology, Node& node) {
   node.kind = Kind(graph[members.front()]);
   for (const Target& target : topology.targets(graph.follow(members, node.kind["always_calls"]))) {
     if (fails_over(node, graph[members.front()])) break;
-    if (topology.connect(node, *target.node, target.is_guessed)) {
+    if (topology.connect(node, *target.node, target.is_guessed, target.lines)) {
       node.component.calls[target.node->name].per_request[""] = 1;
     }
   }
   for (const Id member : members) {
     for (const Target& target : topology.targets(graph.follow({member}, node.kind["routes"]))) {
       if (target.node->kind.role() == Role::nat) continue;
-      topology.connect(node, *target.node, target.is_guessed);
+      topology.connect(node, *target.node, target.is_guessed, target.lines);
     }
   }
   add_failover(topology, node, graph[members.front()]);

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "import/cloud/lines.h"
 #include "import/cloud/pattern.h"
 
 namespace chokepoint::import::cloud {
@@ -36,6 +37,7 @@ Ports ports_of(const Resource& rule, int block) {
 struct Permit {
   Id group;  // that admits the source
   Ports ports;
+  Lines lines = {};
 };
 
 class Firewall {
@@ -66,7 +68,8 @@ class Firewall {
         if (callees.size() * members_[source].size() > kMostPermittedPairs) continue;
         for (Node* callee : callees) {
           if (!is_plausible(caller, *callee, source, permit) ||
-              !topology_.connect(caller, *callee, true))
+              !topology_.connect(caller, *callee, true,
+                                 meaning(permit.lines, "a firewall rule permits it")))
             continue;
           topology_.assume_call(caller, *callee, "a firewall rule");
         }
@@ -86,15 +89,16 @@ class Firewall {
   }
 
   void add_rule(Id group, const Resource& rule) {
-    const auto permit = [&](Id source, int block) {
+    const auto permit = [&](Id source, int block, const Lines& lines) {
       const Ports ports = ports_of(rule, block);
-      if (!ports.is_administrative()) permits_[source].push_back({group, ports});
+      if (!ports.is_administrative()) permits_[source].push_back({group, ports, lines});
     };
     for (const Link& link : rule.links) {
-      if (matches(kSourceFields, link.field)) permit(link.other, link.block);
+      if (matches(kSourceFields, link.field)) permit(link.other, link.block, link.lines);
     }
     for (const Attribute& attribute : rule.attributes) {
-      if (attribute.key == "self" && attribute.value == "true") permit(group, attribute.block);
+      if (attribute.key == "self" && attribute.value == "true")
+        permit(group, attribute.block, reference_lines(attribute.lines));
       if (matches("*cidr*", attribute.field))
         add_range(group, attribute.value, ports_of(rule, attribute.block));
     }
@@ -123,7 +127,8 @@ class Firewall {
       for (const std::string_view target : rule.values("targettags")) {
         const Id group = tag_group(target);
         for (const auto source : rule.values("sourcetags"))
-          permits_[tag_group(source)].push_back({group, ports});
+          permits_[tag_group(source)].push_back(
+              {group, ports, reference_lines(field_lines(rule, "sourcetags"))});
         for (const auto range : rule.values("sourceranges")) add_range(group, range, ports);
       }
     }

@@ -9,6 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "import/cloud/lines.h"
+#include "import/cloud/pattern.h"
+
 namespace chokepoint::import::cloud {
 namespace {
 
@@ -24,6 +27,8 @@ struct Scaling {
   int ceiling = kMostCloudReplicas;     // the lowest maximum that an autoscaler enforces
   bool lacks_policy = false;            // it has limits, but no file changes its size
   bool has_open_count = false;          // its source already asks about a count
+  bool has_unknown_count = false;       // a desired count or a minimum has no known value
+  Ids sources = {};                     // its schedules, its autoscalers and the resource itself
 };
 
 std::vector<int> counts_in(const Resource& resource, std::string_view fields) {
@@ -73,7 +78,7 @@ Scaling scaling_of(const ResourceGraph& graph, Id member) {
   const Kind kind(graph[member]);
   Ids sources = graph.follow({member}, relation("autoscalers")).ids;
   sources.push_back(member);
-  Scaling scaling;
+  Scaling scaling{.sources = sources};
   for (const Id id : sources) {
     const Resource& source = graph[id];
     // An autoscaler raises a smaller desired count to its minimum.
@@ -89,6 +94,8 @@ Scaling scaling_of(const ResourceGraph& graph, Id member) {
     if (const auto condition = kind.get("scales_in_if");
         !condition.empty() && source.satisfies(condition))
       scaling.policy_floor = 0;
+    for (const std::string_view fields : {kind.get("count"), kind.get("least")})
+      scaling.has_unknown_count |= std::ranges::any_of(source.values(fields), is_unknown);
     scaling.has_open_count |=
         std::ranges::count(source.assumptions, v1::TOPIC_REPLICAS, &Assumption::topic) > 0;
   }
@@ -105,9 +112,42 @@ Scaling scaling_of(const ResourceGraph& graph, Id member) {
         std::min(scaling.schedule_floor, floor_of_schedule(graph[id], pattern("scheduled_size")));
     if (scaling.least) scaling.least = std::min(*scaling.least, minimum_of_schedule(graph[id]));
   }
+  scaling.sources.insert(scaling.sources.begin(), schedules.begin(), schedules.end());
   scaling.lacks_policy = kind.is("needs_policy") && policies.empty() && schedules.empty() &&
                          !graph[member].satisfies(pattern("scaled_by_cluster"));
   return scaling;
+}
+
+// The settings that hold the count where it is. Where several do, a patch must raise them all.
+Lines count_lines(const ResourceGraph& graph, const Scaling& scaling, int count) {
+  const Resource& member = graph[scaling.sources.back()];
+  const Kind kind(member);
+  const bool scales_in = scaling.policy_floor != kNeverScalesIn;
+  Lines lines;
+  Lines further;
+  const auto add = [&](Id id, std::string_view fields) {
+    for (const Attribute& attribute : graph[id].attributes) {
+      if (attribute.lines.empty() || !matches(fields, attribute.field)) continue;
+      if (count_in(attribute.value).value_or(count) != count) continue;
+      append_lines(lines, {attribute.lines.front()});
+      append_lines(further, attribute.lines);
+    }
+  };
+  for (const Id id : scaling.sources) {
+    if (scales_in) add(id, kind.get("least"));
+    for (const std::string_view field : split(kind.get("count"), "|")) {
+      if (graph[id].values(field).empty()) continue;
+      add(id, field);
+      break;
+    }
+    if (scaling.schedule_floor == count) add(id, pattern("scheduled_size"));
+  }
+  for (const Id id : scaling.sources) {
+    if (lines.empty()) add(id, kind.get("most"));
+  }
+  if (kind.is("pooled") && kind.get("count").empty()) append_lines(lines, member.count_lines);
+  append_lines(lines, further);
+  return lines.empty() ? object_lines(member) : lines;
 }
 
 }  // namespace
@@ -119,17 +159,26 @@ std::optional<int> count_in(std::string_view value) {
 }
 
 Size size_of(const ResourceGraph& graph, Id member) {
-  constexpr Size kElastic = {.count = 3, .most = 30, .is_guessed = true, .initial = 3};
   const Kind kind(graph[member]);
-  if (kind.is("elastic")) return kElastic;
+  if (kind.is("elastic")) return {.count = 3, .most = 30, .is_guessed = true, .initial = 3};
   const Scaling scaling = scaling_of(graph, member);
   const int initial = scaling.desired.value_or(1);
   // A group that may shrink to nothing has one replica while it is used.
   const int by_policy = std::max({scaling.policy_floor, scaling.least.value_or(initial), 1});
-  return {.count = std::min({initial, by_policy, scaling.schedule_floor, scaling.ceiling}),
+  const int count = std::min({initial, by_policy, scaling.schedule_floor, scaling.ceiling});
+  return {.count = count,
           .most = std::max(scaling.most, initial),
-          .is_guessed = !scaling.desired && !kind.get("count").empty(),
-          .initial = initial};
+          .is_guessed = scaling.has_unknown_count || graph[member].is_data ||
+                        (!scaling.desired && !kind.get("count").empty()),
+          .initial = initial,
+          .lines = count_lines(graph, scaling, count)};
+}
+
+void add_size(const Size& size, int times, Size& total) {
+  total.count = std::min(total.count + size.count * times, kMostCloudReplicas);
+  total.most = std::min(total.most + size.most * times, kMostCloudReplicas);
+  total.is_guessed |= size.is_guessed;
+  append_lines(total.lines, size.lines);
 }
 
 void report_scaling(Topology& topology, const Node& node) {

@@ -14,13 +14,17 @@ struct Size {
   int count = 0;  // at low load
   int most = 0;
   bool is_guessed = false;
-  int initial = 0;  // before an autoscaler removes any
+  int initial = 0;   // before an autoscaler removes any
+  Lines lines = {};  // of `count`
 };
 
 // Nothing if the text does not begin with a number.
 std::optional<int> count_in(std::string_view value);
 
 Size size_of(const ResourceGraph& graph, Id member);
+
+// Adds the size of one member, `times` over, to that of its node.
+void add_size(const Size& size, int times, Size& total);
 
 // Says why the replicas of a node differ from its desired count or its limits.
 void report_scaling(Topology& topology, const Node& node);

@@ -132,10 +132,11 @@ class StateReader {
 
 }  // namespace
 
-Resource terraform_resource(const std::string& type, const Json& values) {
+Resource terraform_resource(const std::string& type, const Json& values,
+                            const LineFinder& find_lines) {
   Resource resource{.origin = {.type = "terraform/" + type},
                     .type = type.starts_with("aws_alb") ? "aws_" + type.substr(5) : type};
-  resource.add_attributes(values);
+  resource.add_attributes(values, find_lines);
   const auto arn = split(resource.value("arn"), ":");
   if (arn.size() > 5) resource.region = arn[3];
   return resource;

@@ -10,7 +10,8 @@
 namespace chokepoint::import::cloud {
 
 // A resource with these attributes, as a state has them.
-Resource terraform_resource(const std::string& type, const Json& values);
+Resource terraform_resource(const std::string& type, const Json& values,
+                            const LineFinder& find_lines = {});
 // Sets its address and names. `module` and `name` include the keys of instances.
 void name_terraform_resource(const std::string& module, const std::string& type,
                              const std::string& name, Resource& resource);

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "import/cloud/identities.h"
+#include "import/cloud/lines.h"
 #include "import/cloud/naming.h"
 #include "import/cloud/pattern.h"
 
@@ -188,6 +189,10 @@ void Topology::describe(Node& node) {
   } else if (!backup.empty()) {
     component.fields["backup"] = {backup, Witness::configured};
   }
+  for (const char* field : {"backup", "no_backup"}) {
+    if (component.fields.contains(field))
+      component.fields[field].lines = condition_lines(first, kind.condition_of("backup"));
+  }
   for (const auto& [field, value] : kind["assumes"].items())
     component.fields[field] = {text(value)};
   for (const Id part : node.parts) {
@@ -245,10 +250,13 @@ std::vector<Target> Topology::targets(const Reached& start) const {
   std::set<const Node*> seen_nodes;
   for (std::deque<Reached> open = {start}; !open.empty(); open.pop_front()) {
     const Reached& current = open.front();
-    for (const Id id : current.ids) {
+    for (std::size_t i = 0; i < current.ids.size(); ++i) {
+      const Id id = current.ids[i];
       if (!seen.insert(id).second) continue;
       if (Node* node = node_of_[id]) {
-        if (seen_nodes.insert(node).second) found.push_back({node, current.is_guessed});
+        const Link* link = i < current.links.size() ? current.links[i] : nullptr;
+        if (seen_nodes.insert(node).second)
+          found.push_back({node, current.is_guessed, link == nullptr ? Lines() : link->lines});
         continue;
       }
       open.push_back(graph.follow({id}, at(relation("leads_to"), graph[id].type)));
@@ -271,7 +279,7 @@ std::vector<Node*> Topology::from_users_inwards() {
   return sorted;
 }
 
-bool Topology::connect(Node& caller, Node& callee, bool is_guessed) {
+bool Topology::connect(Node& caller, Node& callee, bool is_guessed, const Lines& lines) {
   if (caller.is_dropped || callee.is_dropped || caller.component.calls.contains(callee.name)) {
     return false;
   }
@@ -287,7 +295,9 @@ bool Topology::connect(Node& caller, Node& callee, bool is_guessed) {
     }
     return false;
   }
-  caller.component.calls[callee.name].seen.witness = witness_of(is_guessed);
+  Fact& seen = caller.component.calls[callee.name].seen;
+  seen.witness = witness_of(is_guessed);
+  seen.lines = lines.empty() ? object_lines(graph[caller.members.front()]) : lines;
   caller.callees.push_back(&callee);
   callee.callers.push_back(&caller);
   return true;

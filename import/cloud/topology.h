@@ -40,6 +40,7 @@ struct Node {
 struct Target {
   Node* node = nullptr;
   bool is_guessed = false;
+  Lines lines = {};  // of the last reference on the way to it
 };
 
 // Thread rule: one thread.
@@ -56,7 +57,8 @@ class Topology {
   std::vector<Node*> from_users_inwards();
 
   // Adds a call unless it exists or closes a cycle. Returns whether it did.
-  bool connect(Node& caller, Node& callee, bool is_guessed);
+  // Without `lines`, the call has that of the caller.
+  bool connect(Node& caller, Node& callee, bool is_guessed, const Lines& lines = {});
   // The name, or with a number if it is taken.
   std::string claim_name(const std::string& wanted);
   // A further node for a resource. The resource stays a member of its first node.

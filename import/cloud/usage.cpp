@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/secrets.h"
+#include "import/cloud/lines.h"
 #include "import/cloud/pattern.h"
 #include "import/cloud/routing.h"
 #include "import/passes/addresses.h"
@@ -25,6 +26,7 @@ struct Grant {
   bool receives = false;
   bool sends = false;
   bool is_wildcard = false;
+  Lines lines = {};
 };
 using Grants = std::map<std::string, Grant>;  // by the name of the target
 
@@ -61,7 +63,7 @@ class Permissions {
     for (const auto& [role, grants] : grants_) {
       for (const auto& [name, grant] : grants) {
         if (!is_consumer(grant) || grant.is_wildcard || holders_[role].size() > 1) continue;
-        topology_.connect(*grant.target, *holders_[role].front(), true);
+        topology_.connect(*grant.target, *holders_[role].front(), true, grant.lines);
       }
     }
   }
@@ -79,7 +81,7 @@ class Permissions {
         if (is_consumer(grant) || (is_vague && called.contains(grant.target))) continue;
         if (grant.is_wildcard && matches(pattern("housekeeping"), name)) continue;
         for (Node* holder : holders) {
-          if (!topology_.connect(*holder, *grant.target, true)) continue;
+          if (!topology_.connect(*holder, *grant.target, true, grant.lines)) continue;
           topology_.assume_call(*holder, *grant.target, "an IAM policy");
         }
       }
@@ -108,7 +110,10 @@ class Permissions {
         const bool is_namesake = !any_matches(fmt::format("{}:*", service),
                                               policy.values("*.action|*.actions", link.block)) &&
                                  link.block != kAnyBlock;
-        if (!service.empty() && !is_namesake) add(policy, link.block, {target.node}, grants);
+        if (!service.empty() && !is_namesake)
+          add(policy, link.block,
+              {.target = target.node, .lines = meaning(link.lines, "an IAM policy permits it")},
+              grants);
       }
     }
   }
@@ -135,7 +140,11 @@ class Permissions {
         if (is_action && arns.empty()) continue;
         for (Node* node : nodes) {
           if (covers(arns, *node))
-            add(policy, attribute.block, {.target = node, .is_wildcard = true}, grants);
+            add(policy, attribute.block,
+                {.target = node,
+                 .is_wildcard = true,
+                 .lines = meaning(reference_lines(attribute.lines), "an IAM policy permits it")},
+                grants);
         }
       }
     }
@@ -164,7 +173,7 @@ void connect_settings(Topology& topology, Node& node, const Resource& part) {
       const bool is_tool =
           callee.kind.role() == Role::compute && matches(pattern("auxiliary"), callee.name);
       if (is_edge || is_tool || callee.kind.role() == Role::nat) continue;
-      topology.connect(node, callee, target.is_guessed);
+      topology.connect(node, callee, target.is_guessed, link.lines);
     }
   }
 }
@@ -187,6 +196,7 @@ void keep_unlinked_settings(const ResourceGraph& graph, Node& node, const Resour
         is_unknown(attribute.value)
             ? Setting{.name = name, .origin = "parameter " + name}
             : Setting{.name = name, .value = attribute.value, .is_secret = true});
+    node.component.network.settings.back().lines = reference_lines(attribute.lines);
   }
 }
 
@@ -197,7 +207,9 @@ void connect_cluster_objects(Topology& topology) {
   for (Id id = 0; id < graph.size(); ++id) {
     if (!matches(pattern("cluster_objects"), graph[id].type)) continue;
     for (const Link& link : graph[id].links) {
-      if (link.evidence == Evidence::exact) named.ids.push_back(link.other);
+      if (link.evidence != Evidence::exact) continue;
+      named.ids.push_back(link.other);
+      named.links.push_back(&link);
     }
   }
   for (const Target& target : topology.targets(named)) {
@@ -205,7 +217,7 @@ void connect_cluster_objects(Topology& topology) {
     if (!kind.is_zonal() || (kind.role() != Role::store && kind.role() != Role::queue)) continue;
     for (Node& node : topology.nodes) {
       if (node.kind.is("node_group") && node.region() == target.node->region())
-        topology.connect(node, *target.node, target.is_guessed);
+        topology.connect(node, *target.node, target.is_guessed, target.lines);
     }
   }
 }

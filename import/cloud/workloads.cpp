@@ -71,7 +71,7 @@ void inherit_egress(Topology& topology, const Node& group, Facts& facts) {
       const bool calls_out = std::ranges::any_of(
           group.callees, [&](const Node* one) { return calls.contains(one->name); });
       const Call& own = group.component.calls.at(nat->name);
-      Call& call = pod.calls[nat->name] = {.fields = own.fields};
+      Call& call = pod.calls[nat->name] = {.seen = {"", Witness::assumed, 0, own.seen.lines}, .fields = own.fields};
       if (calls_out) call.per_request = own.per_request;
       if (!calls_out) call.fields["only_for"] = {"startup"};
     }
@@ -112,7 +112,9 @@ void connect_workloads(Topology& topology, const IdentityIndex& index, Facts& fa
             !matches(pattern("called_by_name"), topology.graph[link.other].type))
           continue;
         const bool is_exact = link.evidence == Evidence::exact;
-        workload.calls[callee->name].seen.witness = witness_of(!is_exact || setting.is_shared);
+        Fact& seen = workload.calls[callee->name].seen;
+        seen.witness = witness_of(!is_exact || setting.is_shared);
+        if (seen.lines.empty()) seen.lines = setting.lines;
         for (Node* group : groups) topology.connect(*group, *callee, true);
         is_resolved |= is_exact;
       }

@@ -58,6 +58,15 @@ Value negated(const Value& truth) {
   return truth.is_unknown() ? derived("!", std::array{truth}) : Value::of_bool(!truth.as_bool());
 }
 
+// Whether it is 0, null, [] or {}, as in `var.enabled ? var.count : 0`.
+bool is_nothing(const Expression& expression) {
+  if (expression.kind == Expression::Kind::tuple || expression.kind == Expression::Kind::object)
+    return expression.operands.empty();
+  const Value& value = expression.value;
+  return expression.kind == Expression::Kind::literal &&
+         (value.is_null() || (value.kind() == Value::Kind::number && value.as_number() == 0));
+}
+
 // The items of a tuple as Terraform 0.11 read it; nothing if no item is an interpolated list.
 std::optional<Value> spliced(const Expression& tuple, const Value::Items& items) {
   const auto list_at = [&](std::size_t i) {
@@ -128,7 +137,7 @@ std::vector<std::pair<Value, Value>> entries_of(const Value& collection) {
                          part_of(collection, Value::of_number(0)));
   } else if (collection.has_members()) {
     for (const auto& [key, value] : collection.members())
-      entries.emplace_back(Value::of_text(key), value);
+      entries.emplace_back(Value::of_text(key).from(value.use()), value);
   } else {
     const bool is_set = collection.kind() == Value::Kind::set;
     for (const Value& item : collection.items()) {
@@ -176,13 +185,32 @@ void Evaluator::spend(std::size_t steps) {
 Value Evaluator::evaluate(const Expression& expression, const Scope& scope) {
   position_ = expression.where;
   spend(1);
-  if (expression.kind == Expression::Kind::literal) return expression.value;
+  if (expression.kind == Expression::Kind::literal)
+    return expression.value.from(expression.source.get());
   const Level level(depth_);
   if (depth_ > kDeepestEvaluation) {
     throw Refusal(fmt::format("this value depends on a chain of more than {} expressions",
                               kDeepestEvaluation));
   }
-  return dispatch(expression, scope);
+  Value value = dispatch(expression, scope);
+  if (value.source() != nullptr || !expression.source) return value;
+  return value.from(expression.source.get());
+}
+
+// A constant operand, as in `var.count + 1`, is a source only if no other operand has one.
+Value Evaluator::computed_from(const Value& result, const Expression& expression,
+                               const Value::Items& operands) {
+  if (result.source() != nullptr || result.is_unknown() || operands.empty()) return result;
+  const Source* source = expression.name == "slice" ? operands.back().source() : nullptr;
+  const bool selects = expression.name == "min" || expression.name == "max";
+  for (std::size_t i = 0; i < operands.size(); ++i) {
+    const bool is_constant =
+        i < expression.operands.size() && expression.operands[i].kind == Expression::Kind::literal;
+    if (selects ? compare(operands[i], result) == 0 : !is_constant)
+      source = sources.both(source, operands[i].source());
+  }
+  if (source == nullptr && expression.name == "range") source = operands.back().source();
+  return result.from(source);
 }
 
 Value Evaluator::dispatch(const Expression& expression, const Scope& scope) {
@@ -273,8 +301,8 @@ Value Evaluator::splat(const Expression& expression, const Scope& scope) {
     items.push_back(follow(source));
   }
   const bool is_list = source.kind() == Value::Kind::list || source.kind() == Value::Kind::set;
-  Value result =
-      Value::of_items(std::move(items), is_list ? Value::Kind::list : Value::Kind::tuple);
+  Value result = Value::of_items(std::move(items), is_list ? Value::Kind::list : Value::Kind::tuple)
+                     .from(source.has_items() ? source.source() : nullptr);
   if (is_constant_path(path)) splats_.insert_or_assign(&expression, std::pair(source, result));
   return result;
 }
@@ -313,7 +341,7 @@ Value Evaluator::collection(const Expression& expression, const Scope& scope) {
   Value::Members members;
   for (std::size_t i = 0; i < items.size(); i += 2) {
     spend(items[i].weight());
-    members[items[i].as_text()] = items[i + 1];
+    members[items[i].as_text()] = items[i + 1].used_at(expression.operands[i + 1].source.get());
   }
   return Value::of_members(std::move(members));
 }
@@ -342,7 +370,9 @@ Value Evaluator::call(const Expression& expression, const Scope& scope) {
     arguments.pop_back();
     arguments.insert(arguments.end(), last.items().begin(), last.items().end());
   }
-  return call(expression.name, arguments, scope);
+  const Value result = call(expression.name, arguments, scope);
+  if (expression.name == "jsonencode") return result.encoding(arguments.front());
+  return computed_from(result, expression, arguments);
 }
 
 Value Evaluator::call(const std::string& function, const Value::Items& arguments,
@@ -357,14 +387,16 @@ Value Evaluator::logic(const Expression& expression, const Scope& scope) {
   const bool decisive = expression.name == "||";
   Value left = evaluate(expression.operands[0], scope);
   if (!left.is_unknown()) {
-    if (left.as_bool() == decisive) return Value::of_bool(decisive);
+    if (left.as_bool() == decisive) return Value::of_bool(decisive).from(left.source());
     const Value right = evaluate(expression.operands[1], scope);
-    return right.is_unknown() ? right : Value::of_bool(right.as_bool());
+    if (right.is_unknown()) return right;
+    const Source* first = right.as_bool() == decisive ? nullptr : left.source();
+    return Value::of_bool(right.as_bool()).from(sources.both(first, right.source()));
   }
   const std::optional<Value> right = attempt(expression.operands[1], scope);
   if (!right || right->is_null()) return left;
   if (right->is_unknown()) return derived(expression.name, std::array{left, *right});
-  return right->as_bool() == decisive ? Value::of_bool(decisive) : left;
+  return right->as_bool() == decisive ? Value::of_bool(decisive).from(right->source()) : left;
 }
 
 Value Evaluator::operation(const Expression& expression, const Scope& scope) {
@@ -374,14 +406,18 @@ Value Evaluator::operation(const Expression& expression, const Scope& scope) {
   const Value left = is_unary ? Value::of_number(0) : evaluate(expression.operands[0], scope);
   const Value right = evaluate(expression.operands.back(), scope);
   position_ = expression.where;
-  if (symbol == "!") return negated(right);
+  const auto computed = [&](const Value& result) {
+    return computed_from(result, expression,
+                         is_unary ? Value::Items{right} : Value::Items{left, right});
+  };
+  if (symbol == "!") return computed(negated(right));
   if (left.kind() == right.kind() || left.is_unknown() || right.is_unknown()) {
     spend(left.resolved().weight() + right.resolved().weight());
   }
-  if (symbol == "==") return equality(left, right);
-  if (symbol == "!=") return negated(equality(left, right));
+  if (symbol == "==") return computed(equality(left, right));
+  if (symbol == "!=") return computed(negated(equality(left, right)));
   if (left.is_unknown() || right.is_unknown()) return derived(symbol, std::array{left, right});
-  return arithmetic(symbol, left.as_number(), right.as_number());
+  return computed(arithmetic(symbol, left.as_number(), right.as_number()));
 }
 
 Value Evaluator::conditional(const Expression& expression, const Scope& scope) {
@@ -399,12 +435,19 @@ Value Evaluator::conditional(const Expression& expression, const Scope& scope) {
     return one_of(condition, candidates);
   }
   const bool is_first = condition.as_bool();
-  Value result = evaluate(expression.operands[is_first ? 1 : 2], scope);
+  const Expression& chosen = expression.operands[is_first ? 1 : 2];
+  const Value result = evaluate(chosen, scope);
   // Both results have one type. The other one is not evaluated, so only a written string counts.
   const Expression& other = expression.operands[is_first ? 2 : 1];
   const bool is_text =
       other.kind == Expression::Kind::text || other.value.kind() == Value::Kind::string;
-  return is_text && result.is_primitive() ? Value::of_text(result.as_text()) : result;
+  // A condition that only switches something on does not decide its size.
+  const Source* choice = is_nothing(other) ? nullptr : condition.source();
+  const Source* source = chosen.kind == Expression::Kind::literal || is_nothing(chosen)
+                             ? sources.both(choice, result.source())
+                             : sources.both(result.source(), choice);
+  const bool converts = is_text && result.is_primitive();
+  return (converts ? Value::of_text(result.as_text()) : result).from(source);
 }
 
 // If the collection or a condition is unknown, so is the result. Its example leaves nothing out.
@@ -437,7 +480,7 @@ Value Evaluator::loop(const Expression& expression, const Scope& scope) {
   }
   position_ = expression.where;
   Value result = results.take();
-  if (doubts.empty()) return result;
+  if (doubts.empty()) return result.from(source.source());
   spend(result.weight());
   doubts.push_back(result);
   return derived("for", doubts, result);

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "import/hcl/sources.h"
 #include "import/hcl/syntax.h"
 #include "import/hcl/value.h"
 
@@ -61,7 +62,11 @@ class Evaluator {
   const Position& position() const { return position_; }
   void move_to(const Position& position) { position_ = position; }
 
+  Sources sources = {};
+
  private:
+  Value computed_from(const Value& result, const Expression& expression,
+                      const Value::Items& operands);
   Value dispatch(const Expression& expression, const Scope& scope);
   std::optional<Value> attempt(const Expression& expression, const Scope& scope);
   std::optional<Value> lookup(const Expression& expression, const Scope& scope);

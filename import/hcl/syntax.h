@@ -2,6 +2,7 @@
 // The syntax tree of HCL, the language of Terraform and OpenTofu, and the functions that parse it.
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,6 +45,7 @@ struct Expression {
   bool has_ellipsis = false;  // a call expands its last argument; a loop groups its values
   bool is_template = false;   // it is a string with interpolations, or all that one contains
   int depth = 0;
+  std::shared_ptr<const Source> source = {};  // only in the files of the user
 };
 
 struct Argument {

@@ -98,7 +98,9 @@ Type type_of(const Expression& constraint, Evaluator& evaluator) {
   return type;
 }
 
-Value converted(const Value& value, const Type& type) {
+namespace {
+
+Value converted_content(const Value& value, const Type& type) {
   if (value.is_null() || type.kind == Value::Kind::unknown) return value;
   if (value.is_unknown()) {
     const std::optional<Value> example = value.example();
@@ -125,6 +127,12 @@ Value converted(const Value& value, const Type& type) {
   }
 }
 
+}  // namespace
+
+Value converted(const Value& value, const Type& type) {
+  return converted_content(value, type).like(value);
+}
+
 Value::Items unified(Value::Items values) {
   bool has_string = false;
   bool has_number = false;
@@ -142,7 +150,7 @@ Value::Items unified(Value::Items values) {
   }
   if (!has_string || (!has_number && !has_bool)) return values;
   for (Value& value : values) {
-    if (value.is_primitive()) value = Value::of_text(value.as_text());
+    if (value.is_primitive()) value = Value::of_text(value.as_text()).like(value);
   }
   return values;
 }

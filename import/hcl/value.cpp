@@ -71,6 +71,7 @@ struct Value::Data {
   Items items = {};  // of an unknown value: its example
   Members members = {};
   LazyObject* lazy = nullptr;
+  std::shared_ptr<const Value> document = {};
   Certainty certainty = Certainty::text;
   std::size_t weight = 1;
   int depth = 0;
@@ -229,11 +230,11 @@ Value Value::resolved() const {
   if (has_items()) {
     Items items;
     for (const Value& item : data_->items) items.push_back(item.resolved());
-    return of_items(std::move(items), kind_);
+    return of_items(std::move(items), kind_).like(*this);
   }
   Members members;
   for (const auto& [key, value] : data_->members) members.emplace(key, value.resolved());
-  return of_members(std::move(members), kind_);
+  return of_members(std::move(members), kind_).like(*this);
 }
 
 Value::Certainty Value::certainty() const {
@@ -253,6 +254,28 @@ bool Value::contains_unknown() const { return data_ && data_->has_unknown; }
 std::size_t Value::weight() const { return data_ ? data_->weight : 1; }
 
 bool Value::has_unknown_keys() const { return data_ && data_->has_unknown_keys; }
+
+Value Value::from(const Source* source) const {
+  Value value = *this;
+  value.source_ = source;
+  return value;
+}
+
+Value Value::used_at(const Source* use) const {
+  Value value = *this;
+  if (use != nullptr) value.use_ = use;
+  return value;
+}
+
+std::optional<Value> Value::document() const {
+  return data_ && data_->document ? std::optional(*data_->document) : std::nullopt;
+}
+
+Value Value::encoding(const Value& document) const {
+  auto data = std::make_shared<Data>(*data_);
+  data->document = std::make_shared<const Value>(document);
+  return {kind_, std::move(data)};
+}
 
 const Value& LazyObject::whole() {
   if (!whole_) {

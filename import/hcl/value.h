@@ -17,6 +17,7 @@
 namespace chokepoint::import::hcl {
 
 class LazyObject;
+struct Source;  // sources.h
 
 class Value {
  public:
@@ -74,6 +75,18 @@ class Value {
   // Whether both are copies of one collection.
   bool shares_data_with(const Value& other) const { return data_ && data_ == other.data_; }
 
+  // Where it is written, and the last setting that it passed; null if unknown. For a collection,
+  // that is what decides its size. Neither affects comparisons.
+  const Source* source() const { return source_; }
+  const Source* use() const { return use_; }
+  Value from(const Source* source) const;
+  Value used_at(const Source* use) const;
+  // The same with the source and use of another value.
+  Value like(const Value& other) const { return from(other.source_).used_at(other.use_); }
+  // Of a JSON text: the value that it encodes, with the sources of its parts.
+  std::optional<Value> document() const;
+  Value encoding(const Value& document) const;
+
  private:
   struct Data;
   Value(Kind kind, std::shared_ptr<const Data> data);
@@ -82,6 +95,8 @@ class Value {
   Kind kind_ = Kind::null;
   double number_ = 0;
   std::shared_ptr<const Data> data_ = {};
+  const Source* source_ = nullptr;
+  const Source* use_ = nullptr;
 };
 
 inline Value::Value() = default;

@@ -5,6 +5,7 @@
 
 #include "import/cloud/pattern.h"
 #include "import/hcl/unknown.h"
+#include "import/terraform/lines.h"
 #include "import/terraform/module.h"
 #include "import/terraform/summaries.h"
 
@@ -38,8 +39,9 @@ Value Module::summary_input(std::string_view name) {
     const std::optional<Value> given = argument(name);
     const hcl::Expression* fallback = source_.defaults.find(name);
     const bool keeps_null = cloud::matches(source_.nullable_inputs, name);
-    if (given && (keeps_null || !given->is_null())) return *given;
-    return fallback == nullptr ? Value() : evaluated(*fallback);
+    if (given && (keeps_null || !given->is_null())) return sourced_input(*this, name, *given, true);
+    const Value value = fallback == nullptr ? Value() : evaluated(*fallback);
+    return given ? value.like(*given) : sourced_input(*this, name, value, false);
   });
 }
 

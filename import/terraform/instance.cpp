@@ -52,7 +52,8 @@ hcl::Value Body::configured(std::string_view name) {
   return module.evaluation.once(
       cell->second, module.root, argument != nullptr ? argument->where : block.where, [&] {
         if (argument == nullptr) return nested_blocks(name);
-        return module.evaluation.evaluator.evaluate(*argument, {&module, &binding});
+        return module.evaluation.evaluator.evaluate(*argument, {&module, &binding})
+            .used_at(argument->source.get());
       });
 }
 

@@ -14,6 +14,7 @@
 #include "import/hcl/types.h"
 #include "import/hcl/unknown.h"
 #include "import/terraform/instance.h"
+#include "import/terraform/lines.h"
 #include "import/terraform/summaries.h"
 
 namespace chokepoint::import::terraform {
@@ -171,7 +172,8 @@ Value Module::call(const std::string& function, const Value::Items& arguments) {
 // What the `module` block gives to this input.
 std::optional<Value> Module::argument(std::string_view name) {
   if (const hcl::Expression* written = caller.block->find(name)) {
-    return evaluation.evaluator.evaluate(*written, {caller.module, &caller.repetition.binding});
+    return evaluation.evaluator.evaluate(*written, {caller.module, &caller.repetition.binding})
+        .used_at(written->source.get());
   }
   const hcl::Expression* all = caller.block->find(kAllInputs);
   if (all == nullptr || caller.module->source_.form == ModuleSource::Form::files)
@@ -196,7 +198,9 @@ Value Module::variable(const hcl::Block& block) {
   const hcl::Expression* fallback = block.find("default");
   if (fallback != nullptr &&
       (!value || (value->is_null() && block.constant("nullable") == "false"))) {
-    value = evaluator.evaluate(*fallback, {});
+    value = sourced_input(*this, name, evaluator.evaluate(*fallback, {}), false);
+  } else if (value) {
+    value = sourced_input(*this, name, *value, true);
   }
   if (!value && caller.module != nullptr &&
       caller.module->source_.form != ModuleSource::Form::terragrunt) {
@@ -261,7 +265,7 @@ std::vector<Repetition> Module::repetitions(const hcl::Block& block, Value& amou
     if (shown.is_unknown()) return value;
     // Terraform 0.11 also counted with true and false.
     if (count != nullptr && shown.kind() == Value::Kind::boolean)
-      return Value::of_number(shown.as_bool() ? 1 : 0);
+      return Value::of_number(shown.as_bool() ? 1 : 0).like(value);
     if (count != nullptr ? shown.as_integer() < 0 : !shown.has_items() && !shown.has_members()) {
       throw hcl::Failure(count != nullptr ? "the count is negative"
                                           : "for_each needs a map or set");
@@ -276,7 +280,8 @@ std::vector<Repetition> Module::repetitions(const hcl::Block& block, Value& amou
     evaluation.count_instances(size, is_module);
     for (std::size_t i = 0; i < size; ++i) {
       const Value index = Value::of_number(static_cast<double>(i));
-      all.push_back({index, {"count", Value::of_members({{"index", index}})}, doubt});
+      all.push_back(
+          {index, {"count", Value::of_members({{"index", index}})}, doubt, 0, amount.source()});
     }
     return all;
   }
@@ -290,7 +295,7 @@ std::vector<Repetition> Module::repetitions(const hcl::Block& block, Value& amou
                       : position.is_primitive() || position.is_unknown()
                           ? Value::of_text(position.as_text())
                           : Value::of_text(std::to_string(all.size()));
-    all.push_back({key, each_binding(key, value), doubt, all.size()});
+    all.push_back({key, each_binding(key, value), doubt, all.size(), amount.source()});
   }
   return all;
 }
@@ -315,7 +320,7 @@ Value Module::group(const hcl::Block& block) {
     if (amount.is_null()) return items.front();
     Value whole = block.find("count") != nullptr ? Value::of_items(std::move(items))
                                                  : Value::of_members(std::move(members));
-    if (!amount.is_unknown()) return whole;
+    if (!amount.is_unknown()) return whole.from(amount.source());
     // The marks of a module's outputs would need all of them, and some may need this value.
     const Value marks = hcl::derived(
         "instances", std::array{hcl::causes_of(amount), block.type == "module" ? Value() : whole});
@@ -348,7 +353,9 @@ Value Module::called(const hcl::Block& block, const Repetition& repetition, Grou
   std::filesystem::path path = is_local       ? local_folder(folder, source)
                                : is_installed ? installed->second.folder
                                               : "";
-  const ModuleSource* child = path.empty() ? nullptr : or_stop(evaluation.sources.module(path));
+  const bool is_downloaded = !is_local || download() != nullptr;
+  const ModuleSource* child =
+      path.empty() ? nullptr : or_stop(evaluation.sources.module(path, is_downloaded));
   if (child != nullptr && child->files.empty()) child = nullptr;
   if (child != nullptr && caller.module == nullptr && root.generated != nullptr)
     child = root.generated;

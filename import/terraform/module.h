@@ -18,6 +18,7 @@ struct Repetition {
   hcl::Binding binding = {};  // `count` or `each`
   hcl::Value doubt = {};      // unknown if it is not certain that the instance exists
   std::size_t position = 0;
+  const hcl::Source* source = nullptr;  // of the number of instances
 };
 
 // The `module` block that made an instance; empty for a root.

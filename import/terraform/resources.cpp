@@ -7,14 +7,17 @@
 #include <memory>
 #include <utility>
 
+#include "base/secrets.h"
 #include "import/cloud/cloud.h"
 #include "import/cloud/identities.h"
+#include "import/cloud/lines.h"
 #include "import/cloud/pattern.h"
 #include "import/cloud/terraform.h"
 #include "import/hcl/limits.h"
 #include "import/hcl/unknown.h"
 #include "import/private_values.h"
 #include "import/terraform/instance.h"
+#include "import/terraform/lines.h"
 #include "import/terraform/lookups.h"
 #include "import/terraform/moves.h"
 #include "import/terraform/open_values.h"
@@ -187,8 +190,14 @@ class ResourceWriter {
       if (instance.is_data() || values.contains(name)) continue;
       values[name] = json_of(provided_value(instance, name), cloud::field_name(name), 0);
     }
-    cloud::Resource& resource =
-        result_.resources.emplace_back(cloud::terraform_resource(instance.type(), values));
+    const auto find_lines = [&](const cloud::KeyPath& path) {
+      Lines lines = attribute_lines(instance, path);
+      if (lines.empty()) lines.push_back({where.file, static_cast<std::uint32_t>(where.line)});
+      return lines;
+    };
+    cloud::Resource& resource = result_.resources.emplace_back(
+        cloud::terraform_resource(instance.type(), values, find_lines));
+    add_resource_lines(instance, resource);
     resource.origin.file = where.file;
     resource.origin.line = static_cast<std::uint32_t>(where.line);
     resource.root = instance.module.root.folder.string();
@@ -291,10 +300,23 @@ class ResourceWriter {
     origin.moved_from = moves.former_addresses(origin.resource);
   }
 
+  static void hide_secret_lines(cloud::Attribute& attribute, const SecretFinder& secrets) {
+    for (Line& line : attribute.lines) {
+      if (secrets.finds_one_in(line.setting)) line = {line.file, line.line};
+      if (line.value.empty() || line.value == "true" || line.value == "false") continue;
+      if (is_credential_name(attribute.key) || is_credential_name(line.setting) ||
+          is_credential_name(attribute.lines.back().setting) || secrets.finds_one_in(line.value)) {
+        line.value.clear();
+        line.slot = {};
+      }
+    }
+  }
+
   // Replaces marks by links, and secrets by unknown values.
   void resolve_marks(cloud::Id id, const SecretFinder& secrets) {
     cloud::Resource& resource = result_.resources[id];
     for (cloud::Attribute& attribute : resource.attributes) {
+      hide_secret_lines(attribute, secrets);
       if (hcl::has_marks(attribute.key) || secrets.finds_one_in(attribute.key)) {
         attribute.key = cloud::kUnknownMark;
       }
@@ -307,8 +329,11 @@ class ResourceWriter {
         const auto word = [](Mark mark) {
           return fmt::format("x{}x", mark.number) + static_cast<char>(mark.kind);
         };
-        named_[id].push_back(
-            {attribute.field, {}, hcl::replace_marks(attribute.value, word), attribute.block});
+        named_[id].push_back({attribute.field,
+                              {},
+                              hcl::replace_marks(attribute.value, word),
+                              attribute.block,
+                              cloud::reference_lines(attribute.lines)});
       }
       attribute.value = hcl::replace_marks(attribute.value, [&](Mark mark) {
         const bool is_link =
@@ -322,7 +347,8 @@ class ResourceWriter {
         if (other != id && !attribute.field.starts_with("tags.")) {
           resource.links.push_back({attribute.field, other, attribute.block,
                                     mark.kind == Mark::Kind::reference ? cloud::Evidence::exact
-                                                                       : cloud::Evidence::guessed});
+                                                                       : cloud::Evidence::guessed,
+                                    cloud::reference_lines(attribute.lines)});
         }
         return fmt::format("{0}{1}{2}{0}", cloud::kUnknownMark, cloud::kReferenceMark, other);
       });

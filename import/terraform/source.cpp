@@ -9,6 +9,7 @@
 
 #include "base/utf16.h"
 #include "import/cloud/pattern.h"
+#include "import/hcl/sources.h"
 #include "import/terraform/module.h"
 #include "import/terraform/roots.h"
 #include "scenarios/loader/document.h"
@@ -196,13 +197,13 @@ Result<hcl::Block> SourceCache::parsed(const fs::path& path) {
     return Error{
         .message = text.error().message, .where = text.error().where, .hint = text.error().hint};
   }
-  const std::string& name = *names_.insert(path.string()).first;
+  const std::string& name = *name_of(path);
   if (path.extension() != ".json") return hcl::parse_file(*text, name);
   return is_source_file(path) ? hcl::parse_json_module(*text, name)
                               : hcl::parse_json_values(*text, name);
 }
 
-Result<const ModuleSource*> SourceCache::module(const fs::path& folder) {
+Result<const ModuleSource*> SourceCache::module(const fs::path& folder, bool is_downloaded) {
   ModuleSource module{.real_folder = real_path(folder)};
   if (const auto known = modules_.find(module.real_folder); known != modules_.end()) {
     return &known->second;
@@ -216,6 +217,7 @@ Result<const ModuleSource*> SourceCache::module(const fs::path& folder) {
                    .hint = "the values of variables belong in a .tfvars file"};
     }
     module.files.push_back(path.string());
+    if (!is_downloaded) hcl::attach_sources(*file);
     note_dialect(*file, module.dialect);
     const bool is_override = is_override_file(path);
     for (hcl::Block& block : file->blocks) {
@@ -231,6 +233,7 @@ Result<const hcl::Block*> SourceCache::file(const fs::path& path) {
   if (const auto known = files_.find(path); known != files_.end()) return &known->second;
   Result<hcl::Block> syntax = parsed(path);
   if (!syntax) return syntax.error();
+  hcl::attach_sources(*syntax);
   return &files_.emplace(path, *std::move(syntax)).first->second;
 }
 

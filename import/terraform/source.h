@@ -70,12 +70,18 @@ bool is_local_source(const std::string& source);
 class SourceCache {
  public:
   // A folder without source files gives a module without `files`.
-  Result<const ModuleSource*> module(const std::filesystem::path& folder);
+  // The values of a downloaded module have no sources, because its files are not the user's.
+  Result<const ModuleSource*> module(const std::filesystem::path& folder,
+                                     bool is_downloaded = false);
   Result<const hcl::Block*> file(const std::filesystem::path& path);
   Result<const hcl::Block*> variable_file(const std::filesystem::path& path);
   // A template or an expression; `name` is its file in errors.
   Result<const hcl::Expression*> expression(const std::string& text, const std::string& name,
                                             bool is_template);
+  // The path as positions refer to it.
+  const std::string* name_of(const std::filesystem::path& path) {
+    return &*names_.insert(path.string()).first;
+  }
 
  private:
   Result<hcl::Block> parsed(const std::filesystem::path& path);

@@ -80,6 +80,11 @@ std::vector<fs::path> extra_variable_files(TerragruntFile& unit, const RootModul
   return files;
 }
 
+// Its lines count from the start of a string, so it takes the line of the `generate` block.
+void move_to_line(hcl::Block& block, const hcl::Position& generator) {
+  block.where = {generator.file, generator.line, 0};
+}
+
 // A summary has no place for generated blocks, but their providers name its region.
 void add_generated_blocks(TerragruntFile& unit, bool only_providers, ModuleSource& source) {
   for (TerragruntFile* layer : unit.layers()) {
@@ -88,6 +93,7 @@ void add_generated_blocks(TerragruntFile& unit, bool only_providers, ModuleSourc
           hcl::parse_file(layer->value_of(*block, "contents").text(), *block->where.file);
       if (!file) continue;
       for (hcl::Block& inner : file->blocks) {
+        move_to_line(inner, block->where);
         if (inner.type == "provider" || !only_providers)
           or_stop(add_block(std::move(inner), true, source));
       }

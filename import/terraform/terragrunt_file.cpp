@@ -181,7 +181,8 @@ Value TerragruntFile::each_alone(const hcl::Expression& expression) {
     if (expression.kind == hcl::Expression::Kind::object) {
       Value::Members members;
       for (std::size_t i = 0; i < operands.size(); i += 2)
-        members[evaluated(operands[i]).as_text()] = evaluated(operands[i + 1]);
+        members[evaluated(operands[i]).as_text()] =
+            evaluated(operands[i + 1]).used_at(operands[i + 1].source.get());
       return Value::of_members(std::move(members));
     }
     const bool is_merge = expression.kind == hcl::Expression::Kind::call &&

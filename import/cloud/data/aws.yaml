@@ -204,7 +204,9 @@ components:
     default_backup: {terraform: none, cloudformation: 5min} # retention periods of 0 days and 1 day
     cases:
       - {when: multiaz=true, standby: 'sync: true, optional: true, takes: 60s..120s'}
-      - {when: '!multiaz', caveat: {text: 'is assumed to have no standby, because the files do not say Multi-AZ'}}
+      - when: '!multiaz'
+        standby_defaults: {terraform: multi_az=false, cloudformation: MultiAZ=false}
+        caveat: {text: 'is assumed to have no standby, because the files do not say Multi-AZ'}
       - when: multiaz !multiaz=true|false
         caveat:
           text: is assumed to have no standby, because the value of Multi-AZ is unknown
@@ -260,6 +262,10 @@ components:
     count: ''
     cases: # cluster mode demands automatic failover even without replicas
       - {when: automaticfailoverenabled|multiazenabled=true, standby: 'takes: 10s'}
+      - when: '!*numnodegroups !*replicaspernodegroup !numbercacheclusters !nodegroupconfiguration.*'
+        standby_defaults:
+          terraform: automatic_failover_enabled=false num_cache_clusters=1
+          cloudformation: AutomaticFailoverEnabled=false NumCacheClusters=1
       - when: '*numnodegroups !*replicaspernodegroup|*.replicacount|*.replicaavailabilityzones|num*cacheclusters !multiazenabled=true'
         caveat:
           text: names no number of replicas; it is assumed to be needed, and to have a replica of each shard

@@ -27,6 +27,7 @@
 #   least_zones     zones that the provider uses when the files name none
 #   regional_if     condition on it or its parts under which it spans its region; `zonal_if`: under which it is in one zone
 #   standby         settings of its standby; `standby_zone`: its field; `instances`: paths to the copies
+#   standby_defaults  by format: the settings that would give it a standby, with their documented defaults
 #   same_zone       its standby is in its own zone
 #   shard_zone      field with the zone of each shard, in the same block as its `standby_zone`
 #   reaches_own_zones  it sends nothing to targets in other zones
