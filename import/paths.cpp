@@ -23,6 +23,7 @@
 #include "import/named_paths.h"
 #include "import/read_file.h"
 #include "import/repository/repository.h"
+#include "import/resolver.h"
 #include "import/sources.h"
 #include "import/words.h"
 
@@ -79,6 +80,7 @@ class PathReader {
       }
     }
     result_.facts = sources_.resolve();
+    mark_other_environments();
     add_refusals();
     const std::size_t components = result_.facts.components.size() + result_.facts.parties.size();
     if (components == 0 && !unconverted_.empty() && (gaps_.empty() || folder_.empty()))
@@ -96,6 +98,15 @@ class PathReader {
                         result_.facts.assumptions.end());
     add_remarks();
     return std::move(result_);
+  }
+
+  void mark_other_environments() {
+    if (other_hosts_.empty()) return;
+    const Resolver resolver(result_.facts);
+    for (const auto& [host, environment] : other_hosts_) {
+      if (const std::string name = resolver.find(host); !name.empty())
+        result_.facts.components.at(name).runtime.other_environment = environment;
+    }
   }
 
   static std::string refusal_of(const std::vector<std::string>& names) {
@@ -170,6 +181,7 @@ class PathReader {
     roots_.insert(system->roots.begin(), system->roots.end());
     std::ranges::move(system->variables, std::back_inserter(variables_));
     result_.units.merge(system->units);
+    other_hosts_.merge(system->other_hosts);
     if (!system->summary.empty()) result_.choices.push_back(system->summary);
     std::ranges::move(system->other_commands, std::back_inserter(result_.other_commands));
     return Ok{};
@@ -337,6 +349,10 @@ class PathReader {
 
   void add_unconverted() {
     for (const auto& [what, group] : unconverted_) {
+      const auto is_named = [&](const repository::Gap& gap) {
+        return gap.text.starts_with(group.paths.front() + " (");
+      };
+      if (std::ranges::any_of(gaps_, is_named)) continue;
       if (group.deploying.empty()) {
         remark(group.paths, what + "; " + group.error.hint);
       } else {
@@ -376,7 +392,8 @@ class PathReader {
   std::vector<std::string> diagrams_;
   std::vector<std::string> samples_;
   std::vector<std::string> own_;
-  std::set<std::filesystem::path> refused_;  // by the border
+  std::map<std::string, std::string> other_hosts_;  // as in `repository::System`
+  std::set<std::filesystem::path> refused_;         // by the border
 };
 
 }  // namespace

@@ -76,9 +76,10 @@ struct Runtime {
   ClusterRole cluster_role = ClusterRole::none;
   bool asks_cluster_dns = false;
   std::set<std::string> needed_to_start = {};  // webhooks and registries
-  std::string node_loss_check = {};  // the `health_check` that applies when whole nodes fail
-  std::string machine = {};          // that all replicas share, as those of a Compose project do
-  Lines route_lines = {};            // of the first route that leads to it
+  std::string node_loss_check = {};    // the `health_check` that applies when whole nodes fail
+  std::string machine = {};            // that all replicas share, as those of a Compose project do
+  std::string other_environment = {};  // that has its address, and was not read
+  Lines route_lines = {};              // of the first route that leads to it
 };
 
 }  // namespace chokepoint::import

@@ -11,6 +11,7 @@
 #include "analysis/failures/failures.h"
 #include "analysis/failures/gray_failures.h"
 #include "analysis/failures/impairments.h"
+#include "analysis/failures/redundancy.h"
 #include "analysis/failures/slowdowns.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/replicas.h"
@@ -251,7 +252,11 @@ constexpr std::array kFailureKinds = std::to_array<FailureKind>({
      .subject = "a node of {}",
      .verb = "is drained",
      .targets =
-         [](const TargetSite& site) { return itself_if(has_scheduled_replicas(site.spec), site); }},
+         [](const TargetSite& site) {
+           return itself_if(
+               has_scheduled_replicas(site.spec) && !is_compose_service(site.design, site.name),
+               site);
+         }},
     {.id = kinds::kRelease,
      .group = disruption,
      .state = v1::STATE_NEW_VERSION,

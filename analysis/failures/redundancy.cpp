@@ -31,6 +31,11 @@ bool is_cloud_resource(const v1::Scenario& scenario, const std::string& name) {
           origin->second.type().starts_with("cloudformation/"));
 }
 
+bool is_compose_service(const v1::Scenario& scenario, const std::string& name) {
+  const auto origin = scenario.origins().find(name);
+  return origin != scenario.origins().end() && origin->second.type() == "compose/service";
+}
+
 bool has_drawn_failover(const v1::Component& spec) {
   const v1::DrawnDuration& takes = spec.standby().takes();
   return takes.from() < takes.to() || takes.has_mean() || takes.has_median();

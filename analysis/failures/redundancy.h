@@ -17,6 +17,9 @@ bool has_guessed_replicas(const v1::Scenario& scenario, const std::string& name)
 // It was imported from Terraform or CloudFormation.
 bool is_cloud_resource(const v1::Scenario& scenario, const std::string& name);
 
+// Whether a Compose file defines it. Compose neither drains nor chooses machines.
+bool is_compose_service(const v1::Scenario& scenario, const std::string& name);
+
 // Each run draws the time of its failover anew.
 bool has_drawn_failover(const v1::Component& spec);
 

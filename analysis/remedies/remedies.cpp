@@ -51,6 +51,7 @@
 #include <utility>
 
 #include "analysis/failures/failures.h"
+#include "analysis/failures/redundancy.h"
 #include "analysis/failures/vendors.h"
 
 namespace chokepoint::sim {
@@ -169,6 +170,21 @@ void keep_provable(std::vector<Move>& moves) {
   });
 }
 
+// A review advises only what the user's files can say, and Compose has one machine.
+void drop_moves_beyond_compose(const v1::Scenario& scenario, std::vector<Move>& moves) {
+  constexpr std::array kForMachines = {move_rules::keep_replicas_apart,
+                                       move_rules::spread_over_places,
+                                       move_rules::spread_over_racks,
+                                       move_rules::add_standby,
+                                       move_rules::add_replica,
+                                       move_rules::add_member,
+                                       move_rules::relocate};
+  std::erase_if(moves, [&](const Move& move) {
+    return is_compose_service(scenario, move.component) &&
+           std::ranges::count(kForMachines, kMoveRules[move.row].propose) > 0;
+  });
+}
+
 // The weak points, the components that fail themselves, and those that a lie may deceive.
 std::vector<std::string> prime_suspects(const v1::Scenario& scenario, const v1::Finding& finding,
                                         const Symptoms& symptoms) {
@@ -275,6 +291,7 @@ std::vector<v1::Remedy> propose_remedies(const v1::Scenario& scenario, const v1:
       found.push_back(std::move(move));
   }
   if (found.empty()) found = moves_for_affected(scenario, finding, symptoms, 1);
+  drop_moves_beyond_compose(scenario, found);
   std::vector<v1::Remedy> remedies;
   bool has_question = false;
   std::ranges::stable_partition(found,
@@ -300,6 +317,7 @@ std::vector<Move> leading_moves(const v1::Scenario& scenario, const v1::Finding&
   find_sites(scenario, finding, symptoms, leading, further);
   std::vector<Move> found = moves_for(scenario, symptoms, leading, {}, std::nullopt);
   if (found.empty()) found = moves_for_affected(scenario, finding, symptoms, std::nullopt);
+  drop_moves_beyond_compose(scenario, found);
   keep_provable(found);
   std::erase_if(found, [&](const Move& move) { return overrides_of(scenario, move).empty(); });
   // A setting is preferred to a second contract.

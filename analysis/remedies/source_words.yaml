@@ -274,8 +274,10 @@ kubernetes/RabbitmqCluster:
   capacity: "replicas: $replicas, with quorum queues"
 
 compose/service:
-  capacity: "deploy: {replicas: $replicas}, without container_name or a fixed host port"
-  spread: "deploy: {replicas: $replicas} on several hosts, which needs Swarm or another orchestrator"
+  capacity: &hosts $replicas copies on several hosts, which needs Swarm or another orchestrator; Compose starts all on one machine
+  spread: *hosts
+  unbind: &orchestrator Swarm or another orchestrator; Compose starts all copies on one machine
+  unshare: *orchestrator
   spread-cluster: &members $replicas services that form one cluster, each on its own host; deploy.replicas forms no cluster
   capacity-cluster: *members
   standby: a second service with replication and failover; more replicas alone copy no data

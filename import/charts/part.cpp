@@ -18,7 +18,7 @@
 namespace chokepoint::import::charts {
 namespace {
 
-constexpr const char* kPartLabel = "chokepoint/part";
+using manifests::kPartLabel;
 
 Json object_with(const std::string& key, Json value) {
   Json object = Json::object();

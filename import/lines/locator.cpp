@@ -36,7 +36,6 @@ class DocumentLocator : public Locator {
     for (const Outline* root : roots())
       std::ranges::copy(file_->nodes_at(*root, path), std::back_inserter(nodes));
     if (nodes.empty() || path.empty()) return {};
-    // The last of repeated keys counts, but any branch of a template may be the one.
     if (!file_->is_template()) nodes = {nodes.back()};
     std::erase_if(nodes, [&](const Outline* node) { return !confirms(*node, path.back(), value); });
     if (nodes.size() != 1) return {.is_written = true};

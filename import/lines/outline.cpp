@@ -197,6 +197,8 @@ std::vector<const Outline*> OutlinedFile::children_at(const Outline& node, const
       std::ranges::copy(children_at(document, step), std::back_inserter(found));
   } else if (node.kind == yaml::Kind::map) {
     add_if([&](const Outline& one) { return !step.is_item && one.key == step.key; });
+    // The last of repeated keys counts, but any branch of a template may be the one.
+    if (found.size() > 1 && !is_template()) found = {found.back()};
   } else if (!step.is_item) {
     add_if([&](const Outline& one) { return one.text.substr(0, one.text.find('=')) == step.key; });
   } else if (step.name.empty()) {

@@ -242,6 +242,8 @@ class ClusterReader {
         running == 0 && !unit.object().json.contains("status") &&
         (set.is_on_every_node || lacks_count || unit.object().kind == "KnativeService");
     if (is_unknown && lines.front().is_default) lines = {home_of(unit.object())};
+    // Without an operator, more replicas of a single store copy no data.
+    if (unit.row == nullptr && is_store(component) && set.replicas == 1) lines.front().slot = {};
     Fact& replicas = component.fields["replicas"];
     replicas.value = all_most > all_least ? fmt::format("{}..{}", all_least, all_most)
                                           : std::to_string(all_least);

@@ -152,6 +152,13 @@ class PodReader {
     if (!may_have_address(setting)) return setting;
     add_setting_lines(unit_.object(), at(written, written.contains("value") ? "value" : "name"),
                       setting);
+    // Where a chart defines the variable in several ways, its reference tells which one counts.
+    const auto sources =
+        values_at(from, Json::array({"secretKeyRef.name", "configMapKeyRef.name"}));
+    if (setting.lines.back().setting.empty() && !sources.empty()) {
+      setting.lines.pop_back();
+      add_setting_lines(unit_.object(), *sources.front(), setting);
+    }
     Line& first = setting.lines.front();
     if (words::is_one_of(first.setting, {"value", "name"})) first.meaning = "of " + setting.name;
     return setting;

@@ -207,7 +207,10 @@ Lines lines_without_rule(const Unit& unit, const std::string& places) {
   const Json& pod = *unit.workload.pod;
   const std::string meaning = "no rule spreads its pods over " + places;
   Line home = home_of(unit.object());
-  if (!unit.object().annotation(kUnknownReplicas).empty()) return {home};
+  // Files that were not read may have a rule.
+  if (!unit.object().annotation(kUnknownReplicas).empty() ||
+      unit.workload.labels.contains(kPartLabel))
+    return {home};
   for (const char* key : {"topologySpreadConstraints", "affinity"}) {
     Lines lines = rule_lines(unit.object(), pod, {key}, meaning);
     if (!lines.front().is_default && !lines.front().setting.empty()) return lines;

@@ -146,11 +146,33 @@ void remove_surroundings(Facts& facts) {
   remove_components(facts, std::move(around));
 }
 
+// Only another environment has the address of such a store, and this one calls another of its type.
+// So no caller must be guessed for it.
+void remove_stores_of_others(Facts& facts) {
+  const auto callers = callers_by_callee(facts);
+  NameSet called_types;
+  for (const auto& [name, component] : facts.components) {
+    if (!callers.at(name).empty()) called_types.insert(field_value(component, "type"));
+  }
+  NameSet foreign;
+  for (const auto& [name, component] : facts.components) {
+    const std::string& environment = component.runtime.other_environment;
+    if (environment.empty() || !is_store(component) || !callers.at(name).empty() ||
+        !called_types.contains(field_value(component, "type"))) {
+      continue;
+    }
+    foreign.insert(name);
+    facts.notes.push_back("left out, because only " + environment + " has its address: " + name);
+  }
+  remove_components(facts, std::move(foreign));
+}
+
 }  // namespace
 
 void prune(Facts& facts) {
   remove_absent(facts);
   remove_surroundings(facts);
+  remove_stores_of_others(facts);
 }
 
 }  // namespace chokepoint::import::passes

@@ -123,11 +123,27 @@ void settle_singletons(Facts& facts) {
   }
 }
 
+// No patch may double what must run once, or what keeps the only copy of its data.
+void drop_slots_of_singletons(Facts& facts) {
+  for (auto& [name, component] : facts.components) {
+    const auto replicas = component.fields.find("replicas");
+    if (!component.runtime.is_known || is_store(component) || replicas == component.fields.end() ||
+        least_replicas(component) > 1) {
+      continue;
+    }
+    if (component.fields.contains("singleton") || component.fields.contains("data") ||
+        suggests_singleton(name)) {
+      for (Line& line : replicas->second.lines) line.slot = {};
+    }
+  }
+}
+
 }  // namespace
 
 void add_replication(Facts& facts) {
   mark_stateful_services(facts);
   settle_singletons(facts);
+  drop_slots_of_singletons(facts);
   const auto callers = callers_by_callee(facts);
   NameSet unknown_copies;
   NameSet unknown_failover;

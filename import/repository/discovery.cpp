@@ -22,7 +22,9 @@ std::vector<Path>& list_for(Tree& tree, const Path& file, SortedFiles& sorted) {
   if (has("\"terraform_version\"") && has("\"type\"") && !is_yaml(file)) return sorted.states;
   const bool is_compose = words::has_word(file.filename().string(), {"compose"});
   if (!has_importable_keys(head) && !is_compose) {
-    if (is_yaml(file) && !is_own_file(file, head)) sorted.settings.push_back(file);
+    // The values of a chart may have the keys of a scenario, such as `faults`.
+    const bool is_values = words::has_word(file.filename().string(), {"values"});
+    if (is_yaml(file) && (is_values || !is_own_file(file, head))) sorted.settings.push_back(file);
     return sorted.others;
   }
   if (!is_yaml(file) && !has("apiVersion") && !has("AWS::") && !has("\"services\"")) {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <map>
 #include <tuple>
 #include <utility>
@@ -12,11 +13,13 @@
 #include "base/escape.h"
 #include "base/shell.h"
 #include "import/folder.h"
+#include "import/passes/addresses.h"
 #include "import/paths.h"
 #include "import/repository/choice.h"
 #include "import/repository/discovery.h"
 #include "import/repository/gitops.h"
 #include "import/repository/helmfile.h"
+#include "import/repository/laptop.h"
 
 namespace chokepoint::import::repository {
 namespace {
@@ -50,13 +53,15 @@ class SystemReader {
     std::ranges::move(compose_units(tree_, files), std::back_inserter(units_));
     std::ranges::move(cloud_units(tree_, files, options_), std::back_inserter(units_));
     normalize_wishes();
-    const Result<Choice> choice = choose(units_, options_);
+    Result<Choice> choice = choose(units_, options_);
     if (!choice) return with_list(choice.error(), all_units());
     if (!options_.values.empty() && std::ranges::none_of(choice->chosen, takes_values)) {
       return with_list({.message = "--values needs a Helm chart, but none is chosen"}, all_units());
     }
+    leave_out_laptop(*choice);
     for (const Unit* unit : choice->chosen) add_unit(*unit);
     add_releases();
+    add_other_addresses(*choice);
     for (const Gap& gap : system_.gaps) {
       if (gap.error) return *gap.error;
     }
@@ -69,6 +74,55 @@ class SystemReader {
  private:
   static bool takes_values(const Unit* unit) {
     return unit->source.format == Format::chart && unit->parents.empty();
+  }
+
+  void leave_out_laptop(Choice& choice) {
+    const auto is_local = [&](const Unit* unit) { return is_for_laptop(tree_, *unit); };
+    const auto runs_servers = [&](const Unit* unit) {
+      return !unit->is_cloud() && !unit->workloads.empty() && !is_local(unit);
+    };
+    if (!options_.units.empty() || std::ranges::none_of(choice.chosen, is_local) ||
+        std::ranges::any_of(choice.chosen, runs_servers)) {
+      return;
+    }
+    const std::vector<Gap> gaps = unreadable_deployments(tree_);
+    if (gaps.empty()) return;
+    system_.gaps.insert(system_.gaps.end(), gaps.begin(), gaps.end());
+    std::ranges::copy_if(choice.chosen, std::inserter(choice.others, choice.others.begin()),
+                         is_local);
+    std::erase_if(choice.chosen, is_local);
+  }
+
+  // They show what runs beside the system only for another environment.
+  void add_other_addresses(const Choice& choice) {
+    std::set<Path> shared;
+    for (const Rendering* rendering : rendered_)
+      shared.insert(rendering->used.begin(), rendering->used.end());
+    for (const Unit* unit : choice.others) {
+      const Environment& environment = unit->environment;
+      if (rendered_.empty() || !unit->is_kubernetes() || !environment.is_clear ||
+          environment.stage >= Stage::unspecified) {
+        continue;
+      }
+      std::vector<std::string> texts = unit->source.parameters;
+      for (const Values& values : unit->source.values) texts.push_back(values.content);
+      if (unit->source.format != Format::chart && !unit->source.absent) {
+        for (const Path& file : renderer_.sketch(unit->source).used) {
+          if (!shared.contains(file) && is_file(file)) texts.push_back(content_of(file));
+        }
+      }
+      for (const std::string& content : texts) {
+        for (const passes::HostReference& address : passes::find_hosts({.value = content})) {
+          // A short name, or that of its own workload, leads to its own copy.
+          const auto is_own = [&](const Workload& one) {
+            return address.host.starts_with(one.name);
+          };
+          if (address.host.find('.') != std::string::npos &&
+              std::ranges::none_of(unit->workloads, is_own))
+            system_.other_hosts.try_emplace(address.host, environment.label);
+        }
+      }
+    }
   }
 
   Status check_values() {

@@ -2,6 +2,7 @@
 // Finds what a folder or repository deploys, chooses one system, and renders it.
 
 #include <cstddef>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -30,6 +31,9 @@ struct System {
   std::vector<LooseFile> files = {};
   std::vector<Gap> gaps = {};
   std::vector<std::string> samples = {};  // folders that were not searched
+  // The words that may be hosts in the units of other environments, each with the label of one of
+  // these.
+  std::map<std::string, std::string> other_hosts = {};
 
   std::set<std::string> units = {};  // the names of the chosen ones
   std::string summary = {};          // which were chosen, and why; empty if that is obvious

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <iterator>
 #include <ranges>
-#include <span>
 #include <utility>
 
 #include "import/repository/environment.h"
@@ -179,19 +179,23 @@ void ValueLines::visit(const std::function<void(const Steps&, const Json&)>& tak
 }
 
 std::vector<Steps> ValueLines::copies_of(const Steps& path, const std::string& text) const {
-  // The name of a variable tells more than `value`.
+  // The name of a variable tells more than `value`, or than the keys of its reference.
   const std::string& key = path.back().key;
-  const std::string owner = path.size() > 1 ? path[path.size() - 2].name : "";
-  const std::string name = key == "value" && !owner.empty() ? owner : key;
+  const auto reference = std::ranges::find(path, "valueFrom", &Step::key);
+  const auto field = reference == path.end() ? std::prev(path.end()) : reference;
+  const std::string owner = field == path.begin() ? "" : std::prev(field)->name;
+  const bool is_reference = reference != path.end() && !owner.empty();
+  const std::string name = is_reference || (key == "value" && !owner.empty()) ? owner : key;
   const auto is_named = [&](const Step& step) { return step.key == name || step.name == name; };
   std::vector<Steps> copies;
   visit([&](const Steps& where, const Json& value) {
-    const bool is_variable = key == "name" && !where.back().is_item && where.back().key == text;
-    const bool is_equal =
-        !value.is_structured() && import::text(value) == text &&
-        std::ranges::any_of(std::span(where).last(std::min<std::size_t>(where.size(), 2)),
-                            is_named);
-    if (is_variable || is_equal) copies.push_back(where);
+    if (key == "name" && !is_reference && !where.back().is_item && where.back().key == text)
+      return copies.push_back(where);
+    if (value.is_structured() || import::text(value) != text) return;
+    const auto named = std::ranges::find_if(std::views::reverse(where), is_named);
+    if (named == where.rend() || (!is_reference && named - where.rbegin() > 1)) return;
+    copies.emplace_back(where.begin(),
+                        is_reference && !named->is_item ? named.base() : where.end());
   });
   return copies;
 }

@@ -328,6 +328,48 @@ class Unread(Repository):
             self.assertIn(name, self.unread())
         self.assertNotIn("loop", self.unread())
 
+    def test_the_laptop_does_not_stand_in_for_production(self):
+        self.write("compose.yaml", compose(web=1))
+        for file, text in {".azure/main.bicep": "param a string", "infra/Pulumi.yaml": "name: shop", "cdk.json": "{}",
+                           "fly.toml": "app = 'shop'", "jobs/web.hcl": 'job "web" {}',
+                           "ansible/site.yml": "- hosts: web\n  roles: [shop]\n"}.items():
+            self.write(file, text)
+            self.assertRegex(self.refusal(), f"(?s)not read: {file} .*--unit compose.yaml")
+            self.assertEqual(self.replicas(".", "--unit", "compose.yaml"), {"web": 1})
+            (self.folder / file).unlink()
+
+    def test_compose_that_is_deployed_stays_the_system(self):
+        self.write("compose.yaml", compose(web=1))
+        self.write("examples/fly.toml", "app = 'shop'")
+        self.write("deploy.yml", "- hosts: web\n  tasks: [{command: docker compose up}]\n")
+        self.assertEqual(self.replicas(), {"web": 1})
+        self.write("deploy.yml", "- hosts: web\n  tasks: []\n")
+        self.write("compose.yaml", {"services": {"web": {"image": "web", "restart": "always"}}})
+        self.assertEqual(self.replicas(), {"web": 1})
+
+    def test_compose_replicas_share_their_machine_unless_swarm_runs_them(self):
+        for deploy, holds in (({}, False), ({"placement": {"max_replicas_per_node": 1}}, True)):
+            self.write("compose.yaml", {"services": {"web": {"image": "web", "ports": ["80"],
+                                                             "deploy": {"replicas": 2} | deploy}}})
+            self.replicas()
+            self.assertEqual("scheduling" not in self.draft["components"]["web"], holds)
+        for count in (1, 2):
+            self.write("compose.yaml", compose(web=count))
+            review = json.loads(self.command("search", ".", "--json"))[0]
+            rows = {one["event"]: one["answer"] for one in review["events"]}
+            self.assertNotEqual(rows["machine"], "ANSWER_HOLDS")
+            moves = {remedy["move"] for one in review["findings"] for remedy in one["remedies"]}
+            self.assertEqual(moves & {"spread", "capacity", "node-spread", "standby"}, set())
+
+    def test_a_store_that_only_staging_calls_is_no_part_of_production(self):
+        for stage, store in (("prod", "main"), ("staging", "scratch")):
+            web = server("web", namespace=stage)
+            address = {"name": "DB_URL", "value": f"postgres://{store}-rw.data/shop"}
+            web["spec"]["template"]["spec"]["containers"][0]["env"] = [address]
+            self.write(f"envs/{stage}/web.yaml", web)
+            self.write(f"data/{store}.yaml", custom("postgresql.cnpg.io/v1", "Cluster", store, instances=1))
+        self.assertEqual(self.replicas(), {"web": 1, "main": 1})
+
     def test_a_link_to_a_file_outside_is_not_read(self):
         self.write("web.yaml", server("web"), server("api"))
         self.write("../private.yaml", server("badger"))

@@ -138,7 +138,7 @@ class SourceLines : public testing::Test {
 
   // Without the callee's name in that line, the call is gone or rests on another line.
   void check_call(const std::string& name, const std::string& callee, const Line& line) {
-    const std::string text = with_line(line, "([/=@\"' ])" + callee + "\\b", "$1elsewhere");
+    const std::string text = with_line(line, "([./=@\"' ])" + callee + "\\b", "$1elsewhere");
     if (text == content_at(line.file)) return;
     const Lines now = fact_in(imported_with(line.file, text), name, "needs." + callee).lines;
     EXPECT_TRUE(now.empty() || now.front() != line);
@@ -325,6 +325,7 @@ spec:
   values:
     controllers:
       main:
+        strategy: RollingUpdate
         containers:
           app:
             image: {repository: x/notes}
@@ -351,10 +352,19 @@ spec:
 )");
   check_law();
   EXPECT_EQ(first("notes"), "apps/all.yaml:8 replicas=1 default");
-  EXPECT_EQ(first("podinfo"), "apps/all.yaml:25 replicaCount=2");
+  EXPECT_EQ(first("podinfo"), "apps/all.yaml:26 replicaCount=2");
   EXPECT_EQ(first("dex"), "helmfile.yaml:5 replicaCount=3");
-  EXPECT_EQ(first("notes", "needs.podinfo"), "apps/all.yaml:13 API_URL");
-  EXPECT_THAT(patched("notes"), HasSubstr("      main:\n        replicas: 5\n        containers:"));
+  EXPECT_EQ(first("notes", "needs.podinfo"), "apps/all.yaml:14 API_URL");
+  EXPECT_THAT(patched("notes"), HasSubstr("      main:\n        replicas: 5\n        strategy:"));
+}
+
+TEST_F(SourceLines, NoPatchDoublesAStoreOrASingleton) {
+  store("all.yaml", deployment("postgres", "1") + "---\n" + deployment("web", "1") +
+                        "  strategy: {type: Recreate}\n");
+  check_law();
+  EXPECT_EQ(first("postgres"), "all.yaml:6 replicas=1");
+  EXPECT_EQ(patched("postgres"), "no patch");
+  EXPECT_EQ(patched("web"), "no patch");
 }
 
 TEST_F(SourceLines, AnyFolder) {
