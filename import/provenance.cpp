@@ -110,7 +110,9 @@ bool is_of_redundancy(const std::string& field) {
 Yaml line_entries(const Component& component) {
   std::vector<Yaml> entries;
   const auto add = [&](const std::string& field, const Fact& fact, bool is_always_listed) {
-    const bool is_guess = fact.witness <= Witness::ordered;
+    // Of a standby that a line asks for, only the zone and the time of a takeover are guessed.
+    const bool is_guess =
+        fact.witness <= Witness::ordered && (field != "standby" || fact.lines.empty());
     for (const Line& line : fact.lines) entries.push_back(line_entry(field, line, is_guess));
     if (fact.lines.empty() && is_guess && is_always_listed)
       entries.push_back(line_entry(field, {}, true));

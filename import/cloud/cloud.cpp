@@ -92,8 +92,16 @@ void add_caveat(Topology& topology, const Node& node) {
     topology.assume(std::move(assumption));
 }
 
+// The number of its subnets decides where it runs, not how often.
+void mark_as_guess(v1::Topic topic, bool is_of_subnet, Fields& fields) {
+  if (topic != v1::TOPIC_REPLICAS && topic != v1::TOPIC_PLACEMENT) return;
+  const auto fact = fields.find(topic == v1::TOPIC_REPLICAS && !is_of_subnet ? "replicas" : "in");
+  if (fact != fields.end()) fact->second.witness = Witness::assumed;
+}
+
 // What is open about a resource is open about each component that it describes.
-void adopt_assumptions(Topology& topology, const Node& node, const std::string& about) {
+void adopt_assumptions(Topology& topology, const Node& node, const std::string& about,
+                       Fields& open) {
   const Ids autoscalers = topology.graph.follow(node.members, relation("autoscalers")).ids;
   // A single machine is in one zone, whichever that is.
   const bool is_in_one_zone = node.kind.scope() == Scope::zone && node.members.size() == 1 &&
@@ -106,6 +114,7 @@ void adopt_assumptions(Topology& topology, const Node& node, const std::string& 
         if (!texts.insert(assumption.text).second) continue;
         Assumption& own = topology.assumptions.emplace_back(assumption);
         own.about = {about};
+        mark_as_guess(own.topic, ids == &node.subnets, open);
         if (is_in_one_zone && own.topic == v1::TOPIC_PLACEMENT) own.if_wrong = v1::IF_WRONG_WORSE;
       }
     }
@@ -125,8 +134,9 @@ Facts facts_of(Topology& topology) {
       continue;
     }
     add_caveat(topology, node);
-    adopt_assumptions(topology, node, node.name);
-    for (const Node* host : node.hosts) adopt_assumptions(topology, *host, node.name);
+    Fields& fields = node.component.fields;
+    adopt_assumptions(topology, node, node.name, fields);
+    for (const Node* host : node.hosts) adopt_assumptions(topology, *host, node.name, fields);
     facts.components[node.name] = std::move(node.component);
   }
   for (const std::string& region : regions) topology.geography.add_places(region, facts);

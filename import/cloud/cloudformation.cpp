@@ -13,6 +13,7 @@
 #include "import/cloud/lines.h"
 #include "import/cloud/naming.h"
 #include "import/cloud/pattern.h"
+#include "import/cloud/template_lines.h"
 
 namespace chokepoint::import::cloud {
 namespace {
@@ -112,7 +113,7 @@ class TemplateReader {
   }
 
   Resource described(const std::string& name, const std::string& type, const Json& properties,
-                     const Stack& stack) const {
+                     const Stack& stack) {
     const Record& source = *stack.source;
     const bool names_stack = field_name(name).find(field_name(stack.name)) != std::string::npos;
     Resource resource{
@@ -120,7 +121,13 @@ class TemplateReader {
         .type = terraform_type(type),
         .name = (names_stack ? "" : stack.name) + without_hash(name),
         .module = stack.name};
-    resource.add_attributes(properties, [&](const KeyPath&) { return object_lines(resource); });
+    resource.add_attributes(properties, [&](const KeyPath& path) {
+      // The first item has the properties that the resource states itself.
+      const bool is_own = properties.is_array() && path.size() > 1 && path.front() == "0";
+      const Lines lines =
+          is_own ? lines_.of_property(stack, name, {path.begin() + 1, path.end()}) : Lines();
+      return lines.empty() ? object_lines(resource) : lines;
+    });
     for (const Attribute& attribute : resource.attributes) {
       for (const Id other : references_in(attribute.value)) {
         if (other < resources_.size())
@@ -208,6 +215,7 @@ class TemplateReader {
   const std::vector<Record>& templates_;
   std::vector<Resource>& resources_;
   std::deque<Stack> stacks_ = {};
+  TemplateLines lines_ = {};
   std::vector<std::string> unexpanded_ = {};
   std::vector<std::string> importers_ = {};
   std::vector<std::string> switched_off_ = {};

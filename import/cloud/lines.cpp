@@ -66,9 +66,7 @@ Lines standby_lines(const ResourceGraph& graph, const Node& node) {
     if (!text(at(special, "standby")).empty() && !first.satisfies(condition))
       settings.push_back(condition_lines(first, condition));
   }
-  const bool is_template = first.origin.type.starts_with("cloudformation/");
-  const std::string defaults =
-      text(at(kind["standby_defaults"], is_template ? "cloudformation" : "terraform"));
+  const std::string_view defaults = documented_defaults(first, kind["standby_defaults"]);
   for (const std::string_view setting : split(defaults, " ")) {
     const std::string field = field_name(setting.substr(0, setting.find('=')));
     settings.push_back(first.satisfies(field) ? field_lines(first, field)
@@ -116,6 +114,13 @@ Lines condition_lines(const Resource& resource, std::string_view condition) {
   return interleaved(settings);
 }
 
+std::string_view documented_defaults(const Resource& resource, const Json& by_format) {
+  const bool is_template = resource.origin.type.starts_with("cloudformation/");
+  const Json& entry = at(by_format, is_template ? "cloudformation" : "terraform");
+  if (!entry.is_string() || resource.is_data || (!is_template && resource.root.empty())) return {};
+  return entry.get_ref<const std::string&>();
+}
+
 Lines default_lines(const Resource& resource, std::string_view setting) {
   const std::size_t equals = setting.find('=');
   const std::string name(setting.substr(0, equals));
@@ -135,7 +140,9 @@ Lines default_lines(const Resource& resource, std::string_view setting) {
   line.setting = name;
   line.value = value;
   line.is_default = true;
-  if (!value.empty() && resource.insertion.format != Slot::Format::none) {
+  // A dotted name is that of a setting in a nested block.
+  if (!value.empty() && name.find('.') == std::string::npos &&
+      resource.insertion.format != Slot::Format::none) {
     line.slot = resource.insertion;
     line.slot.keys.push_back(name);
   }
@@ -179,7 +186,7 @@ void add_place_lines(const ResourceGraph& graph, Node& node) {
     Lines& lines = fields["replicas"].lines;
     if (lines.empty() && node.is_in_zones)
       lines = node.kind.role() == Role::front ? zones : object_lines(first);
-  } else if (node.kind.role() == Role::nat && node.is_in_zones) {
+  } else if (node.kind.role() == Role::nat && node.is_in_zones && !node.kind.is("endpoint")) {
     node.component.omitted["replicas"] = or_object(first.count_lines);
   }
 }

@@ -17,6 +17,8 @@ Lines object_lines(const Resource& resource);
 Lines field_lines(const Resource& resource, std::string_view fields);
 // Of the attributes that a condition of the catalog reads.
 Lines condition_lines(const Resource& resource, std::string_view condition);
+// The entry of a row of defaults for the format of the resource; empty for a state or plan.
+std::string_view documented_defaults(const Resource& resource, const Json& by_format);
 // Of an omitted setting, which is written NAME=DEFAULT or NAME.
 Lines default_lines(const Resource& resource, std::string_view setting);
 

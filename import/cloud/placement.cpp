@@ -476,6 +476,7 @@ void place_nodes(Topology& topology) {
       if (turn_of(node) != turn) continue;
       place_node(topology, node);
       register_balancer(topology, node);
+      report_guessed_count(topology, node);
       report_scaling(topology, node);
     }
   }

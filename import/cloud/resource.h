@@ -67,7 +67,7 @@ struct Resource {
   // What its source leaves open. They concern the components that it describes.
   std::vector<Assumption> assumptions = {};
   Lines count_lines = {};             // what decides the number of instances of its block
-  Slot insertion = {};                 // where a patch adds a setting
+  Slot insertion = {};                // where a patch adds a setting
   std::vector<Attribute> unset = {};  // its arguments that are null, with their lines
   bool is_in_download = false;        // `origin` is the call of a published module
 

@@ -27,6 +27,7 @@ struct Scaling {
   int ceiling = kMostCloudReplicas;     // the lowest maximum that an autoscaler enforces
   bool lacks_policy = false;            // it has limits, but no file changes its size
   bool has_open_count = false;          // its source already asks about a count
+  std::string_view default_count = {};  // the documented default of an omitted count, as NAME=VALUE
   bool has_unknown_count = false;       // a desired count or a minimum has no known value
   Ids sources = {};                     // its schedules, its autoscalers and the resource itself
 };
@@ -99,6 +100,10 @@ Scaling scaling_of(const ResourceGraph& graph, Id member) {
     scaling.has_open_count |=
         std::ranges::count(source.assumptions, v1::TOPIC_REPLICAS, &Assumption::topic) > 0;
   }
+  if (!scaling.desired && !scaling.has_unknown_count) {
+    scaling.default_count = documented_defaults(graph[member], kind["count_default"]);
+    scaling.desired = count_in(scaling.default_count.substr(scaling.default_count.find('=') + 1));
+  }
   if (kind.get("least").empty()) return scaling;
   const Ids policies = graph.follow(sources, relation("scaling_policies")).ids;
   for (const Id id : policies)
@@ -122,6 +127,7 @@ Scaling scaling_of(const ResourceGraph& graph, Id member) {
 Lines count_lines(const ResourceGraph& graph, const Scaling& scaling, int count) {
   const Resource& member = graph[scaling.sources.back()];
   const Kind kind(member);
+  if (!scaling.default_count.empty()) return default_lines(member, scaling.default_count);
   const bool scales_in = scaling.policy_floor != kNeverScalesIn;
   Lines lines;
   Lines further;
@@ -179,6 +185,25 @@ void add_size(const Size& size, int times, Size& total) {
   total.most = std::min(total.most + size.most * times, kMostCloudReplicas);
   total.is_guessed |= size.is_guessed;
   append_lines(total.lines, size.lines);
+}
+
+void report_guessed_count(Topology& topology, const Node& node) {
+  if (node.replicas > 1 || node.kind.is("managed") || node.kind.is("elastic") ||
+      text(at(node.kind["caveat"], "topic")) == "TOPIC_REPLICAS") {
+    return;
+  }
+  const Id member = node.members.front();
+  if (!node.is_in_zones || topology.graph[member].is_data ||
+      scaling_of(topology.graph, member).has_open_count ||
+      !size_of(topology.graph, member).is_guessed) {
+    return;
+  }
+  topology.assume(
+      {fmt::format("the files do not show the size of {}; one replica is assumed", node.name),
+       {node.name},
+       v1::TOPIC_REPLICAS,
+       v1::IF_WRONG_BETTER,
+       fmt::format("How many replicas does {} have? State 'replicas'.", node.name)});
 }
 
 void report_scaling(Topology& topology, const Node& node) {

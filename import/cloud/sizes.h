@@ -26,6 +26,9 @@ Size size_of(const ResourceGraph& graph, Id member);
 // Adds the size of one member, `times` over, to that of its node.
 void add_size(const Size& size, int times, Size& total);
 
+// Asks about a single replica that no file states.
+void report_guessed_count(Topology& topology, const Node& node);
+
 // Says why the replicas of a node differ from its desired count or its limits.
 void report_scaling(Topology& topology, const Node& node);
 

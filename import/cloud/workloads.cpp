@@ -71,7 +71,8 @@ void inherit_egress(Topology& topology, const Node& group, Facts& facts) {
       const bool calls_out = std::ranges::any_of(
           group.callees, [&](const Node* one) { return calls.contains(one->name); });
       const Call& own = group.component.calls.at(nat->name);
-      Call& call = pod.calls[nat->name] = {.seen = {"", Witness::assumed, 0, own.seen.lines}, .fields = own.fields};
+      Call& call = pod.calls[nat->name] = {.seen = {"", Witness::assumed, 0, own.seen.lines},
+                                           .fields = own.fields};
       if (calls_out) call.per_request = own.per_request;
       if (!calls_out) call.fields["only_for"] = {"startup"};
     }

@@ -230,7 +230,8 @@ class HclEditor {
     const std::string indent = indent_of(index);
     std::vector<std::string> lines = lines_of(keys, indent + "  ");
     if (next == kNoOffset || next == comment_at(index)) {
-      const std::size_t below = rows_.at(index + 1).text.find_first_not_of(" \t");
+      if (index + 1 == rows_.size()) return false;
+      const std::size_t below = rows_[index + 1].text.find_first_not_of(" \t");
       if (below != kNoOffset && rows_[index + 1].text[below] != '}') lines.emplace_back();
     } else if (body.is_object) {
       if (keys.size() > 1) return false;
@@ -274,8 +275,6 @@ Result<std::string> with_hcl_value(std::string_view text, const Slot& slot,
   bool is_done = false;
   if (slot.keys.empty()) {
     is_done = editor.replace_literal(where);
-  } else if (slot.file.ends_with(".json")) {
-    is_done = false;
   } else if (slot.line == 0) {
     is_done = editor.set(body_of(*file, true), slot.keys);
   } else {

@@ -47,6 +47,7 @@ components:
     suffix: service
     heals: true
     count: desiredcount|mincapacity
+    count_default: {cloudformation: DesiredCount=1}
     least: mincapacity
     most: maxcapacity
     needs_policy: true
@@ -286,6 +287,7 @@ components:
     iam: es
     in_vpc: true
     count: '*clusterconfig.instancecount'
+    count_default: {terraform: cluster_config.instance_count=1, cloudformation: ClusterConfig.InstanceCount=1}
     fields: {type: database}
     cases:
       - when: '*.zoneawarenessenabled=true'

@@ -16,6 +16,7 @@
 #   cases           keys that apply `when` a condition holds
 #   managed         the provider hides its replicas
 #   count, most     fields with its replicas and their maximum; `count_per_zone` multiplies them
+#   count_default   by format: the setting with its documented default; any other omitted count is a guess
 #   least           fields with their minimum, which counts if a policy scales in, or `scales_in_if` holds for it or its autoscaler
 #   needs_policy    without a scaling policy or schedule, it is only assumed to scale out
 #   elastic         the provider starts nodes when pods need them, so their number is assumed

@@ -13,6 +13,7 @@
 #include "base/assert.h"
 #include "import/border.h"
 #include "import/draft.h"
+#include "import/patch/hcl_edit.h"
 #include "import/terraform/roots.h"
 
 namespace chokepoint::import::terraform {
@@ -55,6 +56,10 @@ class SourceFolder {
                         "an error has a place and a next step");
       return false;
     }
+    for (const auto& [name, component] : facts->components) {
+      for (const auto& [field, fact] : component.fields) edit_at_slots(bytes, fact.lines);
+      for (const auto& [field, lines] : component.omitted) edit_at_slots(bytes, lines);
+    }
     settle(*facts);
     const std::string draft =
         facts->components.empty() ? "" : text_of(draft_of(*facts, "x").entries);
@@ -63,6 +68,15 @@ class SourceFolder {
   }
 
  private:
+  static void edit_at_slots(std::string_view bytes, const Lines& lines) {
+    for (const Line& line : lines) {
+      if (line.slot.format != Slot::Format::hcl) continue;
+      const Result<std::string> edited = with_hcl_value(bytes, line.slot, "7777");
+      CHOKEPOINT_ASSERT(!edited || edited->find("7777") != std::string::npos,
+                        "an edit writes its value");
+    }
+  }
+
   std::filesystem::path path_;
   std::optional<Border> border_;
 };
