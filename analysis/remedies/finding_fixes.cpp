@@ -264,12 +264,15 @@ const v1::Finding* opening_finding(const v1::SearchReport& report) {
 }
 
 Status add_finding_fixes(const v1::Scenario& design, const DesignLoader& load,
-                         const SearchOptions& options, v1::SearchReport& report) {
+                         const SearchOptions& options, v1::SearchReport& report,
+                         const IsFixWanted& is_wanted) {
   FindingList shown = shown_findings(report);
   shown.resize(std::min(shown.size(), kFindingsWithFix));
   MoveTrials trials(design, load, options);
-  for (v1::Finding& finding : *report.mutable_findings()) {
-    if (std::ranges::count(shown, &finding) == 0) continue;
+  for (int index = 0; index < report.findings_size(); ++index) {
+    v1::Finding& finding = *report.mutable_findings(index);
+    if (std::ranges::count(shown, &finding) == 0 || (is_wanted && !is_wanted(report, index)))
+      continue;
     v1::Finding without_fix = finding;
     Status done = finding.has_theft() ? fix_theft(design, load, options, finding)
                                       : fix_outage(design, report, options, trials, finding);

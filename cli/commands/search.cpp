@@ -17,6 +17,7 @@
 #include "cli/files/record_folders.h"
 #include "cli/files/scenario_source.h"
 #include "cli/files/system_files.h"
+#include "cli/render/shown_fixes.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/signals.h"
 #include "scenarios/model/quantity.h"
@@ -144,8 +145,10 @@ Finding<std::vector<v1::SearchReport>> search_designs(const ScenarioSource& sour
     if (tries_remedies && !report->is_unfinished()) {
       display->begin("trial of remedies", kPartOfRemedies, *options);
       display->show(*report);
-      const Status done = sim::add_finding_fixes(loaded.scenario, design_loader(source, selection),
-                                                 *options, *report);
+      const bool is_only_screen = options->saves_work() && !options->judges_each_failure;
+      const Status done = sim::add_finding_fixes(
+          loaded.scenario, design_loader(source, selection), *options, *report,
+          is_only_screen ? screen_would_show_fix : sim::IsFixWanted());
       if (!done) return done.error();
     }
     report->set_variant(variant == "base" ? "" : variant);

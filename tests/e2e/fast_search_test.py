@@ -40,6 +40,11 @@ class FastSearch(Workspace):
             file.write_bytes(file.read_bytes().replace(b"A", b"B"))
         self.assertEqual(self.search(*SINGLES), cold)
 
+    def test_the_screen_lacks_no_fix_that_it_has_room_for(self):
+        alone = self.search("--max-failures", "1")
+        self.assertIn("   fix ", alone)
+        self.assertEqual(self.search("--max-failures", "1", "--sarif", "all.sarif"), alone)
+
     def test_the_gate_against_a_stored_result(self):
         (self.folder / "old.json").write_text(self.search(*SINGLES))
         gate = ("--max-failures", "1", "--baseline", "old.json")

@@ -109,7 +109,7 @@ def hide(design, ranges, seed, knows_load):
 
 def rows(program, design):
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
-        json.dump(design, file)
+        json.dump(design, file, default=lambda date: date.isoformat().replace("+00:00", "Z"))
         file.flush()
         done = subprocess.run([program, "search", file.name, "--json", "--max-failures", "1"],
                               capture_output=True, text=True, check=False)

@@ -2,6 +2,8 @@
 
 #include <cstdint>
 
+#include "analysis/outcomes/outcome_judge.h"
+#include "analysis/ranges/range_judge.h"
 #include "analysis/review/event_table.h"
 #include "analysis/search/search.h"
 #include "analysis/search/trials.h"
@@ -31,7 +33,23 @@ TEST(Focus, ARunThatEndsEarlyDoesNotExtendAFailover) {
   EXPECT_NEAR(lost_seconds(1e-9), lost_seconds(kPlayToEnd), 5);
 }
 
-// With few runs, all else in a large design would be tried at the ends of its guesses.
+TEST(Focus, OnlyAWholeRunShowsThatNoGuessEndsAnOverload) {
+  const v1::Scenario design = load(kBusyShop);
+  const Failures zone = {candidate(kinds::kPlace, "c")};
+  const OutcomeJudge judge(design);
+  const SearchOptions options;
+  TrialRunner runner(design, judge.view().dependencies, options);
+  ASSERT_TRUE(runner.run_baseline());
+  const TryProbes no_probes;
+  const RangeJudge ranges(judge.view(), no_probes);
+  for (const double spare_work : {1e-9, kPlayToEnd}) {
+    const v1::SearchRun run = runner.run({zone}, spare_work)->front();
+    ASSERT_TRUE(run.harm().capabilities(0).until_repaired());
+    EXPECT_EQ(run.harm().is_extrapolated(), spare_work < kPlayToEnd);
+    EXPECT_EQ(ranges.needs_runs(judge.outcome_of(zone, run)), spare_work < kPlayToEnd);
+  }
+}
+
 TEST(Focus, ALimitOnTheRunsAlsoLimitsThoseForConditions) {
   const v1::Scenario design = load(R"(
 scenario: choices
