@@ -89,7 +89,7 @@ int run_app(int argc, const char* const* argv, const Io& io) {
   bool is_quiet = false;
   const std::vector<Subcommand> commands = describe(app, is_quiet);
   import::repository::Options repository;
-  for (const char* name : {"import", "run", "search", "year", "compare", "report"}) {
+  for (const char* name : {"import", "run", "search", "studio", "year", "compare", "report"}) {
     add_repository_options(*app.get_subcommand(name), repository);
   }
   CLI::App* const gameday = app.get_subcommand("gameday");

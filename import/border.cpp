@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <cstring>
 #include <fstream>
+#include <sstream>
 #include <system_error>
 #include <utility>
 
@@ -65,7 +66,10 @@ Error not_opened(const fs::path& path, Code code, std::string message, std::stri
 
 }  // namespace
 
-Border::Border(const std::vector<fs::path>& readable) : outer_(std::exchange(g_border, this)) {
+Border::Border(const std::vector<fs::path>& readable, const Replacements* replacements)
+    : outer_(std::exchange(g_border, this)),
+      replacements_(replacements == nullptr && outer_ != nullptr ? outer_->replacements_
+                                                                 : replacements) {
   for (const fs::path& path : readable) {
     roots_.push_back(real_path(path));
     if (std::error_code ignored; !fs::is_directory(path, ignored)) files_.insert(whole_path(path));
@@ -97,6 +101,13 @@ bool is_named_file(const fs::path& path) {
   return g_border != nullptr && g_border->files_.contains(whole_path(path));
 }
 
+const std::string* replacement_of(const fs::path& path) {
+  const Replacements* all = g_border == nullptr ? nullptr : g_border->replacements_;
+  if (all == nullptr || all->empty()) return nullptr;
+  const auto found = all->find(real_path(path));
+  return found == all->end() ? nullptr : &found->second;
+}
+
 Result<std::unique_ptr<std::istream>> open_file(const fs::path& path, OnBytesRead progress) {
   std::error_code error;
   const fs::file_status status = fs::status(path, error);
@@ -111,6 +122,8 @@ Result<std::unique_ptr<std::istream>> open_file(const fs::path& path, OnBytesRea
     return not_opened(path, Code::unavailable, "is a folder, not a file");
   if (!is_named && !fs::is_regular_file(status))
     return not_opened(path, Code::unavailable, "is no regular file");
+  if (const std::string* text = replacement_of(path))
+    return std::unique_ptr<std::istream>(std::make_unique<std::istringstream>(*text));
   std::unique_ptr<std::istream> file = std::make_unique<ProgressFile>(real, std::move(progress));
   if (*file) return file;
   return not_opened(path, Code::unavailable,

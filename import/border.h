@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <functional>
 #include <istream>
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -19,11 +20,16 @@ inline constexpr const char* kOutside = "it is outside the repository";
 inline constexpr const char* kAllowOutside =
     "if you trust what is outside the repository, allow its folder with --allow FOLDER";
 
+// Contents that take the place of files on disk, by their real paths.
+using Replacements = std::map<std::filesystem::path, std::string>;
+
 // While it lives, this thread may read these files and all below these folders, except what Git
 // keeps in `.git`. Without a border, it may read nothing. An inner border replaces the outer one.
 class Border {
  public:
-  explicit Border(const std::vector<std::filesystem::path>& readable);
+  // The replacements must outlive it. An inner border without any keeps those of the outer one.
+  explicit Border(const std::vector<std::filesystem::path>& readable,
+                  const Replacements* replacements = nullptr);
   ~Border();
   Border(const Border&) = delete;
   Border& operator=(const Border&) = delete;
@@ -35,11 +41,13 @@ class Border {
   friend bool is_inside(const std::filesystem::path& path);
   friend bool admits(const std::filesystem::path& path);
   friend bool is_named_file(const std::filesystem::path& path);
+  friend const std::string* replacement_of(const std::filesystem::path& path);
 
   std::vector<std::filesystem::path> roots_;  // without links
   std::set<std::filesystem::path> files_;     // as they were named; they may be pipes
   std::set<std::filesystem::path> refused_;
   Border* outer_;
+  const Replacements* replacements_;
 };
 
 // Whether the path is inside the border, after following all links. It need not exist.
@@ -48,6 +56,9 @@ bool is_inside(const std::filesystem::path& path);
 bool admits(const std::filesystem::path& path);
 // Whether the border names exactly this file.
 bool is_named_file(const std::filesystem::path& path);
+
+// Null if the file is read from the disk.
+const std::string* replacement_of(const std::filesystem::path& path);
 
 using OnBytesRead = std::function<void(std::uint64_t done, std::uint64_t total)>;
 

@@ -93,6 +93,7 @@ class Writer {
  public:
   Writer(const Facts& facts, Draft& draft)
       : facts_(facts), draft_(draft), timeout_(assumed_timeout(facts)) {
+    for (const auto& [name, journey] : facts.journeys) used_ += journey.has_users ? 1 : 0;
     for (const auto& [name, caller] : facts.components) {
       for (const auto& [callee, call] : caller.calls) {
         has_only_traced_callers_.try_emplace(callee, true).first->second &= caller.work.count() > 0;
@@ -278,7 +279,7 @@ class Writer {
     if (names.empty()) return Yaml::map({{"calls", "1%"}});
     const bool is_same = most <= least * (1 + kSame);
     Yaml settings = is_same ? setting((least + most) / 2) : Yaml::map();
-    if (names.size() == facts_.journeys.size() && is_same) return settings;
+    if (names.size() == used_ && is_same) return settings;
     return settings.add("only_for", is_same ? Yaml::list(names) : each);
   }
 
@@ -325,8 +326,8 @@ class Writer {
     std::vector<std::pair<std::string, int>> shares;
     int left = 1000;
     for (const auto& [name, journey] : facts_.journeys) {
-      const double share =
-          is_known ? journey.rate / rate : 1 / static_cast<double>(facts_.journeys.size());
+      if (!journey.has_users) continue;
+      const double share = is_known ? journey.rate / rate : 1 / static_cast<double>(used_);
       shares.emplace_back(name, std::max(1, static_cast<int>(std::lround(share * 1000))));
       left -= shares.back().second;
     }
@@ -342,7 +343,9 @@ class Writer {
   // need.
   void add_first_fault() {
     std::set<std::string> entries;
-    for (const auto& [name, journey] : facts_.journeys) entries.insert(journey.enters);
+    for (const auto& [name, journey] : facts_.journeys) {
+      if (journey.has_users) entries.insert(journey.enters);
+    }
     std::vector<std::string> needed(entries.begin(), entries.end());
     std::map<std::string, std::size_t> callers;
     std::string most = needed.empty() ? "" : needed.front();
@@ -377,6 +380,7 @@ class Writer {
   Draft& draft_;
   std::string timeout_;                                  // where no file states one
   std::map<std::string, bool> has_only_traced_callers_;  // by callee
+  std::size_t used_ = 0;                                 // journeys with users
 };
 
 }  // namespace

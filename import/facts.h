@@ -110,6 +110,7 @@ struct Journey {
   bool is_published = false;     // a manifest opens its component to users
   bool is_guessed = false;       // no file shows that anybody calls its component
   std::string former_name = {};  // in a draft of version 0.2
+  bool has_users = true;         // false: it only says that its component must run
 };
 
 // A setting that may lead to a component: its address is not in the files, or it may be that of the

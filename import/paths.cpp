@@ -404,7 +404,7 @@ Result<Imported> read_paths(const std::vector<std::string>& paths, const Reading
   if (!readable) return readable.error();
   Result<Imported> imported = Imported();
   run_limited(ReadLimit(*readable), [&] {
-    Border border(*readable);
+    Border border(*readable, &reading.replacements);
     imported = PathReader(border, reading, options).read(paths);
   });
   return imported;

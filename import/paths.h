@@ -19,6 +19,7 @@ struct Reading {
   std::string piped = {};      // the text of the path "-"
   bool is_only_piped = false;  // also of any other path: it is a pipe that has been read already
   OnBytesRead progress = {};
+  Replacements replacements = {};  // to try a patch without changing the files
 };
 
 struct Imported {

@@ -99,10 +99,10 @@ Yaml line_entry(const std::string& field, const Line& line, bool is_guess) {
                           {"meaning", Yaml::quoted(masked_prose(line.meaning))}});
 }
 
-// The fields that say how many copies there are, or where.
+// The fields that say how many copies there are, where, and whether callers need any.
 bool is_of_redundancy(const std::string& field) {
-  static const std::set<std::string> fields = {"in",     "one_of",   "one_place",
-                                               "quorum", "replicas", "standby"};
+  static const std::set<std::string> fields = {"fail_open", "in",       "one_of", "one_place",
+                                               "quorum",    "replicas", "standby"};
   return fields.contains(field);
 }
 

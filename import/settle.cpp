@@ -99,6 +99,7 @@ void settle(Facts& facts) {
   passes::settle_single_replicas(facts);
   passes::report_memory_limits(facts);
   passes::report_guessed_entries(facts);
+  passes::add_subjects(facts);
   passes::report_unneeded(facts);
   passes::report_assumed_timeouts(facts);
   passes::report_defaults(facts);

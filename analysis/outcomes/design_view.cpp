@@ -16,6 +16,7 @@ DesignView::DesignView(const v1::Scenario& scenario, JudgeOptions judging)
       dependencies(scenario),
       relations(scenario),
       losses(scenario),
+      stakes(scenario),
       capabilities(sorted_names(scenario.capabilities())) {
   std::erase_if(capabilities,
                 [this](const std::string& name) { return !is_judged(name, options); });

@@ -11,6 +11,7 @@
 #include "analysis/failures/failures.h"
 #include "analysis/judge/judge.h"
 #include "analysis/judge/loss.h"
+#include "analysis/sources/stakes.h"
 #include "chokepoint/v1/scenario.pb.h"
 
 namespace chokepoint::sim {
@@ -44,6 +45,7 @@ struct DesignView {
   const Dependencies dependencies;
   const Relations relations;
   const Losses losses;
+  const Stakes stakes;
   std::vector<std::string> capabilities;  // those that are judged; sorted
 
  private:

@@ -30,6 +30,8 @@ struct Exposure {
   Likelihood likelihood;
   // Several parts, or all replicas of one, must fail at once.
   bool is_joint = false;
+  // The owner's files ask for redundancy, and its weak points touch none of it.
+  bool is_bystander = false;
 };
 
 // One set of failures that a search has judged.

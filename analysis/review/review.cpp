@@ -51,11 +51,12 @@ auto tie_break(const Evidence* one) {
                     -static_cast<int>(one->exposure.likelihood), one->outcome.harm.is_estimate());
 }
 
-// Facts come before guesses, and what the owner can hardly prevent comes last. The smaller leads.
+// What defeats the owner's redundancy leads. Facts come before guesses, and what the owner can
+// hardly prevent comes last. The smaller leads.
 auto tier_of(const Evidence* one) {
   const Likelihood likelihood = one->exposure.likelihood;
-  return std::tuple(likelihood == Likelihood::inherent, !one->outcome.is_fact(),
-                    likelihood == Likelihood::remote);
+  return std::tuple(likelihood == Likelihood::inherent, one->exposure.is_bystander,
+                    !one->outcome.is_fact(), likelihood == Likelihood::remote);
 }
 
 std::vector<v1::Loss> losses_of(const Group& group) {
@@ -318,6 +319,7 @@ Groups group_evidence(const FailureSpace& space, const DesignView& view, bool la
     if (!is_reviewed(one, by_set)) continue;
     if (!one.own_exposure) one.own_exposure = exposure_of(space, view, one);
     Exposure& exposure = one.exposure = *one.own_exposure;
+    exposure.is_bystander = view.stakes.are_bystanders(one.outcome.weak_points());
     if (exposure.kind == weaknesses::kShared) add_shared_cause(view, one.outcome);
     if (exposure.kind == weaknesses::kSurge && lacks_headroom)
       exposure.likelihood = Likelihood::zone;

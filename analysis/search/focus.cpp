@@ -26,7 +26,8 @@ std::vector<const Evidence*> first_leads(const std::vector<RankedFinding>& findi
 
 // Only a larger loss can rank above it.
 bool is_in_first_tier(const Evidence* one) {
-  return one->outcome.is_fact() && one->exposure.likelihood > Likelihood::remote;
+  return one->outcome.is_fact() && one->exposure.likelihood > Likelihood::remote &&
+         !one->exposure.is_bystander;
 }
 
 // Its harm rests on something that the design leaves open, and that no run can settle.

@@ -334,6 +334,8 @@ class FailureSearch {
     add_review(found, state.rows, is_preview ? kFindingsOfPreview : state.findings.size(), report);
     if (!is_preview) {
       for (const v1::Candidate& one : space_.candidates) *report.add_candidates() = one;
+      if (!is_unfinished && options_.capabilities.empty() && options_.without.empty())
+        add_source_review(found, report);
       add_minimal_sets(space_, runs_.results(), report);
       add_outcomes(found, is_unfinished ? nullptr : &ranges_, report);
     }

@@ -10,8 +10,10 @@
 #include "analysis/remedies/remedies.h"
 #include "analysis/review/row_conditions.h"
 #include "analysis/search/calm.h"
+#include "analysis/sources/stated_copies.h"
 #include "analysis/words/condition_words.h"
 #include "analysis/words/finding_words.h"
+#include "analysis/words/part_words.h"
 #include "analysis/words/row_words.h"
 #include "scenarios/model/price.h"
 
@@ -70,6 +72,12 @@ void add_review(const SearchEvidence& found, const std::vector<EventRow>& rows,
   }
   for (const EventRow& row : rows) *report.add_events() = worded_row(found, row);
   add_worded(design, conditions_of_review(rows), *report.mutable_conditions());
+}
+
+void add_source_review(const SearchEvidence& found, v1::SearchReport& report) {
+  const DesignView& view = found.judge.view();
+  if (is_judged_by_files(view.design))
+    *report.mutable_source_review() = worded_parts(view, weak_parts(view, found.all), report);
 }
 
 void add_outcomes(const SearchEvidence& found, const RangeJudge* ranges, v1::SearchReport& report) {

@@ -19,6 +19,9 @@ void describe_search(const v1::Scenario& scenario, const SearchOptions& options,
 void add_review(const SearchEvidence& found, const std::vector<EventRow>& rows,
                 std::size_t most_findings, v1::SearchReport& report);
 
+// Does nothing unless the design is judged by its files. The report must have all findings.
+void add_source_review(const SearchEvidence& found, v1::SearchReport& report);
+
 // Without `ranges`, they get no conditions.
 void add_outcomes(const SearchEvidence& found, const RangeJudge* ranges, v1::SearchReport& report);
 

@@ -4,16 +4,19 @@
 
 #include <algorithm>
 #include <chrono>
+#include <limits>
 #include <thread>
 #include <utility>
 
 #include "analysis/game_days/review.h"
 #include "analysis/remedies/finding_fixes.h"
 #include "analysis/search/search.h"
+#include "analysis/sources/stated_copies.h"
 #include "base/build_id.h"
 #include "cli/commands/search_baseline.h"
 #include "cli/commands/search_fix.h"
 #include "cli/commands/search_outputs.h"
+#include "cli/commands/search_patch.h"
 #include "cli/files/record_folders.h"
 #include "cli/files/scenario_source.h"
 #include "cli/files/system_files.h"
@@ -48,15 +51,36 @@ Exit show_unfinished(const std::vector<v1::SearchReport>& reports, SearchArgumen
   if (!std::ranges::all_of(reports, &v1::SearchReport::has_baseline) &&
       !std::exchange(arguments.baseline, "").empty())
     notice += "; it was not compared with the baseline";
-  const bool is_piped_sarif = arguments.sarif == "-";
+  const bool is_piped_file = arguments.sarif == "-" || arguments.patch == "-";
+  if (!std::exchange(arguments.patch, "").empty()) notice += "; no patch was written";
   if (!std::exchange(arguments.sarif, "").empty()) notice += "; no SARIF was written";
   if (arguments.markdown != "-" && !std::exchange(arguments.markdown, "").empty())
     notice += "; no Markdown was written";
-  const Io target{io.in, is_piped_sarif ? io.err : io.out, io.err};
+  const Io target{io.in, is_piped_file ? io.err : io.out, io.err};
   if (const Status done = write_search_outputs(reports, arguments, import_command, target); !done)
     return fail(io, done.error());
   (void)print(io.err, notice + "\n");
   return is_interrupted() ? Exit::interrupted : Exit::aborted;
+}
+
+// The lines of the files describe only the design that they give, against the default objectives.
+bool reviews_files_as_they_are(const ScenarioSource& source, const SearchArguments& arguments) {
+  return source.is_imported() && arguments.variants.size() < 2 && arguments.overrides.empty() &&
+         arguments.capabilities.empty() && arguments.without.empty() &&
+         arguments.min_outage == SearchArguments().min_outage;
+}
+
+// Returns the unified diff.
+std::string test_patches(const ScenarioSource& source, const SearchArguments& arguments,
+                         const Io& io, v1::SearchReport& report) {
+  constexpr std::size_t kShownPatches = 4;
+  Result<sim::SearchOptions> options = search_options_of(arguments, {});
+  if (!options || !reviews_files_as_they_are(source, arguments)) return "";
+  SearchDisplay display(io, 1);
+  display.begin("trial of patches", 1, *options);
+  const std::size_t most =
+      arguments.patch.empty() ? kShownPatches : std::numeric_limits<std::size_t>::max();
+  return add_patches(source, source.load({}).scenario, *std::move(options), most, report);
 }
 
 }  // namespace
@@ -137,12 +161,17 @@ Finding<std::vector<v1::SearchReport>> search_designs(const ScenarioSource& sour
     if (!options) return options.error();
     display->begin("search of " + (variant.empty() ? "base" : variant),
                    tries_remedies ? 1 - kPartOfRemedies : 1, *options);
-    display->follow(*options);
+    const bool shows_sources = arguments.shows_sources && sim::is_judged_by_files(loaded.scenario);
+    options->judges_each_failure |= shows_sources;
+    if (!shows_sources) display->follow(*options);
     if (arguments.output == Output::json && arguments.fix.empty())
       options->stores_runs_for = CHOKEPOINT_VERSION + build_id();
     Result<v1::SearchReport> report = sim::search(loaded.scenario, *options);
     if (!report) return report.error();
-    if (tries_remedies && !report->is_unfinished()) {
+    // The review of the owner's files has patches instead.
+    const bool shows_remedies =
+        !shows_sources || !arguments.markdown.empty() || !arguments.sarif.empty();
+    if (tries_remedies && shows_remedies && !report->is_unfinished()) {
       display->begin("trial of remedies", kPartOfRemedies, *options);
       display->show(*report);
       const bool is_only_screen = options->saves_work() && !options->judges_each_failure;
@@ -175,8 +204,17 @@ Exit search(const SearchArguments& arguments, const Io& io) {
   reading.repository = &options;
   const ScenarioSource source(arguments.file, reading);
   if (!arguments.fix.empty()) return search_and_fix(source, arguments, io);
+  if (!arguments.patch.empty() && source.load({}).errors.empty() &&
+      (source.files() == nullptr || !reviews_files_as_they_are(source, arguments))) {
+    return fail(io, Error{.message = "--patch needs the files of a system as they are",
+                          .hint = "name their folder, without --set, --capability, --without or "
+                                  "--min-outage; for a scenario, use --fix"});
+  }
   const CancelOnCtrlC ctrl_c;
   SearchArguments plain = arguments;
+  plain.shows_sources = reviews_files_as_they_are(source, arguments) && !arguments.shows_all &&
+                        arguments.output != Output::json && arguments.baseline.empty() &&
+                        arguments.game_days.empty();
   plain.is_cancelled = *is_cancelled;
   // Only the first screen can do without the later findings.
   plain.judges_each_failure = arguments.output == Output::json || !arguments.baseline.empty() ||
@@ -185,16 +223,19 @@ Exit search(const SearchArguments& arguments, const Io& io) {
   // Designs side by side show no remedies.
   plain.simulates_remedies = arguments.variants.size() < 2 || arguments.shows_all ||
                              arguments.output == Output::json || !arguments.markdown.empty();
-  const Finding<std::vector<v1::SearchReport>> found =
-      arguments.baseline.empty() ? search_designs(source, plain, io)
-                                 : search_against_baseline(source, plain, io);
+  Finding<std::vector<v1::SearchReport>> found = arguments.baseline.empty()
+                                                     ? search_designs(source, plain, io)
+                                                     : search_against_baseline(source, plain, io);
   if (!found) return fail(io, found);
+  const std::string diff =
+      arguments.baseline.empty() ? test_patches(source, plain, io, found.value.front()) : "";
   const auto lacks_verdict = [&](const v1::SearchReport& report) {
     return report.is_unfinished() || (!arguments.baseline.empty() && !report.has_baseline());
   };
   if (is_interrupted() || std::ranges::any_of(found.value, lacks_verdict))
     return show_unfinished(found.value, arguments, source.import_command(), io);
-  if (const Status done = write_search_outputs(found.value, arguments, source.import_command(), io);
+  if (const Status done =
+          write_search_outputs(found.value, plain, source.import_command(), io, diff);
       !done)
     return fail(io, done.error());
   const bool has_regressions = std::ranges::any_of(found.value, [](const v1::SearchReport& report) {

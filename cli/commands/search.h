@@ -44,6 +44,8 @@ struct SearchArguments {
   bool judges_each_failure = true;  // as in sim::SearchOptions
   std::string time_limit = {};
   sim::IsCancelled is_cancelled = {};
+  std::string patch = {};      // file to write; "-" is standard output
+  bool shows_sources = false;  // the text is the review of the owner's files, if there is one
 };
 
 Result<sim::SearchOptions> search_options_of(const SearchArguments& arguments,

@@ -39,6 +39,10 @@ void add_fix_and_baseline(CLI::App& command, SearchArguments& arguments) {
                     "Write the findings as Markdown; - is standard output"));
   fix->excludes(
       add("--sarif", arguments.sarif, "FILE", "Write the findings as SARIF; - is standard output"));
+  add("--patch", arguments.patch, "FILE",
+      "Write the tested changes to your files as a unified diff; - is standard output")
+      ->excludes(fix)
+      ->excludes("--baseline");
 }
 
 }  // namespace
@@ -51,6 +55,7 @@ Subcommand add_search(CLI::App& app) {
       app.add_subcommand("search", "Review a design: try its failures, and rank its weaknesses");
   command->formatter(
       with_examples("  chokepoint search .\n"
+                    "  chokepoint search . --patch safer.diff\n"
                     "  chokepoint search shop.yaml\n"
                     "  chokepoint search shop.yaml --fix safer\n"
                     "  chokepoint search shop.yaml --baseline old.yaml --sarif findings.sarif\n"

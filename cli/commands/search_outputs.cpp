@@ -1,7 +1,9 @@
 #include "cli/commands/search_outputs.h"
 
 #include <fmt/format.h>
+#include <spdlog/spdlog.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <string>
 #include <utility>
@@ -14,6 +16,7 @@
 #include "cli/render/review.h"
 #include "cli/render/sarif.h"
 #include "cli/render/search.h"
+#include "cli/render/source_review.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -38,6 +41,8 @@ std::string findings_text(const std::vector<v1::SearchReport>& reports,
                           const SearchArguments& arguments, const std::string& import_command,
                           Colour colour) {
   if (arguments.output == Output::json) return reports_json(reports);
+  if (arguments.shows_sources && reports.front().has_source_review())
+    return source_review_text(reports.front().source_review(), arguments.file, colour);
   if (arguments.baseline.empty()) return cuts(reports, colour, arguments.shows_all, import_command);
   std::string text;
   for (const v1::SearchReport& report : reports) {
@@ -54,15 +59,18 @@ Status check_search_outputs(const SearchArguments& arguments) {
   const auto resolved = [&](const std::string& path) {
     return std::filesystem::absolute(path, ignored).lexically_normal();
   };
-  const bool is_shared =
-      !arguments.sarif.empty() && (resolved(arguments.sarif) == resolved(arguments.markdown) ||
-                                   is_same_file(arguments.sarif, arguments.markdown));
-  if (is_shared ||
-      (arguments.output == Output::json && (arguments.sarif == "-" || arguments.markdown == "-"))) {
-    return Error{.message = "two formats cannot go to the same output",
-                 .hint = "give --markdown and --sarif files of their own"};
-  }
-  for (const std::string& path : {arguments.markdown, arguments.sarif}) {
+  const std::vector<std::string> paths = {arguments.output == Output::json ? "-" : "",
+                                          arguments.markdown, arguments.sarif, arguments.patch};
+  for (auto at = paths.begin(); at != paths.end(); ++at) {
+    const std::string& path = *at;
+    const auto is_shared = [&](const std::string& other) {
+      return !path.empty() && !other.empty() &&
+             (resolved(path) == resolved(other) || is_same_file(path, other));
+    };
+    if (std::any_of(at + 1, paths.end(), is_shared)) {
+      return Error{.message = "two formats cannot go to the same output",
+                   .hint = "give --markdown, --sarif and --patch files of their own"};
+    }
     if (path.empty() || path == "-") continue;
     if (Status safe = check_findings_file(path, arguments); !safe) return safe;
   }
@@ -71,7 +79,7 @@ Status check_search_outputs(const SearchArguments& arguments) {
 
 Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
                             const SearchArguments& arguments, const std::string& import_command,
-                            const Io& io) {
+                            const Io& io, const std::string& diff) {
   std::error_code ignored;
   const SarifContext context{CHOKEPOINT_VERSION, arguments.file,
                              std::filesystem::current_path(ignored)};
@@ -80,7 +88,12 @@ Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
     outputs.emplace_back(arguments.markdown, findings_markdown(reports, import_command));
   if (!arguments.sarif.empty())
     outputs.emplace_back(arguments.sarif, findings_sarif(reports, context));
-  if (arguments.markdown != "-" && arguments.sarif != "-") {
+  if (!arguments.patch.empty()) {
+    outputs.emplace_back(arguments.patch, diff);
+    if (diff.empty())
+      spdlog::warn("the patch is empty: no change of a single value removes a confirmed finding");
+  }
+  if (arguments.markdown != "-" && arguments.sarif != "-" && arguments.patch != "-") {
     outputs.emplace_back("-",
                          findings_text(reports, arguments, import_command, colour_for(io.out)));
   }

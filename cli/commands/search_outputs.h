@@ -15,6 +15,6 @@ Status check_search_outputs(const SearchArguments& arguments);
 
 Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
                             const SearchArguments& arguments, const std::string& import_command,
-                            const Io& io);
+                            const Io& io, const std::string& diff = {});
 
 }  // namespace chokepoint::cli

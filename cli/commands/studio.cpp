@@ -3,9 +3,11 @@
 #include <fmt/format.h>
 
 #include <csignal>
+#include <filesystem>
 #include <thread>
 
 #include "base/atomic_file.h"
+#include "cli/files/scenario_source.h"
 #include "cli/studio/answers.h"
 #include "cli/studio/file.h"
 #include "cli/studio/server.h"
@@ -31,7 +33,14 @@ void wait_for_the_end(StudioServer& server) {
 }  // namespace
 
 Exit studio(const StudioArguments& arguments, const Io& io) {
-  const StudioSource source = studio_source(arguments.file);
+  StudioSource source = studio_source(arguments.file);
+  if (std::error_code ignored;
+      source.built_in.empty() && std::filesystem::is_directory(arguments.file, ignored)) {
+    const ScenarioSource imported(arguments.file, io);
+    const LoadResult loaded = imported.load({});
+    if (!loaded.errors.empty()) return fail(io, loaded.errors.front());
+    source = new_studio_source(loaded.scenario.scenario(), imported.draft());
+  }
   const Result<v1::StudioFile> file = open_file(source);
   if (!file) return fail(io, file.error());
   Result<Workers> workers =

@@ -10,9 +10,12 @@ Subcommand add_studio(CLI::App& app) {
   StudioArguments& arguments = *parsed;
   CLI::App* command =
       app.add_subcommand("studio", "Edit a scenario in the browser, next to its results");
-  command->formatter(
-      with_examples("  chokepoint studio shop.yaml\n  chokepoint studio may-2026\n"));
-  command->add_option("FILE", arguments.file, "Scenario, or its name in the library")->required();
+  command->formatter(with_examples(
+      "  chokepoint studio shop.yaml\n  chokepoint studio may-2026\n  chokepoint studio .\n"));
+  command
+      ->add_option("FILE", arguments.file,
+                   "Scenario, its name in the library, or a folder to import")
+      ->required();
   command->add_option("--port", arguments.port, "Port on this machine (a free one)")
       ->check(CLI::Range(1, 65535));
   return {command, [parsed](const Io& io) { return studio(*parsed, io); }};

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 #include <spdlog/spdlog.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <sstream>
 #include <thread>
@@ -114,7 +115,7 @@ ScenarioSource::ScenarioSource(const std::vector<std::string>& paths, const Io& 
 
 void ScenarioSource::import_from(const std::vector<std::string>& paths, const Io& io,
                                  const std::optional<std::string>& content) {
-  const Result<import::Imported> imported = import_paths(paths, io, content);
+  Result<import::Imported> imported = import_paths(paths, io, content);
   if (!imported) {
     unreadable_.push_back(imported.error());
     return;
@@ -135,6 +136,9 @@ void ScenarioSource::import_from(const std::vector<std::string>& paths, const Io
   spdlog::info("imported {} from {}, with {}; to review them: {}",
                counted(draft.components, "component"), counted(imported->read.size(), "file"),
                counted(draft.notes.size(), "assumption"), import_command_);
+  if (content || std::ranges::count(paths, "-") > 0) return;
+  files_ = std::make_shared<const ImportedFiles>(ImportedFiles{
+      paths, repository_options(io), std::move(imported->facts), imported->gaps.size()});
 }
 
 LoadResult ScenarioSource::load(Selection selection) const {

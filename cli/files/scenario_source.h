@@ -2,7 +2,9 @@
 // The scenario that a command works with: a file, the name of one in the library, or "-" for
 // standard input. Folders, and files that `chokepoint import` reads, are imported on the way.
 
+#include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -10,9 +12,19 @@
 #include <vector>
 
 #include "cli/terminal/io.h"
+#include "import/facts.h"
+#include "import/repository/options.h"
 #include "scenarios/loader/load.h"
 
 namespace chokepoint::cli {
+
+// How files on disk were imported, and what they say.
+struct ImportedFiles {
+  std::vector<std::string> paths;
+  import::repository::Options options;
+  import::Facts facts;
+  std::size_t gaps = 0;  // parts that were not read
+};
 
 class ScenarioSource {
  public:
@@ -61,6 +73,8 @@ class ScenarioSource {
   const std::string& import_command() const { return import_command_; }
   // The names of the deployable units that it was imported from.
   const std::set<std::string>& units() const { return units_; }
+  // Null unless it was imported from files that can be read again.
+  const ImportedFiles* files() const { return files_.get(); }
   // The text that was loaded.
   const std::string& text() const { return is_imported() ? draft_ : text_; }
 
@@ -74,6 +88,7 @@ class ScenarioSource {
   std::string import_command_;
   std::string name_;
   std::set<std::string> units_;
+  std::shared_ptr<const ImportedFiles> files_;
   bool is_from_library_ = false;
   mutable std::optional<ScenarioFile> file_;  // loading changes nothing that anybody sees
   Errors unreadable_;                         // why there is no file

@@ -1,9 +1,11 @@
 #include "cli/render/sarif.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cctype>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <string_view>
@@ -11,6 +13,7 @@
 
 #include "base/escape.h"
 #include "cli/render/remedy_text.h"
+#include "cli/render/source_review.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -133,6 +136,57 @@ SarifJson sarif_fingerprints(const v1::Finding& finding, const v1::SearchReport&
   return fingerprints;
 }
 
+// One replacement for each hunk. An empty region inserts.
+SarifJson sarif_fix(const v1::Patch& patch, const SarifContext& context) {
+  std::map<std::string, SarifJson> by_file;
+  for (const v1::Hunk& hunk : patch.hunks()) {
+    SarifJson& replacement = by_file[hunk.file()].emplace_back();
+    replacement["deletedRegion"] = {
+        {"startLine", hunk.line()},
+        {"startColumn", 1},
+        {"endLine", hunk.line() + static_cast<unsigned>(hunk.removed_size())},
+        {"endColumn", 1}};
+    // The last line of a file may have no end.
+    if (!hunk.removed().empty() && !hunk.removed().rbegin()->ends_with('\n')) {
+      replacement["deletedRegion"].erase("endColumn");
+      replacement["deletedRegion"]["endLine"] =
+          hunk.line() + static_cast<unsigned>(hunk.removed_size()) - 1;
+    }
+    replacement["insertedContent"]["text"] = fmt::format("{}", fmt::join(hunk.added(), ""));
+  }
+  SarifJson fix;
+  fix["description"]["text"] = sarif_literal("Tested: " + patch.result() + ".");
+  for (const auto& [file, replacements] : by_file) {
+    SarifJson& change = fix["artifactChanges"].emplace_back();
+    change["artifactLocation"]["uri"] = sarif_uri(file, context.root);
+    change["replacements"] = replacements;
+  }
+  return fix;
+}
+
+// The lines and patches of the parts that cause the finding.
+void add_sarif_parts(const v1::Finding& finding, const v1::SourceReview& review,
+                     const SarifContext& context, SarifJson& result) {
+  for (const v1::WeakPart& part : review.parts()) {
+    if (std::ranges::count(part.findings(), finding.id()) == 0) continue;
+    for (const v1::SourceLine& line : part.lines()) {
+      if (line.setting().empty()) continue;
+      v1::Origin origin;
+      origin.set_file(line.file());
+      origin.set_line(line.line());
+      SarifJson location = sarif_location(origin, context);
+      location["id"] = result["relatedLocations"].size();
+      location["message"]["text"] = sarif_literal(
+          quoted_setting(line) + (line.meaning().empty() ? "" : ": " + line.meaning()));
+      result["relatedLocations"].push_back(std::move(location));
+    }
+    if (!part.has_patch()) continue;
+    SarifJson fix = sarif_fix(part.patch(), context);
+    SarifJson& fixes = result["fixes"];
+    if (std::find(fixes.begin(), fixes.end(), fix) == fixes.end()) fixes.push_back(std::move(fix));
+  }
+}
+
 SarifJson sarif_result(const v1::Finding& finding, const v1::SearchReport& report,
                        const SarifContext& context) {
   const bool is_new = finding.baseline().state() == v1::BASELINE_STATE_NEW;
@@ -143,6 +197,7 @@ SarifJson sarif_result(const v1::Finding& finding, const v1::SearchReport& repor
   result["message"]["text"] = sarif_message(finding);
   result["locations"].push_back(sarif_location(finding.location(), context));
   result["partialFingerprints"] = sarif_fingerprints(finding, report);
+  add_sarif_parts(finding, report.source_review(), context, result);
   if (finding.has_baseline()) {
     const char* known = change_label(finding).empty() ? "unchanged" : "updated";
     result["baselineState"] = is_new ? "new" : known;

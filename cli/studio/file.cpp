@@ -30,12 +30,16 @@ v1::StudioFile studio_file(const StudioSource& source, std::string text) {
 StudioSource studio_source(const std::string& argument) {
   const LibraryScenario* scenario = library_scenario_at(argument);
   if (scenario == nullptr) return {.path = argument};
-  fs::path copy = argument + ".yaml";
+  return new_studio_source(argument, std::string(scenario->text));
+}
+
+StudioSource new_studio_source(const std::string& scenario, std::string text) {
+  fs::path copy = scenario + ".yaml";
   std::error_code ignored;
   for (int number = 2; fs::exists(fs::symlink_status(copy, ignored)); ++number) {
-    copy = fmt::format("{}-{}.yaml", argument, number);
+    copy = fmt::format("{}-{}.yaml", scenario, number);
   }
-  return {.path = copy, .built_in = scenario->text};
+  return {.path = copy, .built_in = std::move(text)};
 }
 
 Result<v1::StudioFile> open_file(const StudioSource& source) {

@@ -3,7 +3,6 @@
 
 #include <filesystem>
 #include <string>
-#include <string_view>
 
 #include "base/result.h"
 #include "chokepoint/v1/page.pb.h"
@@ -12,12 +11,15 @@ namespace chokepoint::cli {
 
 struct StudioSource {
   std::filesystem::path path;
-  // For a scenario of the library: the text until the first save creates `path`.
-  std::string_view built_in = {};
+  // For a scenario of the library or a draft: the text until the first save creates `path`.
+  std::string built_in = {};
 };
 
 // A file itself; for a name of the library, a new file in the current folder.
 StudioSource studio_source(const std::string& argument);
+
+// A new file in the current folder, named after the scenario.
+StudioSource new_studio_source(const std::string& scenario, std::string text);
 
 // Name, text and hash. Errors: as read_scenario_text.
 Result<v1::StudioFile> open_file(const StudioSource& source);

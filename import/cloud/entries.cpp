@@ -13,6 +13,7 @@
 #include "import/cloud/naming.h"
 #include "import/cloud/pattern.h"
 #include "import/passes/graph.h"
+#include "import/passes/passes.h"
 #include "import/resolver.h"
 #include "scenarios/model/import_gaps.h"
 
@@ -274,7 +275,9 @@ class EntryFinder {
   // Managed services that nothing calls, such as buckets for logs, would only clutter the draft.
   void report_unneeded() {
     const std::set<std::string> reached = needed();
-    const std::set<std::string> awaited = needed(false);
+    const std::set<std::string> subjects = passes::unrouted_subjects(facts_);
+    std::set<std::string> awaited = needed(false);
+    awaited.merge(reachable({subjects.begin(), subjects.end()}, false));
     Names unneeded;
     Names delayed;
     std::set<std::string> removed;

@@ -165,12 +165,16 @@ void Topology::describe(Node& node) {
   }
   component.origin = first.origin;
   if (node.members.size() > 1) component.origin.resource = without_keys(first.origin.resource);
+  Ids grants = graph.follow(node.members, kind["public_by"]).ids;
+  grants.push_back(node.members.front());
+  const auto makes_public = [&](Id id) {
+    return !kind.get("public_if").empty() && graph[id].satisfies(kind.get("public_if"));
+  };
   component.cloud = {
       .role = kind.role(),
       .is_zonal = kind.is_zonal(),
-      .is_public = kind.role() == Role::front
-                       ? !first.satisfies(kind.get("private_if"))
-                       : !kind.get("public_if").empty() && first.satisfies(kind.get("public_if")),
+      .is_public = kind.role() == Role::front ? !first.satisfies(kind.get("private_if"))
+                                              : std::ranges::any_of(grants, makes_public),
       .is_auxiliary = first.is_data || kind.is("auxiliary") ||
                       matches(pattern("auxiliary"), readable_name(first.name)) ||
                       !graph.follow(node.members, relation("imaged")).ids.empty(),

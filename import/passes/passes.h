@@ -70,6 +70,13 @@ void add_nginx_policies(Facts& facts);
 // Keeps `ejects` and `shard_size` only where they act, and adds the back-off of restarts.
 void settle_single_replicas(Facts& facts);
 
+// What matters although no route leads to it: workers, and the components of which the files ask
+// for several copies. Empty if traces or metrics show what users need.
+std::set<std::string> unrouted_subjects(const Facts& facts);
+
+// Gives each of them a capability without users.
+void add_subjects(Facts& facts);
+
 // Asks how many requests fit into the services that have a memory limit and wait for others.
 void report_memory_limits(Facts& facts);
 

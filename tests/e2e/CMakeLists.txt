@@ -99,6 +99,10 @@ add_test(NAME Review.ShowsSingleReplicasAsOneTable COMMAND /usr/bin/python3 ${CM
 set_tests_properties(Review.ShowsSingleReplicasAsOneTable PROPERTIES
   LABELS e2e TIMEOUT 600 ENVIRONMENT "CHOKEPOINT=$<TARGET_FILE:chokepoint>;PYTHONDONTWRITEBYTECODE=1")
 
+add_test(NAME Review.ShowsTheOwnersLinesAndTestsPatches COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/source_review_test.py)
+set_tests_properties(Review.ShowsTheOwnersLinesAndTestsPatches PROPERTIES
+  LABELS e2e TIMEOUT 600 ENVIRONMENT "CHOKEPOINT=$<TARGET_FILE:chokepoint>;PYTHONDONTWRITEBYTECODE=1")
+
 add_test(NAME Review.AgreesWithItselfAndItsRemedies COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/review_advice_test.py)
 set_tests_properties(Review.AgreesWithItselfAndItsRemedies PROPERTIES
   LABELS e2e TIMEOUT 600 ENVIRONMENT "CHOKEPOINT=$<TARGET_FILE:chokepoint>;PYTHONDONTWRITEBYTECODE=1")

@@ -38,7 +38,14 @@ components:
       - {when: 'nodepool.initialnodecount=0 !nodepool.nodecount|nodepool.autoscaling.*', role: none}
       - {when: enableautopilot=true, role: compute, managed: true, fields: &external {type: external}}
   google_cloud_run_service:
-    {role: compute, scope: region, service: gcp/cloud-run, suffix: service, managed: true, fields: *external}
+    role: compute
+    scope: region
+    service: gcp/cloud-run
+    suffix: service
+    managed: true
+    fields: *external
+    public_if: '*member|*members|invokeriamdisabled=allusers|true'
+    public_by: ['service|name|cloudfunction<google_*_iam_*', 'service|name|cloudfunction<google_*_iam_policy policydata>google_iam_policy']
   google_cloud_run_v2_service: {like: google_cloud_run_service}
   google_cloudfunctions_function: {like: google_cloud_run_service, service: gcp/functions, suffix: function}
   google_cloudfunctions2_function: {like: google_cloud_run_service, service: gcp/functions, suffix: function}

@@ -37,7 +37,7 @@
 #   rules           paths to its rules, without which it passes nothing on
 #   fails_over_if   condition under which its targets are alternatives; `regions_may_fail_over`: otherwise that is a question
 #   private_if      condition under which the internet cannot reach a front
-#   public_if       condition under which the internet can reach an application
+#   public_if       condition under which the internet can reach an application; `public_by`: paths to further resources that may meet it
 #   backup          the largest age of its newest backup, or none; `default_backup`: by format, where the source omits the setting
 #   hosts           fields with its host names; `name_is_host`: its neighbours also reach it by its name
 #   domain          its name, followed by one of these, is a host name too

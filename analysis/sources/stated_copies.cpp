@@ -1,0 +1,89 @@
+#include "analysis/sources/stated_copies.h"
+
+#include <algorithm>
+#include <set>
+
+#include "analysis/failures/redundancy.h"
+#include "analysis/places/zones.h"
+#include "scenarios/model/placement.h"
+#include "scenarios/model/places.h"
+#include "scenarios/model/replicas.h"
+
+namespace chokepoint::sim {
+
+bool is_defined_by_files(const v1::Scenario& design, const std::string& name) {
+  const auto origin = design.origins().find(name);
+  // The type is FORMAT/KIND. Diagrams and game days have no kinds.
+  return origin != design.origins().end() && design.components().contains(name) &&
+         origin->second.type().find('/') != std::string::npos &&
+         !design.components().at(name).has_funds() &&
+         design.components().at(name).members().empty();
+}
+
+bool is_judged_by_files(const v1::Scenario& design) {
+  const auto is_defined = [&](const auto& entry) {
+    return is_defined_by_files(design, entry.first);
+  };
+  const auto has_funds = [](const auto& entry) { return entry.second.has_funds(); };
+  const auto has_objective = [](const auto& entry) { return entry.second.has_slo(); };
+  return std::ranges::any_of(design.origins(), is_defined) &&
+         std::ranges::none_of(design.components(), has_funds) &&
+         std::ranges::none_of(design.capabilities(), has_objective);
+}
+
+std::size_t zone_count(const v1::Scenario& design, const v1::Component& spec) {
+  if (is_in_unknown_place(spec) && !spec.has_standby()) return 1;
+  std::set<std::string> zones;
+  for (const auto* places : {&spec.in(), &spec.standby().in()}) {
+    for (const std::string& place : *places) {
+      for (const std::string& path : places_with_racks(design, place))
+        zones.insert(zone_of(design, path).path);
+    }
+  }
+  return zones.size();
+}
+
+bool asks_for_copies(const v1::Scenario& design, const std::string& name) {
+  if (!is_defined_by_files(design, name)) return false;
+  const v1::Component& spec = design.components().at(name);
+  if (spec.has_standby() || spec.one_of_size() > 1) return true;
+  if (spec.replicas().least() > 1) return !spec.external() || spec.needs().empty();
+  const bool hides_count = is_regional(spec)
+                               ? !spec.needs().empty()
+                               : spec.replicas().most() > 1 && has_guessed_replicas(design, name);
+  return hides_count && spec.in_size() > 1 && !spec.one_place();
+}
+
+bool is_single_copy(const v1::Scenario& design, const std::string& name) {
+  if (!is_defined_by_files(design, name) || asks_for_copies(design, name)) return false;
+  const v1::Component& spec = design.components().at(name);
+  if (!has_replicas(spec) || spec.replicas().least() != 1) return false;
+  if (!spec.external() || spec.one_place()) return true;
+  return spec.in_size() == 1 && is_single_zone(design, spec.in(0)) &&
+         !is_bare_region(design, spec.in(0)) && !parent_place(spec.in(0)).empty();
+}
+
+std::vector<v1::SourceLine> lines_of(const v1::Scenario& design, const std::string& name,
+                                     std::string_view field) {
+  std::vector<v1::SourceLine> lines;
+  const auto origin = design.origins().find(name);
+  if (origin == design.origins().end()) return lines;
+  for (const v1::SourceLine& line : origin->second.lines()) {
+    if (line.of() == field) lines.push_back(line);
+  }
+  return lines;
+}
+
+bool is_guessed_field(const v1::Scenario& design, const std::string& name, std::string_view field) {
+  return std::ranges::any_of(lines_of(design, name, field), &v1::SourceLine::is_guess);
+}
+
+bool may_be_better(const v1::Scenario& design, const std::string& subject, v1::Topic topic) {
+  return std::ranges::any_of(design.assumptions(), [&](const auto& entry) {
+    const v1::Assumption& one = entry.second;
+    return one.topic() == topic && std::ranges::count(one.about(), subject) > 0 &&
+           (one.if_wrong() == v1::IF_WRONG_BETTER || one.if_wrong() == v1::IF_WRONG_EITHER);
+  });
+}
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,39 @@
+#pragma once
+// What the owner's files say about the copies of a component, and in which lines.
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "chokepoint/v1/scenario.pb.h"
+
+namespace chokepoint::sim {
+
+// A manifest, a Compose file or a cloud file defines the component.
+bool is_defined_by_files(const v1::Scenario& design, const std::string& name);
+
+// Such files define components of the design, and it states no objective. Then the redundancy that
+// they ask for is the objective.
+bool is_judged_by_files(const v1::Scenario& design);
+
+// They ask for replicas, a standby, alternatives or several zones. The zones that a provider
+// demands of a balancer do not count.
+bool asks_for_copies(const v1::Scenario& design, const std::string& name);
+
+// They run one copy of it, in one zone at a time. A guessed count of one counts too.
+bool is_single_copy(const v1::Scenario& design, const std::string& name);
+
+// The zones of its replicas and its standby. One if it is in a single unknown zone.
+std::size_t zone_count(const v1::Scenario& design, const v1::Component& spec);
+
+// The lines that decide a field, or a call if `field` is `needs.NAME`; the deciding one first.
+std::vector<v1::SourceLine> lines_of(const v1::Scenario& design, const std::string& name,
+                                     std::string_view field);
+
+// The import guessed the value of that field.
+bool is_guessed_field(const v1::Scenario& design, const std::string& name, std::string_view field);
+
+// An assumption on this topic names the subject, and the real system may be better.
+bool may_be_better(const v1::Scenario& design, const std::string& subject, v1::Topic topic);
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,37 @@
+#pragma once
+// The components that are single, or whose copies fail together, with the lines that make them so.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "analysis/outcomes/design_view.h"
+#include "analysis/review/exposure.h"
+#include "analysis/sources/stakes.h"
+#include "chokepoint/v1/source_review.pb.h"
+
+namespace chokepoint::sim {
+
+// What only the owner can answer.
+enum class OpenLink : std::uint8_t { none, call, count, placement, rule, waiting };
+
+struct RankedPart {
+  v1::WeakPart part;  // without any text
+  Stake stake = {};
+  // Present if it has several copies: why they do not protect it.
+  std::optional<v1::Cause> flaw = {};
+  OpenLink open = OpenLink::none;
+  // What the loss of its machine does; null if that was not tried.
+  const Outcome* loss = nullptr;
+};
+
+struct PartsReview {
+  std::vector<RankedPart> parts;  // as in SourceReview
+  std::vector<std::string> covered;
+  std::vector<std::string> outside;
+};
+
+// `all` must be ranked, and outlive the result.
+PartsReview weak_parts(const DesignView& view, const std::vector<Evidence>& all);
+
+}  // namespace chokepoint::sim

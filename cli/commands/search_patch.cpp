@@ -1,0 +1,148 @@
+#include "cli/commands/search_patch.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "analysis/sources/cure.h"
+#include "analysis/words/part_words.h"
+#include "base/secrets.h"
+#include "import/draft.h"
+#include "import/patch/diff.h"
+#include "import/patch/edits.h"
+#include "import/paths.h"
+
+namespace chokepoint::cli {
+namespace {
+
+using WeakParts = std::vector<const v1::WeakPart*>;
+
+struct TestedPatch {
+  import::Edits edits;
+  import::PatchedFiles files;
+  v1::Scenario design;
+};
+
+class PatchTester {
+ public:
+  PatchTester(const ImportedFiles& files, sim::SearchedDesign before, sim::SearchOptions options)
+      : files_(files), before_(before), options_(std::move(options)) {
+    options_.seeks_conditions = false;
+    options_.stores_runs_for.clear();
+    options_.on_news = {};
+  }
+
+  std::optional<TestedPatch> cure_of(const v1::WeakPart& part) const {
+    constexpr std::size_t kMostProposals = 8;
+    const auto component = files_.facts.components.find(part.component());
+    if (component == files_.facts.components.end()) return std::nullopt;
+    std::vector<import::Edits> proposals = import::proposed_edits(component->second);
+    if (proposals.size() > kMostProposals)
+      proposals.erase(proposals.begin() + kMostProposals - 1, proposals.end() - 1);
+    for (const import::Edits& edits : proposals) {
+      if (std::optional<TestedPatch> patch = test(edits, {&part}))
+        return trimmed(*std::move(patch), part);
+    }
+    return std::nullopt;
+  }
+
+  // Nothing unless the edits cure all these parts.
+  std::optional<TestedPatch> test(const import::Edits& edits, const WeakParts& parts) const {
+    if (options_.is_cancelled && options_.is_cancelled()) return std::nullopt;
+    Result<import::PatchedFiles> patched =
+        import::patched_files(edits, files_.paths, files_.options);
+    if (!patched) return std::nullopt;
+    std::optional<v1::Scenario> design = design_with(*patched);
+    const auto may_be_cured = [&](const v1::WeakPart* one) {
+      return sim::may_cure(before_, *one, *design);
+    };
+    if (!design || !std::ranges::all_of(parts, may_be_cured)) return std::nullopt;
+    const Result<v1::SearchReport> report = sim::search(*design, options_);
+    const auto is_cured = [&](const v1::WeakPart* one) {
+      return sim::is_cured(before_, *one, {*design, *report});
+    };
+    if (!report || report->is_unfinished() || !std::ranges::all_of(parts, is_cured))
+      return std::nullopt;
+    return TestedPatch{edits, *std::move(patched), *std::move(design)};
+  }
+
+ private:
+  std::optional<v1::Scenario> design_with(const import::PatchedFiles& patched) const {
+    import::Reading reading;
+    for (const auto& [name, file] : patched) reading.replacements[file.real] = file.after;
+    Result<import::Imported> imported = import::read_paths(files_.paths, reading, files_.options);
+    if (!imported || imported->gaps.size() > files_.gaps) return std::nullopt;
+    import::settle(imported->facts);
+    const import::Draft draft =
+        import::draft_of(std::move(imported->facts), before_.design.scenario());
+    LoadResult loaded =
+        ScenarioSource("the patched draft", import::text_of(draft.entries)).load({});
+    if (!loaded.errors.empty()) return std::nullopt;
+    return std::move(loaded.scenario);
+  }
+
+  // Without the edits that it can do without. Each alone has been tried already.
+  TestedPatch trimmed(TestedPatch patch, const v1::WeakPart& part) const {
+    for (std::size_t index = patch.edits.size(); index-- > 0 && patch.edits.size() > 2;) {
+      import::Edits fewer = patch.edits;
+      fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(index));
+      if (std::optional<TestedPatch> smaller = test(fewer, {&part})) patch = *std::move(smaller);
+    }
+    return patch;
+  }
+
+  const ImportedFiles& files_;
+  sim::SearchedDesign before_;
+  sim::SearchOptions options_;
+};
+
+// Nothing if a changed line has a secret, because reviews are published.
+std::optional<v1::Patch> shown_patch(const TestedPatch& tested, const std::string& component) {
+  v1::Patch patch;
+  for (const auto& [name, file] : tested.files) {
+    for (v1::Hunk& hunk : import::hunks_between(name, file.before, file.after)) {
+      const auto has_secret = [](const std::string& line) { return !find_secrets(line).empty(); };
+      if (std::ranges::any_of(hunk.removed(), has_secret)) return std::nullopt;
+      *patch.add_hunks() = std::move(hunk);
+    }
+  }
+  patch.set_result(sim::cure_text(tested.design, component));
+  return patch;
+}
+
+}  // namespace
+
+std::string add_patches(const ScenarioSource& source, const v1::Scenario& design,
+                        sim::SearchOptions options, std::size_t most, v1::SearchReport& report) {
+  if (source.files() == nullptr || !report.has_source_review()) return "";
+  const PatchTester tester(*source.files(), {design, report}, std::move(options));
+  std::optional<TestedPatch> together;
+  WeakParts cured;
+  for (v1::WeakPart& part : *report.mutable_source_review()->mutable_parts()) {
+    if (part.bearing() != v1::BEARING_DEFEATS || most-- == 0) break;
+    std::optional<TestedPatch> tested = tester.cure_of(part);
+    std::optional<v1::Patch> patch = tested ? shown_patch(*tested, part.component()) : std::nullopt;
+    if (!patch) continue;
+    cured.push_back(&part);
+    if (together) {
+      import::Edits all = together->edits;
+      all.insert(all.end(), tested->edits.begin(), tested->edits.end());
+      tested = tester.test(all, cured);
+    }
+    if (!tested) {
+      cured.pop_back();
+      continue;
+    }
+    together = std::move(tested);
+    *part.mutable_patch() = *std::move(patch);
+  }
+  if (!together) return "";
+  std::string diff;
+  for (const auto& [name, file] : together->files)
+    diff += import::unified_diff(file.name_in_diff, file.before, file.after);
+  return diff;
+}
+
+}  // namespace chokepoint::cli

@@ -1,0 +1,19 @@
+#pragma once
+// Tests changes to the owner's files on a copy, by importing and searching that.
+
+#include <string>
+
+#include "analysis/search/search.h"
+#include "base/result.h"
+#include "chokepoint/v1/search.pb.h"
+#include "cli/files/scenario_source.h"
+
+namespace chokepoint::cli {
+
+// Gives a patch to each of the first `most` parts that defeat redundancy, if one cures it. Returns
+// the unified diff of those that also cure their parts together. `report` is the search of
+// `design`, which is the base of the imported `source`. No file is written.
+std::string add_patches(const ScenarioSource& source, const v1::Scenario& design,
+                        sim::SearchOptions options, std::size_t most, v1::SearchReport& report);
+
+}  // namespace chokepoint::cli

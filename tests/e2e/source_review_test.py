@@ -1,0 +1,270 @@
+"""The review of a repository in its owner's lines, and the patches that it tests."""
+
+import json
+import re
+import shutil
+import subprocess
+import unittest
+import urllib.request
+
+from workspace import PROGRAM, Workspace
+
+CLOUD = """provider "aws" {
+  region = "eu-west-1"
+}
+variable "standby" {
+  default = false # too expensive so far
+}
+module "vpc" {
+  source             = "terraform-aws-modules/vpc/aws"
+  azs                = ["eu-west-1a", "eu-west-1b", "eu-west-1c"]
+  private_subnets    = ["10.0.1.0/24", "10.0.2.0/24", "10.0.3.0/24"]
+  public_subnets     = ["10.0.4.0/24", "10.0.5.0/24", "10.0.6.0/24"]
+  enable_nat_gateway = true
+  single_nat_gateway = true
+}
+resource "aws_db_subnet_group" "main" {
+  subnet_ids = module.vpc.private_subnets
+}
+resource "aws_db_instance" "ledger" {
+  engine               = "postgres"
+  multi_az             = var.standby
+  db_subnet_group_name = aws_db_subnet_group.main.name
+}
+resource "aws_ecs_task_definition" "api" {
+  family = "api"
+  container_definitions = jsonencode([{
+    name        = "api"
+    environment = [{ name = "DB_HOST", value = aws_db_instance.ledger.address }]
+  }])
+}
+resource "aws_ecs_service" "api" {
+  name            = "api"
+  task_definition = aws_ecs_task_definition.api.arn
+  launch_type     = "FARGATE"
+  desired_count   = 3
+  network_configuration {
+    subnets          = module.vpc.private_subnets
+    assign_public_ip = false
+  }
+}
+"""
+
+JOB_CALLS_PORTAL = """provider "google" { region = "europe-west1" }
+resource "google_sql_database_instance" "main" { region = "europe-west1" }
+resource "google_cloud_run_v2_service" "portal" {
+  name     = "portal"
+  location = "europe-west1"
+  template {
+    containers {
+      env {
+        name  = "DB_HOST"
+        value = google_sql_database_instance.main.private_ip_address
+      }
+    }
+  }
+}
+resource "google_cloud_run_v2_service_iam_binding" "public" {
+  name    = google_cloud_run_v2_service.portal.name
+  members = ["allUsers"]
+}
+resource "google_cloud_run_v2_service" "smoke" {
+  name     = "smoke"
+  location = "europe-west1"
+  template {
+    containers {
+      env {
+        name  = "PORTAL_URL"
+        value = google_cloud_run_v2_service.portal.uri
+      }
+    }
+  }
+}
+"""
+
+
+def workload(name, replicas, env="", image=None, published=False, serves=True):
+    text = f"""---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: {name}}}
+spec:
+  replicas: {replicas}  # of {name}
+  selector: {{matchLabels: {{app: {name}}}}}
+  template:
+    metadata: {{labels: {{app: {name}}}}}
+    spec:
+      containers:
+        - name: {name}
+          image: {image or "example/" + name}
+          readinessProbe: {{tcpSocket: {{port: 80}}}}
+          env: [{env}]
+"""
+    kind = "LoadBalancer" if published else "ClusterIP"
+    return text + serves * f"""---
+apiVersion: v1
+kind: Service
+metadata: {{name: {name}}}
+spec: {{type: {kind}, selector: {{app: {name}}}, ports: [{{port: 80}}]}}
+"""
+
+
+def calls(name):
+    return f"{{name: {name.upper()}_URL, value: 'http://{name}:80'}}"
+
+
+BROKER = "{name: BROKER_URL, value: 'amqps://mq.example.com:5671'}"
+SHOP = workload("web", 4, calls("cart"), published=True) + workload("cart", 1)
+
+
+class Repository(Workspace):
+    def files(self, **contents):
+        for name, text in contents.items():
+            path = self.folder / "repo" / ".".join(name.replace("__", "/").rsplit("_", 1))
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_bytes(text.encode())
+
+    def screen(self, *words):
+        done = self.chokepoint("search", "repo", *words)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertLessEqual(len(done.stdout.splitlines()), 26)
+        self.assertNotRegex(done.stdout, r"use-|run-|rto\b|unknown")
+        return " ".join(done.stdout.split())
+
+    def report(self):
+        return json.loads(self.chokepoint("search", "repo", "--json").stdout)[0]
+
+    def bearings(self):
+        return {part["component"]: part["bearing"].removeprefix("BEARING_")
+                for part in self.report()["source_review"]["parts"]}
+
+    def apply_patch(self):
+        """Returns the screen that came with the patch. Git applies it, and the gate passes the result."""
+        shutil.copytree(self.folder / "repo", self.folder / "old")
+        screen = self.screen("--patch", "fix.diff")
+        self.assertEqual(subprocess.run(["diff", "-r", "old", "repo"], cwd=self.folder, check=False).returncode, 0)
+        subprocess.run(["git", "apply", "--whitespace=nowarn", "fix.diff"], cwd=self.folder, check=True)
+        gate = self.chokepoint("search", "repo", "--baseline", "old")
+        self.assertEqual(gate.returncode, 0, gate.stdout)
+        self.assertNotIn("DEFEATS", self.bearings().values())
+        return screen
+
+
+class Screens(Repository):
+    def test_a_worker_comes_before_a_dashboard_that_nothing_needs(self):
+        self.files(app_yaml=workload("orders", 8, BROKER, published=True) + workload("stats", 1, published=True)
+                   + workload("mailer", 1, BROKER, serves=False))
+        screen = self.screen()
+        self.assertRegex(screen, r"1\. ask mailer has one copy\. If it is lost, its work waits for about \d+ min")
+        self.assertIn("Single, as you wrote: stats.", screen)
+        ranked = [one["subject"] for one in self.report()["findings"]]
+        self.assertLess(ranked.index("mailer"), ranked.index("stats"))
+
+    def test_redundancy_counts_without_a_route(self):
+        self.files(app_yaml=workload("site", 1, published=True) + workload("cart", 1)
+                   + workload("pricing", 3, calls("cart"), serves=False))
+        self.assertIn("cart has one copy. If it is lost, pricing fails", self.screen())
+
+    def test_one_server_in_front_of_a_standby_defeats_it(self):
+        self.files(main_tf=CLOUD.replace("default = false", "default = true").replace("count   = 3", "count   = 1"))
+        self.assertIn("api has one copy, and users reach ledger-db only through it", self.screen())
+
+    def test_connected_single_parts_forbid_the_all_clear(self):
+        spread = workload("auth", 3).replace("      containers:", """      topologySpreadConstraints:
+        - {maxSkew: 1, minDomains: 3, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule,
+           labelSelector: {matchLabels: {app: auth}}}
+      containers:""")
+        self.files(app_yaml=spread + workload("a", 1, calls("auth"), published=True)
+                   + workload("b", 1, calls("auth"), published=True))
+        screen = self.screen()
+        self.assertNotIn("nothing", screen)
+        self.assertIn("Single, as you wrote: a and b.", screen)
+
+    def test_a_guessed_call_is_a_question_without_a_patch(self):
+        hidden = "{name: CART_URL, valueFrom: {secretKeyRef: {name: urls, key: cart}}}"
+        self.files(app_yaml=workload("web", 4, hidden, published=True) + workload("cart", 1))
+        screen = self.screen("--patch", "fix.diff")
+        self.assertIn("web may fail", screen)
+        self.assertIn("Does web need cart? No file confirms it.", screen)
+        self.assertEqual((self.folder / "fix.diff").read_text(), "")
+
+    def test_files_without_redundancy_get_a_list_and_no_verdict(self):
+        self.files(compose_yaml="services:\n  web: {image: shop/web, ports: ['80:80'], environment: {DB_HOST: db}}\n"
+                                "  db: {image: postgres}\n")
+        screen = self.screen()
+        self.assertIn("no verdict", screen)
+        self.assertIn("db compose.yaml:3 web needs it", screen)
+        self.assertIn("FAILS", self.chokepoint("search", "repo", "--all").stdout)
+
+    def test_a_public_service_has_users_although_a_job_calls_it(self):
+        self.files(main_tf=JOB_CALLS_PORTAL)
+        harmed = {one["capability"] for found in self.report()["findings"] for one in found["harm"]["capabilities"]}
+        self.assertEqual(harmed, {"use-portal"})
+
+    def test_the_studio_opens_a_folder_as_a_new_draft(self):
+        self.files(app_yaml=SHOP)
+        with subprocess.Popen([PROGRAM, "studio", "repo"], cwd=self.folder, stdout=subprocess.PIPE,
+                              stderr=subprocess.DEVNULL, text=True) as studio:
+            try:
+                address = studio.stdout.readline().split()[0]
+                self.assertIn("Saving creates repo.yaml", studio.stdout.readline())
+                with urllib.request.urlopen(address, timeout=30) as page:
+                    self.assertEqual(page.status, 200)
+            finally:
+                studio.terminate()
+
+
+class Patches(Repository):
+    def test_terraform_keeps_its_comments_and_each_quoted_line_is_there(self):
+        self.files(main_tf=CLOUD)
+        for part in self.report()["source_review"]["parts"]:
+            for line in part["lines"]:
+                self.assertRegex(CLOUD.splitlines()[line["line"] - 1], f"{line['setting']}.*{line['value']}")
+        screen = self.apply_patch()
+        self.assertIn("main.tf:13 - single_nat_gateway = true + single_nat_gateway = false", screen)
+        self.assertEqual((self.folder / "repo/main.tf").read_text(),
+                         CLOUD.replace("default = false", "default = true")
+                         .replace("single_nat_gateway = true", "single_nat_gateway = false"))
+
+    def test_a_manifest_keeps_its_line_ends_and_sarif_has_the_same_change(self):
+        before = SHOP.replace("\n", "\r\n").rstrip()
+        after = before.replace("replicas: 1", "replicas: 2")
+        self.files(my__app_yaml=before)
+        sarif = json.loads(self.chokepoint("search", "repo", "--sarif", "-").stdout)
+        fixes = [fix for result in sarif["runs"][0]["results"] for fix in result.get("fixes", [])]
+        change, = fixes[0]["artifactChanges"]
+        self.assertEqual(change["artifactLocation"]["uri"], "repo/my/app.yaml")
+        lines = before.splitlines(keepends=True)
+        for one in reversed(change["replacements"]):
+            region = one["deletedRegion"]
+            lines[region["startLine"] - 1:region["endLine"] - 1] = [one["insertedContent"]["text"]]
+        self.assertEqual("".join(lines), after)
+        self.apply_patch()
+        self.assertEqual((self.folder / "repo/my/app.yaml").read_bytes().decode(), after)
+
+    def test_a_second_copy_of_a_database_is_no_patch(self):
+        self.files(app_yaml=workload("web", 4, "{name: DB_URL, value: 'postgres://db:80/shop'}", published=True)
+                   + workload("db", 1, image="postgres:16"))
+        screen = self.screen("--patch", "fix.diff")
+        self.assertRegex(screen, r"1\. db has one copy.* untested ")
+        self.assertEqual((self.folder / "fix.diff").read_text(), "")
+
+    def test_a_line_with_a_secret_is_never_shown(self):
+        self.files(app_yaml=SHOP.replace("# of cart", "# https://ann:hunter2@example.com"))
+        for words in [(), ("--json",), ("--sarif", "-")]:
+            self.assertNotIn("hunter2", self.chokepoint("search", "repo", *words).stdout)
+
+    def test_bad_uses_change_nothing(self):
+        self.files(app_yaml=SHOP)
+        self.scenario()
+        for words, said in [(("shop.yaml", "--patch", "fix.diff"), "use --fix"),
+                            (("repo", "--patch", "repo/app.yaml"), "would replace an input"),
+                            (("repo", "--patch", "-", "--json"), "same output")]:
+            done = self.chokepoint("search", *words)
+            self.assertEqual(done.returncode, 2)
+            self.assertIn(said, re.sub(r"\s+", " ", done.stderr))
+        self.assertEqual((self.folder / "repo/app.yaml").read_text(), SHOP)
+
+
+if __name__ == "__main__":
+    unittest.main()
