@@ -138,7 +138,7 @@ struct Facts {
   std::map<std::string, Journey> journeys = {};
   std::set<std::string> places = {};
   std::vector<Clue> clues = {};
-  std::map<std::string, Origin> stopped = {};  // what `settle` left out, because it has no replicas
+  std::map<std::string, Origin> stopped = {};  // what `settle` left out, but reviews still name
   std::vector<std::string> notes = {};         // remarks that change no answer
   std::vector<Assumption> assumptions = {};    // the draft keeps these and the notes
   std::map<std::string, std::string> zone_ids = {};  // by place

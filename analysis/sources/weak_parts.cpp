@@ -81,6 +81,7 @@ class PartFinder {
         result.parts.push_back(*std::move(ranked));
       }
     }
+    add_left_out(result.parts);
     std::ranges::stable_sort(result.parts, {}, [this](const RankedPart& one) {
       const std::map<int, std::string>& findings = blames_[one.part.component()].findings;
       const bool is_about_rule = one.open == OpenLink::placement || one.open == OpenLink::rule;
@@ -96,6 +97,26 @@ class PartFinder {
   }
 
  private:
+  // An import keeps only the origin of a single gateway that no known call passes.
+  void add_left_out(std::vector<RankedPart>& parts) const {
+    for (const std::string& name : sorted_names(design_.origins())) {
+      const v1::Origin& origin = design_.origins().at(name);
+      if (design_.components().contains(name) || !is_cloud_resource(design_, name)) continue;
+      v1::WeakPart& part = parts.emplace_back().part;
+      part.set_component(name);
+      part.set_bearing(v1::BEARING_SINGLE);
+      add_definition(name, origin, part);
+    }
+  }
+
+  static void add_definition(const std::string& name, const v1::Origin& origin,
+                             v1::WeakPart& part) {
+    v1::SourceLine& line = *part.add_lines();
+    line.set_of(name);
+    line.set_file(origin.file());
+    line.set_line(origin.line());
+  }
+
   void add_evidence(const Evidence& one) {
     const Outcome& outcome = one.outcome;
     const v1::Candidate& failure = outcome.failures.front();
@@ -238,10 +259,7 @@ class PartFinder {
     for (const char* field : fields) {
       if (add_lines(name, field, most, part)) return;
     }
-    v1::SourceLine& line = *part.add_lines();
-    line.set_of(name);
-    line.set_file(design_.origins().at(name).file());
-    line.set_line(design_.origins().at(name).line());
+    add_definition(name, design_.origins().at(name), part);
   }
 
   // Returns whether the field has a line. `of` becomes a path as for --set, without `components`.

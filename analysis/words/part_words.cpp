@@ -92,8 +92,11 @@ std::string single_text(const v1::Scenario& design, const RankedPart& ranked) {
       return fmt::format("{}. {}, {} {}{}.", copies, lost, others,
                          is_guess ? "may fail" : agree("[fails|fail]"), time);
     case LossEffect::blocks_start:
-      return fmt::format("{}. {}, new replicas of {} {} start.", copies, lost, others,
-                         is_guess ? "may not" : "cannot");
+      // No file says whether requests pass the gateway too.
+      if (spec.service().ends_with("/nat-gateway"))
+        return fmt::format("{}. {}, {} {} reach the internet.", copies, lost, others,
+                           is_guess ? "may not" : "cannot");
+      return fmt::format("{}. {}, new replicas of {} may fail to start.", copies, lost, others);
     case LossEffect::cuts_off:
       return fmt::format("{}, and users reach {} only through it. {}, they {}get no answer{}.",
                          copies, others, lost, is_guess ? "may " : "", time);

@@ -218,7 +218,8 @@ class SourceScreen {
 
 std::string quoted_setting(const v1::SourceLine& line) {
   const std::string setting = escape_line(line.setting());
-  if (line.is_default()) return setting.empty() ? "" : "no " + setting;
+  if (line.is_default() && !setting.empty())
+    return "no " + setting + (line.value().empty() ? "" : ", so " + escape_line(line.value()));
   if (setting.empty() || line.value().empty()) return setting;
   const std::string extension = std::filesystem::path(line.file()).extension().string();
   const bool is_hcl =

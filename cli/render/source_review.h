@@ -8,7 +8,7 @@
 
 namespace chokepoint::cli {
 
-// "single_nat_gateway = true", or "no multi_az". Empty for the line of an object.
+// "single_nat_gateway = true", or "no multi_az, so false". Empty for the line of an object.
 std::string quoted_setting(const v1::SourceLine& line);
 
 // The chain of one part and its patch, indented. Paths are relative to `folder`, if they are in it.

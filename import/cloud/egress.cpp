@@ -155,20 +155,10 @@ class Egress {
     return lines;
   }
 
-  // A task cannot start without its image. Only an endpoint of the registry avoids the gateway.
-  bool pulls_image_through(const Node& node, const Node& way) const {
-    const auto is_registry = [&](Id id) { return graph_[id].satisfies("servicename=*.ecr.*"); };
-    return node.kind.get("service") == "aws/ecs" && node.hosts.empty() &&
-           !way.kind.is("endpoint") &&
-           std::ranges::none_of(graph_.follow(node.subnets, relation("vpc_endpoints")).ids,
-                                is_registry);
-  }
-
   bool add_need(Node& node, Node& way, Use use, const Routes& routes) {
     way.component.cloud.role = Role::nat;
-    const bool is_guessed =
-        routes.is_guessed || (use == Use::startup && !pulls_image_through(node, way));
-    if (!topology_.connect(node, way, is_guessed, way_lines(node, way, routes))) return false;
+    if (!topology_.connect(node, way, routes.is_guessed, way_lines(node, way, routes)))
+      return false;
     if (use == Use::requests) return true;
     node.component.calls[way.name].fields["only_for"] = {"startup"};
     // entries.cpp settles the needs of functions when all calls are known.

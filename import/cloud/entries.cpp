@@ -272,6 +272,16 @@ class EntryFinder {
     }
   }
 
+  // A review lists it among the single parts, even if no call is known to pass it.
+  void keep_only_gateway(const std::set<std::string>& removed) {
+    Names gateways;
+    for (const auto& [name, component] : facts_.components) {
+      if (passes::field_value(component, "service") == "aws/nat-gateway") gateways.push_back(name);
+    }
+    if (gateways.size() == 1 && removed.contains(gateways.front()))
+      facts_.stopped[gateways.front()] = facts_.components.at(gateways.front()).origin;
+  }
+
   // Managed services that nothing calls, such as buckets for logs, would only clutter the draft.
   void report_unneeded() {
     const std::set<std::string> reached = needed();
@@ -289,6 +299,7 @@ class EntryFinder {
           (!traits.is_zonal || traits.role == Role::nat) && !reached.empty())
         removed.insert(name);
     }
+    keep_only_gateway(removed);
     std::erase_if(facts_.components, [&](const auto& one) { return removed.contains(one.first); });
     std::erase_if(facts_.assumptions, [&](const Assumption& one) {
       return one.about.size() == 1 && removed.contains(one.about.front());

@@ -206,8 +206,11 @@ void link_by_values(std::vector<Resource>& resources, const IdentityIndex& index
   for (Resource& resource : resources) {
     std::vector<Link> links;
     for (const Attribute& attribute : resource.attributes) {
-      if (matches("id|arn|name|tags.*", attribute.field) || is_unknown(attribute.value) ||
-          matches("true|false", attribute.value) || is_digits(attribute.value)) {
+      // The name of a grant is that of its subject.
+      const bool is_grant = matches(pattern("grants"), resource.type);
+      if (matches(is_grant ? "id" : "id|arn|name|tags.*", attribute.field) ||
+          is_unknown(attribute.value) || matches("true|false", attribute.value) ||
+          is_digits(attribute.value)) {
         continue;
       }
       std::ranges::move(links_in(attribute, resource, resources, index), std::back_inserter(links));

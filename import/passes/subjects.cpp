@@ -23,7 +23,7 @@ bool runs_own_code(const Facts& facts, const std::string& name) {
          running_product(facts, name).role == ProductRole::none;
 }
 
-// Its name says so, or it serves nobody and shares a queue with what users reach.
+// Its name says so, or it shares a queue with what users reach.
 bool is_worker(const Facts& facts, const std::string& name, const NameSet& reached) {
   if (!runs_own_code(facts, name)) return false;
   if (words::has_word(name, {"exporter", "test", "tester", "backup", "backups"})) return false;
@@ -35,7 +35,7 @@ bool is_worker(const Facts& facts, const std::string& name, const NameSet& reach
   return name.ends_with("worker") ||
          words::has_word(name, {"worker", "workers", "consumer", "consumers", "sidekiq", "celery",
                                 "jobs", "queue", "scheduler", "beat"}) ||
-         (!component.runtime.is_server && std::ranges::any_of(component.calls, is_shared_queue));
+         std::ranges::any_of(component.calls, is_shared_queue);
 }
 
 bool has_stated_copies(const Facts& facts, const std::string& name) {

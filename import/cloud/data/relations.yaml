@@ -63,7 +63,8 @@ patterns:
     groupname|resources.autoscalinggroups.name|secretid"
   # They repeat the names of other resources.
   anonymous: "aws_s3_bucket_*|aws_s3_object|aws_lambda_permission|aws_lambda_event_*|aws_cloudwatch_log_*|aws_acm_*|\
-    *_attachment|*_association|*_mapping|aws_sqs_queue_*|*_secret_version|*_secret_iam_*"
+    *_attachment|*_association|*_mapping|aws_sqs_queue_*|*_secret_version|*_secret_iam_*|google_cloud_run_*_iam_*"
+  grants: google_cloud_run_*_iam_*
   locations: region|location|zone|availabilityzone|availabilityzones|distributionpolicyzones|locationid
   regions: us-*|eu-*|ap-*|sa-*|ca-*|me-*|af-*|il-*|mx-*|cn-*|eusc-*|europe-*|asia-*|australia-*|*america-*|africa-*
   azure_regions: '*east*|*west*|*north*|*south*|*central*|usgov*'
