@@ -332,9 +332,16 @@ class FlawFinder {
       return std::max(one.down_s(), one.overloaded_s()) > view_.options.default_rto;
     };
     const auto& harms = outcome_.harm.capabilities();
-    if (harms.empty() || std::ranges::all_of(spec.one_of(), has_failed)) return;
+    // Without a check, the loss of one is enough, wherever the others are.
+    const bool needs_only_one =
+        spec.health_check().disabled() && view_.find(failed) && view_.spec(failed).one_place();
+    if (harms.empty() || (!needs_only_one && std::ranges::all_of(spec.one_of(), has_failed)))
+      return;
     const double until = seen(name).impaired_until_s();
-    if (std::ranges::all_of(spec.one_of(), is_in_trouble)) {
+    if (spec.health_check().disabled()) {
+      causes_.insert(causes_.begin(), make_cause(v1::FLAW_NO_HEALTH_CHECK, name));
+      causes_.front().set_capability(capability_);
+    } else if (std::ranges::all_of(spec.one_of(), is_in_trouble)) {
       add(make_cause(v1::FLAW_NO_ALTERNATIVE_LEFT, name));
     } else if (std::ranges::none_of(harms, &v1::CapabilityHarm::until_repaired)) {
       add(make_cause(v1::FLAW_SLOW_SWITCH, name));

@@ -435,6 +435,28 @@ std::vector<v1::Precondition> OpenQuestions::better_ends(const Outcome& outcome)
   return ends;
 }
 
+void OpenQuestions::drop_guessed_causes(Outcome& outcome) const {
+  const auto is_open = [&](const std::string& weak_point) {
+    const std::optional<v1::Doubt> guess = guess_behind(weak_point, outcome);
+    return guess && (guess->topic() == v1::TOPIC_REPLICAS || guess->topic() == v1::TOPIC_PLACEMENT);
+  };
+  const auto is_guess = [&](const v1::Cause& cause) {
+    const std::vector<std::string> weak = weak_points_of(cause);
+    return !weak.empty() && std::ranges::all_of(weak, is_open);
+  };
+  if (std::ranges::all_of(outcome.causes, is_guess) || std::erase_if(outcome.causes, is_guess) == 0)
+    return;
+  const v1::Cause& first = outcome.causes.front();
+  std::ranges::stable_partition(outcome.chains, [&](const v1::Chain& chain) {
+    return std::ranges::count(chain.links(), first.subject(), &v1::ChainLink::subject) > 0;
+  });
+  if (first.capability().empty() || first.capability() == outcome.capability) return;
+  outcome.capability = first.capability();
+  std::stable_partition(
+      outcome.harm.mutable_capabilities()->begin(), outcome.harm.mutable_capabilities()->end(),
+      [&](const v1::CapabilityHarm& one) { return one.capability() == outcome.capability; });
+}
+
 std::optional<v1::Doubt> OpenQuestions::about_harm(const Outcome& outcome) const {
   if (outcome.effects.size() == 1) {
     for (const auto guess : {&OpenQuestions::guessed_place, &OpenQuestions::guessed_bypass,

@@ -30,6 +30,9 @@ class OpenQuestions {
   // The guess on which the harm rests.
   std::optional<v1::Doubt> about_harm(const Outcome& outcome) const;
 
+  // Where stated facts explain the harm, removes the causes that rest on a guessed count or place.
+  void drop_guessed_causes(Outcome& outcome) const;
+
   // For harm that rests on guessed calls, copies or places: what their better ends are. With these,
   // no chain leads from the failure to users. Empty for any other outcome. They have no text yet.
   std::vector<v1::Precondition> better_ends(const Outcome& outcome) const;

@@ -93,6 +93,7 @@ Outcome OutcomeJudge::outcome_of(const Failures& failures, const v1::SearchRun& 
   const bool does_harm = is_harmful(outcome.harm);
   if (!outcome.doubt)
     outcome.doubt = does_harm ? questions_.about_harm(outcome) : questions_.about_success(outcome);
+  if (does_harm && !outcome.doubt) questions_.drop_guessed_causes(outcome);
   outcome.answer = outcome.doubt ? v1::ANSWER_UNKNOWN
                    : does_harm   ? v1::ANSWER_FAILS
                                  : v1::ANSWER_HOLDS;

@@ -371,7 +371,13 @@ class Placer {
     }
     if (machines == 1 && size.count > 1) {
       remark("all tasks of {} run on one machine, so they count as one replica");
-      size = {1, 1, true, 1, node_.hosts.front()->component.fields["replicas"].lines};
+      size = {1, 1, true};
+    }
+    if (machines == 1) {
+      // More tasks help only with more machines.
+      Lines lines = node_.hosts.front()->component.fields["replicas"].lines;
+      if (!lines.empty() && !lines.front().slot.file.empty()) append_lines(lines, size.lines);
+      size.lines = std::move(lines);
     }
     set_replicas(size, heals || machines > 1);
     is_one_place ? set_one_place(zones) : set_places(zones);

@@ -4,6 +4,8 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -11,6 +13,7 @@
 
 #include "import/cloud/health_checks.h"
 #include "import/cloud/lines.h"
+#include "import/cloud/sizes.h"
 #include "scenarios/model/import_gaps.h"
 
 namespace chokepoint::import::cloud {
@@ -37,20 +40,63 @@ void ask_about_regions(Topology& topology, const Node& front) {
        fmt::format("Does {} fail over between its regions? Then use 'one_of'.", front.name)});
 }
 
-// Says at each record why its targets do not cover for each other.
-void add_unchecked_lines(const ResourceGraph& graph, Node& name) {
-  const std::string flaw = "no health check, so a dead target keeps getting requests";
-  Lines& lines = name.component.omitted["one_of"];
+void set_ttl(const Resource& record, Fields& fields) {
+  const int ttl = setting_of(record, "ttl", 604'800, 0);
+  fields["ttl"] = {fmt::format("{}s", ttl == 0 ? 60 : ttl), witness_of(ttl == 0)};
+}
+
+// The targets of a name share its requests by the weights of their records, or else evenly. A
+// secondary record gets none.
+std::map<std::string, double> weights_of(const Topology& topology, const Node& name) {
+  std::map<std::string, double> weights;
   for (const Id id : name.members) {
+    const Resource& record = topology.graph[id];
+    const std::optional<int> weight = count_in(record.value("weightedroutingpolicy.weight|weight"));
+    for (const Target& target :
+         topology.targets(topology.graph.follow({id}, name.kind["routes"]))) {
+      if (name.component.calls.contains(target.node->name))
+        weights[target.node->name] +=
+            record.satisfies("*failover*=secondary") ? 0 : weight.value_or(1);
+    }
+  }
+  return weights;
+}
+
+// The owner meant its targets as alternatives, but nothing takes a dead one out of the answers.
+void add_unchecked_choice(const Topology& topology, Node& name) {
+  const ResourceGraph& graph = topology.graph;
+  const std::map<std::string, double> weights = weights_of(topology, name);
+  double total = 0;
+  for (const auto& [target, weight] : weights) total += weight;
+  Fact choice{.value = "", .witness = Witness::configured};
+  std::vector<std::string> shares;
+  std::vector<std::string> by_weight;
+  for (const auto& [target, weight] : weights) {
+    const double share = total > 0 ? weight / total : 1 / static_cast<double>(weights.size());
+    if (share > 0) shares.push_back(fmt::format("{}: {:.9g}%", target, 100 * share));
+    by_weight.insert(share > 0 ? by_weight.begin() : by_weight.end(), target);
+    const Fact& seen = name.component.calls.at(target).seen;
+    choice.witness = std::min(choice.witness, seen.witness);
+    append_lines(choice.lines, seen.lines);
+  }
+  // A share cannot be zero. In a list, the first gets all requests.
+  choice.value = shares.size() > 1 ? fmt::format("{{{}}}", fmt::join(shares, ", "))
+                                   : fmt::format("[{}]", fmt::join(by_weight, ", "));
+  Fact check{"{disabled: true}", Witness::configured};
+  for (const Id id : name.members) {
+    if (graph[id].satisfies("healthcheckid")) continue;
     const bool is_template = graph[id].origin.type.starts_with("cloudformation/");
     const Lines record =
-        graph[id].type != "aws_route53_record"
-            ? object_lines(graph[id])
-            : default_lines(graph[id], is_template ? "HealthCheckId" : "health_check_id");
-    append_lines(lines, meaning(record, flaw));
+        graph[id].type == "aws_route53_record"
+            ? default_lines(graph[id], is_template ? "HealthCheckId" : "health_check_id")
+            : object_lines(graph[id]);
+    append_lines(check.lines,
+                 meaning(record, "no health check: a dead target keeps getting requests"));
   }
-  for (auto& [callee, call] : name.component.calls)
-    call.seen.lines = meaning(call.seen.lines, flaw);
+  name.component.calls.clear();
+  name.component.fields["one_of"] = std::move(choice);
+  name.component.fields["health_check"] = std::move(check);
+  set_ttl(graph[name.members.front()], name.component.fields);
 }
 
 // Turns the calls of a front into alternatives, if it notices when one fails.
@@ -59,7 +105,7 @@ void add_failover(Topology& topology, Node& front, const Resource& primary) {
   if (!fails_over(front, primary)) {
     if (front.kind.is("regions_may_fail_over")) ask_about_regions(topology, front);
     if (!front.kind.is("dns")) return;
-    add_unchecked_lines(topology.graph, front);
+    add_unchecked_choice(topology, front);
     topology.remark(front.name + " has no health check, so it is assumed not to fail over",
                     front.name);
     return;
@@ -86,9 +132,7 @@ void add_failover(Topology& topology, Node& front, const Resource& primary) {
   front.component.calls.clear();
   fields["one_of"] = {fmt::format("[{}]", fmt::join(names, ", ")), witness_of(is_guessed), 0,
                       lines};
-  if (!front.kind.is("dns")) return;
-  const int ttl = setting_of(primary, "ttl", 604'800, 0);
-  fields["ttl"] = {fmt::format("{}s", ttl == 0 ? 60 : ttl), witness_of(ttl == 0)};
+  if (front.kind.is("dns")) set_ttl(primary, fields);
 }
 
 void connect_targets(Topology& topology, Node& node) {

@@ -186,8 +186,10 @@ class ResourceWriter {
       if (has_misplaced_list(values[name], name))
         evaluation_.dialects[instance.module.root.folder].needs_0_11 = true;
     }
+    std::set<std::string> defaulted;
     for (const std::string& name : defaulted_names(instance.type())) {
       if (instance.is_data() || values.contains(name)) continue;
+      defaulted.insert(cloud::field_name(name));
       values[name] = json_of(provided_value(instance, name), cloud::field_name(name), 0);
     }
     const auto find_lines = [&](const cloud::KeyPath& path) {
@@ -203,6 +205,13 @@ class ResourceWriter {
     resource.root = instance.module.root.folder.string();
     resource.origin.root = resource.root;
     resource.is_data = instance.is_data();
+    for (cloud::Attribute& attribute : resource.attributes) {
+      if (!defaulted.contains(attribute.field)) continue;
+      const bool is_plain =
+          cloud::matches("true|false", attribute.value) || cloud::is_digits(attribute.value);
+      attribute.lines =
+          cloud::default_lines(resource, attribute.key + (is_plain ? "=" + attribute.value : ""));
+    }
     const Value region = instance.provider_setting("region");
     if (region.kind() == Value::Kind::string) resource.region = region.text();
     if (!resource.is_data) note_open_values(id, instance, region);

@@ -34,6 +34,32 @@ STATE = {"version": 4, "terraform_version": "1.9.0", "resources": [
     {"mode": "managed", "type": "aws_db_instance", "name": "db", "instances": [
         {"attributes": {"id": "db-1", "engine": "postgres", "availability_zone": "eu-west-1a", "multi_az": True}}]}]}
 
+SERVICE = """provider "aws" { region = "eu-west-1" }
+variable "tasks" {}
+resource "aws_subnet" "part" {
+  for_each          = toset(["eu-west-1a", "eu-west-1b"])
+  availability_zone = each.key
+}
+resource "aws_ecs_task_definition" "api" {
+  container_definitions = jsonencode([{ environment = [{ name = "DB_HOST", value = local.host }] }])
+}
+resource "aws_ecs_service" "api" {
+  task_definition = aws_ecs_task_definition.api.arn
+  desired_count   = var.tasks
+  network_configuration { subnets = [for one in aws_subnet.part : one.id] }
+}
+"""
+WEIGHTED_COPIES = """locals { host = aws_route53_record.reads[0].name }
+resource "aws_db_instance" "copy" { count = 2 }
+resource "aws_route53_record" "reads" {
+  count   = 2
+  name    = "reads.shop.internal"
+  type    = "CNAME"
+  records = [aws_db_instance.copy[count.index].address]
+  weighted_routing_policy { weight = 1 }
+}
+"""
+
 
 class Source(Workspace):
     def root(self, name, standby="true", has_module=True):
@@ -75,6 +101,19 @@ class Source(Workspace):
             done = self.command(f"search {path}", 2)
             self.assertEqual(done.stdout, "")
             self.assertIn("`terraform -chdir=infra get`", done.stderr)
+
+    def findings(self, source, flags=""):
+        (self.folder / "main.tf").write_text(SERVICE + source, encoding="utf-8")
+        return json.loads(self.command(f"search main.tf --json --max-failures 1 {flags}", 0, 1).stdout)[0]["findings"]
+
+    def test_a_guessed_count_is_no_cause_beside_a_stated_one(self):
+        findings = self.findings('locals { host = aws_db_instance.ledger.address }\nresource "aws_db_instance" "ledger" {}\n')
+        of_zones = [one for one in findings if "eu-west-1a" in one["title"]]
+        self.assertEqual({cause["subject"] for one in of_zones for cause in one["causes"]}, {"ledger-db"})
+
+    def test_a_dns_name_without_a_health_check_is_the_cause(self):
+        first = self.findings(WEIGHTED_COPIES, "--var tasks=2")[0]["causes"][0]
+        self.assertEqual((first["flaw"], first["subject"]), ("FLAW_NO_HEALTH_CHECK", "reads-0-dns"))
 
     def test_the_last_flag_wins(self):
         self.root("infra")

@@ -121,7 +121,7 @@ TEST(CloudRoutes, DnsFailsOverOnlyWithAHealthCheck) {
   EXPECT_EQ(draft["www-dns.health_check"], "{every: 10s, misses: 2}");
   EXPECT_EQ(draft["east-web.in"], "aws/us-east-1/us-east-1c");
   state.insert(state.find("health_check_id"), "no_");
-  EXPECT_EQ(CloudDraft{state}["www-dns.one_of"], "absent");
+  EXPECT_EQ(CloudDraft{state}["www-dns.health_check"], "{disabled: true}");
 }
 
 TEST(CloudRoutes, EachTargetIsACapability) {
