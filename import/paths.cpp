@@ -104,8 +104,14 @@ class PathReader {
     if (other_hosts_.empty()) return;
     const Resolver resolver(result_.facts);
     for (const auto& [host, environment] : other_hosts_) {
-      if (const std::string name = resolver.find(host); !name.empty())
-        result_.facts.components.at(name).runtime.other_environment = environment;
+      const std::string name = resolver.find(host);
+      if (name.empty()) continue;
+      Component& component = result_.facts.components.at(name);
+      // Without a namespace to compare, `redis.conf` would lead to redis.
+      if (!component.network.scope.empty() || host.find('-') != std::string::npos ||
+          host.find(".svc") != std::string::npos) {
+        component.runtime.other_environment = environment;
+      }
     }
   }
 

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <re2/re2.h>
 
 #include <algorithm>
 #include <array>
@@ -13,7 +14,6 @@
 #include "base/escape.h"
 #include "base/shell.h"
 #include "import/folder.h"
-#include "import/passes/addresses.h"
 #include "import/paths.h"
 #include "import/repository/choice.h"
 #include "import/repository/discovery.h"
@@ -112,14 +112,13 @@ class SystemReader {
         }
       }
       for (const std::string& content : texts) {
-        for (const passes::HostReference& address : passes::find_hosts({.value = content})) {
-          // A short name, or that of its own workload, leads to its own copy.
-          const auto is_own = [&](const Workload& one) {
-            return address.host.starts_with(one.name);
-          };
-          if (address.host.find('.') != std::string::npos &&
-              std::ranges::none_of(unit->workloads, is_own))
-            system_.other_hosts.try_emplace(address.host, environment.label);
+        static const RE2 kHost(R"((?m)#.*$|([a-z][a-z0-9]*(?:[-.][a-z0-9]+)+))");
+        re2::StringPiece rest(content);
+        for (std::string host; RE2::FindAndConsume(&rest, kHost, &host);) {
+          // The name of its own workload leads to its own copy.
+          const auto is_own = [&](const Workload& one) { return host.starts_with(one.name); };
+          if (!host.empty() && std::ranges::none_of(unit->workloads, is_own))
+            system_.other_hosts.try_emplace(host, environment.label);
         }
       }
     }
