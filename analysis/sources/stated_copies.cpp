@@ -86,4 +86,19 @@ bool may_be_better(const v1::Scenario& design, const std::string& subject, v1::T
   });
 }
 
+bool has_guessed_copies(const v1::Scenario& design, const std::string& name) {
+  const auto spec = design.components().find(name);
+  return has_guessed_replicas(design, name) ||
+         (spec != design.components().end() && spec->second.external() &&
+          spec->second.one_place() && may_be_better(design, name, v1::TOPIC_PLACEMENT));
+}
+
+bool may_have_fewer_copies(const v1::Scenario& design, const std::string& name) {
+  return std::ranges::any_of(design.assumptions(), [&](const auto& entry) {
+    const v1::Assumption& one = entry.second;
+    return (one.topic() == v1::TOPIC_PLACEMENT || one.topic() == v1::TOPIC_REPLICAS) &&
+           one.if_wrong() != v1::IF_WRONG_BETTER && std::ranges::count(one.about(), name) > 0;
+  });
+}
+
 }  // namespace chokepoint::sim

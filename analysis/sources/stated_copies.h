@@ -36,4 +36,10 @@ bool is_guessed_field(const v1::Scenario& design, const std::string& name, std::
 // An assumption on this topic names the subject, and the real system may be better.
 bool may_be_better(const v1::Scenario& design, const std::string& subject, v1::Topic topic);
 
+// No file shows that it has only one copy. For a provider's service, its zones are its copies.
+bool has_guessed_copies(const v1::Scenario& design, const std::string& name);
+
+// Its copies may be fewer, or closer together, than the design assumes.
+bool may_have_fewer_copies(const v1::Scenario& design, const std::string& name);
+
 }  // namespace chokepoint::sim

@@ -90,8 +90,9 @@ class PartFinder {
           findings.empty() ? std::numeric_limits<int>::max() : findings.begin()->first);
     });
     for (const std::string& name : view_.stakes.redundant()) {
-      if (!touched.contains(name) && view_.dependencies.matters(name))
-        result.covered.push_back(name);
+      if (touched.contains(name) || !view_.dependencies.matters(name)) continue;
+      (may_have_fewer_copies(design_, name) ? result.presumably_covered : result.covered)
+          .push_back(name);
     }
     return result;
   }
@@ -111,6 +112,10 @@ class PartFinder {
 
   static void add_definition(const std::string& name, const v1::Origin& origin,
                              v1::WeakPart& part) {
+    const auto is_there = [&](const v1::SourceLine& one) {
+      return one.file() == origin.file() && one.line() == origin.line();
+    };
+    if (std::ranges::any_of(part.lines(), is_there)) return;
     v1::SourceLine& line = *part.add_lines();
     line.set_of(name);
     line.set_file(origin.file());
@@ -225,10 +230,10 @@ class PartFinder {
   void describe_single(RankedPart& ranked) const {
     v1::WeakPart& part = ranked.part;
     const Stake& stake = ranked.stake;
-    ranked.open = stake.effect == LossEffect::delays                ? OpenLink::waiting
-                  : stake.is_guess()                                ? OpenLink::call
-                  : has_guessed_replicas(design_, part.component()) ? OpenLink::count
-                                                                    : OpenLink::none;
+    ranked.open = stake.effect == LossEffect::delays              ? OpenLink::waiting
+                  : stake.is_guess()                              ? OpenLink::call
+                  : has_guessed_copies(design_, part.component()) ? OpenLink::count
+                                                                  : OpenLink::none;
     if (stake.effect == LossEffect::none) {
       part.set_bearing(v1::BEARING_SINGLE);
       return add_chain({part.component()}, part);
@@ -246,7 +251,8 @@ class PartFinder {
       add_lines(path[next - 1], "needs." + path[next], 1, part) ||
           add_lines(path[next], "needs." + path[next - 1], 1, part);
     }
-    add_count(path.back(), path.size() > 1 ? 2 : 1, part);
+    if (path.size() == 1 || has_replicas(view_.spec(path.back())))
+      add_count(path.back(), path.size() > 1 ? 2 : 1, part);
   }
 
   // Without any line, it gives the component's definition.

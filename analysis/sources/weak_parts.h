@@ -28,6 +28,7 @@ struct RankedPart {
 struct PartsReview {
   std::vector<RankedPart> parts;  // as in SourceReview
   std::vector<std::string> covered;
+  std::vector<std::string> presumably_covered;  // if the assumptions about their copies are right
   std::vector<std::string> outside;
 };
 

@@ -81,8 +81,10 @@ std::string single_text(const v1::Scenario& design, const RankedPart& ranked) {
   const auto agree = [&](const char* text) {
     return findings::agreeing(text, stake.redundant.size());
   };
-  const std::string copies = has_guessed_replicas(design, name) ? name + " may have one copy"
-                             : spec.external()                  ? name + " is in one zone"
+  const bool is_counted = !has_guessed_copies(design, name);
+  const std::string copies = spec.external()
+                                 ? name + (is_counted ? " is" : " may be") + " in one zone"
+                             : !is_counted                ? name + " may have one copy"
                              : spec.replicas().most() > 1 ? name + " may scale down to one copy"
                                                           : name + " has one copy";
   const std::string lost = spec.external() ? "While that zone is down" : "If it is lost";
@@ -175,8 +177,7 @@ std::string part_question(const v1::Scenario& design, const RankedPart& ranked) 
                                    : fmt::format("Does {} need {}? No file confirms it.",
                                                  stake.guessed_caller, stake.guessed_callee);
     case OpenLink::count:
-      return fmt::format("How many copies of {} run? These files do not show it.",
-                         ranked.part.component());
+      return "How many copies run? These files do not show it.";
     case OpenLink::placement:
       return design.components().at(ranked.part.component()).has_scheduling()
                  ? "Does the cluster spread them?"
@@ -235,7 +236,10 @@ void add_worded_parts(const v1::Scenario& design, const PartsReview& found,
                   : ranked.open == OpenLink::count ? name + " may have one copy."
                                                    : flawed_text(design, ranked));
     part.set_question(part_question(design, ranked));
-    if (part.bearing() == v1::BEARING_DEFEATS) part.set_advice(part_advice(part, report));
+    if (part.bearing() != v1::BEARING_DEFEATS) continue;
+    // The moves only speed up a check that exists.
+    const bool lacks_check = ranked.flaw && ranked.flaw->flaw() == v1::FLAW_NO_HEALTH_CHECK;
+    part.set_advice(lacks_check ? "Give each copy a health check." : part_advice(part, report));
   }
 }
 
@@ -299,7 +303,7 @@ void add_parts_summary(const v1::Scenario& design, const PartsReview& found,
     const std::string& name = ranked.part.component();
     if (ranked.part.bearing() != v1::BEARING_SINGLE) continue;
     const std::string time = time_to_return(ranked);
-    if (has_guessed_replicas(design, name)) {
+    if (has_guessed_copies(design, name)) {
       uncounted.push_back(name);
     } else if (ranked.stake.is_worker && !time.empty()) {
       singles.push_back(fmt::format("{} (its work waits {})", name, time));
@@ -308,6 +312,7 @@ void add_parts_summary(const v1::Scenario& design, const PartsReview& found,
     }
   }
   add("Covered", covered);
+  add("Probably covered, but these files do not show it", found.presumably_covered);
   if (!review.redundant().empty()) add("Single, as you wrote", singles);
   add("These files do not show the number of copies of", uncounted);
   add("Outside these files", found.outside);
