@@ -18,16 +18,13 @@ jobs:
       - name: Compare with the target branch
         shell: bash
         run: |
-          mkdir "$RUNNER_TEMP/old"
-          git archive HEAD^1 | tar -x -C "$RUNNER_TEMP/old"
-          git init -q "$RUNNER_TEMP/old" # marks the top of the repository
           rm -f findings.sarif # the pull request could make it a link to another file
           pause=$(od -An -N16 -tx1 /dev/urandom | tr -d ' ')
           echo "::stop-commands::$pause" # nothing in the log can become a workflow command
           trap 'echo "::$pause::"' EXIT
-          # For modules from a registry, add: terraform -chdir="$DESIGN" get, and the same for the old copy.
+          # For modules from a registry, add: terraform -chdir="$DESIGN" get
           # If DESIGN is a draft with your objectives, add: chokepoint import infra --out "$DESIGN"
-          chokepoint search "$DESIGN" --baseline "$RUNNER_TEMP/old/$DESIGN" \
+          chokepoint search "$DESIGN" --baseline HEAD^1 \
             --markdown "$GITHUB_STEP_SUMMARY" --sarif findings.sarif
       - uses: github/codeql-action/upload-sarif@v4
         if: ${{ !cancelled() && hashFiles('findings.sarif') != '' }}

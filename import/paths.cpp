@@ -16,6 +16,7 @@
 #include "base/escape.h"
 #include "base/landlock.h"
 #include "base/shell.h"
+#include "import/changes/listing.h"
 #include "import/control/collector.h"
 #include "import/decoded_input.h"
 #include "import/diagram.h"
@@ -49,6 +50,7 @@ class PathReader {
 
  private:
   Result<Imported> read_all(const std::vector<std::string>& paths) {
+    start_listing(paths);
     // Sorted, so the order of arguments does not matter.
     for (const std::string& path : std::set(paths.begin(), paths.end())) {
       if (Status done = enqueue(path); !done) return done.error();
@@ -86,6 +88,7 @@ class PathReader {
     if (components == 0 && !unconverted_.empty() && (gaps_.empty() || folder_.empty()))
       return first_unconverted();
     add_unconverted();
+    finish_listing();
     if (Status enough =
             repository::check_coverage(gaps_, components, folder_, result_.other_commands);
         !enough) {
@@ -107,6 +110,26 @@ class PathReader {
       if (const std::string name = resolver.find(host); !name.empty())
         result_.facts.components.at(name).runtime.other_environment = environment;
     }
+  }
+
+  void start_listing(const std::vector<std::string>& paths) {
+    if (!options_.listing || paths.empty()) return;
+    std::filesystem::path folder = paths.front();
+    if (!is_folder(folder)) folder = folder.parent_path();
+    *options_.listing = {.folder = (folder / ".").lexically_normal().string()};
+    sources_.keep_inputs(*options_.listing);
+  }
+
+  void finish_listing() {
+    if (!options_.listing) return;
+    changes::Revision& revision = *options_.listing;
+    changes::list_inputs(revision);
+    changes::list_gaps(gaps_, revision);
+    for (const auto& [what, group] : unconverted_) {
+      if (!group.deploying.empty())
+        changes::list_unread(what, group.paths, "the import cannot read it", revision);
+    }
+    changes::list_acceptances(result_.read, revision);
   }
 
   static std::string refusal_of(const std::vector<std::string>& names) {
@@ -221,8 +244,8 @@ class PathReader {
                    .hint = "name the folder of a root module"};
     }
     std::ranges::copy(options_.variables, std::back_inserter(variables_));
-    Result<terraform::Evaluated> source =
-        terraform::evaluate_roots({roots_.begin(), roots_.end()}, variables_, folder_);
+    Result<terraform::Evaluated> source = terraform::evaluate_roots(
+        {roots_.begin(), roots_.end()}, variables_, folder_, options_.listing.get());
     if (source) {
       result_.read.insert(result_.read.end(), source->files.begin(), source->files.end());
       sources_.add_terraform(*std::move(source));
@@ -241,6 +264,7 @@ class PathReader {
     gaps_.push_back({fmt::format("the Terraform source in {} ({}{})",
                                  abridged({roots_.begin(), roots_.end()}), place, error.message),
                      error.hint, roots_.size()});
+    gaps_.back().path = roots_.size() == 1 ? roots_.begin()->string() : folder_;
     return Ok{};
   }
 
@@ -407,6 +431,7 @@ Result<Imported> read_paths(const std::vector<std::string>& paths, const Reading
     Border border(*readable);
     imported = PathReader(border, reading, options).read(paths);
   });
+  if (options.listing) options.listing->readable = *readable;
   return imported;
 }
 

@@ -30,6 +30,7 @@ struct NodeRules {
   bool has_readiness = true;
   std::string max_unavailable = {};
   std::string max_surge = {};
+  bool has_operator_default = false;  // only kinds.yaml says that it is apart, or has a budget
   Lines scheduling_lines = {};
   Lines rollout_lines = {};
 };

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <utility>
 
+#include "import/changes/listing.h"
 #include "import/manifests/compose.h"
 #include "import/manifests/gateways.h"
 #include "import/manifests/kubernetes.h"
@@ -43,7 +44,9 @@ bool Sources::collect(const Record& record) {
     return true;
   }
 
-  return cloud_.add(record);
+  if (!cloud_.add(record)) return false;
+  if (listing_ != nullptr) listing_->inputs.documents.push_back(record);
+  return true;
 }
 
 void Sources::add_diagram(Facts diagram) { merge(diagrams_, std::move(diagram)); }
@@ -59,6 +62,12 @@ Facts Sources::resolve() {
   if (has_traces_) merge(facts, calls_.facts());
   graph_.merge_into(facts);
 
+  if (listing_ != nullptr) {
+    for (const kubernetes::Object* object : cluster_.all())
+      listing_->inputs.cluster.push_back(*object);
+    listing_->inputs.compose = manifests::load_compose_projects(compose_);
+    changes::list_compose_sections(compose_, *listing_);
+  }
   manifests::add_gateway_proxies(cluster_);
   if (!cluster_.is_empty()) merge(facts, manifests::cluster_facts(cluster_));
   merge(facts, manifests::compose_facts(std::move(compose_)));

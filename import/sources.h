@@ -6,6 +6,7 @@
 
 #include "import/call_graph.h"
 #include "import/calls.h"
+#include "import/changes/revision.h"
 #include "import/cloud/cloud.h"
 #include "import/control/collector.h"
 #include "import/facts.h"
@@ -25,6 +26,9 @@ class Sources {
   Result<bool> add_checked(const Record& record);
   void add_diagram(Facts diagram);
   void add_terraform(terraform::Evaluated source);
+
+  // From now on, it also keeps what a gate compares there.
+  void keep_inputs(changes::Revision& revision) { listing_ = &revision; }
 
   // The merged facts of all collectors. Call it once.
   Facts resolve();
@@ -46,6 +50,7 @@ class Sources {
   control::Collector control_ = {};
   Facts diagrams_ = {};
   std::vector<std::string> notes_ = {};  // of the records
+  changes::Revision* listing_ = nullptr;
 };
 
 }  // namespace chokepoint::import

@@ -17,19 +17,20 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/baseline/accounts.h"
 #include "analysis/baseline/cured_harm.h"
 #include "analysis/baseline/early_ends.h"
 #include "analysis/baseline/known_weaknesses.h"
-#include "analysis/baseline/lost_protections.h"
-#include "analysis/baseline/lost_scheduling.h"
-#include "analysis/baseline/lost_targets.h"
 #include "analysis/baseline/lower_counts.h"
-#include "analysis/baseline/removals.h"
+#include "analysis/baseline/removed_parts.h"
+#include "analysis/baseline/shared_failures.h"
+#include "analysis/baseline/worse_protections.h"
 #include "analysis/failures/events.h"
 #include "analysis/failures/gray_failures.h"
 #include "analysis/judge/harm.h"
 #include "analysis/review/event_table.h"
 #include "analysis/search/trials.h"
+#include "analysis/words/finding_words.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/user_share.h"
@@ -76,6 +77,29 @@ v1::Harm plain_outages(const v1::Harm& harm) {
   return plain;
 }
 
+// If these failures have got worse, the finding names them instead of its worst failure.
+void lead_with_regression(const v1::Scenario& design, const v1::SearchReport& report,
+                          const Failures& failures, v1::Finding& finding) {
+  const auto is_it = [key = failure_key(failures)](const auto& set) {
+    return failure_key({set.failures().begin(), set.failures().end()}) == key;
+  };
+  const auto set = std::ranges::find_if(*finding.mutable_alike(), is_it);
+  const auto outcome = std::ranges::find_if(report.outcomes(), is_it);
+  if (set == finding.mutable_alike()->end() || outcome == report.outcomes().end()) return;
+  finding.mutable_failures()->Swap(set->mutable_failures());
+  finding.mutable_harm()->Swap(set->mutable_harm());
+  finding.set_event(outcome->event());
+  *finding.mutable_causes() = outcome->causes();
+  finding.clear_chains();
+  if (outcome->has_chain()) *finding.add_chains() = outcome->chain();
+  finding.set_capability(outcome->has_chain() ? end_of(outcome->chain()) : "");
+  const DesignView view(design, {});
+  *finding.mutable_loss() = view.losses.of(finding.harm());
+  finding.clear_fix();
+  finding.clear_decision();
+  finding = worded_finding(view, {finding});
+}
+
 class BaselineGate {
  public:
   BaselineGate(const v1::Scenario& design, const SearchBaseline& baseline, SearchOptions options,
@@ -113,13 +137,10 @@ class BaselineGate {
         finding.set_is_inherent(false);
       } else if (finding.is_inherent()) {
         finding.clear_baseline();
-      } else if (baseline_.design && has_lost_spread(finding, design_, *baseline_.design)) {
-        finding.mutable_baseline()->set_state(v1::BASELINE_STATE_WORSE);
       }
     }
-    add_stopped_components(design_, baseline_.report, report_);
-    add_lost_backups(design_, baseline_, report_);
-    add_lost_targets(design_, baseline_, report_);
+    add_further_causes(design_, baseline_, report_);
+    add_worse_protections(design_, baseline_, report_);
     summarize();
     return Ok{};
   }
@@ -167,12 +188,6 @@ class BaselineGate {
     return baseline_.design || old.singles_left_out() == 0;
   }
 
-  bool was_candidate(const v1::Candidate& failure) const {
-    return std::ranges::any_of(baseline_.report.candidates(), [&](const v1::Candidate& one) {
-      return one.kind() == failure.kind() && one.name() == failure.name();
-    });
-  }
-
   // One more replica in a zone raises the harm of that zone's gray failure, so zones do not count.
   bool can_gray_regress(const v1::Candidate& failure) const {
     const auto is_same = [&](const v1::FailureSet& set) {
@@ -181,7 +196,7 @@ class BaselineGate {
     const auto has_it = [&](const v1::Finding& old) {
       return std::ranges::any_of(failure_sets(old), is_same);
     };
-    return !is_gray_zone(failure) && was_candidate(failure) &&
+    return !is_gray_zone(failure) && was_tried(baseline_.report, failure) &&
            std::ranges::none_of(baseline_.report.unconfirmed(), has_it);
   }
 
@@ -190,7 +205,8 @@ class BaselineGate {
     bool is_compared = false;
     for (const v1::FailureSet& set : failure_sets(finding)) {
       if (is_gray(set.failures(0)) && !can_gray_regress(set.failures(0))) {
-        is_compared = is_compared || baseline_.design || was_candidate(set.failures(0));
+        is_compared =
+            is_compared || baseline_.design || was_tried(baseline_.report, set.failures(0));
         continue;
       }
       if (baseline_.design && was_stopped(set.harm(), design_, *baseline_.design)) {
@@ -353,10 +369,9 @@ class BaselineGate {
 
   void summarize() {
     v1::BaselineComparison& result = *report_.mutable_baseline();
-    result.set_name(baseline_.name);
-    const Removals removals(design_, baseline_, report_);
+    const std::vector<v1::SourceChange> removed = removed_parts(design_, baseline_, report_);
     for (const v1::Finding& old : baseline_.report.findings()) {
-      if (removals.covers(old)) continue;
+      if (is_about_removed(old, removed)) continue;
       const bool is_open =
           std::ranges::count(report_.unconfirmed(), old.id(), &v1::Finding::id) > 0;
       if (is_theft_finding(old) ? is_theft_resolved(old, report_)
@@ -364,17 +379,9 @@ class BaselineGate {
         *result.add_resolved() = old;
     }
     const auto& found = report_.findings();
-    const auto count = std::ranges::count_if(found, is_regression);
     const auto uncertain = std::ranges::count_if(found, [](const v1::Finding& finding) {
       return finding.baseline().state() == v1::BASELINE_STATE_UNCERTAIN;
     });
-    result.set_regressions(static_cast<std::uint32_t>(count));
-    const std::string unknowns = add_new_unknowns(result);
-    result.set_headline(fmt::format(
-        "{} {} new or clearly worse than in {}{}.{}", count == 0 ? "No" : std::to_string(count),
-        count > 1 ? "findings are" : "finding is", baseline_.name,
-        uncertain == 0 ? "" : fmt::format("; {} could not be decided", uncertain), unknowns));
-    removals.describe(result);
     if (has_only_cut_sets(baseline_.report)) {
       result.add_caveats(
           "The baseline is from an older version, so only long outages after crashes are compared. "
@@ -399,6 +406,18 @@ class BaselineGate {
     if (report_.singles_left_out() > 0) {
       result.add_caveats("--max-runs left single failures untried, so a regression may be hidden.");
     }
+    if (!baseline_.design && !design_.origins().empty()) {
+      result.add_caveats(
+          "A stored result has no files, so broken references and changes that do not reach the "
+          "model are not shown. To see them, name a Git revision or the old files.");
+    }
+    if (!baseline_.design && baseline_.report.protections().empty() &&
+        !baseline_.report.events().empty()) {
+      result.add_caveats(
+          "The baseline lists no protections, so an older backup, or a second cause of a known "
+          "weakness, may be hidden. Store a new baseline.");
+    }
+    settle_accounts(design_, baseline_, removed, add_new_unknowns(result), report_);
   }
 
   const v1::Scenario& design_;
@@ -436,8 +455,7 @@ Status compare_with_baseline(const v1::Scenario& design, const SearchBaseline& b
   }
   const auto is_ranked = [](const v1::Finding& finding) { return !finding.is_inherent(); };
   const auto ranked = std::ranges::count_if(report.findings(), is_ranked);
-  rank_lost_scheduling_rules(design, baseline.report, report);
-  if (Status added = add_lost_rollouts(design, baseline.report, options, report); !added)
+  if (Status added = add_untried_releases(design, baseline.report, options, report); !added)
     return added;
   if (Status done = BaselineGate(design, baseline, options, report).compare(); !done) return done;
   std::stable_partition(report.mutable_findings()->begin(), report.mutable_findings()->end(),

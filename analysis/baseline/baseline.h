@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "analysis/search/search.h"
 #include "base/result.h"
@@ -17,6 +18,10 @@ struct SearchBaseline {
   std::optional<v1::Scenario> design = {};  // absent for a stored result
   // The design in the `stored_runs` of a stored result. It finishes the runs that ended early.
   std::optional<v1::Scenario> simulated = {};
+  // What differs between the files of both designs; absent unless both were imported.
+  std::optional<std::vector<v1::SourceChange>> changes = {};
+  std::vector<v1::Acceptance> accepted = {};  // by comments in the new files
+  bool fails_on_unjudged = false;
 };
 
 // Fills in `baseline` of the report, which is the search of `design`, and of its ranked findings.
@@ -25,6 +30,14 @@ struct SearchBaseline {
 Status compare_with_baseline(const v1::Scenario& design, const SearchBaseline& baseline,
                              const SearchOptions& options, v1::SearchReport& report);
 
+// The report on files that no longer render, and so give no design.
+v1::SearchReport report_on_broken_files(const std::string& scenario,
+                                        const SearchBaseline& baseline);
+
+// It is new or worse, even if the team accepts it.
 bool is_regression(const v1::Finding& finding);
+// It is broken or causes a regression, and the team does not accept it.
+bool makes_worse(const v1::SourceChange& change);
+bool fails_gate(const v1::SearchReport& report);
 
 }  // namespace chokepoint::sim

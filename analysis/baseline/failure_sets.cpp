@@ -23,6 +23,24 @@ FailureKey failure_key(const Failures& failures) {
   return key;
 }
 
+bool was_tried(const v1::SearchReport& report, const v1::Candidate& failure) {
+  return std::ranges::any_of(report.candidates(), [&](const v1::Candidate& one) {
+    return one.kind() == failure.kind() && one.name() == failure.name();
+  });
+}
+
+const v1::Finding* finding_with(const v1::SearchReport& report, const v1::Candidate& failure) {
+  const auto has_it = [key = failure_key({failure})](const v1::FailureSet& set) {
+    return failure_key(failures_in(set)) == key;
+  };
+  for (const auto* findings : {&report.findings(), &report.unconfirmed()}) {
+    for (const v1::Finding& finding : *findings) {
+      if (std::ranges::any_of(failure_sets(finding), has_it)) return &finding;
+    }
+  }
+  return nullptr;
+}
+
 std::optional<v1::Harm> reported_harm(const v1::SearchReport& report,
                                       const v1::Candidate& failure) {
   const FailureKey key = failure_key({failure});

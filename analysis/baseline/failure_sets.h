@@ -26,6 +26,12 @@ std::size_t count_failures(const v1::FailureSet& set);
 using FailureKey = std::set<std::string>;
 FailureKey failure_key(const Failures& failures);
 
+// Whether it is a candidate of that search.
+bool was_tried(const v1::SearchReport& report, const v1::Candidate& failure);
+
+// The finding or open question that has this single failure, or null.
+const v1::Finding* finding_with(const v1::SearchReport& report, const v1::Candidate& failure);
+
 // Of a finding, confirmed or not. Nothing if the failure did no harm in that search.
 std::optional<v1::Harm> reported_harm(const v1::SearchReport& report, const v1::Candidate& failure);
 

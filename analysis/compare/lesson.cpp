@@ -63,6 +63,7 @@ Settings settings_of(v1::Scenario design) {
   design.clear_expect();
   design.clear_assumptions();
   design.clear_origins();
+  design.clear_accepted();
   design.clear_defaults_used();
   design.clear_other_software();
   Settings settings;

@@ -120,6 +120,7 @@ v1::Scenario as_simulated(v1::Scenario design) {
   design.clear_types();
   design.clear_variants();
   design.clear_origins();
+  design.clear_accepted();
   design.clear_expect();
   design.clear_horizon();
   for (auto& [name, spec] : *design.mutable_components()) spec.clear_price();

@@ -89,6 +89,7 @@ void merge_permanent(const v1::SearchRun& permanent, double skipped_s, v1::Searc
 v1::Scenario what_matters(const v1::Scenario& scenario, const Dependencies& dependencies) {
   v1::Scenario design = scenario;
   design.clear_origins();
+  design.clear_accepted();
   design.clear_assumptions();
   for (const auto& [name, spec] : scenario.components()) {
     if (!dependencies.matters(name)) design.mutable_components()->erase(name);

@@ -22,6 +22,11 @@ void add_missing_types(v1::Finding& finding) {
     finding.add_causes()->set_flaw(v1::FLAW_UNKNOWN_BACKUP);
 }
 
+std::string gap_text(const std::string& balancer, BalancerGap gap) {
+  return gap == BalancerGap::targets ? missing_targets_text(balancer)
+                                     : missing_rules_text(balancer);
+}
+
 }  // namespace
 
 void add_missing_types(v1::SearchReport& report) {
@@ -34,18 +39,20 @@ bool presumes_callers(const v1::Assumption& assumption, const std::string& store
          assumption.text().starts_with(std::string(kUnknownCallers) + store + ";");
 }
 
-bool is_new_gap(const v1::Scenario& design, const v1::SearchReport& before,
-                const std::string& balancer, BalancerGap gap) {
-  const std::string text =
-      gap == BalancerGap::targets ? missing_targets_text(balancer) : missing_rules_text(balancer);
-  const auto has_text = [&](const auto& entry) { return entry.second.text() == text; };
+bool has_gap(const v1::Scenario& design, const std::string& balancer, BalancerGap gap) {
+  const std::string text = gap_text(balancer, gap);
+  return std::ranges::any_of(design.assumptions(),
+                             [&](const auto& entry) { return entry.second.text() == text; });
+}
+
+bool has_gap(const v1::SearchReport& report, const std::string& balancer, BalancerGap gap) {
+  const std::string text = gap_text(balancer, gap);
   const auto quotes_it = [&](const std::string& caveat) { return caveat.ends_with(text); };
   const auto rests_on_it = [&](const v1::Finding& old) {
     return std::ranges::count(old.assumptions(), text) > 0;
   };
-  return std::ranges::any_of(design.assumptions(), has_text) &&
-         std::ranges::none_of(before.caveats(), quotes_it) &&
-         std::ranges::none_of(before.findings(), rests_on_it);
+  return std::ranges::any_of(report.caveats(), quotes_it) ||
+         std::ranges::any_of(report.findings(), rests_on_it);
 }
 
 }  // namespace chokepoint::sim

@@ -17,8 +17,8 @@ bool presumes_callers(const v1::Assumption& assumption, const std::string& store
 
 enum class BalancerGap { targets, rules };
 
-// The design says that the files show nothing of this for the balancer, and the result does not.
-bool is_new_gap(const v1::Scenario& design, const v1::SearchReport& before,
-                const std::string& balancer, BalancerGap gap);
+// It says that the files show nothing of this for the balancer.
+bool has_gap(const v1::Scenario& design, const std::string& balancer, BalancerGap gap);
+bool has_gap(const v1::SearchReport& report, const std::string& balancer, BalancerGap gap);
 
 }  // namespace chokepoint::sim

@@ -7,6 +7,9 @@
 #include <thread>
 #include <utility>
 
+#include "analysis/baseline/acceptances.h"
+#include "analysis/baseline/baseline.h"
+#include "analysis/baseline/protections.h"
 #include "analysis/game_days/review.h"
 #include "analysis/remedies/finding_fixes.h"
 #include "analysis/search/search.h"
@@ -20,6 +23,7 @@
 #include "cli/render/shown_fixes.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/signals.h"
+#include "import/changes/revision.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint::cli {
@@ -153,6 +157,12 @@ Finding<std::vector<v1::SearchReport>> search_designs(const ScenarioSource& sour
     }
     report->set_variant(variant == "base" ? "" : variant);
     locate_findings(source, *report);
+    if (arguments.output == Output::json) {
+      for (v1::Protection& one : sim::protections_of(loaded.scenario))
+        *report->add_protections() = std::move(one);
+    }
+    if (arguments.baseline.empty())
+      sim::apply_acceptances(loaded.scenario, {}, sim::current_day(), {}, *report);
     if (!arguments.game_days.empty()) {
       sim::add_game_days(
           {.file = source.name(),
@@ -171,6 +181,7 @@ Exit search(const SearchArguments& arguments, const Io& io) {
   if (!is_cancelled) return fail(io, is_cancelled.error());
   RepositoryOptions options = repository_options(io);
   options.is_gate = !arguments.baseline.empty();
+  if (options.is_gate) options.listing = std::make_shared<import::changes::Revision>();
   Io reading = io;
   reading.repository = &options;
   const ScenarioSource source(arguments.file, reading);
@@ -187,7 +198,7 @@ Exit search(const SearchArguments& arguments, const Io& io) {
                              arguments.output == Output::json || !arguments.markdown.empty();
   const Finding<std::vector<v1::SearchReport>> found =
       arguments.baseline.empty() ? search_designs(source, plain, io)
-                                 : search_against_baseline(source, plain, io);
+                                 : search_against_baseline(source, *options.listing, plain, io);
   if (!found) return fail(io, found);
   const auto lacks_verdict = [&](const v1::SearchReport& report) {
     return report.is_unfinished() || (!arguments.baseline.empty() && !report.has_baseline());
@@ -197,10 +208,7 @@ Exit search(const SearchArguments& arguments, const Io& io) {
   if (const Status done = write_search_outputs(found.value, arguments, source.import_command(), io);
       !done)
     return fail(io, done.error());
-  const bool has_regressions = std::ranges::any_of(found.value, [](const v1::SearchReport& report) {
-    return report.baseline().regressions() > 0;
-  });
-  return has_regressions ? Exit::missed : Exit::met;
+  return std::ranges::any_of(found.value, sim::fails_gate) ? Exit::missed : Exit::met;
 }
 
 }  // namespace chokepoint::cli

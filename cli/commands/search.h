@@ -34,6 +34,7 @@ struct SearchArguments {
   std::string fix = {};          // name of the variant to add
   bool is_dry_run = false;
   std::string baseline = {};
+  bool fails_on_unjudged = false;
   std::vector<std::string> game_days = {};  // records, or folders with records
   std::string markdown = {};                // files to write; "-" is standard output
   std::string sarif = {};

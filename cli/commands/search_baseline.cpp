@@ -1,6 +1,7 @@
 #include "cli/commands/search_baseline.h"
 
 #include <fmt/format.h>
+#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <cstdint>
@@ -14,9 +15,13 @@
 #include "analysis/experiment/stored_runs.h"
 #include "analysis/remedies/finding_fixes.h"
 #include "base/build_id.h"
+#include "cli/files/git_revision.h"
 #include "cli/files/report_input.h"
 #include "cli/files/system_files.h"
+#include "import/changes/breakage.h"
+#include "import/changes/changes.h"
 #include "import/named_paths.h"
+#include "scenarios/loader/library.h"
 #include "scenarios/loader/text_file.h"
 #include "scenarios/model/names.h"
 #include "upgrade/results/result.h"
@@ -24,12 +29,82 @@
 namespace chokepoint::cli {
 namespace {
 
+// Messages name the revision, and not its temporary copy.
+struct CopyName {
+  std::string top;
+  std::string revision;
+
+  std::string in(std::string text) const {
+    for (std::size_t at = 0; !top.empty() && (at = text.find(top, at)) != std::string::npos;) {
+      const bool has_slash = text.compare(at + top.size(), 1, "/") == 0;
+      text.replace(at, top.size() + (has_slash ? 1 : 0), revision + ":");
+      at += revision.size();
+    }
+    return text;
+  }
+
+  void in(google::protobuf::Message& message) const {
+    const google::protobuf::Reflection& access = *message.GetReflection();
+    std::vector<const google::protobuf::FieldDescriptor*> fields;
+    if (!top.empty()) access.ListFields(message, &fields);
+    for (const auto* field : fields) {
+      const bool is_text = field->cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_STRING;
+      if (!is_text && field->message_type() == nullptr) continue;
+      for (int i = 0; field->is_repeated() && i < access.FieldSize(message, field); ++i) {
+        is_text ? access.SetRepeatedString(&message, field, i,
+                                           in(access.GetRepeatedString(message, field, i)))
+                : in(*access.MutableRepeatedMessage(&message, field, i));
+      }
+      if (field->is_repeated()) continue;
+      is_text ? access.SetString(&message, field, in(access.GetString(message, field)))
+              : in(*access.MutableMessage(&message, field));
+    }
+  }
+};
+
 // A stored result, or anything that is searched like the new design.
 class BaselineInput {
  public:
-  // Reads it only once, because it may be a pipe.
-  Errors open(const std::string& path, const Io& io) {
+  // A path wins over a revision of the same name.
+  Errors open(const SearchArguments& arguments, const ScenarioSource& design, const Io& io) {
+    std::string path = arguments.baseline;
     name_ = path == "-" ? "<stdin>" : path;
+    std::error_code ignored;
+    const bool is_unknown =
+        path != "-" && library_scenario_at(path) == nullptr &&
+        !std::filesystem::exists(std::filesystem::symlink_status(path, ignored));
+    if (is_unknown) {
+      const Result<std::optional<std::string>> copied = git_.copy(path, arguments.file);
+      if (!copied) return {copied.error()};
+      path = copied->value_or(path);
+      copy_ = {git_.top(), name_};
+    }
+    RepositoryOptions options = options_for_baseline(repository_options(io), arguments.file, path);
+    options.preferred = design.units();
+    options.is_gate = true;
+    options.listing = files_;
+    const spdlog::level::level_enum level = spdlog::get_level();
+    if (!git_.top().empty()) spdlog::set_level(std::max(level, spdlog::level::warn));
+    Errors errors = open_path(path, {io.in, io.out, io.err, &options});
+    spdlog::set_level(level);
+    for (Error& error : errors) {
+      error.message = copy_.in(error.message);
+      error.hint = copy_.in(error.hint);
+      if (error.where) error.where->file = copy_.in(error.where->file);
+      if (is_unknown && git_.top().empty()) {
+        error.hint += std::string(error.hint.empty() ? "" : "\n") +
+                      "if it is a Git revision, fetch it into the checkout of the design";
+      }
+    }
+    return errors;
+  }
+
+  const std::string& name() const { return name_; }
+  // Without declarations, unless it was imported.
+  const import::changes::Revision& files() const { return *files_; }
+
+  // Reads it only once, because it may be a pipe.
+  Errors open_path(const std::string& path, const Io& io) {
     if (const Status named = import::check_named_path(path, repository_options(io)); !named)
       return {named.error()};
     std::error_code ignored;
@@ -71,7 +146,8 @@ class BaselineInput {
     std::erase_if(options.without, is_unknown);
     std::erase_if(options.capabilities, is_unknown);
     options.seeks_conditions = false;
-    const Result<v1::SearchReport> report = sim::search(design, options);
+    Result<v1::SearchReport> report = sim::search(design, options);
+    if (report) copy_.in(*report);
     if (report) return sim::SearchBaseline{name_, *report, design};
     Error error = report.error();
     error.message = fmt::format("in the baseline {}: {}", name_, error.message);
@@ -108,23 +184,28 @@ class BaselineInput {
   }
 
   std::string name_;
+  GitRevision git_;
+  CopyName copy_;
+  std::shared_ptr<import::changes::Revision> files_ = std::make_shared<import::changes::Revision>();
   std::optional<ScenarioSource> source_;
   v1::Report stored_;
 };
 
 }  // namespace
 
-Finding<std::vector<v1::SearchReport>> search_against_baseline(const ScenarioSource& source,
-                                                               const SearchArguments& arguments,
-                                                               const Io& io) {
+Finding<std::vector<v1::SearchReport>> search_against_baseline(
+    const ScenarioSource& source, const import::changes::Revision& files,
+    const SearchArguments& arguments, const Io& io) {
   BaselineInput input;
-  RepositoryOptions earlier =
-      options_for_baseline(repository_options(io), arguments.file, arguments.baseline);
-  earlier.preferred = source.units();
-  earlier.is_gate = true;
-  if (Errors errors = input.open(arguments.baseline, {io.in, io.out, io.err, &earlier});
-      !errors.empty()) {
-    return errors;
+  if (Errors errors = input.open(arguments, source, io); !errors.empty()) return errors;
+  std::optional<std::vector<v1::SourceChange>> changes;
+  if (!input.files().declarations.empty() && !files.declarations.empty()) {
+    changes = source.is_imported() ? import::changes::changes_between(input.files(), files)
+                                   : import::changes::broken_files(input.files(), files);
+    if (!source.is_imported() && !changes->empty()) {
+      return std::vector{
+          sim::report_on_broken_files(source.name(), {.name = input.name(), .changes = changes})};
+    }
   }
   // A run that only one of the two searches makes would look like a change.
   SearchArguments alike = arguments;
@@ -146,8 +227,11 @@ Finding<std::vector<v1::SearchReport>> search_against_baseline(const ScenarioSou
   for (v1::SearchReport& report : found.value) {
     if (is_cancelled()) break;
     display.begin("search of the baseline", .5, *options);
-    const Finding<sim::SearchBaseline> baseline = input.select(report.variant(), *options);
+    Finding<sim::SearchBaseline> baseline = input.select(report.variant(), *options);
     if (!baseline) return baseline.errors.front();
+    baseline.value.changes = changes;
+    baseline.value.accepted = files.accepted;
+    baseline.value.fails_on_unjudged = arguments.fails_on_unjudged;
     const Selection selection{.variant = report.variant(), .overrides = arguments.overrides};
     const LoadResult loaded = source.load(selection);
     display.begin("comparison with the baseline", .5, *options);

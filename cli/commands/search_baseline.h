@@ -7,13 +7,15 @@
 #include "cli/commands/search.h"
 #include "cli/files/scenario_source.h"
 #include "cli/terminal/fail.h"
+#include "import/repository/options.h"
 
 namespace chokepoint::cli {
 
 // As search_designs, with `baseline` in each report. A variant is compared with the variant of the
-// same name, or else with the base. Overrides change only the new design.
-Finding<std::vector<v1::SearchReport>> search_against_baseline(const ScenarioSource& source,
-                                                               const SearchArguments& arguments,
-                                                               const Io& io);
+// same name, or else with the base. Overrides change only the new design. `files` is empty unless
+// the source was imported.
+Finding<std::vector<v1::SearchReport>> search_against_baseline(
+    const ScenarioSource& source, const import::changes::Revision& files,
+    const SearchArguments& arguments, const Io& io);
 
 }  // namespace chokepoint::cli

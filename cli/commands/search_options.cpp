@@ -23,9 +23,14 @@ void add_fix_and_baseline(CLI::App& command, SearchArguments& arguments) {
   command
       .add_flag("--dry-run", arguments.is_dry_run, "Print the variant of --fix, and write nothing")
       ->needs(fix);
-  fix->excludes(
-      add("--baseline", arguments.baseline, "OLD",
-          "Earlier design or stored search; exit with 1 if a finding is new or clearly worse"));
+  CLI::Option* baseline = add(
+      "--baseline", arguments.baseline, "OLD",
+      "Git revision, earlier design or stored search; exit with 1 if a change makes things worse");
+  fix->excludes(baseline);
+  command
+      .add_flag("--fail-on-unjudged", arguments.fails_on_unjudged,
+                "Also exit with 1 if a change since the baseline was not judged")
+      ->needs(baseline);
   fix->excludes(
       command
           .add_option("--game-days", arguments.game_days,
@@ -53,7 +58,7 @@ Subcommand add_search(CLI::App& app) {
       with_examples("  chokepoint search .\n"
                     "  chokepoint search shop.yaml\n"
                     "  chokepoint search shop.yaml --fix safer\n"
-                    "  chokepoint search shop.yaml --baseline old.yaml --sarif findings.sarif\n"
+                    "  chokepoint search . --baseline origin/main --sarif findings.sarif\n"
                     "  chokepoint search shop.yaml --variant base --variant three-zones\n"
                     "  chokepoint search shop.yaml --capability order --max-failures 3\n"));
   add_common(*command, arguments.file, arguments.overrides, arguments.seed, flags->is_json);

@@ -1,13 +1,17 @@
 #include "cli/render/markdown.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 #include <string_view>
 
+#include "analysis/baseline/baseline.h"
 #include "analysis/remedies/finding_fixes.h"
 #include "analysis/review/listing.h"
 #include "base/escape.h"
+#include "cli/render/changes.h"
 #include "cli/render/conditions.h"
 #include "cli/render/event_table.h"
 #include "cli/render/judgement.h"
@@ -87,6 +91,8 @@ std::string markdown_finding(const v1::SearchReport& report, const v1::Finding& 
                                  label.empty() ? "" : " (" + label + ")");
   text += markdown_detail("Harm", finding.harm().text());
   if (!label.empty()) text += markdown_detail("Before", finding.baseline().harm().text());
+  if (finding.has_acceptance())
+    text += markdown_detail("Accepted", acceptance_text(finding.acceptance()));
   text += markdown_detail("Cause", finding.cause());
   text += markdown_detail("Where", origin_text(finding.location()));
   text += markdown_detail("Also if", same_cause_titles(report, finding));
@@ -206,7 +212,73 @@ std::string markdown_game_days(const v1::SearchReport& report) {
   return text;
 }
 
+// The lines that decide the weak points of a finding.
+std::string chain_of(const v1::SearchReport& report, const v1::Finding& finding) {
+  std::vector<std::string> links;
+  for (const v1::WeakPart& part : report.source_review().parts()) {
+    if (std::ranges::count(part.findings(), finding.id()) == 0) continue;
+    for (const v1::SourceLine& line : part.lines()) {
+      const std::string& what = line.meaning().empty() ? line.setting() : line.meaning();
+      links.push_back(fmt::format("{}:{} {}", line.file(), line.line(), what));
+    }
+  }
+  return fmt::format("{}", fmt::join(links, "; "));
+}
+
+std::string markdown_change(const v1::SearchReport& report, const ChangeLine& line) {
+  constexpr std::size_t kMostFindings = 3;
+  const std::string where = line.where.empty() ? "" : " " + code_span(escape_line(line.where));
+  std::string text = fmt::format("- {0}{1}{0}{2}: {3}\n", line.fails ? "**" : "", line.label, where,
+                                 markdown_literal(line.text));
+  if (!line.fails || line.findings.empty()) return text;
+  for (std::size_t i = 0; i < std::min(line.findings.size(), kMostFindings); ++i) {
+    const v1::Finding& finding = *line.findings[i];
+    text += markdown_detail("If " + markdown_literal(finding.title()), finding.harm().text());
+  }
+  const v1::Finding& first = *line.findings.front();
+  text += markdown_detail("Cause", first.cause());
+  text += markdown_detail("Chain", chain_of(report, first));
+  text += markdown_detail("Unconfirmed", first.question());
+  text += markdown_detail("Fix", fix_and_cost(first));
+  if (const v1::Remedy* question = open_choice(first))
+    text += markdown_detail("Question", remedy_sentence(*question));
+  return text;
+}
+
+// The change, and not the review of the whole design.
+std::string markdown_changes(const v1::SearchReport& report, const ListBudgets& budgets) {
+  constexpr std::size_t kMostOpenLines = 10;
+  const v1::BaselineComparison& result = report.baseline();
+  std::vector<std::string> open;
+  std::vector<std::string> rest;
+  std::set<const v1::Finding*> shown;
+  for (const ChangeLine& line : change_lines(report)) {
+    (open.size() < kMostOpenLines || line.fails ? open : rest)
+        .push_back(markdown_change(report, line));
+    shown.insert(line.findings.begin(), line.findings.end());
+  }
+  for (const v1::Finding* finding : sim::listed_findings(report)) {
+    if (sim::is_regression(*finding) && !shown.contains(finding))
+      open.insert(open.begin(), markdown_finding(report, *finding));
+  }
+  for (const std::string& note : baseline_notes(report))
+    open.push_back("- " + markdown_literal(note) + "\n");
+  // They concern only changes of the model.
+  const bool is_simulated = std::ranges::any_of(
+      result.changes(), [](const v1::SourceChange& one) { return !one.fields().empty(); });
+  for (const std::string& caveat : result.caveats()) {
+    if (is_simulated || !result.unmatched_acceptances().empty())
+      rest.push_back(fmt::format("- Note: {}\n", markdown_literal(caveat)));
+  }
+  const std::string variant = report.variant().empty() ? "" : ", variant " + report.variant();
+  return fmt::format("**Chokepoint, {}:** {}\n", markdown_literal(report.scenario() + variant),
+                     markdown_literal(result.headline())) +
+         markdown_list(open, budgets.open) + markdown_game_days(report) +
+         markdown_folded("More", rest, budgets.folded);
+}
+
 std::string markdown_report(const v1::SearchReport& report, const ListBudgets& budgets) {
+  if (report.baseline().compares_files()) return markdown_changes(report, budgets);
   std::vector<std::string> open;
   std::vector<std::string> known;
   std::vector<std::string> guesses;
@@ -225,6 +297,7 @@ std::string markdown_report(const v1::SearchReport& report, const ListBudgets& b
                              : guesses)
         .push_back(markdown_finding(report, *finding));
   }
+  for (const ChangeLine& line : change_lines(report)) open.push_back(markdown_change(report, line));
   std::vector<std::string> resolved;
   for (const v1::Finding& finding : report.baseline().resolved()) {
     resolved.push_back(fmt::format("- **{}**\n", markdown_literal(finding.title())));
@@ -278,7 +351,8 @@ std::string findings_markdown(const std::vector<v1::SearchReport>& reports,
     if (const std::string prices = design_prices(reports); !prices.empty())
       overview += markdown_literal(prices) + "\n\n";
   }
-  std::string advice = reports.empty() ? "" : draft_advice(reports.front(), import_command);
+  const bool is_review = !reports.empty() && !reports.front().baseline().compares_files();
+  std::string advice = !is_review ? "" : draft_advice(reports.front(), import_command);
   if (!advice.empty()) advice = "\n" + markdown_literal(advice + " " + import_command) + "\n";
   for (ListBudgets budgets;;) {
     std::string text = overview;

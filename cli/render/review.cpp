@@ -20,6 +20,7 @@
 #include "analysis/review/listing.h"
 #include "analysis/trust/theft_words.h"
 #include "analysis/words/titles.h"
+#include "cli/render/changes.h"
 #include "cli/render/event_table.h"
 #include "cli/render/game_day_review.h"
 #include "cli/render/remedy_text.h"
@@ -173,19 +174,14 @@ class ReviewWriter {
     const v1::BaselineComparison& baseline = report_.baseline();
     const std::string variant = report_.variant().empty() ? "" : report_.variant() + ": ";
     text_ = hanging_lines("", variant + baseline.headline(), colour_, Tone::strong);
-    text_ += "\n" + event_table_text(event_columns(report_), detail_.row_lines, colour_) + "\n";
+    text_ += changes_text(report_, shows_all_, colour_) + "\n";
+    if (!report_.events().empty() && (!baseline.compares_files() || shows_all_))
+      text_ += event_table_text(event_columns(report_), detail_.row_lines, colour_) + "\n";
     text_ += game_day_review_text(report_, colour_);
     sim::FindingList listed = sim::listed_findings(report_);
     add_findings(listed, [](const v1::Finding& one) { return !change_label(one).empty(); });
     if (shown_ > 0) text_ += "\n";
-    for (const v1::EventVerdict& row : report_.events()) {
-      if (std::ranges::count(baseline.new_unknowns(), row.event()) > 0 &&
-          said_.insert(row.reason()).second)
-        add_note("Now unknown: " + located_reason(row));
-    }
-    std::vector<std::string> gone;
-    for (const v1::Finding& finding : baseline.resolved()) gone.push_back(finding.title());
-    if (!gone.empty()) add_note(fmt::format("No longer found: {}.", fmt::join(gone, "; ")));
+    for (const std::string& note : baseline_notes(report_)) add_note(note);
     for (const std::string& caveat : baseline.caveats()) add_note(caveat);
     const auto changed = std::ranges::count_if(
         listed, [](const v1::Finding* one) { return !change_label(*one).empty(); });
@@ -366,6 +362,7 @@ class ReviewWriter {
       const std::string& before = finding.baseline().harm().text();
       add_field("change", before.empty() ? change : change + "; before: " + before, Tone::warning);
     }
+    if (finding.has_acceptance()) add_field("accepted", acceptance_text(finding.acceptance()));
     if (!finding.cause().empty()) add_field("cause", first_clauses(finding.cause(), detail_.lines));
     if (!fits && !where.empty()) add_field("where", where);
     if (const std::string also = same_cause_titles(report_, finding);

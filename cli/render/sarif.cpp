@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/escape.h"
+#include "cli/render/changes.h"
 #include "cli/render/remedy_text.h"
 
 namespace chokepoint::cli {
@@ -133,6 +134,46 @@ SarifJson sarif_fingerprints(const v1::Finding& finding, const v1::SearchReport&
   return fingerprints;
 }
 
+// Section 3.35. Only a comment in the user's own files has a line.
+void add_suppression(const v1::Acceptance& acceptance, SarifJson& result) {
+  SarifJson& suppression = result["suppressions"].emplace_back();
+  suppression["kind"] = acceptance.location().line() > 0 ? "inSource" : "external";
+  suppression["status"] = "accepted";
+  suppression["justification"] = escape_line(acceptance_text(acceptance));
+}
+
+// The changes that no finding stands for.
+void add_sarif_changes(const v1::SearchReport& report, const SarifContext& context,
+                       SarifJson& run) {
+  std::set<std::string> rules;
+  for (const v1::SourceChange& change : report.baseline().changes()) {
+    const bool is_open = change.change_class() == v1::CHANGE_CLASS_NOT_JUDGED;
+    const bool is_broken = change.change_class() == v1::CHANGE_CLASS_BROKEN;
+    if (change.location().type().empty() ||
+        (!is_open && !is_broken && (!change.is_worse() || !change.findings().empty())))
+      continue;
+    const std::string id = is_open ? "not-judged" : is_broken ? "broken" : "weaker-protection";
+    SarifJson& result = run["results"].emplace_back();
+    result["ruleId"] = id;
+    result["level"] = change.is_worse() ? "error" : "note";
+    result["message"]["text"] = sarif_literal(change_sentence(change));
+    result["locations"].push_back(sarif_location(change.location(), context));
+    result["partialFingerprints"]["changeId/v1"] =
+        change.location().resource() + " " + change.attribute();
+    result["baselineState"] = "new";
+    if (change.has_acceptance()) add_suppression(change.acceptance(), result);
+    if (!rules.insert(id).second) continue;
+    SarifJson& rule = run["tool"]["driver"]["rules"].emplace_back();
+    rule["id"] = id;
+    rule["shortDescription"]["text"] = is_open     ? "The effect of a change is unknown"
+                                       : is_broken ? "A change breaks the deployment"
+                                                   : "A change weakens a protection";
+    rule["fullDescription"] = rule["shortDescription"];
+    rule["help"]["text"] = "To accept it, add the comment 'chokepoint:accept REASON' at its line.";
+    rule["properties"]["tags"].push_back("reliability");
+  }
+}
+
 SarifJson sarif_result(const v1::Finding& finding, const v1::SearchReport& report,
                        const SarifContext& context) {
   const bool is_new = finding.baseline().state() == v1::BASELINE_STATE_NEW;
@@ -143,6 +184,7 @@ SarifJson sarif_result(const v1::Finding& finding, const v1::SearchReport& repor
   result["message"]["text"] = sarif_message(finding);
   result["locations"].push_back(sarif_location(finding.location(), context));
   result["partialFingerprints"] = sarif_fingerprints(finding, report);
+  if (finding.has_acceptance()) add_suppression(finding.acceptance(), result);
   if (finding.has_baseline()) {
     const char* known = change_label(finding).empty() ? "unchanged" : "updated";
     result["baselineState"] = is_new ? "new" : known;
@@ -180,6 +222,7 @@ SarifJson sarif_run(const v1::SearchReport& report, const SarifContext& context)
     rules.insert(sarif_rule_id(finding));
   }
   for (const std::string& id : rules) driver["rules"].push_back(sarif_rule(id));
+  add_sarif_changes(report, context, run);
   return run;
 }
 

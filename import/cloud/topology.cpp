@@ -183,11 +183,13 @@ void Topology::describe(Node& node) {
   for (const auto& [field, value] : kind["fields"].items()) {
     component.fields[field] = {text(value), Witness::configured};
   }
+  const Witness of_backup =
+      kind["default_backup"].is_object() ? Witness::assumed : Witness::configured;
   if (const std::string backup = backup_of(graph, first, kind); backup == "none") {
     if (graph.follow(node.members, relation("backup_plans")).ids.empty())
-      component.fields["no_backup"] = {"true", Witness::configured};
+      component.fields["no_backup"] = {"true", of_backup};
   } else if (!backup.empty()) {
-    component.fields["backup"] = {backup, Witness::configured};
+    component.fields["backup"] = {backup, of_backup};
   }
   for (const char* field : {"backup", "no_backup"}) {
     if (component.fields.contains(field))

@@ -56,7 +56,15 @@ class Summary {
     }
   }
 
-  Mark digest() const { return {Mark::Kind::digest, hash_ >> 16U}; }
+  // Only the order of the other marks counts, so that a new resource changes no digest.
+  Mark digest() const {
+    Summary all;
+    all.hash_ = hash_;
+    const std::vector<Mark> sorted(marks_.begin(), marks_.end());
+    for (const Mark& mark : sequence_)
+      all.add_text(std::to_string(std::ranges::lower_bound(sorted, mark) - sorted.begin()));
+    return {Mark::Kind::digest, all.hash_ >> 16U};
+  }
 
   std::string text() const {
     std::string all;
@@ -66,14 +74,19 @@ class Summary {
 
  private:
   void add_marked(std::string_view text, bool is_candidate) {
-    add_text(text);
-    for (Mark mark : marks_in(text)) {
+    const auto add_mark = [&](Mark mark) {
+      if (mark.kind == Mark::Kind::digest) return add_text(mark.text());
+      add_text(Mark{mark.kind}.text());
       if (is_candidate && mark.kind == Mark::Kind::reference) mark.kind = Mark::Kind::candidate;
-      if (mark.kind != Mark::Kind::digest) marks_.insert(mark);
-    }
+      marks_.insert(mark);
+      sequence_.push_back(mark);
+    };
+    scan_marks(
+        text, [&](std::string_view plain) { add_text(plain); }, add_mark);
   }
 
   std::set<Mark> marks_ = {};
+  std::vector<Mark> sequence_ = {};
   std::uint64_t hash_ = 0xcbf29ce484222325U;
 };
 

@@ -360,6 +360,10 @@ bool is_compose_file(const Json& document) {
 Facts compose_facts(std::vector<Record> records) {
   const std::vector<ComposeProject> projects = load_compose_projects(records);
   records.clear();  // the facts reuse their memory
+  return project_facts(projects);
+}
+
+Facts project_facts(const std::vector<ComposeProject>& projects) {
   std::map<std::string, int> uses;
   for (const ComposeProject& project : projects) {
     for (const auto& [name, service] : project.services) ++uses[plain_name(name)];

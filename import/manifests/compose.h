@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "import/facts.h"
+#include "import/manifests/compose_project.h"
 #include "import/records.h"
 
 namespace chokepoint::import::manifests {
@@ -12,5 +13,6 @@ bool is_compose_file(const Json& document);
 
 // The services of all files. Their addresses are left to `settle`.
 Facts compose_facts(std::vector<Record> records);
+Facts project_facts(const std::vector<ComposeProject>& projects);
 
 }  // namespace chokepoint::import::manifests

@@ -12,11 +12,13 @@
 #   pods         labels of the pods
 #   scheduling   path of the mapping with `affinity`, `nodeSelector` and `topologySpreadConstraints`
 #   apart        the operator keeps the pods on different nodes by default
+#   switches     for `apart` and for its `budget`: the path at which false or none turns that default off
 #   config       path of a mapping with settings
 #   needs        names of other rows that it calls; `needs_at` has paths of host names that it calls
 operators:
   - {group: postgresql.cnpg.io, kind: Cluster, product: postgres, apart: true, replication: failover, replicas: instances,
-     services: ["*-rw", "*-ro", "*-r"], secrets: ["*-app", "*-superuser"], pods: {cnpg.io/cluster: "*"}}
+     services: ["*-rw", "*-ro", "*-r"], secrets: ["*-app", "*-superuser"], pods: {cnpg.io/cluster: "*"},
+     switches: {apart: affinity.enablePodAntiAffinity, budget: enablePDB}}
   - {group: postgresql.cnpg.io, kind: Pooler, product: pgbouncer, replicas: instances, needs_at: cluster.name,
      pods: {cnpg.io/poolerName: "*"}, scheduling: template.spec}
   - {group: acid.zalan.do, kind: postgresql, product: patroni, replicas: numberOfInstances, services: ["*-repl"],
@@ -42,7 +44,7 @@ operators:
   - {group: mysql.oracle.com, kind: InnoDBCluster, product: mysqlrouter, replicas: router.instances, needs: "*-instances",
      pods: {mysql.oracle.com/cluster: "*", component: mysqlrouter}, scheduling: router.podSpec}
   - {group: pxc.percona.com, kind: PerconaXtraDBCluster, product: galera, apart: true, replicas: pxc.size, services: ["*-pxc"], scheduling: pxc,
-     pods: {app.kubernetes.io/instance: "*", app.kubernetes.io/component: pxc}}
+     pods: {app.kubernetes.io/instance: "*", app.kubernetes.io/component: pxc}, switches: {apart: pxc.affinity.antiAffinityTopologyKey}}
   - {group: pxc.percona.com, kind: PerconaXtraDBCluster, product: haproxy, name: "*-haproxy", when: haproxy, replicas: haproxy.size,
      services: ["*-haproxy-replicas"], needs: "*", scheduling: haproxy,
      pods: {app.kubernetes.io/instance: "*", app.kubernetes.io/component: haproxy}}
@@ -69,7 +71,8 @@ operators:
      pods: {app: "*-svc"}, scheduling: statefulSet.spec.template.spec}
   - {group: mongodb.com, kind: MongoDB, product: mongo, replicas: members, services: ["*-svc"], pods: {app: "*-svc"}}
   - {group: psmdb.percona.com, kind: PerconaServerMongoDB, product: mongo, apart: true, replicas: replsets.size, scheduling: replsets,
-     services: ["*-rs0", "*-mongos"], pods: {app.kubernetes.io/instance: "*", app.kubernetes.io/component: mongod}}
+     services: ["*-rs0", "*-mongos"], pods: {app.kubernetes.io/instance: "*", app.kubernetes.io/component: mongod},
+     switches: {apart: replsets.affinity.antiAffinityTopologyKey}}
   - {group: elasticsearch.k8s.elastic.co, kind: Elasticsearch, product: elasticsearch, apart: true, replicas: nodeSets.count,
      services: ["*-es-http", "*-es-internal-http"], pods: {elasticsearch.k8s.elastic.co/cluster-name: "*"},
      scheduling: nodeSets.podTemplate.spec}

@@ -33,6 +33,19 @@ struct Amount {
   std::string written() const { return std::to_string(value) + (is_percent ? "%" : ""); }
 };
 
+// Whether the object turns off what its operator does by default.
+bool switches_off(const Unit& unit, const char* feature) {
+  const Json& path = at(*unit.row, {"switches", feature});
+  return !path.is_null() &&
+         std::ranges::any_of(values_at(unit.object().spec(), path), [](const Json* value) {
+           return text(*value) == "none" || parse_boolean(text(*value)) == false;
+         });
+}
+
+bool is_apart_by_default(const Unit& unit) {
+  return unit.row != nullptr && unit.row->contains("apart") && !switches_off(unit, "apart");
+}
+
 std::optional<Amount> read_amount(const Json& json) {
   const std::string written = text(json);
   Amount amount{.is_percent = written.ends_with('%')};
@@ -85,8 +98,7 @@ const Json* rule_for_nodes(const Unit& unit, int replicas) {
 
 bool is_kept_apart(const Unit& unit, int replicas) {
   return unit.object().kind == "DaemonSet" || uses_host_port(*unit.workload.pod) ||
-         (unit.row != nullptr && unit.row->contains("apart")) ||
-         rule_for_nodes(unit, replicas) != nullptr;
+         is_apart_by_default(unit) || rule_for_nodes(unit, replicas) != nullptr;
 }
 
 Lines lines_for_nodes(const Unit& unit, const PodSet& set, const NodeRules& rules) {
@@ -227,7 +239,8 @@ std::string NodeRuleReader::budget_of(const Unit& unit, int replicas) const {
   const auto found = budgets_.find(&unit);
   // A drain leaves the pods of a DaemonSet; they stop with their node. Operators make budgets.
   if (unit.object().kind == "DaemonSet") return "1";
-  if (found == budgets_.end()) return unit.row == nullptr ? "" : "1";
+  if (found == budgets_.end())
+    return unit.row == nullptr || switches_off(unit, "budget") ? "" : "1";
   // The eviction API refuses a pod that has several budgets.
   if (found->second.size() > 1) return "0";
   const Budget& budget = found->second.front();
@@ -290,6 +303,10 @@ NodeRules NodeRuleReader::read(const Unit& unit, const PodSet& set) const {
                   .is_apart = is_kept_apart(unit, set.replicas),
                   .disruption_budget = budget_of(unit, set.replicas),
                   .has_readiness = has_readiness_check(unit)};
+  rules.has_operator_default =
+      unit.row != nullptr &&
+      ((is_apart_by_default(unit) && rule_for_nodes(unit, set.replicas) == nullptr) ||
+       (!budgets_.contains(&unit) && !rules.disruption_budget.empty()));
   bind(unit, set, rules);
   read_strategy(unit, rules);
   rules.scheduling_lines = lines_for_nodes(unit, set, rules);

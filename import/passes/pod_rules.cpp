@@ -74,8 +74,9 @@ void write_rules(const NodeRules& rules, Component& component) {
   if (!rules.disruption_budget.empty())
     scheduling.add("disruption_budget", Yaml::literal(rules.disruption_budget));
   if (!rules.has_readiness) scheduling.add("readiness", Yaml::literal("false"));
-  component.fields["scheduling"] = {scheduling.line(), Witness::configured, 0,
-                                    rules.scheduling_lines};
+  component.fields["scheduling"] = {
+      scheduling.line(), rules.has_operator_default ? Witness::assumed : Witness::configured, 0,
+      rules.scheduling_lines};
   if (rules.max_unavailable.empty() && rules.max_surge.empty()) return;
   const Yaml rollout =
       Yaml::non_empty({{"max_unavailable", optional_literal(rules.max_unavailable)},

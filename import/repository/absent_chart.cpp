@@ -68,6 +68,14 @@ Rendering render_absent_chart(const Source& source, const AbsentChart& chart) {
   charts::merge_values(release.values, charts::value_at(values, chart.scope));
   if (values.contains("global"))
     charts::merge_values(release.values["global"], at(values, "global"));
+  AbsentRelease absent{source.release + (chart.scope.empty() ? "" : "/" + chart.scope.back()),
+                       source.space,
+                       chart.file,
+                       chart.line,
+                       {{"source", chart.name},
+                        {"repository", chart.address},
+                        {"version", chart.version},
+                        {"values", release.values}}};
   const bool is_known = charts::is_known_chart(release);
   const bool is_infrastructure = !is_known && is_infrastructure_chart(chart.name);
   // What has an ingress serves somebody, whatever its release is called.
@@ -78,6 +86,7 @@ Rendering render_absent_chart(const Source& source, const AbsentChart& chart) {
     for (charts::StatedObject& stated : charts::objects_of(std::move(release))) {
       Record& object = result.objects.emplace_back(
           Record{.value = std::move(stated.object), .file = chart.file, .line = chart.line});
+      absent.objects.emplace_back(kind_of(object), name_of(object));
       stated.keys.insert(stated.keys.begin(), chart.scope.begin(), chart.scope.end());
       if (!stated.count.empty())
         stated.count.insert(stated.count.begin(), chart.scope.begin(), chart.scope.end());
@@ -92,6 +101,7 @@ Rendering render_absent_chart(const Source& source, const AbsentChart& chart) {
   result.gaps.push_back({is_described ? "the templates of " + chart.subject : chart.subject,
                          chart.next_step, is_described || is_infrastructure ? 0U : 1U,
                          is_platform});
+  result.gaps.back().release = std::move(absent);
   return result;
 }
 

@@ -107,6 +107,12 @@ class Chart {
     return command;
   }
 
+  // Of the last gap. A chart may only lack its dependencies.
+  void mark_failure(const Path& path) {
+    if (!path.empty()) result_.gaps.back().path = tree_.shown(path);
+    if (missing_.empty()) result_.gaps.back().broken = tree_.shown(source_.folder);
+  }
+
   void report_repairs() {
     const std::string step = fmt::format(
         "add the values that the chart requires with --values FILE; `{}` shows the error",
@@ -116,11 +122,13 @@ class Chart {
       result_.gaps.push_back({tree_.shown(file) + " (helm fails on it)",
                               missing_.empty() ? step : fmt::format("run `{}`", download_command()),
                               makes_workload(content_of(file)) ? 1U : 0U, is_harmless});
+      mark_failure(file);
     }
     if (const std::optional<Error>& lack = copy_.lack_of_values()) {
       result_.gaps.push_back({fmt::format("values that the Helm chart {} requires (helm failed{})",
                                           tree_.shown(source_.folder), described(*lack)),
                               step, 0, is_harmless});
+      mark_failure({});
     }
   }
 
@@ -179,6 +187,8 @@ class Chart {
     result_.gaps.push_back({fmt::format("the Helm chart {} ({})", tree_.shown(source_.folder), why),
                             step, std::max<std::size_t>(1, result_.workloads.size()),
                             is_platform_chart(release_)});
+    result_.gaps.back().path = tree_.shown(source_.folder);
+    if (has_run) mark_failure(source_.folder);
     return std::move(result_);
   }
 
@@ -328,6 +338,7 @@ class Chart {
             {fmt::format("what the template {} makes ({})", rest.substr(0, rest.find('\n')),
                          records.error().message),
              "correct that template", makes_workload(part) ? 1U : 0U, is_platform_chart(release_)});
+        mark_failure({});
         continue;
       }
       for (Record& object : *records) {

@@ -66,7 +66,7 @@ class Overlay {
       for (auto& [folder, document] : kustomizations_) tolerate_missing_objects(folder, document);
       if (auto patched = build(*tool, is_kubectl)) objects = std::move(patched);
     }
-    if (!objects) return without_tool(objects.error().message);
+    if (!objects) return without_tool(objects.error().message, result_.gaps.empty());
     for (Record& object : *objects) locate(object);
     result_.objects = *std::move(objects);
     return std::move(result_);
@@ -85,12 +85,14 @@ class Overlay {
   }
 
   // Without patches, the sources are what runs.
-  Rendering without_tool(const std::string& why) {
+  Rendering without_tool(const std::string& why, bool is_broken = false) {
     if (!has_patches_) return unrendered();
     result_.is_usable = false;
     result_.gaps.push_back(
         {fmt::format("the Kustomize overlay {} ({})", tree_.shown(source_.folder), why), command(),
          result_.workloads.size()});
+    result_.gaps.back().path = tree_.shown(source_.folder);
+    if (is_broken) result_.gaps.back().broken = result_.gaps.back().path;
     return std::move(result_);
   }
 
@@ -202,6 +204,8 @@ class Overlay {
           {tree_.shown(path) + " (it is missing, or outside the repository)",
            fmt::format("add that file, which the kustomization in {} names", tree_.shown(folder)),
            workloads});
+      result_.gaps.back().path = tree_.shown(path);
+      result_.gaps.back().broken = tree_.shown(source_.folder);
     }
     return false;
   }

@@ -1,11 +1,16 @@
 #pragma once
 // What the user says about the folders to import.
 
+#include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "import/terraform/variables.h"
+
+namespace chokepoint::import::changes {
+struct Revision;
+}
 
 namespace chokepoint::import::repository {
 
@@ -19,6 +24,7 @@ struct Options {
   std::set<std::string> preferred = {};   // names of units that win among equals
   bool is_gate = false;                   // two versions are compared, so their source must be read
   std::string why_states = {};            // if not empty, states replace their Terraform source
+  std::shared_ptr<changes::Revision> listing = {};  // if not null, the import fills it in
 };
 
 }  // namespace chokepoint::import::repository

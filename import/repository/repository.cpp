@@ -12,6 +12,7 @@
 
 #include "base/escape.h"
 #include "base/shell.h"
+#include "import/changes/listing.h"
 #include "import/folder.h"
 #include "import/passes/addresses.h"
 #include "import/paths.h"
@@ -68,6 +69,7 @@ class SystemReader {
     add_rest(listing, files.others, choice->chosen);
     add_templates(files.templates);
     summarize(*choice);
+    if (options_.listing) list_others(*choice);
     return std::move(system_);
   }
 
@@ -202,11 +204,17 @@ class SystemReader {
     if (!rendered_.insert(&rendering).second) return;
     system_.gaps.insert(system_.gaps.end(), rendering.gaps.begin(), rendering.gaps.end());
     if (!rendering.is_usable) return;
+    if (options_.listing) {
+      for (const Path& file : rendering.used) options_.listing->files.insert(tree_.shown(file));
+      for (const Values& values : source.values) options_.listing->files.insert(values.file);
+    }
     for (const Record& object : rendering.objects) {
       const auto [owner, is_new] = owners_.try_emplace(
           {group_of(object), kind_of(object), space_of(object), name_of(object)}, &rendering);
       if (owner->second != &rendering && !name_of(object).empty()) continue;
       known_.push_back(&object);
+      if (options_.listing && (is_helm_release(object) || is_application(object)))
+        changes::list_deployer(object, *options_.listing);
       if (is_helm_release(object)) {
         releases_.push_back(&object);
       } else if (!is_application(object)) {
@@ -290,6 +298,7 @@ class SystemReader {
                               "render the templates, and name the result too",
                               !is_filled && makes_workload(content_of(file)) ? 1U : 0U,
                               is_minor(file)});
+      system_.gaps.back().path = tree_.shown(file);
     }
   }
 
@@ -308,6 +317,31 @@ class SystemReader {
       names.push_back(tree_.shown(joined(tree_.folder(), unit.name)));
     }
     return fmt::format("{}", fmt::join(names, " with "));
+  }
+
+  // A gate must say that it has not looked at them.
+  void list_others(const Choice& choice) {
+    std::set<Path> read;
+    for (const Unit* unit : choice.chosen) {
+      read.insert(unit->source.folder);
+      read.insert(unit->source.files.begin(), unit->source.files.end());
+    }
+    for (const Unit* unit : choice.others) {
+      const Source& source = unit->source;
+      std::vector<std::string> paths;
+      const auto add = [&](const Path& path) {
+        const auto is_in_it = [&](const Path& one) { return is_below(one, path); };
+        if (std::ranges::none_of(read, is_in_it)) paths.push_back(tree_.shown(path));
+      };
+      std::ranges::for_each(source.files, add);
+      for (const Values& values : source.values) {
+        if (values.line == 0) paths.push_back(values.file);
+      }
+      if (source.format == Format::terraform || source.format > Format::manifests)
+        add(source.folder);
+      changes::list_unread(unit->name, paths, "another unit is reviewed; choose this with --unit",
+                           *options_.listing);
+    }
   }
 
   void summarize(const Choice& choice) {

@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "import/lines/locator.h"
@@ -70,6 +71,16 @@ struct Workload {
   std::string file = {};
 };
 
+// What the files say about a release whose chart is not on disk.
+struct AbsentRelease {
+  std::string name = {};
+  std::string space = {};
+  std::string file = {};
+  std::uint32_t line = 0;
+  Json written = {};                                              // its version and values
+  std::vector<std::pair<std::string, std::string>> objects = {};  // kinds and names of stand-ins
+};
+
 // A part of the system that was not read.
 struct Gap {
   std::string text = {};
@@ -77,6 +88,10 @@ struct Gap {
   std::size_t workloads = 0;        // estimated
   bool is_harmless = false;         // requests do not pass it
   std::optional<Error> error = {};  // of a broken file, which stops the import
+  // For a gate: the file or folder that it is about, and the folder on which a tool has failed.
+  std::string path = {};
+  std::string broken = {};
+  std::optional<AbsentRelease> release = {};
 };
 
 struct Unit {

@@ -10,6 +10,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/result.h"
@@ -23,6 +24,7 @@ namespace chokepoint::import::terraform {
 
 class Instance;
 class Module;
+struct Caller;
 
 inline constexpr std::size_t kMostInstances = 50'000;  // of resources and modules together
 inline constexpr std::size_t kMostModuleInstances = 5'000;
@@ -129,6 +131,8 @@ class Evaluation {
   hcl::Evaluator evaluator = {};
   std::deque<RootModule> roots = {};
   std::vector<Cause> causes = {};
+  // All module calls, and whether the user's files lack their source.
+  std::vector<std::pair<const Caller*, bool>> calls = {};
   std::map<std::string, UnreadModule> unread = {};         // by root and address
   std::map<std::string, UnreadModule> unread_inputs = {};  // of summaries, by module.a.INPUT
   std::set<std::string> summarized = {};                   // addresses in the registry

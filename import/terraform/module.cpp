@@ -369,6 +369,8 @@ Value Module::called(const hcl::Block& block, const Repetition& repetition, Grou
       is_remote = false;
     }
   }
+  evaluation.calls.emplace_back(&evaluation.make<Caller>(Caller{this, &block, repetition}),
+                                child == nullptr || is_remote);
   if (child == nullptr) {
     const std::string address = path_of_calls() + "module." + block.labels.front();
     evaluation.unread[root.folder.string() + '\0' + address] = {

@@ -59,6 +59,7 @@ class Module final : public hcl::Environment, public hcl::LazyObject {
   const hcl::Block* download() const;
   // module.a.module.b, with a final dot; empty for a root.
   std::string path_of_calls() const;
+  const ModuleSource& source() const { return source_; }
   // Its `moved` blocks.
   const std::vector<hcl::Block>& moves() const { return source_.moves; }
 

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/secrets.h"
+#include "import/changes/listing.h"
 #include "import/cloud/cloud.h"
 #include "import/cloud/identities.h"
 #include "import/cloud/lines.h"
@@ -88,7 +89,7 @@ class ResourceWriter {
   ResourceWriter(Evaluation& evaluation, std::vector<Instance*> instances)
       : evaluation_(evaluation), instances_(std::move(instances)), open_(evaluation) {}
 
-  Result<Evaluated> write(const Variables& variables) {
+  Result<Evaluated> write(const Variables& variables, changes::Revision* listing) {
     for (Instance* instance : instances_) add(*instance);
     ids_.assign(evaluation_.resources, kNoResource);
     for (cloud::Id id = 0; id < instances_.size(); ++id) ids_[instances_[id]->number] = id;
@@ -102,6 +103,9 @@ class ResourceWriter {
     link_by_unknown_names();
     result_.files.assign(evaluation_.files.begin(), evaluation_.files.end());
     if (Status described = open_.describe(variables, result_); !described) return described.error();
+    const auto is_secret = [&](const std::string& text) { return secrets.finds_one_in(text); };
+    if (listing != nullptr)
+      changes::list_terraform(evaluation_, instances_, result_.resources, is_secret, *listing);
     return std::move(result_);
   }
 
@@ -391,12 +395,13 @@ class ResourceWriter {
   std::map<cloud::Id, std::vector<cloud::Attribute>> named_ = {};
 };
 
-Result<Evaluated> resources_of(Evaluation& evaluation, const Variables& variables) {
+Result<Evaluated> resources_of(Evaluation& evaluation, const Variables& variables,
+                               changes::Revision* listing) {
   const auto error_at = [&](const char* message, const char* hint) {
     return Error{.message = message, .where = evaluation.evaluator.position().span(), .hint = hint};
   };
   try {
-    return ResourceWriter(evaluation, evaluation.expand()).write(variables);
+    return ResourceWriter(evaluation, evaluation.expand()).write(variables, listing);
   } catch (const Stop& stop) {
     return stop.error;
   } catch (const hcl::Refusal& refusal) {
@@ -423,13 +428,14 @@ std::vector<std::string> values_in_root(const Evaluated& all, const std::filesys
 // Only an evaluation shows the version of a root. One that may be 0.11 is evaluated again with flat
 // lists. If its version is unclear and the results differ, these lists are unknown.
 Result<Evaluated> evaluate_roots(const std::vector<std::filesystem::path>& folders,
-                                 const Variables& variables, const std::filesystem::path& top) {
+                                 const Variables& variables, const std::filesystem::path& top,
+                                 changes::Revision* listing) {
   std::map<std::filesystem::path, ListReading> readings;
   std::map<std::filesystem::path, Dialect> dialects;
   const auto evaluate = [&] {
     Evaluation evaluation(folders, variables, top);
     evaluation.readings = readings;
-    Result<Evaluated> result = resources_of(evaluation, variables);
+    Result<Evaluated> result = resources_of(evaluation, variables, listing);
     if (readings.empty()) dialects = evaluation.dialects;
     return result;
   };

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "import/changes/revision.h"
 #include "import/cloud/resource.h"
 #include "import/facts.h"
 #include "import/terraform/variables.h"
@@ -59,9 +60,11 @@ struct Evaluated {
 // Evaluates these roots as one system. Errors, with their place: Code::not_found if most of the
 // system is in modules that are not on disk (the hint has the command that gets them), and
 // Code::invalid_input for wrong syntax, wrong variables, cycles and exceeded limits. `top` is the
-// folder that the user named: without a Git checkout, it counts as the repository.
+// folder that the user named: without a Git checkout, it counts as the repository. A `listing` is
+// filled in.
 Result<Evaluated> evaluate_roots(const std::vector<std::filesystem::path>& folders,
-                                 const Variables& variables, const std::filesystem::path& top = {});
+                                 const Variables& variables, const std::filesystem::path& top = {},
+                                 changes::Revision* listing = nullptr);
 
 // The same for one root, as facts that are not yet settled.
 Result<Facts> read_root(const std::filesystem::path& folder, const Variables& variables);

@@ -73,9 +73,10 @@ std::string digest_of(const v1::Scenario& scenario) {
     component.mutable_replicas()->clear_is_fixed_group();
     component.mutable_replicas()->clear_is_stated();
   }
-  stable.clear_assumptions();  // these three change no result
+  stable.clear_assumptions();  // these four change no result
   stable.clear_defaults_used();
   stable.clear_origins();
+  stable.clear_accepted();
   stable.clear_variants();
   clear_wording(stable);
   return fmt::format("{:016x}", fnv1a(deterministic_bytes(stable)));

@@ -4,6 +4,7 @@
 #include <functional>
 #include <unordered_map>
 
+#include "base/instant.h"
 #include "base/sorted.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/stated_ranges.h"
@@ -47,6 +48,15 @@ void check_levels(const Validation& v) {
                      "the order is provider, region, zone, inside_zone"});
       break;
     }
+  }
+}
+
+void check_last_days(const Validation& v) {
+  for (const std::string& name : sorted_names(v.scenario.accepted())) {
+    const std::string& until = v.scenario.accepted().at(name).until();
+    if (until.empty() || parse_instant(until)) continue;
+    v.read.refuse(Path() / "accepted" / name, {"until"},
+                  {fmt::format("'{}' is not a day", until), "write a date such as 2027-03-31"});
   }
 }
 
@@ -112,6 +122,7 @@ const v1::Component* Validation::component(const std::string& name) const {
 void validate(const Validation& v) {
   check_names(v);
   check_levels(v);
+  check_last_days(v);
   Walk(v).visit(v.scenario, Path());
 }
 

@@ -116,6 +116,7 @@ class Kubernetes(Workspace):
         self.write("stored.json", [stored])
         self.assertEqual(self.search(recreated, "--baseline", "stored.json")[0], 1)
         stored["candidates"] = [one for one in stored["candidates"] if one["kind"] not in ("node", "drain", "release")]
+        del stored["protections"]
         self.write("stored.json", [stored])
         self.assertEqual(self.search(recreated, "--baseline", "stored.json")[0], 0)
 

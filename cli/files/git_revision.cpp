@@ -1,0 +1,234 @@
+// Only `rev-parse`, `ls-tree` and `cat-file` run, and this file writes what they print. `checkout`
+// and `archive` would apply the attributes and filters of the repository.
+#include "cli/files/git_revision.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <fstream>
+#include <sstream>
+#include <utility>
+#include <vector>
+
+#include "base/child_process.h"
+#include "base/descriptor.h"
+#include "import/border.h"
+#include "import/repository/tool.h"
+
+namespace chokepoint::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct TreeEntry {
+  std::string mode;
+  std::string id;
+  fs::path path;
+};
+
+std::string whole_file(const fs::path& path) {
+  std::ostringstream content;
+  content << std::ifstream(path, std::ios::binary).rdbuf();
+  return std::move(content).str();
+}
+
+// Git accepts trees with any names, so each is checked before it becomes a path.
+bool stays_inside(const fs::path& path) {
+  return path.is_relative() && std::ranges::none_of(path, [](const fs::path& part) {
+           return part.empty() || part == "." || part == ".." || part == ".git";
+         });
+}
+
+class TreeCopier {
+ public:
+  TreeCopier(fs::path git, const fs::path& scratch)
+      : git_(std::move(git)), input_(scratch / ".input"), output_(scratch / ".output") {}
+
+  // The id of the revision's tree, or "".
+  std::string tree_of(const fs::path& checkout, const std::string& revision) const {
+    if (revision.starts_with('-') ||
+        !run(checkout, {"rev-parse", "--verify", "--quiet", revision + "^{tree}"}))
+      return {};
+    const std::string id = whole_file(output_);
+    return id.substr(0, id.find('\n'));
+  }
+
+  bool copy(const fs::path& checkout, const std::string& tree, const fs::path& to) const {
+    if (!run(checkout, {"ls-tree", "-r", "-z", "--full-tree", tree})) return false;
+    std::vector<TreeEntry> files;
+    std::vector<TreeEntry> submodules;
+    std::istringstream listing(whole_file(output_));
+    std::string ids;
+    for (std::string mode, type, id, path;
+         listing >> mode >> type >> id && std::getline(listing.ignore(), path, '\0');) {
+      if (!stays_inside(path)) continue;
+      (type == "blob" ? files : submodules).push_back({mode, id, path});
+      if (type == "blob") ids += id + "\n";
+      std::error_code ignored;
+      fs::create_directories(type == "blob" ? (to / path).parent_path() : to / path, ignored);
+    }
+    // A submodule that is not checked out is missing in the work tree too.
+    for (const TreeEntry& one : submodules) {
+      const fs::path inner = checkout / one.path;
+      if (import::checkout_of(import::real_path(inner)) == inner)
+        copy(inner, one.id, to / one.path);
+    }
+    return run(checkout, {"cat-file", "--batch"}, ids) && write_files(files, to);
+  }
+
+ private:
+  // All folders exist already, and links come last, so nothing is written through a link.
+  bool write_files(const std::vector<TreeEntry>& files, const fs::path& to) const {
+    std::ifstream objects(output_, std::ios::binary);
+    std::vector<std::pair<fs::path, std::string>> links;
+    for (const TreeEntry& file : files) {
+      std::string id;
+      std::string type;
+      std::size_t size = 0;
+      if (!(objects >> id >> type) || type != "blob" || !(objects >> size)) return false;
+      std::string content(size, '\0');
+      objects.ignore().read(content.data(), static_cast<std::streamsize>(size));
+      const fs::path path = to / file.path;
+      if (file.mode == "120000") {
+        links.emplace_back(path, std::move(content));
+      } else if (import::real_path(path) != path ||
+                 !(std::ofstream(path, std::ios::binary) << content << std::flush)) {
+        return false;
+      }
+    }
+    for (const auto& [path, target] : links) {
+      std::error_code ignored;
+      if (import::real_path(path) == path) fs::create_symlink(target, path, ignored);
+    }
+    return true;
+  }
+
+  bool run(const fs::path& checkout, const std::vector<std::string>& arguments,
+           const std::string& input = {}) const {
+    std::ofstream(input_, std::ios::binary) << input;
+    std::vector<std::string> words = {git_, "-C", checkout, "-c", "core.fsmonitor=false"};
+    words.insert(words.end(), arguments.begin(), arguments.end());
+    // A partial clone would fetch what it lacks.
+    std::vector<std::string> environment = {"GIT_ALLOW_PROTOCOL=none", "GIT_NO_LAZY_FETCH=1",
+                                            "GIT_OPTIONAL_LOCKS=0", "GIT_TERMINAL_PROMPT=0"};
+    for (char** entry = environ; *entry != nullptr; ++entry) {
+      const std::string_view setting = *entry;
+      if (!setting.starts_with("GIT_") || setting.starts_with("GIT_CONFIG"))
+        environment.emplace_back(setting);
+    }
+    std::array<std::vector<char*>, 2> pointers;
+    for (std::string& word : words) pointers[0].push_back(word.data());
+    for (std::string& setting : environment) pointers[1].push_back(setting.data());
+    for (std::vector<char*>& list : pointers) list.push_back(nullptr);
+    const Descriptor in(::open(input_.c_str(), O_RDONLY | O_CLOEXEC));
+    const Descriptor out(::open(output_.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
+    const Descriptor nowhere(::open("/dev/null", O_WRONLY | O_CLOEXEC));
+    const pid_t child = in.is_open() && out.is_open() ? fork_tied_child() : -1;
+    if (child == 0) {
+      ::dup2(in.number(), STDIN_FILENO);
+      ::dup2(out.number(), STDOUT_FILENO);
+      ::dup2(nowhere.number(), STDERR_FILENO);
+      ::execve(pointers[0][0], pointers[0].data(), pointers[1].data());
+      ::_exit(1);
+    }
+    int status = 1;
+    while (child > 0 && ::waitpid(child, &status, 0) < 0 && errno == EINTR) {
+    }
+    return status == 0;
+  }
+
+  fs::path git_;
+  fs::path input_;
+  fs::path output_;
+};
+
+std::string chart_dependencies(const fs::path& chart) {
+  if (std::error_code ignored; !fs::is_regular_file(fs::symlink_status(chart, ignored))) return {};
+  std::istringstream lines(whole_file(chart));
+  std::string found;
+  bool is_inside = false;
+  for (std::string line; std::getline(lines, line);) {
+    if (line.find_first_of(" -#\r") != 0 && !line.empty())
+      is_inside = line.starts_with("dependencies:");
+    if (is_inside) found += line;
+  }
+  return found;
+}
+
+// Git does not have downloaded modules and charts. The import checks the version of a module
+// itself.
+void add_downloads(const fs::path& checkout, const fs::path& top) {
+  std::vector<fs::path> wanted;
+  std::error_code error;
+  for (fs::recursive_directory_iterator entry(top, error), end; !error && entry != end;
+       entry.increment(error)) {
+    const fs::path file = entry->path().lexically_relative(top);
+    if (file.extension() == ".tf" || file.extension() == ".tofu")
+      wanted.push_back(file.parent_path() / ".terraform/modules");
+    if (file.filename() == "Chart.yaml" &&
+        chart_dependencies(top / file) == chart_dependencies(checkout / file))
+      wanted.push_back(file.parent_path() / "charts");
+  }
+  for (const fs::path& folder : wanted) {
+    const fs::path from = checkout / folder;
+    const fs::path to = top / folder;
+    if (!fs::is_directory(from, error) || fs::exists(to, error) ||
+        import::real_path(from) != from || import::real_path(to) != to)
+      continue;
+    fs::create_directories(to, error);
+    for (const fs::directory_entry& one : fs::directory_iterator(from, error)) {
+      if (folder.filename() == "charts" && one.path().extension() != ".tgz") continue;
+      fs::copy(one.path(), to / one.path().filename(),
+               fs::copy_options::recursive | fs::copy_options::copy_symlinks, error);
+    }
+  }
+}
+
+}  // namespace
+
+GitRevision::~GitRevision() {
+  std::error_code ignored;
+  if (!folder_.empty()) fs::remove_all(folder_, ignored);
+}
+
+Result<std::optional<std::string>> GitRevision::copy(const std::string& revision,
+                                                     const std::string& design) {
+  const fs::path real = import::real_path(design);
+  const fs::path checkout = import::checkout_of(real);
+  const std::optional<fs::path> git = import::repository::find_tool("git");
+  std::error_code error;
+  if (checkout.empty() || !git || !fs::exists(real, error)) return std::optional<std::string>();
+  std::string name = fs::canonical(fs::temp_directory_path(error), error) / "chokepoint-XXXXXX";
+  if (error || ::mkdtemp(name.data()) == nullptr) {
+    return Error{.code = Code::unavailable,
+                 .message = "no temporary folder can be created",
+                 .hint = "check TMPDIR"};
+  }
+  folder_ = name;
+  const TreeCopier copier(*git, folder_);
+  const std::string tree = copier.tree_of(checkout, revision);
+  if (tree.empty()) return std::optional<std::string>();
+  // The names of folders tell the import about environments and releases.
+  top_ = folder_ / "copy" / checkout.filename();
+  fs::create_directories(top_, error);
+  if (!copier.copy(checkout, tree, top_)) {
+    return Error{.code = Code::unavailable,
+                 .message = fmt::format("the files of the revision {} cannot be copied", revision),
+                 .hint = "fetch it without --filter, and check the free space in TMPDIR"};
+  }
+  add_downloads(checkout, top_);
+  fs::create_symlink(checkout / ".git", top_ / ".git", error);  // its remotes name the repository
+  const fs::path path = real == checkout ? top_ : top_ / real.lexically_relative(checkout);
+  if (!fs::exists(path, error)) {
+    return Error{.code = Code::not_found,
+                 .message = fmt::format("the revision {} has no {}", revision, design),
+                 .hint = "review a new design without --baseline"};
+  }
+  return std::optional(path.string());
+}
+
+}  // namespace chokepoint::cli

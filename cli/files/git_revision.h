@@ -1,0 +1,32 @@
+#pragma once
+// A copy of a Git revision, made without network, hooks or filters. The work tree stays as it is.
+
+#include <filesystem>
+#include <optional>
+#include <string>
+
+#include "base/result.h"
+
+namespace chokepoint::cli {
+
+class GitRevision {
+ public:
+  GitRevision() = default;
+  ~GitRevision();
+  GitRevision(const GitRevision&) = delete;
+  GitRevision& operator=(const GitRevision&) = delete;
+
+  // Copies the revision of the checkout that contains `design`, and returns the path of the design
+  // in that copy. Returns nothing if there is no such checkout or revision. Errors: the revision
+  // lacks the design, or some of its objects; the copy cannot be written.
+  Result<std::optional<std::string>> copy(const std::string& revision, const std::string& design);
+
+  // The top of the copy; empty if there is none.
+  const std::filesystem::path& top() const { return top_; }
+
+ private:
+  std::filesystem::path folder_;
+  std::filesystem::path top_;
+};
+
+}  // namespace chokepoint::cli

@@ -1,0 +1,36 @@
+#pragma once
+// The changes that a gate accounts for, as lines that the terminal and Markdown share.
+
+#include <string>
+#include <vector>
+
+#include "chokepoint/v1/search.pb.h"
+#include "cli/render/paint.h"
+
+namespace chokepoint::cli {
+
+struct ChangeLine {
+  std::string label = {};  // "Broken", "Worse", "Not judged", ...
+  std::string where = {};  // file and line; may be empty
+  std::string text = {};
+  bool fails = false;
+  std::vector<const v1::Finding*> findings = {};  // that no earlier line has
+};
+
+// In the order of the report. Changes of one resource that were not judged share a line, and so
+// do all that are no worse. Acceptances that are outdated come last.
+std::vector<ChangeLine> change_lines(const v1::SearchReport& report);
+
+// "multi_az of aws_db_instance.main is changed: REASON"
+std::string change_sentence(const v1::SourceChange& change);
+
+// "REASON (until 2027-03-31)"
+std::string acceptance_text(const v1::Acceptance& acceptance);
+
+// The events that are unknown now, and the findings that are gone; one sentence each.
+std::vector<std::string> baseline_notes(const v1::SearchReport& report);
+
+// For the terminal. Without `shows_all`, only the first lines.
+std::string changes_text(const v1::SearchReport& report, bool shows_all, Colour colour);
+
+}  // namespace chokepoint::cli

@@ -1,0 +1,62 @@
+// Reads comments of the form `# chokepoint:accept [until=2027-03-31] REASON`.
+#include <re2/re2.h>
+
+#include <sstream>
+
+#include "base/secrets.h"
+#include "import/border.h"
+#include "import/changes/listing.h"
+
+namespace chokepoint::import::changes {
+namespace {
+
+// A comment on a line of its own is about the next line that is no comment.
+void list_acceptances_in(const std::string& file, const std::string& content, Revision& revision) {
+  static const RE2 kComment(
+      R"((?:^|\s|\xBF)(?:#|//)\s*chokepoint:\s*accept\b:?\s*(?:until[=: ]\s*(\d\S*?):?(?:\s+|$))?(.*?)\s*$)",
+      RE2::Latin1);
+  static const RE2 kNoCode(R"((?:\xEF\xBB\xBF)?\s*(?:(?:#|//|---).*)?)", RE2::Latin1);
+  std::istringstream lines(content);
+  std::size_t waiting = revision.accepted.size();
+  std::uint32_t number = 0;
+  for (std::string line; std::getline(lines, line);) {
+    ++number;
+    std::string until;
+    std::string reason;
+    if (RE2::PartialMatch(line, kComment, &until, &reason)) {
+      v1::Acceptance& acceptance = revision.accepted.emplace_back();
+      acceptance.set_reason(mask_secrets(reason));
+      acceptance.set_until(until);
+      acceptance.mutable_location()->set_file(file);
+      acceptance.mutable_location()->set_line(number);
+    }
+    if (RE2::FullMatch(line, kNoCode)) continue;
+    for (; waiting < revision.accepted.size(); ++waiting) {
+      v1::Acceptance& acceptance = revision.accepted[waiting];
+      acceptance.mutable_location()->set_line(number);
+      std::set<std::string> labels;
+      for (const Declaration& one : revision.declarations) {
+        if (one.origin.line == number && one.origin.file == file) labels.insert(one.label);
+      }
+      acceptance.mutable_about()->Assign(labels.begin(), labels.end());
+    }
+  }
+}
+
+}  // namespace
+
+void list_acceptances(const std::vector<std::string>& files, Revision& revision) {
+  constexpr std::size_t kMostBytes = std::size_t{16} << 20U;
+  std::set<std::string> all(files.begin(), files.end());
+  all.insert(revision.files.begin(), revision.files.end());
+  for (const Declaration& one : revision.declarations) all.insert(one.origin.file);
+  std::set<std::filesystem::path> seen;
+  for (const std::string& file : all) {
+    if (file.empty() || !is_file(file) || !seen.insert(real_path(file)).second) continue;
+    const Result<std::string> content = read_bytes(file, kMostBytes);
+    if (content && content->find("chokepoint:") != std::string::npos)
+      list_acceptances_in(file, *content, revision);
+  }
+}
+
+}  // namespace chokepoint::import::changes

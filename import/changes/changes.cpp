@@ -1,0 +1,283 @@
+#include "import/changes/changes.h"
+
+#include <algorithm>
+#include <span>
+#include <tuple>
+#include <utility>
+
+#include "base/landlock.h"
+#include "base/secrets.h"
+#include "import/changes/breakage.h"
+#include "import/changes/locations.h"
+#include "import/changes/protected_parts.h"
+#include "import/cloud/pattern.h"
+#include "import/paths.h"
+
+namespace chokepoint::import::changes {
+namespace {
+
+// The same edit of all instances of a block, or all edits of a module that is added or removed.
+struct Change {
+  std::vector<Edit> edits = {};  // the first one names it
+  v1::SourceChange result = {};
+  Effect effect = {};
+  bool is_irrelevant = false;
+  bool is_absorbed = false;  // by the argument of a module that causes it
+};
+
+std::string attribute_of(const Edit& edit) {
+  constexpr std::size_t kLongestStep = 80;
+  std::string path;
+  for (const std::string& step : edit.difference.steps) {
+    const bool is_element = step.starts_with('[');
+    const std::string name = is_element ? step.substr(1, step.size() - 2) : step;
+    const auto hides = [&](const Declaration* one) {
+      return one != nullptr && one->private_names.contains(name);
+    };
+    const bool is_hidden = hides(edit.before) || hides(edit.after) || step.size() > kLongestStep ||
+                           name.find_first_of({kOpenBegin, '@', '='}) != std::string::npos ||
+                           !find_secrets(name).empty();
+    path += (is_element || path.empty() ? "" : ".") + (!is_hidden   ? step
+                                                       : is_element ? "[*]"
+                                                                    : "*");
+  }
+  return path;
+}
+
+v1::ChangeAction action_of(const Edit& edit) {
+  if (edit.difference.before == nullptr) return v1::CHANGE_ACTION_ADDED;
+  return edit.difference.after == nullptr ? v1::CHANGE_ACTION_REMOVED : v1::CHANGE_ACTION_CHANGED;
+}
+
+// A list that only grows takes nothing away.
+bool takes_access_away(const Edit& edit) {
+  const Difference& one = edit.difference;
+  if (one.before == nullptr || !grants_access(edit.owner(), one)) return false;
+  if (one.after == nullptr || !one.before->is_array() || !one.after->is_array()) return true;
+  return std::ranges::any_of(*one.before, [&](const Json& element) {
+    return std::find(one.after->begin(), one.after->end(), element) == one.after->end();
+  });
+}
+
+class Classifier {
+ public:
+  Classifier(const Revision& before, const Revision& after)
+      : before_(before), after_(after), matching_(before, after) {}
+
+  std::vector<v1::SourceChange> classify() && {
+    std::vector<v1::SourceChange> all = broken_files(before_, after_);
+    // What such files made is missing, so all other differences would be false.
+    const bool is_complete = all.empty();
+    if (is_complete) all = broken_references(before_, after_, matching_);
+    if (!is_complete || matching_.edits().empty()) return all;
+    group_edits();
+    ModelTrials trials(before_, after_, matching_.ids());
+    const ProtectedParts parts(before_, after_, matching_, trials);
+    for (const bool are_irrelevant : {false, true}) {
+      for (Change& change : changes_) {
+        if (change.is_irrelevant == are_irrelevant) judge(change, trials, parts);
+      }
+    }
+    absorb_into_arguments();
+    const std::size_t broken = all.size();
+    for (Change& change : changes_) {
+      const auto is_same = [&](v1::SourceChange& one) { return merges_into(change, one); };
+      if (change.is_absorbed || std::ranges::any_of(std::span(all).first(broken), is_same))
+        continue;
+      change.result.mutable_components()->Assign(change.effect.components.begin(),
+                                                 change.effect.components.end());
+      change.result.mutable_fields()->Assign(change.effect.fields.begin(),
+                                             change.effect.fields.end());
+      all.push_back(std::move(change.result));
+    }
+    return all;
+  }
+
+ private:
+  // The edit that breaks a reference is shown only once, at its own line.
+  static bool merges_into(const Change& change, v1::SourceChange& broken) {
+    const v1::SourceChange& own = change.result;
+    const std::string& attribute = own.attribute();
+    if (own.location().resource() != broken.location().resource()) return false;
+    const bool is_same = broken.attribute().empty()
+                             ? attribute.empty()
+                             : attribute.find(broken.attribute()) != std::string::npos;
+    if (!is_same) return false;
+    *broken.mutable_location() = own.location();
+    for (const std::string& name : change.effect.components) broken.add_components(name);
+    return true;
+  }
+
+  const Declaration* maker(const Edit& edit, const std::string& key) const {
+    const std::string& scope = edit.owner().scope;
+    return edit.after != nullptr ? matching_.find_new(key, scope) : matching_.find_old(key, scope);
+  }
+
+  // The outermost module that is added or removed together with the declaration, or itself.
+  const Declaration& whole_of(const Edit& edit) const {
+    if (edit.before != nullptr && edit.after != nullptr) return edit.owner();
+    for (const std::string& key : edit.owner().made_by) {
+      const Declaration* module = maker(edit, key);
+      if (module != nullptr && (edit.after != nullptr ? matching_.is_added(*module)
+                                                      : matching_.successor(*module) == nullptr))
+        return *module;
+    }
+    return edit.owner();
+  }
+
+  void group_edits() {
+    std::set<std::string> old_blocks;
+    std::set<std::string> new_blocks;
+    for (const Declaration& one : before_.declarations) old_blocks.insert(block_of(one));
+    for (const Declaration& one : after_.declarations) new_blocks.insert(block_of(one));
+    std::map<std::tuple<std::string, std::string, std::string, int>, std::size_t> positions;
+    for (const Edit& edit : matching_.edits()) {
+      const Declaration& whole = whole_of(edit);
+      const bool is_whole = edit.before == nullptr || edit.after == nullptr;
+      // A local module is no more than its resources.
+      if (is_whole && edit.owner().form == Form::module && !edit.owner().is_opaque) continue;
+      const auto [entry, is_new] = positions.try_emplace(
+          {block_of(whole), whole.scope, attribute_of(edit), action_of(edit)}, changes_.size());
+      if (is_new) changes_.push_back({.is_irrelevant = true});
+      Change& change = changes_[entry->second];
+      change.edits.push_back(edit);
+      change.is_irrelevant &= is_irrelevant(edit.owner(), edit.difference);
+      v1::SourceChange& result = change.result;
+      result.set_takes_away(result.takes_away() || takes_access_away(edit));
+      if (!is_new) {
+        if (&whole != &whole_of(change.edits.front()))
+          result.mutable_location()->set_resource(block_of(whole));
+        continue;
+      }
+      result.set_action(action_of(edit));
+      result.set_attribute(attribute_of(edit));
+      *result.mutable_location() = locate_edit(edit, whole, before_, after_, matching_);
+      if (is_whole && whole.form != Form::kubernetes &&
+          (edit.after == nullptr ? new_blocks : old_blocks).contains(block_of(whole)))
+        result.set_attribute("instances");
+    }
+  }
+
+  static std::string block_of(const Declaration& one) {
+    return one.form == Form::unread ? one.label : cloud::without_keys(one.label);
+  }
+
+  static void judge(Change& change, ModelTrials& trials, const ProtectedParts& parts) {
+    v1::SourceChange& result = change.result;
+    const auto is_drafted = [](const Edit& edit) { return edit.owner().form < Form::module; };
+    const bool needs_trial =
+        trials.do_models_differ() && std::ranges::any_of(change.edits, is_drafted);
+    const bool is_cut_off = needs_trial && !trials.has_budget();
+    if (needs_trial && !is_cut_off) change.effect = trials.effect_of(change.edits);
+    const Effect& effect = change.effect;
+    result.set_change_class(!effect.fields.empty() ? v1::CHANGE_CLASS_JUDGED
+                            : change.is_irrelevant ? v1::CHANGE_CLASS_IRRELEVANT
+                                                   : v1::CHANGE_CLASS_NOT_JUDGED);
+    if (result.change_class() == v1::CHANGE_CLASS_IRRELEVANT) return result.clear_takes_away();
+    result.set_text(is_cut_off ? "there are too many changes to try each alone"
+                               : change.edits.front().owner().reason);
+    if (!effect.removed.empty()) {
+      result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
+      result.set_text("it removes " + abridged({effect.removed.begin(), effect.removed.end()}));
+    } else if (result.takes_away()) {
+      // The model does not know all that a rule or a route lets pass.
+      result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
+    }
+    for (const Edit& edit : change.edits) {
+      if (edit.after != nullptr && replaces_store(*edit.after, edit.difference)) {
+        result.set_change_class(v1::CHANGE_CLASS_BROKEN);
+        result.set_is_worse(true);
+        return result.set_text("Terraform replaces this store with an empty one");
+      }
+      const std::optional<SettingChange> setting = parts.change_by(edit);
+      if (!setting || setting->components.empty() || result.is_worse()) continue;
+      if (setting->is_lower) {
+        result.set_is_worse(true);
+        result.set_text("it weakens a protection: " + setting->name);
+      }
+      if (setting->is_lower || effect.removed.empty())
+        result.set_change_class(v1::CHANGE_CLASS_JUDGED);
+      change.effect.components.insert(setting->components.begin(), setting->components.end());
+    }
+  }
+
+  // Whether the argument of a module has the name or the values of what it has made.
+  static bool resembles(const Change& argument, const Change& made, bool compares_values) {
+    const Difference& one = argument.edits.front().difference;
+    const Difference& other = made.edits.front().difference;
+    if (one.steps.empty() || other.steps.empty()) return false;
+    const auto same = [](const Json* a, const Json* b) {
+      return a != nullptr && b != nullptr && a->is_primitive() && text(*a) == text(*b);
+    };
+    return compares_values ? same(one.before, other.before) && same(one.after, other.after)
+                           : one.steps.back() == other.steps.back();
+  }
+
+  static void absorb(Change& made, Change& argument) {
+    const auto weight = [](const v1::SourceChange& one) {
+      return std::tuple(one.change_class() == v1::CHANGE_CLASS_BROKEN, one.is_worse(),
+                        !one.text().empty(), one.change_class() == v1::CHANGE_CLASS_JUDGED);
+    };
+    v1::SourceChange& result = argument.result;
+    if (weight(made.result) > weight(result)) {
+      result.set_change_class(made.result.change_class());
+      result.set_is_worse(made.result.is_worse());
+      result.set_text(made.result.text());
+    }
+    result.set_takes_away(result.takes_away() || made.result.takes_away());
+    if (made.result.change_class() == v1::CHANGE_CLASS_JUDGED && made.edits[0].after != nullptr &&
+        made.edits[0].owner().form == Form::kubernetes && made.result.location().line() > 0) {
+      result.mutable_location()->set_file(made.result.location().file());
+      result.mutable_location()->set_line(made.result.location().line());
+    }
+    argument.effect.components.merge(made.effect.components);
+    argument.effect.fields.merge(made.effect.fields);
+    made.is_absorbed = true;
+  }
+
+  // The user wrote the argument of a module or chart, and not what that makes of it.
+  void absorb_into_arguments() {
+    std::map<std::string, std::vector<Change*>> arguments;  // by the key of the module
+    for (Change& change : changes_) {
+      for (const Edit& edit : change.edits) {
+        if (!edit.owner().is_opaque || change.is_irrelevant || edit.difference.steps.empty() ||
+            cloud::matches("source|version|repository", edit.difference.field))
+          continue;
+        auto& list = arguments[edit.owner().key];
+        if (std::ranges::count(list, &change) == 0) list.push_back(&change);
+      }
+    }
+    for (Change& made : changes_) {
+      if (made.result.change_class() == v1::CHANGE_CLASS_IRRELEVANT) continue;
+      for (const std::string& key : made.edits.front().owner().made_by) {
+        std::vector<Change*> causes = arguments[key];
+        for (const bool compares_values : {false, true}) {
+          if (causes.size() == 1) break;
+          causes = arguments[key];
+          std::erase_if(causes,
+                        [&](const Change* one) { return !resembles(*one, made, compares_values); });
+        }
+        if (causes.size() == 1 && !made.is_absorbed) absorb(made, *causes.front());
+      }
+    }
+  }
+
+  const Revision& before_;
+  const Revision& after_;
+  const Matching matching_;
+  std::vector<Change> changes_;
+};
+
+}  // namespace
+
+std::vector<v1::SourceChange> changes_between(const Revision& before, const Revision& after) {
+  std::vector<v1::SourceChange> changes;
+  // The lines of manifests are read only now.
+  run_limited(ReadLimit(after.readable), [&] {
+    const Border border(after.readable);
+    changes = Classifier(before, after).classify();
+  });
+  return changes;
+}
+
+}  // namespace chokepoint::import::changes

@@ -1,0 +1,50 @@
+#pragma once
+// Fills in a revision during an import.
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "import/changes/revision.h"
+#include "import/repository/unit.h"
+
+namespace chokepoint::import::terraform {
+class Evaluation;
+class Instance;
+}  // namespace chokepoint::import::terraform
+
+namespace chokepoint::import::changes {
+
+// Lists the resources, module calls and providers of Terraform source. Each of `resources` comes
+// from the instance at the same position.
+void list_terraform(terraform::Evaluation& evaluation,
+                    const std::vector<terraform::Instance*>& instances,
+                    const std::vector<cloud::Resource>& resources,
+                    const std::function<bool(const std::string&)>& is_secret, Revision& revision);
+
+// Lists what the other `inputs` declare.
+void list_inputs(Revision& revision);
+
+// Lists what Compose files have beside their services, such as networks and volumes.
+void list_compose_sections(const std::vector<Record>& files, Revision& revision);
+
+// Lists a HelmRelease or an application of GitOps, without the values of its chart.
+void list_deployer(const Record& object, Revision& revision);
+
+// Lists the parts that were not read. Call it after list_inputs().
+void list_gaps(const std::vector<repository::Gap>& gaps, Revision& revision);
+
+// Lists files or folders whose content the import does not see. Their layout does not count.
+void list_unread(const std::string& name, const std::vector<std::string>& paths,
+                 const std::string& reason, Revision& revision);
+
+// Lists the comments `chokepoint:accept` in these files, and in those of the declarations.
+void list_acceptances(const std::vector<std::string>& files, Revision& revision);
+
+// The key of a Kubernetes object's declaration.
+std::string object_key(const std::string& kind, const std::string& name);
+
+// The references of Kubernetes objects to each other.
+std::vector<Reference> cluster_references(const std::vector<kubernetes::Object>& cluster);
+
+}  // namespace chokepoint::import::changes

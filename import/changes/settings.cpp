@@ -1,0 +1,151 @@
+#include "import/changes/settings.h"
+
+#include <algorithm>
+#include <functional>
+#include <sstream>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/boolean.h"
+#include "import/cloud/pattern.h"
+
+namespace chokepoint {
+std::string_view gate_settings();  // embedded
+}
+
+namespace chokepoint::import::changes {
+namespace {
+
+using cloud::matches;
+using FieldTest = std::function<bool(const std::string& field, const Json& value)>;
+
+// Whether the test holds for the value, or for any value below it.
+bool any_field(const Json& value, const std::string& field, const FieldTest& test) {
+  if (value.is_null() || (value.is_array() && value.empty())) return false;
+  if (!value.is_array() && test(field, value)) return true;
+  if (!value.is_structured()) return false;
+  for (const auto& [key, member] : value.items()) {
+    if (any_field(member, value.is_array() ? field : field_below(field, key), test)) return true;
+  }
+  return false;
+}
+
+bool any_changed_field(const Difference& difference, const FieldTest& test) {
+  return (difference.before != nullptr && any_field(*difference.before, difference.field, test)) ||
+         (difference.after != nullptr && any_field(*difference.after, difference.field, test));
+}
+
+// CloudFormation has the attributes of a resource below `Properties`.
+std::string own_field(const Declaration& owner, const std::string& field) {
+  constexpr std::string_view kProperties = "properties.";
+  const bool is_nested = owner.form == Form::document && field.starts_with(kProperties);
+  return is_nested ? field.substr(kProperties.size()) : field;
+}
+
+bool is_open(const Json& value) {
+  return value.is_object() || text(value).find(kOpenBegin) != std::string::npos;
+}
+
+std::optional<double> level_of(const Json& row, const Json& value) {
+  if (value.is_null() || is_open(value)) return std::nullopt;
+  const std::string word = cloud::lower_case(text(value));
+  const Json& levels = at(row, "levels");
+  for (std::size_t level = 0; level < levels.size(); ++level) {
+    if (matches(text(levels[level]), word)) return static_cast<double>(level);
+  }
+  if (!levels.is_null()) return std::nullopt;
+  if (cloud::is_digits(word)) return std::min(number(value), number(at(row, "enough"), 1e18));
+  if (const std::optional<bool> flag = parse_boolean(word)) return *flag ? 1 : 0;
+  return std::nullopt;
+}
+
+}  // namespace
+
+const Json& settings_table(std::string_view section) {
+  static const Json kTable = [] {
+    Json table;
+    std::istringstream input{std::string(gate_settings())};
+    const Status read = read_records(input, [&](Record one) { table = std::move(one.value); });
+    CHOKEPOINT_ASSERT(static_cast<bool>(read), "the embedded table is valid YAML");
+    return table;
+  }();
+  return at(kTable, section);
+}
+
+bool is_irrelevant(const Declaration& owner, const Difference& difference) {
+  const Json& list = settings_table("irrelevant");
+  if (matches(text(at(list, "types")), owner.type)) return true;
+  if (difference.steps.empty()) return false;
+  const bool is_replaced = difference.before != nullptr && difference.after != nullptr;
+  if (is_replaced && matches(text(at(list, "credentials")), owner.type + "." + difference.field))
+    return true;
+  // Such an image changes without any commit.
+  if (difference.after != nullptr && text(*difference.after).ends_with(":latest")) return false;
+  const bool is_object = owner.form != Form::terraform && owner.value.contains("apiVersion") &&
+                         owner.type != "Namespace";
+  const std::string fields = text(at(list, "fields"));
+  const std::string object_fields = is_object ? text(at(list, "object_fields")) : "";
+  return !any_changed_field(difference, [&](const std::string& field, const Json& value) {
+    if (value.is_object() && (!value.empty() || matches("*labels|*annotations", field)))
+      return false;
+    return !matches(fields, owner.type + "." + field) &&
+           (!is_object || !matches(object_fields, field));
+  });
+}
+
+bool grants_access(const Declaration& owner, const Difference& difference) {
+  return matches(text(settings_table("access")), owner.type + "." + difference.field);
+}
+
+bool replaces_store(const Declaration& owner, const Difference& difference) {
+  if (owner.form != Form::terraform || difference.before == nullptr ||
+      difference.after == nullptr || is_open(*difference.before) || is_open(*difference.after) ||
+      owner.value.contains("replicate_source_db") || owner.key.find("data.") != std::string::npos)
+    return false;
+  for (const auto& [types, fields] : settings_table("replaced_by").items()) {
+    if (matches(types, owner.type) && matches(text(fields), difference.field)) return true;
+  }
+  return false;
+}
+
+std::vector<ProtectiveSetting> protective_settings(const Declaration& declaration) {
+  std::vector<ProtectiveSetting> all;
+  for (const Json& row : settings_table("protections")) {
+    if (!matches(text(at(row, "type")), declaration.type)) continue;
+    ProtectiveSetting& setting =
+        all.emplace_back(ProtectiveSetting{.name = text(at(row, "name")),
+                                           .field = text(at(row, "field")),
+                                           .is_part = row.contains("part")});
+    std::vector<const Json*> values;
+    bool is_hidden = false;  // in an unknown value further up
+    any_field(declaration.value, "", [&](const std::string& field, const Json& value) {
+      const std::string own = own_field(declaration, field);
+      if (matches(setting.field, own)) values.push_back(&value);
+      is_hidden |= !value.is_object() && is_open(value) && setting.field.starts_with(own + ".");
+      return false;
+    });
+    if (is_hidden) continue;
+    if (row.contains("present")) {
+      setting.level = setting.field.empty() || !values.empty() ? 1 : 0;
+      continue;
+    }
+    if (values.empty() && row.contains("default")) values.push_back(&row["default"]);
+    std::vector<std::optional<double>> levels;
+    for (const Json* value : values) levels.push_back(level_of(row, *value));
+    if (!levels.empty()) setting.level = std::ranges::min(levels);
+    // Of two rows for two formats, only one has a value.
+    if (levels.empty() && std::ranges::count(all, setting.name, &ProtectiveSetting::name) > 1)
+      all.pop_back();
+  }
+  return all;
+}
+
+bool touches(const Declaration& owner, const Difference& difference,
+             const ProtectiveSetting& setting) {
+  if (difference.steps.empty()) return true;
+  return any_changed_field(difference, [&](const std::string& field, const Json&) {
+    return setting.field.empty() || matches(setting.field, own_field(owner, field));
+  });
+}
+
+}  // namespace chokepoint::import::changes

@@ -1,0 +1,37 @@
+#pragma once
+// Applies settings.yaml: which attributes are irrelevant, grant access, or protect a component.
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "import/changes/difference.h"
+#include "import/changes/revision.h"
+
+namespace chokepoint::import::changes {
+
+// A section of the file.
+const Json& settings_table(std::string_view section);
+
+// In these, a difference without steps stands for the whole declaration.
+bool is_irrelevant(const Declaration& owner, const Difference& difference);
+// It is about a route, a firewall rule, a DNS record or a permission.
+bool grants_access(const Declaration& owner, const Difference& difference);
+bool replaces_store(const Declaration& owner, const Difference& difference);
+
+// What one row of `protections` says about a declaration.
+struct ProtectiveSetting {
+  std::string name = {};
+  std::string field = {};            // a pattern; empty for the whole declaration
+  std::optional<double> level = {};  // absent if it is unknown
+  bool is_part = false;              // it protects what the declaration refers to
+};
+
+std::vector<ProtectiveSetting> protective_settings(const Declaration& declaration);
+
+// Whether the difference changes, adds or removes the setting.
+bool touches(const Declaration& owner, const Difference& difference,
+             const ProtectiveSetting& setting);
+
+}  // namespace chokepoint::import::changes

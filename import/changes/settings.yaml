@@ -1,0 +1,127 @@
+# What the gate knows about changed attributes. Fields and patterns are those of import/cloud/data/relations.yaml.
+
+# A change of these is irrelevant, unless it reaches the model or breaks a reference.
+irrelevant:
+  types: "aws_cloudwatch_metric_alarm|aws_cloudwatch_composite_alarm|aws_cloudwatch_dashboard|aws_cloudwatch_log_*|aws_flow_log|\
+    aws_budgets_*|AWS::CloudWatch::*|AWS::Logs::*|google_monitoring_*|google_logging_*|azurerm_monitor_*alert*|azurerm_log_*|\
+    ServiceMonitor|PodMonitor|PrometheusRule|Grafana*|grafana_*|datadog_*|newrelic_*|pagerduty_*"
+  # TYPE.FIELD
+  fields: "*.tags|*.tags.*|*.tagsall*|*.defaulttags*|aws_autoscaling_group.tag*|*.description|*.comment|\
+    *.image|*.imagepullpolicy|*.imageid|*.imageuri|*.ami|*.image.tag|*.image.digest|*.imagetag|compose.build*|compose.version|\
+    google_*.labels.*|*.labels.helmshchart|*.labels.chart|*.labels.appkubernetesioversion|*.annotations.checksum*|\
+    *.metadata.creationtimestamp|*.metadata.resourceversion|*.metadata.managedfields*|*.metadata.generation|*.metadata.uid|\
+    *.cabundle|terraform.requiredversion"
+  # Of Kubernetes objects, except namespaces.
+  object_fields: metadata.labels.*|status|status.*
+  # Charts make up new ones each time they are rendered. Only a new value is irrelevant.
+  credentials: Secret.*data.*password*|Secret.*data.*secret*|Secret.*data.*token*|Secret.*data.*key|Secret.*data.*crt
+
+# TYPE.FIELD of routes, firewall rules, DNS records and permissions. The field of a whole resource is empty.
+access: "*route*.*|*Route*.*|*security_group*.*|*SecurityGroup*.*|*firewall*.*|*network_acl*.*|*network_security*.*|*NetworkPolicy.*|\
+  *_record*.*|*_dns_*.*|*peering*.*|*_gateway*.*|*_endpoint.*|*listener*.*|*_iam_*.*|AWS::IAM::*.*|*_permission.*|*_policy.policy*|\
+  *_policy.|*role_assignment.*|*Role.*|*RoleBinding.*|Ingress.*|Gateway.*|VirtualService.*|Service.*|*.*securitygroup*|compose.ports|\
+  compose.networks*"
+
+# Terraform destroys such a store, and creates an empty one, if one of these fields gets another value.
+replaced_by:
+  aws_db_instance: dbname|engine|username|storageencrypted|kmskeyid
+  aws_rds_cluster: databasename|clusteridentifier|masterusername|storageencrypted|kmskeyid
+  aws_docdb_cluster|aws_neptune_cluster: clusteridentifier|storageencrypted
+  aws_dynamodb_table: name|hashkey|rangekey
+  aws_s3_bucket: bucket
+  aws_efs_file_system: encrypted|kmskeyid|performancemode
+  google_sql_database_instance: name|region
+  google_storage_bucket: name|location
+  azurerm_*_flexible_server|azurerm_storage_account|azurerm_cosmosdb_account: name|location|resourcegroupname
+
+# Settings that protect a component, but that no simulation shows. A component has the highest level of all rows of one name.
+#   field    has a number, true or false, or one of `levels`, which go from worse to better
+#   present  any value below the field is the better level; without a field, the resource itself is
+#   default  its value if the source omits it; without one, that level is unknown
+#   enough   higher numbers are no better
+#   part     the resource only configures those that it refers to
+protections:
+  - {name: backup retention, type: aws_db_instance, field: backupretentionperiod}
+  - {name: backup retention, type: aws_rds_cluster|aws_docdb_cluster|aws_neptune_cluster, field: backupretentionperiod, default: 1}
+  - {name: backup retention, type: aws_elasticache_*|aws_memorydb_cluster, field: snapshotretentionlimit, default: 0}
+  - {name: backup retention, type: aws_redshift_cluster, field: automatedsnapshotretentionperiod, default: 1}
+  - {name: backup retention, type: aws_fsx_*, field: automaticbackupretentiondays}
+  - {name: backup retention, type: azurerm_*_server, field: backupretentiondays, default: 7}
+  - {name: backup retention, type: azurerm_mssql_database, field: shorttermretentionpolicy.retentiondays, default: 7}
+  - {name: backup retention, type: google_sql_database_instance, field: '*.backupretentionsettings.retainedbackups', default: 7}
+  - {name: message retention, type: aws_kinesis_stream, field: retentionperiod|retentionperiodhours, default: 24}
+  - {name: message retention, type: aws_sqs_queue, field: messageretentionseconds|messageretentionperiod, default: 345600}
+  - {name: backup plan, type: aws_backup_selection|azurerm_backup_protected_*|google_firestore_backup_schedule, present: true, part: true}
+  - {name: backup plan, type: aws_efs_backup_policy, field: backuppolicy.status, levels: [disabled, enabled], part: true}
+  - {name: backup plan, type: Cluster|PostgresCluster|Percona*, field: spec.backup|spec.backups, present: true}
+  - {name: point-in-time recovery, type: aws_dynamodb_table, field: pointintimerecovery*enabled, default: false}
+  - {name: point-in-time recovery, type: google_firestore_database, field: pointintimerecoveryenablement, levels: ['*disabled', '*enabled']}
+  - {name: versioning, type: aws_s3_bucket, field: versioning.enabled, default: false}
+  - {name: versioning, type: aws_s3_bucket, field: versioningconfiguration.status, levels: [suspended, enabled]}
+  - {name: versioning, type: aws_s3_bucket_versioning, field: versioningconfiguration.status, levels: [suspended|disabled, enabled], part: true}
+  - {name: versioning, type: google_storage_bucket, field: versioning.enabled, default: false}
+  - {name: versioning, type: azurerm_storage_account, field: blobproperties.versioningenabled, default: false}
+  - {name: copy in another region, type: aws_s3_bucket, field: replicationconfiguration, present: true}
+  - {name: copy in another region, type: aws_*_replication_configuration|aws_db_instance_automated_backups_replication, present: true, part: true}
+  - {name: copy in another region, type: azurerm_*_server, field: georedundantbackupenabled, default: false}
+  - {name: copy in another region, type: azurerm_storage_account, field: accountreplicationtype, levels: [lrs|zrs, '*grs|*gzrs']}
+  - {name: dead-letter queue, type: aws_lambda_function, field: deadletterconfig, present: true}
+  - {name: dead-letter queue, type: aws_sqs_queue, field: redrivepolicy, present: true}
+  - {name: dead-letter queue, type: aws_sqs_queue_redrive_policy, present: true, part: true}
+  - {name: dead-letter queue, type: google_pubsub_subscription, field: deadletterpolicy, present: true}
+  - {name: standby in another zone, type: aws_elasticache_replication_group, field: multiazenabled, default: false}
+  - {name: standby in another zone, type: aws_fsx_*, field: deploymenttype, levels: [single*, multi*], default: single}
+  - {name: second instance, type: aws_dax_cluster, field: replicationfactor, enough: 2}
+  - {name: second instance, type: aws_sagemaker_endpoint_configuration, field: productionvariants.initialinstancecount, enough: 2}
+  - {name: second instance, type: azurerm_service_plan, field: workercount, enough: 2}
+  - {name: second instance, type: azurerm_search_service, field: replicacount, default: 1, enough: 2}
+  - {name: second instance, type: digitalocean_app, field: spec.service.instancecount, default: 1, enough: 2}
+  - {name: automatic failover, type: MariaDB, field: '*.automaticfailover|*.autofailover', default: true}
+  - {name: automatic failover, type: Kubegres, field: spec.failover.isdisabled, levels: ['true', 'false'], default: false}
+  - {name: disruption budget, type: Cluster, field: spec.enablepdb, default: true}
+  - {name: automatic repair, type: aws_autoscaling_group, field: healthchecktype, levels: [ec2, elb], default: ec2}
+  - {name: automatic repair, type: azurerm_*_app, field: siteconfig.healthcheckpath, present: true}
+  - {name: automatic repair, type: azurerm_*_scale_set, field: automaticinstancerepair.enabled, default: false}
+  - {name: automatic repair, type: google_container_node_pool, field: management.autorepair, default: true}
+  - {name: automatic repair, type: google_compute_*instance_group_manager, field: autohealingpolicies, present: true}
+  - {name: automatic repair, type: google_compute_instance*, field: scheduling.automaticrestart, default: true}
+  - {name: automatic repair, type: Deployment|StatefulSet|Rollout, field: spec.template.spec.containers.livenessprobe, present: true}
+  - {name: live migration, type: google_compute_instance, field: scheduling.onhostmaintenance, levels: [terminate, migrate], default: migrate}
+  - {name: reserved machine, type: google_compute_instance, field: scheduling.preemptible, levels: ['true', 'false'], default: false}
+
+# The references of Kubernetes objects. `at` starts at `spec`; for the kind `pods`, at the spec of any object's pods.
+#   to               a kind, unless the reference states one; or pods, own pods, port of pods, own port, own volume
+#   name, port, key  paths below the reference
+#   guards           without its targets, the object is harmless
+references:
+  - {kind: Service, at: selector, to: pods}
+  - {kind: Service, at: ports, to: port of pods}
+  - {kind: Deployment|StatefulSet|DaemonSet|Rollout, at: selector, to: own pods}
+  - {kind: PodDisruptionBudget, at: selector, to: pods, guards: true}
+  - {kind: NetworkPolicy, at: podSelector|ingress.from.podSelector|egress.to.podSelector, to: pods, guards: true}
+  - {kind: HorizontalPodAutoscaler|ScaledObject, at: scaleTargetRef, to: Deployment, name: name, guards: true}
+  - {kind: Ingress, at: rules.http.paths.backend|defaultBackend|backend, to: Service, name: [service.name, serviceName],
+     port: [service.port.number, service.port.name, servicePort]}
+  - {kind: HTTPRoute|GRPCRoute|TCPRoute|TLSRoute|UDPRoute, at: rules.backendRefs, to: Service, name: name, port: port}
+  - {kind: HTTPRoute|GRPCRoute|TCPRoute|TLSRoute|UDPRoute, at: parentRefs, to: Gateway, name: name}
+  - {kind: IngressRoute|IngressRouteTCP|HTTPProxy, at: routes.services, to: Service, name: name, port: port}
+  - {kind: VirtualService, at: http.route.destination|tcp.route.destination, to: Service, name: host, port: port.number}
+  - {kind: Route, at: to, to: Service, name: name}
+  - {kind: pods, at: serviceAccountName, to: ServiceAccount}
+  - {kind: pods, at: priorityClassName, to: PriorityClass}
+  - {kind: pods, at: volumes.persistentVolumeClaim, to: PersistentVolumeClaim, name: claimName}
+  - {kind: pods, at: volumes.secret|containers.envFrom.secretRef|initContainers.envFrom.secretRef, to: Secret, name: [secretName, name]}
+  - {kind: pods, at: volumes.configMap|containers.envFrom.configMapRef|initContainers.envFrom.configMapRef, to: ConfigMap, name: name}
+  - {kind: pods, at: containers.env.valueFrom.secretKeyRef|initContainers.env.valueFrom.secretKeyRef, to: Secret, name: name, key: key}
+  - {kind: pods, at: containers.env.valueFrom.configMapKeyRef|initContainers.env.valueFrom.configMapKeyRef, to: ConfigMap,
+     name: name, key: key}
+  - {kind: pods, to: own port, at: "containers.readinessProbe.httpGet.port|containers.readinessProbe.tcpSocket.port|\
+      containers.livenessProbe.httpGet.port|containers.livenessProbe.tcpSocket.port|\
+      containers.startupProbe.httpGet.port|containers.startupProbe.tcpSocket.port"}
+  - {kind: pods, at: containers.volumeMounts|initContainers.volumeMounts, to: own volume}
+
+# Objects from which a controller makes another one. The first of `names` that exists is its name.
+makers:
+  - {kind: ExternalSecret|SealedSecret|OnePasswordItem|VaultStaticSecret, makes: Secret,
+     names: [spec.target.name, spec.destination.name, spec.template.metadata.name, metadata.name]}
+  - {kind: Certificate, makes: Secret, names: spec.secretName}

@@ -1,0 +1,268 @@
+"""The gate on files: classes of changes, Git revisions and acceptances."""
+
+import json
+import os
+import shutil
+import subprocess
+import unittest
+
+from workspace import Workspace
+
+CLOUD = """provider "aws" { region = "eu-west-1" }
+resource "aws_security_group" "api" {
+  egress {
+    to_port = 5432
+  }
+}
+resource "aws_lambda_function" "api" {
+  function_name = "api"
+  environment {
+    variables = { DB = aws_db_instance.db.address, TABLE = aws_dynamodb_table.carts.name, MODE = "badger" }
+  }
+}
+resource "aws_lambda_function_url" "api" {
+  function_name      = aws_lambda_function.api.function_name
+  authorization_type = "NONE"
+}
+resource "aws_db_instance" "db" {
+  db_name             = "shop"
+  multi_az            = true
+  deletion_protection = true
+  tags                = { team = "a" }
+}
+resource "aws_dynamodb_table" "carts" {
+  name = "carts"
+  point_in_time_recovery {
+    enabled = true
+  }
+}
+"""
+CLUSTER = """apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 3
+  strategy: {type: RollingUpdate}
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - name: web
+        image: web:1
+        ports: [{name: http, containerPort: 8080}]
+        env: [{name: MODE, valueFrom: {secretKeyRef: {name: keys, key: mode}}}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {selector: {app: web}, ports: [{port: 80, targetPort: http}]}
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: web}
+spec: {defaultBackend: {service: {name: web, port: {number: 80}}}}
+"""
+SECRET = "---\napiVersion: v1\nkind: Secret\nmetadata: {name: keys}\nstringData: {mode: fast}\n"
+SINGLE = CLOUD.replace("multi_az            = true", "multi_az            = false")
+
+
+def name_of(text):
+    return "app.yaml" if text.startswith("apiVersion") else "main.tf"
+
+
+class Gate(Workspace):
+    def save(self, path, text):
+        (self.folder / path).parent.mkdir(parents=True, exist_ok=True)
+        (self.folder / path).write_text(text, encoding="utf-8")
+
+    def search(self, design, baseline, code, *flags):
+        done = self.chokepoint("search", design, "--baseline", baseline, "--max-failures", "1", "--json",
+                               "--markdown", "out.md", "--sarif", "out.sarif", *flags)
+        self.assertEqual(done.returncode, code, done.stderr + done.stdout[-2000:])
+        self.output = done.stdout + done.stderr
+        if code == 2:
+            return None
+        self.comment = (self.folder / "out.md").read_text(encoding="utf-8")
+        self.results = json.loads((self.folder / "out.sarif").read_text())["runs"][0]["results"]
+        self.result = json.loads(done.stdout)[0]["baseline"]
+        return [(one["change_class"].removeprefix("CHANGE_CLASS_"), one["location"]["resource"], one["attribute"])
+                for one in self.result["changes"]]
+
+    def gate(self, old, new, code, *flags):
+        self.save("old/" + name_of(old), old)
+        self.save("new/" + name_of(old), new)
+        return self.search("new", "old", code, *flags)
+
+
+class Classes(Gate):
+    def test_each_change_gets_one_class_and_no_value(self):
+        new = SINGLE.replace("5432", "4321").replace('"a"', '"b"').replace("badger", "ferret")
+        new = new.replace("protection = true", "protection = false")
+        self.assertEqual(self.gate(CLOUD, new, 1), [
+            ("JUDGED", "aws_db_instance.db", "multi_az"),
+            ("NOT_JUDGED", "aws_security_group.api", "egress.to_port"),
+            ("NOT_JUDGED", "aws_db_instance.db", "deletion_protection"),
+            ("NOT_JUDGED", "aws_lambda_function.api", "environment.variables.MODE"),
+            ("IRRELEVANT", "aws_db_instance.db", "tags.team")])
+        self.assertIn("1 change makes things worse, 3 were not judged", self.comment)
+        self.assertIn("**Worse** `new/main.tf:19`", self.comment)
+        self.assertNotIn("| event |", self.comment)
+        self.assertNotRegex(self.output + self.comment, "ferret|badger")
+
+    def test_an_irrelevant_change_gives_one_line(self):
+        self.gate(CLOUD, CLOUD.replace('"a"', '"b"'), 0, "--fail-on-unjudged")
+        self.assertEqual(self.comment, "**Chokepoint, new:** Nothing relevant has changed since old.\n")
+
+    def test_a_flag_fails_what_was_not_judged(self):
+        new = CLOUD + 'resource "acme_thing" "x" {}\n'
+        self.assertEqual(self.gate(CLOUD, new, 0), [("NOT_JUDGED", "acme_thing.x", "")])
+        self.gate(CLOUD, new, 1, "--fail-on-unjudged")
+
+    def test_a_weaker_protection_fails_only_if_users_need_it(self):
+        unused = CLOUD.replace("TABLE = aws_dynamodb_table.carts.name, ", "")
+        self.assertEqual(self.gate(unused, unused.replace("enabled = true", "enabled = false"), 0)[0][0], "NOT_JUDGED")
+        off = ("enabled = true", "enabled = false")
+        self.gate(CLOUD, CLOUD.replace(*off), 1)
+        self.assertIn("point-in-time recovery", self.comment)
+        self.gate(CLOUD.replace(*off), CLOUD, 0)
+
+    def test_a_store_that_is_replaced_is_broken(self):
+        self.assertEqual(self.gate(CLOUD, CLOUD.replace('"shop"', '"store"'), 1),
+                         [("BROKEN", "aws_db_instance.db", "db_name")])
+
+    def test_a_plan_that_deletes_a_store_is_broken(self):
+        store = {"address": "aws_db_instance.db", "mode": "managed", "type": "aws_db_instance", "name": "db", "values": {}}
+        for name, actions in (("old", ["no-op"]), ("new", ["delete", "create"])):
+            self.write(name + ".json", {"format_version": "1.2", "planned_values": {"root_module": {"resources": [store]}},
+                                        "resource_changes": [store | {"change": {"actions": actions}}]})
+        self.assertEqual(self.search("new.json", "old.json", 1), [("BROKEN", "aws_db_instance.db", "")])
+
+    def test_the_version_and_inputs_of_a_remote_module_are_listed(self):
+        old = CLOUD + 'module "mail" {\n  source = "acme/mail/aws"\n  version = "1.0.0"\n  size = 2\n}\n'
+        self.assertEqual(self.gate(old, old.replace("1.0.0", "2.0.0").replace("size = 2", "size = 1"), 0),
+                         [("NOT_JUDGED", "module.mail", "size"), ("NOT_JUDGED", "module.mail", "version")])
+
+    def test_a_moved_resource_is_no_change(self):
+        new = CLOUD.replace('instance" "db"', 'instance" "main"').replace("instance.db.", "instance.main.")
+        self.assertEqual(self.gate(CLOUD, new + "moved {\nfrom = aws_db_instance.db\nto = aws_db_instance.main\n}\n", 0), [])
+
+    def test_references_that_resolved_before_must_still_resolve(self):
+        old = CLUSTER + SECRET
+        for attribute, new in (("spec.selector", old.replace("selector: {app: web}", "selector: {app: www}")),
+                               ("spec.defaultBackend", old.replace("{port: 80,", "{port: 81,")),
+                               ("spec.ports.targetPort", old.replace("name: http", "name: web")),
+                               ("containers[web].env[MODE].valueFrom.secretKeyRef", CLUSTER)):
+            with self.subTest(attribute):
+                self.assertEqual([one[2] for one in self.gate(old, new, 1) if one[0] == "BROKEN"], [attribute])
+        self.gate(CLUSTER, CLUSTER.replace("name: keys", "name: others"), 0)
+
+    def test_so_must_those_of_terraform(self):
+        new = CLOUD[:CLOUD.index('resource "aws_dynamodb_table"')]
+        self.assertIn(("BROKEN", "aws_lambda_function.api", "environment.variables"), self.gate(CLOUD, new, 1))
+
+    def test_an_old_weakness_hides_no_new_one(self):
+        recreated = CLUSTER.replace("RollingUpdate", "Recreate")
+        self.assertEqual(self.gate(CLUSTER, recreated, 1), [("JUDGED", "Deployment/web", "spec.strategy.type")])
+        self.save("old.json", self.chokepoint("search", "old", "--json", "--max-failures", "1").stdout)
+        self.search("new", "old.json", 1)
+        self.assertIn("A stored result has no files", self.comment)
+
+    def test_an_operator_can_lose_its_budget(self):
+        old = CLUSTER.replace("env: [", "env: [{name: DB, value: 'postgres://db-rw/shop'}, ")
+        old += "---\napiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: db}\nspec: {instances: 3}\n"
+        new = old.replace("instances: 3", "instances: 3, enablePDB: false")
+        self.assertEqual(self.gate(old, new, 1), [("JUDGED", "Cluster/db", "spec.enablePDB")])
+        self.assertRegex(self.chokepoint("import", "old").stdout, r"disruption_budget: 1} +# assumed")
+
+    def test_a_change_of_another_environment_is_named(self):
+        for side, staging in (("old", CLUSTER), ("new", CLUSTER.replace("replicas: 3", "replicas: 1"))):
+            self.save(side + "/prod/app.yaml", CLUSTER)
+            self.save(side + "/staging/app.yaml", staging)
+        self.assertEqual(self.search("new", "old", 0), [("NOT_JUDGED", "staging", "")])
+
+    @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
+    def test_a_chart_that_no_longer_renders_is_broken(self):
+        for side, end in (("old", ""), ("new", "{{ if }}")):
+            self.save(side + "/Chart.yaml", "apiVersion: v2\nname: web\nversion: 1.0.0\n")
+            self.save(side + "/templates/app.yaml", CLUSTER + end)
+        self.assertEqual({one[0] for one in self.search("new", "old", 1)}, {"BROKEN"})
+
+
+class Acceptances(Gate):
+    def accepted(self, words, code):
+        self.gate(CLOUD, SINGLE.replace("= false", "= false # chokepoint:accept " + words), code)
+
+    def test_a_comment_accepts_its_line(self):
+        self.accepted("until=2999-01-01 It is cheaper", 0)
+        self.assertIn("Accepted `new/main.tf:19`", self.comment)
+        errors = [one for one in self.results if one["level"] == "error"]
+        self.assertEqual({one["suppressions"][0]["justification"] for one in errors}, {"It is cheaper (until 2999-01-01)"})
+
+    def test_it_needs_a_reason_and_a_day_to_come(self):
+        for words, said in (("until=2020-01-01 It was cheaper", "Expired acceptance"), ("", "no reason"),
+                            ("until=2999-13-01 It is cheaper", "does not count")):
+            self.accepted(words, 1)
+            self.assertIn(said, self.comment)
+
+    def test_a_comment_above_an_object_accepts_only_that(self):
+        comment = "\ufeff# chokepoint:accept Only a demo\n"
+        self.save("old/app.yaml", CLUSTER)
+        for new, code in ((CLUSTER.replace("replicas: 3", "replicas: 1"), 0), (CLUSTER.replace("number: 80", "number: 81"), 1)):
+            self.save("new/app.yaml", (comment + new).replace("\n", "\r\n"))
+            self.search("new", "old", code)
+
+    def test_a_scenario_accepts_by_name(self):
+        weak = {"components": {"web": {"needs": "db"}, "db": {"replicas": 1}}}
+        self.scenario()
+        os.rename(self.folder / "shop.yaml", self.folder / "old.yaml")
+        self.scenario(**weak, accepted={"db": {"reason": "It is cheaper"}, "mail": {"reason": "Long gone"}})
+        self.search("shop.yaml", "old.yaml", 0)
+        self.assertEqual([one["about"] for one in self.result["unmatched_acceptances"]], [["mail"]])
+        self.assertIn("Accepted: It is cheaper", self.comment)
+        self.scenario(**weak, accepted={"db": {"reason": "It is cheaper", "until": "soon"}})
+        self.search("shop.yaml", "old.yaml", 2)
+        self.assertRegex(self.output, r"shop.yaml:\d+.*not a day")
+
+
+@unittest.skipUnless(shutil.which("git"), "git is not installed")
+class Revisions(Gate):
+    def git(self, *words):
+        return subprocess.run(["git", "-c", "user.name=a", "-c", "user.email=a@example.org", *words], cwd=self.folder,
+                              check=True, capture_output=True, text=True).stdout
+
+    def setUp(self):
+        super().setUp()
+        self.save("modules/shop/main.tf", CLOUD)
+        self.save("infra/main.tf", 'module "shop" { source = "../modules/shop" }\n')
+        self.save(".gitattributes", "*.tf filter=spy export-ignore\n")
+        self.save(".gitignore", "out.*\n")
+        self.git("init", "-q")
+        self.git("add", ".")
+        self.git("commit", "-qm", "Add the shop")
+
+    def test_compares_with_a_revision_and_leaves_the_work_tree_alone(self):
+        self.git("config", "filter.spy.smudge", f"touch {self.folder}/filtered; cat")
+        self.assertEqual(self.search("infra", "HEAD", 0), [])
+        self.save("modules/shop/main.tf", SINGLE)
+        self.assertEqual(self.search("infra", "HEAD", 1), [("JUDGED", "module.shop.aws_db_instance.db", "multi_az")])
+        self.assertEqual(self.git("status", "--short"), " M modules/shop/main.tf\n")
+
+    def test_no_output_names_the_copy(self):
+        self.save("modules/shop/main.tf", SINGLE)
+        self.git("commit", "-qam", "Save money")
+        self.save("modules/shop/main.tf", CLOUD)
+        self.search("infra", "HEAD", 0, "--min-outage", "5min")
+        self.assertEqual({one["location"]["file"] for one in self.result["resolved"]}, {"HEAD:modules/shop/main.tf"})
+        self.assertNotIn("chokepoint-", self.output)
+
+    def test_says_what_is_missing(self):
+        self.search("infra", "origin/main", 2)
+        self.assertIn("fetch it", self.output)
+        self.save("other/main.tf", CLOUD)
+        self.search("other", "HEAD", 2)
+        self.assertIn("the revision HEAD has no other", self.output)
+
+
+if __name__ == "__main__":
+    unittest.main()

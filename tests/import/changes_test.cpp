@@ -1,0 +1,154 @@
+// Laws of the changes between two revisions, on the repositories that the project ships.
+#include "import/changes/changes.h"
+
+#include <gmock/gmock.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <random>
+#include <regex>
+
+#include "import/changes/difference.h"
+#include "import/paths.h"
+#include "tests/paths.h"
+
+namespace chokepoint::import::changes {
+namespace {
+
+namespace fs = std::filesystem;
+using Texts = std::vector<std::string>;
+
+constexpr int kMutationsPerFile = 25;
+
+class ChangeLaws : public ::testing::TestWithParam<const char*> {
+ protected:
+  void SetUp() override {
+    std::ifstream file(source_path(GetParam()));
+    for (std::string line; std::getline(file, line);) lines_.push_back(line + "\n");
+    ASSERT_FALSE(lines_.empty());
+    before_ = revision_of("old", {lines_});
+    ASSERT_NE(before_, nullptr);
+  }
+  void TearDown() override { fs::remove_all(folder_); }
+
+  static bool is_terraform() { return fs::path(GetParam()).extension() == ".tf"; }
+
+  // Null if the files cannot be imported.
+  std::shared_ptr<Revision> revision_of(const std::string& side, const std::vector<Texts>& files) {
+    const fs::path folder = folder_ / side / "shop";
+    fs::remove_all(folder);
+    fs::create_directories(folder);
+    for (std::size_t i = 0; i < files.size(); ++i) {
+      const std::string name = fs::path(GetParam()).filename();
+      std::ofstream file(folder / (i == 0 ? name : "more-" + name));
+      for (const std::string& line : files[i]) file << line;
+    }
+    const repository::Options options{.is_gate = true, .listing = std::make_shared<Revision>()};
+    return read_paths({folder}, {}, options) ? options.listing : nullptr;
+  }
+
+  const fs::path folder_ = fs::temp_directory_path() / ("changes-" + std::to_string(::getpid()));
+  Texts lines_;
+  std::shared_ptr<Revision> before_;
+  std::mt19937 random_{66};
+};
+
+TEST_P(ChangeLaws, EachMutationIsAccountedFor) {
+  const std::regex setting(R"re(([\w./-]+)(?: +=|:) +"?([A-Za-z0-9][\w.-]*))re");
+  const std::regex may_be_irrelevant("image|ami|description|tags|[Ll]abels|Name|version|build");
+  // They declare nothing that is deployed, or only the type of a value.
+  const std::regex is_no_attribute(R"(^\s*(#|(type|value|sensitive) +=)|^name:)");
+  int mutations = 0;
+  for (int attempt = 0; attempt < 2000 && mutations < kMutationsPerFile; ++attempt) {
+    Texts lines = lines_;
+    std::string& line = lines[random_() % lines.size()];
+    const std::string original = line;
+    const std::vector<std::smatch> settings(
+        std::sregex_iterator(original.begin(), original.end(), setting), {});
+    if (settings.empty() || std::regex_search(original, is_no_attribute)) continue;
+    const std::smatch& found = settings[random_() % settings.size()];
+    const std::string value = found[2];
+    const auto position = static_cast<std::size_t>(found.position(2));
+    const bool is_number = std::ranges::all_of(value, ::isdigit);
+    const bool is_flag = value == "true" || value == "false";
+    if (original.find('#') < position ||
+        (is_terraform() && !is_number && !is_flag && original[position - 1] != '"'))
+      continue;
+    line.replace(position, value.size(),
+                 is_flag     ? (value == "true" ? "false" : "true")
+                 : is_number ? std::to_string(std::stol(value) + 1)
+                             : "q7" + value);
+    const std::shared_ptr<Revision> after = revision_of("new", {lines});
+    if (after == nullptr) continue;
+    ++mutations;
+    const std::vector<v1::SourceChange> changes = changes_between(*before_, *after);
+    ASSERT_FALSE(changes.empty()) << line;
+    const auto is_listed = [](const v1::SourceChange& one) {
+      return one.change_class() != v1::CHANGE_CLASS_IRRELEVANT;
+    };
+    EXPECT_TRUE(std::ranges::any_of(changes, is_listed) ||
+                std::regex_search(changes.front().attribute(), may_be_irrelevant))
+        << line << changes.front().attribute();
+  }
+  EXPECT_EQ(mutations, kMutationsPerFile);
+}
+
+TEST_P(ChangeLaws, LayoutOrderAndFilesGiveNoLine) {
+  const bool is_one_document = fs::path(GetParam()).stem() == "compose";
+  std::vector<std::string> blocks(1, is_terraform() || is_one_document ? "" : "---\n");
+  for (std::string line : lines_) {
+    if (is_terraform()) line = std::regex_replace(line, std::regex(" +="), " =");
+    const bool ends_block = is_terraform() ? line == "}\n" : line == "---\n";
+    if (line != "---\n") blocks.back() += line.substr(0, line.size() - 1) + "\r\n";
+    if (ends_block) blocks.emplace_back(is_terraform() ? "\n# moved\n" : "---\n# moved\n");
+  }
+  for (int round = 0; round < 3; ++round) {
+    for (std::size_t i = blocks.size(); i > 1; --i) std::swap(blocks[i - 1], blocks[random_() % i]);
+    const auto middle = blocks.begin() + std::ssize(blocks) / 2;
+    std::vector<Texts> files = {{middle, blocks.end()}, {blocks.begin(), middle}};
+    if (files.back().empty()) files.pop_back();
+    const std::shared_ptr<Revision> after = revision_of("new", files);
+    ASSERT_NE(after, nullptr);
+    for (const v1::SourceChange& change : changes_between(*before_, *after))
+      ADD_FAILURE() << change.DebugString();
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(Repositories, ChangeLaws,
+                         ::testing::Values("scenarios/cloud/shop/main.tf",
+                                           "staging/kubernetes/shop.yaml",
+                                           "staging/compose/compose.yaml",
+                                           "staging/shop/compose.yaml"),
+                         [](const auto& one) { return std::to_string(one.index); });
+
+Texts paths_between(const char* before, const char* after) {
+  const Json old = Json::parse(before);
+  const Json now = Json::parse(after);
+  Texts paths;
+  for (const Difference& one : differences(old, now)) {
+    paths.push_back(one.field + " " + one.element);
+    Json restored = now;
+    undo(one, restored);
+    EXPECT_EQ(differences(old, restored).size(), differences(old, now).size() - 1) << one.field;
+  }
+  return paths;
+}
+
+TEST(Differences, IgnoreTheOrderOfListsExceptCommands) {
+  EXPECT_THAT(paths_between(R"({"zones": [1, 2], "args": ["a", "b"], "port": 80, "x": []})",
+                            R"({"zones": [2, 1], "args": ["b", "a"], "port": "80"})"),
+              ::testing::ElementsAre("args "));
+}
+
+TEST(Differences, PairElementsByNameOrLikeness) {
+  EXPECT_THAT(paths_between(R"({"env": [{"name": "A", "value": 1}, {"name": "B", "value": 2}],
+                                "rule": [{"port": 1, "from": "a"}, {"port": 2, "from": "b"}]})",
+                            R"({"env": [{"name": "B", "value": 3}],
+                                "rule": [{"port": 2, "from": "c"}, {"port": 1, "from": "a"}]})"),
+              ::testing::ElementsAre("env.value B", "env A", "rule.from "));
+}
+
+}  // namespace
+}  // namespace chokepoint::import::changes
