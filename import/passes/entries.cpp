@@ -17,13 +17,6 @@ constexpr std::size_t kMaxGuessedEntries = 12;
 constexpr std::size_t kMaxPublishedEntries = 40;
 constexpr std::size_t kMaxEntries = 120;
 
-bool is_single(const Component& component) {
-  const auto has = [&](const char* field) { return component.fields.contains(field); };
-  if (component.runtime.is_known) return least_replicas(component) < 2;
-  return component.cloud.is_zonal && !has("standby") &&
-         (has("one_place") || (has("replicas") && least_replicas(component) < 2));
-}
-
 // Adds what the journey needs to `needed`. Returns whether a new one has a single replica.
 bool add_needs(const Facts& facts, const std::string& name, NameSet& needed) {
   bool has_single = false;
@@ -33,7 +26,8 @@ bool add_needs(const Facts& facts, const std::string& name, NameSet& needed) {
     open.pop_back();
     if (found == facts.components.end() || !seen.insert(found->first).second) continue;
     const Component& component = found->second;
-    has_single |= needed.insert(found->first).second && is_single(component);
+    has_single |= needed.insert(found->first).second && component.runtime.is_known &&
+                  least_replicas(component) < 2;
     for (const std::string& callee : successors(component)) {
       const auto call = component.calls.find(callee);
       const bool is_for_others = component.routes.contains(callee) &&
