@@ -4,6 +4,7 @@
 #include <array>
 #include <limits>
 #include <map>
+#include <optional>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -74,9 +75,9 @@ class PartFinder {
         if (view_.dependencies.matters(name)) result.outside.push_back(name);
       } else if (std::optional<RankedPart> ranked = part_of(name)) {
         touched.insert(name);
-        if (ranked->stake.effect != LossEffect::delays && !ranked->flaw)
+        if (ranked->stake.effect != LossEffect::delays && !ranked->has_copies())
           touched.insert(ranked->part.defeats().begin(), ranked->part.defeats().end());
-        if (ranked->flaw && ranked->stake.effect == LossEffect::stops)
+        if (ranked->has_copies() && ranked->stake.effect == LossEffect::stops)
           touched.insert(ranked->stake.redundant.begin(), ranked->stake.redundant.end());
         result.parts.push_back(*std::move(ranked));
       }
@@ -217,14 +218,14 @@ class PartFinder {
   void describe_flawed(RankedPart& ranked) const {
     v1::WeakPart& part = ranked.part;
     const std::string& name = part.component();
-    ranked.open = open_link_of(*ranked.flaw);
+    ranked.open = open_link_of(ranked.flaw);
     part.set_bearing(ranked.open == OpenLink::none ? v1::BEARING_DEFEATS : v1::BEARING_QUESTION);
     part.add_defeats(name);
     // Alternatives have no count of their own, so their chain begins with a caller.
     const bool shows_caller = !has_replicas(view_.spec(name)) &&
                               ranked.stake.effect == LossEffect::stops && !ranked.stake.is_guess();
     add_chain(shows_caller ? ranked.stake.path : std::vector{name}, part);
-    add_lines(name, copy_flaw(ranked.flaw->flaw())->field, 2, part);
+    add_lines(name, copy_flaw(ranked.flaw.flaw())->field, 2, part);
   }
 
   void describe_single(RankedPart& ranked) const {

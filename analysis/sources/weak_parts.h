@@ -1,7 +1,7 @@
 #pragma once
 // The components that are single, or whose copies fail together, with the lines that make them so.
 
-#include <optional>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -18,11 +18,13 @@ enum class OpenLink : std::uint8_t { none, call, count, placement, rule, waiting
 struct RankedPart {
   v1::WeakPart part;  // without any text
   Stake stake = {};
-  // Present if it has several copies: why they do not protect it.
-  std::optional<v1::Cause> flaw = {};
+  // If it has several copies: why they do not protect it.
+  v1::Cause flaw = {};
   OpenLink open = OpenLink::none;
   // What the loss of its machine does; null if that was not tried.
   const Outcome* loss = nullptr;
+
+  bool has_copies() const { return flaw.flaw() != v1::FLAW_UNSPECIFIED; }
 };
 
 struct PartsReview {

@@ -125,7 +125,7 @@ std::string bystander_text(const RankedPart& ranked) {
 std::string flawed_text(const v1::Scenario& design, const RankedPart& ranked) {
   const std::string& name = ranked.part.component();
   const v1::Component& spec = design.components().at(name);
-  switch (ranked.flaw->flaw()) {
+  switch (ranked.flaw.flaw()) {
     case v1::FLAW_ONE_NODE:
     case v1::FLAW_BOUND_TO_NODE:
       return fmt::format("All copies of {} share one machine, and fail with it.", name);
@@ -150,18 +150,18 @@ std::string flawed_text(const v1::Scenario& design, const RankedPart& ranked) {
           name);
     default:
       return fmt::format("The copies of {} do not protect it: {}.", name,
-                         cause_clauses(design, {*ranked.flaw}, ranked.flaw->capability()).front());
+                         cause_clauses(design, {ranked.flaw}, ranked.flaw.capability()).front());
   }
 }
 
 // For all components with the same open flaw.
 std::string rule_text(const v1::Scenario& design, const RankedPart& first, const PartNames& names) {
   const std::string all = short_list(names, 4);
-  if (first.flaw->flaw() == v1::FLAW_NO_READINESS)
+  if (first.flaw.flaw() == v1::FLAW_NO_READINESS)
     return fmt::format("New replicas of {} get requests without a readiness probe.", all);
   if (first.open == OpenLink::rule)
     return fmt::format("No disruption budget in these files paces a drain of {}.", all);
-  if (first.flaw->flaw() == v1::FLAW_MAY_SHARE_NODE)
+  if (first.flaw.flaw() == v1::FLAW_MAY_SHARE_NODE)
     return fmt::format("No rule in these files keeps the replicas of {} on different nodes.", all);
   return design.components().at(names.front()).has_scheduling()
              ? fmt::format("No rule in these files spreads the replicas of {} over zones.", all)
@@ -183,9 +183,8 @@ std::string part_question(const v1::Scenario& design, const RankedPart& ranked) 
                  ? "Does the cluster spread them?"
                  : "Are the copies in several zones?";
     case OpenLink::rule:
-      return ranked.flaw->flaw() == v1::FLAW_NO_READINESS
-                 ? "Do they answer as soon as they start?"
-                 : "May a drain stop all replicas at once?";
+      return ranked.flaw.flaw() == v1::FLAW_NO_READINESS ? "Do they answer as soon as they start?"
+                                                         : "May a drain stop all replicas at once?";
     case OpenLink::waiting:
       return "Is that acceptable?";
     default:
@@ -216,7 +215,7 @@ void add_worded_parts(const v1::Scenario& design, const PartsReview& found,
   for (const RankedPart& ranked : found.parts) {
     const std::string& name = ranked.part.component();
     if (is_open_rule(ranked)) {
-      v1::WeakPart*& shared = of_flaw[ranked.flaw->flaw()];
+      v1::WeakPart*& shared = of_flaw[ranked.flaw.flaw()];
       if (shared == nullptr) {
         *(shared = review.add_parts()) = ranked.part;
       } else {
@@ -232,13 +231,13 @@ void add_worded_parts(const v1::Scenario& design, const PartsReview& found,
       part.set_text(bystander_text(ranked));
       continue;
     }
-    part.set_text(!ranked.flaw                     ? single_text(design, ranked)
+    part.set_text(!ranked.has_copies()             ? single_text(design, ranked)
                   : ranked.open == OpenLink::count ? name + " may have one copy."
                                                    : flawed_text(design, ranked));
     part.set_question(part_question(design, ranked));
     if (part.bearing() != v1::BEARING_DEFEATS) continue;
     // The moves only speed up a check that exists.
-    const bool lacks_check = ranked.flaw && ranked.flaw->flaw() == v1::FLAW_NO_HEALTH_CHECK;
+    const bool lacks_check = ranked.flaw.flaw() == v1::FLAW_NO_HEALTH_CHECK;
     part.set_advice(lacks_check ? "Give each copy a health check." : part_advice(part, report));
   }
 }

@@ -217,7 +217,7 @@ class SourceScreen {
 }  // namespace
 
 std::string quoted_setting(const v1::SourceLine& line) {
-  const std::string setting = escape_line(line.setting());
+  std::string setting = escape_line(line.setting());
   if (line.is_default() && !setting.empty())
     return "no " + setting + (line.value().empty() ? "" : ", so " + escape_line(line.value()));
   if (setting.empty() || line.value().empty()) return setting;
