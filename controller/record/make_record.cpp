@@ -112,9 +112,6 @@ class Writer {
         return sample(note.at_s(), note.sample());
       case v1::GameDayNote::kBaseline:
         return baseline(note.baseline());
-      case v1::GameDayNote::kRecovery:
-        *record_.mutable_game_day()->mutable_recovery() = note.recovery();
-        return;
       case v1::GameDayNote::WHAT_NOT_SET:
         return;
     }
