@@ -18,9 +18,11 @@ bool runs_own_code(const Facts& facts, const std::string& name) {
   const Component& component = facts.components.at(name);
   if (component.cloud.role != cloud::Role::none)
     return component.cloud.role == cloud::Role::compute && !component.fields.contains("type");
+  // A mailer or a converter does the owner's work, whoever wrote it.
+  const ProductRole role = running_product(facts, name).role;
   return component.runtime.is_known && !component.fields.contains("type") &&
          component.runtime.cluster_role == ClusterRole::none &&
-         running_product(facts, name).role == ProductRole::none;
+         (role == ProductRole::none || role == ProductRole::auxiliary);
 }
 
 // Its name says so, or it shares a queue with what users reach.

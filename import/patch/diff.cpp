@@ -113,8 +113,8 @@ std::string unified_diff(const std::string& file, std::string_view before, std::
       for (const std::string& line : hunk->added()) body += diff_line('+', line);
       removed += static_cast<std::size_t>(hunk->removed_size());
       added += static_cast<std::size_t>(hunk->added_size());
-      at = end_of_hunk(*hunk);
-    } while (++hunk != hunks.end() && hunk->line() - 1 <= at + 2 * kContextLines);
+      at = end_of_hunk(*hunk++);
+    } while (hunk != hunks.end() && hunk->line() - 1 <= at + 2 * kContextLines);
     for (const std::size_t end = std::min(lines.size(), at + kContextLines); at < end; ++at)
       body += diff_line(' ', lines[at]);
     const auto range = [](std::size_t from, std::size_t to) {

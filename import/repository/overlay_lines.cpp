@@ -177,6 +177,7 @@ class OverlayLines::ObjectLocator : public Locator {
 
   // `today` has set the value. A patch of the overlay must apply after it.
   Slot slot_in_overlay(const Steps& path, const Change* today) const {
+    if (!overlay_) return {};
     const bool is_counted = is_replica_count(path) && takes_count_entry(kind_);
     for (const Change& change : std::views::reverse(changes_)) {
       if (&change == today || (is_counted && overlay_->has_counts)) break;

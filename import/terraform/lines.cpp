@@ -7,6 +7,7 @@
 
 #include "import/cloud/pattern.h"
 #include "import/hcl/sources.h"
+#include "import/terraform/roots.h"
 #include "import/terraform/terragrunt.h"
 
 namespace chokepoint::import::terraform {

@@ -123,7 +123,7 @@ class Loop(unittest.TestCase):
         design = json.loads(self.chokepoint("run", "shop.yaml", "--variant", "calibrated", "--json"))["design"]
         self.assertEqual(design["components"]["web"]["takes"]["to"], 0.07)
         self.assertEqual(design["origins"]["components-web-takes"],
-                         {"type": "game day", "resource": CORRECTION, "file": "records/1", "line": 0})
+                         {"type": "game day", "resource": CORRECTION, "file": "records/1", "line": 0, "lines": []})
         for variant, is_confirmed in (("base", True), ("calibrated", True), ("quick", False), ("bigger", False)):
             self.assertEqual("zone" in self.review("--variant", variant)[0], is_confirmed, variant)
         self.assertEqual(self.review("--variant", "calibrated", "--set", "components.web.takes=1ms")[0], {})

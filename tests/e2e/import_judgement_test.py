@@ -114,7 +114,7 @@ class Calls(Values):
             "celery": {"image": "shop", "network_mode": "service:openvpn"},
             "web": {"image": "shop", "ports": ["80"], "environment": {"JOBS_NETWORK_MODE": "service:openvpn"}}}})
         self.replicas()
-        self.assertEqual(set(self.draft["capabilities"]), {"use-openvpn", "use-web"})
+        self.assertEqual(set(self.draft["capabilities"]), {"use-openvpn", "use-web", "run-celery"})
         self.assertEqual(self.needs("web"), set())
 
     def test_words_that_are_no_hosts(self):

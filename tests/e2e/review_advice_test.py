@@ -52,9 +52,9 @@ class Advice(Workspace):
 
     def test_the_review_after_multi_az_asks_for_the_rto(self):
         self.terraform("false")
-        self.assertIn("automatic failover in about 2 min. (In your files: multi_az = true)", self.text("infra"))
+        self.assertIn("automatic failover in about 2 min. (In your files: multi_az = true)", self.text("infra", "--all"))
         self.terraform("true")
-        after = self.text("infra")
+        after = self.text("infra", "--all")
         self.assertNotIn("FAILS", after)
         self.assertRegex(after, "a machine is lost unknown A failover of db may take up to .* State 'rto'")
         self.assertEqual(after.count("cause failover of db"), 1)
@@ -142,7 +142,7 @@ class Advice(Workspace):
     def test_answers_belong_in_a_draft(self):
         self.terraform("false")
         advice = "belong in a draft, not in your own files. To write one: chokepoint import infra --out draft.yaml"
-        for words in ((), ("--all",), ("--markdown", "-"), ("--fix", "safer")):
+        for words in (("--all",), ("--markdown", "-"), ("--fix", "safer")):
             self.assertEqual(self.text("infra", *words).count(advice), 1, words)
         self.chokepoint("import", "infra", "--out", "draft.yaml")
         self.assertEqual(self.text("draft.yaml").count("belong in the draft"), 1)

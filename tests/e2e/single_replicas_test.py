@@ -75,7 +75,8 @@ class Review(Workspace):
         first = self.findings("template.yaml")[0]
         self.assertRegex(first["weak_points"][0], "^books")
         self.assertRegex(first["harm"]["text"], "^Stops deliver-jobs")
-        screen = self.chokepoint("search", "template.yaml").stdout
+        self.chokepoint("import", "template.yaml", "--out", "draft.yaml")
+        screen = self.chokepoint("search", "draft.yaml").stdout
         self.assertEqual(screen.count("- Providers: an outage of all of"), 1)
         self.assertNotRegex(screen, r"\n\d\. api is down")
 

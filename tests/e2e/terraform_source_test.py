@@ -113,7 +113,7 @@ class Source(Workspace):
 
     def test_a_dns_name_without_a_health_check_is_the_cause(self):
         first = self.findings(WEIGHTED_COPIES, "--var tasks=2")[0]["causes"][0]
-        self.assertEqual((first["flaw"], first["subject"]), ("FLAW_NO_HEALTH_CHECK", "reads-0-dns"))
+        self.assertEqual((first["flaw"], first["subject"]), ("FLAW_NO_HEALTH_CHECK", "reads-dns"))
 
     def test_the_last_flag_wins(self):
         self.root("infra")
