@@ -338,10 +338,11 @@ class FlawFinder {
     if (harms.empty() || (!needs_only_one && std::ranges::all_of(spec.one_of(), has_failed)))
       return;
     const double until = seen(name).impaired_until_s();
-    if (spec.health_check().disabled()) {
+    const bool is_none_left = std::ranges::all_of(spec.one_of(), is_in_trouble);
+    if (spec.health_check().disabled() && (needs_only_one || !is_none_left)) {
       causes_.insert(causes_.begin(), make_cause(v1::FLAW_NO_HEALTH_CHECK, name));
       causes_.front().set_capability(capability_);
-    } else if (std::ranges::all_of(spec.one_of(), is_in_trouble)) {
+    } else if (is_none_left) {
       add(make_cause(v1::FLAW_NO_ALTERNATIVE_LEFT, name));
     } else if (std::ranges::none_of(harms, &v1::CapabilityHarm::until_repaired)) {
       add(make_cause(v1::FLAW_SLOW_SWITCH, name));

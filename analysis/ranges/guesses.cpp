@@ -58,8 +58,23 @@ bool sets_wait(const Guess& guess) {
                                    guess.field->number() == v1::Need::kRetriesFieldNumber);
 }
 
-// Those of `hit` that have no copy outside the place, and their dependents. Callers wait for them
-// as long as it is lost, whereas health checks soon remove the lost replicas of others.
+// Callers keep calling a lost copy for longer than some capability may be down.
+bool is_left_late(const DesignView& view, const std::string& name) {
+  const v1::Component& spec = view.spec(name);
+  const v1::HealthCheck& check = spec.health_check();
+  if (check.disabled() || (spec.has_standby() && !spec.standby().automatic())) return true;
+  double seconds = (check.every() * check.misses()) + check.timeout();
+  if (spec.has_standby()) seconds += spec.standby().takes().to();
+  for (const std::string& caller : view.direct_callers(name)) {
+    for (const v1::Need& need : view.spec(caller).needs()) {
+      if (need.name() == name) seconds = std::max(seconds, need.leaves_after());
+    }
+  }
+  return seconds > strictest_rto(view.design, view.options);
+}
+
+// Those of `hit` that have no copy outside the place or are left late, and their dependents.
+// Callers wait for them, whereas health checks soon remove the lost replicas of others.
 std::set<std::string> silenced_by(const DesignView& view, const std::string& place,
                                   const std::set<std::string>& hit) {
   const auto is_inside = [&](const std::string& in) { return is_within(in, place); };
@@ -68,8 +83,8 @@ std::set<std::string> silenced_by(const DesignView& view, const std::string& pla
     const v1::Component& spec = view.spec(name);
     const bool is_lost = spec.replicas().most() == 1 || is_in_unknown_place(spec) ||
                          std::ranges::all_of(spec.in(), is_inside);
-    if (is_lost && !is_regional(spec) && std::ranges::all_of(spec.standby().in(), is_inside) &&
-        !silent.contains(name))
+    const bool has_no_copy = is_lost && std::ranges::all_of(spec.standby().in(), is_inside);
+    if (!is_regional(spec) && !silent.contains(name) && (has_no_copy || is_left_late(view, name)))
       silent.merge(view.dependencies.with_dependents(name));
   }
   return silent;

@@ -113,6 +113,7 @@ void mark_repeated_causes(const v1::Scenario& scenario, std::vector<RankedFindin
   mark_equal_patterns(scenario, findings);
   std::ranges::stable_sort(findings, {}, [](const RankedFinding& one) {
     return std::tuple(one.finding.is_inherent(), !one.finding.same_cause_as().empty(),
+                      one.lead != nullptr && one.lead->exposure.is_bystander,
                       one.finding.has_doubt());
   });
 }

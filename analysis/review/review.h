@@ -22,9 +22,9 @@ struct RankedFinding {
   const Evidence* lead = nullptr;
 };
 
-// In the order: facts, guesses, repeated causes, inherent ones. Tells each of `all` to which
-// finding it belongs. Only components with an origin give them a location.
-// `lacks_headroom`: a little more than the peak load breaks the design, so a surge is likely.
+// In the order: facts, guesses, bystanders, repeated causes, inherent ones. Tells each of `all` to
+// which finding it belongs. Only components with an origin give them a location. `lacks_headroom`:
+// a little more than the peak load breaks the design, so a surge is likely.
 std::vector<RankedFinding> ranked_findings(const FailureSpace& space, const DesignView& view,
                                            bool lacks_headroom, std::vector<Evidence>& all);
 

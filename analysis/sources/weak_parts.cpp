@@ -17,6 +17,7 @@
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/replicas.h"
+#include "scenarios/model/scheduling.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -237,11 +238,19 @@ class PartFinder {
                                                                   : OpenLink::none;
     if (stake.effect == LossEffect::none) {
       part.set_bearing(v1::BEARING_SINGLE);
-      return add_chain({part.component()}, part);
+      add_chain({part.component()}, part);
+      // One copy is certain, even if the line that places it is not.
+      if (part.lines(0).is_guess() && !has_guessed_copies(design_, part.component())) {
+        part.clear_lines();
+        add_definition(part.component(), design_.origins().at(part.component()), part);
+      }
+      return;
     }
     part.set_bearing(ranked.open == OpenLink::none ? v1::BEARING_DEFEATS : v1::BEARING_QUESTION);
     part.mutable_defeats()->Assign(stake.redundant.begin(), stake.redundant.end());
     add_chain(stake.path, part);
+    if (is_bound_to_node(view_.spec(part.component())))
+      add_lines(part.component(), "scheduling", 1, part);
   }
 
   // The count of the first component, each call, and the count of the last.

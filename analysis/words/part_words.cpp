@@ -18,6 +18,7 @@
 #include "base/sorted.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/readable.h"
+#include "scenarios/model/scheduling.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -82,11 +83,12 @@ std::string single_text(const v1::Scenario& design, const RankedPart& ranked) {
     return findings::agreeing(text, stake.redundant.size());
   };
   const bool is_counted = !has_guessed_copies(design, name);
-  const std::string copies = spec.external()
-                                 ? name + (is_counted ? " is" : " may be") + " in one zone"
-                             : !is_counted                ? name + " may have one copy"
-                             : spec.replicas().most() > 1 ? name + " may scale down to one copy"
-                                                          : name + " has one copy";
+  const std::string copies =
+      spec.external()              ? name + (is_counted ? " is" : " may be") + " in one zone"
+      : !is_counted                ? name + " may have one copy"
+      : spec.replicas().most() > 1 ? name + " may scale down to one copy"
+      : is_bound_to_node(spec)     ? name + " has one copy, which cannot leave its node"
+                                   : name + " has one copy";
   const std::string lost = spec.external() ? "While that zone is down" : "If it is lost";
   const std::string time = spec.external() ? "" : " " + how_long_lost(ranked);
   switch (stake.effect) {
@@ -108,7 +110,7 @@ std::string single_text(const v1::Scenario& design, const RankedPart& ranked) {
 }
 
 // For a single part that defeats nothing.
-std::string bystander_text(const RankedPart& ranked) {
+std::string bystander_text(const v1::Scenario& design, const RankedPart& ranked) {
   const Stake& stake = ranked.stake;
   PartNames clauses;
   if (!stake.needed_by.empty()) {
@@ -117,6 +119,9 @@ std::string bystander_text(const RankedPart& ranked) {
   } else if (!stake.maybe_needed_by.empty()) {
     clauses.push_back(short_list(stake.maybe_needed_by, 2) + " may need it");
   }
+  if (design.components().contains(ranked.part.component()) &&
+      is_bound_to_node(design.components().at(ranked.part.component())))
+    clauses.emplace_back("it cannot leave its node");
   if (const std::string time = time_to_return(ranked); !time.empty())
     clauses.push_back((stake.is_worker ? "its work waits " : "back in ") + time);
   return fmt::format("{}", fmt::join(clauses, "; "));
@@ -228,7 +233,7 @@ void add_worded_parts(const v1::Scenario& design, const PartsReview& found,
     }
     v1::WeakPart& part = *review.add_parts() = ranked.part;
     if (part.bearing() == v1::BEARING_SINGLE) {
-      part.set_text(bystander_text(ranked));
+      part.set_text(bystander_text(design, ranked));
       continue;
     }
     part.set_text(!ranked.has_copies()             ? single_text(design, ranked)
@@ -280,7 +285,9 @@ std::string parts_headline(const v1::Scenario& design, const PartsReview& found,
     sentences.push_back(counted_things(connected, "single part is connected to that",
                                        "single parts are connected to that"));
   } else if (sentences.size() == 1) {
-    sentences.emplace_back("What was read shows nothing single that defeats that");
+    sentences.emplace_back(review.unread().empty()
+                               ? "What was read shows nothing single that defeats that"
+                               : "There is no verdict, because not all could be read");
   }
   return fmt::format("{}.", fmt::join(sentences, ". "));
 }
@@ -309,6 +316,17 @@ void add_parts_summary(const v1::Scenario& design, const PartsReview& found,
     } else {
       singles.push_back(name);
     }
+  }
+  PartNames on_host = sorted_names(design.components());
+  std::erase_if(on_host,
+                [&](const std::string& name) { return !is_defined_by_files(design, name); });
+  const auto elsewhere = std::erase_if(
+      on_host, [&](const std::string& name) { return lines_of(design, name, "machine").empty(); });
+  if (elsewhere > 0) {
+    add("Compose starts these on one machine", on_host);
+  } else if (!on_host.empty()) {
+    review.add_summary(
+        "Compose starts all of this on one machine, and it fails with that machine.");
   }
   add("Covered", covered);
   add("Probably covered, but these files do not show it", found.presumably_covered);

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <filesystem>
 #include <limits>
+#include <ranges>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -132,7 +133,7 @@ class SourceScreen {
   }
 
   // So many parts get their chain, and so many their sentence. One line names the others.
-  std::string write(std::size_t with_chain, std::size_t with_text) const {
+  std::string write(std::size_t with_chain, std::size_t with_text, int gaps) const {
     std::string text = labelled("", review_.headline(), Tone::strong, colour_);
     for (std::size_t index = 0; index < std::min(with_text, items_.size()); ++index) {
       const v1::WeakPart& part = *items_[index];
@@ -147,13 +148,11 @@ class SourceScreen {
     if (review_.redundant().empty()) text += single_rows(with_text);
     for (const std::string& line : review_.summary())
       text += labelled("", line, Tone::plain, colour_, 3);
-    if (!review_.unread().empty()) {
-      const int gaps = review_.unread_size();
-      text +=
-          labelled("",
-                   fmt::format("Incomplete{}: {}", gaps > 1 ? fmt::format(" (1 of {})", gaps) : "",
-                               review_.unread(0)),
-                   Tone::warning, colour_, 2);
+    const int all_gaps = review_.unread_size();
+    for (int gap = 0; gap < std::min(gaps, all_gaps); ++gap) {
+      const std::string count = all_gaps > 1 ? fmt::format(" ({} of {})", gap + 1, all_gaps) : "";
+      text += labelled("", fmt::format("Incomplete{}: {}", count, review_.unread(gap)),
+                       Tone::warning, colour_, 2);
     }
     const bool has_patch = std::ranges::any_of(items_, &v1::WeakPart::has_patch);
     return text +
@@ -170,17 +169,26 @@ class SourceScreen {
  private:
   std::string other_items(std::size_t shown) const {
     std::string text;
-    for (const v1::Bearing bearing : {v1::BEARING_DEFEATS, v1::BEARING_QUESTION}) {
+    const auto add = [&](const char* label, v1::Bearing bearing, bool has_copies) {
       std::vector<std::string> names;
-      for (std::size_t index = shown; index < items_.size(); ++index) {
-        if (items_[index]->bearing() == bearing) names.push_back(items_[index]->component());
+      for (const v1::WeakPart* part : items_ | std::views::drop(shown)) {
+        if (part->bearing() != bearing ||
+            has_copies != (std::ranges::count(part->defeats(), part->component()) > 0))
+          continue;
+        const auto listed = has_copies ? std::vector(part->defeats().begin(), part->defeats().end())
+                                       : std::vector{part->component()};
+        for (const std::string& name : listed) {
+          if (std::ranges::count(names, name) == 0) names.push_back(name);
+        }
       }
-      if (names.empty()) continue;
-      const char* label =
-          bearing == v1::BEARING_DEFEATS ? "It is also defeated by" : "Further questions are about";
-      text += labelled("", fmt::format("{} {}.", label, fmt::join(names, ", ")), Tone::plain,
-                       colour_, 2);
-    }
+      if (!names.empty())
+        text += labelled("", fmt::format("{}: {}.", label, fmt::join(names, ", ")), Tone::plain,
+                         colour_, 2);
+    };
+    add("Also single, and needed", v1::BEARING_DEFEATS, false);
+    add("Also with copies that fail together", v1::BEARING_DEFEATS, true);
+    add("Also single as far as these files show, and perhaps needed", v1::BEARING_QUESTION, false);
+    add("Also with copies that may fail together", v1::BEARING_QUESTION, true);
     return text;
   }
 
@@ -243,9 +251,11 @@ std::string source_review_text(const v1::SourceReview& review, const std::string
   const SourceScreen screen(review, folder, colour);
   std::size_t with_text = std::min(screen.parts(), kMostRows);
   std::size_t with_chain = std::min(with_text, kMostChains);
-  for (;;) {
-    std::string text = screen.write(with_chain, with_text);
-    if (std::ranges::count(text, '\n') <= kSourceScreenLines || with_text <= 1) return text;
+  const auto fits = [&](int gaps) {
+    return std::ranges::count(screen.write(with_chain, with_text, gaps), '\n') <=
+           kSourceScreenLines;
+  };
+  while (!fits(1) && with_text > 1) {
     // The first two chains matter more than further sentences.
     if (with_text > with_chain + 2 || (with_chain <= 2 && with_text > with_chain)) {
       --with_text;
@@ -253,6 +263,9 @@ std::string source_review_text(const v1::SourceReview& review, const std::string
       with_chain = with_text = 1;
     }
   }
+  int gaps = 1;
+  while (gaps < review.unread_size() && fits(gaps + 1)) ++gaps;
+  return screen.write(with_chain, with_text, gaps);
 }
 
 }  // namespace chokepoint::cli

@@ -45,13 +45,25 @@ void set_ttl(const Resource& record, Fields& fields) {
   fields["ttl"] = {fmt::format("{}s", ttl == 0 ? 60 : ttl), witness_of(ttl == 0)};
 }
 
+std::optional<int> weight_of(const Resource& record) {
+  return count_in(record.value("weightedroutingpolicy.weight|weight"));
+}
+
+// Either all records of a name have a weight or none has, so the missing ones were not read.
+bool lacks_some_weights(const ResourceGraph& graph, const Node& name) {
+  const auto has_weight = [&](Id id) { return weight_of(graph[id]).has_value(); };
+  return std::ranges::any_of(name.members, has_weight) &&
+         !std::ranges::all_of(name.members, has_weight);
+}
+
 // The targets of a name share its requests by the weights of their records, or else evenly. A
 // secondary record gets none.
 std::map<std::string, double> weights_of(const Topology& topology, const Node& name) {
   std::map<std::string, double> weights;
+  const bool is_even = lacks_some_weights(topology.graph, name);
   for (const Id id : name.members) {
     const Resource& record = topology.graph[id];
-    const std::optional<int> weight = count_in(record.value("weightedroutingpolicy.weight|weight"));
+    const std::optional<int> weight = is_even ? std::nullopt : weight_of(record);
     for (const Target& target :
          topology.targets(topology.graph.follow({id}, name.kind["routes"]))) {
       if (name.component.calls.contains(target.node->name))
@@ -68,7 +80,7 @@ void add_unchecked_choice(const Topology& topology, Node& name) {
   const std::map<std::string, double> weights = weights_of(topology, name);
   double total = 0;
   for (const auto& [target, weight] : weights) total += weight;
-  Fact choice{.value = "", .witness = Witness::configured};
+  Fact choice{.value = "", .witness = witness_of(lacks_some_weights(graph, name))};
   std::vector<std::string> shares;
   std::vector<std::string> by_weight;
   for (const auto& [target, weight] : weights) {

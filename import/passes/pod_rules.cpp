@@ -88,11 +88,13 @@ void write_rules(const NodeRules& rules, Component& component) {
 // Without this, each copy would count as a machine of its own.
 void share_machine(Component& component) {
   const bool has_copies = most_replicas(component) > 1 || component.fields.contains("standby");
-  if (component.runtime.machine.empty() || !has_copies) return;
+  if (component.runtime.machine.empty()) return;
   const Line service{.file = component.origin.file,
                      .line = component.origin.line,
                      .meaning = "Compose starts all copies on one machine"};
-  write_rules({.node = component.runtime.machine, .scheduling_lines = {service}}, component);
+  component.omitted["machine"] = {{.file = service.file, .line = service.line}};
+  if (has_copies)
+    write_rules({.node = component.runtime.machine, .scheduling_lines = {service}}, component);
 }
 
 }  // namespace

@@ -31,9 +31,11 @@ Result<Range> parse_range(std::string_view text) {
   const Result<Number> to = parse_quantity(text.substr(dots + 2), v1::UNIT_ANY);
   if (!to)
     return Error{.message = "has a range that does not end with a quantity: " + to.error().message};
-  if (from->unit != to->unit) return Error{.message = "has a range with two different units"};
+  if (from->unit != to->unit || from->currency != to->currency)
+    return Error{.message = "has a range with two different units"};
   if (from->value >= to->value) return Error{.message = "has an empty range"};
-  return Range{.unit = from->unit, .from = from->value, .to = to->value};
+  return Range{
+      .unit = from->unit, .from = from->value, .to = to->value, .currency = from->currency};
 }
 
 double number_at_share(const Range& range, double share) {
@@ -44,7 +46,8 @@ double number_at_share(const Range& range, double share) {
 std::string value_at(const Range& range, double share) {
   const double value = number_at_share(range, share);
   if (is_whole(range)) return fmt::format("{}", std::round(value));
-  return format_quantity(value, range.unit);
+  return range.currency.empty() ? format_quantity(value, range.unit)
+                                : format_quantity(value, range.unit, range.currency);
 }
 
 double share_of(const Range& range, double value) {

@@ -10,8 +10,9 @@ namespace chokepoint {
 
 struct Range {
   v1::Unit unit = v1::UNIT_NONE;
-  double from = 0;  // in the base unit of `unit`
-  double to = 1;    // above from
+  double from = 0;            // in the base unit of `unit`
+  double to = 1;              // above from
+  std::string currency = {};  // of money
 };
 
 // Errors (Code::invalid_input, without a place; the message goes on after the range): no "..", an

@@ -160,6 +160,30 @@ class Screens(Repository):
         ranked = [one["subject"] for one in self.report()["findings"]]
         self.assertLess(ranked.index("mailer"), ranked.index("stats"))
 
+    def test_a_single_part_says_that_its_node_is_fixed(self):
+        self.files(app_yaml=SHOP.replace("      containers:\n        - name: cart",
+                                         "      nodeName: rack-7\n      containers:\n        - name: cart"))
+        screen = self.screen()
+        self.assertIn("cart has one copy, which cannot leave its node", screen)
+        self.assertIn("nodeName", screen)
+
+    def test_single_parts_that_do_not_fit_are_still_called_single(self):
+        names = [f"part{letter}" for letter in "abcdefghijkl"]
+        self.files(app_yaml=workload("web", 4, ", ".join(map(calls, names)), published=True)
+                   + "".join(workload(name, 1) for name in names))
+        screen = self.screen()
+        rest = re.search(r"Also single, and needed: (.*?)\.", screen)[1].split(", ")
+        self.assertCountEqual(rest + re.findall(r"(\w+) has one copy", screen), names)
+
+    def test_unread_modules_are_named_and_forbid_the_all_clear(self):
+        modules = "".join(f'module "{name}" {{\n  source = "github.com/example/modules//{name}"\n}}\n'
+                          for name in ("alarms", "orders"))
+        self.files(main_tf=CLOUD.replace("default = false", "default = true")
+                   .replace("single_nat_gateway = true", "single_nat_gateway = false") + modules)
+        screen = self.screen()
+        self.assertIn("There is no verdict, because not all could be read", screen)
+        self.assertIn("module.orders", screen)
+
     def test_redundancy_counts_without_a_route(self):
         self.files(app_yaml=workload("site", 1, published=True) + workload("cart", 1)
                    + workload("pricing", 3, calls("cart"), serves=False))
@@ -194,6 +218,7 @@ class Screens(Repository):
         screen = self.screen()
         self.assertIn("no verdict", screen)
         self.assertIn("db compose.yaml:3 web needs it", screen)
+        self.assertIn("Compose starts all of this on one machine", screen)
         self.assertIn("FAILS", self.chokepoint("search", "repo", "--all").stdout)
 
     def test_a_public_service_has_users_although_a_job_calls_it(self):

@@ -59,7 +59,8 @@ TEST(Conditions, ALostZoneAsksForTheTimeoutOfWhatRunsOnlyThere) {
 TEST(Conditions, AHangingOptionalCallHoldsOnlyWithFewRetries) {
   const std::string web = "web: {in: [a, b, c], needs: {tips: {optional: true, timeout: 5s";
   for (const auto& [event, tips] :
-       {std::pair("dependency", "{type: external}"), std::pair("zone", "{in: a, replicas: 1}")}) {
+       {std::pair("dependency", "{type: external}"), std::pair("zone", "{in: a, replicas: 1}"),
+        std::pair("network", "{in: a, standby: {in: b, takes: 10min}}")}) {
     const std::string rest = std::string("}}}, tips: ") + tips;
     EXPECT_LT(condition_on(row_with_ranges(event, web + rest), "web.needs.tips.retries").at_most(),
               2);

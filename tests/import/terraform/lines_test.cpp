@@ -353,5 +353,22 @@ resource "aws_route53_record" "reads" {
   EXPECT_EQ(fields.at("health_check").lines.at(0).setting, "health_check_id");
 }
 
+TEST(DnsName, SharesEvenlyIfAWeightIsUnknown) {
+  const SourceFolder folder(SourceFolder::Files{{"main.tf", R"(
+variable "weight" {}
+resource "aws_db_instance" "one" {}
+resource "aws_db_instance" "other" {}
+resource "aws_route53_record" "reads" {
+  count   = 2
+  name    = "reads.shop.internal"
+  type    = "CNAME"
+  records = [[aws_db_instance.one.address, aws_db_instance.other.address][count.index]]
+  weighted_routing_policy { weight = [200, var.weight][count.index] }
+})"}});
+  const Fact choice = facts_at(folder.path()).components.at("reads-dns").fields.at("one_of");
+  EXPECT_EQ(choice.value, "{one-db: 50%, other-db: 50%}");
+  EXPECT_EQ(choice.witness, Witness::assumed);
+}
+
 }  // namespace
 }  // namespace chokepoint::import::terraform

@@ -22,6 +22,7 @@ TEST(RangeText, OfNothingOrOfTwoUnitsIsRefused) {
 TEST(RangeText, GoesThroughWideRangesByRatio) {
   const Range narrow{.unit = v1::UNIT_DURATION, .from = 1, .to = 3};
   EXPECT_EQ(value_at(narrow, 0.5), "2s");
+  EXPECT_EQ(value_at(*parse_range("10EUR..50EUR"), 0.5), "30EUR");
   EXPECT_DOUBLE_EQ(share_of(narrow, 2), 0.5);
   const Range wide{.unit = v1::UNIT_DURATION, .from = 1, .to = 100};
   EXPECT_EQ(value_at(wide, 0.5), "10s");
