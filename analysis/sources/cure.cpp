@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "analysis/sources/stated_copies.h"
+#include "scenarios/model/scheduling.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -25,6 +26,18 @@ bool may_cure(const SearchedDesign& before, const v1::WeakPart& part, const v1::
   if (after.components_size() < before.design.components_size() ||
       after.capabilities_size() < before.design.capabilities_size() ||
       !std::ranges::all_of(part.defeats(), is_kept))
+    return false;
+  // Another part may be single on purpose, and more copies over one node's data would split it.
+  const auto& parts = before.report.source_review().parts();
+  const auto gets_copies = [&](const v1::WeakPart& one) {
+    return one.bearing() != v1::BEARING_DEFEATS && is_single_copy(before.design, one.component()) &&
+           before.design.components().at(one.component()).type() == "service" &&
+           !before.design.components().at(one.component()).external() &&
+           asks_for_copies(after, one.component());
+  };
+  if (std::ranges::any_of(parts, gets_copies) ||
+      (is_single_copy(before.design, name) &&
+       is_bound_to_node(before.design.components().at(name))))
     return false;
   const auto changed = after.components().find(name);
   if (changed == after.components().end()) return true;  // copies may get other names

@@ -93,6 +93,18 @@ bool has_guessed_copies(const v1::Scenario& design, const std::string& name) {
           spec->second.one_place() && may_be_better(design, name, v1::TOPIC_PLACEMENT));
 }
 
+bool has_guessed_replication(const v1::Scenario& design, const std::string& name) {
+  const v1::Component& spec = design.components().at(name);
+  if (spec.type() == "service" || !spec.service().empty() || spec.replicas().least() < 2 ||
+      spec.has_standby() || spec.has_quorum())
+    return false;
+  return std::ranges::any_of(design.assumptions(), [&](const auto& entry) {
+    const v1::Assumption& one = entry.second;
+    return one.topic() == v1::TOPIC_REPLICAS && one.if_wrong() == v1::IF_WRONG_WORSE &&
+           std::ranges::count(one.about(), name) > 0;
+  });
+}
+
 bool may_have_fewer_copies(const v1::Scenario& design, const std::string& name) {
   return std::ranges::any_of(design.assumptions(), [&](const auto& entry) {
     const v1::Assumption& one = entry.second;

@@ -36,6 +36,9 @@ bool is_guessed_field(const v1::Scenario& design, const std::string& name, std::
 // An assumption on this topic names the subject, and the real system may be better.
 bool may_be_better(const v1::Scenario& design, const std::string& subject, v1::Topic topic);
 
+// It is a store with plain replicas, and no file shows that they replicate.
+bool has_guessed_replication(const v1::Scenario& design, const std::string& name);
+
 // No file shows that it has only one copy. For a provider's service, its zones are its copies.
 bool has_guessed_copies(const v1::Scenario& design, const std::string& name);
 

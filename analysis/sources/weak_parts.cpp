@@ -16,6 +16,7 @@
 #include "analysis/sources/stated_copies.h"
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
+#include "scenarios/model/origins.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/model/scheduling.h"
 
@@ -80,10 +81,18 @@ class PartFinder {
           touched.insert(ranked->part.defeats().begin(), ranked->part.defeats().end());
         if (ranked->has_copies() && ranked->stake.effect == LossEffect::stops)
           touched.insert(ranked->stake.redundant.begin(), ranked->stake.redundant.end());
+        if (!ranked->has_copies())
+          touched.insert(ranked->stake.maybe_needed_by.begin(),
+                         ranked->stake.maybe_needed_by.end());
         result.parts.push_back(*std::move(ranked));
       }
     }
     add_left_out(result.parts);
+    for (const std::string& name : sorted_names(design_.origins())) {
+      if (design_.origins().at(name).type() == kStoppedOrigin &&
+          !design_.components().contains(name))
+        result.stopped.push_back(name);
+    }
     std::ranges::stable_sort(result.parts, {}, [this](const RankedPart& one) {
       const std::map<int, std::string>& findings = blames_[one.part.component()].findings;
       const bool is_about_rule = one.open == OpenLink::placement || one.open == OpenLink::rule;
@@ -193,6 +202,17 @@ class PartFinder {
       std::vector<v1::Cause> flaws = blame.flaws;
       std::erase_if(flaws,
                     [](const auto& one) { return copy_flaw(one.flaw()) == kCopyFlaws.end(); });
+      const auto is_certain = [this](const v1::Cause& one) {
+        return open_link_of(one) == OpenLink::none;
+      };
+      if (has_guessed_replication(design_, name) && std::ranges::none_of(flaws, is_certain)) {
+        ranked.flaw.set_flaw(v1::FLAW_NEEDS_EVERY_REPLICA);
+        ranked.open = OpenLink::replication;
+        ranked.part.set_bearing(v1::BEARING_QUESTION);
+        ranked.part.add_defeats(name);
+        add_chain({name}, ranked.part);
+        return ranked;
+      }
       if (flaws.empty()) return std::nullopt;
       ranked.flaw = *std::ranges::min_element(flaws, {}, [this](const v1::Cause& one) {
         return std::pair(open_link_of(one) != OpenLink::none, copy_flaw(one.flaw()));

@@ -13,7 +13,7 @@
 namespace chokepoint::sim {
 
 // What only the owner can answer.
-enum class OpenLink : std::uint8_t { none, call, count, placement, rule, waiting };
+enum class OpenLink : std::uint8_t { none, call, count, placement, rule, replication, waiting };
 
 struct RankedPart {
   v1::WeakPart part;  // without any text
@@ -32,6 +32,7 @@ struct PartsReview {
   std::vector<std::string> covered;
   std::vector<std::string> presumably_covered;  // if the assumptions about their copies are right
   std::vector<std::string> outside;
+  std::vector<std::string> stopped;  // something calls them, but they have no replicas
 };
 
 // `all` must be ranked, and outlive the result.

@@ -190,6 +190,8 @@ std::string part_question(const v1::Scenario& design, const RankedPart& ranked) 
     case OpenLink::rule:
       return ranked.flaw.flaw() == v1::FLAW_NO_READINESS ? "Do they answer as soon as they start?"
                                                          : "May a drain stop all replicas at once?";
+    case OpenLink::replication:
+      return "Does another take over, with all data, when one is lost?";
     case OpenLink::waiting:
       return "Is that acceptable?";
     default:
@@ -238,7 +240,9 @@ void add_worded_parts(const v1::Scenario& design, const PartsReview& found,
     }
     part.set_text(!ranked.has_copies()             ? single_text(design, ranked)
                   : ranked.open == OpenLink::count ? name + " may have one copy."
-                                                   : flawed_text(design, ranked));
+                  : ranked.open == OpenLink::replication
+                      ? fmt::format("No file shows that the replicas of {} copy their data.", name)
+                      : flawed_text(design, ranked));
     part.set_question(part_question(design, ranked));
     if (part.bearing() != v1::BEARING_DEFEATS) continue;
     // The moves only speed up a check that exists.
@@ -281,6 +285,9 @@ std::string parts_headline(const v1::Scenario& design, const PartsReview& found,
     sentences.push_back(counted_things(sure, "thing defeats that", "things defeat that"));
   if (const auto open = count(v1::BEARING_QUESTION); open > 0)
     sentences.push_back(counted_things(open, "question is open", "questions are open"));
+  if (!found.stopped.empty())
+    sentences.push_back(counted_things(std::ssize(found.stopped), "needed part does not run",
+                                       "needed parts do not run"));
   if (sentences.size() == 1 && connected > 0) {
     sentences.push_back(counted_things(connected, "single part is connected to that",
                                        "single parts are connected to that"));
@@ -328,6 +335,7 @@ void add_parts_summary(const v1::Scenario& design, const PartsReview& found,
     review.add_summary(
         "Compose starts all of this on one machine, and it fails with that machine.");
   }
+  add("Called, but without any replica", found.stopped);
   add("Covered", covered);
   add("Probably covered, but these files do not show it", found.presumably_covered);
   if (!review.redundant().empty()) add("Single, as you wrote", singles);
@@ -355,8 +363,13 @@ v1::SourceReview worded_parts(const DesignView& view, const PartsReview& found,
   return review;
 }
 
-std::string cure_text(const v1::Scenario& after, const std::string& component) {
+std::string cure_text(const v1::Scenario& after, const v1::SourceReview& review,
+                      const std::string& component) {
   if (!after.components().contains(component)) return "the finding is gone";
+  const auto open = std::ranges::find(review.parts(), component, &v1::WeakPart::component);
+  if (open != review.parts().end() && !open->question().empty())
+    return fmt::format("the files then run {}, and a question remains: {}",
+                       copies_of(after, component), open->question());
   const std::string failover = failover_clause(after, component);
   return failover.empty() ? "the finding is gone; the files then run " + copies_of(after, component)
                           : fmt::format("the finding is gone; {} then {}", component, failover);

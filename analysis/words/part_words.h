@@ -12,7 +12,8 @@ namespace chokepoint::sim {
 v1::SourceReview worded_parts(const DesignView& view, const PartsReview& found,
                               const v1::SearchReport& report);
 
-// What a patch that cured the component has achieved in the design `after`.
-std::string cure_text(const v1::Scenario& after, const std::string& component);
+// What a patch that cured the component has achieved in the design `after`, which has this review.
+std::string cure_text(const v1::Scenario& after, const v1::SourceReview& review,
+                      const std::string& component);
 
 }  // namespace chokepoint::sim

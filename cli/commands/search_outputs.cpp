@@ -91,7 +91,9 @@ Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
   if (!arguments.patch.empty()) {
     outputs.emplace_back(arguments.patch, diff);
     if (diff.empty())
-      spdlog::warn("the patch is empty: no change of a single value removes a confirmed finding");
+      spdlog::warn(
+          "the patch is empty: no change of a value removes a confirmed finding safely, or its "
+          "line may hold a secret");
   }
   if (arguments.markdown != "-" && arguments.sarif != "-" && arguments.patch != "-") {
     outputs.emplace_back("-",

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -9,10 +10,12 @@
 #include "analysis/sources/cure.h"
 #include "analysis/words/part_words.h"
 #include "base/secrets.h"
+#include "import/changes/changes.h"
 #include "import/draft.h"
 #include "import/patch/diff.h"
 #include "import/patch/edits.h"
 #include "import/paths.h"
+#include "import/words.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -23,6 +26,7 @@ struct TestedPatch {
   import::Edits edits;
   import::PatchedFiles files;
   v1::Scenario design;
+  v1::SourceReview review;
 };
 
 class PatchTester {
@@ -63,16 +67,38 @@ class PatchTester {
     const auto is_cured = [&](const v1::WeakPart* one) {
       return sim::is_cured(before_, *one, {*design, *report});
     };
-    if (!report || report->is_unfinished() || !std::ranges::all_of(parts, is_cured))
+    if (!report || report->is_unfinished() || !std::ranges::all_of(parts, is_cured) ||
+        breaks_something(*patched))
       return std::nullopt;
-    return TestedPatch{edits, *std::move(patched), *std::move(design)};
+    return TestedPatch{edits, *std::move(patched), *std::move(design), report->source_review()};
   }
 
  private:
-  std::optional<v1::Scenario> design_with(const import::PatchedFiles& patched) const {
+  using Listing = std::shared_ptr<import::changes::Revision>;
+
+  Result<import::Imported> read_with(const import::PatchedFiles& patched, Listing listing) const {
     import::Reading reading;
     for (const auto& [name, file] : patched) reading.replacements[file.real] = file.after;
-    Result<import::Imported> imported = import::read_paths(files_.paths, reading, files_.options);
+    import::repository::Options options = files_.options;
+    options.listing = std::move(listing);
+    return import::read_paths(files_.paths, reading, options);
+  }
+
+  // One value may decide more than redundancy, such as the encryption that replaces a database.
+  bool breaks_something(const import::PatchedFiles& patched) const {
+    const auto listed = [this](const import::PatchedFiles& files) {
+      const Listing listing = std::make_shared<import::changes::Revision>();
+      return read_with(files, listing) ? listing : nullptr;
+    };
+    if (!unpatched_) unpatched_ = listed({});
+    const Listing after = listed(patched);
+    return !unpatched_ || !after ||
+           std::ranges::any_of(import::changes::changes_between(*unpatched_, *after),
+                               &v1::SourceChange::is_worse);
+  }
+
+  std::optional<v1::Scenario> design_with(const import::PatchedFiles& patched) const {
+    Result<import::Imported> imported = read_with(patched, nullptr);
     if (!imported || imported->gaps.size() > files_.gaps) return std::nullopt;
     import::settle(imported->facts);
     const import::Draft draft =
@@ -96,19 +122,24 @@ class PatchTester {
   const ImportedFiles& files_;
   sim::SearchedDesign before_;
   sim::SearchOptions options_;
+  mutable Listing unpatched_;
 };
 
-// Nothing if a changed line has a secret, because reviews are published.
+// Nothing if a changed line may have a secret, because reviews are published.
 std::optional<v1::Patch> shown_patch(const TestedPatch& tested, const std::string& component) {
   v1::Patch patch;
   for (const auto& [name, file] : tested.files) {
     for (v1::Hunk& hunk : import::hunks_between(name, file.before, file.after)) {
-      const auto has_secret = [](const std::string& line) { return !find_secrets(line).empty(); };
+      const auto has_secret = [](const std::string& line) {
+        return !find_secrets(line).empty() ||
+               import::words::has_word(line, {"pass", "password", "passwd", "pwd", "secret",
+                                              "token", "key", "apikey", "credentials"});
+      };
       if (std::ranges::any_of(hunk.removed(), has_secret)) return std::nullopt;
       *patch.add_hunks() = std::move(hunk);
     }
   }
-  patch.set_result(sim::cure_text(tested.design, component));
+  patch.set_result(sim::cure_text(tested.design, tested.review, component));
   return patch;
 }
 

@@ -87,7 +87,7 @@ Scaling scaling_of(const ResourceGraph& graph, Id member) {
     scaling.most = std::max(scaling.most, count_in(source.value(kind.get("most"))).value_or(0));
     for (const int least : counts_in(source, kind.get("least")))
       scaling.least = std::min(scaling.least.value_or(least), least);
-    if (id != member && !source.satisfies(pattern("idle_autoscaler"))) {
+    if (id == member || !source.satisfies(pattern("idle_autoscaler"))) {
       for (const int most : counts_in(source, kind.get("most"))) {
         if (most > 0) scaling.ceiling = std::min(scaling.ceiling, most);
       }
@@ -153,6 +153,9 @@ Lines count_lines(const ResourceGraph& graph, const Scaling& scaling, int count)
   }
   if (kind.is("pooled") && kind.get("count").empty()) append_lines(lines, member.count_lines);
   append_lines(lines, further);
+  for (const Id id : scaling.sources) {
+    if (scaling.ceiling == count) add(id, kind.get("most"));
+  }
   return lines.empty() ? object_lines(member) : lines;
 }
 

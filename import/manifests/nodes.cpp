@@ -103,6 +103,14 @@ bool is_kept_apart(const Unit& unit, int replicas) {
 
 Lines lines_for_nodes(const Unit& unit, const PodSet& set, const NodeRules& rules) {
   if (!rules.node.empty() && set.spread == ZoneSpread::single_zone) return set.zone_lines;
+  if (rules.is_bound) {
+    const std::string meaning = "its pods can run on only one node";
+    if (unit.workload.pod->contains("nodeName"))
+      return rule_lines(unit.object(), *unit.workload.pod, {"nodeName"}, meaning);
+    Line home = home_of(unit.object());
+    home.meaning = meaning;
+    return {home};
+  }
   const Json* rule = rules.node.empty() ? rule_for_nodes(unit, set.replicas) : nullptr;
   if (rule != nullptr && rule->contains("topologyKey"))
     return rule_lines(unit.object(), *rule, {"topologyKey"}, "keeps its pods on different nodes");

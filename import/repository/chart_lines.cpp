@@ -97,14 +97,14 @@ class ChartLines::ObjectLocator : public Locator {
       return is_number && is_unmarked && nodes.size() > 1 ? node->text == printed
                                                           : fits_template(node->text, printed);
     });
-    if (fitting.size() == 1) return found_at(file_, *fitting.front());
+    if (fitting.size() == 1) return literal_at(*fitting.front());
     return copies.empty() ? in_helper : Found();
   }
 
   Slot slot(const Steps& path) const override {
     const std::vector<const Outline*> nodes = nodes_at(path);
     const std::vector<const Outline*> all = documents();
-    if (nodes.empty() && all.size() == 1) {
+    if (nodes.empty() && all.size() == 1 && !values().has_own_values()) {
       const std::shared_ptr<const OutlinedFile> file(chart_, &file_);
       return document_locator(file, file_.line_at(all.front()->begin))->slot(path);
     }
@@ -122,13 +122,22 @@ class ChartLines::ObjectLocator : public Locator {
   }
 
  private:
+  // A patch of a template would change all environments.
+  Found literal_at(const Outline& node) const {
+    Found found = found_at(file_, node);
+    for (Line& line : found.lines) {
+      if (values().has_own_values()) line.slot = {};
+    }
+    return found;
+  }
+
   // Runs no tool.
   Found find_in_template(const Steps& path, const Json& value) const {
     const std::vector<const Outline*> nodes = nodes_at(path);
     if (nodes.size() != 1) return {};
     const Outline& node = *nodes.front();
     const std::string printed = text(value);
-    if (value.is_structured() || node.text == printed) return found_at(file_, node);
+    if (value.is_structured() || node.text == printed) return literal_at(node);
     const std::vector<Steps> used = plain_values(node);
     std::vector<Steps> equal;
     bool is_any_set = false;

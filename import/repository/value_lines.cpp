@@ -173,6 +173,10 @@ Slot ValueLines::slot(const Steps& path) const {
   return {};
 }
 
+bool ValueLines::has_own_values() const {
+  return std::ranges::any_of(layers_, [](const Layer& one) { return !one.values.is_default; });
+}
+
 void ValueLines::visit(const std::function<void(const Steps&, const Json&)>& take) const {
   Steps path;
   visit_values(merged(), path, take);

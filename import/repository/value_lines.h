@@ -28,6 +28,8 @@ class ValueLines {
   Found find(const Steps& path) const;
   // In the values of the reviewed environment, if the release has any.
   Slot slot(const Steps& path) const;
+  // The release has values beside the chart's own, so other releases may share the chart.
+  bool has_own_values() const;
 
   // Calls `take` for each value below the top, also for lists and mappings.
   void visit(const std::function<void(const Steps&, const Json&)>& take) const;

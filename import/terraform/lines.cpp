@@ -7,6 +7,7 @@
 
 #include "import/cloud/pattern.h"
 #include "import/hcl/sources.h"
+#include "import/terraform/inputs.h"
 #include "import/terraform/roots.h"
 #include "import/terraform/terragrunt.h"
 
@@ -92,6 +93,15 @@ bool is_included_literal(const Module& module, const Value& value) {
   return !is_variable_file(file) && tidy_path(file.parent_path()) != module.root.folder;
 }
 
+// Whether it comes from a file such as terraform.tfvars, which all environments read.
+bool is_common_value(const Module& module, const Value& value) {
+  const std::vector<std::string>& files = module.root.inputs.files;
+  const Source* source = value.source();
+  return module.caller.module == nullptr && !module.root.is_terragrunt && !files.empty() &&
+         source != nullptr && source->where.file != nullptr && value.is_primitive() &&
+         !is_automatic_file(files.back()) && is_automatic_file(*source->where.file);
+}
+
 }  // namespace
 
 Lines attribute_lines(Instance& instance, const cloud::KeyPath& path) {
@@ -137,7 +147,7 @@ void add_resource_lines(Instance& instance, cloud::Resource& resource) {
 Value sourced_input(Module& module, std::string_view name, const Value& value, bool is_given) {
   hcl::Sources& sources = module.evaluation.evaluator.sources;
   const bool is_users = module.download() == nullptr;
-  if (is_given ? is_included_literal(module, value) : is_users) {
+  if (is_given ? is_included_literal(module, value) || is_common_value(module, value) : is_users) {
     if (value.source() == nullptr || value.source()->value.empty()) return value;
     Source source = *value.source();
     point_at_caller(module, name, source);

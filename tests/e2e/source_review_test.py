@@ -50,6 +50,25 @@ resource "aws_ecs_service" "api" {
 }
 """
 
+AUTH_GROUP = """resource "aws_lb" "auth" {
+  subnets = module.vpc.private_subnets
+}
+resource "aws_lb_target_group" "auth" {}
+resource "aws_lb_listener" "auth" {
+  load_balancer_arn = aws_lb.auth.arn
+  default_action {
+    target_group_arn = aws_lb_target_group.auth.arn
+  }
+}
+resource "aws_autoscaling_group" "login" {
+  min_size            = 1
+  max_size            = 1
+  desired_capacity    = 1
+  vpc_zone_identifier = module.vpc.private_subnets
+  target_group_arns   = [aws_lb_target_group.auth.arn]
+}
+"""
+
 JOB_CALLS_PORTAL = """provider "google" { region = "europe-west1" }
 resource "google_sql_database_instance" "main" { region = "europe-west1" }
 resource "google_cloud_run_v2_service" "portal" {
@@ -184,6 +203,15 @@ class Screens(Repository):
         self.assertIn("There is no verdict, because not all could be read", screen)
         self.assertIn("module.orders", screen)
 
+    def test_plain_replicas_of_a_database_are_a_question(self):
+        self.files(app_yaml=workload("web", 4, "{name: DB_URL, value: 'postgres://db:80/shop'}", published=True)
+                   + workload("db", 2, image="postgres:16"))
+        self.assertIn("ask No file shows that the replicas of db copy their data", self.screen())
+
+    def test_a_called_part_without_replicas_is_named(self):
+        self.files(app_yaml=SHOP.replace("replicas: 1", "replicas: 0"))
+        self.assertIn("Called, but without any replica: cart.", self.screen())
+
     def test_redundancy_counts_without_a_route(self):
         self.files(app_yaml=workload("site", 1, published=True) + workload("cart", 1)
                    + workload("pricing", 3, calls("cart"), serves=False))
@@ -274,10 +302,41 @@ class Patches(Repository):
         self.assertRegex(screen, r"1\. db has one copy.* untested ")
         self.assertEqual((self.folder / "fix.diff").read_text(), "")
 
+    def test_a_flag_that_also_replaces_the_database_is_no_patch(self):
+        self.files(main_tf=CLOUD.replace("  multi_az  ", "  storage_encrypted = var.standby\n  multi_az  "))
+        self.assertRegex(self.screen("--patch", "fix.diff"), r"1\. ledger-db has one copy.* untested .* 2\. ")
+        self.assertNotIn("+  default", (self.folder / "fix.diff").read_text())
+
+    def test_a_count_that_a_single_worker_shares_is_no_patch(self):
+        def service(name, count, rest=""):
+            return (f'resource "aws_ecs_task_definition" "{name}" {{\n  container_definitions = jsonencode([{{ name = "{name}"'
+                    f'{rest} }}])\n}}\nresource "aws_ecs_service" "{name}" {{\n  name = "{name}"\n  launch_type = "FARGATE"\n'
+                    f'  task_definition = aws_ecs_task_definition.{name}.arn\n  desired_count = {count}\n}}\n')
+        text = ('variable "size" {\n  default = 1\n}\n' + service("auth", "var.size")
+                + service("web", 3, ', environment = [{ name = "AUTH_HOST", value = aws_ecs_service.auth.name }]'))
+        for more, is_patched in [("", True), (service("scheduler", "var.size"), False)]:
+            self.files(main_tf=text + more)
+            self.assertIn("auth has one copy", self.screen("--patch", "fix.diff"))
+            self.assertEqual("+  default = 2" in (self.folder / "fix.diff").read_text(), is_patched)
+
+    def test_a_value_of_all_environments_is_set_for_the_reviewed_one(self):
+        self.files(main_tf=CLOUD + 'variable "env" {}\n', terraform_tfvars="standby = false\n",
+                   prod_tfvars='env = "prod"\n', dev_tfvars='env = "dev"\n')
+        self.apply_patch()
+        self.assertEqual((self.folder / "repo/terraform.tfvars").read_text(), "standby = false\n")
+        self.assertRegex((self.folder / "repo/prod.tfvars").read_text(), r"standby += true")
+
+    def test_a_group_gets_room_for_its_second_machine(self):
+        self.files(main_tf=CLOUD.replace("value = aws_db_instance.ledger.address", "value = aws_lb.auth.dns_name") + AUTH_GROUP)
+        self.apply_patch()
+        self.assertRegex((self.folder / "repo/main.tf").read_text(), r"max_size += 2\n +desired_capacity += 2")
+
     def test_a_line_with_a_secret_is_never_shown(self):
         self.files(app_yaml=SHOP.replace("# of cart", "# https://ann:hunter2@example.com"))
         for words in [(), ("--json",), ("--sarif", "-")]:
             self.assertNotIn("hunter2", self.chokepoint("search", "repo", *words).stdout)
+        self.files(app_yaml=SHOP.replace("# of cart", "# pass = hunter2"))
+        self.assertNotIn("hunter2", self.screen())
 
     def test_bad_uses_change_nothing(self):
         self.files(app_yaml=SHOP)
