@@ -308,15 +308,15 @@ class Patches(Repository):
         self.assertNotIn("+  default", (self.folder / "fix.diff").read_text())
 
     def test_a_count_that_a_single_worker_shares_is_no_patch(self):
-        def service(name, count, rest=""):
-            return (f'resource "aws_ecs_task_definition" "{name}" {{\n  container_definitions = jsonencode([{{ name = "{name}"'
-                    f'{rest} }}])\n}}\nresource "aws_ecs_service" "{name}" {{\n  name = "{name}"\n  launch_type = "FARGATE"\n'
-                    f'  task_definition = aws_ecs_task_definition.{name}.arn\n  desired_count = {count}\n}}\n')
-        text = ('variable "size" {\n  default = 1\n}\n' + service("auth", "var.size")
-                + service("web", 3, ', environment = [{ name = "AUTH_HOST", value = aws_ecs_service.auth.name }]'))
-        for more, is_patched in [("", True), (service("scheduler", "var.size"), False)]:
+        def service(name, rest=""):
+            return (f'resource "aws_ecs_service" "{name}" {{\n  name = "{name}"\n  launch_type = "FARGATE"\n'
+                    f'  desired_count = var.size\n{rest}}}\n')
+        text = (CLOUD.replace("value = aws_db_instance.ledger.address", "value = aws_lb.auth.dns_name")
+                + AUTH_GROUP.split('resource "aws_autoscaling_group"')[0] + 'variable "size" {\n  default = 1\n}\n'
+                + service("login", "  load_balancer {\n    target_group_arn = aws_lb_target_group.auth.arn\n  }\n"))
+        for more, is_patched in [("", True), (service("scheduler"), False)]:
             self.files(main_tf=text + more)
-            self.assertIn("auth has one copy", self.screen("--patch", "fix.diff"))
+            self.assertIn("login has one copy", self.screen("--patch", "fix.diff"))
             self.assertEqual("+  default = 2" in (self.folder / "fix.diff").read_text(), is_patched)
 
     def test_a_value_of_all_environments_is_set_for_the_reviewed_one(self):
