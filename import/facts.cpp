@@ -53,6 +53,7 @@ void merge_call(Call& call, Call other) {
     if (!other.per_request.empty()) call.per_request = std::move(other.per_request);
   }
   call.purposes.merge(other.purposes);
+  call.bundles.merge(other.bundles);
   if (other.position < call.position) call.position = other.position;
   keep_better(call.seen, std::move(other.seen));
   for (auto& [name, fact] : other.fields) Facts::add(call.fields, name, std::move(fact));

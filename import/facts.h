@@ -48,6 +48,8 @@ struct Call {
   double position = 1e9;                // among the calls of the caller, earliest first
   Fields fields = {};                   // timeout, retries, parallel, ...
   std::set<std::string> purposes = {};  // names of the settings with its address; never print them
+  // The `bundle` of each setting with its address; "" for what only concerns the caller.
+  std::set<std::string> bundles = {};
 };
 
 // Work that may be a call whose other side was not recorded. It becomes a call when another source
@@ -79,6 +81,7 @@ struct Assumption {
   v1::Topic topic = v1::TOPIC_UNSPECIFIED;
   v1::IfWrong if_wrong = v1::IF_WRONG_UNSPECIFIED;
   std::string question = {};
+  std::string label = {};  // begins its name, by which reviews sort; default: its first subject
 };
 
 struct Component {

@@ -69,11 +69,12 @@ void add_assumption_entries(const Facts& facts, Draft& draft) {
   std::map<std::string, std::string> values;
   for (const auto& [text, about] : subjects) {
     // The name depends on the text, so one that the user removed returns only if it changes.
-    const std::string topic = about.empty() ? "system" : *about.begin();
+    const Assumption& detail = details[text];
+    const std::string subject = about.empty() ? "system" : *about.begin();
+    const std::string& topic = detail.label.empty() ? subject : detail.label;
     std::string name =
         fmt::format("{}-{:04x}", plain_name(topic.substr(0, 40)), number_of(text) % 0xfff1);
     while (values.contains(name)) name += 'x';
-    const Assumption& detail = details[text];
     values[name] =
         Yaml::non_empty({{"text", Yaml::quoted(text)},
                          {"about", Yaml::list(about)},

@@ -61,6 +61,7 @@ struct Runtime {
   bool is_placeholder = false;        // only an address in a setting shows it
   std::string product = {};           // as scenarios/products.yaml names it
   std::string image = {};             // without its version; or the build context
+  std::string program = {};           // its image with the version, and how that is built
   Replication replication = Replication::none;
   bool is_persistent = false;   // it keeps data on a volume
   bool is_server = false;       // it may take requests

@@ -102,6 +102,7 @@ void settle(Facts& facts) {
   passes::add_subjects(facts);
   passes::report_unneeded(facts);
   passes::report_assumed_timeouts(facts);
+  passes::report_shared_addresses(facts);
   passes::report_defaults(facts);
   rename_journeys(facts);
 }

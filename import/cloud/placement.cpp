@@ -45,6 +45,7 @@ class Placer {
              v1::TOPIC_PLACEMENT, v1::IF_WRONG_WORSE, "In which region is {}?");
       is_guessed_ = true;
     }
+    if (kind_.is("hosted")) return place_hosted();
     if (is_regional()) return place_in_regions();
     node_.is_in_zones = true;
     if (is_single_instance()) {
@@ -208,7 +209,8 @@ class Placer {
              v1::IF_WRONG_BETTER, "How many replicas does {} have when it is used?");
     }
     const int count = std::clamp(size.count, 1, kMostCloudReplicas);
-    const int most = std::clamp(size.most, count, kMostCloudReplicas);
+    // The maximum of an idle group is no redundancy.
+    const int most = size.count == 0 ? 1 : std::clamp(size.most, count, kMostCloudReplicas);
     fields_["replicas"] = {heals ? fmt::format("{}..{}", count, most) : std::to_string(count),
                            witness_of(size.is_guessed || size.count == 0), 0, size.lines};
     node_.replicas = count;
@@ -238,6 +240,21 @@ class Placer {
       if (!region.empty()) regions.insert(kind_.provider() + "/" + region);
     }
     set_places(regions);
+  }
+
+  // The provider hides the instances of an application, unless the files ask for several.
+  void place_hosted() {
+    const Size size = size_of(node_.members.front());
+    const bool has_copies = size.count > 1 && !size.is_guessed;
+    if (has_copies) {
+      fields_.erase("type");
+      fields_["replicas"] = {fmt::format("{}..{}", size.count, size.most), Witness::configured, 0,
+                             size.lines};
+      node_.replicas = size.count;
+    }
+    node_.is_in_zones = has_copies || !is_regional();
+    if (!is_regional()) return set_one_place({});
+    set_places(geography_.zones_of(node_.region(), kMostAssumedZones));
   }
 
   // Each member is in exactly one zone.
@@ -315,7 +332,7 @@ class Placer {
     } else {
       set_places(all.zones);
     }
-    if (kind_.is("kafka")) set_replication();
+    if (kind_.is("kafka")) set_topic_copies(topology_, node_);
     const bool has_node_per_zone = kind_.role() == Role::front || kind_.role() == Role::nat;
     if (has_node_per_zone && count > 1) {
       fields_["replicas"] = {std::to_string(node_.zones.size()), witness(node_.zones)};
@@ -382,26 +399,6 @@ class Placer {
     set_replicas(size, heals || machines > 1);
     is_one_place ? set_one_place(zones) : set_places(zones);
     return true;
-  }
-
-  // The defaults of MSK, unless its configuration has others.
-  void set_replication() {
-    int copies = std::min(static_cast<int>(node_.zones.size()), 3);
-    int in_sync = copies - 1;
-    for (const Id part : node_.parts) {
-      for (const auto line : split(graph_[part].value("serverproperties"), "\r\n")) {
-        const auto words = split(line, " \t=");
-        if (words.size() != 2) continue;
-        if (words[0] == "default.replication.factor") copies = count_in(words[1]).value_or(copies);
-        if (words[0] == "min.insync.replicas") in_sync = count_in(words[1]).value_or(in_sync);
-      }
-    }
-    copies = std::clamp(copies, 1, std::min(node_.replicas, 100));
-    fields_["queue"] = {
-        fmt::format("{{copies: {}, in_sync: {}}}", copies, std::clamp(in_sync, 1, copies))};
-    assume("the topics of {} are assumed to have the cluster's default replication",
-           v1::TOPIC_REPLICAS, v1::IF_WRONG_WORSE,
-           "Does a topic of {} have fewer copies than the default?");
   }
 
   // The zones of the primary and its copies, as far as the files name them.

@@ -190,6 +190,29 @@ void add_size(const Size& size, int times, Size& total) {
   append_lines(total.lines, size.lines);
 }
 
+void set_topic_copies(Topology& topology, Node& node) {
+  int copies = std::min(static_cast<int>(node.zones.size()), 3);
+  int in_sync = copies - 1;
+  for (const Id part : node.parts) {
+    for (const auto line : split(topology.graph[part].value("serverproperties"), "\r\n")) {
+      const auto words = split(line, " \t=");
+      if (words.size() != 2) continue;
+      if (words[0] == "default.replication.factor") copies = count_in(words[1]).value_or(copies);
+      if (words[0] == "min.insync.replicas") in_sync = count_in(words[1]).value_or(in_sync);
+    }
+  }
+  copies = std::clamp(copies, 1, std::min(node.replicas, 100));
+  node.component.fields["queue"] = {
+      fmt::format("{{copies: {}, in_sync: {}}}", copies, std::clamp(in_sync, 1, copies))};
+  topology.assume(
+      {fmt::format("the topics of {} are assumed to have the cluster's default replication",
+                   node.name),
+       {node.name},
+       v1::TOPIC_REPLICAS,
+       v1::IF_WRONG_WORSE,
+       fmt::format("Does a topic of {} have fewer copies than the default?", node.name)});
+}
+
 void report_guessed_count(Topology& topology, const Node& node) {
   if (node.replicas > 1 || node.kind.is("managed") || node.kind.is("elastic") ||
       text(at(node.kind["caveat"], "topic")) == "TOPIC_REPLICAS") {

@@ -32,4 +32,7 @@ void report_guessed_count(Topology& topology, const Node& node);
 // Says why the replicas of a node differ from its desired count or its limits.
 void report_scaling(Topology& topology, const Node& node);
 
+// The copies of Kafka's topics: the defaults of MSK, unless its configuration has others.
+void set_topic_copies(Topology& topology, Node& node);
+
 }  // namespace chokepoint::import::cloud

@@ -113,8 +113,10 @@ void connect_workloads(Topology& topology, const IdentityIndex& index, Facts& fa
             !matches(pattern("called_by_name"), topology.graph[link.other].type))
           continue;
         const bool is_exact = link.evidence == Evidence::exact;
-        Fact& seen = workload.calls[callee->name].seen;
-        seen.witness = witness_of(!is_exact || setting.is_shared);
+        Call& call = workload.calls[callee->name];
+        call.bundles.insert(setting.bundle);
+        Fact& seen = call.seen;
+        seen.witness = witness_of(!is_exact);
         if (seen.lines.empty()) seen.lines = setting.lines;
         for (Node* group : groups) topology.connect(*group, *callee, true);
         is_resolved |= is_exact;

@@ -213,6 +213,7 @@ class ProjectReader {
     describe_container(container, added);
     if (container.image.empty()) {
       added.runtime.image = command_line(at(spec, "build"), Json());
+      added.runtime.program = added.runtime.image;
     }
     added.origin = service.origin;
     for (const Json* limit :

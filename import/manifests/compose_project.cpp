@@ -263,7 +263,7 @@ class ProjectLoader {
       const auto lines = lines_of_variables(content.value_or(""));
       for (const auto& [name, value] : parse_env_file(content.value_or(""), variables_)) {
         service.env_files[name] = {
-            .name = name, .value = value, .bundle = file, .lines = {{path, lines.at(name), name}}};
+            .name = name, .value = value, .bundle = path, .lines = {{path, lines.at(name), name}}};
       }
     }
   }

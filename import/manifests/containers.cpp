@@ -99,6 +99,7 @@ void describe_container(const Container& container, Component& component) {
   const bool is_guessed = product_by_evidence(container).name.empty();
   set_product(product, is_guessed ? Witness::assumed : Witness::configured, component);
   component.runtime.image = repository_of(container.image);
+  component.runtime.program = container.image;
   if (runs_singleton(container)) Facts::add(component.fields, "singleton", {"true"});
   const std::vector<std::string> name = split_words(container.name);
   if (product.name.empty() && !name.empty() && words::is_one_of(name.back(), {"db", "database"})) {

@@ -80,6 +80,9 @@ void add_subjects(Facts& facts);
 // Asks how many requests fit into the services that have a memory limit and wait for others.
 void report_memory_limits(Facts& facts);
 
+// A call is a guess if its address is only in settings that other programs load too.
+void report_shared_addresses(Facts& facts);
+
 void report_guessed_entries(Facts& facts);
 
 void report_unneeded(Facts& facts);

@@ -46,6 +46,15 @@ bool is_own_site(const std::string& label) {
                    "return", "external", "webhook", "canonical", "docs", "logo", "analytics"});
 }
 
+// All customers of a cloud share such a host. Only a path would name a bucket or a queue.
+bool is_provider_endpoint(const std::string& host, const std::string& value) {
+  static const RE2 kEndpoint(
+      R"([a-z0-9-]+(\.dualstack)?(\.[a-z]{2}(-[a-z]+)+-\d)?\.amazonaws\.com(\.cn)?|)"
+      R"([a-z0-9-]+\.googleapis\.com)");
+  return RE2::FullMatch(host, kEndpoint) &&
+         !RE2::PartialMatch(value, RE2::QuoteMeta(host) + R"((:\d+)?/\w)");
+}
+
 // STRIPE_URL names api.stripe.com.
 bool names_its_host(const std::string& label, const std::string& host, const std::string& caller) {
   return std::ranges::any_of(split_words(host), [&](const std::string& word) {
@@ -134,6 +143,10 @@ class AddressLinker {
           "these words in configuration files match no service, and are not taken for hosts: " +
           words::name_list(bare_words_, kMaxHostNames));
     }
+    if (!endpoints_.empty()) {
+      facts_.notes.push_back("the endpoint of a cloud's API is no component: " +
+                             words::name_list(endpoints_, kMaxHostNames));
+    }
     if (!ignored_.empty()) {
       facts_.notes.push_back(
           "these settings are taken for telemetry or for the system's own "
@@ -146,6 +159,9 @@ class AddressLinker {
   void link_component(const std::string& name, Component& component) {
     caller_ = name;
     position_ = 0;
+    for (auto& [callee, call] : component.calls) {
+      if (call.bundles.empty() && call.seen.witness > Witness::assumed) call.bundles.emplace();
+    }
     std::vector<std::pair<const Setting*, std::vector<HostReference>>> scanned;
     // A shared file with the component's own address lists all services, also those it never calls.
     NameSet directories;
@@ -206,6 +222,7 @@ class AddressLinker {
         link(facts_, caller_, callee, is_guess ? Witness::assumed : Witness::configured, lines);
     call.position = std::min(call.position, call.seen.samples > 0 ? call.position : position_++);
     call.purposes.insert(setting.name.empty() ? address.key : setting.name);
+    call.bundles.insert(setting.bundle);
     if (is_guess) guessed_.insert(caller_ + "/" + callee);
   }
 
@@ -256,6 +273,10 @@ class AddressLinker {
     std::string type = product.type;
     if (type.empty() && !is_web) type = type_of_store(label + " " + address.host);
     if (type.empty() && is_telemetry(label + " " + address.host)) return ignore(setting);
+    if (is_provider_endpoint(address.host, setting.value)) {
+      endpoints_.insert(setting.name.empty() ? "a configuration file" : setting.name);
+      return {};
+    }
     if (is_bare_word(setting, address)) {
       bare_words_.insert(setting.is_secret ? "a word in a Secret" : address.host);
       return {};
@@ -368,6 +389,7 @@ class AddressLinker {
   NameSet doubtful_;   // addresses of the current caller
   NameSet ignored_;
   NameSet bare_words_;
+  NameSet endpoints_;  // names of settings
 };
 
 void merge_placeholders(Facts& facts) {

@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <tuple>
+#include <utility>
 
 #include "import/repository/render.h"
 #include "import/repository/side_manifests.h"
@@ -42,13 +43,19 @@ struct Candidate {
     return environment().is_clear && environment().stage < Stage::unspecified;
   }
 
+  // What Flux or Argo CD deploys is real, so it outranks a folder that is only named production.
+  bool is_deployed() const {
+    if (environment().stage == Stage::production) return unit->is_managed || is_preferred;
+    return environment().stage == Stage::unspecified && unit->is_synced;
+  }
+
   // All that speaks for a unit; the higher wins.
   auto merit() const {
     const bool is_compose_variant = unit->is_compose() && !unit->variant_of.empty();
-    return std::tuple(wish, unit->is_observed && !is_rehearsal(), environment().stage, is_preferred,
-                      unit->is_managed, unit->is_readable, group_size,
-                      is_compose_variant && unit->is_default, size(), unit->is_default,
-                      unit->source.format, -std::ranges::count(unit->name, '/'));
+    return std::tuple(wish, unit->is_observed && !is_rehearsal(),
+                      std::pair(is_deployed(), environment().stage), is_preferred, unit->is_managed,
+                      unit->is_readable, group_size, is_compose_variant && unit->is_default, size(),
+                      unit->is_default, unit->source.format, -std::ranges::count(unit->name, '/'));
   }
   // Among equals, the same label wins for all applications.
   auto order() const {
@@ -349,6 +356,8 @@ class Chooser {
     const Candidate* original = is_elsewhere ? first_of_cluster() : original_of(one);
     if (original == nullptr) return true;
     const Environment& kept = original->environment();
+    if (kept.stage < one.environment().stage && original->is_deployed())
+      return refuse("what Flux or Argo CD deploys comes first");
     if (kept.stage != one.environment().stage) {
       return refuse(kept.stage == Stage::production ? kProductionFirst
                                                     : "tests, examples and development come last");
@@ -429,6 +438,12 @@ class Chooser {
            environment.label != other->environment().label)) {
         return other;
       }
+      // An application gives the workloads of its chart other names.
+      if (one.unit->source.format == Format::chart &&
+          one.unit->is_managed != other->unit->is_managed &&
+          one.unit->source.folder == other->unit->source.folder && one.wish != Wish::exact) {
+        return other;
+      }
       if (one.unit->has_cluster && other->unit->has_cluster && one.wish != Wish::exact &&
           !differ_only_in_region(*one.unit, *other->unit)) {
         return other;
@@ -472,29 +487,6 @@ class Chooser {
 
 Result<Choice> choose(const std::vector<Unit>& units, const Options& options) {
   return Chooser(units, options).choose();
-}
-
-std::vector<std::string> selectors_of(const std::vector<const Unit*>& some,
-                                      const std::vector<const Unit*>& chosen) {
-  const auto group_of = [](const Unit* unit) {
-    const Environment& environment = unit->environment;
-    if (!environment.cluster.empty()) return environment.cluster;
-    return environment.is_clear ? environment.label : std::string();
-  };
-  // An environment stands for its units, unless it is the chosen one, or they all belong to it.
-  std::map<std::string, std::ptrdiff_t> surplus;
-  for (const Unit* unit : some) surplus[group_of(unit)] += std::ssize(unit->workloads) + 1;
-  const bool has_groups = !chosen.empty() || surplus.size() > 1;
-  for (const Unit* unit : chosen) surplus[group_of(unit)] -= 2 * std::ssize(unit->workloads) + 1;
-  const std::string main = chosen.empty() ? "" : group_of(chosen.front());
-  std::vector<std::string> selectors;
-  for (const Unit* unit : some) {
-    const std::string group = group_of(unit);
-    const bool is_whole = has_groups && !group.empty() && group != main && surplus[group] > 0;
-    const std::string& selector = is_whole ? group : unit->name;
-    if (std::ranges::count(selectors, selector) == 0) selectors.push_back(selector);
-  }
-  return selectors;
 }
 
 }  // namespace chokepoint::import::repository

@@ -114,6 +114,14 @@ Environment environment_of_variant(const std::string& path) {
   return {.label = label, .stage = stage, .is_clear = true, .cluster = environment.cluster};
 }
 
+bool names_test(std::string_view name) {
+  std::vector<std::string> parts = split_words(name);
+  std::erase_if(parts, [](const std::string& word) {
+    return words::is_one_of(word, {"app", "application", "applicationset", "appset", "set"});
+  });
+  return !parts.empty() && words::is_one_of(parts.back(), {"test", "tests", "testing", "e2e"});
+}
+
 std::string without_stage(std::string_view name) { return without_words(name, is_stage_word); }
 
 std::string letters_of(std::string_view text) {

@@ -23,6 +23,9 @@ Environment environment_of(const std::string& path);
 // For a file that only exists to tell variants apart, such as values-ha.yaml or prod.tfvars.
 Environment environment_of_variant(const std::string& path);
 
+// Whether it ends with a word for tests, apart from its kind: "mesh-test-applicationset".
+bool names_test(std::string_view name);
+
 // The words of a name, without those for stages: "prod-web" and "web-staging" give "web".
 std::string without_stage(std::string_view name);
 

@@ -15,8 +15,6 @@
 namespace chokepoint::import::repository {
 namespace {
 
-// Where the user puts the charts that Chokepoint does not download.
-
 struct RemoteChart {
   std::string address;  // of its repository; for OCI, of the chart
   std::string name;
@@ -170,6 +168,16 @@ void add_kustomize_fields(const Json& from, Excerpt written, Source& source) {
     if (at(from, key).empty()) continue;
     source.additions[key] = key[0] == 'r' ? with_guessed_types(at(from, key)) : at(from, key);
   }
+}
+
+// A label such as `environment: staging`.
+Environment environment_of_labels(const Json& labels) {
+  for (const auto& [key, value] : labels.items()) {
+    const Stage stage = environment_of(text(value)).stage;
+    if (stage != Stage::unspecified && words::is_one_of(last_segment(key), {"env", "environment"}))
+      return {.label = text(value), .stage = stage, .is_clear = true};
+  }
+  return {};
 }
 
 Unit unit_of_flux(const Tree& tree, const Record& object, const KnownObjects& known) {
@@ -336,6 +344,7 @@ void add_argo_units(const Tree& tree, const Record& object, const Json& applicat
     for (const Json& file : at(source, {"helm", "valueFiles"})) {
       named.push_back(environment_of_variant(text(file)));
     }
+    named.push_back(environment_of_labels(at(application, {"metadata", "labels"})));
     for (Environment& one : named) {
       one.family.clear();
       if (one.is_clear && !unit.environment.is_clear) unit.environment = one;
@@ -395,9 +404,11 @@ std::vector<Path> roots_for(const Tree& tree, const Record& object) {
 
 std::vector<Unit> units_of_application(Tree& tree, const Record& object,
                                        const KnownObjects& known) {
-  if (kind_of(object) == "Kustomization") return {unit_of_flux(tree, object, known)};
   std::vector<Unit> units;
-  if (kind_of(object) == "Application") {
+  if (kind_of(object) == "Kustomization") {
+    units.push_back(unit_of_flux(tree, object, known));
+    units.back().environment = environment_of_labels(at(object.value, {"metadata", "labels"}));
+  } else if (kind_of(object) == "Application") {
     add_argo_units(tree, object, object.value, units);
   } else if (const std::optional<std::vector<Json>> all = generate_applications(tree, object)) {
     for (const Json& application : *all) add_argo_units(tree, object, application, units);
@@ -407,6 +418,12 @@ std::vector<Unit> units_of_application(Tree& tree, const Record& object,
         unit,
         fmt::format("the ApplicationSet {} (only its cluster knows what it generates)", unit.name),
         kExportCluster, unit.name);
+  }
+  for (Unit& unit : units) {
+    for (const std::string& name : {name_of(object), Path(object.file).stem().string()}) {
+      if (unit.environment.label.empty() && names_test(name))
+        unit.environment = {name, Stage::development, false, {}, unit.environment.cluster};
+    }
   }
   return units;
 }

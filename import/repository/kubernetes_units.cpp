@@ -296,6 +296,7 @@ class KubernetesFinder {
       const auto is_managed = [&](const Path& path) { return managed.contains(path); };
       unit.is_part = source.files.empty() ? is_managed(source.folder)
                                           : std::ranges::all_of(source.files, is_managed);
+      if (unit.is_part && is_undeployed_production(unit)) unit.is_part = false;
     }
     // An application that was taken out of the list of its parent folder.
     for (Unit& unit : units_) {
@@ -313,6 +314,27 @@ class KubernetesFinder {
           unit.parents, [&](const std::string& parent) { return unlisted.contains(parent); });
     }
     used_.merge(managed);
+  }
+
+  // A chart with production values, of which the applications that were read deploy only others.
+  bool is_undeployed_production(const Unit& unit) const {
+    if (unit.source.format != Format::chart || unit.is_default ||
+        unit.environment.stage != Stage::production) {
+      return false;
+    }
+    return std::ranges::none_of(units_,
+                                [&](const Unit& other) {
+                                  const auto is_own = [&](const Values& one) {
+                                    return one.file == unit.source.values.front().file;
+                                  };
+                                  return other.is_managed &&
+                                         other.source.folder == unit.source.folder &&
+                                         (other.environment.stage == Stage::production ||
+                                          std::ranges::any_of(other.source.values, is_own));
+                                }) &&
+           std::ranges::any_of(units_, [&](const Unit& other) {
+             return other.is_synced && other.source.folder == unit.source.folder;
+           });
   }
 
   // By its own name and by its folder.
@@ -388,8 +410,10 @@ class KubernetesFinder {
          child.environment.stage == Stage::unspecified)) {
       child.environment = by_parent;
     }
+    child.environment.is_clear |= names_test(child.environment.label);
     child.environment.cluster = cluster;
     child.is_managed = true;
+    child.is_synced = !child.source.folder.empty();
     child.parents = parent.parents;
     child.parents.insert(parent.name);
   }

@@ -44,6 +44,27 @@ void add_targeted_patches(const std::string& content, Json& patches) {
   }
 }
 
+// The patches that name a workload.
+std::vector<Record> workload_patches(const Tree& tree, const Path& folder, const Json& document) {
+  std::vector<Record> found;
+  for (const char* key : {"patchesStrategicMerge", "patches"}) {
+    for (const Json& entry : at(document, key)) {
+      const std::string path = text(entry.is_object() ? at(entry, "path") : entry);
+      const bool is_in_file = !path.empty() && !is_inline(path);
+      const Path file = is_in_file ? joined(folder, path) : kustomization_in(folder);
+      const auto patches =
+          parse_documents(is_in_file ? content_of(file) : path + text(at(entry, "patch")));
+      if (!patches || entry.contains("target")) continue;
+      for (const Record& patch : *patches) {
+        if (!workload_of(patch) || group_of(patch) != "apps") continue;
+        found.push_back(
+            {.value = patch.value, .file = tree.shown(file), .line = is_in_file ? patch.line : 1});
+      }
+    }
+  }
+  return found;
+}
+
 }  // namespace
 
 bool is_kustomization_key(const std::string& key) {
@@ -147,28 +168,22 @@ void accept_old_patches(Json& document) {
 }
 
 std::vector<Record> patched_workloads(const Tree& tree, const Path& folder, const Json& document) {
-  std::vector<Record> workloads;
-  for (const char* key : {"patchesStrategicMerge", "patches"}) {
-    for (const Json& entry : at(document, key)) {
-      const std::string path = text(entry.is_object() ? at(entry, "path") : entry);
-      const bool is_in_file = !path.empty() && !is_inline(path);
-      const Path file = is_in_file ? joined(folder, path) : kustomization_in(folder);
-      const auto patches =
-          parse_documents(is_in_file ? content_of(file) : path + text(at(entry, "patch")));
-      if (!patches || entry.contains("target")) continue;
-      for (const Record& patch : *patches) {
-        if (!workload_of(patch) || group_of(patch) != "apps" || patch.value.contains("$patch"))
-          continue;
-        Json object = {{"apiVersion", "apps/v1"}, {"kind", kind_of(patch)}};
-        object["metadata"]["name"] = name_of(patch);
-        if (!space_of(patch).empty()) object["metadata"]["namespace"] = space_of(patch);
-        object["metadata"]["annotations"][manifests::kUnknownReplicas] = "true";
-        workloads.push_back({.value = std::move(object),
-                             .file = tree.shown(file),
-                             .line = is_in_file ? patch.line : 1});
-      }
-    }
+  std::vector<Record> workloads = workload_patches(tree, folder, document);
+  std::erase_if(workloads, [](const Record& patch) { return patch.value.contains("$patch"); });
+  for (Record& patch : workloads) {
+    Json object = {{"apiVersion", "apps/v1"}, {"kind", kind_of(patch)}};
+    object["metadata"]["name"] = name_of(patch);
+    if (!space_of(patch).empty()) object["metadata"]["namespace"] = space_of(patch);
+    object["metadata"]["annotations"][manifests::kUnknownReplicas] = "true";
+    patch.value = std::move(object);
   }
+  return workloads;
+}
+
+std::vector<Record> deleted_workloads(const Tree& tree, const Path& folder, const Json& document) {
+  std::vector<Record> workloads = workload_patches(tree, folder, document);
+  std::erase_if(workloads,
+                [](const Record& patch) { return text(at(patch.value, "$patch")) != "delete"; });
   return workloads;
 }
 

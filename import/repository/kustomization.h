@@ -30,6 +30,9 @@ void accept_old_patches(Json& document);
 // patches must have been checked.
 std::vector<Record> patched_workloads(const Tree& tree, const Path& folder, const Json& document);
 
+// Its patches that delete a workload, under the same condition.
+std::vector<Record> deleted_workloads(const Tree& tree, const Path& folder, const Json& document);
+
 // An object as a document that Kustomize accepts.
 std::string as_resource(Json object);
 

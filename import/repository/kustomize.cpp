@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "base/secrets.h"
@@ -51,7 +52,7 @@ class Overlay {
   Rendering render(bool is_sketch) && {
     for (std::size_t i = 0; i < result_.objects.size(); ++i) {
       std::optional<Workload> workload = workload_of(result_.objects[i]);
-      if (!workload) continue;
+      if (!workload || deleted_.contains(i)) continue;
       workload->name = final_names_[i];
       result_.workloads.push_back(*std::move(workload));
     }
@@ -131,6 +132,7 @@ class Overlay {
     drop_plugins(folder, document);
     add_charts(folder, file, document);
     if (remotes_ > remotes) add_patched_workloads(folder, document);
+    note_deleted_workloads(folder, document);
     lines_.add_kustomization(tree_, folder, written, std::exchange(first_patched_, outer_first),
                              final_names_);
     for (std::size_t i = first; i < result_.objects.size(); ++i) {
@@ -346,6 +348,16 @@ class Overlay {
     add_generated(folder, ".chokepoint/patched.yaml", added, document);
   }
 
+  // Another unit may deploy such a workload without being a copy of this one.
+  void note_deleted_workloads(const Path& folder, const Json& document) {
+    for (const Record& patch : deleted_workloads(tree_, folder, document)) {
+      for (std::size_t i = first_patched_; i < result_.objects.size(); ++i) {
+        if (final_names_[i] == name_of(patch) && kind_of(result_.objects[i]) == kind_of(patch))
+          deleted_.insert(i);
+      }
+    }
+  }
+
   void add_generated(const Path& folder, const char* name, const std::vector<Record>& objects,
                      Json& document) {
     if (objects.empty()) return;
@@ -422,6 +434,7 @@ class Overlay {
   const Source& source_;
   Rendering result_;
   std::vector<std::string> final_names_;  // of result_.objects, with prefixes and suffixes
+  std::set<std::size_t> deleted_;         // indices of objects
   std::map<Path, Json> kustomizations_;   // as the tool gets them, by folder
   std::map<Path, Path> files_;            // that the tool gets, by their copies
   std::map<Path, std::string> generated_;

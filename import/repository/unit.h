@@ -108,6 +108,7 @@ struct Unit {
   bool is_readable = true;   // with the installed tools
   bool is_observed = false;  // an export of what runs
   bool is_managed = false;   // Flux or Argo CD deploys it
+  bool is_synced = false;    // they do so from a folder of this repository
   std::set<std::string> parents = {};  // names of the units that deploy it
 
   // Of cloud units.

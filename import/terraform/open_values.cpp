@@ -1,6 +1,7 @@
 #include "import/terraform/open_values.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <utility>
@@ -9,8 +10,10 @@
 #include "base/shell.h"
 #include "import/cloud/geography.h"
 #include "import/cloud/pattern.h"
+#include "import/cloud/sizes.h"
 #include "import/hcl/unknown.h"
 #include "import/paths.h"
+#include "scenarios/model/products.h"
 
 namespace chokepoint::import::terraform {
 namespace {
@@ -35,6 +38,23 @@ bool is_supporting_module(const std::string& source) {
          std::ranges::any_of(cloud::split(source, "/-_.?"), [](std::string_view word) {
            return cloud::matches("iam|label|acm|kms|ecr|cloudwatch|tfstate|naming", word);
          });
+}
+
+// "database", "cache", "queue" or "network" if the last telling word of a module's name says so:
+// not for vpc-flow-logs. Otherwise "".
+std::string content_by_name(std::string_view name) {
+  std::vector<std::string> parts = split_words(name.substr(0, name.find('?')));
+  std::erase_if(parts, [](const std::string& word) {
+    return cloud::count_in(word) ||
+           cloud::matches(
+               "aws|azurerm|google|git|module|modules|cluster|instance|server|flexible|"
+               "serverless|gateway|main|primary",
+               word);
+  });
+  if (parts.empty()) return {};
+  if (cloud::matches("vpc|vnet|network|networking|virtualnetwork|subnet|subnets|nat", parts.back()))
+    return "network";
+  return cloud::matches("aurora|cloudsql", parts.back()) ? "database" : type_of_store(parts.back());
 }
 
 // Adds the fields of a condition of the catalog to a pattern.
@@ -156,30 +176,68 @@ void describe_stand_ins(const Evaluation& evaluation, Evaluated& result) {
   }
 }
 
+// An unread module that holds a store or a network, where single points are most common.
+struct CentralModule {
+  std::string call = {};  // with what it holds
+  std::string file = {};
+  std::string step = {};
+};
+
+// One gap names them all, and its label puts it before the other gaps.
+void describe_central(const std::vector<CentralModule>& modules, Evaluated& result) {
+  if (modules.empty()) return;
+  std::vector<std::string> calls;
+  std::set<std::string> files;
+  std::set<std::string> steps;
+  for (const CentralModule& module : modules) {
+    calls.push_back(module.call);
+    files.insert(module.file);
+    steps.insert(module.step);
+  }
+  result.assumptions.push_back(
+      {.text = fmt::format("{} {} not on disk, so {} resources were not read; see {}",
+                           fmt::join(calls, " and "), calls.size() == 1 ? "is" : "are",
+                           calls.size() == 1 ? "its" : "their", fmt::join(files, ", ")),
+       .topic = v1::TOPIC_UNREAD,
+       .if_wrong = v1::IF_WRONG_WORSE,
+       .question = fmt::to_string(fmt::join(steps, "; ")),
+       .label = "absent-modules"});
+}
+
 Status describe_unread(const Evaluation& evaluation, Evaluated& result) {
   std::size_t hidden = 0;
   std::set<std::string> steps;
   std::vector<std::string> calls;
+  std::vector<CentralModule> central;
   const UnreadModule* first = nullptr;
   for (const auto& [key, module] : evaluation.unread) {
-    const std::string call = described_call(key.substr(key.find('\0') + 1), module);
+    const std::string address = key.substr(key.find('\0') + 1);
+    const std::string call = described_call(address, module);
     const std::string step =
         is_local_source(module.source)
             ? fmt::format("put the module at {}, for example with `git submodule update --init`",
                           module.source)
             : command_for_modules(*module.root);
-    result.assumptions.push_back(
-        {.text = fmt::format("{} in {} is not on disk, so its resources were not read", call,
-                             module.where.span().file),
-         .topic = v1::TOPIC_UNREAD,
-         .if_wrong = v1::IF_WRONG_WORSE,
-         .question = step});
-    if (is_supporting_module(module.source)) continue;
+    const bool is_supporting = is_supporting_module(module.source);
+    std::string content = content_by_name(module.source);
+    if (content.empty()) content = content_by_name(address.substr(address.rfind('.') + 1));
+    if (!content.empty() && !is_supporting) {
+      central.push_back({fmt::format("the {} {}", content, call), module.where.span().file, step});
+    } else {
+      result.assumptions.push_back(
+          {.text = fmt::format("{} in {} is not on disk, so its resources were not read", call,
+                               module.where.span().file),
+           .topic = v1::TOPIC_UNREAD,
+           .if_wrong = v1::IF_WRONG_WORSE,
+           .question = step});
+    }
+    if (is_supporting) continue;
     ++hidden;
     steps.insert(escape_line(step));
     calls.push_back(call);
     if (first == nullptr) first = &module;
   }
+  describe_central(central, result);
   if (first == nullptr) return Ok{};
   const auto components = std::ranges::count_if(result.resources, [](const cloud::Resource& one) {
     return !one.is_data && cloud::Kind(one).role() != cloud::Role::none;

@@ -40,6 +40,25 @@ class Rendering(Repository):
         self.assertCountEqual(self.others(), [{"shop": 2}, {"shop": 1}])
         self.assertEqual(self.replicas(".", "--values", "mine.yaml"), {"shop": 7})
 
+    def test_production_values_that_no_readable_application_deploys(self):
+        self.chart("shop")
+        self.write("shop/values-production.yaml", {"pods": {"count": 5}})
+        self.write("argo/app.yaml", argo("shop-test", "shop"))
+        self.assertEqual(self.replicas(), {"shop": 5})
+        self.write("argo/app.yaml", argo("shop", "shop"))
+        self.assertEqual(self.replicas(), {"shop": 2})
+        self.assertEqual(self.others(), [{"shop": 5}])
+
+    def test_a_workload_that_an_overlay_deletes_may_come_from_another_application(self):
+        self.write("base/app.yaml", server("web"), server("edge"))
+        self.write("base/kustomization.yaml", {"resources": ["app.yaml"]})
+        self.write("overlays/oci/kustomization.yaml", {"resources": ["../../base"], "patches": [{"path": "less.yaml"}]})
+        self.write("overlays/oci/less.yaml",
+                   {"$patch": "delete", "apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "edge"}})
+        self.write("edge/app.yaml", server("edge", 3))
+        self.write("argo/apps.yaml", argo("shop", "overlays/oci"), argo("edge", "edge"))
+        self.assertEqual(self.replicas(), {"web": 1, "edge": 3})
+
     def test_the_gate_gives_each_version_its_own_values(self):
         for version, count in (("old", 3), ("new", 1)):
             self.chart(f"{version}/chart")

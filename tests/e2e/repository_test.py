@@ -267,6 +267,23 @@ class GitOps(Repository):
         self.assertIn("billing", self.unread())
         self.assertEqual(self.others(), [{"web": 1}])
 
+    def test_what_is_deployed_outranks_the_name_of_a_folder(self):
+        self.write("argo/web.yaml", argo("web", "environments/oci"))
+        self.write("environments/oci/app.yaml", server("web", 1))
+        self.write("environments/production/app.yaml", server("web", 3))
+        self.assertEqual(self.replicas(), {"web": 1})
+        self.assertIn("what Flux or Argo CD deploys comes first", self.said)
+        self.assertEqual(self.others(), [{"web": 3}])
+
+    def test_an_application_for_tests_comes_last(self):
+        self.write("mesh/app.yaml", server("web", 1))
+        self.write("production/app.yaml", server("web", 3))
+        for file, metadata, count in (("mesh", {}, 1), ("mesh-test-app", {}, 3), ("mesh", {"name": "mesh-test"}, 3),
+                                      ("mesh", {"labels": {"environment": "mesh-test"}}, 3)):
+            self.write(f"argo/{file}.yaml", argo("mesh", "mesh") | {"metadata": {"name": "mesh"} | metadata})
+            self.assertEqual(self.replicas(), {"web": count}, (file, metadata))
+            (self.folder / f"argo/{file}.yaml").unlink()
+
     def test_application_sets(self):
         template = argo("{{.path.basename}}-{{ .env }}", "{{.path.path}}/{{.env}}")
         directories = {"git": {"directories": [{"path": "apps/*"}, {"path": "apps/old", "exclude": True}]}}

@@ -240,6 +240,34 @@ class Screens(Repository):
         self.assertIn("Does web need cart? No file confirms it.", screen)
         self.assertEqual((self.folder / "fix.diff").read_text(), "")
 
+    def test_an_address_in_a_shared_config_map_is_a_question(self):
+        def loading(text):
+            return text.replace("env: []", "envFrom: [{configMapRef: {name: all}}]")
+        shop = ("{apiVersion: v1, kind: ConfigMap, metadata: {name: all}, data: {CART_URL: 'http://cart:80'}}\n"
+                + workload("cart", 1) + loading(workload("web", 4, published=True)))
+        self.files(app_yaml=shop)
+        self.assertIn("cart has one copy. If it is lost, web fails", self.screen())
+        self.files(app_yaml=shop + loading(workload("files", 2, published=True)))
+        self.assertIn("1. ask cart has one copy. If it is lost, files and web may fail", self.screen())
+
+    def test_a_group_of_size_zero_is_no_redundancy(self):
+        self.files(main_tf=CLOUD + """resource "aws_autoscaling_group" "training" {
+  min_size            = 0
+  max_size            = 4
+  desired_capacity    = 0
+  vpc_zone_identifier = module.vpc.private_subnets
+}
+""")
+        self.assertEqual(self.report()["source_review"]["redundant"], ["api"])
+
+    def test_unread_modules_with_a_database_or_network_come_first(self):
+        sources = {"audit": "vpc-flow-logs", "core": "vpc", "orders": "rds"}
+        modules = "".join(f'module "{name}" {{ source = "github.com/acme/modules//{path}?ref=v1" }}\n'
+                          for name, path in sources.items())
+        self.files(main_tf=CLOUD + modules + 'resource "aws_s3_bucket" "files" {}\n')
+        self.assertIn("Incomplete (1 of 2): the network module.core and the database module.orders are not on disk",
+                      self.screen())
+
     def test_files_without_redundancy_get_a_list_and_no_verdict(self):
         self.files(compose_yaml="services:\n  web: {image: shop/web, ports: ['80:80'], environment: {DB_HOST: db}}\n"
                                 "  db: {image: postgres}\n")

@@ -37,6 +37,11 @@ components:
     domain: azurewebsites.net|privatelink.azurewebsites.net
     managed: true
     fields: &external {type: external}
+    hosted: true
+    count: workercount|sku.capacity|profile.capacity.minimum|template.minreplicas
+    least: profile.capacity.minimum|template.minreplicas
+    most: profile.capacity.maximum|template.maxreplicas
+    scales_in_if: profile.rule.scaleaction.direction=decrease !enabled=false
     regional_if: zonebalancingenabled|zoneredundant|zoneredundancyenabled=true
   azurerm_windows_web_app: {like: azurerm_linux_web_app}
   azurerm_app_service: {like: azurerm_linux_web_app}
@@ -182,7 +187,10 @@ relations:
     - springcloudappid>azurerm_spring_cloud_app servicename>azurerm_spring_cloud_service
     - '*serviceplanid|containerappenvironmentid>azurerm_*'
     - serverid|elasticpoolid>azurerm_mssql_server|azurerm_mssql_elasticpool
-  autoscalers: [targetresourceid<azurerm_monitor_autoscale_setting]
+  autoscalers:
+    - targetresourceid<azurerm_monitor_autoscale_setting
+    - '*serviceplanid>azurerm_*service_plan'
+    - '*serviceplanid>azurerm_*service_plan targetresourceid<azurerm_monitor_autoscale_setting'
   placement_groups: [proximityplacementgroupid>azurerm_proximity_placement_group]
   pools:
     - networkinterfaceids>azurerm_network_interface networkinterfaceid<azurerm_*_association backendaddresspoolid>azurerm_lb_*

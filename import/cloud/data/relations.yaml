@@ -14,7 +14,7 @@
 #   fields, assumes fields of the component, marked "configured" and "assumed"
 #   like            another row, whose keys are the defaults
 #   cases           keys that apply `when` a condition holds
-#   managed         the provider hides its replicas
+#   managed         the provider hides its replicas; `hosted`: unless the files ask for several
 #   count, most     fields with its replicas and their maximum; `count_per_zone` multiplies them
 #   count_default   by format: the setting with its documented default; any other omitted count is a guess
 #   least           fields with their minimum, which counts if a policy scales in, or `scales_in_if` holds for it or its autoscaler

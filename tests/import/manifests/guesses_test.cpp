@@ -117,5 +117,15 @@ TEST(ImportGuesses, WaitLongerThanTracedRequests) {
   EXPECT_EQ(quick.components().at("chat").timeout(), 30);
 }
 
+TEST(ImportGuesses, TakeNoEndpointOfACloudForAComponent) {
+  const auto needs = [](const std::string& name, const std::string& address) {
+    return Drafted(app("web", 1, env(name, address))).needs("web");
+  };
+  EXPECT_EQ(needs("S3_ENDPOINT_URL", "https://s3.eu-west-2.amazonaws.com/"), "");
+  EXPECT_EQ(needs("SQS_ENDPOINT", "https://sqs.us-gov-west-1.amazonaws.com"), "");
+  EXPECT_NE(needs("SQS_URL", "https://sqs.eu-west-2.amazonaws.com/123/orders"), "");
+  EXPECT_NE(needs("DB_HOST", "shop.c1x.eu-west-2.rds.amazonaws.com"), "");
+}
+
 }  // namespace
 }  // namespace chokepoint::import

@@ -92,7 +92,7 @@ TEST(ImportProject, AssumesCallsWhoseAddressesAreBuiltIn) {
       "services: {web: {ports: [80]}, carts: {}, carts-db: {image: mongo}, mail-worker: {}}");
   EXPECT_EQ(draft.needs("web"), "carts?");
   EXPECT_EQ(draft.needs("carts"), "carts-db?");
-  EXPECT_TRUE(draft.says("not to wait for workers and tools: mail-worker"));
+  EXPECT_TRUE(draft.says("the work of mail-worker is assumed to be as urgent as requests"));
 }
 
 TEST(ImportProject, TakesNoClientForItsDatabase) {
@@ -154,6 +154,27 @@ TEST(ImportProject, PassesTheProxyThatLabelsConfigure) {
   EXPECT_EQ(draft.value({"capabilities", "use-shop", "needs"}), "edge");
   EXPECT_EQ(draft.need("edge", "shop"), "{only_for: [use-shop]}");
   EXPECT_EQ(draft.value({"capabilities", "use-edge", "needs"}), "");
+}
+
+TEST(ImportProject, AnAddressThatSeveralProgramsLoadIsAGuess) {
+  const auto project = [](const std::string& other) {
+    return import_project({{"compose.yaml", R"(
+services:
+  db: {image: postgres, env_file: all.env}
+  web: {image: 'shop:web', env_file: all.env, ports: ['80:80']}
+  other: {env_file: ./all.env, ports: ['81:80'], )" +
+                                                other + "}"},
+                           {"all.env", "DB_HOST=db\n"}});
+  };
+  const Drafted shared = project("image: 'shop:files'");
+  EXPECT_EQ(shared.needs("web") + " " + shared.needs("other"), "db? db?");
+  EXPECT_TRUE(shared.says("several programs load the settings with the address of db"));
+  const Drafted alike = project("image: 'shop:web'");
+  EXPECT_EQ(alike.needs("web") + " " + alike.needs("other"), "db db");
+  for (const std::string own : {"depends_on: [db]", "environment: {STORE_URL: 'postgres://db'}"}) {
+    const Drafted draft = project("image: files, " + own);
+    EXPECT_EQ(draft.needs("web") + " " + draft.needs("other"), "db? db") << own;
+  }
 }
 
 }  // namespace

@@ -271,5 +271,31 @@ TEST(TerraformProviders, NamesOfAzureAndValuesOfChartsShowCalls) {
   EXPECT_THAT(read.component("nodes").calls, ElementsAre(Key("db")));
 }
 
+TEST(TerraformProviders, AnAzurePlanGivesItsApplicationsZonesAndReplicas) {
+  const auto on_plan = [](const std::string& plan, const std::string& more = "") {
+    return ReadSource({{"main.tf", R"(
+      resource "azurerm_linux_web_app" "shop" { service_plan_id = azurerm_service_plan.main.id }
+      resource "azurerm_service_plan" "main" { )" +
+                                       plan + " }\n" + more}});
+  };
+  const ReadSource scaled = on_plan("zone_balancing_enabled = true", R"(
+    resource "azurerm_monitor_autoscale_setting" "main" {
+      target_resource_id = azurerm_service_plan.main.id
+      profile {
+        capacity {
+          minimum = 3
+          maximum = 10
+        }
+      }
+    })");
+  EXPECT_EQ(scaled.field("shop", "replicas"), "3..10");
+  EXPECT_THAT(scaled.field("shop", "in"), HasSubstr("zone-3"));
+  EXPECT_EQ(scaled.field("shop", "one_place"), "absent");
+  EXPECT_THAT(on_plan("zone_balancing_enabled = true").field("shop", "in"), HasSubstr("zone-3"));
+  const ReadSource two = on_plan("worker_count = 2");
+  EXPECT_EQ(two.field("shop", "replicas") + " " + two.field("shop", "one_place"), "2..2 true");
+  EXPECT_EQ(on_plan("worker_count = 1").field("shop", "type"), "external");
+}
+
 }  // namespace
 }  // namespace chokepoint::import::terraform

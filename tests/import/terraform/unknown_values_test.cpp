@@ -172,8 +172,10 @@ TEST(UnknownValues, OfMissingModulesAreUnreadParts) {
     }
     resource "aws_instance" "web" {}
     resource "aws_db_instance" "db" {})");
-  EXPECT_THAT(read.questions(v1::TOPIC_UNREAD),
-              ElementsAre(testing::StartsWith("module.cache in main.tf is not on disk")));
+  EXPECT_THAT(
+      read.questions(v1::TOPIC_UNREAD),
+      ElementsAre(testing::StartsWith(
+          "the cache module.cache is not on disk, so its resources were not read; see main.tf")));
   EXPECT_THAT(read.draft(), testing::Not(HasSubstr("badger")));
 }
 
