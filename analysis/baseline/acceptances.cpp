@@ -3,6 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
 #include <string>
 
 #include "base/instant.h"
@@ -11,11 +14,13 @@
 namespace chokepoint::sim {
 namespace {
 
+enum class Written : std::uint8_t { in_scenario, in_new_comment, in_old_comment };
+
 class AcceptedRisk {
  public:
-  AcceptedRisk(const v1::Acceptance& acceptance, const v1::Scenario& design,
+  AcceptedRisk(const v1::Acceptance& acceptance, Written written, const v1::Scenario& design,
                const v1::SearchReport& earlier)
-      : acceptance_(acceptance), design_(design), earlier_(earlier) {}
+      : acceptance_(acceptance), written_(written), design_(design), earlier_(earlier) {}
 
   // A finding with a further, new weak point is another risk.
   bool covers(const v1::Finding& finding) const {
@@ -34,11 +39,27 @@ class AcceptedRisk {
 
   bool covers(const v1::SourceChange& change) const {
     const auto is_named = [&](const std::string& name) { return names(name); };
-    return is_at(change.location()) || names(change.location().resource()) ||
+    const bool is_old = written_ == Written::in_old_comment;
+    // What is removed has the line of a neighbour, which an older comment is about.
+    if (is_old && change.action() == v1::CHANGE_ACTION_REMOVED && change.attribute().empty())
+      return false;
+    // Whoever accepted a risk of a component did not foresee that it would break.
+    if (change.change_class() == v1::CHANGE_CLASS_BROKEN)
+      return !is_old && (is_at(change.location()) || names_resource(change.location()));
+    return is_at(change.location()) || names_resource(change.location()) ||
            (!change.components().empty() && std::ranges::all_of(change.components(), is_named));
   }
 
  private:
+  // Other root modules and namespaces have resources of the same name.
+  bool names_resource(const v1::Origin& origin) const {
+    if (!names(origin.resource())) return false;
+    if (written_ == Written::in_scenario) return true;
+    const std::filesystem::path file = acceptance_.location().file();
+    if (origin.type().starts_with("terraform/"))
+      return std::filesystem::path(origin.file()).parent_path() == file.parent_path();
+    return origin.file() == file && origin.line() >= acceptance_.location().line();
+  }
   bool names(const std::string& name) const {
     return std::ranges::count(acceptance_.about(), name) > 0;
   }
@@ -52,11 +73,12 @@ class AcceptedRisk {
     const auto origin = design_.origins().find(name);
     if (origin == design_.origins().end()) return names(name);
     const auto is_here = [&](const v1::SourceLine& line) { return is_at(line); };
-    return names(name) || names(origin->second.resource()) || is_at(origin->second) ||
+    return names(name) || names_resource(origin->second) || is_at(origin->second) ||
            std::ranges::any_of(origin->second.lines(), is_here);
   }
 
   const v1::Acceptance& acceptance_;
+  Written written_;
   const v1::Scenario& design_;
   const v1::SearchReport& earlier_;
 };
@@ -101,7 +123,8 @@ std::chrono::sys_days current_day() {
 
 void apply_acceptances(const v1::Scenario& design, const std::vector<v1::Acceptance>& comments,
                        std::chrono::sys_days today, const v1::SearchReport& earlier,
-                       v1::SearchReport& report) {
+                       v1::SearchReport& report,
+                       const std::vector<v1::Acceptance>& earlier_comments) {
   std::vector<v1::Acceptance> all = comments;
   for (const std::string& name : sorted_names(design.accepted())) {
     v1::Acceptance& entry = all.emplace_back(design.accepted().at(name));
@@ -109,7 +132,8 @@ void apply_acceptances(const v1::Scenario& design, const std::vector<v1::Accepta
   }
   v1::BaselineComparison unused;
   v1::BaselineComparison& result = report.has_baseline() ? *report.mutable_baseline() : unused;
-  for (const v1::Acceptance& acceptance : all) {
+  for (std::size_t index = 0; index < all.size(); ++index) {
+    const v1::Acceptance& acceptance = all[index];
     const auto last = parse_instant(acceptance.until());
     if (acceptance.reason().empty() || (!acceptance.until().empty() && !last)) {
       result.add_caveats(fmt::format(
@@ -123,7 +147,14 @@ void apply_acceptances(const v1::Scenario& design, const std::vector<v1::Accepta
       *result.add_expired_acceptances() = acceptance;
       continue;
     }
-    const AcceptedRisk risk(acceptance, design, earlier);
+    const auto count_in = [&](const std::vector<v1::Acceptance>& some) {
+      return std::ranges::count(some, acceptance.reason(), &v1::Acceptance::reason);
+    };
+    const Written written = index >= comments.size() ? Written::in_scenario
+                            : count_in(comments) > count_in(earlier_comments)
+                                ? Written::in_new_comment
+                                : Written::in_old_comment;
+    const AcceptedRisk risk(acceptance, written, design, earlier);
     bool is_used = false;
     const auto apply = [&](auto& one) {
       if (!risk.covers(one)) return;

@@ -13,7 +13,8 @@ namespace chokepoint::sim {
 // acceptances that have expired or match nothing. `earlier` is the search of the baseline.
 void apply_acceptances(const v1::Scenario& design, const std::vector<v1::Acceptance>& comments,
                        std::chrono::sys_days today, const v1::SearchReport& earlier,
-                       v1::SearchReport& report);
+                       v1::SearchReport& report,
+                       const std::vector<v1::Acceptance>& earlier_comments = {});
 
 // In UTC.
 std::chrono::sys_days current_day();

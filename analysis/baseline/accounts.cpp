@@ -220,7 +220,8 @@ void settle_accounts(const v1::Scenario& design, const SearchBaseline& baseline,
     if (baseline.fails_on_unjudged && change.change_class() == v1::CHANGE_CLASS_NOT_JUDGED)
       change.set_is_worse(true);
   }
-  apply_acceptances(design, baseline.accepted, current_day(), baseline.report, report);
+  apply_acceptances(design, baseline.accepted, current_day(), baseline.report, report,
+                    baseline.accepted_earlier);
   sort_changes(changes);
   result.set_regressions(
       static_cast<std::uint32_t>(std::ranges::count_if(report.findings(), [](const auto& finding) {

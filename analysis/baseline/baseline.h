@@ -20,7 +20,8 @@ struct SearchBaseline {
   std::optional<v1::Scenario> simulated = {};
   // What differs between the files of both designs; absent unless both were imported.
   std::optional<std::vector<v1::SourceChange>> changes = {};
-  std::vector<v1::Acceptance> accepted = {};  // by comments in the new files
+  std::vector<v1::Acceptance> accepted = {};          // by comments in the new files
+  std::vector<v1::Acceptance> accepted_earlier = {};  // by comments in the old files
   bool fails_on_unjudged = false;
 };
 

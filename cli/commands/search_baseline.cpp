@@ -231,6 +231,7 @@ Finding<std::vector<v1::SearchReport>> search_against_baseline(
     if (!baseline) return baseline.errors.front();
     baseline.value.changes = changes;
     baseline.value.accepted = files.accepted;
+    baseline.value.accepted_earlier = input.files().accepted;
     baseline.value.fails_on_unjudged = arguments.fails_on_unjudged;
     const Selection selection{.variant = report.variant(), .overrides = arguments.overrides};
     const LoadResult loaded = source.load(selection);

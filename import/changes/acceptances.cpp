@@ -15,6 +15,7 @@ void list_acceptances_in(const std::string& file, const std::string& content, Re
   static const RE2 kComment(
       R"((?:^|\s|\xBF)(?:#|//)\s*chokepoint:\s*accept\b:?\s*(?:until[=: ]\s*(\d\S*?):?(?:\s+|$))?(.*?)\s*$)",
       RE2::Latin1);
+  static const RE2 kLaterDay(R"((?i)(?:until|expires)\W{0,4}(\d{4}-\d+-\d+))", RE2::Latin1);
   static const RE2 kNoCode(R"((?:\xEF\xBB\xBF)?\s*(?:(?:#|//|---).*)?)", RE2::Latin1);
   std::istringstream lines(content);
   std::size_t waiting = revision.accepted.size();
@@ -24,6 +25,7 @@ void list_acceptances_in(const std::string& file, const std::string& content, Re
     std::string until;
     std::string reason;
     if (RE2::PartialMatch(line, kComment, &until, &reason)) {
+      if (until.empty()) RE2::PartialMatch(reason, kLaterDay, &until);
       v1::Acceptance& acceptance = revision.accepted.emplace_back();
       acceptance.set_reason(mask_secrets(reason));
       acceptance.set_until(until);

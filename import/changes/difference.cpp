@@ -10,7 +10,9 @@
 namespace chokepoint::import::changes {
 namespace {
 
-constexpr std::string_view kOrderedLists = "args|command|cmd|entrypoint|ordered*|fn*";
+constexpr std::string_view kOrderedLists = "args|command|cmd|entrypoint|ordered*|fn*|http";
+// Terraform leaves these rules alone if they are omitted, and deletes them if the list is empty.
+constexpr std::string_view kClearedLists = "ingress|egress|route";
 constexpr std::size_t kMostPairedElements = 50;
 
 bool is_absent(const Json& value) { return value.is_null() || (value.is_array() && value.empty()); }
@@ -53,6 +55,11 @@ class Differ {
       return list.is_array() && std::ranges::all_of(list, &Json::is_object);
     };
     if (before.is_object() && after.is_object()) return compare_members(before, after, where);
+    if (before.is_null() && after.is_array() && after.empty() && where.steps.size() == 1 &&
+        cloud::matches(kClearedLists, key)) {
+      where.after = &after;
+      return found.push_back(std::move(where));
+    }
     if (is_absent(before) && is_absent(after)) return;
     if (has_objects(before) && has_objects(after) && !is_ordered(key))
       return compare_elements(before, after, where);

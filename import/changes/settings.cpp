@@ -74,11 +74,21 @@ const Json& settings_table(std::string_view section) {
 
 bool is_irrelevant(const Declaration& owner, const Difference& difference) {
   const Json& list = settings_table("irrelevant");
+  const auto acts = [&](const std::string& field, const Json& value) {
+    return matches(text(at(list, "except")), owner.type + "." + field) ||
+           (matches("*alarmactions", field) &&
+            matches(text(at(list, "except_actions")), text(value)));
+  };
+  if (any_changed_field(difference, acts)) return false;
   if (matches(text(at(list, "types")), owner.type)) return true;
   if (difference.steps.empty()) return false;
   const bool is_replaced = difference.before != nullptr && difference.after != nullptr;
   if (is_replaced && matches(text(at(list, "credentials")), owner.type + "." + difference.field))
     return true;
+  if (difference.after == nullptr && matches("*containers.image", difference.field)) return false;
+  if (difference.before == nullptr && difference.after != nullptr && difference.after->is_array() &&
+      difference.after->empty())
+    return false;
   // Such an image changes without any commit.
   if (difference.after != nullptr && text(*difference.after).ends_with(":latest")) return false;
   const bool is_object = owner.form != Form::terraform && owner.value.contains("apiVersion") &&
@@ -98,8 +108,12 @@ bool grants_access(const Declaration& owner, const Difference& difference) {
 }
 
 bool replaces_store(const Declaration& owner, const Difference& difference) {
-  if (owner.form != Form::terraform || difference.before == nullptr ||
-      difference.after == nullptr || is_open(*difference.before) || is_open(*difference.after) ||
+  // An omitted flag is false. The default of another omitted field is unknown.
+  const auto is_known = [&](const Json* value, const Json* other) {
+    return value != nullptr ? !is_open(*value) : other != nullptr && text(*other) == "true";
+  };
+  if (owner.form != Form::terraform || !is_known(difference.before, difference.after) ||
+      !is_known(difference.after, difference.before) ||
       owner.value.contains("replicate_source_db") || owner.key.find("data.") != std::string::npos)
     return false;
   for (const auto& [types, fields] : settings_table("replaced_by").items()) {

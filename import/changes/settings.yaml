@@ -11,6 +11,9 @@ irrelevant:
     google_*.labels.*|*.labels.helmshchart|*.labels.chart|*.labels.appkubernetesioversion|*.annotations.checksum*|\
     *.metadata.creationtimestamp|*.metadata.resourceversion|*.metadata.managedfields*|*.metadata.generation|*.metadata.uid|\
     *.cabundle|terraform.requiredversion"
+  # These select firewall rules or backups, give an address, or act on machines.
+  except: "google_compute_*.tags|*.tags.*backup*|*.tags.*snapshot*|Secret.*data.*host*|Secret.*data.*url*"
+  except_actions: "*:automate:*|*autoscaling_policy*"
   # Of Kubernetes objects, except namespaces.
   object_fields: metadata.labels.*|status|status.*
   # Charts make up new ones each time they are rendered. Only a new value is irrelevant.

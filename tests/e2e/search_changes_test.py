@@ -189,6 +189,18 @@ class Classes(Gate):
         self.assertEqual({one[0] for one in self.search("new", "old", 1)}, {"BROKEN"})
 
 
+class SmallEdits(Gate):
+    def test_what_only_looks_irrelevant_is_listed(self):
+        group = 'resource "aws_security_group" "open" {\n  name = "open"\n}\n'
+        disk = 'resource "aws_ebs_volume" "logs" {\n  tags = { Team = "a", Backup = "daily" }\n}\n'
+        alarm = ('resource "aws_cloudwatch_metric_alarm" "heal" {\n'
+                 '  alarm_actions = ["arn:aws:automate:eu-west-1:ec2:recover"]\n}\n')
+        changes = self.gate(CLOUD + group + disk + alarm,
+                            CLOUD + group.replace("}", "  ingress = []\n}") + disk.replace(', Backup = "daily"', ""), 0)
+        self.assertCountEqual([resource for kind, resource, _ in changes if kind == "NOT_JUDGED"],
+                              ["aws_security_group.open", "aws_ebs_volume.logs", "aws_cloudwatch_metric_alarm.heal"])
+
+
 class Acceptances(Gate):
     def accepted(self, words, code):
         self.gate(CLOUD, SINGLE.replace("= false", "= false # chokepoint:accept " + words), code)
@@ -201,6 +213,8 @@ class Acceptances(Gate):
 
     def test_it_needs_a_reason_and_a_day_to_come(self):
         for words, said in (("until=2020-01-01 It was cheaper", "Expired acceptance"), ("", "no reason"),
+                            ("[until=2020-01-01] It was cheaper", "Expired acceptance"),
+                            ("It was cheaper, Until 2020-01-01", "Expired acceptance"),
                             ("until=2999-13-01 It is cheaper", "does not count")):
             self.accepted(words, 1)
             self.assertIn(said, self.comment)
@@ -211,6 +225,12 @@ class Acceptances(Gate):
         for new, code in ((CLUSTER.replace("replicas: 3", "replicas: 1"), 0), (CLUSTER.replace("number: 80", "number: 81"), 1)):
             self.save("new/app.yaml", (comment + new).replace("\n", "\r\n"))
             self.search("new", "old", code)
+
+    def test_an_older_comment_does_not_accept_a_replaced_store(self):
+        store = '# chokepoint:accept One zone is fine\nresource "aws_db_instance" "notes" {\n  engine = "postgres"\n}\n'
+        encrypted = store.replace("}", "  storage_encrypted = true\n}")
+        self.assertIn(("BROKEN", "aws_db_instance.notes", "storage_encrypted"), self.gate(CLOUD + store, CLOUD + encrypted, 1))
+        self.gate(CLOUD + store, CLOUD + encrypted.replace("One zone is fine", "The data is restored by hand"), 0)
 
     def test_a_scenario_accepts_by_name(self):
         weak = {"components": {"web": {"needs": "db"}, "db": {"replicas": 1}}}
