@@ -144,6 +144,8 @@ class Evaluation {
   std::set<std::string> assumed_regions = {};  // whose list of zones was assumed
   std::map<std::filesystem::path, Dialect> dialects = {};      // by the folder of the root
   std::map<std::filesystem::path, ListReading> readings = {};  // likewise; `nested` if absent
+  std::set<std::string> chosen_stages = {};  // NAME=production, for variables of the environment
+  std::map<std::filesystem::path, std::string> production_names = {};  // by repository; may be ""
   std::size_t resources = 0;
 
  private:

@@ -88,7 +88,10 @@ bool is_included_literal(const Module& module, const Value& value) {
   if (!module.root.is_terragrunt || caller == nullptr || caller->caller.module != nullptr)
     return false;
   const Source* source = value.source();
-  if (source == nullptr || !value.is_primitive() || source->value != value.as_text()) return false;
+  // A value that several settings decide has no file.
+  if (source == nullptr || source->where.file == nullptr || !value.is_primitive() ||
+      source->value != value.as_text())
+    return false;
   const std::filesystem::path file = *source->where.file;
   return !is_variable_file(file) && tidy_path(file.parent_path()) != module.root.folder;
 }

@@ -155,6 +155,7 @@ void describe_stand_ins(const Evaluation& evaluation, Evaluated& result) {
          "modules that are not on disk are assumed to do what their documentation says");
   remark(evaluation.taken_as_local,
          "Git sources are assumed to mean these folders, as they are now");
+  remark(evaluation.chosen_stages, "production is reviewed, and not the default of get_env");
   remark(evaluation.refused_reads,
          "files outside the repository are unknown without --allow FOLDER; these lines read them");
   if (const auto& places = evaluation.partly_read; !places.empty()) {

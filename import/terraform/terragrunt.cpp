@@ -85,13 +85,32 @@ void move_to_line(hcl::Block& block, const hcl::Position& generator) {
   block.where = {generator.file, generator.line, 0};
 }
 
+void remove_blocks_of(const std::string& file, ModuleSource& source) {
+  const auto is_in_it = [&](const auto& entry) { return entry.second.where.span().file == file; };
+  std::erase_if(source.locals, is_in_it);
+  for (auto* blocks : {&source.variables, &source.outputs, &source.calls, &source.providers})
+    std::erase_if(*blocks, is_in_it);
+  for (auto* by_type : {&source.resources, &source.data, &source.ephemeral}) {
+    for (auto& [type, blocks] : *by_type) std::erase_if(blocks, is_in_it);
+  }
+}
+
 // A summary has no place for generated blocks, but their providers name its region.
 void add_generated_blocks(TerragruntFile& unit, bool only_providers, ModuleSource& source) {
   for (TerragruntFile* layer : unit.layers()) {
     for (const hcl::Block* block : layer->blocks("generate")) {
-      Result<hcl::Block> file =
-          hcl::parse_file(layer->value_of(*block, "contents").text(), *block->where.file);
+      const std::string contents = layer->value_of(*block, "contents").text();
+      Result<hcl::Block> file = hcl::parse_file(contents, *block->where.file);
       if (!file) continue;
+      const auto own =
+          std::ranges::find(source.files, fs::path(block->constant("path")),
+                            [](const std::string& name) { return fs::path(name).filename(); });
+      if (own != source.files.end()) {
+        // The module's own file has the right lines.
+        const Result<std::string> text = read_source_text(*own);
+        if (block->constant("if_exists") == "skip" || (text && *text == contents)) continue;
+        remove_blocks_of(*own, source);
+      }
       for (hcl::Block& inner : file->blocks) {
         move_to_line(inner, block->where);
         if (inner.type == "provider" || !only_providers)

@@ -1,14 +1,17 @@
 #include "import/terraform/terragrunt_file.h"
 
 #include <fmt/format.h>
+#include <re2/re2.h>
 
 #include <algorithm>
 #include <system_error>
 #include <utility>
 
 #include "import/cloud/pattern.h"
+#include "import/folder.h"
 #include "import/hcl/limits.h"
 #include "import/terraform/module.h"
+#include "import/terraform/roots.h"
 #include "import/terraform/terragrunt.h"
 
 namespace chokepoint::import::terraform {
@@ -21,6 +24,17 @@ constexpr int kDeepestConfiguration = 20;  // files that read each other
 constexpr std::size_t kStepsPerConfiguration = 200;
 
 Value path_value(const fs::path& path) { return Value::of_text(tidy_path(path).string()); }
+
+// The name for production with which the source compares its environment, or "".
+std::string production_name_in(const fs::path& repository) {
+  static const RE2 kComparison(R"re((?:env|environment|stage) *[=!]= *"(prod|production)")re");
+  for (const fs::path& file : list_folder(repository).files) {
+    if (!is_source_file(file) && file.extension() != ".hcl") continue;
+    const Result<std::string> source = read_source_text(file);
+    if (std::string name; source && RE2::PartialMatch(*source, kComparison, &name)) return name;
+  }
+  return {};
+}
 
 // Maps are merged and lists are joined, at all depths.
 Value deep_merged(const Value& base, const Value& change) {
@@ -154,7 +168,7 @@ Value TerragruntFile::call(const std::string& function, const Value::Items& argu
   if (function == "read_terragrunt_config" && has_text(0)) return read_other(arguments);
   if (function == "read_tfvars_file" && has_text(0)) return read_values(arguments[0].text());
   if (function == "get_env" && has_text(0)) {
-    const Value stage = stage_for(arguments[0].text());
+    const Value stage = stage_for(arguments[0].text(), has_text(1) ? arguments[1].text() : "");
     if (!stage.is_null() || arguments.size() == 2) return stage.is_null() ? arguments[1] : stage;
   }
   if (const std::optional<fs::path> path = path_function(function, arguments)) {
@@ -281,14 +295,22 @@ Value TerragruntFile::read_values(const std::string& name) {
   return evaluation_.evaluator.call("jsonencode", {Value::of_members(std::move(values))}, {});
 }
 
-Value TerragruntFile::stage_for(const std::string& variable) const {
-  if (!cloud::matches("env|environment|stage|t*_env|t*_environment", cloud::lower_case(variable)))
-    return {};
+Value TerragruntFile::stage_for(const std::string& variable, const std::string& fallback) const {
+  const std::string name = cloud::lower_case(variable);
+  const bool is_certain = cloud::matches("env|environment|stage|t*_env|t*_environment", name);
+  const bool has_other_stage = cloud::matches("*env|*environment|*stage", name) &&
+                               cloud::matches("staging|stage|dev|development|local", fallback);
+  if (!is_certain && !has_other_stage) return {};
   for (const fs::path& part : real_path(root().folder).lexically_relative(root().repository)) {
     if (cloud::matches("prod|production|staging|stage|dev|development", part.string()))
-      return Value::of_text(part.string());
+      return is_certain ? Value::of_text(part.string()) : Value();
   }
-  return {};
+  if (!has_other_stage) return {};
+  const auto [known, is_new] = evaluation_.production_names.try_emplace(root().repository);
+  if (is_new) known->second = production_name_in(root().repository);
+  if (known->second.empty()) return {};
+  evaluation_.chosen_stages.insert(variable + "=" + known->second);
+  return Value::of_text(known->second);
 }
 
 fs::path TerragruntFile::parent_folder(const Value::Items& arguments) {

@@ -65,8 +65,9 @@ class TerragruntFile final : public hcl::Environment, public hcl::LazyObject {
   // As JSON.
   hcl::Value read_values(const std::string& name);
 
-  // A variable such as ENVIRONMENT has the name of the unit's folder for that; otherwise null.
-  hcl::Value stage_for(const std::string& variable) const;
+  // A variable such as ENVIRONMENT has the name of the unit's folder for that. Without such a
+  // folder, production comes before a default that names another stage. Otherwise null.
+  hcl::Value stage_for(const std::string& variable, const std::string& fallback) const;
 
   // The folder of this file if it is included, or else that of the included file.
   std::filesystem::path parent_folder(const hcl::Value::Items& arguments);

@@ -70,6 +70,50 @@ TEST(Terragrunt, ReadsTheValuesOfItsEnvironmentWithoutItsSecrets) {
               ElementsAre(HasSubstr("the inputs in prod/db/terragrunt.hcl line 4 are unknown")));
 }
 
+TEST(Terragrunt, AnEmptyInputMayComeFromSeveralSettings) {
+  const ReadSource read({{"db/terragrunt.hcl", R"(
+    terraform { source = "../modules/db" }
+    locals {
+      prefix = ""
+      suffix = ""
+    }
+    inputs = { name = "${local.prefix}${local.suffix}" })"},
+                         {"modules/db/main.tf", R"(variable "name" {}
+    resource "aws_db_instance" "this" { multi_az = var.name == "" })"}},
+                        {}, "db");
+  EXPECT_NE(read.field("db", "standby"), "absent");
+}
+
+SourceFolder::Files staged_files(const std::string& unit) {
+  return {{unit + "/terragrunt.hcl", R"(
+    terraform { source = "${get_repo_root()}/modules/web" }
+    locals { env = get_env("APP_ENV", "development") }
+    inputs = { env = local.env }
+    generate "main" {
+      path = "main.tf"
+      if_exists = "overwrite"
+      contents = file("${get_repo_root()}/modules/web/${local.env == "development" ? "small.txt" : "main.tf"}")
+    })"},
+          {"modules/web/small.txt", R"(resource "aws_autoscaling_group" "this" { min_size = 1 })"},
+          {"modules/web/inputs.tf", "variable \"env\" {}"},
+          {"modules/web/main.tf", R"(
+    resource "aws_autoscaling_group" "this" { min_size = var.env == "production" ? 3 : 2 }
+    resource "aws_db_instance" "large" {})"}};
+}
+
+TEST(Terragrunt, ProductionComesBeforeTheDefaultOfAVariable) {
+  const ReadSource read(staged_files("cloud/web"), {}, "cloud/web");
+  EXPECT_EQ(read.value("module.web.aws_autoscaling_group.this", "minsize"), "3");
+  EXPECT_THAT(read.draft(), HasSubstr("APP_ENV=production"));
+  EXPECT_THAT(read.draft(), HasSubstr("modules/web/main.tf\", line: 2"));
+}
+
+TEST(Terragrunt, AGeneratedFileReplacesThatOfTheModule) {
+  const ReadSource read(staged_files("dev/web"), {}, "dev/web");
+  EXPECT_EQ(read.value("module.web.aws_autoscaling_group.this", "minsize"), "1");
+  EXPECT_THAT(read.draft(), testing::Not(HasSubstr("aws_db_instance")));
+}
+
 TEST(Terragrunt, UnitsAreTheRootsOfTheirRepository) {
   const SourceFolder folder(terragrunt_files());
   std::vector<std::string> found;
