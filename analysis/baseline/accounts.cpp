@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <set>
 #include <tuple>
 
@@ -89,6 +90,34 @@ void link_regressions(const v1::SearchReport& report, SourceChanges& changes) {
   }
 }
 
+void mark_uncompared(const v1::SearchReport& report, const UncomparedFindings& uncompared,
+                     SourceChanges& changes) {
+  for (const v1::Finding& finding : report.findings()) {
+    const auto reason = uncompared.find(finding.id());
+    if (reason == uncompared.end() || is_regression(finding)) continue;
+    for (v1::SourceChange* change : causes_of(finding, changes)) {
+      if (change->change_class() != v1::CHANGE_CLASS_JUDGED || change->is_worse()) continue;
+      change->set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
+      change->set_text(reason->second);
+    }
+  }
+}
+
+// One edit of a shared line changes many resources, and counts once.
+std::ptrdiff_t count_edits(const SourceChanges& changes,
+                           const std::function<bool(const v1::SourceChange&)>& test) {
+  std::vector<std::vector<const v1::SourceChange*>> edits;
+  for (const v1::SourceChange& change : changes) {
+    if (!test(change)) continue;
+    const auto same = std::ranges::find_if(edits, [&](const auto& edit) {
+      return std::ranges::all_of(
+          edit, [&](const v1::SourceChange* one) { return is_same_edit(*one, change); });
+    });
+    (same == edits.end() ? edits.emplace_back() : *same).push_back(&change);
+  }
+  return std::ssize(edits);
+}
+
 void sort_changes(SourceChanges& changes) {
   const auto rank = [](const v1::SourceChange& one) {
     const bool is_open = one.change_class() == v1::CHANGE_CLASS_NOT_JUDGED;
@@ -123,7 +152,7 @@ std::string verdict_on_findings(const v1::SearchReport& report) {
 // Empty if no change is relevant.
 std::string verdict_on_changes(const v1::SearchReport& report) {
   const auto& changes = report.baseline().changes();
-  const auto count = [&](const auto& test) { return std::ranges::count_if(changes, test); };
+  const auto count = [&](const auto& test) { return count_edits(changes, test); };
   const auto is_open = [](v1::ChangeClass wanted) {
     return [wanted](const v1::SourceChange& one) {
       return one.change_class() == wanted && !one.has_acceptance() && !makes_worse(one);
@@ -195,6 +224,14 @@ bool makes_worse(const v1::SourceChange& change) {
          change.change_class() != v1::CHANGE_CLASS_NOT_JUDGED;
 }
 
+bool is_same_edit(const v1::SourceChange& one, const v1::SourceChange& other) {
+  const v1::Origin& here = one.location();
+  const v1::Origin& there = other.location();
+  return here.line() > 0 && here.line() == there.line() && here.file() == there.file() &&
+         here.resource() != there.resource() && one.action() == other.action() &&
+         one.attribute().empty() == other.attribute().empty();
+}
+
 bool fails_gate(const v1::SearchReport& report) {
   return report.baseline().regressions() > 0 ||
          std::ranges::any_of(report.baseline().changes(), [](const v1::SourceChange& change) {
@@ -203,7 +240,8 @@ bool fails_gate(const v1::SearchReport& report) {
 }
 
 void settle_accounts(const v1::Scenario& design, const SearchBaseline& baseline,
-                     const std::vector<v1::SourceChange>& removed, const std::string& remarks,
+                     const std::vector<v1::SourceChange>& removed,
+                     const UncomparedFindings& uncompared, const std::string& remarks,
                      v1::SearchReport& report) {
   v1::BaselineComparison& result = *report.mutable_baseline();
   result.set_name(baseline.name);
@@ -216,6 +254,7 @@ void settle_accounts(const v1::Scenario& design, const SearchBaseline& baseline,
   changes.Assign(listed.begin(), listed.end());
   mark_unneeded(design, report, changes);
   link_regressions(report, changes);
+  mark_uncompared(report, uncompared, changes);
   for (v1::SourceChange& change : changes) {
     if (baseline.fails_on_unjudged && change.change_class() == v1::CHANGE_CLASS_NOT_JUDGED)
       change.set_is_worse(true);
@@ -251,7 +290,7 @@ v1::SearchReport report_on_broken_files(const std::string& scenario,
   report.set_scenario(scenario);
   SearchBaseline plain = baseline;
   plain.accepted.clear();  // nothing else was checked
-  settle_accounts({}, plain, {}, "", report);
+  settle_accounts({}, plain, {}, {}, "", report);
   report.set_headline(report.baseline().headline());
   return report;
 }

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "analysis/baseline/accounts.h"
+#include "analysis/baseline/additions.h"
 #include "analysis/baseline/cured_harm.h"
 #include "analysis/baseline/early_ends.h"
 #include "analysis/baseline/known_weaknesses.h"
@@ -49,7 +50,8 @@ struct SuspectedRegression {
   Failures failures = {};
   v1::FailureSet before = {};
   bool is_unclear = false;  // a run has ended early, so only the first seed can raise a suspicion
-  unsigned worse = 0;       // seeds
+  std::set<std::string> ignored = {};  // capabilities
+  unsigned worse = 0;                  // seeds
   unsigned better = 0;
 };
 
@@ -109,6 +111,7 @@ class BaselineGate {
         options_(std::move(options)),
         report_(report),
         known_(baseline.report, report, design),
+        additions_(design, baseline, report),
         early_ends_(design, baseline) {}
 
   Status compare() {
@@ -231,8 +234,12 @@ class BaselineGate {
           (!before.has_harm() || before.harm().is_estimate() != set.harm().is_estimate()))
         continue;
       if (before.has_harm() && !verdict.has_harm()) *verdict.mutable_harm() = before.harm();
-      const bool is_suspect = is_worse(set.harm(), with_cured_harm(before.harm(), cured_));
-      is_compared = is_compared || is_suspect || before.has_harm();
+      const v1::Harm known = with_cured_harm(before.harm(), cured_);
+      const std::set<std::string> ignored = additions_.capabilities_in(finding, set.harm());
+      const bool is_suspect = is_worse(harm_without(set.harm(), ignored), known);
+      const bool is_higher = is_worse(set.harm(), known);
+      if (is_higher && !is_suspect) additions_.note(finding, set.harm());
+      is_compared = is_compared || is_higher || before.has_harm();
       const bool is_unclear =
           before.has_harm() && early_ends_.needs_rerun(finding, set.harm(), before.harm());
       // Such an estimate repeats the harm of a milder failure, which is compared by itself.
@@ -246,7 +253,8 @@ class BaselineGate {
         suspects_.push_back({.finding = &finding,
                              .failures = failures_in(set),
                              .before = before,
-                             .is_unclear = is_unclear});
+                             .is_unclear = is_unclear,
+                             .ignored = ignored});
     }
     verdict.set_state(is_compared ? v1::BASELINE_STATE_NOT_WORSE : v1::BASELINE_STATE_UNCERTAIN);
   }
@@ -257,12 +265,14 @@ class BaselineGate {
     if (has_only_cut_sets(baseline_.report)) return;
     for (v1::FailureSet& set : failure_sets(finding)) {
       const Failures failures = failures_in(set);
+      const std::set<std::string> ignored = additions_.capabilities_in(finding, set.harm());
       if (failures.size() != 1 || !is_crash(failures.front()) ||
           !known_.was_harmless(failures.front()) || !is_comparable(failures) ||
-          !has_long_outage(set.harm()))
+          !has_long_outage(harm_without(set.harm(), ignored)))
         continue;
       set.clear_harm();
-      suspects_.push_back({.finding = &finding, .failures = failures, .before = set});
+      suspects_.push_back(
+          {.finding = &finding, .failures = failures, .before = set, .ignored = ignored});
     }
   }
 
@@ -310,9 +320,10 @@ class BaselineGate {
         (*before)[index].clear_lost_writes_s();
         (*before)[index].clear_loses_all_data();
       }
-      if (is_worse((*after)[index], with_cured_harm((*before)[index], cured_))) {
+      const v1::Harm now = harm_without((*after)[index], suspects_[index].ignored);
+      if (is_worse(now, with_cured_harm((*before)[index], cured_))) {
         ++suspects_[index].worse;
-      } else if (is_worse((*before)[index], (*after)[index])) {
+      } else if (is_worse((*before)[index], now)) {
         ++suspects_[index].better;
       }
     }
@@ -373,7 +384,10 @@ class BaselineGate {
     for (const v1::Finding& old : baseline_.report.findings()) {
       if (is_about_removed(old, removed)) continue;
       const bool is_open =
-          std::ranges::count(report_.unconfirmed(), old.id(), &v1::Finding::id) > 0;
+          std::ranges::count(report_.unconfirmed(), old.id(), &v1::Finding::id) > 0 ||
+          std::ranges::any_of(report_.findings(), [&](const v1::Finding& now) {
+            return now.id() == old.id() && is_regression(now);
+          });
       if (is_theft_finding(old) ? is_theft_resolved(old, report_)
                                 : !is_open && known_.is_resolved(old))
         *result.add_resolved() = old;
@@ -417,7 +431,8 @@ class BaselineGate {
           "The baseline lists no protections, so an older backup, or a second cause of a known "
           "weakness, may be hidden. Store a new baseline.");
     }
-    settle_accounts(design_, baseline_, removed, add_new_unknowns(result), report_);
+    settle_accounts(design_, baseline_, removed, additions_.weaknesses(), add_new_unknowns(result),
+                    report_);
   }
 
   const v1::Scenario& design_;
@@ -425,6 +440,7 @@ class BaselineGate {
   SearchOptions options_;
   v1::SearchReport& report_;
   KnownWeaknesses known_;
+  Additions additions_;
   EarlyEnds early_ends_;
   v1::Harm cured_;
   std::vector<SuspectedRegression> suspects_;

@@ -31,7 +31,7 @@ struct SearchBaseline {
 Status compare_with_baseline(const v1::Scenario& design, const SearchBaseline& baseline,
                              const SearchOptions& options, v1::SearchReport& report);
 
-// The report on files that no longer render, and so give no design.
+// The report on files that do not render, and so give no design.
 v1::SearchReport report_on_broken_files(const std::string& scenario,
                                         const SearchBaseline& baseline);
 
@@ -39,6 +39,8 @@ v1::SearchReport report_on_broken_files(const std::string& scenario,
 bool is_regression(const v1::Finding& finding);
 // It is broken or causes a regression, and the team does not accept it.
 bool makes_worse(const v1::SourceChange& change);
+// They change two resources through one line, such as that of a template or a YAML anchor.
+bool is_same_edit(const v1::SourceChange& one, const v1::SourceChange& other);
 bool fails_gate(const v1::SearchReport& report);
 
 }  // namespace chokepoint::sim

@@ -23,6 +23,13 @@ std::set<std::string> weak_components(const v1::Finding& finding) {
   return names;
 }
 
+// Empty unless the set is the loss of a node that the design names.
+std::string lost_node(const v1::Scenario& design, const v1::FailureSet& set) {
+  if (set.failures_size() != 1 || set.failures(0).kind() != kinds::kNode) return {};
+  const auto spec = design.components().find(set.failures(0).name());
+  return spec == design.components().end() ? "" : spec->second.scheduling().node();
+}
+
 bool hits_single_instance(const v1::Scenario& design, const v1::Candidate& failure) {
   const auto spec = design.components().find(failure.name());
   return spec != design.components().end() && is_single_instance(spec->second);
@@ -130,6 +137,13 @@ const KnownWeaknesses::IndexedSet* KnownWeaknesses::predecessor(const v1::Findin
 v1::FailureSet KnownWeaknesses::counterpart(const v1::Finding& finding, const v1::FailureSet& set) {
   const auto same = before_.find(failure_key(failures_in(set)));
   if (same == before_.end()) {
+    // The loss of a node is named after a component on it, so a new one gives it a second name.
+    const std::string node = lost_node(design_, set);
+    if (!node.empty() && !old_names_.contains(set.failures(0).name())) {
+      for (const auto& [key, old] : before_) {
+        if (lost_node(design_, old.set) == node) return old.set;
+      }
+    }
     // A component whose crash did no harm cannot have inherited a weakness.
     const bool has_held = set.failures_size() == 1 && set.failures(0).kind() == kinds::kComponent &&
                           was_harmless(set.failures(0));

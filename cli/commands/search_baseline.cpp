@@ -15,10 +15,10 @@
 #include "analysis/experiment/stored_runs.h"
 #include "analysis/remedies/finding_fixes.h"
 #include "base/build_id.h"
+#include "cli/commands/search_unread.h"
 #include "cli/files/git_revision.h"
 #include "cli/files/report_input.h"
 #include "cli/files/system_files.h"
-#include "import/changes/breakage.h"
 #include "import/changes/changes.h"
 #include "import/named_paths.h"
 #include "scenarios/loader/library.h"
@@ -66,7 +66,8 @@ struct CopyName {
 class BaselineInput {
  public:
   // A path wins over a revision of the same name.
-  Errors open(const SearchArguments& arguments, const ScenarioSource& design, const Io& io) {
+  Errors open(const SearchArguments& arguments, const ScenarioSource& design,
+              const import::changes::Revision& files, const Io& io) {
     std::string path = arguments.baseline;
     name_ = path == "-" ? "<stdin>" : path;
     std::error_code ignored;
@@ -78,6 +79,9 @@ class BaselineInput {
       if (!copied) return {copied.error()};
       path = copied->value_or(path);
       copy_ = {git_.top(), name_};
+      const auto unknown = unknown_files_of(git_, name_, files);
+      if (!unknown) return {unknown.error()};
+      unknown_ = *unknown;
     }
     RepositoryOptions options = options_for_baseline(repository_options(io), arguments.file, path);
     options.preferred = design.units();
@@ -87,6 +91,8 @@ class BaselineInput {
     if (!git_.top().empty()) spdlog::set_level(std::max(level, spdlog::level::warn));
     Errors errors = open_path(path, {io.in, io.out, io.err, &options});
     spdlog::set_level(level);
+    if (!errors.empty() && !git_.top().empty() && design.is_imported())
+      repair_ = repair_of(errors.front(), *files_, files);
     for (Error& error : errors) {
       error.message = copy_.in(error.message);
       error.hint = copy_.in(error.hint);
@@ -102,6 +108,10 @@ class BaselineInput {
   const std::string& name() const { return name_; }
   // Without declarations, unless it was imported.
   const import::changes::Revision& files() const { return *files_; }
+
+  // Of a Git revision: the files whose content it lacks, and the file that kept it from being read.
+  const std::optional<v1::SourceChange>& unknown() const { return unknown_; }
+  const std::optional<v1::SourceChange>& repair() const { return repair_; }
 
   // Reads it only once, because it may be a pipe.
   Errors open_path(const std::string& path, const Io& io) {
@@ -186,6 +196,8 @@ class BaselineInput {
   std::string name_;
   GitRevision git_;
   CopyName copy_;
+  std::optional<v1::SourceChange> unknown_;
+  std::optional<v1::SourceChange> repair_;
   std::shared_ptr<import::changes::Revision> files_ = std::make_shared<import::changes::Revision>();
   std::optional<ScenarioSource> source_;
   v1::Report stored_;
@@ -197,15 +209,25 @@ Finding<std::vector<v1::SearchReport>> search_against_baseline(
     const ScenarioSource& source, const import::changes::Revision& files,
     const SearchArguments& arguments, const Io& io) {
   BaselineInput input;
-  if (Errors errors = input.open(arguments, source, io); !errors.empty()) return errors;
+  const Errors old_errors = input.open(arguments, source, files, io);
+  const Errors new_errors = source.is_imported() ? Errors() : source.load({}).errors;
+  const auto without_design = [&](const std::vector<v1::SourceChange>& listed) {
+    return std::vector{sim::report_on_broken_files(
+        scenario_name_of(source.name()), {.name = input.name(),
+                                          .changes = listed,
+                                          .fails_on_unjudged = arguments.fails_on_unjudged})};
+  };
+  if (const auto& repair = input.repair()) return without_design({*repair});
+  // The user can act on an error in the work tree.
+  if (!old_errors.empty())
+    return new_errors.empty() || files.folder.empty() ? old_errors : new_errors;
   std::optional<std::vector<v1::SourceChange>> changes;
-  if (!input.files().declarations.empty() && !files.declarations.empty()) {
-    changes = source.is_imported() ? import::changes::changes_between(input.files(), files)
-                                   : import::changes::broken_files(input.files(), files);
-    if (!source.is_imported() && !changes->empty()) {
-      return std::vector{
-          sim::report_on_broken_files(source.name(), {.name = input.name(), .changes = changes})};
-    }
+  if (!input.files().declarations.empty() && !new_errors.empty()) {
+    const auto broken = newly_broken_files(new_errors.front(), input.files(), files);
+    if (!broken.empty()) return without_design(broken);
+  } else if (!input.files().declarations.empty() && !files.declarations.empty()) {
+    changes = import::changes::changes_between(input.files(), files);
+    if (const auto& unknown = input.unknown()) changes->push_back(*unknown);
   }
   // A run that only one of the two searches makes would look like a change.
   SearchArguments alike = arguments;

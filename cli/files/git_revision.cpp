@@ -1,15 +1,17 @@
-// Only `rev-parse`, `ls-tree` and `cat-file` run, and this file writes what they print. `checkout`
-// and `archive` would apply the attributes and filters of the repository.
+// Only `rev-parse`, `ls-tree`, `ls-files`, `rev-list` and `cat-file` run, and this file writes what
+// they print. `checkout` and `archive` would apply the attributes and filters of the repository.
 #include "cli/files/git_revision.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 
 #include <algorithm>
 #include <array>
 #include <cstdlib>
 #include <fstream>
+#include <set>
 #include <sstream>
 #include <utility>
 #include <vector>
@@ -43,10 +45,28 @@ bool stays_inside(const fs::path& path) {
          });
 }
 
+bool is_encrypted(std::string_view content) {
+  return content.starts_with(std::string_view("\0GITCRYPT\0", 10));
+}
+
+// Whether the index has this content for the file, and the file is as old as the index says.
+bool is_unchanged(const std::string& index, const TreeEntry& file, const fs::path& checkout) {
+  const std::size_t entry = index.find(file.id + " 0\t" + file.path.string() + '\0');
+  if (entry == std::string::npos) return false;
+  struct stat status {};
+  if (::lstat((checkout / file.path).c_str(), &status) != 0) return true;
+  const std::string time =
+      fmt::format("mtime: {}:{}\n", status.st_mtim.tv_sec, status.st_mtim.tv_nsec);
+  return index.find(time, entry) == index.find("mtime: ", entry);
+}
+
 class TreeCopier {
  public:
-  TreeCopier(fs::path git, const fs::path& scratch)
-      : git_(std::move(git)), input_(scratch / ".input"), output_(scratch / ".output") {}
+  TreeCopier(fs::path git, const fs::path& scratch, std::vector<GitRevision::Unknown>& unknown)
+      : unknown_(unknown),
+        git_(std::move(git)),
+        input_(scratch / ".input"),
+        output_(scratch / ".output") {}
 
   // The id of the revision's tree, or "".
   std::string tree_of(const fs::path& checkout, const std::string& revision) const {
@@ -58,16 +78,21 @@ class TreeCopier {
   }
 
   bool copy(const fs::path& checkout, const std::string& tree, const fs::path& to) const {
+    const std::set<std::string> missing = missing_objects(checkout, tree);
     if (!run(checkout, {"ls-tree", "-r", "-z", "--full-tree", tree})) return false;
     std::vector<TreeEntry> files;
+    std::vector<TreeEntry> absent;
     std::vector<TreeEntry> submodules;
     std::istringstream listing(whole_file(output_));
     std::string ids;
     for (std::string mode, type, id, path;
          listing >> mode >> type >> id && std::getline(listing.ignore(), path, '\0');) {
       if (!stays_inside(path)) continue;
-      (type == "blob" ? files : submodules).push_back({mode, id, path});
-      if (type == "blob") ids += id + "\n";
+      (type != "blob"         ? submodules
+       : missing.contains(id) ? absent
+                              : files)
+          .push_back({mode, id, path});
+      if (type == "blob" && !missing.contains(id)) ids += id + "\n";
       std::error_code ignored;
       fs::create_directories(type == "blob" ? (to / path).parent_path() : to / path, ignored);
     }
@@ -77,12 +102,45 @@ class TreeCopier {
       if (import::checkout_of(import::real_path(inner)) == inner)
         copy(inner, one.id, to / one.path);
     }
-    return run(checkout, {"cat-file", "--batch"}, ids) && write_files(files, to);
+    std::vector<TreeEntry> encrypted;
+    if (!run(checkout, {"cat-file", "--batch"}, ids) || !write_files(files, to, encrypted))
+      return false;
+    take_from_work_tree(absent, false, checkout, to);
+    take_from_work_tree(encrypted, true, checkout, to);
+    return true;
   }
 
  private:
+  // In a partial clone, `cat-file` would stop at the first one.
+  std::set<std::string> missing_objects(const fs::path& checkout, const std::string& tree) const {
+    std::set<std::string> ids;
+    run(checkout, {"rev-list", "--objects", "--no-object-names", "--missing=print", tree});
+    std::istringstream lines(whole_file(output_));
+    for (std::string line; std::getline(lines, line);) {
+      if (line.starts_with('?')) ids.insert(line.substr(1));
+    }
+    return ids;
+  }
+
+  void take_from_work_tree(const std::vector<TreeEntry>& files, bool are_encrypted,
+                           const fs::path& checkout, const fs::path& to) const {
+    if (files.empty()) return;
+    run(checkout, {"ls-files", "--stage", "--debug", "-z"});
+    const std::string index = whole_file(output_);
+    for (const TreeEntry& file : files) {
+      const fs::path own = checkout / file.path;
+      const fs::path path = to / file.path;
+      std::error_code ignored;
+      if (import::real_path(own) == own && import::real_path(path) == path &&
+          !fs::is_symlink(path, ignored))
+        fs::copy_file(own, path, fs::copy_options::overwrite_existing, ignored);
+      if (!is_unchanged(index, file, checkout)) unknown_.push_back({own, are_encrypted});
+    }
+  }
+
   // All folders exist already, and links come last, so nothing is written through a link.
-  bool write_files(const std::vector<TreeEntry>& files, const fs::path& to) const {
+  bool write_files(const std::vector<TreeEntry>& files, const fs::path& to,
+                   std::vector<TreeEntry>& encrypted) const {
     std::ifstream objects(output_, std::ios::binary);
     std::vector<std::pair<fs::path, std::string>> links;
     for (const TreeEntry& file : files) {
@@ -92,6 +150,7 @@ class TreeCopier {
       if (!(objects >> id >> type) || type != "blob" || !(objects >> size)) return false;
       std::string content(size, '\0');
       objects.ignore().read(content.data(), static_cast<std::streamsize>(size));
+      if (is_encrypted(content)) encrypted.push_back(file);
       const fs::path path = to / file.path;
       if (file.mode == "120000") {
         links.emplace_back(path, std::move(content));
@@ -141,6 +200,7 @@ class TreeCopier {
     return status == 0;
   }
 
+  std::vector<GitRevision::Unknown>& unknown_;
   fs::path git_;
   fs::path input_;
   fs::path output_;
@@ -209,7 +269,7 @@ Result<std::optional<std::string>> GitRevision::copy(const std::string& revision
                  .hint = "check TMPDIR"};
   }
   folder_ = name;
-  const TreeCopier copier(*git, folder_);
+  const TreeCopier copier(*git, folder_, unknown_);
   const std::string tree = copier.tree_of(checkout, revision);
   if (tree.empty()) return std::optional<std::string>();
   // The names of folders tell the import about environments and releases.

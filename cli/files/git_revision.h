@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "base/result.h"
 
@@ -18,15 +19,24 @@ class GitRevision {
 
   // Copies the revision of the checkout that contains `design`, and returns the path of the design
   // in that copy. Returns nothing if there is no such checkout or revision. Errors: the revision
-  // lacks the design, or some of its objects; the copy cannot be written.
+  // lacks the design, or some of its trees; the copy cannot be written.
   Result<std::optional<std::string>> copy(const std::string& revision, const std::string& design);
 
   // The top of the copy; empty if there is none.
   const std::filesystem::path& top() const { return top_; }
 
+  // A file whose content Git lacks, as in a partial clone, or has only encrypted, and that may
+  // differ from the work tree. The copy has the file of the work tree instead, if there is one.
+  struct Unknown {
+    std::filesystem::path path;  // in the work tree
+    bool is_encrypted = false;
+  };
+  const std::vector<Unknown>& unknown() const { return unknown_; }
+
  private:
   std::filesystem::path folder_;
   std::filesystem::path top_;
+  std::vector<Unknown> unknown_;
 };
 
 }  // namespace chokepoint::cli

@@ -45,15 +45,6 @@ std::vector<std::string> changes_for(const std::string& name, const v1::Scenario
   return changes;
 }
 
-// deploy/ gives "deploy", and state.json.gz gives "state".
-std::string scenario_name_of(const std::string& path) {
-  std::error_code ignored;
-  std::filesystem::path whole = std::filesystem::absolute(path, ignored).lexically_normal();
-  if (!whole.has_filename()) whole = whole.parent_path();
-  const std::string name = whole.filename().string();
-  return path == "-" ? "imported" : name.substr(0, name.find('.', 1));
-}
-
 bool is_system_text(const std::string& name, const std::string& text) {
   std::istringstream stream(text);
   return import::describes_system(name, stream);

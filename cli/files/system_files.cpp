@@ -78,6 +78,14 @@ bool is_importable(const std::string& path) {
   return import::describes_system(path, file);
 }
 
+std::string scenario_name_of(const std::string& path) {
+  std::error_code ignored;
+  std::filesystem::path whole = std::filesystem::absolute(path, ignored).lexically_normal();
+  if (!whole.has_filename()) whole = whole.parent_path();
+  const std::string name = whole.filename().string();
+  return path == "-" ? "imported" : name.substr(0, name.find('.', 1));
+}
+
 RepositoryOptions repository_options(const Io& io) {
   return io.repository == nullptr ? RepositoryOptions() : *io.repository;
 }

@@ -14,6 +14,9 @@ namespace chokepoint::cli {
 // Whether the path is a folder or regular file to import, and neither a scenario nor a result.
 bool is_importable(const std::string& path);
 
+// deploy/ gives "deploy", and state.json.gz gives "state".
+std::string scenario_name_of(const std::string& path);
+
 using RepositoryOptions = import::repository::Options;
 
 // What the flags say about folders.

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <span>
 #include <utility>
@@ -42,6 +43,48 @@ bool share_line(const v1::SourceChange& one, const v1::SourceChange& other) {
          one.location().file() == other.location().file();
 }
 
+// The changes of other resources that the same edit causes.
+using Echoes = std::map<const v1::SourceChange*, std::vector<const v1::SourceChange*>>;
+
+Echoes echoes_of(const v1::BaselineComparison& result) {
+  Echoes echoes;
+  std::vector<const v1::SourceChange*> firsts;
+  for (const v1::SourceChange& change : result.changes()) {
+    const auto repeats = [&](const v1::SourceChange* one) {
+      return sim::is_same_edit(*one, change);
+    };
+    const auto first = std::ranges::find_if(firsts, [&](const v1::SourceChange* one) {
+      return repeats(one) && one->change_class() == change.change_class() &&
+             one->is_worse() == change.is_worse() && one->text() == change.text() &&
+             one->has_acceptance() == change.has_acceptance() &&
+             std::ranges::all_of(echoes.at(one), repeats);
+    });
+    if (first != firsts.end()) {
+      echoes.at(*first).push_back(&change);
+    } else {
+      firsts.push_back(&change);
+      echoes.try_emplace(&change);
+    }
+  }
+  return echoes;
+}
+
+std::string resources_text(const v1::SourceChange& change,
+                           const std::vector<const v1::SourceChange*>& echoes) {
+  std::vector<std::string> names = {change.location().resource()};
+  for (const v1::SourceChange* one : echoes) names.push_back(one->location().resource());
+  return sim::short_list(names, 2);
+}
+
+std::string sentence_about(const v1::SourceChange& change, const std::string& resources) {
+  const bool is_broken = change.change_class() == v1::CHANGE_CLASS_BROKEN;
+  std::string text =
+      change.attribute().empty() ? resources : change.attribute() + " of " + resources;
+  if (!is_broken) text += " " + change_verb(change);
+  if (!change.text().empty()) return text + ": " + change.text();
+  return text + (change.takes_away() && !change.is_worse() ? ": it may take access away" : "");
+}
+
 void add_acceptance_lines(const v1::BaselineComparison& result, std::vector<ChangeLine>& lines) {
   for (const auto& [list, label] : {std::pair(&result.expired_acceptances(), "Expired acceptance"),
                                     {&result.unmatched_acceptances(), "Unmatched acceptance"}}) {
@@ -61,12 +104,7 @@ std::string acceptance_text(const v1::Acceptance& acceptance) {
 }
 
 std::string change_sentence(const v1::SourceChange& change) {
-  const bool is_broken = change.change_class() == v1::CHANGE_CLASS_BROKEN;
-  const std::string& resource = change.location().resource();
-  std::string text = change.attribute().empty() ? resource : change.attribute() + " of " + resource;
-  if (!is_broken) text += " " + change_verb(change);
-  if (!change.text().empty()) return text + ": " + change.text();
-  return text + (change.takes_away() && !change.is_worse() ? ": it may take access away" : "");
+  return sentence_about(change, change.location().resource());
 }
 
 std::vector<ChangeLine> change_lines(const v1::SearchReport& report) {
@@ -75,16 +113,21 @@ std::vector<ChangeLine> change_lines(const v1::SearchReport& report) {
   std::vector<const v1::SourceChange*> firsts;  // of each line
   std::vector<std::string> harmless;
   std::set<std::string> shown;
+  const Echoes echoes = echoes_of(result);
   for (const v1::SourceChange& change : result.changes()) {
+    if (!echoes.contains(&change)) continue;
+    const std::vector<const v1::SourceChange*>& others = echoes.at(&change);
+    const std::string resources = resources_text(change, others);
     // The headline names the parts that a scenario has lost.
     const bool has_place = !change.location().type().empty();
     if (change.change_class() == v1::CHANGE_CLASS_IRRELEVANT || !has_place) continue;
     if (change.change_class() == v1::CHANGE_CLASS_JUDGED && !change.is_worse()) {
-      harmless.push_back(change_sentence(change));
+      harmless.push_back(sentence_about(change, resources));
       continue;
     }
-    const auto first = std::ranges::find_if(
-        firsts, [&](const v1::SourceChange* one) { return share_line(*one, change); });
+    const auto first = std::ranges::find_if(firsts, [&](const v1::SourceChange* one) {
+      return share_line(*one, change) && resources_text(*one, echoes.at(one)) == resources;
+    });
     if (first != firsts.end()) {
       const std::uint32_t line = change.location().line();
       lines[static_cast<std::size_t>(first - firsts.begin())].text +=
@@ -93,12 +136,15 @@ std::vector<ChangeLine> change_lines(const v1::SearchReport& report) {
       continue;
     }
     firsts.push_back(&change);
-    ChangeLine& line = lines.emplace_back(
-        ChangeLine{class_label(change), file_and_line(change.location()), change_sentence(change),
-                   change.is_worse() && !change.has_acceptance()});
+    ChangeLine& line = lines.emplace_back(ChangeLine{
+        class_label(change), file_and_line(change.location()), sentence_about(change, resources),
+        change.is_worse() && !change.has_acceptance()});
     if (change.has_acceptance()) line.text += "; " + acceptance_text(change.acceptance());
     for (const v1::Finding& finding : report.findings()) {
-      if (std::ranges::count(change.findings(), finding.id()) > 0 &&
+      const auto causes_it = [&](const v1::SourceChange* one) {
+        return std::ranges::count(one->findings(), finding.id()) > 0;
+      };
+      if ((causes_it(&change) || std::ranges::any_of(others, causes_it)) &&
           shown.insert(finding.id()).second)
         line.findings.push_back(&finding);
     }

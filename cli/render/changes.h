@@ -17,8 +17,9 @@ struct ChangeLine {
   std::vector<const v1::Finding*> findings = {};  // that no earlier line has
 };
 
-// In the order of the report. Changes of one resource that were not judged share a line, and so
-// do all that are no worse. Acceptances that are outdated come last.
+// In the order of the report. One edit has one line, however many resources it changes. Changes of
+// one resource that were not judged share a line, and so do all that are no worse. Acceptances that
+// are outdated come last.
 std::vector<ChangeLine> change_lines(const v1::SearchReport& report);
 
 // "multi_az of aws_db_instance.main is changed: REASON"

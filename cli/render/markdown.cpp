@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 #include <string_view>
+#include <utility>
 
 #include "analysis/baseline/baseline.h"
 #include "analysis/remedies/finding_fixes.h"
@@ -219,7 +220,8 @@ std::string chain_of(const v1::SearchReport& report, const v1::Finding& finding)
     if (std::ranges::count(part.findings(), finding.id()) == 0) continue;
     for (const v1::SourceLine& line : part.lines()) {
       const std::string& what = line.meaning().empty() ? line.setting() : line.meaning();
-      links.push_back(fmt::format("{}:{} {}", line.file(), line.line(), what));
+      std::string link = fmt::format("{}:{} {}", line.file(), line.line(), what);
+      if (std::ranges::count(links, link) == 0) links.push_back(std::move(link));
     }
   }
   return fmt::format("{}", fmt::join(links, "; "));

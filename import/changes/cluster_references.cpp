@@ -92,6 +92,11 @@ class ReferenceFinder {
                Reference& use) const {
     const std::string to = text(at(row, "to"));
     if (to == "pods" || to == "own pods") return resolve_selector(owner, to != "pods", value, use);
+    if (to == "own containers") {
+      use.lack = "the pod has no container";
+      if (!at(value, {"spec", "containers"}).empty()) use.found = {use.owner};
+      return true;
+    }
     if (to == "own port") {
       use.target = text(value);
       use.lack = "the container declares no such port";

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <tuple>
 #include <utility>
 
 #include "import/border.h"
@@ -73,6 +74,24 @@ void list_project(const manifests::ComposeProject& project, std::size_t index, R
                     .index = index,
                     .place = Pointer() / name};
     one.value.erase("env_file");
+    // Without a value, a variable passes on that of the host.
+    for (const auto& [variable, value] : at(service.spec, "environment").items()) {
+      if (value.is_null()) one.value["environment"][variable] = std::string{kOpenBegin, kOpenEnd};
+    }
+    if (const std::string container = text(at(service.spec, "container_name"));
+        !container.empty()) {
+      Reference use{one.key, one.scope, name, one.origin, "container_name", container};
+      const auto has_it = [&](const auto& other) {
+        return text(at(other.second.spec, "container_name")) == container &&
+               at(other.second.spec, "profiles") == at(one.value, "profiles");
+      };
+      if (std::ranges::count_if(project.services, has_it) == 1) use.found = {one.key};
+      use.lack = "another service has a container of this name";
+      if (const Lines lines = manifests::service_lines(service, {"container_name"}); !lines.empty())
+        std::tie(use.origin.file, use.origin.line) = std::tie(lines[0].file, lines[0].line);
+      use.is_local = true;
+      revision.references.push_back(std::move(use));
+    }
     for (const auto& [variable, setting] : service.env_files)
       one.value["env_file"][variable] = setting.value;
     for (const auto& [content, file] : service.configuration)
@@ -331,13 +350,14 @@ void list_unread(const std::string& name, const std::vector<std::string>& paths,
     if (const Result<std::string> content = read_bytes(file, kMostBytes))
       digest += digest_of_words(*content);
   }
-  revision.declarations.push_back({.form = Form::unread,
-                                   .key = "unread " + name,
-                                   .type = "unread",
-                                   .label = name,
-                                   .origin = {.file = paths.empty() ? "" : paths.front()},
-                                   .value = digest,
-                                   .reason = reason});
+  revision.declarations.push_back(
+      {.form = Form::unread,
+       .key = "unread " + name,
+       .type = "unread",
+       .label = name,
+       .origin = {.file = paths.empty() ? "" : paths.front(), .type = "unread"},
+       .value = digest,
+       .reason = reason});
 }
 
 void list_gaps(const std::vector<repository::Gap>& gaps, Revision& revision) {

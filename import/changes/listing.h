@@ -22,6 +22,11 @@ void list_terraform(terraform::Evaluation& evaluation,
                     const std::vector<cloud::Resource>& resources,
                     const std::function<bool(const std::string&)>& is_secret, Revision& revision);
 
+// Lists the arguments of local modules, and the uses of their outputs and of those of Terragrunt
+// units.
+void list_module_references(terraform::Evaluation& evaluation,
+                            const std::vector<terraform::Instance*>& instances, Revision& revision);
+
 // Lists what the other `inputs` declare.
 void list_inputs(Revision& revision);
 

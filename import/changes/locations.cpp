@@ -1,8 +1,13 @@
 #include "import/changes/locations.h"
 
 #include <algorithm>
+#include <cstdint>
+#include <cstdlib>
 #include <filesystem>
+#include <ranges>
+#include <utility>
 
+#include "import/border.h"
 #include "import/changes/breakage.h"
 #include "import/cloud/pattern.h"
 #include "import/lines/locator.h"
@@ -30,10 +35,15 @@ Lines lines_in_manifest(const Declaration& owner, Json::json_pointer place,
       revision.inputs.compose[owner.index].services.at(owner.place.back()), keys);
 }
 
-Origin origin_of_attribute(const Declaration& owner, const Difference& difference,
-                           const Revision& revision) {
+Origin origin_of_attribute(const Declaration& owner, const Edit& edit, const Revision& revision) {
+  const Difference& difference = edit.difference;
   Origin origin = owner.origin;
-  if (owner.form == Form::terraform) {
+  // What is newly written has changed there, wherever its value comes from.
+  const std::string written = difference.place.to_string();
+  const bool is_newly_written = edit.before != nullptr && difference.before == nullptr &&
+                                owner.lines.contains(written) &&
+                                !edit.before->lines.contains(written);
+  if (owner.form == Form::terraform && !is_newly_written) {
     if (const Line* line = deciding_line(revision.inputs.resources[owner.index], difference)) {
       origin.file = line->file;
       origin.line = line->line;
@@ -57,6 +67,25 @@ Origin origin_of_attribute(const Declaration& owner, const Difference& differenc
   return origin;
 }
 
+// What has followed it in its file and remains there, or else what has preceded it; may be null.
+const Declaration* neighbour_of(const Declaration& old, const std::string& file,
+                                const Revision& before, const Matching& matching) {
+  const Declaration* best = nullptr;
+  const auto distance = [&](const Declaration& one) {
+    return std::pair(one.origin.line < old.origin.line,
+                     std::abs(std::int64_t{one.origin.line} - old.origin.line));
+  };
+  for (const Declaration& one : before.declarations) {
+    const Declaration* now = matching.successor(one);
+    if (now == nullptr || one.origin.file != old.origin.file || one.made_by != old.made_by ||
+        (one.form == Form::setting && old.form == Form::compose) ||
+        std::filesystem::path(now->origin.file).lexically_normal() != file)
+      continue;
+    if (best == nullptr || distance(one) < distance(*best)) best = &one;
+  }
+  return best == nullptr ? nullptr : matching.successor(*best);
+}
+
 Origin origin_of_removed(const Declaration& old, const Revision& before, const Revision& after,
                          const Matching& matching) {
   std::vector<const Declaration*> near;
@@ -69,17 +98,23 @@ Origin origin_of_removed(const Declaration& old, const Revision& before, const R
     if (other != nullptr && matching.successor(*other) != nullptr)
       near.push_back(matching.successor(*other));
   };
-  for (const std::string& key : old.refers_to) add(key);
-  for (const Reference& use : before.references) {
-    if (use.owner == old.key) std::ranges::for_each(use.found, add);
-  }
-  std::ranges::for_each(old.made_by, add);
   Origin origin = old.origin;
   const std::filesystem::path relative =
       std::filesystem::path(old.origin.file).lexically_proximate(before.folder);
-  origin.file =
-      near.empty() ? (after.folder / relative).lexically_normal().string() : near[0]->origin.file;
-  origin.line = near.empty() ? 0 : near[0]->origin.line;
+  origin.file = (after.folder / relative).lexically_normal().string();
+  if (const Declaration* next = neighbour_of(old, origin.file, before, matching))
+    near.push_back(next);
+  // A file that remains has lost it by the call of its module, or by a condition of a template.
+  const bool has_file = is_file(origin.file);
+  if (has_file) std::ranges::for_each(std::views::reverse(old.made_by), add);
+  if (!has_file) {
+    for (const std::string& key : old.refers_to) add(key);
+    for (const Reference& use : before.references) {
+      if (use.owner == old.key) std::ranges::for_each(use.found, add);
+    }
+  }
+  if (!near.empty()) origin.file = near[0]->origin.file;
+  origin.line = !near.empty() ? near[0]->origin.line : has_file ? 1 : 0;
   return origin;
 }
 
@@ -88,7 +123,7 @@ Origin origin_of_removed(const Declaration& old, const Revision& before, const R
 v1::Origin locate_edit(const Edit& edit, const Declaration& whole, const Revision& before,
                        const Revision& after, const Matching& matching) {
   return location_at(edit.after == nullptr ? origin_of_removed(whole, before, after, matching)
-                                           : origin_of_attribute(whole, edit.difference, after),
+                                           : origin_of_attribute(whole, edit, after),
                      whole.label);
 }
 

@@ -93,13 +93,14 @@ protections:
   - {name: reserved machine, type: google_compute_instance, field: scheduling.preemptible, levels: ['true', 'false'], default: false}
 
 # The references of Kubernetes objects. `at` starts at `spec`; for the kind `pods`, at the spec of any object's pods.
-#   to               a kind, unless the reference states one; or pods, own pods, port of pods, own port, own volume
+#   to               a kind, unless the reference states one; or pods, own pods, port of pods, own port, own volume, own containers
 #   name, port, key  paths below the reference
 #   guards           without its targets, the object is harmless
 references:
   - {kind: Service, at: selector, to: pods}
   - {kind: Service, at: ports, to: port of pods}
   - {kind: Deployment|StatefulSet|DaemonSet|Rollout, at: selector, to: own pods}
+  - {kind: Deployment|StatefulSet|DaemonSet|Rollout, at: template, to: own containers}
   - {kind: PodDisruptionBudget, at: selector, to: pods, guards: true}
   - {kind: NetworkPolicy, at: podSelector|ingress.from.podSelector|egress.to.podSelector, to: pods, guards: true}
   - {kind: HorizontalPodAutoscaler|ScaledObject, at: scaleTargetRef, to: Deployment, name: name, guards: true}

@@ -391,6 +391,7 @@ void list_terraform(terraform::Evaluation& evaluation,
   revision.references.clear();
   revision.inputs.resources = resources;
   SourceLister(evaluation, is_secret, revision).list(instances, resources);
+  list_module_references(evaluation, instances, revision);
 }
 
 }  // namespace chokepoint::import::changes

@@ -98,10 +98,12 @@ ModelTrials::Model ModelTrials::model_of(Inputs inputs) {
   for (const auto& [name, component] : facts.components)
     model.components.try_emplace(origin_key(component.origin), name);
   if (facts.is_empty()) return model;
+  const std::string assumed = origin_of({.value = "", .witness = Witness::assumed});
   for (Entry& entry : draft_of(std::move(facts), "trial").entries) {
     const std::string& section = entry.path.front();
     if (section != "components" && section != "capabilities") continue;
     model.values[{section, entry.path[1]}];
+    if (entry.origin == assumed) model.guesses.insert(entry.path);
     model.values[std::move(entry.path)] = std::move(entry.value);
   }
   return model;
@@ -125,7 +127,8 @@ Effect ModelTrials::effect_between(const Model& before, const Model& after) cons
       };
       if (path.size() == 2) {
         effect.removed.insert(is_of_component ? path[1] : "the capability " + path[1]);
-      } else if (is_of_component && path.size() == 4 && remains(path[1]) && remains(path[3])) {
+      } else if (is_of_component && path.size() == 4 && remains(path[1]) && remains(path[3]) &&
+                 !before_.guesses.contains(path)) {
         effect.removed.insert(fmt::format("the need of {} for {}", path[1], path[3]));
       }
     }

@@ -46,6 +46,7 @@ class ModelTrials {
   struct Model {
     std::map<std::vector<std::string>, std::string> values = {};  // by their path in a draft
     std::map<std::string, std::string> components = {};  // by the type and name of their origin
+    std::set<std::vector<std::string>> guesses = {};     // the paths of assumed values
   };
 
   static Model model_of(Inputs inputs);

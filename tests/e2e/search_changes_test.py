@@ -180,6 +180,7 @@ class Classes(Gate):
             self.save(side + "/prod/app.yaml", CLUSTER)
             self.save(side + "/staging/app.yaml", staging)
         self.assertEqual(self.search("new", "old", 0), [("NOT_JUDGED", "staging", "")])
+        self.assertIn("staging changed: another unit", self.comment)
 
     @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
     def test_a_chart_that_no_longer_renders_is_broken(self):
@@ -199,6 +200,91 @@ class SmallEdits(Gate):
                             CLOUD + group.replace("}", "  ingress = []\n}") + disk.replace(', Backup = "daily"', ""), 0)
         self.assertCountEqual([resource for kind, resource, _ in changes if kind == "NOT_JUDGED"],
                               ["aws_security_group.open", "aws_ebs_volume.logs", "aws_cloudwatch_metric_alarm.heal"])
+
+
+COMPOSE = """x-worker: &worker
+  image: shop
+  restart: always
+  environment:
+    MODE: fast
+    TOKEN:
+services:
+  web: {image: shop, ports: ["80:80"], container_name: web}
+  worker-1: {<<: *worker, command: work}
+  worker-2: {<<: *worker, command: work}
+"""
+MODULES = {"main.tf": 'module "shop" {\n  source = "./shop"\n  size = 1\n}\noutput "id" { value = module.shop.id }\n',
+           "shop/main.tf": CLOUD + 'variable "size" {}\noutput "id" { value = 1 }\n'}
+
+
+class Folders(Gate):
+    def edited(self, files, code, *edit):
+        for name, text in files.items():
+            self.save("old/" + name, text)
+            self.save("new/" + name, text.replace(*edit))
+        return self.search("new", "old", code)
+
+    def test_a_new_part_is_listed_with_its_weakness_and_passes(self):
+        second = CLUSTER.replace("web", "blog").replace("replicas: 3", "replicas: 1")
+        self.gate(CLUSTER, CLUSTER + "---\n" + second, 0)
+        self.assertIn("Deployment/blog added: the new part fails if", self.comment)
+        self.search("new", "old", 1, "--fail-on-unjudged")
+        self.gate(CLUSTER, second, 1)
+
+    def test_a_new_part_on_a_known_node_is_no_new_weakness(self):
+        more = "".join(f"  ml-worker-{n}: {{<<: *worker, command: work ml}}\n" for n in (1, 2))
+        self.edited({"compose.yaml": COMPOSE}, 0, "services:\n", "services:\n" + more)
+
+    def test_a_new_call_fails_only_if_it_is_certain(self):
+        def shop(needs, **more):
+            return {"scenario": "shop", "capabilities": {"buy": "api", "read": "docs"},
+                    "components": {"api": {"replicas": 1}, "docs": {"replicas": 2, **needs}}, **more}
+
+        guess = {"call": {"text": "docs may call api", "topic": "calls", "if_wrong": "better", "about": ["docs/api"],
+                          "question": "Does it?"}}
+        self.write("old.yaml", shop({}))
+        for assumptions, code in ((guess, 0), ({}, 1)):
+            self.write("new.yaml", shop({"needs": "api"}, assumptions=assumptions))
+            self.search("new.yaml", "old.yaml", code)
+
+    def test_one_edit_is_one_line(self):
+        self.assertEqual(len(self.edited({"compose.yaml": COMPOSE}, 0, "fast", "slow")), 2)
+        self.assertIn("1 change was not judged", self.comment)
+        self.assertEqual(self.comment.count("compose.yaml:5"), 1)
+        self.assertIn("of worker-1 and worker-2 changed", self.comment)
+
+    def test_a_variable_without_a_value_counts(self):
+        self.assertIn(("NOT_JUDGED", "worker-1", "environment.TOKEN"), self.edited({"compose.yaml": COMPOSE}, 0, "    TOKEN:\n", ""))
+
+    def test_what_is_removed_stays_in_its_file(self):
+        alarm = 'resource "acme_rule" "a" { on = aws_db_instance.db.id }\n'
+        self.edited({"main.tf": CLOUD, "rules.tf": alarm + '\nresource "acme_rule" "b" {}\n'}, 0, alarm, "")
+        self.assertIn("`new/rules.tf:2`: acme\\_rule.a removed", self.comment)
+
+    def test_a_file_that_is_no_longer_valid_is_broken(self):
+        self.assertEqual(self.gate(CLOUD, CLOUD + 'resource "aws_db_instance" "db" {}\n', 1), [("BROKEN", "main.tf", "")])
+        self.assertIn("**Broken** `new/main.tf:29`", self.comment)
+        self.search("new", "new", 2)
+
+    def test_so_is_what_its_tool_refuses(self):
+        self.assertIn(("BROKEN", "worker-1", "container_name"),
+                      self.edited({"compose.yaml": COMPOSE}, 1, "worker-1: {", "worker-1: {container_name: web, "))
+
+    def test_so_is_a_pod_without_containers(self):
+        new = CLUSTER.replace("containers:", "initContainers:")
+        self.assertIn(("BROKEN", "Deployment/web", "spec.template"), self.gate(CLUSTER, new, 1))
+
+    def test_so_is_a_call_that_does_not_fit_its_module(self):
+        for edit, broken in ((("size = 1", "count_of = 1"), {"size", "count_of"}), (("shop.id", "shop.arn"), {"outputs.arn"})):
+            self.assertEqual({one[2] for one in self.edited(MODULES, 1, *edit) if one[0] == "BROKEN"}, broken)
+
+    def test_so_is_an_output_that_a_unit_lacks(self):
+        files = {"modules/shop/main.tf": MODULES["shop/main.tf"], "modules/mail/main.tf": 'variable "id" {}\n',
+                 "shop/terragrunt.hcl": 'terraform { source = "../modules/shop" }\ninputs = { size = 1 }\n',
+                 "mail/terragrunt.hcl": 'terraform { source = "../modules/mail" }\ndependency "shop" { config_path = "../shop" }\n'
+                                        "inputs = { id = dependency.shop.outputs.id }\n"}
+        files["modules/mail/main.tf"] += 'resource "aws_sqs_queue" "mail" { name = var.id }\n'
+        self.assertIn(("BROKEN", "dependency.shop", "outputs.arn"), self.edited(files, 1, "outputs.id", "outputs.arn"))
 
 
 class Acceptances(Gate):
@@ -275,6 +361,43 @@ class Revisions(Gate):
         self.search("infra", "HEAD", 0, "--min-outage", "5min")
         self.assertEqual({one["location"]["file"] for one in self.result["resolved"]}, {"HEAD:modules/shop/main.tf"})
         self.assertNotIn("chokepoint-", self.output)
+
+    def commit(self, path, text):
+        self.save(path, text)
+        self.git("add", path)
+        self.git("commit", "-qm", "Change a file")
+
+    def lose(self, name):
+        blob = self.git("rev-parse", name).strip()
+        (self.folder / ".git/objects" / blob[:2] / blob[2:]).unlink()
+
+    def test_only_absent_files_of_the_deployment_are_refused(self):
+        self.commit("manual.pdf", "old")
+        self.commit("manual.pdf", "new")
+        self.lose("HEAD:manual.pdf")
+        self.assertEqual(self.search("infra", "HEAD", 0), [])
+        self.lose("HEAD^:manual.pdf")
+        self.assertEqual(self.search("infra", "HEAD^", 0), [("NOT_JUDGED", "manual.pdf", "")])
+        self.commit("manual.pdf", "newer")
+        self.commit("modules/shop/main.tf", SINGLE)
+        self.lose("HEAD^:modules/shop/main.tf")
+        self.search("infra", "HEAD^", 2)
+        self.assertIn("lacks modules/shop/main.tf", self.output)
+
+    def test_an_encrypted_file_comes_from_the_work_tree(self):
+        self.git("config", "filter.spy.clean", r"printf '\0GITCRYPT\0'; cksum")
+        self.commit("infra/keys.tf", "locals { key = 1 }\n")
+        self.assertEqual(self.search("infra", "HEAD", 0), [])
+        self.commit("infra/keys.tf", "locals { key = 22 }\n")
+        self.assertEqual(self.search("infra", "HEAD^", 0), [("NOT_JUDGED", "infra/keys.tf", "")])
+
+    def test_the_repair_of_a_revision_passes(self):
+        self.commit("modules/shop/main.tf", CLOUD + "}")
+        self.search("infra", "HEAD", 2)
+        self.save("modules/shop/main.tf", CLOUD)
+        self.assertEqual(self.search("infra", "HEAD", 0), [("NOT_JUDGED", "main.tf", "")])
+        self.assertIn("`modules/shop/main.tf`", self.comment)
+        self.search("infra", "HEAD", 1, "--fail-on-unjudged")
 
     def test_says_what_is_missing(self):
         self.search("infra", "origin/main", 2)

@@ -162,8 +162,9 @@ class Source(Workspace):
     def test_broken_source_stops_beside_a_state(self):
         self.with_state("old", DATABASE)
         self.with_state("new", DATABASE + "locals {\n")
-        for words in ("import new", "search new --baseline old", "search new --baseline old --unit .",
-                      "search old --baseline new"):
+        for words in ("search new --baseline old", "search new --baseline old --unit ."):
+            self.assertIn("Broken, new/main.tf:7", self.command(words, 1).stdout)
+        for words in ("import new", "search old --baseline new"):
             done = self.command(words, 2)
             self.assertIn("new/main.tf:7", done.stderr)
             self.assertIn("--unit new/terraform.tfstate", done.stderr)
