@@ -39,6 +39,8 @@ bool may_cure(const SearchedDesign& before, const v1::WeakPart& part, const v1::
       (is_single_copy(before.design, name) &&
        is_bound_to_node(before.design.components().at(name))))
     return false;
+  // A further replica would only hide a release that stops too many.
+  if (std::ranges::count(part.lines(), name + ".rollout", &v1::SourceLine::of) > 0) return false;
   const auto changed = after.components().find(name);
   if (changed == after.components().end()) return true;  // copies may get other names
   const v1::Component& spec = changed->second;

@@ -101,7 +101,9 @@ class PartFinder {
           findings.empty() ? std::numeric_limits<int>::max() : findings.begin()->first);
     });
     for (const std::string& name : view_.stakes.redundant()) {
-      if (touched.contains(name) || !view_.dependencies.matters(name)) continue;
+      if (touched.contains(name) || stopped_by_zone_.contains(name) ||
+          !view_.dependencies.matters(name))
+        continue;
       (may_have_fewer_copies(design_, name) ? result.presumably_covered : result.covered)
           .push_back(name);
     }
@@ -165,6 +167,7 @@ class PartFinder {
     }
     for (const std::string& name : stopped) {
       if (!view_.stakes.redundant().contains(name)) continue;
+      stopped_by_zone_.insert(name);
       for (v1::Cause& cause : flaws_in_place(view_, outcome, name, zone.name(), true))
         blames_[name].flaws.push_back(std::move(cause));
     }
@@ -320,6 +323,7 @@ class PartFinder {
   const DesignView& view_;
   const v1::Scenario& design_;
   std::map<std::string, Blame> blames_;
+  std::set<std::string> stopped_by_zone_;
 };
 
 }  // namespace

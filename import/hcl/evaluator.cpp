@@ -388,7 +388,7 @@ Value Evaluator::logic(const Expression& expression, const Scope& scope) {
   Value left = evaluate(expression.operands[0], scope);
   if (!left.is_unknown()) {
     if (left.as_bool() == decisive) return Value::of_bool(decisive).from(left.source());
-    const Value right = evaluate(expression.operands[1], scope);
+    Value right = evaluate(expression.operands[1], scope);
     if (right.is_unknown()) return right;
     const Source* first = right.as_bool() == decisive ? nullptr : left.source();
     return Value::of_bool(right.as_bool()).from(sources.both(first, right.source()));

@@ -147,14 +147,13 @@ class ChartLines::ObjectLocator : public Locator {
       if (text(set) == printed && !printed.empty()) equal.push_back(one);
     }
     const bool has_branch =
+        node.text.find(printed) != std::string::npos &&
         RE2::PartialMatch(node.text, R"(\b)" + RE2::QuoteMeta(printed) + R"(\b)");
     if (equal.size() == 1 && !has_branch) return used_at(values().find(equal.front()), nodes);
     // The template has the default.
+    if (used.empty() || is_any_set || number(value, -1) < 0) return {};
     const RE2 fallback(R"(default\s+"?)" + RE2::QuoteMeta(printed) + R"(\b)");
-    if (used.empty() || is_any_set || number(value, -1) < 0 ||
-        !RE2::PartialMatch(std::string(file_.source_of(node)), fallback)) {
-      return {};
-    }
+    if (!RE2::PartialMatch(std::string(file_.source_of(node)), fallback)) return {};
     Found found = found_at(file_, node);
     found.lines.front().value = printed;
     found.lines.front().meaning = "the default of " + used.front().back().key;
@@ -166,8 +165,9 @@ class ChartLines::ObjectLocator : public Locator {
 
   bool has_literal(const std::string& value) const {
     return file_.text().find(value) != std::string::npos &&
-           RE2::PartialMatch(file_.text(),
-                             R"((?m): +["']?)" + RE2::QuoteMeta(value) + R"(["']? *($|[\r#,}]))");
+           RE2::PartialMatch(file_.text(), RE2(R"((?m): +["']?)" + RE2::QuoteMeta(value) +
+                                                   R"(["']? *($|[\r#,}]))",
+                                               RE2::Quiet));
   }
 
   // Those of the template that may have made the object.
