@@ -84,6 +84,7 @@ class PartFinder {
         if (!ranked->has_copies())
           touched.insert(ranked->stake.maybe_needed_by.begin(),
                          ranked->stake.maybe_needed_by.end());
+        add_fronts_of(name, touched);
         result.parts.push_back(*std::move(ranked));
       }
     }
@@ -101,9 +102,7 @@ class PartFinder {
           findings.empty() ? std::numeric_limits<int>::max() : findings.begin()->first);
     });
     for (const std::string& name : view_.stakes.redundant()) {
-      if (touched.contains(name) || stopped_by_zone_.contains(name) ||
-          !view_.dependencies.matters(name))
-        continue;
+      if (touched.contains(name) || !view_.dependencies.matters(name)) continue;
       (may_have_fewer_copies(design_, name) ? result.presumably_covered : result.covered)
           .push_back(name);
     }
@@ -111,6 +110,16 @@ class PartFinder {
   }
 
  private:
+  // Alternatives that all need the same weak part do not cover for each other.
+  void add_fronts_of(const std::string& name, std::set<std::string>& touched) const {
+    const std::set<std::string> dependents = view_.dependencies.with_dependents(name);
+    const auto needs_it = [&](const v1::Choice& one) { return dependents.contains(one.name()); };
+    for (const std::string& front : view_.stakes.redundant()) {
+      const auto& choices = view_.spec(front).one_of();
+      if (choices.size() > 1 && std::ranges::all_of(choices, needs_it)) touched.insert(front);
+    }
+  }
+
   // An import keeps only the origin of a single gateway that no known call passes.
   void add_left_out(std::vector<RankedPart>& parts) const {
     for (const std::string& name : sorted_names(design_.origins())) {
@@ -167,7 +176,6 @@ class PartFinder {
     }
     for (const std::string& name : stopped) {
       if (!view_.stakes.redundant().contains(name)) continue;
-      stopped_by_zone_.insert(name);
       for (v1::Cause& cause : flaws_in_place(view_, outcome, name, zone.name(), true))
         blames_[name].flaws.push_back(std::move(cause));
     }
@@ -323,7 +331,6 @@ class PartFinder {
   const DesignView& view_;
   const v1::Scenario& design_;
   std::map<std::string, Blame> blames_;
-  std::set<std::string> stopped_by_zone_;
 };
 
 }  // namespace

@@ -208,6 +208,20 @@ class Screens(Repository):
                    + workload("db", 2, image="postgres:16"))
         self.assertIn("ask No file shows that the replicas of db copy their data", self.screen())
 
+    def test_alternatives_that_lead_to_one_machine_are_not_covered(self):
+        def front(name):
+            return (f'resource "aws_lb" "{name}" {{\n  subnets = module.vpc.public_subnets\n}}\n'
+                    f'resource "aws_lb_listener" "{name}" {{\n  load_balancer_arn = aws_lb.{name}.arn\n'
+                    '  default_action {\n    target_group_arn = aws_lb_target_group.auth.arn\n  }\n}\n'
+                    f'resource "aws_route53_record" "{name}" {{\n  name = "www.shop.com"\n  type = "CNAME"\n'
+                    f'  health_check_id = "{name}"\n  records = [aws_lb.{name}.dns_name]\n}}\n')
+        group = AUTH_GROUP[AUTH_GROUP.index('resource "aws_autoscaling_group"'):]
+        self.files(main_tf=CLOUD.split('resource "aws_db_subnet_group"')[0] + front("east") + front("west")
+                   + 'resource "aws_lb_target_group" "auth" {}\n' + group)
+        review = self.report()["source_review"]
+        name, = (one for one in review["redundant"] if one.endswith("dns"))
+        self.assertNotIn(name, review["covered"] + self.screen().partition("Probably covered")[2].rstrip(".").split())
+
     def test_a_called_part_without_replicas_is_named(self):
         self.files(app_yaml=SHOP.replace("replicas: 1", "replicas: 0"))
         self.assertIn("Called, but without any replica: cart.", self.screen())
