@@ -26,14 +26,18 @@ bool changes_any(const v1::SourceChange& change, const std::set<std::string>& co
 }
 
 // No failure of a component that nobody needs is tried.
-void mark_unneeded(const v1::Scenario& design, const v1::SearchReport& report,
-                   SourceChanges& changes) {
+void mark_unneeded(const v1::Scenario& design, const SearchBaseline& baseline,
+                   const v1::SearchReport& report, SourceChanges& changes) {
   std::set<std::string> needed = needed_components(design);
   for (const std::string& name : report.unused()) needed.erase(name);
+  // A part without a route is needed only while it has several copies.
+  std::set<std::string> was_needed =
+      baseline.design ? needed_components(*baseline.design) : std::set<std::string>();
+  for (const std::string& name : baseline.report.unused()) was_needed.erase(name);
   for (v1::SourceChange& change : changes) {
     const auto exists = [&](const std::string& name) { return design.components().contains(name); };
     if (change.change_class() != v1::CHANGE_CLASS_JUDGED || change.components().empty() ||
-        changes_any(change, needed))
+        changes_any(change, needed) || (change.is_worse() && changes_any(change, was_needed)))
       continue;
     change.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
     change.set_is_worse(false);
@@ -252,7 +256,7 @@ void settle_accounts(const v1::Scenario& design, const SearchBaseline& baseline,
   const bool lists_removed = !baseline.changes || (baseline.changes->empty() && !may_be_renamed);
   const std::vector<v1::SourceChange>& listed = lists_removed ? removed : *baseline.changes;
   changes.Assign(listed.begin(), listed.end());
-  mark_unneeded(design, report, changes);
+  mark_unneeded(design, baseline, report, changes);
   link_regressions(report, changes);
   mark_uncompared(report, uncompared, changes);
   for (v1::SourceChange& change : changes) {

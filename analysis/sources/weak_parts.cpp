@@ -112,6 +112,7 @@ class PartFinder {
  private:
   // Alternatives that all need the same weak part do not cover for each other.
   void add_fronts_of(const std::string& name, std::set<std::string>& touched) const {
+    if (!view_.dependencies.matters(name)) return;
     const std::set<std::string> dependents = view_.dependencies.with_dependents(name);
     const auto needs_it = [&](const v1::Choice& one) { return dependents.contains(one.name()); };
     for (const std::string& front : view_.stakes.redundant()) {

@@ -8,6 +8,7 @@
 #include "base/landlock.h"
 #include "base/secrets.h"
 #include "import/changes/breakage.h"
+#include "import/changes/listing.h"
 #include "import/changes/locations.h"
 #include "import/changes/protected_parts.h"
 #include "import/cloud/pattern.h"
@@ -79,6 +80,7 @@ class Classifier {
       }
     }
     absorb_into_arguments();
+    absorb_templates();
     const std::size_t broken = all.size();
     for (Change& change : changes_) {
       const auto is_same = [&](v1::SourceChange& one) { return merges_into(change, one); };
@@ -176,6 +178,10 @@ class Classifier {
     if (result.change_class() == v1::CHANGE_CLASS_IRRELEVANT) return result.clear_takes_away();
     result.set_text(is_cut_off ? "there are too many changes to try each alone"
                                : change.edits.front().owner().reason);
+    if (effect.loses_copies) {
+      result.set_is_worse(true);
+      return result.set_text("it leaves only one copy");
+    }
     if (!effect.removed.empty()) {
       result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
       result.set_text("it removes " + abridged({effect.removed.begin(), effect.removed.end()}));
@@ -233,6 +239,18 @@ class Classifier {
     argument.effect.components.merge(made.effect.components);
     argument.effect.fields.merge(made.effect.fields);
     made.is_absorbed = true;
+  }
+
+  // What templates render speaks for them. If that is unchanged, other values may use the edit.
+  void absorb_templates() {
+    const bool is_rendered = std::ranges::any_of(changes_, [](const Change& one) {
+      return one.edits.front().owner().form == Form::kubernetes &&
+             one.result.change_class() != v1::CHANGE_CLASS_IRRELEVANT;
+    });
+    for (Change& change : changes_) {
+      if (change.edits.front().owner().type == kTemplatesType)
+        change.is_absorbed = is_rendered || change.result.action() != v1::CHANGE_ACTION_CHANGED;
+    }
   }
 
   // The user wrote the argument of a module or chart, and not what that makes of it.

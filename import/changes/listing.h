@@ -15,6 +15,9 @@ class Instance;
 
 namespace chokepoint::import::changes {
 
+// The type of the declaration that has the digest of a rendered chart's templates.
+inline constexpr const char* kTemplatesType = "templates";
+
 // Lists the resources, module calls and providers of Terraform source. Each of `resources` comes
 // from the instance at the same position.
 void list_terraform(terraform::Evaluation& evaluation,

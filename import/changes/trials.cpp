@@ -133,6 +133,13 @@ Effect ModelTrials::effect_between(const Model& before, const Model& after) cons
       }
     }
   }
+  for (const auto& [path, needed] : before.values) {
+    if (path.size() != 3 || path[0] != "capabilities" || path[2] != "needs" ||
+        after.values.contains({path[0], path[1]}) || !after.values.contains({"components", needed}))
+      continue;
+    effect.loses_copies |= effect.fields.contains("components." + needed + ".replicas") ||
+                           effect.fields.contains("components." + needed + ".standby");
+  }
   return effect;
 }
 

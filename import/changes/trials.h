@@ -25,6 +25,7 @@ struct Effect {
   std::set<std::string> components = {};
   std::set<std::string> fields = {};   // as for --set
   std::set<std::string> removed = {};  // components and needs, for readers
+  bool loses_copies = false;           // of a component that only its copies made a capability
 };
 
 // Keeps references to the revisions.

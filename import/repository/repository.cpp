@@ -206,6 +206,12 @@ class SystemReader {
     if (options_.listing) {
       for (const Path& file : rendering.used) options_.listing->files.insert(tree_.shown(file));
       for (const Values& values : source.values) options_.listing->files.insert(values.file);
+      if (const Path templates = source.folder / "templates";
+          source.format == Format::chart && is_folder(templates)) {
+        changes::list_unread(tree_.relative(templates), {tree_.shown(templates)},
+                             "the reviewed values render no difference", *options_.listing);
+        options_.listing->declarations.back().type = changes::kTemplatesType;
+      }
     }
     for (const Record& object : rendering.objects) {
       const auto [owner, is_new] = owners_.try_emplace(

@@ -191,6 +191,20 @@ class Classes(Gate):
 
 
 class SmallEdits(Gate):
+    @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
+    def test_an_edit_that_the_values_turn_off_is_listed(self):
+        for side, name in (("old", "mail"), ("new", "mial")):
+            self.save(side + "/Chart.yaml", "apiVersion: v2\nname: web\nversion: 1.0.0\n")
+            self.save(side + "/templates/app.yaml", CLUSTER + f"{{{{ if .Values.mail }}}}\n---\nkind: {name}\n{{{{ end }}}}\n")
+        self.assertEqual(self.search("new", "old", 0), [("NOT_JUDGED", "templates", "")])
+
+    def test_a_part_without_a_route_may_not_lose_its_second_copy(self):
+        more = ("\n---\n{apiVersion: apps/v1, kind: Deployment, metadata: {name: rates}, spec: {replicas: 2,\n"
+                "  template: {spec: {containers: [{name: rates, image: example/rates}]}}}}\n")
+        self.gate(CLUSTER + more, CLUSTER + more.replace("replicas: 2", "replicas: 1"), 1)
+        self.assertIn("it leaves only one copy", self.comment)
+        self.gate(CLUSTER + more, CLUSTER + more.replace("replicas: 2", "replicas: 3"), 0)
+
     def test_what_only_looks_irrelevant_is_listed(self):
         group = 'resource "aws_security_group" "open" {\n  name = "open"\n}\n'
         disk = 'resource "aws_ebs_volume" "logs" {\n  tags = { Team = "a", Backup = "daily" }\n}\n'
@@ -254,7 +268,8 @@ class Folders(Gate):
         self.assertIn("of worker-1 and worker-2 changed", self.comment)
 
     def test_a_variable_without_a_value_counts(self):
-        self.assertIn(("NOT_JUDGED", "worker-1", "environment.TOKEN"), self.edited({"compose.yaml": COMPOSE}, 0, "    TOKEN:\n", ""))
+        self.assertIn(("NOT_JUDGED", "worker-1", "environment.TOKEN"),
+                      self.edited({"compose.yaml": COMPOSE}, 0, "    TOKEN:\n", ""))
 
     def test_what_is_removed_stays_in_its_file(self):
         alarm = 'resource "acme_rule" "a" { on = aws_db_instance.db.id }\n'
@@ -281,7 +296,8 @@ class Folders(Gate):
     def test_so_is_an_output_that_a_unit_lacks(self):
         files = {"modules/shop/main.tf": MODULES["shop/main.tf"], "modules/mail/main.tf": 'variable "id" {}\n',
                  "shop/terragrunt.hcl": 'terraform { source = "../modules/shop" }\ninputs = { size = 1 }\n',
-                 "mail/terragrunt.hcl": 'terraform { source = "../modules/mail" }\ndependency "shop" { config_path = "../shop" }\n'
+                 "mail/terragrunt.hcl": 'terraform { source = "../modules/mail" }\n'
+                                        'dependency "shop" { config_path = "../shop" }\n'
                                         "inputs = { id = dependency.shop.outputs.id }\n"}
         files["modules/mail/main.tf"] += 'resource "aws_sqs_queue" "mail" { name = var.id }\n'
         self.assertIn(("BROKEN", "dependency.shop", "outputs.arn"), self.edited(files, 1, "outputs.id", "outputs.arn"))
