@@ -118,7 +118,10 @@ Yaml line_entries(const Component& component) {
     if (fact.lines.empty() && is_guess && is_always_listed)
       entries.push_back(line_entry(field, {}, true));
   };
-  for (const auto& [field, fact] : component.fields) add(field, fact, is_of_redundancy(field));
+  // A diagram has no settings, so no review quotes lines for its fields.
+  const bool has_settings = component.origin.type != "diagram";
+  for (const auto& [field, fact] : component.fields)
+    add(field, fact, has_settings && is_of_redundancy(field));
   for (const auto& [field, lines] : component.omitted) {
     if (!component.fields.contains(field)) add(field, {"", Witness::configured, 0, lines}, false);
   }
