@@ -43,7 +43,7 @@ class AcceptedRisk {
     // What is removed has the line of a neighbour, which an older comment is about.
     if (is_old && change.action() == v1::CHANGE_ACTION_REMOVED && change.attribute().empty())
       return false;
-    // Whoever accepted a risk of a component did not foresee that it would break.
+    // A broken change needs an acceptance of its own; one for the component does not cover it.
     if (change.change_class() == v1::CHANGE_CLASS_BROKEN)
       return !is_old && (is_at(change.location()) || names_resource(change.location()));
     return is_at(change.location()) || names_resource(change.location()) ||

@@ -22,7 +22,7 @@ std::size_t likeness_of_names(const std::string& one, const std::string& other) 
 Additions::Additions(const v1::Scenario& design, const SearchBaseline& baseline,
                      const v1::SearchReport& report)
     : design_(design), baseline_(baseline), relations_(design) {
-  // Whoever writes a capability or its objective asks for it to be judged.
+  // A hand-written capability, or one with an objective, is always compared.
   if (design.origins().empty()) return;
   for (const auto& cuts : report.capabilities()) added_.insert(cuts.capability());
   std::vector<std::string> gone;

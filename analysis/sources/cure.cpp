@@ -18,6 +18,16 @@ bool needs_standby(const v1::SearchReport& report, const std::string& name) {
   });
 }
 
+// A service that defeats no redundancy may be single on purpose, as a scheduler is.
+bool scales_other_singleton(const SearchedDesign& before, const v1::Scenario& after) {
+  return std::ranges::any_of(before.report.source_review().parts(), [&](const v1::WeakPart& one) {
+    const std::string& name = one.component();
+    if (one.bearing() == v1::BEARING_DEFEATS || !is_single_copy(before.design, name)) return false;
+    const v1::Component& spec = before.design.components().at(name);
+    return spec.type() == "service" && !spec.external() && asks_for_copies(after, name);
+  });
+}
+
 }  // namespace
 
 bool may_cure(const SearchedDesign& before, const v1::WeakPart& part, const v1::Scenario& after) {
@@ -27,17 +37,9 @@ bool may_cure(const SearchedDesign& before, const v1::WeakPart& part, const v1::
       after.capabilities_size() < before.design.capabilities_size() ||
       !std::ranges::all_of(part.defeats(), is_kept))
     return false;
-  // Another part may be single on purpose, and more copies over one node's data would split it.
-  const auto& parts = before.report.source_review().parts();
-  const auto gets_copies = [&](const v1::WeakPart& one) {
-    return one.bearing() != v1::BEARING_DEFEATS && is_single_copy(before.design, one.component()) &&
-           before.design.components().at(one.component()).type() == "service" &&
-           !before.design.components().at(one.component()).external() &&
-           asks_for_copies(after, one.component());
-  };
-  if (std::ranges::any_of(parts, gets_copies) ||
-      (is_single_copy(before.design, name) &&
-       is_bound_to_node(before.design.components().at(name))))
+  if (scales_other_singleton(before, after)) return false;
+  // More replicas would split the data that one node holds.
+  if (is_single_copy(before.design, name) && is_bound_to_node(before.design.components().at(name)))
     return false;
   // A further replica would only hide a release that stops too many.
   if (std::ranges::count(part.lines(), name + ".rollout", &v1::SourceLine::of) > 0) return false;

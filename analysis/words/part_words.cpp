@@ -294,7 +294,7 @@ std::string parts_headline(const v1::Scenario& design, const PartsReview& found,
   } else if (sentences.size() == 1) {
     sentences.emplace_back(review.unread().empty()
                                ? "What was read shows nothing single that defeats that"
-                               : "There is no verdict, because not all could be read");
+                               : "There is no verdict, because some parts were not read");
   }
   return fmt::format("{}.", fmt::join(sentences, ". "));
 }

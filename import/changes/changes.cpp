@@ -241,7 +241,7 @@ class Classifier {
     made.is_absorbed = true;
   }
 
-  // What templates render speaks for them. If that is unchanged, other values may use the edit.
+  // Lists a template edit only if no rendered object differs; other values may still use it.
   void absorb_templates() {
     const bool is_rendered = std::ranges::any_of(changes_, [](const Change& one) {
       return one.edits.front().owner().form == Form::kubernetes &&

@@ -125,8 +125,8 @@ class ChartLines::ObjectLocator : public Locator {
   // A patch of a template would change all environments.
   Found literal_at(const Outline& node) const {
     Found found = found_at(file_, node);
-    for (Line& line : found.lines) {
-      if (values().has_own_values()) line.slot = {};
+    if (values().has_own_values()) {
+      for (Line& line : found.lines) line.slot = {};
     }
     return found;
   }

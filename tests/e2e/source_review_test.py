@@ -200,7 +200,7 @@ class Screens(Repository):
         self.files(main_tf=CLOUD.replace("default = false", "default = true")
                    .replace("single_nat_gateway = true", "single_nat_gateway = false") + modules)
         screen = self.screen()
-        self.assertIn("There is no verdict, because not all could be read", screen)
+        self.assertIn("There is no verdict, because some parts were not read", screen)
         self.assertIn("module.orders", screen)
 
     def test_plain_replicas_of_a_database_are_a_question(self):
