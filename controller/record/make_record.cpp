@@ -44,6 +44,7 @@ class Writer {
     if (plan.has_baseline()) *origin.mutable_baseline() = plan.baseline();
     *origin.mutable_corrections() = plan.corrections();
     *origin.mutable_size_limits() = plan.size_limits();
+    if (plan.has_trial()) *origin.mutable_trial() = plan.trial();
     for (const auto& [name, probe] : plan.deployment().probes()) {
       (*origin.mutable_resolution_s())[name] = resolution_of(plan, name);
     }
@@ -112,6 +113,11 @@ class Writer {
         return sample(note.at_s(), note.sample());
       case v1::GameDayNote::kBaseline:
         return baseline(note.baseline());
+      case v1::GameDayNote::kRecovery:
+        *record_.mutable_game_day()->mutable_recovery() = note.recovery();
+        return;
+      case v1::GameDayNote::kTrial:
+        return record_.mutable_game_day()->mutable_observation()->MergeFrom(note.trial());
       case v1::GameDayNote::WHAT_NOT_SET:
         return;
     }
@@ -204,6 +210,8 @@ class Writer {
 
   void sample(double at_s, const v1::SampleNote& note) {
     if (at_s < 0) return;
+    for (const v1::ProbeTest& test : note.tests())
+      *record_.mutable_game_day()->mutable_observation()->add_tests() = test;
     v1::Samples& samples = *record_.mutable_samples();
     samples.set_step_s(kSampleStep * plan_.pace());
     const auto step = static_cast<int>(std::floor(at_s / kSampleStep));

@@ -80,7 +80,11 @@ void Progress::apply(const v1::GameDayNote& note) {
     }
     case v1::GameDayNote::kSample:
       return take(note.sample(), note.at_s());
+    case v1::GameDayNote::kRecovery:
+      *status_.mutable_recovery() = note.recovery();
+      return;
     case v1::GameDayNote::kBaseline:
+    case v1::GameDayNote::kTrial:
     case v1::GameDayNote::WHAT_NOT_SET:
       return;
   }

@@ -265,6 +265,8 @@ constexpr IgnoredWhen kIgnoredInNeeds[] = {
      },
      "has no lost replica to leave",
      "it is for calls to several replicas with health checks, to a 'quorum' or to a 'standby'"},
+    {"returns_after", [](const FieldOwner& c) { return c.need->leaves_after() <= 0; },
+     "changes nothing for a caller that leaves lost replicas at once", "state 'leaves_after'"},
     {"retries.next_replica",
      [](const FieldOwner& c) {
        return !balances_requests(c.scenario.components().at(c.need->name()));
@@ -285,7 +287,8 @@ constexpr IgnoredWhen kIgnoredInNeeds[] = {
 };
 
 constexpr IgnoredWhen kIgnoredInCapabilities[] = {
-    {"only_for timeout retries breaker calls parallel connect_timeout ttl connections leaves_after",
+    {"only_for timeout retries breaker calls parallel connect_timeout ttl connections leaves_after "
+     "returns_after",
      [](const FieldOwner&) { return true; }, "does not apply to the need of a capability",
      "write it at a component that calls this one; users have 'patience' and 'retries'"},
 };

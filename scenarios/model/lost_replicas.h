@@ -1,11 +1,22 @@
 #pragma once
 // Where `leaves_after` has a meaning: callers could move on from a lost replica, and may not.
 
+#include <compare>
+
 #include "chokepoint/v1/component.pb.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/replicas.h"
 
 namespace chokepoint {
+
+// How long one caller keeps to a lost replica, in seconds.
+struct Stay {
+  double leaves_after = 0;
+  double returns_after = 0;
+  std::partial_ordering operator<=>(const Stay&) const = default;
+};
+
+inline Stay stay_of(const v1::Need& need) { return {need.leaves_after(), need.returns_after()}; }
 
 // Health checks, an election or a standby move its callers away from a lost replica. Shards,
 // `fail_open` and resolvers have rules of their own.

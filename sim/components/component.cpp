@@ -412,7 +412,7 @@ Components::Components(World& world, Places& places)
     follows_lies_ |= specs.at(name).has_funds() || !specs.at(name).members().empty();
     for (const v1::Need& need : specs.at(name).needs()) {
       if (stays_with_lost(specs.at(name), need, specs.at(need.name())))
-        stays_[need.name()].insert(need.leaves_after());
+        stays_[need.name()].insert(stay_of(need));
     }
   }
   for (const auto& [name, fault] : world.scenario.faults()) follows_lies_ |= fault.has_lying();
@@ -428,8 +428,8 @@ Component& Components::find(const std::string& name) const {
   return *found->second;
 }
 
-const std::set<double>& Components::stays_with(const std::string& name) const {
-  static const std::set<double> none;
+const std::set<Stay>& Components::stays_with(const std::string& name) const {
+  static const std::set<Stay> none;
   const auto found = stays_.find(name);
   return found == stays_.end() ? none : found->second;
 }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "chokepoint/v1/component.pb.h"
+#include "scenarios/model/lost_replicas.h"
 #include "sim/components/feature.h"
 #include "sim/components/need.h"
 #include "sim/components/replica.h"
@@ -215,8 +216,8 @@ class Components {
   const std::map<std::string, std::unique_ptr<Component>>& all() const { return by_name_; }
   Places& places() const { return places_; }
   bool has_single_replicas(const std::string& name) const { return single_.contains(name); }
-  // The `leaves_after` of the callers that stay with its lost replicas, seconds.
-  const std::set<double>& stays_with(const std::string& name) const;
+  // Those of the callers that stay with its lost replicas.
+  const std::set<Stay>& stays_with(const std::string& name) const;
   // Whether a lie can have consequences in this scenario.
   bool follows_lies() const { return follows_lies_; }
   // What some components and members run; a fault hits all of them. Without a name: nothing.
@@ -225,8 +226,8 @@ class Components {
  private:
   World& world_;
   Places& places_;
-  std::set<std::string> single_;                   // those with single replicas
-  std::map<std::string, std::set<double>> stays_;  // by callee
+  std::set<std::string> single_;                 // those with single replicas
+  std::map<std::string, std::set<Stay>> stays_;  // by callee
   bool follows_lies_ = false;
   std::map<std::string, std::unique_ptr<Entity>> software_;
   std::map<std::string, std::unique_ptr<Component>> by_name_;

@@ -94,7 +94,7 @@ double Need::look() {
 
 traffic::Stranded Need::stranded() const {
   if (lost_ == nullptr || is_bypassed()) return {};
-  return lost_->stranded(spec_.leaves_after());
+  return lost_->stranded(stay_of(spec_));
 }
 
 // Share of the callers that still ask a copy that is lost.

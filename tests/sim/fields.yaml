@@ -151,6 +151,7 @@ need:
   connect_timeout: {value: 100ms, in: far}
   connections: {value: 1, in: one-fails}
   leaves_after: {value: never, in: first}
+  returns_after: {value: 30s, in: first, with: {leaves_after: never}}
   ttl: {value: 100s}
   share: {value: 10%, in: flaky-store}
   within: {value: 10s}

@@ -24,31 +24,33 @@ class LossTracker : public StayingCallers {
 
   void refine(Ability& now) override {
     const bool had_losses = !losses_.empty() || standby_lost_at_;
+    note_returns();
     forget_ended();
     note_new();
     note_what_is_used();
     if (!had_losses && losses_.empty() && !standby_lost_at_) return;
     component_.changed();  // callers differ in when they leave
-    const double share = stranded(*stays_.rbegin()).share();
+    double share = 0;
+    for (const Stay& stay : stays_) share = std::max(share, stranded(stay).share());
     if (share <= 0) return;
     now.misdirected = std::max(now.misdirected, share);
     for (const Loss& loss : losses_) now.causes.add(loss.causes);
     if (standby_lost_at_) now.causes.add(component_.name() + "/standby");
   }
 
-  traffic::Stranded stranded(double leaves_after) const override {
+  traffic::Stranded stranded(const Stay& stay) const override {
     if (losses_.empty() && !standby_lost_at_) return {};
-    const auto is_kept = [&](double since) { return component_.now() < since + leaves_after; };
     std::vector<const Loss*> kept;
     for (const Loss& loss : losses_) {
-      if (is_kept(loss.since)) kept.push_back(&loss);
+      if (component_.now() < loss.kept_until(stay)) kept.push_back(&loss);
     }
     const auto* standby = component_.feature<Standby>();
     if (standby != nullptr && standby->address() == 1) {
-      if (kept.empty() || standby->works_at(0)) return {};
-      return all_stranded(kept.back()->replica->is_silent());
+      if (kept.empty() || (standby->works_at(0) && !kept.back()->back_at)) return {};
+      return all_stranded(kept.back()->is_silent);
     }
-    if (standby != nullptr && standby_lost_at_ && is_kept(*standby_lost_at_))
+    if (standby != nullptr && standby_lost_at_ &&
+        component_.now() < *standby_lost_at_ + stay.leaves_after)
       return all_stranded(standby->is_copy_silent());
     return at_replicas(kept);
   }
@@ -59,6 +61,14 @@ class LossTracker : public StayingCallers {
     double since;
     bool was_leader;
     Causes causes;
+    bool is_silent;  // while it was lost
+    std::optional<double> back_at = {};
+
+    double kept_until(const Stay& stay) const {
+      const double left = since + stay.leaves_after;
+      if (!back_at) return left;
+      return std::min(left, *back_at + std::min(stay.returns_after, *back_at - since));
+    }
   };
 
   // A leader takes all calls, a primary the writes, and each replica its part of the rest.
@@ -67,33 +77,52 @@ class LossTracker : public StayingCallers {
     const auto is_listed = [](const auto& replica) { return !replica->is_left_out(); };
     auto known = static_cast<double>(std::ranges::count_if(component_.replicas(), is_listed));
     for (const Loss* loss : kept) {
-      if (loss->was_leader && spec.has_quorum()) return all_stranded(loss->replica->is_silent());
+      if (loss->was_leader && spec.has_quorum()) return all_stranded(loss->is_silent);
       known += loss->replica->is_left_out() ? 1 : 0;
     }
     const double writes = spec.has_quorum() ? 0 : spec.writes();
     traffic::Stranded stranded;
     for (const Loss* loss : kept) {
-      if (!loss->replica->is_left_out()) continue;
+      if (!loss->replica->is_left_out() && !loss->back_at) continue;
       // Until a primary is replaced, the component fails the other writes itself.
       const double share = loss->replica == leader_
                                ? 1 / known
                                : (1 - writes) / known + (loss->was_leader ? writes : 0);
-      (loss->replica->is_silent() ? stranded.unanswered : stranded.refused) +=
+      (loss->is_silent ? stranded.unanswered : stranded.refused) +=
           std::min(share, 1 - stranded.share());
     }
     return stranded;
   }
 
-  // A loss ends when the replica is back or removed, or when the last caller has left it.
+  bool is_removed(const Replica* lost) const {
+    return std::ranges::none_of(component_.replicas(),
+                                [&](const auto& replica) { return replica.get() == lost; });
+  }
+
+  void note_returns() {
+    for (Loss& loss : losses_) {
+      if (loss.back_at || is_removed(loss.replica)) continue;
+      if (!loss.replica->is_serving()) {
+        loss.is_silent = loss.replica->is_silent();
+        continue;
+      }
+      loss.back_at = component_.now();
+      for (const Stay& stay : stays_) {
+        if (loss.kept_until(stay) > component_.now()) component_.update_at(loss.kept_until(stay));
+      }
+    }
+  }
+
+  // A loss ends when the replica is removed, or when each caller has left it or noticed its return.
   void forget_ended() {
-    const auto is_left = [&](double since) { return component_.now() >= since + *stays_.rbegin(); };
     std::erase_if(losses_, [&](const Loss& loss) {
-      const auto is_it = [&](const auto& replica) { return replica.get() == loss.replica; };
-      return loss.replica->is_serving() || is_left(loss.since) ||
-             std::ranges::none_of(component_.replicas(), is_it);
+      return is_removed(loss.replica) || std::ranges::none_of(stays_, [&](const Stay& stay) {
+               return component_.now() < loss.kept_until(stay);
+             });
     });
     if (standby_lost_at_ &&
-        (is_left(*standby_lost_at_) || component_.feature<Standby>()->works_at(1)))
+        (component_.now() >= *standby_lost_at_ + stays_.rbegin()->leaves_after ||
+         component_.feature<Standby>()->works_at(1)))
       standby_lost_at_.reset();
   }
 
@@ -101,7 +130,9 @@ class LossTracker : public StayingCallers {
   void note_new() {
     for (const Replica* replica : used_) {
       if (replica->is_evicted() || (replica->is_powered() && !replica->is_cut_off())) continue;
-      losses_.push_back({replica, component_.now(), replica == leader_, replica->causes()});
+      std::erase_if(losses_, [&](const Loss& loss) { return loss.replica == replica; });
+      losses_.push_back(
+          {replica, component_.now(), replica == leader_, replica->causes(), replica->is_silent()});
       wake_when_callers_leave();
     }
     if (!is_standby_used_ || component_.feature<Standby>()->works_at(1)) return;
@@ -110,8 +141,9 @@ class LossTracker : public StayingCallers {
   }
 
   void wake_when_callers_leave() {
-    for (const double stay : stays_) {
-      if (stay < kNeverSeconds) component_.update_at(component_.now() + stay);
+    for (const Stay& stay : stays_) {
+      if (stay.leaves_after < kNeverSeconds)
+        component_.update_at(component_.now() + stay.leaves_after);
     }
   }
 
@@ -131,8 +163,8 @@ class LossTracker : public StayingCallers {
     }
   }
 
-  const std::set<double>& stays_;  // the `leaves_after` of its callers
-  std::vector<Loss> losses_;       // in order of time
+  const std::set<Stay>& stays_;  // of its callers
+  std::vector<Loss> losses_;     // in order of time
   std::optional<double> standby_lost_at_;
   // What callers used at the last update.
   std::vector<const Replica*> used_;

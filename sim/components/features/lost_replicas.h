@@ -1,6 +1,7 @@
 #pragma once
 // The lost replicas that callers keep calling: see `leaves_after` in need.proto.
 
+#include "scenarios/model/lost_replicas.h"
 #include "sim/components/feature.h"
 
 namespace chokepoint::sim {
@@ -9,9 +10,8 @@ class StayingCallers : public Feature {
  public:
   using Feature::Feature;
 
-  // Of a caller that leaves so many seconds after a loss. Without the calls that the component
-  // itself still sends to lost replicas.
-  virtual traffic::Stranded stranded(double leaves_after) const = 0;
+  // Of one caller. Without the calls that the component itself still sends to lost replicas.
+  virtual traffic::Stranded stranded(const Stay& stay) const = 0;
 };
 
 }  // namespace chokepoint::sim
