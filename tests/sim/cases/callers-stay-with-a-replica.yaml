@@ -13,8 +13,10 @@ components:
   waiting: {needs: {silent: {leaves_after: 4min}}}
   retrying: {needs: {silent: {leaves_after: never, retries: {attempts: 1, next_replica: true}}}}
   early: {needs: {silent: {leaves_after: 1ms}}}
-capabilities: {a: prompt, b: slow, c: stuck, d: waiting, e: retrying, f: early}
-users: {people: {rate: 600/s, uses: [a, b, c, d, e, f]}}
+  late: {needs: {silent: {leaves_after: never, returns_after: 1min}}}
+  gone: {needs: {silent: {leaves_after: 4min, returns_after: 1min}}}
+capabilities: {a: prompt, b: slow, c: stuck, d: waiting, e: retrying, f: early, g: late, h: gone}
+users: {people: {rate: 800/s, uses: [a, b, c, d, e, f, g, h]}}
 faults:
   crash: {at: 1min, for: 9min, down: crashed/1}
   cut: {at: 1min, for: 10min, cut_off: silent/1}
@@ -25,3 +27,5 @@ expect:
   a-quarter-of-four-minutes: {lost_time: d, is: 57s..63s}
   the-next-replica-answers: {lost_time: e, is: 0s}
   no-faster-than-checks: {lost_time: f, is: 0.05s..0.5s}
+  a-quarter-of-eleven-minutes: {lost_time: g, is: 157s..173s}
+  who-has-left-does-not-wait: {lost_time: h, is: 57s..63s}
