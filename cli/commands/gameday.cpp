@@ -136,6 +136,10 @@ std::string still_active_text(const std::string& id, const v1::GameDayStatus& st
     return fmt::format("{} has ended as '{}'. For its record: chokepoint gameday show {}", id,
                        controller::text_of(status.state()), id);
   }
+  if (status.has_recovery()) {
+    return fmt::format("{0} has reverted all faults. For its record: chokepoint gameday watch {0}",
+                       id);
+  }
   std::set<std::string> agents;
   for (const v1::InjectionStatus& injection : status.injections()) {
     if (controller::is_out(injection.step())) agents.insert(injection.agent());

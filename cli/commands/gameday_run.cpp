@@ -178,9 +178,16 @@ class GameDayRun {
       seen = status;
       notice_.set(still_active_text(id, status));
       watching.show(status);
-      if (!is_interrupted() || is_aborted || controller::is_final(status.state())) return;
+      if (!is_interrupted() || controller::is_final(status.state())) return;
+      if (is_aborted) {
+        // A second abort ends the wait for users.
+        if (is_interrupted_twice() && status.recovery().is_watching()) (void)client.abort(id, "");
+        return;
+      }
       watching.end();
-      (void)print(io_.err, "interrupted: aborting, and waiting until all faults are reverted\n");
+      (void)print(io_.err,
+                  "interrupted: aborting, and waiting until all faults are reverted; "
+                  "another Ctrl-C skips the wait for users\n");
       is_aborted = static_cast<bool>(client.abort(id, "the command was interrupted"));
     });
     watching.end();

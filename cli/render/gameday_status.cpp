@@ -12,6 +12,7 @@
 #include "gameday/compare/verdicts.h"
 #include "gameday/plan/service.h"
 #include "gameday/plan/states.h"
+#include "gameday/plan/watch.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -99,6 +100,8 @@ std::string history_lines(const v1::GameDayStatus& status, Colour colour) {
                         verdict_summary("objectives", status.objectives(), colour),
                         verdict_summary("prediction", status.prediction(), colour));
   }
+  if (controller::users_are_not_back(status.recovery()))
+    add(controller::text_of(status.recovery()));
   if (!status.changes().empty()) {
     add(fmt::format("since last time: {}", fmt::join(status.changes(), "; ")));
   }
@@ -152,6 +155,7 @@ std::vector<NewsLine> news_of(const v1::GameDayStatus& status, Colour colour) {
       lines.push_back({"capability " + one.capability(), capability_text(one, colour)});
     }
   }
+  if (status.has_recovery()) lines.push_back({"users", recovery_text(status.recovery(), colour)});
   if (controller::is_final(status.state())) {
     if (status.has_judgement()) lines.push_back({"system", answer_summary(status, colour)});
     if (status.has_prediction()) {

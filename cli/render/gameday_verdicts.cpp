@@ -11,6 +11,7 @@
 #include "gameday/compare/compare.h"
 #include "gameday/compare/fault_impacts.h"
 #include "gameday/compare/verdicts.h"
+#include "gameday/plan/watch.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -70,6 +71,11 @@ Tone verdict_tone(v1::GameDayVerdict::Result result) {
   const bool is_bad = result == v1::GameDayVerdict::RESULT_MISSED ||
                       result == v1::GameDayVerdict::RESULT_NOT_EXERCISED;
   return is_bad ? Tone::bad : Tone::warning;
+}
+
+std::string recovery_text(const v1::Recovery& recovery, Colour colour) {
+  const Tone tone = controller::users_are_not_back(recovery) ? Tone::bad : Tone::plain;
+  return paint(controller::text_of(recovery), tone, colour);
 }
 
 std::string start_date(double seconds_since_1970) {

@@ -19,4 +19,7 @@ std::string start_date(double seconds_since_1970);
 std::string game_day_verdicts(const v1::Comparison& comparison, const v1::RunRecord& record,
                               Colour colour);
 
+// Whether users are back, in one line.
+std::string recovery_text(const v1::Recovery& recovery, Colour colour);
+
 }  // namespace chokepoint::cli

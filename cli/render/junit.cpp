@@ -12,6 +12,7 @@
 #include "gameday/compare/objective_results.h"
 #include "gameday/compare/observation.h"
 #include "gameday/compare/verdicts.h"
+#include "gameday/plan/watch.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -54,6 +55,7 @@ class JunitCases {
                            record_.outcome() == v1::OUTCOME_UNSPECIFIED;
     cases_.push_back({"game-day", "reverted", is_active ? CaseResult::failure : CaseResult::passed,
                       is_active ? "a fault may still be active; " + ended : ""});
+    if (record_.game_day().has_recovery()) add_recovery(record_.game_day().recovery());
     return std::move(cases_);
   }
 
@@ -112,6 +114,12 @@ class JunitCases {
     cases_.push_back({"prediction", "placement of copies",
                       is_missed ? CaseResult::failure : CaseResult::skipped,
                       fmt::to_string(fmt::join(verdict.reasons(), "; "))});
+  }
+
+  void add_recovery(const v1::Recovery& recovery) {
+    CaseResult result = recovery.users_are_back() ? CaseResult::passed : CaseResult::skipped;
+    if (controller::users_are_not_back(recovery)) result = CaseResult::failure;
+    cases_.push_back({"game-day", "users are back", result, controller::text_of(recovery)});
   }
 
   void skip_passed_cases() {

@@ -191,7 +191,9 @@ std::string observed(const v1::Comparison& comparison, const v1::RunRecord& reco
   if (!lanes.empty()) text += "\n" + lanes;
   text += scores_of(comparison, colour) + faults_of(comparison, record, colour);
   text += game_day_verdicts(comparison, record, colour) + "\n" + verdict_of(comparison, colour);
-  if (!comparison.is_whole()) {
+  if (comparison.has_recovery()) {
+    text += recovery_text(comparison.recovery(), colour) + "\n";
+  } else if (!comparison.is_whole()) {
     text += "game day ended early: later events are unknown\n";
   }
   return text + last_line(comparison, record, colour) + "\n";

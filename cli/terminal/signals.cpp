@@ -101,4 +101,6 @@ CancelOnCtrlC::~CancelOnCtrlC() {
 
 bool is_interrupted() { return deferred_count > 0; }
 
+bool is_interrupted_twice() { return deferred_count > 1; }
+
 }  // namespace chokepoint::cli

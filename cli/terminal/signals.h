@@ -53,5 +53,6 @@ class CancelOnCtrlC {
 
 // Whether a deferred interruption has arrived.
 bool is_interrupted();
+bool is_interrupted_twice();
 
 }  // namespace chokepoint::cli

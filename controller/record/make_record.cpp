@@ -83,16 +83,19 @@ class Writer {
 
   double scenario_time(double at_s) const { return at_s * plan_.pace(); }
 
-  // The planned one, unless it was over before.
+  // As long as the probes went on. Up to version 0.4, a record ended with its scenario.
   void set_length(const std::vector<const v1::GameDayNote*>& notes) {
     double last_s = 0;
     double started_wall = 0;
+    bool has_watched = false;
     for (const v1::GameDayNote* note : notes) {
       last_s = std::max(last_s, note->at_s());
+      has_watched = has_watched || note->has_recovery();
       if (note->state().state() == v1::GAME_DAY_STATE_RUNNING) started_wall = note->wall();
       if (marks_start(*note)) record_.mutable_game_day()->set_started_at(note->wall());
     }
-    horizon_s_ = std::min(plan_.horizon_s(), scenario_time(last_s));
+    horizon_s_ = scenario_time(last_s);
+    if (!has_watched) horizon_s_ = std::min(horizon_s_, plan_.horizon_s());
     record_.set_horizon_s(horizon_s_);
     if (started_wall > 0) {
       record_.set_start(format_instant(
@@ -140,6 +143,9 @@ class Writer {
         note.reason().empty() ? std::string(text_of(note.state()))
                               : fmt::format("{}: {}", text_of(note.state()), note.reason()));
     state_ = note.state();
+    if (is_final(state_) && record_.game_day().recovery().is_watching()) {
+      record_.mutable_game_day()->clear_recovery();
+    }
     if (!note.has_objectives()) return;
     v1::GameDayOrigin& origin = *record_.mutable_game_day();
     *origin.mutable_objectives() = note.objectives();
@@ -268,7 +274,7 @@ class Writer {
 
   void add_measures() {
     if (horizon_s_ <= 0) return;
-    // A game day ends when nothing more is predicted, and the rest of the scenario counts as up.
+    // A game day ends when users are back, and the rest of the scenario counts as up.
     const double whole = is_cut_short() ? horizon_s_ : plan_.horizon_s();
     for (const auto& [capability, turn] : now_) {
       double total = 0, longest = 0, count = 0, last_to = 0;
@@ -282,7 +288,7 @@ class Writer {
         if (!first) first = interval.from_s();
         last_to = interval.to_s();
       }
-      measure(capability, "availability", 1 - total / whole);
+      measure(capability, "availability", 1 - total / std::max(whole, last_to));
       measure(capability, "outage", total);
       measure(capability, "longest_outage", longest);
       measure(capability, "outages", count);

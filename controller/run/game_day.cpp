@@ -12,14 +12,13 @@
 #include "controller/run/guards.h"
 #include "gameday/plan/make_plan.h"
 #include "gameday/plan/states.h"
+#include "gameday/plan/watch.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint::controller {
 namespace {
 
-constexpr double kTick = 0.1;  // seconds between two looks at the guards
 constexpr double kSamplePeriod = 1;
-constexpr double kAskAgain = 10;  // for faults of which nobody knows whether they are reverted
 constexpr double kShortestRenewal = 0.2;
 constexpr double kToComeBack = 10;  // that agents have to dial a controller that was away
 
@@ -45,6 +44,7 @@ GameDay::GameDay(Store& store, Registry& registry, const StoredGameDay& game_day
       injections_(plan_, id_),
       askers_(std::move(askers)),
       options_(std::move(options)),
+      watch_(plan_),
       progress_(game_day) {
   zero_ = Clock::now() + steady(plan_.deployment().guards().steady_before());
   registry_.add(this);
@@ -63,6 +63,7 @@ GameDay::GameDay(Store& store, Registry& registry, const StoredGameDay& game_day
       agents_at_once_(controller::agents_at_once(plan_)),
       injections_(plan_, id_),
       options_{.on_state = std::move(on_state)},
+      watch_(plan_),
       progress_(game_day) {
   // By the wall's clock, and never before what is written down already: it may have been set back.
   double zero_wall = wall_now();
@@ -165,12 +166,14 @@ void GameDay::has_told(const std::string& agent, const v1::OrderOutcome& outcome
 
 void GameDay::turned(const std::string& capability, const Turn& turn) {
   const std::lock_guard lock(mutex_);
+  watch_.turned(capability, at_s(turn.at), turn.is_up);
   happened_.emplace_back(Turned{capability, turn});
   something_.notify_all();
 }
 
 void GameDay::asked(const std::string& capability, const Asked& one) {
   const std::lock_guard lock(mutex_);
+  watch_.tested(capability, at_s(one.began), one.answer.is_good);
   v1::SampleNote& sample = samples_[capability];
   sample.set_capability(capability);
   sample.set_asked(sample.asked() + 1);
@@ -229,88 +232,11 @@ void GameDay::carry_out() {
     take_changes(injections_.give_up(now_s() - patience));
     renew();
     sample();
-    guard();
-    if (injections_.is_over() && now_s() >= length) return;
+    // In a wait beyond the predicted end, an abort could stop only the load.
+    if (!injections_.is_over() || now_s() < length || load_) guard();
+    if (injections_.is_over() && has_watched_users()) return;
     const double next = injections_.next_due().value_or(std::numeric_limits<double>::infinity());
     wait(std::clamp(next - now_s(), 0.0, kTick));
-  }
-}
-
-void GameDay::take_back(double at_least_s) {
-  enter(v1::GAME_DAY_STATE_REVERTING, reason_to_abort());
-  spdlog::warn("{}: {}; reverting all faults", id_, reason_to_abort());
-  take_changes(injections_.revert_all(now_s()));
-  if (load_) load_->stop();
-  const double until =
-      now_s() + std::max(longest_lease(), at_least_s) + plan_.deployment().guards().revert_within();
-  while (injections_.is_anything_out() && now_s() < until) {
-    wait(kTick);
-    sample();
-    const std::lock_guard lock(mutex_);
-    if (is_ending_) break;
-  }
-  if (!injections_.is_anything_out())
-    return conclude(v1::GAME_DAY_STATE_ABORTED, reason_to_abort());
-  take_changes(injections_.give_up(std::numeric_limits<double>::infinity()));
-  conclude(v1::GAME_DAY_STATE_NOT_REVERTED, reason_to_abort());
-}
-
-void GameDay::conclude(v1::GameDayState state, const std::string& reason) {
-  v1::GameDayNote end;
-  // A fault that may still be active is reported without delay.
-  if (writes_ && state != v1::GAME_DAY_STATE_NOT_REVERTED) {
-    const std::vector<v1::WriteCheck> checks = writes_->read(zero_, [this] {
-      wait(0);
-      sample();
-      const std::lock_guard lock(mutex_);
-      return !is_ending_;
-    });
-    end.mutable_state()->mutable_writes()->Assign(checks.begin(), checks.end());
-  }
-  if (guard_) *end.mutable_state()->mutable_guard() = *guard_;
-  sample(true);
-  end.set_at_s(interrupted_s_.value_or(now_s()));
-  end.mutable_state()->set_state(state);
-  end.mutable_state()->set_reason(reason);
-  end_load();
-  auto notes = store_.notes_of(id_);
-  if (!notes && state != v1::GAME_DAY_STATE_MET) return enter(state, reason);
-  if (!notes) return enter(v1::GAME_DAY_STATE_ABORTED, notes.error().message);
-  for (const v1::GameDayNote& note : unwritten_) notes->push_back({.id = id_, .note = note});
-  for (StoredNote& one : *notes) one.note.set_at_s(std::min(one.note.at_s(), end.at_s()));
-  std::unique_lock lock(mutex_);
-  RunConditions conditions = conditions_;
-  lock.unlock();
-  if (checks_) conditions.assumed.merge(checks_->assumed());
-  enter(decide_result(store_, id_, plan_, *std::move(notes), end, conditions));
-}
-
-void GameDay::end_load() {
-  if (!load_) return;
-  std::string early_end = load_->early_end();
-  load_.reset();
-  const std::lock_guard lock(mutex_);
-  conditions_.has_load = true;
-  conditions_.load_early_end = std::move(early_end);
-  if (options_.load->has_rate()) conditions_.load_rate = options_.load->rate();
-}
-
-// A fault that nobody could say anything about may be spoken of when its agent is asked again, or
-// comes back, and a full disk may have room again.
-void GameDay::wait_for_stragglers() {
-  double asked_s = now_s();
-  while (injections_.is_anything_out() || !unwritten_.empty()) {
-    wait(1);
-    if (now_s() - asked_s > kAskAgain) {
-      asked_s = now_s();
-      take_changes(injections_.revert_all(asked_s));
-    }
-    if (!unwritten_.empty()) write({});
-    const std::lock_guard lock(mutex_);
-    if (is_ending_) return;
-  }
-  if (progress_.state() == v1::GAME_DAY_STATE_NOT_REVERTED) {
-    enter(v1::GAME_DAY_STATE_ABORTED, "everything is seen to be reverted, if late");
   }
 }
 

@@ -2,7 +2,7 @@
 // One game day while it runs: looks whether all is well, injects and reverts as planned, watches,
 // and ends early when a guard trips, somebody aborts, or what happens is not what was planned.
 // Whatever happens is written down before anybody is ordered to do something; what cannot be
-// written down is not begun.
+// written down is not begun. After the last revert, the probes go on until users are back.
 //
 //   checking steady state -> running -> met | missed | not exercised | inconclusive
 //              |                      |
@@ -29,6 +29,7 @@
 #include "controller/run/injections.h"
 #include "controller/run/load_generator.h"
 #include "controller/run/progress.h"
+#include "controller/run/recovery_watch.h"
 #include "controller/run/write_checks.h"
 #include "controller/store/store.h"
 
@@ -62,6 +63,10 @@ class GameDay final : public AgentListener, public Prober::Listener {
 
   // Takes everything back. Nothing when it is over, or being aborted already.
   void abort(const std::string& reason);
+  // Once it is aborted and its faults are reverted, it ends without waiting for users.
+  void stop_watching();
+  // It is aborted and its faults are reverted.
+  bool only_watches() const;
   v1::GameDayStatus status() const;
   // It never has faults on more agents at the same time.
   std::size_t agents_at_once() const { return agents_at_once_; }
@@ -79,6 +84,7 @@ class GameDay final : public AgentListener, public Prober::Listener {
 
  private:
   using Clock = std::chrono::steady_clock;
+  static constexpr double kTick = 0.1;  // seconds between two looks at the guards
   struct Told {
     std::string agent;
     v1::OrderOutcome outcome;
@@ -106,6 +112,10 @@ class GameDay final : public AgentListener, public Prober::Listener {
   void carry_out();
   // Agents have their lease to answer, and at least so long.
   void take_back(double at_least_s = 0);
+  // Call it only while no fault is out. The first call begins the watch.
+  bool has_watched_users();
+  void end_watch();
+  void write_recovery(const v1::Recovery& recovery);
   // Ends the load and enters the final state, with the result. The verdicts can overrule "met".
   void conclude(v1::GameDayState state, const std::string& reason);
   void end_load();
@@ -160,6 +170,8 @@ class GameDay final : public AgentListener, public Prober::Listener {
   std::string abort_reason_;
   bool is_ending_ = false;
   bool is_done_ = false;
+  bool stops_watching_ = false;
+  RecoveryWatch watch_;
   Progress progress_;
 
   std::thread thread_;

@@ -93,7 +93,10 @@ bool GameDays::end() {
   is_ending_ = true;
   const std::lock_guard lock(mutex_);
   bool is_clean = true;
-  for (auto& [id, game_day] : running_) game_day->abort("the controller was ended");
+  for (auto& [id, game_day] : running_) {
+    game_day->stop_watching();
+    game_day->abort("the controller was ended");
+  }
   for (auto& [id, game_day] : running_) {
     is_clean = game_day->wait_until_over(kToEnd) && is_clean &&
                game_day->status().state() != v1::GAME_DAY_STATE_NOT_REVERTED;
@@ -355,6 +358,7 @@ Result<v1::GameDayStatus> GameDays::abort(const std::string& id, const std::stri
     if (found != running_.end()) game_day = found->second;
   }
   if (!game_day) return status(id);  // nothing of it is in place
+  if (game_day->only_watches()) game_day->stop_watching();
   game_day->abort(fmt::format("{} aborted it{}{}", by, reason.empty() ? "" : ": ",
                               one_line(reason, kLongestReason)));
   return game_day->status();

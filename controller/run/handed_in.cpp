@@ -6,8 +6,8 @@
 #include <set>
 #include <string>
 
-#include "controller/run/progress.h"
 #include "gameday/plan/make_plan.h"
+#include "gameday/plan/watch.h"
 #include "scenarios/loader/format_version.h"
 #include "scenarios/loader/within_rules.h"
 #include "scenarios/model/readable.h"

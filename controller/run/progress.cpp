@@ -8,6 +8,7 @@
 #include "controller/record/make_record.h"
 #include "gameday/plan/service.h"
 #include "gameday/plan/states.h"
+#include "gameday/plan/watch.h"
 
 namespace chokepoint::controller {
 
@@ -39,6 +40,7 @@ void Progress::apply(const v1::GameDayNote& note) {
   switch (note.what_case()) {
     case v1::GameDayNote::kState:
       status_.set_state(note.state().state());
+      if (is_final(status_.state()) && status_.recovery().is_watching()) status_.clear_recovery();
       if (marks_start(note)) status_.set_started_at(note.wall());
       if (note.state().has_objectives()) {
         *status_.mutable_objectives() = note.state().objectives();
@@ -82,6 +84,7 @@ void Progress::apply(const v1::GameDayNote& note) {
       return take(note.sample(), note.at_s());
     case v1::GameDayNote::kRecovery:
       *status_.mutable_recovery() = note.recovery();
+      status_.set_news(text_of(note.recovery()));
       return;
     case v1::GameDayNote::kBaseline:
     case v1::GameDayNote::kTrial:
@@ -119,6 +122,7 @@ v1::GameDayStatus Progress::status(double at_s) const {
   v1::GameDayStatus status = status_;
   const double at = is_final(status_.state()) ? last_s_ : at_s;
   status.set_at_s(at);
+  if (status.has_recovery()) status.set_length_s(std::max(at, status.length_s()));
   for (v1::CapabilityStatus& one : *status.mutable_capabilities()) {
     one.set_predicted_down(predicted_down(plan_, one.capability(), at));
     const auto service = services_.find(one.capability());
@@ -142,18 +146,6 @@ std::string Progress::unknown_capability() const {
     if (!is_known) return name;
   }
   return "";
-}
-
-double length_of(const v1::GameDayPlan& plan) {
-  const double horizon = plan.horizon_s() / plan.pace();
-  double last = 0;
-  for (const v1::DownWindow& window : plan.windows()) {
-    last = std::max(last, std::min(horizon, window.to_s() / plan.pace()));
-  }
-  for (const v1::PlannedInjection& planned : plan.injections()) {
-    last = std::max(last, planned.at_s() + planned.duration_s());
-  }
-  return last + plan.deployment().guards().watch_after();
 }
 
 }  // namespace chokepoint::controller

@@ -47,8 +47,4 @@ class Progress {
   double last_s_ = 0;
 };
 
-// Seconds of a game day: until the last fault and the last predicted outage are over, and
-// `watch_after` more.
-double length_of(const v1::GameDayPlan& plan);
-
 }  // namespace chokepoint::controller

@@ -12,6 +12,7 @@
 #include "controller/probes/one_line.h"
 #include "gameday/compare/verdicts.h"
 #include "gameday/plan/states.h"
+#include "gameday/plan/watch.h"
 #include "scenarios/loader/trusted_file.h"
 
 namespace chokepoint::controller {
@@ -97,6 +98,8 @@ std::optional<std::string> webhook_body(const v1::GameDayStatus& status) {
     text += fmt::format("\nObjectives: {}. Prediction: {}.", text_of(status.objectives().result()),
                         text_of(status.prediction().result()));
   }
+  if (status.has_recovery()) body["users_are_back"] = status.recovery().users_are_back();
+  if (users_are_not_back(status.recovery())) text += "\n" + chat_line(text_of(status.recovery()));
   for (int i = 0; i < std::min(status.changes_size(), kMostChatChanges); ++i) {
     text += "\n" + chat_line("Since last time: " + status.changes(i));
   }

@@ -9,17 +9,43 @@
 #include "scenarios/model/readable.h"
 
 namespace chokepoint::controller {
+namespace {
+
+void drop_wait_for_users(double from_s, v1::RunRecord& record) {
+  record.mutable_game_day()->clear_recovery();
+  record.set_horizon_s(from_s);
+  auto& intervals = *record.mutable_intervals();
+  const auto is_later = [&](const v1::Interval& one) { return one.from_s() >= from_s; };
+  intervals.erase(std::remove_if(intervals.begin(), intervals.end(), is_later), intervals.end());
+  for (v1::Interval& one : intervals) one.set_to_s(std::min(one.to_s(), from_s));
+  for (v1::Measure& measure : *record.mutable_measures()) {
+    if (measure.name() != "outage") continue;
+    measure.set_value(0);
+    for (const v1::DownWindow& outage : observed_down(record, measure.subject())) {
+      measure.set_value(measure.value() + outage.to_s() - outage.from_s());
+    }
+  }
+  const double step = record.samples().step_s();
+  for (v1::Column& column : *record.mutable_samples()->mutable_columns()) {
+    while (column.values_size() > 0 && (column.values_size() - 1) * step > from_s) {
+      column.mutable_values()->RemoveLast();
+    }
+  }
+}
+
+}  // namespace
 
 PlayedPart played_part(const v1::RunRecord& record) {
   PlayedPart part;
   if (!is_whole(record)) {
-    // Probes go on while writes are read back, but the abort has reverted the faults by then.
+    // Probes go on after an abort has reverted the faults, which a simulation would not do.
     double reverted_s = 0;
     for (const v1::Injection& one : record.injections()) {
       if (one.is_reverted()) reverted_s = std::max(reverted_s, one.at_s());
     }
-    const bool has_read_back = !record.game_day().writes().empty() && reverted_s > 0;
-    part.until_s = has_read_back ? std::min(reverted_s, record.horizon_s()) : record.horizon_s();
+    const v1::GameDayOrigin& day = record.game_day();
+    const bool went_on = (day.has_recovery() || !day.writes().empty()) && reverted_s > 0;
+    part.until_s = went_on ? std::min(reverted_s, record.horizon_s()) : record.horizon_s();
     part.idle_faults = {record.game_day().faults().begin(), record.game_day().faults().end()};
     for (const v1::Injection& one : record.injections()) part.idle_faults.erase(one.fault());
   }
@@ -52,6 +78,7 @@ v1::RunRecord as_played(v1::RunRecord record) {
     remove_idle(*record.mutable_game_day()->mutable_impacts(),
                 [](const v1::InjectionImpact& one) { return one.cause(); });
   }
+  if (part.until_s && record.game_day().has_recovery()) drop_wait_for_users(*part.until_s, record);
   record.set_outcome(v1::OUTCOME_INCONCLUSIVE);
   return record;
 }

@@ -49,13 +49,15 @@ std::optional<Latency> scored_latency(const v1::RunRecord& observed, const std::
 Score score_of(const Prediction& prediction, const v1::RunRecord& observed,
                const std::string& capability, double resolution) {
   const double scale = scale_of(observed);
+  // Once users are back, the rest of the scenario counts as up.
+  const bool is_back = is_whole(observed) && observed.game_day().recovery().users_are_back();
+  const double known_s = std::max(observed.horizon_s(), is_back ? prediction.horizon_s : 0);
   Score score;
   score.outage = seconds_wrong(prediction.windows_of(capability),
-                               observed_down(observed, capability), observed.horizon_s()) /
+                               observed_down(observed, capability), known_s) /
                  scale;
   const auto lost = lost_time_of(observed, capability);
-  if (const auto band = lost_time_band(prediction, capability, observed.horizon_s());
-      band && lost) {
+  if (const auto band = lost_time_band(prediction, capability, known_s); band && lost) {
     score.errors =
         quantile_score(band->low(), band->median(), band->high(), prediction.runs, *lost) / scale;
   }
@@ -225,6 +227,9 @@ v1::Comparison compare_with_game_day(const Prediction& prediction, const v1::Run
   comparison.set_horizon_s(game_day.horizon_s());
   comparison.set_scale_s(scale_of(game_day));
   comparison.set_is_whole(is_whole(game_day));
+  if (game_day.game_day().has_recovery()) {
+    *comparison.mutable_recovery() = game_day.game_day().recovery();
+  }
   std::vector<v1::ComparedCapability> capabilities;
   bool is_inside = true;
   for (const auto& [name, resolution] : resolutions_of(game_day)) {

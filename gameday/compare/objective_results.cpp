@@ -83,8 +83,9 @@ class ObjectiveCheck {
         stated_(stated_objective(objective, prediction)),
         capability_(stated_ && objective.measure() == "data_lost" ? stated_->capability
                                                                   : objective.capability()),
-        length_s_(std::max({prediction.horizon_s, record.horizon_s(), 1e-3})),
         outages_(observed_down(record, capability_)),
+        length_s_(
+            std::max({prediction.horizon_s, outages_.empty() ? 0 : outages_.back().to_s(), 1e-3})),
         is_whole_(is_whole),
         is_broken_(std::ranges::count(broken, objective.name()) > 0) {
     const auto probe = prediction.probes.find(capability_);
@@ -178,13 +179,13 @@ class ObjectiveCheck {
         measure.harm == Harm::grows ? objective_.has_at_most() : objective_.has_at_least();
     if (measure.is_cumulative && can_be_exceeded && is_still_down()) {
       return undecided(text, "it was still down at the end",
-                       "look at the system, or raise `watch_after`");
+                       "look at the system, or raise `recover_within`");
     }
     if (const double silent = unanswered_at_end_s(record_, capability_); silent > 0) {
       return undecided(
           text,
           fmt::format("no test ended in the last {}", rounded_text(silent, v1::UNIT_DURATION)),
-          "look at the system, or raise `watch_after`");
+          "look at the system, or raise `recover_within`");
     }
     const std::optional<double> limit = harm_limit(objective_, measure.harm);
     if (!limit) return std::nullopt;
@@ -322,8 +323,8 @@ class ObjectiveCheck {
   const v1::RunRecord& record_;
   std::optional<StatedObjective> stated_;
   std::string capability_;  // empty if no probe can observe the measure
-  double length_s_;
   std::vector<v1::DownWindow> outages_;
+  double length_s_;  // of the scenario, or until the end of an outage that outlasts it
   bool is_whole_;
   bool is_broken_;
   double blind_spot_s_ = 0;  // an outage up to this length can fail too few tests to be seen

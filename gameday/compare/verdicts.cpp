@@ -172,7 +172,7 @@ DayVerdict judge_prediction(const Prediction& prediction, const v1::RunRecord& r
   for (const auto& [capability, resolution] : resolutions_of(record)) {
     if (unanswered_at_end_s(record, capability) <= 0) continue;
     waiting.push_back(fmt::format(
-        "{}: its tests were still waiting at the end; raise `watch_after`", capability));
+        "{}: its tests were still waiting at the end; raise `recover_within`", capability));
   }
   return make_verdict(waiting.empty() ? DayVerdict::RESULT_MET : DayVerdict::RESULT_UNKNOWN,
                       {waiting});

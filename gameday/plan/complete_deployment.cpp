@@ -15,6 +15,7 @@ namespace chokepoint::controller {
 namespace {
 
 constexpr const char* kTolerates = "tolerate_within_objectives";
+constexpr const char* kRecoverWithin = "recover_within";
 
 template <class Items, class Write>
 Yaml list_yaml(const Items& items, Write write) {
@@ -71,8 +72,9 @@ std::string derived_yaml(const v1::Deployment& derived, const std::vector<std::s
   for (const std::string& check : std::set(checks.begin(), checks.end())) {
     requests.add(check, Yaml::map());
   }
-  Yaml guards = Yaml::non_empty(
-      {{"outside_band", duration_yaml(derived.guards().outside_band())}, {"checks", requests}});
+  Yaml guards = Yaml::non_empty({{"outside_band", duration_yaml(derived.guards().outside_band())},
+                                 {kRecoverWithin, duration_yaml(derived.guards().recover_within())},
+                                 {"checks", requests}});
   if (derived.guards().tolerate_within_objectives()) guards.add(kTolerates, true);
   return Yaml::non_empty({{"deployment", derived.deployment()},
                           {"places", map_yaml(derived.places(), place_yaml)},
@@ -88,6 +90,7 @@ NodePtr filled_in(const Node& own, const Node& derived) {
   for (const Entry& entry : derived.entries) {
     // A limit that the user wrote keeps its meaning.
     if (entry.key == kTolerates && own.find("outside_band") != nullptr) continue;
+    if (entry.key == kRecoverWithin && own.find("watch_after") != nullptr) continue;
     const auto found = std::ranges::find(entries, entry.key, &Entry::key);
     if (found == entries.end()) {
       entries.push_back(entry);

@@ -13,6 +13,7 @@
 #include "base/sorted.h"
 #include "gameday/plan/bindings.h"
 #include "gameday/plan/objectives.h"
+#include "gameday/plan/service_samples.h"
 #include "scenarios/model/names.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/places.h"
@@ -23,6 +24,7 @@ namespace {
 constexpr double kDerivedProbeInterval = 0.25;
 constexpr double kLongestProbeTimeout = 600;
 constexpr double kUsualPatience = 10;
+constexpr double kDerivedRecoverWithin = 120;
 
 // A member, and the container that it runs in.
 struct Instance {
@@ -327,6 +329,20 @@ double highest_measure(const std::vector<v1::RunRecord>& records, const std::str
   return highest;
 }
 
+// The longest time from the last revert to the end of the last outage, in any run.
+double longest_recovery(const std::vector<v1::RunRecord>& records) {
+  double longest = 0;
+  for (const v1::RunRecord& record : records) {
+    const double reverted_s = fault_period_of(record).to_s;
+    for (const v1::Interval& one : record.intervals()) {
+      if (one.scope() == "capability" && one.state() == "down") {
+        longest = std::max(longest, one.to_s() - reverted_s);
+      }
+    }
+  }
+  return longest;
+}
+
 // The longest timeout that does not delay the user's guards. A command probe needs two tests, one
 // after the other, to report a hang.
 double guarded_timeout(const OwnGuards& own, const std::string& capability,
@@ -346,6 +362,7 @@ void fit_to_prediction(const v1::Scenario& scenario, const std::vector<v1::RunRe
                        double pace, const OwnGuards& own, v1::Deployment& deployment) {
   constexpr double kLeastMargin = 10;
   constexpr double kMostMargin = 60;
+  constexpr double kLongestRecoverWithin = 86400;  // the limit of the schema
   v1::GameDayPlan plan;
   for (v1::PlannedObjective& one : planned_objectives(scenario, scenario, deployment, predictions))
     *plan.add_objectives() = std::move(one);
@@ -369,6 +386,9 @@ void fit_to_prediction(const v1::Scenario& scenario, const std::vector<v1::RunRe
     margin = std::max(margin, highest_measure(predictions, capability, "outage") / pace / 2);
   }
   guards.set_outside_band(std::ceil(std::min(margin, kMostMargin) + longest_answer));
+  guards.set_recover_within(
+      std::clamp(std::ceil(longest_recovery(predictions) / pace) + kLeastMargin,
+                 kDerivedRecoverWithin, kLongestRecoverWithin));
 }
 
 void limit_probe_rates(const v1::Scenario& scenario, const std::vector<v1::PlannedRate>& rates,

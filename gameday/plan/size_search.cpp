@@ -11,6 +11,7 @@
 #include "base/sorted.h"
 #include "gameday/plan/make_plan.h"
 #include "gameday/plan/primitives.h"
+#include "gameday/plan/watch.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/readable.h"
 
@@ -81,6 +82,7 @@ v1::GameDayPlan size_search_plan(const v1::GameDayPlan& plan, const SizeSearch& 
   if (plan.has_baseline()) *made.mutable_baseline() = plan.baseline();
   *made.mutable_deployment() = plan.deployment();
   made.mutable_deployment()->mutable_guards()->set_watch_after(0);
+  made.mutable_deployment()->mutable_guards()->set_recover_within(recovery_limit_s(plan));
   // An outage in which all tests time out. Those of a command probe run one after the other.
   double to_detect = 0;
   for (const auto& [name, probe] : plan.deployment().probes()) {

@@ -1,4 +1,5 @@
 // What happens, in two sentences.
+import { recovery_in_words, users_are_not_back } from '../records/recovery.ts';
 import { clock, day as date } from '../text/clock.ts';
 import { list_of, plural } from '../text/names.ts';
 import { courses_of, error_in_words, is_as_predicted } from './course.ts';
@@ -27,6 +28,7 @@ function faults_in_words(day: ShowReply, faults: ActiveFault[]): string {
   const time = (at_s: number) => clock(local_start(day), at_s, day.status.length_s < 1800);
   const number = faults.reduce((sum, fault) => sum + fault.hosts.length, 0);
   if (number === 0) {
+    if (day.status.recovery) return recovery_in_words(day.status.recovery);
     const next = Math.min(...day.plan.injections.map((one) => one.at_s).filter((at_s) => at_s > day.status.at_s));
     return Number.isFinite(next) ? `The next fault starts at ${time(next)}.` : `All faults are reverted. It ends at ${time(day.status.length_s)}.`;
   }
@@ -62,10 +64,11 @@ function running(day: ShowReply, agents: AgentStatus[]): Story {
 }
 
 function ended(day: ShowReply): Story {
-  const { scenario, reason, at_s } = day.status;
+  const { scenario, reason, at_s, recovery } = day.status;
   const start = local_start(day);
   const reverted = start ? `It ended on ${date(start, at_s)} at ${clock(start, at_s)}, and all its faults are reverted.` : 'Nothing was injected.';
-  const then = `${reason ? `Reason: ${reason}. ` : ''}${reverted}`;
+  const then = `${reason ? `Reason: ${reason}. ` : ''}${reverted}${recovery ? ` ${recovery_in_words(recovery)}` : ''}`;
+  if (users_are_not_back(recovery)) return { start: `${scenario} has ended, and`, end: 'users are not back', tone: 'bad', then };
   switch (state_of(day.status)) {
     case 'MET':
       // A plan of version 0.2, or a result of an older controller, can be met with an unknown verdict.
@@ -97,6 +100,7 @@ function story_of_day(day: ShowReply, agents: AgentStatus[]): Story {
     case 'RUNNING':
       return running(day, agents);
     case 'REVERTING':
+      if (day.status.recovery) return { start: `${scenario} is`, end: 'aborted', tone: 'poor', then: `${recovery_in_words(day.status.recovery)} Reason: ${reason}.` };
       return { start: `${scenario} is`, end: 'being reverted', tone: 'poor', then: `${plural(hosts.length, 'host')} still ${hosts.length === 1 ? 'has' : 'have'} faults. ${reason}.` };
     case 'NOT_REVERTED':
       return {

@@ -1,5 +1,6 @@
 // The verdicts on a game day, what its faults touched, and what limits the result.
 import type { Comparison, GameDayOrigin, GameDayVerdict, InjectionImpact, Judgement, RunRecord, WriteCheck } from '../generated/schema.ts';
+import { recovery_in_words, users_are_not_back } from '../records/recovery.ts';
 import { duration } from '../text/durations.ts';
 import { count } from '../text/numbers.ts';
 import { readable_text } from '../text/stored.ts';
@@ -15,7 +16,8 @@ const RESULTS: Record<string, [Tone, string]> = {
 };
 
 /** The result in a few words. Harm to users comes before the quality of the prediction. */
-export function headline({ objectives, prediction, is_whole, is_inside, outcome, judgement }: Comparison): [Tone, string] {
+export function headline({ objectives, prediction, is_whole, is_inside, outcome, judgement, recovery }: Comparison): [Tone, string] {
+  if (users_are_not_back(recovery)) return ['bad', 'users are not back'];
   if (objectives?.result === 'RESULT_MISSED') return ['bad', is_inside ? 'objectives missed, as predicted' : 'objectives missed'];
   if (outcome === 'OUTCOME_MET' && judgement?.answer === 'ANSWER_FAILS') return ['poor', 'as predicted, but the system fails'];
   if (prediction?.result === 'RESULT_NOT_EXERCISED') return ['bad', 'not exercised'];
@@ -122,6 +124,7 @@ export function GameDayVerdicts({ record, comparison }: { record: RunRecord | un
       <Verdict title="Objectives" verdict={judged?.objectives} />
       <Verdict title="Prediction" verdict={judged?.prediction} />
       <Verdict title="As written" verdict={written && written.result === judged?.prediction?.result ? { ...written, reasons: [] } : written} />
+      <Notes title="Recovery" lines={judged?.recovery ? [recovery_in_words(judged.recovery)] : []} />
       <Notes title="Baseline" lines={(origin?.corrections ?? []).map((one) => one.text)} />
       <Notes title="Confirmed writes" lines={(origin?.writes ?? []).map(writes_text)} />
       {faults.length > 0 && (

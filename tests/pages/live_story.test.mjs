@@ -91,6 +91,19 @@ test('an ended game day says which verdict failed', () => {
   assert.equal(story_of(live, [missed]).end, 'missed its objectives');
 });
 
+test('an aborted game day says whether users are back', () => {
+  const story = (state, recovery) => {
+    const one = day({ at_s: 90, state, step: 'REVERTED' });
+    one.status.recovery = { not_back: [], ...recovery };
+    return story_of(live, [one]);
+  };
+  assert.match(story('REVERTING', { is_watching: true }).then, /^All faults are reverted\. The probes go on/);
+  assert.match(story('ABORTED', { users_are_back: true, back_after_s: 12 }).then, /Users were back 12 s after the last revert/);
+  const down = story('ABORTED', { not_back: ['trade'], watched_s: 120 });
+  assert.deepEqual([down.end, down.tone], ['users are not back', 'bad']);
+  assert.match(down.then, /trade still failed 2 min after/);
+});
+
 test('a fault that may be left comes first', () => {
   const left = day({ at_s: 50, state: 'NOT_REVERTED', step: 'UNKNOWN' });
   const { start, end, tone, then } = story_of(live, [day({ at_s: 5 }), left]);

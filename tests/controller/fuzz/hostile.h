@@ -13,6 +13,7 @@
 #include "controller/run/injections.h"
 #include "controller/run/progress.h"
 #include "gameday/plan/make_plan.h"
+#include "gameday/plan/watch.h"
 #include "tests/controller/fuzz/read_bytes.h"
 #include "tests/controller/run/two_faults.h"
 
