@@ -192,6 +192,8 @@ void add_enrol_options(CLI::App& command, EnrolArguments& arguments) {
              "Process or container of a component, by name or port");
   repeatable("--file", arguments.additions.files, "COMPONENT=PATH",
              "File of a configuration component");
+  repeatable("--reload", arguments.additions.reloads, "COMPONENT=READER[:SIGNAL]",
+             "Component that reloads this file on a signal (HUP)");
   repeatable("--calls", arguments.additions.calls, "COMPONENT=HOST:PORT",
              "Address of a remote component that this host calls");
   repeatable("--http", arguments.additions.http, "COMPONENT",

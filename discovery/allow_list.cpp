@@ -39,6 +39,9 @@ class TargetDraft {
     for (const std::string& file : additions_.files) {
       if (Status added = add_file(file); !added) return added.error();
     }
+    for (const std::string& reload : additions_.reloads) {
+      if (Status added = add_reload(reload); !added) return added.error();
+    }
     for (const std::string& call : additions_.calls) {
       if (Status added = add_call(call); !added) return added.error();
     }
@@ -63,8 +66,9 @@ class TargetDraft {
   }
 
  private:
-  void add(const std::string& section, const std::string& wanted, const std::string& component,
-           Yaml fields, const std::string& comment = "") {
+  // Returns the name of the target.
+  std::string add(const std::string& section, const std::string& wanted,
+                  const std::string& component, Yaml fields, const std::string& comment = "") {
     auto& targets = sections_[section];
     std::string name = wanted;
     for (std::size_t index = 1; targets.contains(name); ++index) name = replica_name(wanted, index);
@@ -74,6 +78,7 @@ class TargetDraft {
     }
     if (name != component) fields.add("component", component);
     targets[name] = fields.comment(comment);
+    return name;
   }
 
   void add_running(const std::string& component, const Running& running) {
@@ -137,10 +142,47 @@ class TargetDraft {
 
   void add_file_target(const std::string& component, const std::string& path,
                        const std::string& format, const std::string& container) {
-    add("files", component, component,
-        Yaml::non_empty({{"path", path}, {"format", format}, {"container", container}}),
-        format.empty() ? "FILL IN: its 'format', or a valid 'entry'" : "");
+    const std::string name =
+        add("files", component, component,
+            Yaml::non_empty({{"path", path}, {"format", format}, {"container", container}}),
+            format.empty() ? "FILL IN: its 'format', or a valid 'entry'" : "");
     if (format.empty()) unknown_formats_.insert(path);
+    file_containers_[component][name] = container;
+  }
+
+  Status add_reload(const std::string& text) {
+    constexpr const char* kForm = "--reload COMPONENT=READER";
+    const Result<Assignment> reload = parse_assignment(text, kForm, expected_, {"file"});
+    if (!reload) return reload.error();
+    const std::size_t colon = reload->value.find(':');
+    const std::string reader = reload->value.substr(0, colon);
+    const std::string signal = colon == std::string::npos ? "HUP" : reload->value.substr(colon + 1);
+    if (signal != "HUP" && signal != "USR1" && signal != "USR2") {
+      return Error{.message = fmt::format("--reload '{}' has an unknown signal", text),
+                   .hint = fmt::format("write {}:HUP, :USR1 or :USR2", kForm)};
+    }
+    if (!file_containers_.contains(reload->component)) {
+      return Error{.code = Code::not_found,
+                   .message = fmt::format("--reload '{}' names a component without a file", text),
+                   .hint = fmt::format("add --file {}=PATH", reload->component)};
+    }
+    const bool has_pid_file = found_.contains(reader) && found_.at(reader).section == "processes";
+    const std::vector<std::string> containers = containers_of(reader);
+    for (const auto& [name, container] : file_containers_.at(reload->component)) {
+      if (container.empty() ? !has_pid_file : std::ranges::count(containers, container) == 0) {
+        return Error{
+            .code = Code::not_found,
+            .message =
+                fmt::format("--reload '{}' names no component that the agent can signal", text),
+            .hint =
+                "the reader needs a PID file, or a container that has the file; name it with "
+                "--target, or write 'processes' and 'reload' in the agent's configuration"};
+      }
+      Yaml& file = sections_["files"].at(name);
+      file["reload"] = container.empty() ? reader : container;
+      if (signal != "HUP") file["signal"] = signal;
+    }
+    return Ok{};
   }
 
   // Each container has its own network, so each calling container gets a target.
@@ -180,6 +222,8 @@ class TargetDraft {
   const Additions& additions_;
   std::map<std::string, std::map<std::string, Yaml>> sections_;
   std::set<std::string> with_service_;
+  // By component and target; empty for a file of the host.
+  std::map<std::string, std::map<std::string, std::string>> file_containers_;
   std::set<std::string> unknown_formats_;  // paths
 };
 
@@ -244,8 +288,11 @@ std::string describe_targets(const v1::AgentConfig& config) {
                        in_container(service));
   });
   add(config.files(), [](const auto& file) {
-    return fmt::format("cover {}{} with a larger or unreadable copy", file.path(),
-                       in_container(file));
+    const std::string reload =
+        file.reload().empty() ? ""
+                              : fmt::format(", and send SIG{} to {}", file.signal(), file.reload());
+    return fmt::format("cover {}{} with a larger or unreadable copy{}", file.path(),
+                       in_container(file), reload);
   });
   add(config.interfaces(), [](const auto& interface) {
     return fmt::format("drop or delay packets on {}{} to and from {}", interface.interface(),

@@ -12,9 +12,10 @@ namespace chokepoint::discovery {
 
 // What discovery cannot find, from the flags of the same names.
 struct Additions {
-  std::vector<std::string> files = {};  // COMPONENT=PATH, or COMPONENT=CONTAINER:PATH
-  std::vector<std::string> calls = {};  // COMPONENT=HOST:PORT
-  std::vector<std::string> http = {};   // components that speak HTTP/1
+  std::vector<std::string> files = {};    // COMPONENT=PATH, or COMPONENT=CONTAINER:PATH
+  std::vector<std::string> calls = {};    // COMPONENT=HOST:PORT
+  std::vector<std::string> http = {};     // components that speak HTTP/1
+  std::vector<std::string> reloads = {};  // COMPONENT=READER, or COMPONENT=READER:SIGNAL
 };
 
 // The target of a component's replica: `web` for the first one, then `web-2`.

@@ -157,7 +157,8 @@ Result<v1::AgentConfig> renew(const EnrolArguments& arguments, const v1::Bundle&
                               const fs::path& path) {
   const discovery::Additions& more = arguments.additions;
   if (!arguments.targets.empty() || !more.files.empty() || !more.calls.empty() ||
-      !more.http.empty() || !arguments.interface.empty() || !arguments.peers.empty()) {
+      !more.http.empty() || !more.reloads.empty() || !arguments.interface.empty() ||
+      !arguments.peers.empty()) {
     return enrolled_already(path, ", with its own targets");
   }
   v1::AgentConfig config;

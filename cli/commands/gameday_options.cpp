@@ -86,6 +86,9 @@ void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
   repeated("--file", session.files, "COMPONENT=PATH",
            "With --local: file of a configuration component")
       ->needs(local);
+  repeated("--reload", session.reloads, "COMPONENT=READER[:SIGNAL]",
+           "With --local: component that reloads this file on a signal (HUP)")
+      ->needs(local);
   repeated("--calls", session.calls, "COMPONENT=HOST:PORT",
            "With --local: address of an external component")
       ->needs(local);

@@ -62,6 +62,9 @@ Subcommand add_init(CLI::App& app) {
   repeatable("--file", arguments.additions.files, "COMPONENT=PATH",
              "File of a configuration component on this host")
       ->excludes(host, cluster, renew);
+  repeatable("--reload", arguments.additions.reloads, "COMPONENT=READER[:SIGNAL]",
+             "Component that reloads this file on a signal (HUP)")
+      ->excludes(host, cluster, renew);
   repeatable("--calls", arguments.additions.calls, "COMPONENT=HOST:PORT",
              "Address of a remote component that this host calls")
       ->excludes(host, cluster, renew);

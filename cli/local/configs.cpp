@@ -44,8 +44,11 @@ Result<std::string> discovered_targets(const SessionOptions& options,
   const auto found =
       discovery::choose_targets(expected, discovery::running_here(), options.targets);
   if (!found) return found.error();
-  return discovery::draft_targets(
-      expected, *found, {.files = options.files, .calls = options.calls, .http = options.http});
+  return discovery::draft_targets(expected, *found,
+                                  {.files = options.files,
+                                   .calls = options.calls,
+                                   .http = options.http,
+                                   .reloads = options.reloads});
 }
 
 }  // namespace
@@ -83,7 +86,8 @@ Result<LocalAgent> local_agent_config(const SessionOptions& options, const v1::S
   const fs::path file = fs::path(options.folder) / kAgentFile;
   std::error_code error;
   const bool has_flags = !options.targets.empty() || !options.files.empty() ||
-                         !options.calls.empty() || !options.http.empty();
+                         !options.calls.empty() || !options.http.empty() ||
+                         !options.reloads.empty();
   const bool uses_file = !has_flags && fs::exists(file, error) && !has_certificates(options.folder);
   const discovery::Expected expected = discovery::expected_in("", scenario);
   v1::AgentConfig config;

@@ -16,10 +16,11 @@ struct SessionOptions {
   std::string folder = "gameday";         // that `init` wrote
   bool is_local = false;                  // also start an agent, for this host alone
   std::vector<std::string> probes = {};   // CAPABILITY=URL
-  std::vector<std::string> targets = {};  // COMPONENT=CHOICE; these four need is_local
+  std::vector<std::string> targets = {};  // COMPONENT=CHOICE; these five need is_local
   std::vector<std::string> files = {};    // COMPONENT=PATH
   std::vector<std::string> calls = {};    // COMPONENT=HOST:PORT
   std::vector<std::string> http = {};     // components that speak HTTP/1
+  std::vector<std::string> reloads = {};  // COMPONENT=READER[:SIGNAL]
   std::string scenario_file = {};         // for hints
   v1::ControllerAddress controller = {};
   bool has_explicit_controller = false;

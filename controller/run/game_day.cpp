@@ -369,6 +369,7 @@ void GameDay::guard() {
   }
   if (reason_to_abort().empty()) guard_ = capability_guard(plan_, seen);
   if (const auto reason = tripped(plan_, seen)) abort(*reason);
+  if (plan_.is_size_search() && is_file_unread(plan_, status())) abort("nobody reads the file");
   if (const std::string failed = checks_->tripped(); !failed.empty()) abort(failed);
 }
 

@@ -292,13 +292,16 @@ Status GameDays::is_small_enough(const v1::GameDayPlan& plan) {
   if (agents + others <= most) return Ok{};
   const std::string with_others =
       others == 0 ? "" : fmt::format(", and {} with the game days that run", agents + others);
-  return denied(fmt::format("{} agents would have faults at the same time{}; the blast radius of "
-                            "this controller is {}",
-                            agents, with_others, most),
-                agents <= most ? "wait until the other game days have ended"
-                               : "check the agents and warnings in the plan; then choose a "
-                                 "smaller fault, or raise 'blast_radius' in the "
-                                 "configuration of the controller");
+  return denied(
+      fmt::format("{} agents would have faults at the same time{}; the blast radius of "
+                  "this controller is {}",
+                  agents, with_others, most),
+      fmt::format(
+          "{0}, or set 'blast_radius: {1}' in the configuration of the controller "
+          "(controller.yaml in the --setup folder), and restart it if it runs; "
+          "for a new folder: chokepoint init --blast-radius {1}",
+          agents <= most ? "wait until the other game days have ended" : "choose a smaller fault",
+          agents + others));
 }
 
 Result<v1::GameDayStatus> GameDays::start(const v1::StartRequest& request) {

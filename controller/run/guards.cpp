@@ -4,8 +4,10 @@
 
 #include <algorithm>
 
+#include "controller/run/injections.h"
 #include "gameday/plan/objectives.h"
 #include "gameday/plan/service.h"
+#include "gameday/plan/size_search.h"
 #include "scenarios/model/readable.h"
 
 namespace chokepoint::controller {
@@ -112,6 +114,15 @@ std::optional<v1::TrippedGuard> capability_guard(const v1::GameDayPlan& plan,
                                             duration(lasts), duration(guards.outside_band())));
   }
   return std::nullopt;
+}
+
+bool is_file_unread(const v1::GameDayPlan& plan, const v1::GameDayStatus& status) {
+  constexpr double kToReadAndReport = 6;  // seconds after the first stage
+  if (!plan.is_size_search() || !has_touched_nothing(status)) return false;
+  const v1::PlannedInjection& first = plan.injections(0);
+  const v1::ConfigBloat bloat = primitive_fault(first).config_bloat();
+  const double stage_s = bloat.stages() > 1 ? bloat.over() / (bloat.stages() - 1) : 0;
+  return status.at_s() > first.at_s() + stage_s + kToReadAndReport;
 }
 
 std::optional<std::string> tripped(const v1::GameDayPlan& plan, const Sighting& seen) {

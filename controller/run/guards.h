@@ -34,6 +34,9 @@ std::optional<v1::TrippedGuard> capability_guard(const v1::GameDayPlan& plan, co
 // `agent_lost`.
 std::optional<std::string> tripped(const v1::GameDayPlan& plan, const Sighting& seen);
 
+// A size search has passed its first stage, and no agent has counted a read.
+bool is_file_unread(const v1::GameDayPlan& plan, const v1::GameDayStatus& status);
+
 // Why the latest tests are worse than every predicting run at this moment of the game day; empty if
 // they are not. Answers as slow as before the faults are not worse: the system may be slower than
 // its scenario. With `tolerate_within_objectives`, neither is service within the objectives.

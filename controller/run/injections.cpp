@@ -3,9 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <limits>
 #include <set>
+#include <span>
 
 #include "controller/probes/one_line.h"
+#include "gameday/plan/make_plan.h"
 #include "gameday/plan/states.h"
 #include "scenarios/loader/load_message.h"
 
@@ -86,10 +89,21 @@ InjectionChange Injections::revert(One& one, double at_s) {
   return change;
 }
 
+std::size_t Injections::first_held() const {
+  double first_end_s = std::numeric_limits<double>::infinity();  // of those that are not over
+  for (std::size_t i = 0; i < all_.size(); ++i) {
+    const One& one = all_[i];
+    const bool is_to_come = one.step == v1::INJECTION_STEP_UNSPECIFIED;
+    if (is_to_come && is_followed(first_end_s, one.planned.at_s())) return i;
+    if (is_to_come || is_out(one.step)) first_end_s = std::min(first_end_s, end_of(one.planned));
+  }
+  return all_.size();
+}
+
 std::vector<InjectionChange> Injections::due(double at_s) {
   now_s_ = at_s;
   std::vector<InjectionChange> changes;
-  for (One& one : all_) {
+  for (One& one : std::span(all_).first(first_held())) {
     const bool is_in_place =
         one.step == v1::INJECTION_STEP_ORDERED || one.step == v1::INJECTION_STEP_INJECTED;
     if (is_in_place && end_of(one.planned) <= at_s) {
@@ -111,7 +125,7 @@ std::vector<InjectionChange> Injections::due(double at_s) {
 std::optional<double> Injections::next_due() const {
   std::optional<double> next;
   const auto consider = [&](double at_s) { next = std::min(next.value_or(at_s), at_s); };
-  for (const One& one : all_) {
+  for (const One& one : std::span(all_).first(first_held())) {
     if (one.step == v1::INJECTION_STEP_UNSPECIFIED) consider(one.planned.at_s());
     if (one.step == v1::INJECTION_STEP_ORDERED || one.step == v1::INJECTION_STEP_INJECTED) {
       consider(end_of(one.planned));

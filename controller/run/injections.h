@@ -34,9 +34,10 @@ class Injections {
  public:
   Injections(const v1::GameDayPlan& plan, std::string game_day);
 
-  // Faults whose time has come, to be injected or reverted.
+  // Faults whose time has come, to be injected or reverted. An injection waits until the faults
+  // that it follows are seen to be reverted.
   std::vector<InjectionChange> due(double at_s);
-  // When the next one will be; nothing when none is left.
+  // When the next one will be; nothing when none is left, or all wait for a revert.
   std::optional<double> next_due() const;
   // Reverts everything that is or may be in place, and gives up what is still to come. What was
   // ordered to be reverted before is ordered again.
@@ -85,6 +86,8 @@ class Injections {
     std::string text = {};
     bool has_total = false;  // of what it touched
   };
+  // The index of the first injection that follows a fault which is not over. Later ones wait too.
+  std::size_t first_held() const;
   std::optional<InjectionChange> next_step(One& one, const v1::OrderOutcome& outcome);
   InjectionChange set(One& one, v1::InjectionStep step, const std::string& text, double took_s = 0);
   InjectionChange revert(One& one, double at_s);

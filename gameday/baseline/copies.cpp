@@ -23,8 +23,8 @@ v1::CopyBaseline copy_of(const v1::MemberBinding& member) {
   copy.set_agent(member.agent());
   if (!member.service().empty()) {
     copy.mutable_target()->set_service(member.service());
-  } else if (!member.process().empty()) {
-    copy.mutable_target()->set_process(member.process());
+  } else if (!process_to_pause(member).empty()) {
+    copy.mutable_target()->set_process(process_to_pause(member));
   } else {
     copy.set_reason("the deployment binds no service or process to it");
   }
@@ -179,7 +179,7 @@ Copies copies_hit(const v1::PlannedInjection& injection, const v1::Deployment& d
   for (const auto& [name, binding] : deployment.components()) {
     for (const v1::MemberBinding* member : all_members(binding)) {
       if (member->agent() == injection.agent() &&
-          (is_on("process", member->process()) || is_on("cgroup", member->cgroup()) ||
+          (is_on("process", process_to_pause(*member)) || is_on("cgroup", member->cgroup()) ||
            is_on("interface", member->interface()))) {
         members.insert(key_of_copy(copy_of(*member)));
       }

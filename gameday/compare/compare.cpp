@@ -112,7 +112,7 @@ class CapabilityComparison {
 
   // Over the length of the game day, which ends before its scenario does.
   std::optional<Compared> success_ratio() const {
-    const double length = observed_.horizon_s();
+    const double length = probed_s(observed_);
     const auto band = lost_time_band(prediction_, capability_, length);
     const auto lost = lost_time_of(observed_, capability_);
     if (!band || !lost || length <= 0) return std::nullopt;

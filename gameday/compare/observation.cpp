@@ -9,6 +9,32 @@ namespace {
 
 constexpr double kTestsPerBlock = 5;
 
+struct TestBlock {
+  double tests = 0;
+  double failures = 0;
+  double length_s = 0;
+};
+
+// The time between two tests of a healthy system; 0 if the samples do not show it.
+double usual_interval_s(const ServiceSamples& samples, const v1::RunRecord& record) {
+  const double step = record.samples().step_s();
+  const double first_fault_s = fault_period_of(record).from_s;
+  std::vector<double> counts;
+  double healthy_tests = 0;
+  double healthy_samples = 0;
+  for (int i = 1; i < samples.size(); ++i) {
+    counts.push_back(samples.ended(i));
+    if ((i + 1) * step > first_fault_s) continue;
+    healthy_tests += samples.ended(i);
+    ++healthy_samples;
+  }
+  if (counts.empty()) return 0;
+  std::ranges::sort(counts);
+  const double per_sample =
+      healthy_tests > 0 ? healthy_tests / healthy_samples : counts[counts.size() / 2];
+  return per_sample > 0 ? step / per_sample : 0;
+}
+
 // Whether a sample can hold tests that ended in this period. They are recorded up to a step late.
 bool covers(int sample, double step, double from_s, double to_s) {
   return (sample + 1) * step > from_s && sample * step < to_s + step;
@@ -81,26 +107,51 @@ std::vector<v1::ServiceLevel> observed_service(const v1::RunRecord& record,
   return levels;
 }
 
-// Command probes, and all probes of version 0.2, send fewer tests while they time out. Counting
-// tests would understate such an outage, and weighting each by its duration would overstate
-// scattered timeouts. So the share is counted in blocks of a few tests, weighted by time.
+double probed_s(const v1::RunRecord& record) {
+  if (!record.has_game_day()) return record.horizon_s();
+  int samples = 0;
+  for (const auto& [capability, resolution] : record.game_day().resolution_s()) {
+    const ServiceSamples of_one(record, capability);
+    for (int i = samples; i < of_one.size(); ++i) {
+      if (of_one.ended(i) > 0) samples = i;
+    }
+  }
+  return std::max(record.horizon_s(), samples * record.samples().step_s());
+}
+
+// Each test stands for one interval of its probe, however late it ends. But command probes, and all
+// probes of version 0.2, skip tests while one waits. The skipped time fails like the tests of those
+// blocks that have too few.
 std::optional<double> lost_time_of(const v1::RunRecord& record, const std::string& capability) {
   if (const auto simulated = measure_of(record, capability, "lost_time")) return simulated;
   const ServiceSamples samples(record, capability);
-  std::optional<double> lost;
-  double tests = 0;
-  double failures = 0;
-  double length = 0;
+  const double interval = record.has_game_day() ? usual_interval_s(samples, record) : 0;
+  TestBlock all;
+  TestBlock block;
+  double lacking_s = 0;
+  double lacking_failed_s = 0;
   for (int i = 0; i < samples.size(); ++i) {
-    tests += samples.ended(i);
-    failures += samples.failures(i);
-    length += record.samples().step_s();
+    // Sample 0 of a game day holds the whole steady-state check.
+    const double weight =
+        i == 0 && interval > 0 && samples.ended(0) > 0
+            ? std::min(1.0, record.samples().step_s() / interval / samples.ended(0))
+            : 1;
+    block.tests += weight * samples.ended(i);
+    block.failures += weight * samples.failures(i);
+    block.length_s += record.samples().step_s();
     const bool is_last = i + 1 == samples.size();
-    if (tests < kTestsPerBlock && !(is_last && tests > 0)) continue;
-    lost = lost.value_or(0) + failures / tests * length;
-    tests = failures = length = 0;
+    if (block.tests < kTestsPerBlock && !(is_last && block.tests > 0)) continue;
+    const double lack_s = std::max(0.0, block.length_s - block.tests * interval);
+    lacking_s += lack_s;
+    lacking_failed_s += lack_s * block.failures / block.tests;
+    all = {all.tests + block.tests, all.failures + block.failures, all.length_s + block.length_s};
+    block = {};
   }
-  return lost ? std::optional(std::min(*lost, record.horizon_s())) : std::nullopt;
+  if (all.tests <= 0) return std::nullopt;
+  const double per_test_s = std::min(interval, all.length_s / all.tests);
+  const double skipped_s = all.length_s - all.tests * per_test_s;
+  const double skipped_share = lacking_s > 0 ? lacking_failed_s / lacking_s : 0;
+  return std::min(all.failures * per_test_s + skipped_s * skipped_share, probed_s(record));
 }
 
 double seconds_per_test(const v1::RunRecord& record, const std::string& capability) {

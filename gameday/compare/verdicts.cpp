@@ -16,6 +16,7 @@
 #include "gameday/compare/optional_needs.h"
 #include "gameday/compare/service_bands.h"
 #include "gameday/plan/service.h"
+#include "gameday/plan/size_search.h"
 #include "scenarios/model/corrections.h"
 
 namespace chokepoint::controller {
@@ -56,6 +57,14 @@ Reasons check_impacts(const v1::RunRecord& record, Reasons& warnings) {
 constexpr const char* kSendTraffic =
     "send requests that reach its target, with a probe or with `load` of the controller";
 
+std::string cure_for_idle(const std::string& fault, const v1::RunRecord& record) {
+  const auto bloat = std::ranges::find_if(record.injections(), [&](const v1::Injection& one) {
+    return one.fault() == fault && one.state() == v1::STATE_BAD_VERSION;
+  });
+  if (bloat == record.injections().end()) return kSendTraffic;
+  return "nobody read the file: " + reload_advice("COMPONENT");
+}
+
 Reasons unproven_reasons(const v1::RunRecord& record) {
   Reasons unproven;
   for (const FaultImpact& impact : unproven_faults(record)) {
@@ -71,9 +80,9 @@ DayVerdict if_proven(DayVerdict verdict, const Reasons& unproven) {
 
 // A game day that ended early, or whose fault hit nothing, leaves everything open for that reason.
 std::vector<v1::OpenPoint> open_points_of(const Prediction& prediction, const v1::RunRecord& record,
-                                          bool is_whole, const Reasons& idle) {
+                                          bool is_whole) {
   std::vector<v1::OpenPoint> points;
-  const auto add = [&](const Reasons& texts, const char* cure) {
+  const auto add = [&](const Reasons& texts, const std::string& cure) {
     for (const std::string& text : texts) {
       points.emplace_back().set_text(text);
       points.back().set_cure(cure);
@@ -83,7 +92,10 @@ std::vector<v1::OpenPoint> open_points_of(const Prediction& prediction, const v1
     add({"the game day ended early"}, "play it to its end");
     return points;
   }
-  add(idle, kSendTraffic);
+  for (const FaultImpact& impact : fault_impacts(record)) {
+    if (impact.status != FaultImpact::Status::not_exercised) continue;
+    add({text_of(impact)}, cure_for_idle(impact.fault, record));
+  }
   for (const FaultImpact& impact : unproven_faults(record)) {
     add({text_of(impact)},
         impact.is_path_unknown ? "pause other load, or play the fault alone" : kSendTraffic);
@@ -272,7 +284,7 @@ GameDayVerdicts judge_game_day(const Prediction& prediction, const v1::RunRecord
   judge_placement(prediction, verdicts);
   if (prediction.objectives) {
     v1::Judgement judgement = observed_harm(prediction, record, is_whole).judgement;
-    sim::add_open_points(open_points_of(prediction, record, is_whole, idle), judgement);
+    sim::add_open_points(open_points_of(prediction, record, is_whole), judgement);
     verdicts.judgement = std::move(judgement);
   } else if (record.has_judgement()) {
     verdicts.judgement = record.judgement();

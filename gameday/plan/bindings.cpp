@@ -20,6 +20,10 @@ std::string binding_hint(std::string_view message) {
     return "add a host there with `chokepoint init FILE --renew --host NAME=PLACE`, or name its "
            "agents under 'places' in the deployment";
   }
+  if (has_reason(kNoProcess)) {
+    return "agents find a process by its systemd unit, its container, or a file NAME.pid in /run "
+           "or in its working folder; or write it under 'processes' in the agent's configuration";
+  }
   // Such a reason states a limit of all agents.
   if (has_reason("agents ")) return "change the fault, or choose another with --fault NAME";
   return "bind its target in the deployment; or name it for --local or enrol, with --target "

@@ -14,6 +14,8 @@ inline constexpr const char* kNoInterface =
     "neither the place nor a member on its agents has an 'interface'";
 inline constexpr const char* kNoNetworks = "the deployment has no networks for";
 inline constexpr const char* kNoAgent = "no agent stands for";
+inline constexpr const char* kNoProcess =
+    "a freeze needs its process or control group; a port is not enough";
 
 // The next step for a fault that no agent can inject. `message` has the reason after a colon.
 std::string binding_hint(std::string_view message);
@@ -38,5 +40,10 @@ bool delays_all_peers(const std::string& place, const v1::Deployment& deployment
 // The service through which this member calls `callee`; empty if none is bound.
 std::string called_service(const v1::MemberBinding& caller, const std::string& callee,
                            const v1::Scenario& scenario, const v1::Deployment& deployment);
+
+// The process of a member, also if the agent cannot stop it. Empty without any.
+inline const std::string& process_to_pause(const v1::MemberBinding& member) {
+  return member.process().empty() ? member.pause() : member.process();
+}
 
 }  // namespace chokepoint::controller

@@ -38,6 +38,7 @@ Yaml duration_yaml(double seconds) { return seconds > 0 ? format_duration(second
 Yaml member_yaml(const v1::MemberBinding& member) {
   return Yaml::non_empty({{"agent", member.agent()},
                           {"process", member.process()},
+                          {"pause", member.pause()},
                           {"service", member.service()},
                           {"interface", member.interface()},
                           {"cgroup", member.cgroup()},

@@ -146,8 +146,10 @@ class Derivation {
       const v1::MemberBinding& member = instance.binding;
       if (member.agent() != agent) continue;
       if (!container.empty() && instance.container == container) return instance.binding;
-      if (!container.empty() || !(member.*field)().empty()) continue;
-      if (match == nullptr || member.process() == offer.name()) match = &instance;
+      const std::string& process = process_to_pause(member);
+      const std::string& taken = field == &v1::MemberBinding::process ? process : (member.*field)();
+      if (!container.empty() || !taken.empty()) continue;
+      if (match == nullptr || process == offer.name()) match = &instance;
     }
     if (match == nullptr) match = &instances.emplace_back(Instance{{}, container});
     match->binding.set_agent(agent);
@@ -177,13 +179,13 @@ class Derivation {
           add_service(hello.agent(), offer, *binding_of(component).add_members());
       } else if (is_process(offer)) {
         // Without a bound process, `down` refuses the packets of the service.
-        if (offer.is_pause_only() && std::ranges::any_of(offers, [&](const auto& other) {
-              return other.kind() == "services" && !other.is_remote() &&
-                     component_of(other) == component;
-            })) {
-          continue;
-        }
-        member(&v1::MemberBinding::process).set_process(offer.name());
+        const bool has_service = std::ranges::any_of(offers, [&](const auto& other) {
+          return other.kind() == "services" && !other.is_remote() &&
+                 component_of(other) == component;
+        });
+        v1::MemberBinding& one = member(&v1::MemberBinding::process);
+        offer.is_pause_only() && has_service ? one.set_pause(offer.name())
+                                             : one.set_process(offer.name());
       } else if (offer.kind() == "services") {
         v1::MemberBinding& one = member(&v1::MemberBinding::service);
         if (one.service().empty()) one.set_service(offer.name());

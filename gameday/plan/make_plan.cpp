@@ -27,6 +27,11 @@ double end_of(const v1::PlannedInjection& injection) {
 
 }  // namespace
 
+bool is_followed(double end_s, double start_s) {
+  constexpr double kRounding = 1e-7;
+  return end_s <= start_s + kRounding;
+}
+
 std::size_t agents_at_once(const v1::GameDayPlan& plan) {
   std::vector<const v1::PlannedInjection*> by_begin;
   for (const v1::PlannedInjection& one : plan.injections()) by_begin.push_back(&one);
@@ -40,8 +45,7 @@ std::size_t agents_at_once(const v1::GameDayPlan& plan) {
   std::size_t most = 0;
   auto ended = by_end.begin();
   for (const v1::PlannedInjection* one : by_begin) {
-    // A fault needs a moment to be reverted.
-    for (; end_of(**ended) < one->at_s() && (*ended)->at_s() < one->at_s(); ++ended) {
+    for (; is_followed(end_of(**ended), one->at_s()) && (*ended)->at_s() < one->at_s(); ++ended) {
       const auto found = faults.find((*ended)->agent());
       if (--found->second == 0) faults.erase(found);
     }
@@ -94,7 +98,7 @@ void check_overlaps(const v1::GameDayPlan& plan, std::vector<Error>& found) {
   for (const v1::PlannedInjection& injection : plan.injections()) {
     const std::string object = object_of(injection);
     double& until = busy_until[object];
-    if (injection.at_s() < until && said.insert(object).second) {
+    if (!is_followed(until, injection.at_s()) && said.insert(object).second) {
       found.push_back(
           {.code = Code::conflict,
            .message = fmt::format("two faults would be on {} at the same time", object),

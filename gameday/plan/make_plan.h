@@ -44,6 +44,10 @@ std::vector<Error> plan_errors(const v1::GameDayPlan& plan);
 // "a1, process: 'db'".
 std::string object_of(const v1::PlannedInjection& injection);
 
+// Whether a fault with this start comes after one with this end. The controller then injects it
+// only when the other one is seen to be reverted.
+bool is_followed(double end_s, double start_s);
+
 // The largest number of agents that have faults at the same time.
 std::size_t agents_at_once(const v1::GameDayPlan& plan);
 

@@ -76,17 +76,15 @@ bool is_freeze(const v1::Injection& injection, const v1::Scenario& scenario) {
 Primitives freeze(const Members& members) {
   Primitives made;
   for (const v1::MemberBinding& member : members) {
-    if (!member.process().empty()) {
-      made.faults.push_back({member.agent(), fmt::format("process_pause: {{process: {}}}\n",
-                                                         in_quotes(member.process()))});
+    if (const std::string& process = process_to_pause(member); !process.empty()) {
+      made.faults.push_back(
+          {member.agent(), fmt::format("process_pause: {{process: {}}}\n", in_quotes(process))});
     } else if (!member.cgroup().empty()) {
       made.faults.push_back({member.agent(), fmt::format("cgroup_freeze: {{cgroup: {}}}\n",
                                                          in_quotes(member.cgroup()))});
     }
   }
-  return made.faults.empty()
-             ? none("a freeze needs its process or control group; a port is not enough")
-             : made;
+  return made.faults.empty() ? none(kNoProcess) : made;
 }
 
 std::string_view lacks(const v1::Injection& injection) {

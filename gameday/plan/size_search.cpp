@@ -11,6 +11,7 @@
 #include "base/sorted.h"
 #include "gameday/plan/make_plan.h"
 #include "gameday/plan/primitives.h"
+#include "gameday/plan/service_samples.h"
 #include "gameday/plan/watch.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/readable.h"
@@ -149,6 +150,13 @@ const v1::Interval* first_search_outage(const v1::RunRecord& record) {
   return first;
 }
 
+// The first stage has passed, and all agents counted no read in the whole search.
+bool was_unread(const SizeSearch& search, const v1::ShowReply& reply) {
+  return has_touched_nothing(reply.status()) &&
+         fault_period_of(reply.record()).length_s() >= search.stage_s &&
+         reply.status().state() != v1::GAME_DAY_STATE_NOT_REVERTED;
+}
+
 Result<v1::SizeLimit> play_size_search(const SizeSearch& search, std::uint32_t first_entries,
                                        const SizeSearchCalls& calls, const v1::GameDayPlan& plan) {
   // A test that starts just before a stage can already meet it.
@@ -159,6 +167,14 @@ Result<v1::SizeLimit> play_size_search(const SizeSearch& search, std::uint32_t f
   const v1::Interval* outage = first_search_outage(reply->record());
   const bool has_failed =
       outage != nullptr && outage->from_s() + kTestLeadSeconds >= kSearchLeadSeconds;
+  v1::SizeLimit limit;
+  limit.set_component(search.component);
+  limit.set_search_id(status.id());
+  limit.set_tolerated_entries(entries_at_stage(first_entries, search.stages));
+  if (!has_failed && was_unread(search, *reply)) {
+    limit.set_is_unread(true);
+    return limit;
+  }
   const bool is_whole = status.state() == v1::GAME_DAY_STATE_INCONCLUSIVE;
   if (!is_whole && (status.state() != v1::GAME_DAY_STATE_ABORTED || !has_failed)) {
     const bool is_left = status.state() == v1::GAME_DAY_STATE_NOT_REVERTED;
@@ -167,10 +183,6 @@ Result<v1::SizeLimit> play_size_search(const SizeSearch& search, std::uint32_t f
                                         search.component, status.reason()),
                  .hint = "for its record: chokepoint gameday show " + status.id()};
   }
-  v1::SizeLimit limit;
-  limit.set_component(search.component);
-  limit.set_search_id(status.id());
-  limit.set_tolerated_entries(entries_at_stage(first_entries, search.stages));
   if (!has_failed) return limit;
   const double elapsed = outage->from_s() + kTestLeadSeconds - kSearchLeadSeconds;
   const int stage = std::min(search.stages, 1 + static_cast<int>(elapsed / search.stage_s));
@@ -224,6 +236,18 @@ Result<v1::SizeLimit> find_size_limit(const SizeSearch& search, const SizeSearch
                                         limit->capability()),
                  .hint = "set fewer 'entries' for the file, or remove it from 'never_down'"};
   }
+  // Another fault, such as a restart, can still make a reader load the file.
+  const bool is_only_fault =
+      std::ranges::all_of(plan.injections(), [&](const v1::PlannedInjection& injection) {
+        return unsized_file(injection, search.component, plan) != nullptr;
+      });
+  if (limit && limit->is_unread() && is_only_fault) {
+    return Error{.code = Code::unavailable,
+                 .message = fmt::format("nobody read the enlarged file of {}, so its size cannot "
+                                        "matter; it is reverted",
+                                        search.component),
+                 .hint = reload_advice(search.component)};
+  }
   // A reader that fails at once may reject the entries themselves, whatever their number.
   if (limit && limit->tolerated_entries() == 0) {
     SizeSearch small = search;
@@ -255,7 +279,25 @@ Result<v1::SizeLimit> find_size_limit(const SizeSearch& search, const SizeSearch
   return limit;
 }
 
+bool has_touched_nothing(const v1::GameDayStatus& status) {
+  return !status.injections().empty() &&
+         std::ranges::all_of(status.injections(), [](const v1::InjectionStatus& one) {
+           return one.has_touched() && one.touched().count() == 0;
+         });
+}
+
+std::string reload_advice(const std::string& component) {
+  return fmt::format(
+      "if its reader needs a signal, add --reload {}=READER to --file, or write 'reload' for the "
+      "file in the agent's configuration; if it loads the file late, write that time as 'rollout'",
+      component);
+}
+
 std::string text_of(const v1::SizeLimit& limit) {
+  if (limit.is_unread()) {
+    return fmt::format("Nobody read the enlarged file of {}, so its size limit is unknown: {}.",
+                       limit.component(), reload_advice(limit.component()));
+  }
   const std::string size =
       limit.bytes() > 0 ? fmt::format(" ({})", rounded_size(limit.bytes())) : "";
   const std::string tolerated = grouped_digits(limit.tolerated_entries());

@@ -1,6 +1,7 @@
 #pragma once
 // Finds the size at which a configuration file breaks its readers. The search is a game day of its
-// own: agents double the added entries in stages, and the first failing probe ends it.
+// own: agents double the added entries in stages, and the first failing probe ends it. It
+// also ends if nobody reads the file.
 
 #include <functional>
 #include <string>
@@ -36,6 +37,12 @@ std::vector<SizeSearch> plan_size_searches(const v1::Scenario& scenario,
 // game day must not follow.
 Result<v1::SizeLimit> find_size_limit(const SizeSearch& search, const SizeSearchCalls& calls,
                                       v1::GameDayPlan& plan);
+
+// Each agent has counted the traffic of its fault, and found none.
+bool has_touched_nothing(const v1::GameDayStatus& status);
+
+// What to do about a file of this component that nobody reads.
+std::string reload_advice(const std::string& component);
 
 // One sentence.
 std::string text_of(const v1::SizeLimit& limit);

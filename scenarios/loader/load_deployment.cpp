@@ -93,8 +93,8 @@ class Check {
   }
 
   void member(const v1::MemberBinding& binding, const Path& path) {
-    if (binding.process().empty() && binding.cgroup().empty() && binding.service().empty() &&
-        binding.interface().empty() && binding.calls().empty()) {
+    if (binding.process().empty() && binding.pause().empty() && binding.cgroup().empty() &&
+        binding.service().empty() && binding.interface().empty() && binding.calls().empty()) {
       read_.refuse(path, {"process", "cgroup", "service", "interface", "calls"},
                    {"the binding names nothing of the agent",
                     "write 'process', 'cgroup' or 'service', and what its configuration calls it"});

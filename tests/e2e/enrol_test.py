@@ -164,10 +164,12 @@ class Enrol(unittest.TestCase):
         (self.folder / "real.json").write_text("{}")
         (self.folder / "link.json").symlink_to("real.json")
         config = self.enrolled("--target", f"storefront={port}", "--file", "features=link.json",
-                               "--calls", "payment=192.0.2.7:443", "--http", "storefront")
+                               "--calls", "payment=192.0.2.7:443", "--http", "storefront",
+                               "--reload", "features=storefront:USR1")
         self.assertEqual(config["services"], {"storefront": {"port": port, "speaks": "http"},
                                               "payment": {"address": "192.0.2.7", "port": 443}})
-        self.assertEqual(config["files"], {"features": {"path": str(self.folder / "real.json"), "format": "json"}})
+        self.assertEqual(config["files"], {"features": {"path": str(self.folder / "real.json"), "format": "json",
+                                                        "reload": "storefront", "signal": "USR1"}})
         self.assertEqual(config["processes"]["storefront"], {
             "pid_file": str(self.folder / "other.pid"), "executable": os.path.realpath(sys.executable),
             "restart": [sys.executable, "other.py", "--pid-file", "other.pid"]})
@@ -187,7 +189,8 @@ class Enrol(unittest.TestCase):
         self.init_hosts()
         self.containers(container("storefront", 3), container("storefront", 1),
                         container("store", ports="2380/tcp, 2379/tcp", image="quay.io/coreos/etcd:v3.5"))
-        config = self.enrolled("--calls", "payment=192.0.2.7:443", "--file", "features=storefront:/etc/features.csv")
+        config = self.enrolled("--calls", "payment=192.0.2.7:443", "--file", "features=storefront:/etc/features.csv",
+                               "--reload", "features=storefront")
         self.assertEqual(config["containers"], {
             "orders-etcd": {"compose": "shop/store"}, "storefront": {"compose": "shop/storefront"},
             "storefront-2": {"compose": {"service": "shop/storefront", "number": 3}, "component": "storefront"}})
@@ -195,12 +198,16 @@ class Enrol(unittest.TestCase):
         self.assertEqual(config["services"]["storefront-2-to-payment"],
                          {"address": "192.0.2.7", "port": 443, "container": "storefront-2", "component": "payment"})
         self.assertEqual([file["container"] for file in config["files"].values()], ["storefront", "storefront-2"])
+        self.assertEqual([file["reload"] for file in config["files"].values()], ["storefront", "storefront-2"])
 
     def test_refuses_bad_flags(self):
         self.init_hosts()
         for words, message in [(("--target", "payment=80"), "no component"), (("--target", "storefront=1"), "nothing"),
                                (("--file", "features=absent"), "no file"), (("--file", "features"), "no value"),
-                               (("--calls", "payment=host"), "host and a port"), (("--http", "features"), "port")]:
+                               (("--calls", "payment=host"), "host and a port"), (("--http", "features"), "port"),
+                               (("--reload", "features=storefront"), "without a file"),
+                               (("--reload", "features=storefront:KILL"), "unknown signal"),
+                               (("--file", f"features={__file__}", "--reload", "features=storefront"), "PID file")]:
             with self.subTest(words):
                 self.assertIn(message, self.enrol("--yes", "--interface", "none", *words, code=2))
         self.assertIn("--interface", self.enrol("--yes", "--interface", "absent0", code=2))

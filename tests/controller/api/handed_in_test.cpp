@@ -283,6 +283,8 @@ TEST_F(HandedIn, ABlastRadiusThatThePlanOnlySaysItKeepsIsRefused) {
   v1::GameDayPlan plan = good_plan();
   plan.set_agents_hit(1);
   expect_refused(plan, "2 agents would have faults at the same time");
+  sign(plan);
+  EXPECT_THAT(submit(plan).error_details(), HasSubstr("set 'blast_radius: 2'"));
 }
 
 TEST_F(HandedIn, TheBlastRadiusHoldsForAllGameDaysTogether) {

@@ -143,5 +143,23 @@ TEST_F(WorseThanPredicted, IsWhoFailsClearlyMoreOftenThanInEveryRun) {
   EXPECT_EQ(at(5, 0.01, 4), "");
 }
 
+TEST(SizeSearchGuard, TripsWhenNoAgentCountsAReadAfterTheFirstStage) {
+  v1::GameDayPlan plan = two_faults();
+  plan.set_is_size_search(true);
+  plan.mutable_injections(0)->set_fault(
+      "duration: 99s\nconfig_bloat: {file: 'f', entries: 512, stages: 3, over: 20s}\n");
+  v1::GameDayStatus status;
+  *status.add_injections()->mutable_touched() = packets(0);
+  status.set_at_s(12);
+  EXPECT_FALSE(is_file_unread(plan, status));
+  status.set_at_s(18);
+  EXPECT_TRUE(is_file_unread(plan, status));
+
+  v1::InjectionStatus& other = *status.add_injections();
+  EXPECT_FALSE(is_file_unread(plan, status)) << "this agent cannot count";
+  *other.mutable_touched() = packets(1);
+  EXPECT_FALSE(is_file_unread(plan, status));
+}
+
 }  // namespace
 }  // namespace chokepoint::controller

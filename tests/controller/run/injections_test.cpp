@@ -33,6 +33,27 @@ TEST_F(InjectionsOfTwo, AreOrderedWhenTheirTimeHasCome) {
   EXPECT_EQ(injections_.next_due(), 2);
 }
 
+TEST(InjectionsWithoutAPause, WaitUntilTheEarlierFaultIsSeenToBeReverted) {
+  v1::GameDayPlan plan;
+  add_fault(plan, "001", "a1", 0.1, 0.2);
+  add_fault(plan, "002", "b1", 0.3, 1);
+  add_fault(plan, "003", "b1", 1.3, 1);
+  Injections injections(plan, "day-1");
+  injections.take("a1", injected(injections.due(0.1).at(0).order->message));
+
+  const auto reverts = injections.due(2);
+
+  ASSERT_EQ(reverts.size(), 1U);
+  EXPECT_TRUE(injections.due(2.1).empty());
+  EXPECT_FALSE(injections.next_due());
+  EXPECT_FALSE(injections.is_over());
+  injections.take("a1", reverted(reverts[0].order->message));
+  const auto next = injections.due(2.2);
+  ASSERT_EQ(next.size(), 1U) << "the third follows the second";
+  EXPECT_EQ(next[0].order->message.inject().id(), "day-1-002");
+  EXPECT_EQ(injections.agents_hit(), 1U);
+}
+
 TEST_F(InjectionsOfTwo, AreInPlaceOnlyWhenAWitnessSawThem) {
   const v1::ToAgent order = inject_first();
 

@@ -81,6 +81,25 @@ TEST(LostTime, OfScatteredTimeoutsIsTheirShareOfTheFault) {
   EXPECT_NEAR(sum / 400, 6, 0.25);
 }
 
+// The probe keeps its two tests per second. Those from 5 s to 25 s fail, 5 s after their start.
+TEST(LostTime, CountsLateFailuresOnce) {
+  SampledRecord day(33);  // it has 35 samples
+  (*day.record.mutable_game_day()->mutable_resolution_s())["buy"] = 5.5;
+  for (int second = 0; second < 35; ++second) {
+    const bool fails = second >= 5 && second < 25;
+    day.value(fails ? SampledRecord::kFailed : SampledRecord::kSucceeded,
+              second + (fails ? 5 : 0)) += 2;
+  }
+
+  EXPECT_NEAR(lost_time_of(day.finish(), "buy").value_or(0), 20, 0.01);
+}
+
+TEST(LostTime, CountsTheTestsThatAWaitingCommandSkips) {
+  const v1::RunRecord day = probed_day({.failed = 1, .times_out = true, .probe_waits = true});
+
+  EXPECT_NEAR(lost_time_of(day, "buy").value_or(0), 20, 1.5);
+}
+
 TEST(PredictionVerdict, DoesNotFlipAtTheThresholdOfSlow) {
   EXPECT_EQ(missed_predictions({.delay_s = 0.095}, {.delay_s = 0.105}), 0);
   EXPECT_EQ(missed_predictions({.delay_s = 0.105}, {.delay_s = 0.095}), 0);

@@ -4,6 +4,7 @@
 #include <google/protobuf/text_format.h>
 
 #include "gameday/plan/complete_deployment.h"
+#include "gameday/plan/primitives.h"
 #include "tests/gameday/plan/plan_sources.h"
 
 namespace chokepoint::controller {
@@ -82,6 +83,33 @@ TEST(DeriveDeployment, PrefersTheServiceToAProcessThatCannotBeStopped) {
   const v1::MemberBinding& redis = deployment.components().at("redis").members(0);
   EXPECT_EQ(redis.process(), "");
   EXPECT_EQ(redis.service(), "redis");
+}
+
+TEST(DeriveDeployment, FreezesEachProcessThatCanOnlyBePaused) {
+  const v1::Scenario scenario = loaded(R"(
+scenario: s
+components: {app: {replicas: 2}}
+capabilities: {buy: app}
+faults: {hang: {at: 1s, for: 5s, cut_off: app, frozen: true}}
+)");
+  const v1::AgentsReply offers = parsed_offers(R"(probes: 'buy' agents {is_connected: true hello {
+      agent: 'a'
+      offers {kind: 'processes' name: 'one' component: 'app' is_pause_only: true}
+      offers {kind: 'processes' name: 'two' component: 'app' is_pause_only: true}
+      offers {kind: 'services' name: 'one' component: 'app'}
+      offers {kind: 'services' name: 'two' component: 'app'}}})");
+  const LoadedDeployment bound =
+      complete_deployment({}, derive_deployment(scenario, offers).deployment, {}, scenario);
+  const auto fault = [&](v1::State state) {
+    v1::Injection injection;
+    injection.set_fault("hang");
+    injection.set_target("app/1");
+    injection.set_state(state);
+    return primitives_of(injection, Names(scenario), scenario, bound.deployment).faults.at(0).body;
+  };
+
+  EXPECT_EQ(fault(v1::STATE_CUT_OFF), "process_pause: {process: 'two'}\n");
+  EXPECT_EQ(fault(v1::STATE_DOWN), "service_block: {service: 'two', action: reject}\n");
 }
 
 TEST(DeriveDeployment, KeepsPodsApartAndSkipsThoseOfOtherNodes) {
@@ -209,6 +237,8 @@ TEST(CompleteDeployment, ToleratesHarmWithinObjectivesUnlessTheFileSetsTheGuard)
   };
   EXPECT_FALSE(guards("").tolerate_within_objectives());
   EXPECT_EQ(guards("").outside_band(), 11);
+  EXPECT_EQ(guards("").recover_within(), 120);
+  EXPECT_FALSE(guards("guards: {watch_after: 5s}").has_recover_within());
 
   scenario.mutable_capabilities()->at("buy").mutable_slo()->set_rto(40);
   EXPECT_TRUE(guards("").tolerate_within_objectives());

@@ -81,9 +81,9 @@ TEST(Plan, CountsTheAgentsThatHaveFaultsAtTheSameTime) {
   plan.mutable_injections(0)->set_at_s(10);
   plan.mutable_injections(0)->set_duration_s(10);
   plan.mutable_injections(1)->set_at_s(20);
-  EXPECT_EQ(agents_at_once(plan), 2U) << "the first needs a moment to be reverted";
-  plan.mutable_injections(1)->set_at_s(21);
-  EXPECT_EQ(agents_at_once(plan), 1U);
+  EXPECT_EQ(agents_at_once(plan), 1U) << "the second waits for the revert of the first";
+  plan.mutable_injections(1)->set_at_s(19.999);
+  EXPECT_EQ(agents_at_once(plan), 2U);
 }
 
 TEST(Plan, IsRefusedWhenThePredictionExceedsTheBudget) {

@@ -61,6 +61,11 @@ class SizeSearchTest : public testing::Test {
     const int stages = static_cast<int>(number_after("stages", injection.fault()));
     v1::ShowReply reply;
     reply.mutable_status()->set_state(ending_.value_or(v1::GAME_DAY_STATE_INCONCLUSIVE));
+    if (is_unread_) {
+      reply.mutable_status()->add_injections()->mutable_touched()->set_unit("reads");
+      reply.mutable_record()->add_injections()->set_at_s(1);
+      reply.mutable_record()->set_horizon_s(10);
+    }
     for (int stage = 0; stage < stages && !ending_; ++stage) {
       if (number_after("entries", injection.fault()) / std::exp2(stages - 1 - stage) <= limit_)
         continue;
@@ -81,6 +86,7 @@ class SizeSearchTest : public testing::Test {
   double delay_ = 0.5;    // from the start of a stage to that of the first failed test
   double to_report_ = 0;  // from there until the probe reports the outage
   std::optional<v1::GameDayState> ending_;
+  bool is_unread_ = false;
   const SizeSearchCalls calls_{.check = [this](const v1::GameDayPlan& plan) { return check(plan); },
                                .play = [this](const v1::GameDayPlan& plan) { return play(plan); }};
 };
@@ -158,6 +164,22 @@ TEST_F(SizeSearchTest, FindsNoLimitWhenSomethingElseEndsIt) {
     ASSERT_FALSE(found);
     EXPECT_EQ(found.error().code, code);
   }
+}
+
+TEST_F(SizeSearchTest, NamesTheMissingReloadOfAFileThatNobodyReads) {
+  is_unread_ = true;
+  ending_ = v1::GAME_DAY_STATE_ABORTED;
+
+  const Result<v1::SizeLimit> found = search();
+
+  ASSERT_FALSE(found);
+  EXPECT_THAT(found.error().hint, HasSubstr("--reload features=READER"));
+
+  const SizeSearch with_restart = prepare().at(0);
+  plan_.add_injections()->set_state(v1::STATE_DOWN);
+  const Result<v1::SizeLimit> continued = find_size_limit(with_restart, calls_, plan_);
+  ASSERT_TRUE(continued);
+  EXPECT_TRUE(continued->is_unread());
 }
 
 TEST_F(SizeSearchTest, KeepsASizeThatTheUserChose) {
