@@ -38,7 +38,7 @@ std::vector<std::string> calibrated_values(const v1::Scenario& design) {
   std::vector<std::string> changes;
   for (const std::string& name : sorted_names(design.origins())) {
     const v1::Origin& origin = design.origins().at(name);
-    if (origin.type() == kGameDayOrigin) changes.push_back(origin.resource());
+    if (is_from_staging(origin)) changes.push_back(origin.resource());
   }
   return changes;
 }

@@ -144,7 +144,7 @@ Exposure component_exposure(const FailureSpace& space, const DesignView& view,
   };
   // In an imported design, provider outages are grouped into one line of the review.
   const bool is_imported = std::ranges::any_of(view.design.origins(), [](const auto& entry) {
-    return !entry.second.type().empty() && entry.second.type() != kGameDayOrigin;
+    return !entry.second.type().empty() && !is_from_staging(entry.second);
   });
   const bool is_global = is_imported && spec.external() && spec.in().empty() &&
                          is_single_instance(spec) && !spec.has_standby();

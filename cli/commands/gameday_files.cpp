@@ -154,6 +154,18 @@ Errors FilePlanner::measure_baseline(const v1::ControllerAddress& address) {
   return problems.empty() ? planner_.use_baseline(reply->baseline()) : problems;
 }
 
+Finding<controller::Staging> FilePlanner::staging() {
+  controller::Staging staging;
+  if (const Errors errors = planner_.plan_for_trials(staging.plan); !errors.empty()) return errors;
+  staging.scenario = scenario();
+  staging.has_own_outside_band = planner_.has_own_outside_band();
+  return staging;
+}
+
+controller::SimulateRun FilePlanner::simulator() const {
+  return [this](const v1::Scenario& design) { return planner_.run_once(design); };
+}
+
 Finding<v1::GameDayPlan> FilePlanner::plan() {
   v1::GameDayPlan plan;
   if (const Errors errors = planner_.plan(plan); !errors.empty()) {

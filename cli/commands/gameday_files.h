@@ -7,6 +7,8 @@
 #include "cli/commands/gameday_plan.h"
 #include "cli/files/scenario_source.h"
 #include "cli/terminal/fail.h"
+#include "gameday/calibrate/corrections.h"
+#include "gameday/measure/staging.h"
 #include "gameday/plan/planner.h"
 
 namespace chokepoint::cli {
@@ -28,6 +30,12 @@ class FilePlanner {
   // The plan may have errors of its own: see plan_errors.
   Finding<v1::GameDayPlan> plan();
 
+  // Instead of plan(), after measure_baseline(). It lacks what the controller offers.
+  Finding<controller::Staging> staging();
+  // Runs a design once. It refers to this object.
+  controller::SimulateRun simulator() const;
+
+  const ScenarioSource& source() const { return source_; }
   const v1::Scenario& scenario() const { return planner_.scenario(); }
   bool needs_offers() const { return planner_.needs_offers(); }
   bool has_primaries() const { return planner_.has_primaries(); }

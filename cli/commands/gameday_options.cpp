@@ -2,9 +2,11 @@
 #include <fmt/format.h>
 
 #include <cstdlib>
+#include <utility>
 
 #include "cli/commands/commands.h"
 #include "cli/commands/gameday.h"
+#include "cli/commands/gameday_measure.h"
 #include "cli/commands/gameday_plan.h"
 #include "cli/commands/gameday_run.h"
 #include "cli/commands/shared_options.h"
@@ -16,7 +18,9 @@ namespace chokepoint::cli {
 namespace {
 
 struct GameDayRequest {
-  GameDayRunArguments run;  // `plan` uses its plan
+  GameDayRunArguments run;   // `plan` uses its plan
+  MeasureArguments measure;  // it gets the plan of `run`
+  std::string budget = "5min";
   std::string pace = "1x";
   std::string duration;
   std::string fail_on = "both";
@@ -47,33 +51,17 @@ void add_controller(CLI::App& command, SessionOptions& session) {
   option("--key", "CHOKEPOINT_KEY", "Client private key (PEM)", address.mutable_key());
 }
 
-// The flags that `plan` and `run` share.
-void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
+// The flags that say what the staging system is, and how it is guarded.
+void add_staging(CLI::App& command, GameDayRequest& request) {
   GameDayPlanArguments& arguments = request.run.plan;
-  add_common(command, arguments.file, arguments.request.overrides, arguments.request.seed, is_json);
-  add_faults(command, arguments.request.faults);
-  command.get_option("--fault")->description(
-      "Inject this fault, besides the scheduled ones; repeatable");
   const auto repeated = [&](const char* name, std::vector<std::string>& values, const char* type,
                             const char* about) {
     return command.add_option(name, values, about)->type_name(type)->allow_extra_args(false);
   };
-  command
-      .add_option("--finding", arguments.request.finding,
-                  "Play this finding of `search`; by default for 1min")
-      ->type_name("NUMBER")
-      ->check(CLI::Range(1, 100000));
-  command.add_option("--for", request.duration, "Let the faults last this long")
-      ->type_name("DURATION");
   command.add_option("--deployment", arguments.deployment,
                      "Deployment file: maps scenario names to hosts (derived from the agents)");
   repeated("--check", arguments.request.checks, "NAME",
            "Abort when this probe of the controller fails, such as a Prometheus query; repeatable");
-  command.add_option("--variant", arguments.request.variant, "Variant to simulate (base)")
-      ->type_name("NAME");
-  command.add_option("--pace", request.pace, "Pace; 60x plays one scenario minute per second (1x)");
-  command.add_option("--seeds", arguments.request.seeds, "Number of runs for the prediction (10)")
-      ->check(CLI::Range(1, 1000));
   SessionOptions& session = request.session;
   add_controller(command, session);
   CLI::Option* local = command.add_flag("--local", session.is_local,
@@ -94,6 +82,28 @@ void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
       ->needs(local);
   repeated("--http", session.http, "COMPONENT", "With --local: this component speaks HTTP/1")
       ->needs(local);
+}
+
+// The flags that `plan` and `run` share.
+void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
+  GameDayPlanArguments& arguments = request.run.plan;
+  add_common(command, arguments.file, arguments.request.overrides, arguments.request.seed, is_json);
+  add_faults(command, arguments.request.faults);
+  command.get_option("--fault")->description(
+      "Inject this fault, besides the scheduled ones; repeatable");
+  command
+      .add_option("--finding", arguments.request.finding,
+                  "Play this finding of `search`; by default for 1min")
+      ->type_name("NUMBER")
+      ->check(CLI::Range(1, 100000));
+  command.add_option("--for", request.duration, "Let the faults last this long")
+      ->type_name("DURATION");
+  command.add_option("--variant", arguments.request.variant, "Variant to simulate (base)")
+      ->type_name("NAME");
+  command.add_option("--pace", request.pace, "Pace; 60x plays one scenario minute per second (1x)");
+  command.add_option("--seeds", arguments.request.seeds, "Number of runs for the prediction (10)")
+      ->check(CLI::Range(1, 1000));
+  add_staging(command, request);
 }
 
 void add_plan(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
@@ -133,6 +143,47 @@ void add_play(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
   command->add_flag("--dry-run", arguments.is_dry_run, "Check and plan; inject nothing");
 }
 
+void add_measure(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
+  CLI::App* command = gameday.add_subcommand(
+      "measure", "Play short faults, and write what they show into the scenario");
+  command->formatter(with_examples(
+      "  chokepoint gameday measure shop.yaml --dry-run\n"
+      "  chokepoint gameday measure shop.yaml --local --probe buy=http://127.0.0.1:8080/buy\n"));
+  MeasureArguments& arguments = request.measure;
+  command->add_option("FILE", request.run.plan.file, "Scenario, or files to import")->required();
+  command->add_option("--budget", request.budget, "Limit for all faults together (5min)")
+      ->type_name("DURATION");
+  command
+      ->add_option("--for", request.duration,
+                   "Longest loss of a copy (5 s more than the rto; 20s to 1min)")
+      ->type_name("DURATION");
+  command->add_option("--only", arguments.components, "Measure only this component; repeatable")
+      ->type_name("COMPONENT")
+      ->allow_extra_args(false);
+  command
+      ->add_option("--variant", request.run.plan.request.variant,
+                   "Variant that describes staging (base)")
+      ->type_name("NAME");
+  command->add_option("--name", arguments.name, "Variant that gets the values (measured)")
+      ->type_name("NAME");
+  command->add_option("--out", arguments.out, "Write the scenario to this file (FILE)")
+      ->type_name("FILE");
+  command
+      ->add_option("--records", arguments.folder,
+                   "Folder for the observations (records/DATE-measure)")
+      ->type_name("FOLDER");
+  command->add_flag("--dry-run", arguments.is_dry_run, "Show the plan; inject nothing");
+  command->add_flag("--json", is_json, "Print the result as JSON");
+  add_staging(*command, request);
+}
+
+Result<double> duration_of(const char* flag, const std::string& text) {
+  const Result<Number> duration = parse_quantity(text, v1::UNIT_DURATION);
+  if (duration && duration->value > 0) return duration->value;
+  return Error{.message = fmt::format("{} must be a duration above 0, not '{}'", flag, text),
+               .hint = fmt::format("write it with its unit: {} 1min", flag)};
+}
+
 Status read_planning_flags(GameDayRequest& request) {
   GameDayPlanArguments& arguments = request.run.plan;
   const Result<double> pace = pace_of(request.pace);
@@ -142,14 +193,22 @@ Status read_planning_flags(GameDayRequest& request) {
   arguments.session = request.session;
   arguments.session.scenario_file = arguments.file;
   if (request.duration.empty()) return Ok{};
-  const Result<Number> duration = parse_quantity(request.duration, v1::UNIT_DURATION);
-  if (!duration || duration->value <= 0) {
-    return Error{
-        .message = fmt::format("--for must be a duration above 0, not '{}'", request.duration),
-        .hint = "write it with its unit: --for 1min"};
-  }
-  arguments.request.duration = duration->value;
+  const Result<double> duration = duration_of("--for", request.duration);
+  if (!duration) return duration.error();
+  arguments.request.duration = *duration;
   return Ok{};
+}
+
+Exit run_measure(GameDayRequest& request, const Io& io) {
+  if (Status read = read_planning_flags(request); !read) return fail(io, read.error());
+  const Result<double> budget = duration_of("--budget", request.budget);
+  if (!budget) return fail(io, budget.error());
+  MeasureArguments& arguments = request.measure;
+  arguments.plan = request.run.plan;
+  arguments.budget_s = *budget;
+  arguments.longest_s = std::exchange(arguments.plan.request.duration, std::nullopt);
+  arguments.plan.request.corrects = false;
+  return gameday_measure(arguments, io);
 }
 
 bool names_controller(const CLI::App& command, const v1::ControllerAddress& address) {
@@ -172,6 +231,7 @@ Exit run_gameday(const CLI::App& gameday, GameDayRequest& request, Output output
     if (request.fail_on == "prediction") request.run.fail_on = FailOn::prediction;
     return gameday_run(request.run, io);
   }
+  if (name == "measure") return run_measure(request, io);
   if (name == "start") return gameday_start(request.others, io);
   if (name == "watch") return gameday_watch(request.others, io);
   if (name == "abort") return gameday_abort(request.others, io);
@@ -194,10 +254,12 @@ Subcommand add_gameday(CLI::App& app) {
       app.add_subcommand("gameday", "Inject faults into a staging system, and test the prediction");
   gameday->require_subcommand(1);
   gameday->formatter(with_examples(
+      "  chokepoint gameday measure shop.yaml\n"
       "  chokepoint gameday run shop.yaml --fault power-cut\n"
       "  chokepoint gameday plan shop.yaml --deployment staging.yaml --out plan.json\n"
       "  chokepoint gameday start plan.json --out records/first\n"
       "  chokepoint gameday list\n"));
+  add_measure(*gameday, request, is_json);
   add_play(*gameday, request, is_json);
   add_plan(*gameday, request, is_json);
   GameDayArguments& arguments = request.others;

@@ -4,27 +4,23 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <chrono>
 #include <filesystem>
 
 #include "base/atomic_file.h"
-#include "base/instant.h"
 #include "base/shell.h"
 #include "cli/commands/gameday.h"
 #include "cli/commands/gameday_files.h"
+#include "cli/commands/gameday_player.h"
 #include "cli/commands/report.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/run_folder.h"
 #include "cli/remote/controller_client.h"
 #include "cli/render/gameday_plan.h"
-#include "cli/render/gameday_status.h"
 #include "cli/render/json.h"
 #include "cli/render/junit.h"
 #include "cli/terminal/signals.h"
-#include "cli/terminal/watching.h"
 #include "gameday/plan/make_plan.h"
 #include "gameday/plan/size_search.h"
-#include "gameday/plan/states.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -33,22 +29,6 @@ constexpr std::uintmax_t kResultBytes = 4 << 20;
 constexpr const char* kDeploymentName = "deployment.yaml";
 constexpr const char* kJunitName = "junit.xml";
 constexpr const char* kPageName = "report.html";
-
-// records/2026-05-07-232000-zone-lost
-std::filesystem::path new_result_folder(const v1::GameDayPlan& plan) {
-  std::string time =
-      format_instant(std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now()));
-  std::erase_if(time, [](char letter) { return letter == ':' || letter == 'Z'; });
-  std::ranges::replace(time, 'T', '-');
-  const std::string name = fmt::format("records/{}-{}", time,
-                                       plan.faults_size() == 1 ? plan.faults(0) : plan.scenario());
-  std::string free = name;
-  std::error_code ignored;
-  for (int number = 2; std::filesystem::exists(free, ignored); ++number) {
-    free = fmt::format("{}-{}", name, number);
-  }
-  return free;
-}
 
 void add_new_problems(const Errors& found, Errors& problems) {
   for (const Error& error : found) {
@@ -60,7 +40,11 @@ void add_new_problems(const Errors& found, Errors& problems) {
 class GameDayRun {
  public:
   GameDayRun(const GameDayRunArguments& arguments, const Io& io)
-      : arguments_(arguments), io_(io), planner_(arguments.plan, io), folder_(arguments.folder) {}
+      : arguments_(arguments),
+        io_(io),
+        planner_(arguments.plan, io),
+        folder_(arguments.folder),
+        player_(io) {}
 
   Exit run() {
     if (const Errors errors = planner_.load(); !errors.empty()) return fail(io_, errors);
@@ -151,64 +135,10 @@ class GameDayRun {
     return print(io_.out, is_json ? plan_json(plan_) : gameday_plan(plan_, colour_for(io_.out)));
   }
 
-  Result<std::string> start(ControllerClient& client, const v1::GameDayPlan& plan) {
-    const Result<v1::SubmitReply> submitted = client.submit(plan);
-    if (!submitted) return submitted.error();
-    if (is_interrupted()) return Error{.message = "interrupted"};
-    v1::StartRequest request;
-    request.set_id(submitted->id());
-    request.set_scenario_sha256(plan.scenario_sha256());
-    request.set_deployment_sha256(plan.deployment_sha256());
-    notice_.set(still_active_text(submitted->id(), {}));
-    const Result<v1::GameDayStatus> started = client.start(request);
-    if (!started) return started.error();
-    (void)print(io_.err, fmt::format("{} has begun and takes about {}; Ctrl-C aborts it and "
-                                     "reverts its faults\n",
-                                     submitted->id(), clock_of(started->length_s())));
-    return submitted->id();
-  }
-
-  Status watch(ControllerClient& client, const std::string& id) {
-    Watching watching(io_);
-    v1::GameDayStatus seen;
-    seen.set_id(id);
-    bool is_aborted = false;
-    // The controller sends a status each second, so an interruption is noticed in time.
-    const Result<v1::GameDayStatus> last = client.watch(id, [&](const v1::GameDayStatus& status) {
-      seen = status;
-      notice_.set(still_active_text(id, status));
-      watching.show(status);
-      if (!is_interrupted() || controller::is_final(status.state())) return;
-      if (is_aborted) {
-        // A second abort ends the wait for users.
-        if (is_interrupted_twice() && status.recovery().is_watching()) (void)client.abort(id, "");
-        return;
-      }
-      watching.end();
-      (void)print(io_.err,
-                  "interrupted: aborting, and waiting until all faults are reverted; "
-                  "another Ctrl-C skips the wait for users\n");
-      is_aborted = static_cast<bool>(client.abort(id, "the command was interrupted"));
-    });
-    watching.end();
-    if (last) return Ok{};
-    // The controller may run on, and inject faults that nobody watches.
-    Error lost = controller_lost(last.error(), seen);
-    lost.code = Code::not_reverted;
-    if (!client.abort(id, "the command lost its connection")) {
-      lost.hint += fmt::format("\nif the controller still runs: chokepoint gameday abort {}", id);
-    }
-    return lost;
-  }
-
   controller::SizeSearchCalls calls_to(ControllerClient& client) {
     return {.check = [&client](const v1::GameDayPlan& plan) { return client.check(plan); },
-            .play = [this, &client](const v1::GameDayPlan& plan) -> Result<v1::ShowReply> {
-              const Result<std::string> id = start(client, plan);
-              if (!id) return id.error();
-              if (Status watched = watch(client, *id); !watched) return watched.error();
-              return client.show(*id);
-            }};
+            .play = [this,
+                     &client](const v1::GameDayPlan& plan) { return player_.play(client, plan); }};
   }
 
   Status write_results(const v1::ShowReply& reply, RunFolder& folder) const {
@@ -228,7 +158,8 @@ class GameDayRun {
   }
 
   Exit play(ControllerClient& client) {
-    if (folder_.empty()) folder_ = new_result_folder(plan_);
+    if (folder_.empty())
+      folder_ = new_result_folder(plan_.faults_size() == 1 ? plan_.faults(0) : plan_.scenario());
     if (!planner_.derived_text().empty()) {
       plan_.set_deployment_file(
           std::filesystem::absolute(folder_ / kDeploymentName).lexically_normal());
@@ -247,9 +178,9 @@ class GameDayRun {
       if (!limit) return fail(io_, limit.error());
       (void)print(io_.err, controller::text_of(*limit) + "\n");
     }
-    const Result<std::string> id = start(client, plan_);
+    const Result<std::string> id = player_.start(client, plan_);
     if (!id) return refuse({id.error()});
-    if (Status watched = watch(client, *id); !watched) return fail(io_, watched.error());
+    if (Status watched = player_.watch(client, *id); !watched) return fail(io_, watched.error());
     const Result<v1::ShowReply> reply = client.show(*id);
     if (!reply) return fail(io_, reply.error());
     const Exit exit = exit_of_game_day(*reply, arguments_.fail_on, is_interrupted());
@@ -268,7 +199,7 @@ class GameDayRun {
   std::filesystem::path folder_;
   v1::GameDayPlan plan_;
   std::vector<controller::SizeSearch> searches_;
-  InterruptionNotice notice_;
+  GameDayPlayer player_;
 };
 
 }  // namespace

@@ -79,15 +79,15 @@ std::optional<v1::RunRecord> previous_record(Store& store, const std::string& id
   return std::nullopt;
 }
 
-// A size search predicts nothing, so it is neither met nor missed.
-v1::StateNote size_search_result(v1::StateNote end) {
+// A size search or a trial predicts nothing, so it is neither met nor missed.
+v1::StateNote unjudged_result(const v1::GameDayPlan& plan, v1::StateNote end) {
   end.mutable_objectives()->set_result(v1::GameDayVerdict::RESULT_NOT_APPLICABLE);
   end.mutable_prediction()->set_result(v1::GameDayVerdict::RESULT_NOT_APPLICABLE);
   if (end.state() == v1::GAME_DAY_STATE_MET) {
     end.set_state(v1::GAME_DAY_STATE_INCONCLUSIVE);
-    end.set_reason("no probe failed");
+    end.set_reason(plan.has_trial() ? "it only measures" : "no probe failed");
   }
-  end.set_reason("size search: " + end.reason());
+  end.set_reason((plan.has_trial() ? "trial: " : "size search: ") + end.reason());
   return end;
 }
 
@@ -96,7 +96,7 @@ v1::StateNote size_search_result(v1::StateNote end) {
 v1::StateNote decide_result(Store& store, const std::string& id, const v1::GameDayPlan& plan,
                             std::vector<StoredNote> notes, const v1::GameDayNote& end,
                             const RunConditions& conditions) {
-  if (plan.is_size_search()) return size_search_result(end.state());
+  if (plan.is_size_search() || plan.has_trial()) return unjudged_result(plan, end.state());
   notes.push_back({.id = id, .note = end});
   v1::StateNote& result = *notes.back().note.mutable_state();
   result.mutable_objectives();  // the record then has impacts, unlike one of version 0.2

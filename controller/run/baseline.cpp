@@ -236,7 +236,7 @@ Result<Askers> baseline_askers(const v1::Deployment& deployment,
 }
 
 bool needs_baseline(const v1::GameDayPlan& plan, const Registry& registry) {
-  if (plan.is_size_search() ||
+  if (plan.is_size_search() || plan.has_trial() ||
       seconds_since_1970() - plan.baseline().measured_at() < kRecentBaseline) {
     return false;
   }

@@ -47,6 +47,7 @@ GameDay::GameDay(Store& store, Registry& registry, const StoredGameDay& game_day
       watch_(plan_),
       progress_(game_day) {
   zero_ = Clock::now() + steady(plan_.deployment().guards().steady_before());
+  if (plan_.has_trial()) trial_.emplace(plan_, registry_);
   registry_.add(this);
   enter(v1::GAME_DAY_STATE_STEADYING, "");
   thread_ = std::thread([this] { run(); });
@@ -178,6 +179,14 @@ void GameDay::asked(const std::string& capability, const Asked& one) {
   sample.set_capability(capability);
   sample.set_asked(sample.asked() + 1);
   sample.set_longest_s(std::max(sample.longest_s(), static_cast<float>(one.answer.took_s)));
+  if (trial_) {
+    v1::ProbeTest& test = *sample.add_tests();
+    test.set_capability(capability);
+    test.set_at_s(at_s(one.began));
+    test.set_took_s(one.answer.took_s);
+    test.set_is_good(one.answer.is_good);
+    trial_->add(test);
+  }
   if (one.answer.is_assumed) conditions_.assumed.insert(capability);
   if (!one.answer.is_good) return;
   sample.set_succeeded(sample.succeeded() + 1);
@@ -189,7 +198,9 @@ void GameDay::run() {
     wait_for_stragglers();
     return finish();
   }
-  if (options_.load != nullptr) load_.emplace(*options_.load);
+  // A step of load begins after the check of the steady state.
+  if (options_.load != nullptr && plan_.trial().kind() != v1::Trial::KIND_LOAD)
+    load_.emplace(*options_.load);
   checks_.emplace(plan_.deployment().guards(), std::move(options_.checks));
   writes_.emplace(plan_, askers_);
   for (auto& [capability, asker] : askers_) {
@@ -234,7 +245,7 @@ void GameDay::carry_out() {
     sample();
     // In a wait beyond the predicted end, an abort could stop only the load.
     if (!injections_.is_over() || now_s() < length || load_) guard();
-    if (injections_.is_over() && has_watched_users()) return;
+    if (!follow_trial() && injections_.is_over() && has_watched_users()) return;
     const double next = injections_.next_due().value_or(std::numeric_limits<double>::infinity());
     wait(std::clamp(next - now_s(), 0.0, kTick));
   }

@@ -30,6 +30,7 @@
 #include "controller/run/load_generator.h"
 #include "controller/run/progress.h"
 #include "controller/run/recovery_watch.h"
+#include "controller/run/trial_run.h"
 #include "controller/run/write_checks.h"
 #include "controller/store/store.h"
 
@@ -110,6 +111,9 @@ class GameDay final : public AgentListener, public Prober::Listener {
   // Returns false.
   bool refuse(const std::string& why);
   void carry_out();
+  // Begins and ends a trial. True until it has ended; false for any other game day.
+  bool follow_trial();
+  void end_trial(double at_s);
   // Agents have their lease to answer, and at least so long.
   void take_back(double at_least_s = 0);
   // Call it only while no fault is out. The first call begins the watch.
@@ -152,6 +156,7 @@ class GameDay final : public AgentListener, public Prober::Listener {
   std::optional<Checks> checks_;
   std::optional<LoadGenerator> load_;
   std::optional<WriteChecks> writes_;
+  std::optional<TrialRun> trial_;
   std::optional<v1::TrippedGuard> guard_;
   // After a restart, nothing is known about the system from this second on.
   std::optional<double> interrupted_s_;

@@ -32,8 +32,10 @@ bool GameDay::only_watches() const {
 void GameDay::take_back(double at_least_s) {
   enter(v1::GAME_DAY_STATE_REVERTING, reason_to_abort());
   spdlog::warn("{}: {}; reverting all faults", id_, reason_to_abort());
-  take_changes(injections_.revert_all(now_s()));
+  const double reverted_s = now_s();
+  take_changes(injections_.revert_all(reverted_s));
   if (load_) load_->stop();
+  end_trial(reverted_s);
   const double until =
       now_s() + std::max(longest_lease(), at_least_s) + plan_.deployment().guards().revert_within();
   while (injections_.is_anything_out() ? now_s() < until : !has_watched_users()) {

@@ -245,6 +245,11 @@ v1::AgentsReply GameDays::agents() const {
   for (const std::string& name : sorted_names(config_.probes())) reply.add_probes(name);
   for (const std::string& name : sorted_names(config_.primaries())) reply.add_primaries(name);
   reply.set_blast_radius(config_.blast_radius());
+  reply.set_plays_trials(true);
+  if (config_.has_load()) {
+    reply.mutable_load()->set_rate(config_.load().rate());
+    reply.mutable_load()->set_max_rate(most_load(config_.load()));
+  }
   return reply;
 }
 
@@ -279,6 +284,7 @@ std::vector<Error> GameDays::conflicts(const v1::GameDayPlan& plan) {
 }
 
 Status GameDays::is_small_enough(const v1::GameDayPlan& plan) {
+  if (Status allowed = check_load_step(plan.trial(), config_); !allowed) return allowed;
   const std::lock_guard lock(mutex_);
   std::size_t others = 0;
   for (const auto& [id, game_day] : running_) {

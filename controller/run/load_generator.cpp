@@ -1,12 +1,16 @@
 #include "controller/run/load_generator.h"
 
 #include <fcntl.h>
+#include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <chrono>
+#include <cmath>
+#include <memory>
+#include <string_view>
 #include <system_error>
-#include <utility>
 #include <vector>
 
 #include "controller/probes/command_run.h"
@@ -24,9 +28,30 @@ exec "$@" 3<&-)";
 constexpr int kLoadGrace = 2;       // seconds
 constexpr double kUnlimited = 1e9;  // seconds
 
+constexpr double kMostTimesRate = 16;
+constexpr double kMostCopies = 64;
+constexpr std::string_view kRatePlaceholder = "{rate}";
+
+bool takes_rate(const v1::LoadCommand& load) {
+  return std::ranges::any_of(load.command(), [](const std::string& word) {
+    return word.find(kRatePlaceholder) != std::string::npos;
+  });
+}
+
+std::string with_rate(std::string word, double rate) {
+  for (std::size_t at = 0; (at = word.find(kRatePlaceholder, at)) != std::string::npos;)
+    word.replace(at, kRatePlaceholder.size(), fmt::format("{:.12g}", rate));
+  return word;
+}
+
 }  // namespace
 
-LoadGenerator::LoadGenerator(const v1::LoadCommand& load) {
+double most_load(const v1::LoadCommand& load) {
+  const double most = load.has_max_rate() ? load.max_rate() : kMostTimesRate * load.rate();
+  return load.rate() > 0 && takes_rate(load) ? most : std::min(most, kMostCopies * load.rate());
+}
+
+LoadGenerator::LoadGenerator(const v1::LoadCommand& load, double rate) {
   std::array<int, 2> pipe{};
   if (::pipe2(pipe.data(), O_CLOEXEC) != 0) {
     early_end_ = "cannot make a pipe: " + std::generic_category().message(errno);
@@ -35,17 +60,26 @@ LoadGenerator::LoadGenerator(const v1::LoadCommand& load) {
   lifeline_ = Descriptor(pipe[1]);
   std::vector<std::string> words = {"/bin/sh", "-c", kLifelineScript, "chokepoint-load",
                                     std::to_string(kLoadGrace)};
-  words.insert(words.end(), load.command().begin(), load.command().end());
-  end_ = std::async(std::launch::async, [words = std::move(words), read_end = Descriptor(pipe[0])] {
-    CommandRun command(words, {.lifeline = read_end.number(), .grace_s = kLoadGrace});
-    const Deadline deadline(kUnlimited);
-    return one_line(describe(command.run(deadline), deadline));
-  });
+  // Without a `rate`, nothing stands for it.
+  for (const std::string& word : load.command())
+    words.push_back(rate > 0 ? with_rate(word, rate) : word);
+  const bool is_one = takes_rate(load) || load.rate() <= 0;
+  const auto read_end = std::make_shared<Descriptor>(pipe[0]);
+  for (long copies = is_one ? 1 : std::max(1L, std::lround(rate / load.rate())); copies > 0;
+       --copies) {
+    ends_.push_back(std::async(std::launch::async, [words, read_end] {
+      CommandRun command(words, {.lifeline = read_end->number(), .grace_s = kLoadGrace});
+      const Deadline deadline(kUnlimited);
+      return one_line(describe(command.run(deadline), deadline));
+    }));
+  }
 }
 
 LoadGenerator::~LoadGenerator() {
   lifeline_.reset();
-  if (end_.valid()) end_.wait();
+  for (const std::future<std::string>& end : ends_) {
+    if (end.valid()) end.wait();
+  }
 }
 
 void LoadGenerator::stop() {
@@ -54,9 +88,11 @@ void LoadGenerator::stop() {
 }
 
 const std::string& LoadGenerator::early_end() {
-  const bool has_ended = lifeline_.is_open() && end_.valid() &&
-                         end_.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
-  if (has_ended) early_end_ = end_.get();
+  for (std::future<std::string>& end : ends_) {
+    const bool has_ended = lifeline_.is_open() && end.valid() &&
+                           end.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+    if (has_ended) early_end_ = end.get();
+  }
   return early_end_;
 }
 

@@ -4,15 +4,21 @@
 
 #include <future>
 #include <string>
+#include <vector>
 
 #include "base/descriptor.h"
 #include "chokepoint/v1/controller.pb.h"
 
 namespace chokepoint::controller {
 
+// The most that a trial may ask of it, in requests per second; 0 if it has no `rate`.
+double most_load(const v1::LoadCommand& load);
+
 class LoadGenerator {
  public:
-  explicit LoadGenerator(const v1::LoadCommand& load);
+  // Sends so many requests per second: by `{rate}` in its arguments, or else by several copies.
+  LoadGenerator(const v1::LoadCommand& load, double rate);
+  explicit LoadGenerator(const v1::LoadCommand& load) : LoadGenerator(load, load.rate()) {}
   // Stops it, and waits until it has ended.
   ~LoadGenerator();
   LoadGenerator(const LoadGenerator&) = delete;
@@ -24,8 +30,8 @@ class LoadGenerator {
   const std::string& early_end();
 
  private:
-  Descriptor lifeline_;  // the write end of a pipe; closing it ends the load
-  std::future<std::string> end_;
+  Descriptor lifeline_;                         // the write end of a pipe; closing it ends the load
+  std::vector<std::future<std::string>> ends_;  // one for each copy
   std::string early_end_;
 };
 

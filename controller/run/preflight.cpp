@@ -12,6 +12,7 @@
 #include "controller/probes/command_run.h"
 #include "controller/probes/one_line.h"
 #include "controller/run/injections.h"
+#include "controller/run/load_generator.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -139,6 +140,17 @@ std::vector<Error> try_requests(const v1::Deployment& deployment, const PlanRequ
     if (auto error = trial.get()) errors.push_back(*std::move(error));
   }
   return errors;
+}
+
+Status check_load_step(const v1::Trial& trial, const v1::ControllerConfig& config) {
+  const double most = most_load(config.load());
+  if (trial.kind() != v1::Trial::KIND_LOAD || (trial.rate() > 0 && trial.rate() <= most))
+    return Ok{};
+  return Error{
+      .code = Code::denied,
+      .message =
+          fmt::format("a load of {:g}/s is not allowed; the most is {:g}/s", trial.rate(), most),
+      .hint = "set 'rate' and 'max_rate' of 'load' in the configuration of the controller"};
 }
 
 Error all_of(const std::vector<Error>& errors) {

@@ -96,9 +96,7 @@ class Writing {
 
   void add_value(const std::string& change, const std::string& file) {
     variant_.changes.push_back(change);
-    variant_.changes.push_back(fmt::format("origins.{}={{type: {}, resource: {}, file: {}}}",
-                                           origin_name(change), kGameDayOrigin, yaml_scalar(change),
-                                           yaml_scalar(file)));
+    variant_.changes.push_back(origin_change(change, kGameDayOrigin, file));
   }
 
   void say_what_fits() {
@@ -167,6 +165,18 @@ class Writing {
 };
 
 }  // namespace
+
+std::string origin_change(const std::string& change, std::string_view type,
+                          const std::string& file) {
+  return fmt::format("origins.{}={{type: {}, resource: {}, file: {}}}", origin_name(change), type,
+                     yaml_scalar(change), yaml_scalar(file));
+}
+
+bool is_from_trial(const v1::Scenario& design, std::string_view change) {
+  return std::ranges::any_of(design.origins(), [&](const auto& entry) {
+    return entry.second.type() == kTrialOrigin && set_same_value(entry.second.resource(), change);
+  });
+}
 
 MeasuredValues measured_values(const std::vector<v1::RunRecord>& records,
                                const std::string& variant, const std::vector<std::string>& fitted) {

@@ -2,6 +2,7 @@
 // The variant that holds what a calibration found.
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "gameday/calibrate/calibrate.h"
@@ -20,6 +21,13 @@ struct NewDesign {
   // The records' files or folders, in their order.
   std::vector<std::string> files = {};
 };
+
+// The change that records where the value of another change comes from.
+std::string origin_change(const std::string& change, std::string_view type,
+                          const std::string& file);
+
+// Whether a trial has measured the value of this change, or of this path.
+bool is_from_trial(const v1::Scenario& design, std::string_view change);
 
 // What a baseline has corrected, in the latest game day of a variant that has one.
 struct MeasuredValues {

@@ -393,6 +393,23 @@ void fit_to_prediction(const v1::Scenario& scenario, const std::vector<v1::RunRe
                  kDerivedRecoverWithin, kLongestRecoverWithin));
 }
 
+void fit_to_trials(const v1::Scenario& scenario, const v1::Baseline& baseline, const OwnGuards& own,
+                   v1::Deployment& deployment) {
+  double busy = 0;
+  double slowest = 0;
+  for (const v1::CapabilityBaseline& one : baseline.capabilities()) {
+    if (one.response_s().empty()) continue;
+    busy += std::ranges::min(one.response_s());
+    slowest = std::max<double>(slowest, std::ranges::max(one.response_s()));
+  }
+  const double answer = std::ceil(2 * slowest + 1);
+  for (auto& [capability, probe] : *deployment.mutable_probes()) {
+    probe.set_every(std::clamp(std::round(busy * 100) / 100, kDerivedProbeInterval, 1.0));
+    const double useful = std::min(kUsualPatience, guarded_timeout(own, capability, probe));
+    probe.set_timeout(std::min(shortest_patience(scenario, capability), std::max(answer, useful)));
+  }
+}
+
 void limit_probe_rates(const v1::Scenario& scenario, const std::vector<v1::PlannedRate>& rates,
                        double pace, v1::Deployment& deployment) {
   constexpr double kLongestInterval = 1;

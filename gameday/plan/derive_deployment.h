@@ -30,6 +30,11 @@ DerivedDeployment derive_deployment(const v1::Scenario& scenario, const v1::Agen
 void fit_to_prediction(const v1::Scenario& scenario, const std::vector<v1::RunRecord>& predictions,
                        double pace, const OwnGuards& own, v1::Deployment& deployment);
 
+// For trials, which have no prediction. Probes wait as long as users do, unless a guard would then
+// see a hang late. Together, they keep the healthy system busy with about one request at most.
+void fit_to_trials(const v1::Scenario& scenario, const v1::Baseline& baseline, const OwnGuards& own,
+                   v1::Deployment& deployment);
+
 // Slows probes down to the rate of the scenario's users, so that they cause no overload that the
 // prediction lacks. Each still tests once per second, and often enough for its `rto`.
 void limit_probe_rates(const v1::Scenario& scenario, const std::vector<v1::PlannedRate>& rates,

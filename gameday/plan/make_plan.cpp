@@ -214,7 +214,7 @@ v1::GameDayPlan make_plan(const PlanSources& sources) {
 
 std::vector<Error> plan_errors(const v1::GameDayPlan& plan) {
   std::vector<Error> found;
-  if (plan.injections().empty()) {
+  if (plan.injections().empty() && plan.trial().kind() != v1::Trial::KIND_LOAD) {
     found.push_back(nothing_to_inject(plan));
   }
   check_outages(plan, found);

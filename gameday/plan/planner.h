@@ -42,6 +42,11 @@ class GameDayPlanner {
   // The plan lacks the paths of its files. It may have errors of its own: see plan_errors.
   Errors plan(v1::GameDayPlan& made);
 
+  // Instead of plan(), after use_baseline(): what the plans of all trials share.
+  Errors plan_for_trials(v1::GameDayPlan& made);
+  bool has_own_outside_band() const;
+  Result<v1::RunRecord> run_once(const v1::Scenario& design) const;
+
   // The text of the deployment if no file has it; otherwise empty.
   std::string derived_text() const { return bound_.text == file_.text ? "" : bound_.text; }
 
@@ -52,7 +57,6 @@ class GameDayPlanner {
   // False if the scenario does not accept them.
   bool apply(const std::vector<std::string>& overrides);
   void correct(v1::Correction correction);
-  Result<v1::RunRecord> run_once(const v1::Scenario& design) const;
   // Nothing if no correction has changed the scenario, or if the plan is invalid without them.
   Result<std::optional<v1::WrittenPrediction>> predict_as_written() const;
   double recovery_check_interval() const;

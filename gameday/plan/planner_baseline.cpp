@@ -7,6 +7,7 @@
 
 #include "gameday/baseline/copies.h"
 #include "gameday/calibrate/corrections.h"
+#include "gameday/calibrate/new_design.h"
 #include "gameday/plan/bands.h"
 #include "gameday/plan/planner.h"
 #include "gameday/plan/service.h"
@@ -54,7 +55,8 @@ void GameDayPlanner::correct(v1::Correction correction) {
   const std::vector<std::string> changes(correction.overrides().begin(),
                                          correction.overrides().end());
   const bool is_set_by_user = std::ranges::any_of(changes, [&](const std::string& change) {
-    return std::ranges::any_of(arguments_.overrides,
+    return is_from_trial(scenario(), change) ||
+           std::ranges::any_of(arguments_.overrides,
                                [&](const std::string& own) { return set_same_value(own, change); });
   });
   if (!arguments_.corrects || is_set_by_user || !apply(changes)) correction.clear_overrides();

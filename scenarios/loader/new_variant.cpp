@@ -61,7 +61,7 @@ Result<Yaml> variant_entry(std::string_view scenario, const NewVariant& variant)
   const NodePtr root = parse_document(source, problems);
   if (root == nullptr || root->entries.empty() || !problems.empty()) return first_problem();
   const NodePtr variants = below(root, kVariants);
-  if (below(variants, variant.name) != nullptr) {
+  if (variant.name != variant.of && below(variants, variant.name) != nullptr) {
     return Error{.code = Code::conflict,
                  .message = fmt::format("there is a variant '{}' already", variant.name),
                  .hint = "choose another name with --name"};
@@ -101,7 +101,15 @@ Result<std::string> with_variant(std::string_view scenario, const NewVariant& va
   const Result<Yaml> entry = variant_entry(scenario, variant);
   if (!entry) return entry.error();
   YamlEditor editor(scenario);
-  if (!editor.append(kVariants, *entry)) {
+  if (variant.name == variant.of) {
+    if (editor.find({kVariants, variant.name}) == nullptr) {
+      return Error{
+          .code = Code::conflict,
+          .message = fmt::format("cannot change the variant '{}' between braces", variant.name),
+          .hint = "choose another name with --name"};
+    }
+    editor.replace({kVariants, variant.name}, *entry);
+  } else if (!editor.append(kVariants, *entry)) {
     return Error{.message = "cannot add a variant to a scenario in this layout",
                  .hint = "write 'variants' as a mapping of its own, not as an alias or its anchor"};
   }

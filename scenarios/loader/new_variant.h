@@ -11,7 +11,7 @@ namespace chokepoint {
 
 struct NewVariant {
   std::string name;
-  // The variant that it is a copy of; "" for the base.
+  // The variant that it is a copy of; "" for the base. With its own name, it replaces that one.
   std::string of = {};
   // As for --set, but what a path leads to need not be there before. An empty value, or null,
   // takes away what the base or `of` has.

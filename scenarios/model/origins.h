@@ -13,6 +13,13 @@ inline constexpr std::string_view kStoppedOrigin = "stopped";
 // `calibrate` took a value from game days. `resource` is the change, as for --set.
 inline constexpr std::string_view kGameDayOrigin = "game day";
 
+// The same for a trial of `gameday measure`. A baseline does not correct such a value.
+inline constexpr std::string_view kTrialOrigin = "trial";
+
+inline bool is_from_staging(const v1::Origin& origin) {
+  return origin.type() == kGameDayOrigin || origin.type() == kTrialOrigin;
+}
+
 // The definition alone, without the lines of its values.
 inline v1::Origin location_of(v1::Origin origin) {
   origin.clear_lines();

@@ -1,0 +1,37 @@
+#pragma once
+// Starts a plan on a controller, and follows it to its end. An interruption aborts the game day.
+
+#include <cstdint>
+#include <filesystem>
+#include <string>
+
+#include "chokepoint/v1/game_days.pb.h"
+#include "cli/remote/controller_client.h"
+#include "cli/terminal/io.h"
+#include "cli/terminal/signals.h"
+
+namespace chokepoint::cli {
+
+class GameDayPlayer {
+ public:
+  enum class News : std::uint8_t { shown, hidden };
+
+  explicit GameDayPlayer(const Io& io, News news = News::shown) : io_(io), news_(news) {}
+
+  // Returns the ID.
+  Result<std::string> start(ControllerClient& client, const v1::GameDayPlan& plan);
+  // Errors: not_reverted if the controller is lost.
+  Status watch(ControllerClient& client, const std::string& id);
+  // Both, and the result.
+  Result<v1::ShowReply> play(ControllerClient& client, const v1::GameDayPlan& plan);
+
+ private:
+  const Io& io_;
+  const News news_;
+  InterruptionNotice notice_;
+};
+
+// records/2026-05-07-232000-NAME, which does not exist yet.
+std::filesystem::path new_result_folder(const std::string& name);
+
+}  // namespace chokepoint::cli

@@ -1,0 +1,135 @@
+#include "cli/render/measurement.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+#include <vector>
+
+#include "base/shell.h"
+#include "cli/render/conditions.h"
+#include "cli/render/table.h"
+#include "scenarios/model/readable.h"
+
+namespace chokepoint::cli {
+namespace {
+
+std::string heading(const std::string& text, Colour colour) {
+  return "\n" + paint(text, Tone::strong, colour) + "\n";
+}
+
+std::string paragraph(const std::string& text, const std::string& indent = "") {
+  std::string lines;
+  for (const std::string& line : wrap(text, kLineWidth - indent.size()))
+    lines += indent + line + "\n";
+  return lines;
+}
+
+// Trials with the same obstacle share a paragraph.
+std::string unplayed_text(const v1::Measurement& measurement, bool lists_pending, Colour colour) {
+  std::vector<std::pair<std::string, std::vector<std::string>>> groups;
+  for (const v1::ListedTrial& one : measurement.trials()) {
+    if (!one.game_day().empty() || (one.result().empty() && !lists_pending)) continue;
+    const std::string why = one.result().empty() ? "the measurement ended early" : one.result();
+    auto group = std::ranges::find(groups, why, [](const auto& entry) { return entry.first; });
+    if (group == groups.end()) group = groups.insert(group, {why, {}});
+    group->second.push_back(one.title());
+  }
+  if (groups.empty()) return "";
+  std::string text = heading("Not played", colour);
+  for (const auto& [why, titles] : groups)
+    text += paragraph(fmt::to_string(fmt::join(titles, "; ")), "  ") +
+            paragraph("Why: " + why + ".", "    ");
+  return text;
+}
+
+std::string notes_text(const v1::Measurement& measurement, Colour colour) {
+  if (measurement.notes().empty()) return "";
+  std::string text = heading("Notes", colour);
+  for (const std::string& note : measurement.notes()) text += paragraph(note, "  ");
+  return text;
+}
+
+std::string values_text(const v1::Measurement& measurement, Colour colour) {
+  constexpr std::string_view kCommonStart = "components.";
+  std::string text = heading("Measured", colour);
+  std::string said;
+  for (const v1::MeasuredValue& one : measurement.values()) {
+    if (std::exchange(said, one.text()) != one.text()) text += paragraph(one.text(), "  ");
+    const std::size_t skipped = one.path().starts_with(kCommonStart) ? kCommonStart.size() : 0;
+    text += paragraph(fmt::format("{}: {}", one.path().substr(skipped), one.value()), "      ");
+  }
+  return text + (measurement.values().empty() ? "  nothing that changes the scenario\n" : "");
+}
+
+v1::EventVerdict row_with(v1::Answer answer,
+                          const google::protobuf::RepeatedPtrField<v1::Precondition>& conditions) {
+  v1::EventVerdict row;
+  row.set_answer(answer);
+  *row.mutable_conditions() = conditions;
+  return row;
+}
+
+std::string rows_text(const v1::Measurement& measurement, Colour colour) {
+  if (measurement.rows().empty()) return "";
+  Table table({Align::left, Align::left, Align::left, Align::left});
+  table.add({{"if", Tone::dim}, {"before", Tone::dim}, {"now", Tone::dim}, {""}});
+  for (const v1::MeasuredRow& row : measurement.rows()) {
+    const v1::EventVerdict now = row_with(row.after(), row.conditions_after());
+    table.add({{row.title()},
+               row.before() == v1::ANSWER_UNSPECIFIED
+                   ? Cell{"not asked"}
+                   : answer_cell(row_with(row.before(), row.conditions_before())),
+               answer_cell(now),
+               {now.conditions().empty() ? row.text() : first_condition(now)}});
+  }
+  return heading("The review", colour) + table.text(colour);
+}
+
+}  // namespace
+
+std::string measurement_plan(const v1::Measurement& measurement, Colour colour) {
+  Table table({Align::right, Align::left, Align::left});
+  table.add({{"at most", Tone::dim}, {"trial", Tone::dim}, {"it tests whether", Tone::dim}});
+  std::vector<std::string> asked;
+  for (const v1::ListedTrial& one : measurement.trials()) {
+    if (!one.result().empty()) continue;
+    const bool is_new = std::ranges::count(asked, one.question()) == 0;
+    asked.push_back(one.question());
+    const bool is_last_resort = one.trial().kind() == v1::Trial::KIND_HOST;
+    table.add({{readable_duration(one.trial().longest_s())},
+               {one.title() + (is_last_resort ? ", if its silent port starts no failover" : "")},
+               {is_new ? one.question() : ""}});
+  }
+  return paint("Trials, the mildest first", Tone::strong, colour) + "\n" + table.text(colour) +
+         paragraph(fmt::format(
+             "Each ends as soon as it has its answer, and the next waits until users are back. "
+             "Together they last at most {}. A failover is not undone.",
+             readable_duration(measurement.budget_s()))) +
+         unplayed_text(measurement, false, colour) + notes_text(measurement, colour);
+}
+
+std::string measurement_text(const v1::Measurement& measurement, Colour colour) {
+  const auto played = std::ranges::count_if(
+      measurement.trials(), [](const auto& one) { return !one.game_day().empty(); });
+  std::string text = values_text(measurement, colour) + unplayed_text(measurement, true, colour) +
+                     notes_text(measurement, colour) + rows_text(measurement, colour) + "\n";
+  if (!measurement.stopped().empty())
+    text += paint("The measurement ended early", Tone::bad, colour) + ":\n" +
+            paragraph(measurement.stopped(), "  ");
+  if (measurement.file().empty()) return text + "The scenario is unchanged.\n";
+  const std::string file = shell_quoted(measurement.file());
+  return text +
+         paragraph(fmt::format("{} {} with {} of faults gave the variant '{}' of {}.", played,
+                               played == 1 ? "trial" : "trials",
+                               readable_duration(std::round(measurement.fault_s())),
+                               measurement.variant(), file)) +
+         fmt::format(
+             "Next: chokepoint search {0} --variant {1}\n      chokepoint gameday run {0} "
+             "--variant {1} --finding 1\n",
+             file, shell_quoted(measurement.variant()));
+}
+
+}  // namespace chokepoint::cli

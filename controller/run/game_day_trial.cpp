@@ -1,0 +1,43 @@
+// The steps that a game day takes for a trial of `gameday measure`.
+#include <algorithm>
+
+#include "controller/run/game_day.h"
+
+namespace chokepoint::controller {
+namespace {
+
+constexpr double kLoadWarmUp = 1;  // seconds that a load command gets to reach its rate
+
+}  // namespace
+
+bool GameDay::follow_trial() {
+  if (!trial_ || trial_->has_ended()) return false;
+  const bool is_load = plan_.trial().kind() == v1::Trial::KIND_LOAD;
+  if (is_load && !load_) load_.emplace(*options_.load, plan_.trial().rate());
+  if (is_load && !load_->early_end().empty())
+    abort("the load command ended: " + load_->early_end());
+  const bool is_in_place = std::ranges::all_of(
+      injections_.status(),
+      [](const v1::InjectionStatus& one) { return one.step() == v1::INJECTION_STEP_INJECTED; });
+  if (!trial_->has_begun() && is_in_place && (!is_load || now_s() >= kLoadWarmUp))
+    trial_->begin(now_s());
+  // Slow agents can use up the time of the plan, which then reverts the faults by itself.
+  const bool is_cut_short =
+      !is_load && (trial_->has_begun() ? !is_in_place : injections_.is_over());
+  if (!is_cut_short && !trial_->is_due(now_s())) return true;
+  const double at_s = now_s();
+  take_changes(injections_.revert_all(at_s));
+  end_trial(at_s);
+  if (is_load) load_->stop();
+  return false;
+}
+
+void GameDay::end_trial(double at_s) {
+  if (!trial_ || trial_->has_ended()) return;
+  v1::GameDayNote note;
+  note.set_at_s(at_s);
+  *note.mutable_trial() = trial_->end(at_s);
+  write({note});
+}
+
+}  // namespace chokepoint::controller

@@ -1,0 +1,69 @@
+#include "controller/run/trial_run.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "controller/registry/agents_reply.h"
+#include "gameday/baseline/copies.h"
+#include "gameday/measure/sighting.h"
+
+namespace chokepoint::controller {
+
+void TrialRun::add(const v1::ProbeTest& test) {
+  const std::lock_guard lock(mutex_);
+  *seen_.add_tests() = test;
+}
+
+void TrialRun::begin(double at_s) {
+  has_begun_ = true;
+  if (plan_.trial().kind() == v1::Trial::KIND_LOAD) {
+    counted_ = copies_to_count(plan_.deployment(), agents_reply(registry_));
+    std::vector<v1::CopyBaseline*> copies;
+    for (v1::ComponentBaseline& component : counted_) {
+      for (v1::CopyBaseline& copy : *component.mutable_copies()) copies.push_back(&copy);
+    }
+    counts_ = std::make_unique<TrafficCounts>(registry_, std::move(copies));
+  }
+  const std::lock_guard lock(mutex_);
+  seen_.set_from_s(at_s);
+}
+
+bool TrialRun::is_due(double at_s) const {
+  const std::lock_guard lock(mutex_);
+  const v1::Trial& trial = plan_.trial();
+  return has_begun_ && (at_s - seen_.from_s() >= trial.longest_s() ||
+                        has_answer(trial, sighting_of(trial, seen_, plan_.deployment(), at_s)));
+}
+
+v1::TrialObservation TrialRun::end(double at_s) {
+  has_ended_ = true;
+  v1::TrialObservation observation;
+  if (!has_begun_) return observation;
+  if (counts_) add_served(observation);
+  const std::lock_guard lock(mutex_);
+  observation.set_from_s(seen_.from_s());
+  observation.set_to_s(at_s);
+  return observation;
+}
+
+void TrialRun::add_served(v1::TrialObservation& observation) {
+  const std::vector<v1::TrafficCount> period = counts_->next_period();
+  counts_.reset();
+  auto count = period.begin();
+  for (const v1::ComponentBaseline& component : counted_) {
+    v1::ServedLoad served;
+    served.set_component(component.component());
+    bool is_whole = true;
+    for (const v1::CopyBaseline& copy : component.copies()) {
+      const v1::TrafficCount& own = *count++;
+      if (!copy.caller().empty()) continue;  // the same calls again
+      is_whole = is_whole && copy.reason().empty() && own.seconds() > 0;
+      const double rate = is_whole ? static_cast<double>(own.round_trips()) / own.seconds() : 0;
+      served.set_round_trips(served.round_trips() + rate);
+      served.set_busiest(std::max(served.busiest(), rate));
+    }
+    if (is_whole) *observation.add_served() = std::move(served);
+  }
+}
+
+}  // namespace chokepoint::controller

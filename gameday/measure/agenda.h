@@ -1,0 +1,66 @@
+#pragma once
+// The course of a measurement: which trial comes next, and when it ends.
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "chokepoint/v1/game_days.pb.h"
+#include "chokepoint/v1/measurement.pb.h"
+#include "gameday/measure/sighting.h"
+#include "gameday/measure/trials.h"
+
+namespace chokepoint::controller {
+
+struct PlayedTrial {
+  PlannedTrial planned = {};
+  v1::GameDayOrigin day = {};
+  TrialSighting seen = {};
+
+  const v1::Trial& trial() const { return planned.trial; }
+  // Users were still harmed when the fault ended, so its length is only a lower bound.
+  bool is_open_ended() const;
+};
+
+class Agenda {
+ public:
+  // `budget_s` limits the total length of all trials. `staging` outlives it.
+  Agenda(const Staging& staging, std::vector<PlannedTrial> trials, double budget_s);
+
+  // Those that may still be played, the mildest first.
+  const std::vector<PlannedTrial>& pending() const { return pending_; }
+  const std::vector<PlayedTrial>& played() const { return played_; }
+
+  // The mildest of the most urgent trials that fit into the rest of the budget. It is no longer
+  // pending. Nothing when the measurement is over.
+  std::optional<PlannedTrial> take_next();
+  // Notes the end of a trial, and drops the trials that it has made needless. Returns why no
+  // further one may follow; empty if one may.
+  std::string add_played(PlannedTrial planned, const v1::ShowReply& ended);
+  // A trial that cannot be played. It must not be pending.
+  void add_unplayed(const PlannedTrial& planned, const std::string& why);
+  // Removes the pending trials for which `obstacle` gives a text.
+  void drop_if(const std::function<std::string(const PlannedTrial&)>& obstacle);
+
+  // Fills in the trials and their times.
+  void describe(v1::Measurement& measurement) const;
+
+ private:
+  bool is_needless(const v1::Trial& trial) const;
+  // Why the loss of a host would tell nothing about its primary; otherwise empty.
+  std::string neighbour_in_the_way(const v1::Trial& trial) const;
+  bool is_ready(const PlannedTrial& planned) const;
+  double used_s() const;
+
+  const Staging& staging_;
+  const double budget_s_;
+  std::vector<PlannedTrial> pending_;
+  std::vector<PlayedTrial> played_;
+  std::vector<v1::ListedTrial> unplayed_;
+};
+
+// What the probes saw, for readers.
+std::string result_text(const PlayedTrial& played, const Staging& staging);
+
+}  // namespace chokepoint::controller

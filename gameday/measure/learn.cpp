@@ -1,0 +1,135 @@
+#include "gameday/measure/learn.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "base/sorted.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/model/replicas.h"
+#include "scenarios/workload/estimates.h"
+
+namespace chokepoint::controller {
+namespace {
+
+// "[zone-a, zone-b]", or with counts where they differ. Empty unless each copy has a place.
+std::string places_text(const std::vector<StagedCopy>& copies, bool with_counts) {
+  std::map<std::string, int> counts;
+  for (const StagedCopy& copy : copies) ++counts[copy.place];
+  if (counts.empty() || counts.contains("")) return "";
+  const bool is_even = !with_counts || std::ranges::all_of(counts, [&](const auto& one) {
+    return one.second == counts.begin()->second;
+  });
+  std::vector<std::string> parts;
+  parts.reserve(counts.size());
+  for (const auto& [place, count] : counts)
+    parts.push_back(is_even ? place : fmt::format("{}: {}", place, count));
+  return is_even ? fmt::format("[{}]", fmt::join(parts, ", "))
+                 : fmt::format("{{{}}}", fmt::join(parts, ", "));
+}
+
+// False if the scenario has roles for the copies, or the copies have no places.
+bool learn_standby(const std::string& name, std::vector<StagedCopy> copies, std::size_t primary,
+                   MeasuredModel& model) {
+  const v1::Component& spec = model.spec(name);
+  if (spec.has_quorum() || spec.writes() > 0 || spec.has_shard_size() || spec.hits() > 0)
+    return false;
+  const StagedCopy first = copies[primary];
+  copies.erase(copies.begin() + static_cast<std::ptrdiff_t>(primary));
+  const std::string others = places_text(copies, false);
+  if (first.place.empty() || others.empty()) return false;
+  const std::string path = "components." + name;
+  return model.set(
+      {{path + ".replicas", "1"},
+       {path + ".in", places_text({first}, false)},
+       {path + ".standby.in", others}},
+      {.text = fmt::format("The probes reach {} only on {}, so its other copies are standbys.",
+                           name, first.member.agent())});
+}
+
+}  // namespace
+
+std::vector<const PlayedTrial*> Lessons::of(const std::string& component,
+                                            v1::Trial::Kind kind) const {
+  std::vector<const PlayedTrial*> found;
+  for (const PlayedTrial& one : played) {
+    if (one.trial().component() == component && one.trial().kind() == kind) found.push_back(&one);
+  }
+  return found;
+}
+
+void learn(const Lessons& lessons, MeasuredModel& model) {
+  for (const auto step : {learn_layout, learn_needs, learn_waits, learn_losses, learn_capacity})
+    step(lessons, model);
+}
+
+void learn_layout(const Lessons& lessons, MeasuredModel& model) {
+  for (const std::string& name : sorted_names(model.scenario().components())) {
+    const std::vector<StagedCopy> copies = lessons.staging.copies_of(name);
+    const v1::Component spec = model.spec(name);
+    if (copies.empty() || !has_replicas(spec) || spec.has_standby()) continue;
+    const std::optional<std::size_t> primary = lessons.staging.primary_of(name);
+    if (primary && !lessons.staging.is_front(name) && learn_standby(name, copies, *primary, model))
+      continue;
+    const std::string path = "components." + name;
+    std::vector<std::pair<std::string, std::string>> values;
+    // A scenario with more replicas may describe production.
+    const bool is_fixed =
+        spec.replicas().least() == spec.replicas().most() && !spec.replicas().is_fixed_group();
+    if (model.is_default(name + ".replicas") ||
+        (is_fixed && copies.size() > spec.replicas().least()))
+      values.emplace_back(path + ".replicas", std::to_string(copies.size()));
+    const bool are_all = !values.empty() || copies.size() == spec.replicas().least();
+    if (const std::string places = places_text(copies, true);
+        are_all && spec.in().empty() && !places.empty())
+      values.emplace_back(path + ".in", places);
+    std::set<std::string> agents;
+    for (const StagedCopy& copy : copies) agents.insert(copy.member.agent());
+    if (!values.empty())
+      model.set(values, {.text = fmt::format("{} runs on {}.", name, fmt::join(agents, ", "))});
+  }
+}
+
+Evidence evidence_of(const std::vector<const PlayedTrial*>& trials, std::string text) {
+  Evidence evidence{.text = std::move(text)};
+  for (const PlayedTrial* one : trials) evidence.game_days.push_back(one->day.id());
+  return evidence;
+}
+
+std::vector<std::string> callers_first(const v1::Scenario& scenario) {
+  const workload::NeedGraph graph(scenario);
+  std::vector<std::string> names;
+  for (const workload::Vertex& vertex : graph.vertices) names.push_back(vertex.name);
+  std::ranges::reverse(names);
+  return names;
+}
+
+std::vector<std::string> callers_of(const std::string& callee, const Lessons& lessons,
+                                    const v1::Scenario& scenario) {
+  std::set<std::string> callers;
+  for (const auto& [capability, probe] : lessons.staging.deployment().probes()) {
+    for (const std::string& name : needed_for(capability, scenario)) {
+      const v1::Component& spec = scenario.components().at(name);
+      const auto need = std::ranges::find(spec.needs(), callee, &v1::Need::name);
+      if (need != spec.needs().end() && is_for(*need, capability) && !spec.has_queue() &&
+          !need->has_share() && !need->has_within()) {
+        callers.insert(name);
+      }
+    }
+  }
+  return {callers.begin(), callers.end()};
+}
+
+const v1::Need& need_of(const v1::Component& caller, const std::string& callee) {
+  return *std::ranges::find(caller.needs(), callee, &v1::Need::name);
+}
+
+std::string need_path(const std::string& caller, const std::string& callee) {
+  return fmt::format("components.{}.needs.{}", caller, callee);
+}
+
+}  // namespace chokepoint::controller

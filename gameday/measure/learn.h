@@ -1,0 +1,49 @@
+#pragma once
+// From the trials of a measurement to the values of a scenario. A trial shows only what the probes
+// saw, so each step writes the range of values that would explain it.
+
+#include <string>
+#include <vector>
+
+#include "chokepoint/v1/game_day.pb.h"
+#include "gameday/calibrate/corrections.h"
+#include "gameday/measure/agenda.h"
+#include "gameday/measure/model.h"
+#include "gameday/measure/staging.h"
+
+namespace chokepoint::controller {
+
+struct Lessons {
+  const Staging& staging;
+  const std::vector<PlayedTrial>& played;
+  const SimulateRun& simulate;
+
+  // In the order in which they were played.
+  std::vector<const PlayedTrial*> of(const std::string& component, v1::Trial::Kind kind) const;
+};
+
+// Runs all steps below, in their order.
+void learn(const Lessons& lessons, MeasuredModel& model);
+
+// Copies and their places, where the scenario does not have them.
+void learn_layout(const Lessons& lessons, MeasuredModel& model);
+// Which capability needs which component, how often it calls it, and how long requests take.
+void learn_needs(const Lessons& lessons, MeasuredModel& model);
+// Retries and timeouts.
+void learn_waits(const Lessons& lessons, MeasuredModel& model);
+// When callers leave a lost copy, and how long a failover takes.
+void learn_losses(const Lessons& lessons, MeasuredModel& model);
+void learn_capacity(const Lessons& lessons, MeasuredModel& model);
+
+Evidence evidence_of(const std::vector<const PlayedTrial*>& trials, std::string text);
+
+// The components, each before those that it needs.
+std::vector<std::string> callers_first(const v1::Scenario& scenario);
+// The components that call it for a request of a probe, sorted.
+std::vector<std::string> callers_of(const std::string& callee, const Lessons& lessons,
+                                    const v1::Scenario& scenario);
+// The caller must have it.
+const v1::Need& need_of(const v1::Component& caller, const std::string& callee);
+std::string need_path(const std::string& caller, const std::string& callee);
+
+}  // namespace chokepoint::controller

@@ -1,0 +1,233 @@
+// learn_losses of learn.h. The probes see only how long a lost copy harms users. Whether health
+// checks, an election or the callers themselves take that time is not known.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "base/sorted.h"
+#include "gameday/measure/learn.h"
+#include "scenarios/model/lost_replicas.h"
+#include "scenarios/model/quantity.h"
+#include "scenarios/model/readable.h"
+
+namespace chokepoint::controller {
+namespace {
+
+using Trials = std::vector<const PlayedTrial*>;
+using Values = std::vector<std::pair<std::string, std::string>>;
+
+// Usual checks need three misses, so the moment of a loss decides between two and three intervals.
+constexpr int kMisses = 3;
+constexpr double kPhase = kMisses / (kMisses - 1.0);
+constexpr double kShortestCheck = 0.1;  // seconds
+constexpr double kFastCheck = 1;        // seconds, also as a timeout
+// Linux's TCP and gRPC pause for up to two minutes between two attempts to reach a peer.
+constexpr double kLongestBackoff = 120;
+
+int harmed_tests(const PlayedTrial& trial) {
+  int harmed = 0;
+  for (const auto& [capability, seen] : trial.seen.capabilities) harmed += seen.harmed;
+  return harmed;
+}
+
+class LossLearner {
+ public:
+  LossLearner(const Lessons& lessons, std::string name, MeasuredModel& model)
+      : lessons_(lessons),
+        name_(std::move(name)),
+        path_("components." + name_),
+        model_(model),
+        copies_(lessons.staging.copies_of(name_)),
+        primary_(lessons.staging.primary_of(name_)) {}
+
+  void learn() {
+    if (copies_.size() < 2) return;
+    const Trials hosts = lessons_.of(name_, v1::Trial::KIND_HOST);
+    Trials trials;
+    for (const PlayedTrial* one : lessons_.of(name_, v1::Trial::KIND_SILENCE)) {
+      if (primary_ && one->trial().copy() != *primary_ && model_.spec(name_).has_standby()) {
+        learn_synchronous(*one);
+      } else if (one->trial().copy() == primary_ && !hosts.empty() && hosts[0]->seen.is_quiet()) {
+        model_.note(
+            fmt::format("Only the loss of its host started a failover of {}; a silent port started "
+                        "none within {}. "
+                        "The variant does not know this difference.",
+                        name_, readable_duration(one->seen.length_s)));
+      } else {
+        trials.push_back(one);
+      }
+    }
+    trials.insert(trials.end(), hosts.begin(), hosts.end());
+    Trials open = trials;
+    std::erase_if(open, [](const PlayedTrial* one) {
+      return !one->is_open_ended() || harmed_tests(*one) < kFewestHarmed;
+    });
+    if (!open.empty()) return learn_stay(open);
+    // An idle copy that harms nobody says nothing about its callers.
+    std::erase_if(trials, [&](const PlayedTrial* one) {
+      const bool is_used = copies_[one->trial().copy()].reach == v1::REACH_REACHED;
+      return !one->seen.is_quiet() || (!is_used && harmed_tests(*one) < kFewestHarmed);
+    });
+    const bool has_harm =
+        std::ranges::any_of(trials, [](const PlayedTrial* one) { return one->seen.has_harm(); });
+    if (has_harm)
+      std::erase_if(trials, [](const PlayedTrial* one) { return !one->seen.has_harm(); });
+    if (!trials.empty() && (has_harm || is_required())) learn_recovery(trials);
+  }
+
+ private:
+  bool is_required() const {
+    return std::ranges::any_of(lessons_.staging.deployment().probes(), [&](const auto& probe) {
+      return std::ranges::count(required_by(model_.scenario(), probe.first), name_) > 0;
+    });
+  }
+
+  std::vector<std::string> staying_callers() const {
+    std::vector<std::string> callers = callers_of(name_, lessons_, model_.scenario());
+    std::erase_if(callers, [&](const std::string& caller) {
+      return !can_stay_with_lost(model_.spec(caller), need_of(model_.spec(caller), name_),
+                                 model_.spec(name_));
+    });
+    return callers;
+  }
+
+  void learn_synchronous(const PlayedTrial& trial) {
+    if (harmed_tests(trial) < kFewestHarmed) return;
+    model_.set({{path_ + ".standby.sync", "true"},
+                {path_ + ".standby.optional", trial.is_open_ended() ? "false" : "true"}},
+               evidence_of({&trial}, fmt::format("A silent standby of {} harmed users.", name_)));
+  }
+
+  void learn_stay(const Trials& trials) {
+    double seconds = 0;
+    for (const PlayedTrial* one : trials) seconds = std::max(seconds, one->seen.harm_lasts_s());
+    Evidence evidence = evidence_of(
+        trials,
+        fmt::format("A silent copy of {} still harmed users when the fault ended, after {}.", name_,
+                    readable_duration(seconds)));
+    const std::vector<std::string> callers = staying_callers();
+    if (callers.empty() && redirects_callers(model_.spec(name_))) {
+      // Users have no `leaves_after`.
+      const std::string every = path_ + ".health_check.every";
+      model_.set({{every, model_.span_text(every, {.least = seconds})},
+                  {path_ + ".health_check.misses", "2"}},
+                 evidence);
+    } else if (callers.empty() && !model_.spec(name_).health_check().disabled()) {
+      model_.note(evidence.text + " The scenario has no field for that.");
+    }
+    for (const std::string& caller : callers)
+      model_.narrow(need_path(caller, name_) + ".leaves_after", {.least = seconds}, evidence);
+    evidence.text += " Who waits so long can be slow to notice its return.";
+    for (const std::string& caller : callers) {
+      const double back_after = trials.back()->day.recovery().back_after_s();
+      model_.narrow(need_path(caller, name_) + ".returns_after",
+                    {0, std::max(kLongestBackoff, back_after)}, evidence);
+    }
+  }
+
+  void learn_recovery(const Trials& trials) {
+    double shortest = trials[0]->seen.harm_lasts_s();
+    double longest = shortest;
+    for (const PlayedTrial* one : trials) {
+      shortest = std::min(shortest, one->seen.harm_lasts_s());
+      longest = std::max(longest, one->seen.harm_lasts_s());
+    }
+    const std::string lasted =
+        readable_duration(shortest) == readable_duration(longest)
+            ? readable_duration(longest)
+            : readable_duration(shortest) + " to " + readable_duration(longest);
+    const Evidence evidence = evidence_of(
+        trials, longest <= 0 ? fmt::format("A silent copy of {} harmed nobody.", name_)
+                             : fmt::format("A lost {} of {} harmed users for {}.",
+                                           primary_ ? "primary" : "copy", name_, lasted));
+    const v1::Component spec = model_.spec(name_);
+    if (spec.fail_open() || spec.has_shard_size() || !has_replicas(spec))
+      return model_.note(evidence.text);
+    const Span span{shortest / kPhase, std::max(kFastCheck, kPhase * longest)};
+    Span leaves = span;
+    if (spec.has_standby()) {
+      learn_takeover(span, longest, evidence);
+    } else if (spec.has_quorum() && primary_) {
+      const std::string path = path_ + ".quorum.election";
+      model_.set(path, model_.span_text(path, {std::max(kShortestCheck, span.least), span.most}),
+                 evidence);
+      leaves = {0, 0};  // they follow the leader, and no other member harms them
+    } else {
+      learn_checks(shortest, longest, evidence);
+    }
+    for (const std::string& caller : staying_callers()) {
+      const std::string path = need_path(caller, name_) + ".leaves_after";
+      model_.set(path, model_.span_text(path, leaves), evidence);
+    }
+  }
+
+  // The time that the health checks of the scenario need. Nothing if it states none.
+  std::optional<Span> detection() const {
+    const v1::HealthCheck& check = model_.spec(name_).health_check();
+    if (check.disabled() || model_.is_default(name_ + ".health_check.every")) return std::nullopt;
+    return Span{(check.misses() - 1) * check.every() + check.timeout(),
+                check.misses() * check.every() + check.timeout()};
+  }
+
+  Values checks(const std::string& every, int misses, double timeout) const {
+    Values values = {{path_ + ".health_check.every", every},
+                     {path_ + ".health_check.misses", std::to_string(misses)},
+                     {path_ + ".health_check.timeout", format_duration(timeout)}};
+    if (model_.spec(name_).health_check().disabled())
+      values.emplace_back(path_ + ".health_check.disabled", "false");
+    return values;
+  }
+
+  void learn_checks(double shortest, double longest, const Evidence& evidence) {
+    const std::optional<Span> stated = detection();
+    // Slower callers have their own field.
+    const bool is_late =
+        stated && longest > *stated->most + kFastCheck && staying_callers().empty();
+    if (stated && stated->least <= shortest + kFastCheck && !is_late) return;
+    const double timeout = std::min(model_.spec(name_).health_check().timeout(), kFastCheck);
+    const Span every{std::max(kShortestCheck, (shortest - timeout) / kMisses),
+                     std::max(kShortestCheck, (longest - timeout) / (kMisses - 1))};
+    model_.set(checks(model_.span_text(path_ + ".health_check.every", every), kMisses, timeout),
+               evidence);
+    const v1::Component& spec = model_.spec(name_);
+    if (!spec.has_quorum() || spec.quorum().election().from() <= kPhase * longest) return;
+    const std::string path = path_ + ".quorum.election";
+    model_.set(path, model_.span_text(path, {kShortestCheck, std::max(kFastCheck, longest)}),
+               evidence);
+  }
+
+  // What the checks do not explain is assigned to the takeover.
+  void learn_takeover(const Span& span, double observed, const Evidence& evidence) {
+    Values values;
+    std::optional<Span> checked = detection();
+    if (!checked || checked->least > observed) {
+      const double timeout = std::min(model_.spec(name_).health_check().timeout(), kFastCheck);
+      values = checks(format_duration(kFastCheck), 1, timeout);
+      checked = Span{timeout, timeout + kFastCheck};
+    }
+    const std::string takes = path_ + ".standby.takes";
+    const double least = std::max(0.0, span.least - checked->least);
+    values.emplace_back(
+        takes, model_.span_text(takes, {least, std::max(least, *span.most - checked->least)}));
+    values.emplace_back(path_ + ".standby.automatic", "true");
+    model_.set(values, evidence);
+  }
+
+  const Lessons& lessons_;
+  const std::string name_;
+  const std::string path_;
+  MeasuredModel& model_;
+  const std::vector<StagedCopy> copies_;
+  const std::optional<std::size_t> primary_;
+};
+
+}  // namespace
+
+void learn_losses(const Lessons& lessons, MeasuredModel& model) {
+  for (const std::string& name : sorted_names(model.scenario().components()))
+    LossLearner(lessons, name, model).learn();
+}
+
+}  // namespace chokepoint::controller

@@ -1,0 +1,229 @@
+// learn_needs of learn.h. A refusal shows who needs a component. A delay shows how many of the
+// calls to it a request waits for, one after the other.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <utility>
+
+#include "base/sorted.h"
+#include "gameday/calibrate/correction_steps.h"
+#include "gameday/measure/learn.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/text/yaml.h"
+
+namespace chokepoint::controller {
+namespace {
+
+using NameList = std::vector<std::string>;
+
+constexpr double kTimeNoise = 0.1;    // share of a response time
+constexpr double kRoughCalls = 0.5;   // a count that is less certain than this, and than...
+constexpr double kRoughShare = 0.25;  // ...this share of itself, is not used
+
+bool contains(const NameList& names, const std::string& name) {
+  return std::ranges::count(names, name) > 0;
+}
+
+void apply(const std::vector<v1::Correction>& corrections, const Evidence& source,
+           MeasuredModel& model) {
+  for (const v1::Correction& correction : corrections) {
+    std::vector<std::pair<std::string, std::string>> values;
+    for (const std::string& change : correction.overrides()) {
+      const std::size_t equals = change.find('=');
+      values.emplace_back(change.substr(0, equals), change.substr(equals + 1));
+    }
+    if (values.empty()) model.note(correction.text());
+    if (!values.empty()) model.set(values, {source.game_days, correction.text()});
+  }
+}
+
+class ComponentNeeds {
+ public:
+  ComponentNeeds(const Lessons& lessons, std::string name, MeasuredModel& model)
+      : lessons_(lessons), name_(std::move(name)), model_(model) {
+    trials_ = lessons.of(name_, v1::Trial::KIND_REFUSE);
+    if (trials_.empty()) trials_ = lessons.of(name_, v1::Trial::KIND_SILENCE);
+    for (const std::string& capability : sorted_names(lessons.staging.deployment().probes()))
+      classify(capability);
+  }
+
+  void learn() {
+    for (const std::string& capability : failing_) require(capability);
+    if (failing_.empty() && !tolerating_.empty()) make_optional();
+    if (!failing_.empty() && !tolerating_.empty()) {
+      model_.note(
+          fmt::format("{} calls {}, but works without it. The variant leaves these calls out.",
+                      fmt::join(tolerating_, ", "), name_));
+    }
+    learn_calls();
+  }
+
+ private:
+  void classify(const std::string& capability) {
+    if (front_of(model_.scenario(), capability) == name_) return;
+    bool is_tolerated = false;
+    for (const PlayedTrial* one : trials_) {
+      const CapabilitySighting& seen = one->seen.capabilities.at(capability);
+      if (seen.failed >= kFewestHarmed) return failing_.push_back(capability);
+      const bool hits_all =
+          one->trial().kind() == v1::Trial::KIND_REFUSE || one->trial().copies() < 2;
+      is_tolerated |= hits_all && seen.failed == 0 && seen.cut_short_s <= 0 &&
+                      has_answer(one->trial(), one->seen);
+      is_tolerated |= hits_all && seen.failed == 0 &&
+                      std::cmp_greater_equal(seen.answers_after_s.size(), kFewestHarmed);
+    }
+    // A request that does not reach it proves nothing: a cache may hide the call for a while.
+    const std::optional<v1::CallsPerRequest> waited = delayed_calls(capability);
+    const bool is_reached =
+        lessons_.staging.round_trips(name_, capability).value_or(0) >= kRoughCalls ||
+        (waited && waited->round_trips() >= kRoughCalls);
+    if (is_tolerated && is_reached) tolerating_.push_back(capability);
+  }
+
+  std::optional<v1::CallsPerRequest> delayed_calls(const std::string& capability) const {
+    const std::vector<const PlayedTrial*> delays = lessons_.of(name_, v1::Trial::KIND_DELAY);
+    const double usual = lessons_.staging.usual_s(capability);
+    if (delays.empty() || usual <= 0 || !has_answer(delays[0]->trial(), delays[0]->seen))
+      return std::nullopt;
+    const CapabilitySighting& seen = delays[0]->seen.capabilities.at(capability);
+    if (seen.failed > 0 || seen.answers_s.empty()) return std::nullopt;
+    const double delay = delays[0]->trial().delay_s();
+    const double answer = median_of(seen.answers_s);
+    v1::CallsPerRequest calls;
+    calls.set_capability(capability);
+    calls.set_round_trips(std::max(0.0, answer - usual) / delay);
+    calls.set_uncertainty(std::max(kTimeNoise, kTimeNoise * answer / delay));
+    if (calls.uncertainty() > std::max(kRoughCalls, kRoughShare * calls.round_trips()))
+      return std::nullopt;
+    return calls;
+  }
+
+  void require(const std::string& capability) {
+    const Evidence evidence = evidence_of(
+        trials_, fmt::format("Without {}, {} fails.", name_, fmt::join(failing_, " and ")));
+    if (model_.spec(name_).fail_open())
+      model_.set("components." + name_ + ".fail_open", "false", evidence);
+    const NameList required = required_by(model_.scenario(), capability);
+    if (contains(required, name_)) return;
+    for (const std::string& caller : required) {
+      const v1::Component& spec = model_.spec(caller);
+      if (spec.has_queue() || std::ranges::count(spec.needs(), name_, &v1::Need::name) == 0)
+        continue;
+      const v1::Need need = need_of(spec, name_);
+      const std::string path = need_path(caller, name_);
+      if (need.optional()) model_.set(path + ".optional", "false", evidence);
+      if (!is_for(need, capability))
+        model_.set(path + ".only_for", only_for_with(need, capability), evidence);
+      return;
+    }
+    add_need(capability, "false", evidence);
+  }
+
+  static std::string only_for_with(const v1::Need& need, const std::string& capability) {
+    NameList entries;
+    for (const v1::OnlyFor& only : need.only_for()) {
+      entries.push_back(yaml_scalar(only.name()) +
+                        (only.has_calls() ? fmt::format(": {}x", only.calls()) : ""));
+    }
+    return fmt::format("[{}, {}]", fmt::join(entries, ", "), yaml_scalar(capability));
+  }
+
+  // The probes cannot see who makes the call.
+  void add_need(const std::string& capability, const char* optional, Evidence evidence) {
+    const std::string front = front_of(model_.scenario(), capability);
+    evidence.text += fmt::format(" The call is assigned to {}, where requests arrive.", front);
+    model_.set(need_path(front, name_) + ".optional", optional, evidence);
+  }
+
+  void make_optional() {
+    const v1::Component spec = model_.spec(name_);
+    if (spec.fail_open() || spec.has_queue()) return;
+    const Evidence evidence = evidence_of(
+        trials_,
+        fmt::format("{} calls {}, but works without it.", fmt::join(tolerating_, " and "), name_));
+    for (const std::string& capability : tolerating_) {
+      if (!needed_for(capability, model_.scenario()).contains(name_))
+        add_need(capability, "true", evidence);
+      const NameList required = required_by(model_.scenario(), capability);
+      if (!contains(required, name_)) continue;
+      if (spec.hits() > 0 && !spec.needs().empty()) {
+        model_.set("components." + name_ + ".fail_open", "true", evidence);
+        return;
+      }
+      for (const std::string& caller : callers_of(name_, lessons_, model_.scenario())) {
+        if (contains(required, caller)) make_call_optional(caller, capability, evidence);
+      }
+      const auto& direct = model_.scenario().capabilities().at(capability).needs();
+      if (std::ranges::count(direct, name_, &v1::Need::name) == 0) continue;
+      model_.set(fmt::format("capabilities.{}.needs.{}.optional", capability, name_), "true",
+                 evidence);
+    }
+  }
+
+  // A capability without a probe may still need it.
+  void make_call_optional(const std::string& caller, const std::string& capability,
+                          const Evidence& evidence) {
+    const v1::Need& need = need_of(model_.spec(caller), name_);
+    if (need.optional() || !is_for(need, capability)) return;
+    for (const std::string& other : sorted_names(model_.scenario().capabilities())) {
+      if (lessons_.staging.deployment().probes().contains(other) || !is_for(need, other) ||
+          !contains(required_by(model_.scenario(), other), caller)) {
+        continue;
+      }
+      return model_.note(fmt::format("{} The need stays required, because no probe tests {}.",
+                                     evidence.text, other));
+    }
+    model_.set(need_path(caller, name_) + ".optional", "true", evidence);
+  }
+
+  void learn_calls() {
+    const v1::ComponentBaseline* counted = lessons_.staging.baseline_of(name_);
+    v1::Baseline baseline;
+    *baseline.mutable_capabilities() = lessons_.staging.plan.baseline().capabilities();
+    v1::ComponentBaseline& own = *baseline.add_components();
+    own.set_component(name_);
+    std::vector<const PlayedTrial*> trials;
+    for (const std::string& capability : sorted_names(lessons_.staging.deployment().probes())) {
+      std::optional<v1::CallsPerRequest> calls = delayed_calls(capability);
+      if (calls) trials = lessons_.of(name_, v1::Trial::KIND_DELAY);
+      for (int i = 0; !calls && counted != nullptr && i < counted->calls_size(); ++i) {
+        if (counted->calls(i).capability() == capability) calls = counted->calls(i);
+      }
+      const bool is_needed = contains(failing_, capability);
+      const bool is_left_out = !failing_.empty() && contains(tolerating_, capability);
+      if (!calls || (is_needed && calls->round_trips() < kRoughCalls)) continue;
+      // Only a refusal shows that a call for which nobody waits is not needed.
+      if (!is_left_out && calls->round_trips() < kRoughCalls && trials_.empty() &&
+          lessons_.staging.round_trips(name_, capability).value_or(1) > 0) {
+        continue;
+      }
+      if (is_left_out) calls->set_round_trips(0);
+      if (is_left_out) trials = trials_;
+      *own.add_calls() = *calls;
+    }
+    v1::Scenario scenario = model_.scenario();
+    apply(correct_calls(baseline, scenario), evidence_of(trials, ""), model_);
+  }
+
+  const Lessons& lessons_;
+  const std::string name_;
+  MeasuredModel& model_;
+  std::vector<const PlayedTrial*> trials_;  // in which it was lost
+  NameList failing_;                           // the capabilities that failed then
+  NameList tolerating_;                        // those that call it, and did not fail
+};
+
+}  // namespace
+
+void learn_needs(const Lessons& lessons, MeasuredModel& model) {
+  for (const std::string& name : callers_first(model.scenario()))
+    ComponentNeeds(lessons, name, model).learn();
+  v1::Baseline times;
+  *times.mutable_capabilities() = lessons.staging.plan.baseline().capabilities();
+  apply(corrections_from(model.scenario(), times, lessons.simulate), {}, model);
+}
+
+}  // namespace chokepoint::controller

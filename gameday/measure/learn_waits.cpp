@@ -1,0 +1,268 @@
+// learn_waits of learn.h. A request waits for a silent component until the first timeout on its
+// way ends. So a wait is a lower bound for all timeouts on that way, and the value of one of them.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "gameday/calibrate/correction_steps.h"
+#include "gameday/measure/learn.h"
+#include "scenarios/model/calls.h"
+#include "scenarios/model/readable.h"
+
+namespace chokepoint::controller {
+namespace {
+
+using Trials = std::vector<const PlayedTrial*>;
+
+constexpr double kTimerNoise = 0.05;  // share of a wait
+constexpr double kAboutWhole = 0.25;  // attempts
+constexpr double kMostAttempts = 20;
+
+// What requests waited while one component was silent.
+struct Waits {
+  std::optional<Span> span = {};  // the middle half of them
+  bool are_answered = false;      // most requests then succeeded
+  double calls = 1;               // that such a request makes, at most
+};
+
+const v1::Retry& retries_of(const v1::Component& caller, const v1::Need& need) {
+  return need.has_retries() ? need.retries() : caller.retries();
+}
+
+class WaitLearner {
+ public:
+  WaitLearner(const Lessons& lessons, MeasuredModel& model) : lessons_(lessons), model_(model) {}
+
+  void learn() {
+    std::vector<std::string> names = callers_first(model_.scenario());
+    for (const std::string& name : names) {
+      waits_[name] = waits_for(name);
+      if (const auto& span = waits_[name].span)
+        longest_ = std::max(longest_, span->most.value_or(span->least));
+    }
+    for (const std::string& name : names) {
+      if (const std::string caller = only_caller(name); !caller.empty())
+        learn_retries(caller, name);
+    }
+    std::ranges::reverse(names);
+    for (const std::string& name : names) learn_timeout(name);
+  }
+
+ private:
+  std::string only_caller(const std::string& callee) {
+    const std::vector<std::string> callers = callers_of(callee, lessons_, model_.scenario());
+    if (const std::optional<Span>& span = waits_[callee].span; callers.size() > 1 && span) {
+      model_.note(fmt::format("{} It has several callers, so the timeout of none is known.",
+                              wait_text(callee, *span)));
+    }
+    return callers.size() == 1 ? callers.front() : "";
+  }
+
+  Waits waits_for(const std::string& callee) const {
+    Waits waits;
+    std::vector<double> all;
+    std::size_t answered = 0;
+    double cut_short = 0;
+    const std::vector<std::string> callers = callers_of(callee, lessons_, model_.scenario());
+    for (const PlayedTrial* one : lessons_.of(callee, v1::Trial::KIND_SILENCE)) {
+      for (const auto& [capability, seen] : one->seen.capabilities) {
+        const double slow = one->trial().slow_s().at(capability);
+        const double usual = lessons_.staging.usual_s(capability);
+        for (const double took : seen.answers_after_s) all.push_back(took - usual);
+        // An error can come at any point of the usual work.
+        for (const double took : seen.errors_after_s) {
+          if (took > slow) all.push_back(took - usual / 2);
+        }
+        answered += seen.answers_after_s.size();
+        if (seen.cut_short_s > slow) cut_short = std::max(cut_short, seen.cut_short_s - usual);
+        if (seen.answers_after_s.empty() || callers.size() != 1) continue;
+        waits.calls = std::max(
+            waits.calls, calls_per_request(need_of(model_.spec(callers[0]), callee), capability));
+      }
+    }
+    std::ranges::sort(all);
+    waits.are_answered = 2 * answered > all.size();
+    if (std::cmp_greater_equal(all.size(), kFewestHarmed)) {
+      waits.span = {(1 - kTimerNoise) * all[all.size() / 4],
+                    (1 + kTimerNoise) * all[all.size() - 1 - all.size() / 4]};
+      if (cut_short > kDifferentRatio * all.back()) waits.span->most.reset();
+    } else if (cut_short > 0) {
+      waits = {.span = Span{.least = cut_short}};
+    }
+    return waits;
+  }
+
+  static std::string wait_text(const std::string& callee, const Span& span) {
+    if (!span.most)
+      return fmt::format("Requests waited at least {} for a silent {}.",
+                         readable_duration(span.least), callee);
+    const bool is_alike = *span.most < kDifferentRatio * span.least;
+    return fmt::format("Requests waited {} for a silent {}.",
+                       is_alike
+                           ? readable_duration((span.least + *span.most) / 2)
+                           : readable_duration(span.least) + " to " + readable_duration(*span.most),
+                       callee);
+  }
+
+  void learn_retries(const std::string& caller, const std::string& callee) {
+    if (lessons_.staging.copies_of(callee).size() < 2) return count_attempts(caller, callee);
+    const v1::Need need = need_of(model_.spec(caller), callee);
+    if (need.optional() || lessons_.staging.primary_of(callee)) return;
+    const Trials trials = lessons_.of(callee, v1::Trial::KIND_SILENCE);
+    int failed = 0;
+    std::size_t answered = 0;
+    for (const PlayedTrial* one : trials) {
+      for (const auto& [capability, seen] : one->seen.capabilities) {
+        failed += seen.failed;
+        answered += seen.answers_after_s.size();
+      }
+    }
+    const v1::Retry retries = retries_of(model_.spec(caller), need);
+    const std::string path = need_path(caller, callee) + ".retries";
+    if (failed >= kFewestHarmed &&
+        (retries.next_replica() || std::cmp_greater_equal(failed, answered))) {
+      model_.set(
+          path + ".attempts", "0",
+          evidence_of(trials,
+                      fmt::format("Requests failed although other copies of {} worked.", callee)));
+    } else if (failed == 0 && std::cmp_greater_equal(answered, kFewestHarmed) &&
+               !retries.next_replica()) {
+      model_.set(
+          {{path + ".attempts", std::to_string(std::max(1U, retries.attempts()))},
+           {path + ".next_replica", "true"}},
+          evidence_of(
+              trials,
+              fmt::format("Requests that met a silent copy of {} got an answer from another.",
+                          callee)));
+    }
+  }
+
+  // Connections per second that the healthy system opens or uses without the probes.
+  double background_rate(const std::string& callee) const {
+    const v1::ComponentBaseline* counted = lessons_.staging.baseline_of(callee);
+    if (counted == nullptr) return 0;
+    double rate = 0;
+    for (const v1::CopyBaseline& copy : counted->copies()) {
+      double seconds = 0;
+      double attempts = 0;
+      for (const v1::TrafficCount& count : copy.without_probes()) {
+        seconds += count.seconds();
+        attempts += static_cast<double>(std::max(count.connections(), count.round_trips()));
+      }
+      rate += seconds > 0 ? attempts / seconds : 0;
+    }
+    return rate;
+  }
+
+  bool are_errors_retried_elsewhere(const std::string& callee) const {
+    return std::ranges::any_of(model_.scenario().components(), [&](const auto& entry) {
+      return std::ranges::any_of(entry.second.needs(), [&](const v1::Need& need) {
+        const v1::Retry& retries = retries_of(entry.second, need);
+        return need.name() != callee && retries.attempts() > 0 &&
+               (!retries.has_errors() || retries.errors()) &&
+               std::ranges::count(callers_of(callee, lessons_, model_.scenario()), need.name()) > 0;
+      });
+    });
+  }
+
+  // The agent refuses one packet for each attempt.
+  void count_attempts(const std::string& caller, const std::string& callee) {
+    const Trials trials = lessons_.of(callee, v1::Trial::KIND_REFUSE);
+    if (trials.empty() || lessons_.staging.offered.has_load() ||
+        are_errors_retried_elsewhere(callee))
+      return;
+    const v1::Need& need = need_of(model_.spec(caller), callee);
+    double calls = 0;
+    for (const auto& [capability, seen] : trials[0]->seen.capabilities) {
+      const std::optional<double> trips = lessons_.staging.round_trips(callee, capability);
+      if (!trips || (need.optional() && calls_per_request(need, capability) > 1)) return;
+      calls += *trips > 0 ? seen.tests : 0;
+    }
+    double refused = 0;
+    for (const v1::InjectionImpact& impact : trials[0]->day.impacts())
+      refused += static_cast<double>(impact.count());
+    const double background = background_rate(callee) * trials[0]->seen.length_s;
+    if (calls <= 0 || background > kAboutWhole * calls) return;
+    const double attempts = (refused - background) / calls;
+    if (attempts < 1 - kAboutWhole || attempts > kMostAttempts) return;
+    const Span span{std::floor(attempts + kAboutWhole) - 1, std::ceil(attempts - kAboutWhole) - 1};
+    model_.narrow(need_path(caller, callee) + ".retries.attempts", span,
+                  evidence_of(trials, fmt::format("Each request tried {:g} times to reach {}.",
+                                                  two_digits(attempts), callee)));
+  }
+
+  // Whether the caller itself ended the waits, and not one nearer to the users.
+  bool is_own_timeout(const std::string& caller, const Waits& waits) const {
+    return waits.are_answered || kDifferentRatio * waits.span->most.value_or(longest_) < longest_ ||
+           std::ranges::any_of(lessons_.staging.deployment().probes(), [&](const auto& probe) {
+             return front_of(model_.scenario(), probe.first) == caller;
+           });
+  }
+
+  // Callees come first, so what was waited behind this one is known.
+  void learn_timeout(const std::string& callee) {
+    const std::string caller = only_caller(callee);
+    if (caller.empty()) return;
+    const Waits& waits = waits_[callee];
+    const Behind behind = behind_[callee];
+    std::optional<Span> span = waits.span;
+    Evidence evidence = behind.evidence;
+    if (span) {
+      evidence =
+          evidence_of(lessons_.of(callee, v1::Trial::KIND_SILENCE), wait_text(callee, *span));
+      const double outer =
+          waits.are_answered ? (1 + kTimerNoise) * span->most.value_or(span->least) : span->least;
+      if (outer > behind_[caller].seconds) behind_[caller] = {outer, evidence};
+      if (!is_own_timeout(caller, waits)) span->most.reset();
+      divide(*span, caller, callee, waits);
+    }
+    if (behind.seconds > behind_[caller].seconds) behind_[caller] = behind;
+    if (behind.seconds > span.value_or(Span()).least) {
+      if (!span || (span->most && *span->most < behind.seconds)) {
+        span = Span();
+        evidence = behind.evidence;
+      }
+      span->least = behind.seconds;
+    }
+    if (!span) return;
+    model_.narrow(
+        need_path(caller, callee) + ".timeout", *span, evidence,
+        model_.is_default(caller + ".timeout") ? "" : "components." + caller + ".timeout");
+  }
+
+  // With one copy, a request waits once for each attempt, and for each call that it can do without.
+  void divide(Span& span, const std::string& caller, const std::string& callee,
+              const Waits& waits) const {
+    if (lessons_.staging.copies_of(callee).size() > 1 && !lessons_.staging.primary_of(callee))
+      return;
+    const v1::Need& need = need_of(model_.spec(caller), callee);
+    const double calls = need.optional() && !need.parallel() ? waits.calls : 1;
+    // What is retried after a refusal need not be retried after a timeout.
+    span.least /= calls * (1 + retries_of(model_.spec(caller), need).attempts());
+    if (span.most) *span.most /= calls;
+  }
+
+  // The longest wait for something that a component calls.
+  struct Behind {
+    double seconds = 0;
+    Evidence evidence = {};
+  };
+
+  const Lessons& lessons_;
+  MeasuredModel& model_;
+  std::map<std::string, Waits> waits_;
+  std::map<std::string, Behind> behind_;
+  double longest_ = 0;
+};
+
+}  // namespace
+
+void learn_waits(const Lessons& lessons, MeasuredModel& model) {
+  WaitLearner(lessons, model).learn();
+}
+
+}  // namespace chokepoint::controller

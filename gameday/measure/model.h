@@ -1,0 +1,81 @@
+#pragma once
+// A scenario file with a variant that collects measured values, each with its origin.
+
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/result.h"
+#include "chokepoint/v1/measurement.pb.h"
+#include "chokepoint/v1/scenario.pb.h"
+#include "scenarios/loader/new_variant.h"
+
+namespace chokepoint::controller {
+
+inline constexpr const char* kMeasuredSignature = "Written by `chokepoint gameday measure`.";
+
+struct ModelFile {
+  std::string text = {};     // of the scenario
+  std::string of = {};       // the design that is measured; "" for the base
+  std::string variant = {};  // that gets the values
+  std::string record = {};   // path of the measurement, for the origins
+};
+
+struct Evidence {
+  std::vector<std::string> game_days = {};  // empty: the baseline
+  std::string text = {};
+};
+
+// In the base unit of a field.
+struct Span {
+  double least = 0;
+  std::optional<double> most = {};  // absent: a lower bound
+};
+
+class MeasuredModel {
+ public:
+  // A variant that an earlier measurement wrote keeps what this one does not measure again.
+  // Errors: those of with_variant.
+  static Result<MeasuredModel> open(const ModelFile& file);
+
+  // The design with all values so far. A change invalidates references into it.
+  const v1::Scenario& scenario() const { return scenario_; }
+  const v1::Component& spec(const std::string& component) const {
+    return scenario_.components().at(component);
+  }
+  const std::string& text() const { return text_; }
+  const std::vector<v1::MeasuredValue>& values() const { return values_; }
+  const std::vector<std::string>& notes() const { return notes_; }
+
+  // Paths and values are written as for --set. False, with a note, if the scenario refuses them.
+  bool set(const std::vector<std::pair<std::string, std::string>>& values,
+           const Evidence& evidence);
+  bool set(const std::string& path, const std::string& value, const Evidence& evidence) {
+    return set({{path, value}}, evidence);
+  }
+  // Writes the part of `seen` that agrees with what the scenario states, or else all of it.
+  // `inherited` is the path of a stated value that applies if `path` has none.
+  void narrow(const std::string& path, Span seen, const Evidence& evidence,
+              const std::string& inherited = "");
+  void note(std::string text);
+
+  // As a scenario writes it, with its ends rounded outwards.
+  std::string span_text(const std::string& path, const Span& span) const;
+  // Whether the file leaves it to a default: "web.timeout".
+  bool is_default(const std::string& name) const;
+
+ private:
+  explicit MeasuredModel(ModelFile file) : file_(std::move(file)) {}
+  Status load(const NewVariant& variant);
+  std::optional<Span> stated_at(const std::string& path) const;
+
+  ModelFile file_;
+  NewVariant variant_;
+  std::string text_;
+  v1::Scenario scenario_;
+  std::vector<v1::MeasuredValue> values_;
+  std::vector<std::string> notes_;
+};
+
+}  // namespace chokepoint::controller

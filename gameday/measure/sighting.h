@@ -1,0 +1,55 @@
+#pragma once
+// What the tests of the probes say about one trial. The controller ends a trial by it, and the
+// measurement learns from it.
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "chokepoint/v1/deployment.pb.h"
+#include "chokepoint/v1/trial.pb.h"
+
+namespace chokepoint::controller {
+
+// The tests of one capability that began during the fault. A test is harmed if it fails, or takes
+// longer than the trial allows.
+struct CapabilitySighting {
+  int tests = 0;
+  int failed = 0;
+  int harmed = 0;
+  // Response times of the good tests that ended during the fault, sorted.
+  std::vector<double> answers_s = {};
+  // Times of the harmed tests that the system itself ended, with an error or with an answer.
+  std::vector<double> errors_after_s = {};
+  std::vector<double> answers_after_s = {};
+  // The longest harmed test that only the probe's timeout or the end of the fault ended.
+  double cut_short_s = 0;
+  // From the start of the fault until the test after the last harmed one began.
+  double harm_lasts_s = 0;
+  // Enough tests in a row were good, up to the end, to show that no request goes to a lost copy.
+  bool is_quiet = false;
+};
+
+struct TrialSighting {
+  double length_s = 0;  // of the fault; 0 if it never began
+  std::map<std::string, CapabilitySighting> capabilities = {};
+
+  bool has_harm() const;
+  bool is_quiet() const;
+  double harm_lasts_s() const;
+};
+
+// A trial that still runs has no `to_s`, and lasts until `now_s`.
+TrialSighting sighting_of(const v1::Trial& trial, const v1::TrialObservation& seen,
+                          const v1::Deployment& deployment, double now_s = 0);
+
+// Whether a longer fault would tell nothing more.
+bool has_answer(const v1::Trial& trial, const TrialSighting& sighting);
+
+// Of each capability, before "no harm" is believed.
+inline constexpr int kFewestTests = 8;
+// One failed or slow test can be chance.
+inline constexpr int kFewestHarmed = 2;
+
+}  // namespace chokepoint::controller

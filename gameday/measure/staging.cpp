@@ -1,0 +1,115 @@
+#include "gameday/measure/staging.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "gameday/plan/bindings.h"
+#include "scenarios/model/needs.h"
+
+namespace chokepoint::controller {
+
+const v1::ComponentBaseline* Staging::baseline_of(const std::string& component) const {
+  const auto& all = plan.baseline().components();
+  const auto found = std::ranges::find(all, component, &v1::ComponentBaseline::component);
+  return found == all.end() ? nullptr : &*found;
+}
+
+std::vector<StagedCopy> Staging::copies_of(const std::string& component) const {
+  const auto bound = deployment().components().find(component);
+  if (bound == deployment().components().end() || scenario.components().at(component).external())
+    return {};
+  std::vector<StagedCopy> copies;
+  for (const v1::MemberBinding& member : bound->second.members()) copies.push_back({member});
+  if (bound->second.has_standby()) copies.push_back({bound->second.standby()});
+  const v1::ComponentBaseline* counted = baseline_of(component);
+  for (StagedCopy& copy : copies) {
+    copy.place = without_rack(place_of_agent(copy.member.agent(), deployment()));
+    if (counted == nullptr) continue;
+    for (const v1::CopyBaseline& one : counted->copies()) {
+      const bool is_same = one.target().has_service()
+                               ? one.target().service() == copy.member.service()
+                               : one.target().process() == copy.member.process();
+      if (one.caller().empty() && one.agent() == copy.member.agent() && is_same)
+        copy.reach = one.reach();
+    }
+  }
+  return copies;
+}
+
+std::optional<std::size_t> Staging::primary_of(const std::string& component) const {
+  const std::vector<StagedCopy> copies = copies_of(component);
+  if (copies.size() < 2) return std::nullopt;
+  // The planner binds a primary as the first member.
+  const v1::Component& spec = scenario.components().at(component);
+  if (spec.has_standby() && deployment().components().at(component).members_size() == 1) return 0;
+  const auto idle = std::ranges::count(copies, v1::REACH_NOT_REACHED, &StagedCopy::reach);
+  const auto used = std::ranges::find(copies, v1::REACH_REACHED, &StagedCopy::reach);
+  if (used == copies.end() || std::cmp_not_equal(idle + 1, copies.size())) return std::nullopt;
+  return static_cast<std::size_t>(used - copies.begin());
+}
+
+double Staging::usual_s(const std::string& capability) const {
+  for (const v1::CapabilityBaseline& one : plan.baseline().capabilities()) {
+    if (one.capability() == capability)
+      return median_of({one.response_s().begin(), one.response_s().end()});
+  }
+  return 0;
+}
+
+std::optional<double> Staging::round_trips(const std::string& component,
+                                           const std::string& capability) const {
+  const v1::ComponentBaseline* counted = baseline_of(component);
+  if (counted == nullptr) return std::nullopt;
+  for (const v1::CallsPerRequest& one : counted->calls()) {
+    if (one.capability() == capability)
+      return one.round_trips() > one.uncertainty() ? one.round_trips() : 0;
+  }
+  return std::nullopt;
+}
+
+bool Staging::is_front(const std::string& component) const {
+  return std::ranges::all_of(deployment().probes(), [&](const auto& probe) {
+    return front_of(scenario, probe.first) == component;
+  });
+}
+
+std::string front_of(const v1::Scenario& scenario, const std::string& capability) {
+  const auto& needs = scenario.capabilities().at(capability).needs();
+  const auto is_entry = [&](const v1::Need& need) {
+    return scenario.components().at(need.name()).called() &&
+           std::ranges::none_of(needs, [&](const v1::Need& other) {
+             return std::ranges::count(needed_to_run(scenario.components().at(other.name())),
+                                       need.name()) > 0;
+           });
+  };
+  const auto found = std::ranges::find_if(needs, is_entry);
+  return found == needs.end() ? "" : found->name();
+}
+
+std::vector<std::string> required_by(const v1::Scenario& scenario, const std::string& capability) {
+  std::vector<std::string> found;
+  const auto add = [&](const std::string& name) {
+    if (scenario.components().contains(name) && std::ranges::count(found, name) == 0)
+      found.push_back(name);
+  };
+  const auto add_needs = [&](const auto& needs) {
+    for (const v1::Need& need : needs) {
+      if (!need.optional() && is_for(need, capability)) add(need.name());
+    }
+  };
+  add_needs(scenario.capabilities().at(capability).needs());
+  for (std::size_t next = 0; next < found.size();) {
+    const v1::Component& spec = scenario.components().at(found[next++]);
+    if (!spec.has_queue()) add_needs(spec.needs());
+    for (const v1::Choice& choice : spec.one_of()) add(choice.name());
+  }
+  return found;
+}
+
+double median_of(std::vector<double> values) {
+  if (values.empty()) return 0;
+  std::ranges::sort(values);
+  return (values[(values.size() - 1) / 2] + values[values.size() / 2]) / 2;
+}
+
+}  // namespace chokepoint::controller

@@ -1,0 +1,55 @@
+#pragma once
+// What a measurement knows about the staging system before its first trial.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "chokepoint/v1/baseline.pb.h"
+#include "chokepoint/v1/deployment.pb.h"
+#include "chokepoint/v1/game_day.pb.h"
+#include "chokepoint/v1/game_days.pb.h"
+#include "chokepoint/v1/scenario.pb.h"
+
+namespace chokepoint::controller {
+
+struct StagedCopy {
+  v1::MemberBinding member = {};
+  std::string place = {};               // empty if its agent has none
+  v1::Reach reach = v1::REACH_UNKNOWN;  // of the probes
+};
+
+struct Staging {
+  v1::Scenario scenario = {};  // with as many replicas as the agents offer
+  // All that the plans of the trials share: names, hashes, the deployment and the baseline.
+  v1::GameDayPlan plan = {};
+  bool has_own_outside_band = false;  // the user wrote that guard
+  v1::AgentsReply offered = {};
+
+  const v1::Deployment& deployment() const { return plan.deployment(); }
+
+  // The members, and then the standby. Empty for an external component, whose members are callers.
+  std::vector<StagedCopy> copies_of(const std::string& component) const;
+  // The position of the one copy that does the work while the others wait.
+  std::optional<std::size_t> primary_of(const std::string& component) const;
+  // Null if the baseline does not have it.
+  const v1::ComponentBaseline* baseline_of(const std::string& component) const;
+  // The median response time of the healthy system; 0 if the baseline has none.
+  double usual_s(const std::string& capability) const;
+  // The round trips that one request causes there. Absent if they could not be counted.
+  std::optional<double> round_trips(const std::string& component,
+                                    const std::string& capability) const;
+  // Whether the requests of all probes enter the system there.
+  bool is_front(const std::string& component) const;
+};
+
+// The component at which the requests of a capability enter: the first of its needs that
+// no other one calls. May be empty.
+std::string front_of(const v1::Scenario& scenario, const std::string& capability);
+
+// The components without which a request fails, according to the scenario.
+std::vector<std::string> required_by(const v1::Scenario& scenario, const std::string& capability);
+
+double median_of(std::vector<double> values);  // 0 for none
+
+}  // namespace chokepoint::controller

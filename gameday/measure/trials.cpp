@@ -1,0 +1,338 @@
+#include "gameday/measure/trials.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "base/sorted.h"
+#include "gameday/calibrate/correction_steps.h"
+#include "gameday/measure/sighting.h"
+#include "gameday/plan/make_plan.h"
+#include "gameday/plan/primitives.h"
+#include "scenarios/model/names.h"
+#include "scenarios/model/quantity.h"
+#include "scenarios/model/readable.h"
+
+namespace chokepoint::controller {
+namespace {
+
+// All in seconds.
+constexpr double kLead = 0.5;
+constexpr double kToInject = 2;
+constexpr double kToRecover = 120;
+constexpr double kLoadStep = 8;
+constexpr double kShortestLoss = 20;
+constexpr double kLongestLoss = 60;
+constexpr double kBeyondRto = 5;
+constexpr double kAddedByDelay = 0.4;  // to the request with the most calls
+constexpr double kShortestDelay = 0.01;
+constexpr double kLongestDelay = 0.1;
+constexpr double kNoticeableWait = 0.4;
+
+constexpr std::size_t kMostReplicas = 3;  // that are lost one by one
+constexpr std::size_t kMostOfQuorum = 5;
+
+enum Round : std::uint8_t {
+  kDelay,
+  kIdleCopy,
+  kReplica = kIdleCopy + kMostOfQuorum,
+  kLoad = kReplica + kMostOfQuorum,
+  kPrimary,
+  kRefusal,
+  kOnlyCopy,
+  kHost,
+};
+
+v1::State state_for(v1::Trial::Kind kind) {
+  if (kind == v1::Trial::KIND_DELAY) return v1::STATE_SLOW;
+  return kind == v1::Trial::KIND_REFUSE ? v1::STATE_DOWN : v1::STATE_CUT_OFF;
+}
+
+class TrialListing {
+ public:
+  TrialListing(const Staging& staging, const TrialRequest& request)
+      : staging_(staging), request_(request), names_(staging.scenario) {}
+
+  TrialList list() {
+    std::vector<std::string> unbound;
+    for (const std::string& name : sorted_names(staging_.scenario.components())) {
+      if (!request_.components.empty() && std::ranges::count(request_.components, name) == 0)
+        continue;
+      const v1::Component& spec = staging_.scenario.components().at(name);
+      if (!spec.called()) continue;
+      const bool is_hit = add_component(name);
+      if (!is_hit && !staging_.is_front(name) && spec.one_of().empty()) unbound.push_back(name);
+    }
+    if (!unbound.empty()) {
+      list_.notes.push_back(fmt::format(
+          "No agent offers a port or an interface of {}. Name them with --target, or with --calls.",
+          fmt::join(unbound, ", ")));
+    }
+    if (request_.components.empty()) add_load();
+    std::ranges::stable_sort(list_.trials, {}, [](const PlannedTrial& one) {
+      return std::pair(one.round, one.urgency);
+    });
+    return std::move(list_);
+  }
+
+ private:
+  // False if no fault can reach it.
+  bool add_component(const std::string& name) {
+    const std::vector<StagedCopy> copies = staging_.copies_of(name);
+    const std::optional<std::size_t> primary = staging_.primary_of(name);
+    v1::Trial trial;
+    trial.set_component(name);
+    trial.set_copies(std::max(1U, static_cast<std::uint32_t>(copies.size())));
+    trial.set_kind(v1::Trial::KIND_SILENCE);
+    if (faults_of(trial, copies).empty()) return false;
+    const std::string guarded = guarded_capability(name);
+    if (!guarded.empty() && (copies.size() < 2 || primary || !staging_.is_front(name))) {
+      list_.notes.push_back(fmt::format(
+          "'{}' must never be down, so {} loses only copies that others can replace at once.",
+          guarded, name));
+    }
+    if (copies.size() > 1) add_copies(trial, copies, primary, guarded.empty());
+    if (staging_.is_front(name)) return true;
+    add_delay(trial, primary ? std::vector{copies[*primary]} : copies);
+    if (!guarded.empty()) return true;
+    if (copies.size() < 2)
+      add(trial, copies, kOnlyCopy, longest_wait() + kToInject, name + " does not answer");
+    trial.set_kind(v1::Trial::KIND_REFUSE);
+    add(trial, copies, kRefusal, time_for_tests(), name + " refuses connections");
+    return true;
+  }
+
+  void add_delay(v1::Trial trial, const std::vector<StagedCopy>& copies) {
+    double calls = 1;
+    for (const auto& [capability, probe] : staging_.deployment().probes())
+      calls = std::max(calls, staging_.round_trips(trial.component(), capability).value_or(0));
+    trial.set_kind(v1::Trial::KIND_DELAY);
+    trial.set_delay_s(two_digits(std::clamp(kAddedByDelay / calls, kShortestDelay, kLongestDelay)));
+    add(trial, copies, kDelay, time_for_tests(),
+        fmt::format("{} answers {} later", trial.component(), exact_duration(trial.delay_s())));
+  }
+
+  // One copy after the other. Replicas are alike, so a few stand for all, from different places.
+  void add_copies(v1::Trial trial, const std::vector<StagedCopy>& copies,
+                  std::optional<std::size_t> primary, bool may_fail_over) {
+    const bool is_quorum = staging_.scenario.components().at(trial.component()).has_quorum();
+    std::vector<std::pair<std::size_t, std::size_t>>
+        order;  // earlier copies in its place, position
+    std::multiset<std::string> places;
+    for (std::size_t i = 0; i < copies.size(); ++i) {
+      if (i == primary) continue;
+      order.emplace_back(places.count(copies[i].place), i);
+      places.insert(copies[i].place);
+    }
+    std::ranges::sort(order);
+    order.resize(std::min(order.size(), is_quorum ? kMostOfQuorum : kMostReplicas));
+    const auto lose = [&](std::size_t copy, int round, double longest, const char* role) {
+      trial.set_copy(static_cast<std::uint32_t>(copy));
+      trial.set_agent(copies[copy].member.agent());
+      add(trial, {copies[copy]}, round, longest,
+          fmt::format("{}{} on {} does not answer", role, trial.component(),
+                      copy_name(copies, copy)));
+    };
+    int turn = 0;
+    for (const auto& [earlier, copy] : order) {
+      const bool is_idle = primary || copies[copy].reach == v1::REACH_NOT_REACHED;
+      lose(copy, (is_idle ? kIdleCopy : kReplica) + turn++, longest_loss(), is_idle ? "idle " : "");
+    }
+    if (!primary || !may_fail_over) return;
+    const std::optional<BoundFault> host = host_fault(copies[*primary]);
+    const double longest = request_.longest_s.value_or(kLongestLoss);
+    lose(*primary, kPrimary, host ? std::min(longest, kShortestLoss) : longest, "the primary of ");
+    if (!host) return;
+    trial.set_kind(v1::Trial::KIND_HOST);
+    add_planned(trial, {*host}, kHost, longest,
+                fmt::format("host {} is cut off, with the primary of {}", trial.agent(),
+                            trial.component()));
+  }
+
+  static std::string copy_name(const std::vector<StagedCopy>& copies, std::size_t copy) {
+    const v1::MemberBinding& member = copies[copy].member;
+    const bool is_alone = std::ranges::count_if(copies, [&](const StagedCopy& other) {
+                            return other.member.agent() == member.agent();
+                          }) == 1;
+    return is_alone ? member.agent() : fmt::format("{} (copy {})", member.agent(), copy + 1);
+  }
+
+  // A failover may watch the process, and not its port.
+  std::optional<BoundFault> host_fault(const StagedCopy& copy) const {
+    if (!copy.member.interface().empty()) return std::nullopt;
+    for (const std::string& name : sorted_names(staging_.deployment().places())) {
+      const v1::PlaceBinding& place = staging_.deployment().places().at(name);
+      if (!place.interface().empty() && std::ranges::count(place.agents(), copy.member.agent()) > 0)
+        return packet_fault(copy.member.agent(), {.interface = place.interface()});
+    }
+    return std::nullopt;
+  }
+
+  void add_load() {
+    if (!staging_.offered.has_load()) return;
+    const v1::LoadOffer& load = staging_.offered.load();
+    if (load.rate() <= 0) {
+      list_.notes.emplace_back(
+          "To find the capacity, state the 'rate' of 'load' in the configuration of the "
+          "controller.");
+      return;
+    }
+    v1::Trial trial;
+    trial.set_kind(v1::Trial::KIND_LOAD);
+    for (trial.set_rate(load.rate()); trial.rate() <= load.max_rate();
+         trial.set_rate(2 * trial.rate())) {
+      add_planned(trial, {}, kLoad, std::max(kLoadStep, time_for_tests()),
+                  "the load command sends " + format_quantity(trial.rate(), v1::UNIT_RATE));
+    }
+  }
+
+  // No process is stopped: a port or an interface is back at once, and with all its state.
+  std::vector<BoundFault> faults_of(const v1::Trial& trial,
+                                    const std::vector<StagedCopy>& copies) const {
+    v1::Injection injection;
+    injection.set_state(state_for(trial.kind()));
+    injection.set_amount(trial.delay_s());
+    injection.set_target(trial.component());
+    v1::Deployment deployment = staging_.deployment();
+    v1::ComponentBinding& binding = (*deployment.mutable_components())[trial.component()];
+    if (!copies.empty()) binding.clear_members();
+    for (const StagedCopy& copy : copies) *binding.add_members() = copy.member;
+    for (v1::MemberBinding& member : *binding.mutable_members()) {
+      member.clear_process();
+      if (trial.kind() == v1::Trial::KIND_REFUSE && !member.service().empty())
+        member.clear_interface();
+    }
+    std::vector<BoundFault> faults =
+        primitives_of(injection, names_, staging_.scenario, deployment).faults;
+    std::ranges::sort(faults);
+    faults.erase(std::unique(faults.begin(), faults.end()), faults.end());
+    // A fault that spares a copy would be taken for one that all of them have.
+    return faults.size() < copies.size() ? std::vector<BoundFault>() : faults;
+  }
+
+  void add(const v1::Trial& trial, const std::vector<StagedCopy>& copies, int round, double longest,
+           std::string title) {
+    std::vector<BoundFault> faults = faults_of(trial, copies);
+    if (!faults.empty()) add_planned(trial, std::move(faults), round, longest, std::move(title));
+  }
+
+  void add_planned(v1::Trial trial, std::vector<BoundFault> faults, int round, double longest,
+                   std::string title) {
+    for (const auto& [capability, budget] : staging_.deployment().budget())
+      longest = std::min(longest, budget.outage());
+    trial.set_longest_s(longest);
+    for (const auto& [capability, probe] : staging_.deployment().probes())
+      (*trial.mutable_slow_s())[capability] = 2 * slowest_usual(capability) + kNoticeableWait;
+    const auto asked = std::ranges::find_if(
+        request_.conditions, [&](const v1::Precondition& one) { return is_about(one, trial); });
+    list_.trials.push_back(
+        {.trial = std::move(trial),
+         .faults = std::move(faults),
+         .title = std::move(title),
+         .round = round,
+         .urgency = static_cast<std::size_t>(asked - request_.conditions.begin()),
+         .question = asked == request_.conditions.end() ? "" : asked->text()});
+  }
+
+  bool is_about(const v1::Precondition& condition, const v1::Trial& trial) const {
+    if (condition.of_peak() || trial.kind() == v1::Trial::KIND_LOAD)
+      return condition.of_peak() && trial.kind() == v1::Trial::KIND_LOAD;
+    const std::optional<Named> named = names_.find(condition.subject());
+    return named && (named->kind == Kind::need ? named->part : named->whole) == trial.component();
+  }
+
+  double slowest_usual(const std::string& capability) const {
+    for (const v1::CapabilityBaseline& one : staging_.plan.baseline().capabilities()) {
+      if (one.capability() == capability && !one.response_s().empty())
+        return std::ranges::max(one.response_s());
+    }
+    return staging_.deployment().probes().at(capability).timeout();
+  }
+
+  // Twice what each probe needs for enough tests.
+  double time_for_tests() const {
+    double longest = 0;
+    for (const auto& [capability, probe] : staging_.deployment().probes())
+      longest =
+          std::max(longest, std::max(probe.every(), staging_.usual_s(capability)) + kLongestDelay);
+    return std::ceil(2 * kFewestTests * longest);
+  }
+
+  double longest_wait() const {
+    double longest = 0;
+    for (const auto& [capability, probe] : staging_.deployment().probes())
+      longest = std::max(longest, probe.timeout() + probe.every());
+    return std::ceil(std::min(longest, longest_loss()));
+  }
+
+  // Long enough to show whether each rto is met.
+  double longest_loss() const {
+    double longest = kShortestLoss;
+    for (const auto& [capability, probe] : staging_.deployment().probes()) {
+      const v1::Slo& slo = staging_.scenario.capabilities().at(capability).slo();
+      longest = std::max(longest, slo.has_rto() ? slo.rto() + kBeyondRto : kLongestLoss);
+    }
+    return request_.longest_s.value_or(std::min(longest, kLongestLoss));
+  }
+
+  // One that must never be down, and that needs the component; empty if there is none.
+  std::string guarded_capability(const std::string& component) const {
+    for (const std::string& capability : staging_.deployment().guards().never_down()) {
+      if (std::ranges::count(required_by(staging_.scenario, capability), component) > 0)
+        return capability;
+    }
+    return "";
+  }
+
+  const Staging& staging_;
+  const TrialRequest& request_;
+  const Names names_;
+  TrialList list_;
+};
+
+}  // namespace
+
+TrialList list_trials(const Staging& staging, const TrialRequest& request) {
+  return TrialListing(staging, request).list();
+}
+
+v1::GameDayPlan trial_plan(const Staging& staging, const PlannedTrial& planned, double now) {
+  const v1::Trial& trial = planned.trial;
+  v1::GameDayPlan plan = staging.plan;
+  plan.clear_baseline();
+  plan.clear_warnings();
+  *plan.mutable_trial() = trial;
+  plan.add_faults(trial.component().empty() ? "measure-load" : "measure-" + trial.component());
+  const double length = kToInject + trial.longest_s();
+  v1::Guards& guards = *plan.mutable_deployment()->mutable_guards();
+  if (!guards.has_recover_within())
+    guards.set_recover_within(std::max(guards.watch_after(), kToRecover));
+  guards.set_watch_after(0);
+  if (!staging.has_own_outside_band) guards.set_outside_band(kLead + length + kToInject);
+  for (const BoundFault& fault : planned.faults) {
+    v1::PlannedInjection& one = *plan.add_injections();
+    one.set_id(fmt::format("{:03}", plan.injections_size()));
+    one.set_at_s(kLead);
+    one.set_duration_s(length);
+    one.set_agent(fault.agent);
+    one.set_fault(fmt::format("duration: {:.3f}s\n{}", length + kAgentMargin, fault.body));
+    one.set_cause(plan.faults(0));
+    one.set_target(trial.component());
+    one.set_state(state_for(trial.kind()));
+  }
+  plan.set_first_fault_s(kLead);
+  plan.set_horizon_s(kLead + length);
+  plan.set_agents_hit(static_cast<std::uint32_t>(agents_at_once(plan)));
+  plan.set_prediction_sha256(digest_of_prediction(plan));
+  plan.set_made_at(now);
+  plan.set_expires_at(now + kValidFor);
+  plan.set_plan_sha256(digest_of_plan(plan));
+  return plan;
+}
+
+}  // namespace chokepoint::controller

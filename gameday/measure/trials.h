@@ -1,0 +1,45 @@
+#pragma once
+// The trials that a staging system allows, and the plan of each.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "chokepoint/v1/cause.pb.h"
+#include "chokepoint/v1/trial.pb.h"
+#include "gameday/measure/staging.h"
+#include "gameday/plan/stretches.h"
+
+namespace chokepoint::controller {
+
+struct PlannedTrial {
+  v1::Trial trial = {};
+  std::vector<BoundFault> faults = {};
+  std::string title = {};
+  // Trials of one round are about as harsh, and a later round is harsher.
+  int round = 0;
+  // The position of its first condition in the review, and the text of that. Later without one.
+  std::size_t urgency = 0;
+  std::string question = {};
+};
+
+struct TrialRequest {
+  std::vector<v1::Precondition> conditions = {};  // of the review; those that decide most are first
+  std::vector<std::string> components = {};       // empty: all, and load
+  std::optional<double> longest_s = {};           // of a lost copy
+};
+
+struct TrialList {
+  // In the order of their rounds. A host is lost only after its primary's port, and a step of load
+  // only after the one before it.
+  std::vector<PlannedTrial> trials = {};
+  std::vector<std::string> notes = {};  // what cannot be tried, and why
+};
+
+TrialList list_trials(const Staging& staging, const TrialRequest& request);
+
+// A game day without a prediction. It has the guards of the deployment. Unless the user wrote
+// `outside_band`, harm may last as long as the trial.
+v1::GameDayPlan trial_plan(const Staging& staging, const PlannedTrial& planned, double now);
+
+}  // namespace chokepoint::controller
