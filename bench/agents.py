@@ -138,13 +138,10 @@ def proxy(bench, rows):
             bytes_per_s[name].append(bench.measured("drink", port + 1, 2)["bytes_per_second"])
     for at in ("p50", "p99"):
         us = {name: statistics.median(result[at] for result in found) for name, found in pings.items()}
-        rows.append((f"proxy, round trip of 64 bytes, {at}: added", f"{us['ours'] - us['direct']:+.0f} us",
-                     f"direct {us['direct']:.0f} us; HAProxy adds {us['HAProxy'] - us['direct']:+.0f} us",
-                     "+10 us; Toxiproxy +15 to +61 us" if at == "p50" else ""))
-    rate = {name: statistics.median(found) / 1e9 for name, found in bytes_per_s.items()}
-    rows.append(("proxy, bytes", f"{rate['ours']:.2f} GB/s",
-                 f"direct {rate['direct']:.2f} GB/s, HAProxy {rate['HAProxy']:.2f} GB/s", "1.5 GB/s; Toxiproxy 1.1 GB/s"))
-    rows.append(("- memory, idle", f"{resident_mb(ours[0].pid):.1f} MB", "", "Toxiproxy 8.2 MB"))
+        rows.append((f"round trip of 64 bytes, {at}", f"{us['ours'] - us['direct']:+.0f} µs",
+                     f"{us['HAProxy'] - us['direct']:+.0f} µs", f"{us['direct']:.0f} µs"))
+    rows.append(("GB/s", *(f"{statistics.median(bytes_per_s[name]) / 1e9:.2f}" for name in ("ours", "HAProxy", "direct"))))
+    rows.append(("idle memory", f"{resident_mb(ours[0].pid):.1f} MB", "", ""))
     for process in (*ours, theirs):
         bench.stop(process)
 
@@ -172,10 +169,10 @@ def delay(bench, rows):
         late = {at: found["sleep"][at] / 1000 for at in ("p50", "p99")}
         rows.append((f"delay of {wanted} ms (NFQUEUE), error in one direction at p50 / p99",
                      f"{error['p50']:.2f} / {error['p99']:.2f} ms",
-                     f"a process that sleeps as long wakes {late['p50']:.2f} / {late['p99']:.2f} ms late", "<= 0.4 / 0.7 ms"))
-        rows.append(("- inject and revert, verified", f"{injected:.0f}, {reverted:.0f} ms", "", ""))
-    rows.append(("- memory of its process", f"{max(workers):.1f} MB", "", "<= 3 MB"))
-    rows.append(("guardian, memory", f"{-min(workers):.1f} MB", "", "<= 1 MB"))
+                     f"a process that sleeps as long wakes {late['p50']:.2f} / {late['p99']:.2f} ms late"))
+        rows.append(("- inject and revert, verified", f"{injected:.0f}, {reverted:.0f} ms", ""))
+    rows.append(("- memory of its process", f"{max(workers):.1f} MB", ""))
+    rows.append(("guardian, memory", f"{-min(workers):.1f} MB", ""))
 
 
 def loss(bench, rows):
@@ -188,8 +185,8 @@ def loss(bench, rows):
         plain.append((time.monotonic() - begun) * 1000)
         subprocess.run(inside("nft", "delete table netdev plain"), check=True)
     rows.append(("packet loss: inject, verified", f"{statistics.median(t[0] for t in times):.0f} ms",
-                 f"a single nft rule: {statistics.median(plain):.0f} ms", "<= 20 ms"))
-    rows.append(("- revert, verified", f"{statistics.median(t[1] for t in times):.0f} ms", "", "<= 20 ms"))
+                 f"a single nft rule: {statistics.median(plain):.0f} ms"))
+    rows.append(("- revert, verified", f"{statistics.median(t[1] for t in times):.0f} ms", ""))
 
 
 def idle(bench, rows):
@@ -205,11 +202,10 @@ def idle(bench, rows):
     resident = sum(map(resident_mb, processes))
     own = sum(resident_mb(pid, "RssAnon") for pid in processes)
     size, link = ((bench.programs / name).stat().st_size / 1e6 for name in ("chokepoint-agent", "chokepoint-link"))
-    rows.append(("agent, idle, memory", f"{resident:.1f} MB", f"{own:.1f} MB of it is private memory, the rest is mapped files",
-                 "<= 12 MB"))
+    rows.append(("agent, idle, memory", f"{resident:.1f} MB", f"{own:.1f} MB of it is private memory, the rest is mapped files"))
     rows.append(("- size of its program", f"{size:.1f} MB",
-                 f"chokepoint-link, which talks to the controller: {link:.1f} MB", "<= 10 MB"))
-    rows.append(("- share of one core", f"{used:.2%}", "while it cannot reach its controller", "< 0.05 %"))
+                 f"chokepoint-link, which talks to the controller: {link:.1f} MB"))
+    rows.append(("- share of one core", f"{used:.2%}", "while it cannot reach its controller"))
     bench.stop(agent)
 
 
@@ -221,7 +217,7 @@ def main():
     options = parser.parse_args()
     os.sched_setscheduler(0, os.SCHED_RR, os.sched_param(1))  # other work on this machine does not count
     subprocess.run(["ip", "netns", "add", NAMESPACE], check=True)
-    rows = []
+    proxies, rows = [], []
     try:
         subprocess.run(inside("ip", "link", "set", "lo", "up"), check=True)
         with tempfile.TemporaryDirectory() as folder:
@@ -229,7 +225,8 @@ def main():
             try:
                 bench.start(bench.programs / "bench_wire", "serve", PORT)
                 time.sleep(0.3)
-                for part in (proxy, delay, loss, idle):
+                proxy(bench, proxies)
+                for part in (delay, loss, idle):
                     part(bench, rows)
             finally:
                 for process in list(bench.started):
@@ -237,7 +234,8 @@ def main():
                     process.wait()
     finally:
         subprocess.run(["ip", "netns", "del", NAMESPACE], check=True)
-    publish(rows, options.runs, "agents", "end agents", options.write)
+    publish("proxy", proxies, options.runs, options.build, options.write, ("measured", "Chokepoint", "HAProxy", "no proxy"))
+    publish("agents", rows, options.runs, options.build, options.write)
 
 
 if __name__ == "__main__":

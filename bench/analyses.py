@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Measures search, report and the gate on the designs from systems.py, compared with version 0.4.
+"""Measures run, search, report and the gate on the designs from systems.py.
 
 CHOKEPOINT_GRAPH names a real graph of services to add. --write puts the table into the docs.
 """
@@ -8,27 +8,49 @@ import argparse
 import os
 import pty
 import shutil
+import statistics
 import subprocess
+import sys
 import tempfile
 import time
 from collections.abc import Iterator
 from pathlib import Path
+from typing import NamedTuple
 
-from companies import ROOT, Cost, measure, new_and_old, run_once, speedup, write_system
 from table import publish
 
-Row = tuple[str, str, str, str]
+ROOT = Path(__file__).resolve().parent.parent
+Row = tuple[str, str]
 
 # Of the system with 100 components.
 CHANGES = {
-    "nothing": "about=Unchanged",
-    "a failover": "components.db-7.standby.takes=30s",
-    "a timeout": "components.domain-13.timeout=2s",
+    "no change": "about=Unchanged",
+    "a changed failover": "components.db-7.standby.takes=30s",
+    "a changed timeout": "components.domain-13.timeout=2s",
 }
 
 
-def compared(title: str, new: Cost, old: Cost, goal: str) -> Row:
-    return title, f"{new.seconds:.1f} s, {new.megabytes:.0f} MB", speedup(new, old), goal
+class Cost(NamedTuple):
+    seconds: float  # of processor time
+    megabytes: float
+
+    def __str__(self) -> str:
+        return f"{self.seconds:.1f} s, {self.megabytes:.0f} MB"
+
+
+def run_once(program: Path, arguments: list[str], cache: str = "off") -> Cost:
+    process = subprocess.Popen([str(program), *arguments], stdout=subprocess.DEVNULL,
+                               env=os.environ | {"CHOKEPOINT_CACHE": cache})
+    _, status, usage = os.wait4(process.pid, 0)
+    if os.waitstatus_to_exitcode(status) not in (0, 1):
+        sys.exit(f"{program} failed: {' '.join(arguments)}")
+    return Cost(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
+
+
+def write_system(folder: str, size: int, rate: int = 1000) -> str:
+    file = Path(folder, f"{size}-{rate}.yaml")
+    file.write_bytes(subprocess.check_output([sys.executable, ROOT / "bench/systems.py", str(size), f"--rate={rate}"]))
+    return str(file)
 
 
 def seconds_to_first_rows(program: Path, design: str) -> float:
@@ -46,7 +68,7 @@ def seconds_to_first_rows(program: Path, design: str) -> float:
     return seconds
 
 
-def warm_rows(program: Path, design: str, cold: Cost) -> Iterator[Row]:
+def warm_rows(program: Path, design: str) -> Iterator[Row]:
     filled = f"{design}.cache"
     gate = ["--baseline", design]
     run_once(program, ["search", design], filled)
@@ -58,38 +80,36 @@ def warm_rows(program: Path, design: str, cold: Cost) -> Iterator[Row]:
             return run_once(program, ["search", design, *flags], cache).seconds
 
     for title, change in CHANGES.items():
-        alone, gated = warm("--set", change), warm("--set", change, *gate)
-        yield (f"warm cache, {title} changed", f"{alone:.1f} s; gate {gated:.1f} s",
-               f"{alone / cold.seconds:.2f} and {gated / cold.seconds:.2f} cold searches", "0.25")
+        yield f"- cached, {title}", f"{warm('--set', change):.1f} s; gate {warm('--set', change, *gate):.1f} s"
 
 
-def measured_rows(both: list[Path], folder: str, runs: int) -> Iterator[Row]:
-    small, medium, large = (write_system(folder, size) for size in (30, 100, 1000))
-    (cold, old), (cold_large, old_large) = (measure(both, ["search", design], runs) for design in (medium, large))
-    first = seconds_to_first_rows(both[0], large)
-    yield "first rows, 1,000 components", f"{first:.1f} s of wall time", f"1/{old_large.seconds / first:.0f} of 0.4", "1/40"
-    yield compared("`search`, 100 components", cold, old, "6 x")
-    yield compared("`search`, 1,000 components", cold_large, old_large, "6 x")
+def measured_rows(program: Path, folder: str, runs: int) -> Iterator[Row]:
+    def cost(*arguments: str) -> str:
+        costs = [run_once(program, list(arguments)) for _ in range(runs)]
+        return str(Cost(*(statistics.median(values) for values in zip(*costs))))
+
+    designs = {size: write_system(folder, size) for size in (30, 100, 1000)}
+    for size, design in designs.items():
+        yield f"`run`, {size:,} components", cost("run", design, "--fault", "zone-lost", "--json")
+    yield "`report`, 30 components", cost("report", designs[30], "--out", f"{folder}/report.html")
+    yield "`search`, 100 components", cost("search", designs[100])
+    yield from warm_rows(program, designs[100])
+    yield "- 10,000 requests/s", cost("search", write_system(folder, 100, 10_000))
+    yield "`search`, 1,000 components", cost("search", designs[1000])
+    yield "- first rows, wall time", f"{seconds_to_first_rows(program, designs[1000]):.1f} s"
     if graph := os.environ.get("CHOKEPOINT_GRAPH"):
-        new, old = measure(both, ["search", graph], runs)
-        yield compared("`search`, real graph", new, old, "8 x")
-    new, old = measure(both, ["report", small, "--out", f"{folder}/report.html"], runs)
-    yield compared("`report`, 30 components", new, old, "8 x")
-    yield from warm_rows(both[0], medium, cold)
-    yield "10 x the components", "", f"{cold_large.seconds / cold.seconds:.1f} x the time", "10 x"
-    quiet, busy = (measure(both[:1], ["search", write_system(folder, 100, rate)], runs)[0] for rate in (100, 10_000))
-    yield "10,000 requests/s, not 100", f"{busy.seconds:.1f} s", f"{busy.seconds / quiet.seconds:.1f} x the time", "4 x"
+        yield "`search`, real graph", cost("search", graph)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--build", type=Path, default=ROOT / "build/dev")
-    parser.add_argument("--runs", type=int, default=1, help="each takes about a quarter of an hour")
+    parser.add_argument("--runs", type=int, default=1, help="each takes about seven minutes")
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
-        rows = list(measured_rows(new_and_old(options.build), folder, options.runs))
-    publish(rows, options.runs, "analyses", "end of analyses", options.write)
+        rows = list(measured_rows(options.build / "bin/chokepoint", folder, options.runs))
+    publish("analyses", rows, options.runs, options.build, options.write, ("measured", "cost"))
 
 
 if __name__ == "__main__":

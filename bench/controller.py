@@ -3,6 +3,8 @@
 
 The agents are those of bench/many_agents.cpp: each has a connection of its own and touches nothing. Plans are made and
 started by the programs that people use. --soak runs game days one after the other and looks for what grows.
+The connections use loopback, without certificates. Each needs five open files, so `ulimit -Hn` limits their number.
+Times vary twofold between runs.
 """
 
 import argparse
@@ -194,21 +196,18 @@ def measure(binaries, folder, agents, rows, idle):
             sys.exit(f"{len(injected)} injected, {len(reverted)} reverted, {counts}")
         if counts["repeated"] or counts["lapsed"] or counts["ended"]:
             sys.exit(f"{counts}")
-    goals = {1000: "p99 <= 1 s"}
     rows += [
         (f"{agents:,} agents: until all are connected", f"{bench.to_connect:.2f} s",
-         f"{agents / bench.to_connect:,.0f} a second", ""),
-        ("- heartbeats only, share of one core", f"{used:.1%}", f"{used / agents * 1e6:.0f} us per second and agent",
-         "< 100 %" if agents > 1000 else ""),
-        ("- memory", f"{resident:.0f} MB", f"{resident / agents * 1000:.0f} kB per agent",
-         "< 1000 MB" if agents > 1000 else ""),
+         f"{agents / bench.to_connect:,.0f} a second"),
+        ("- heartbeats only, share of one core", f"{used:.1%}", f"{used / agents * 1e6:.0f} us per second and agent"),
+        ("- memory", f"{resident:.0f} MB", f"{resident / agents * 1000:.0f} kB per agent"),
         ("- one fault on each at once: from the first command until verified, p50 / p99",
          f"{percentile(injected, 0.5) * 1000:.0f} / {percentile(injected, 0.99) * 1000:.0f} ms",
-         f"{len(injected)} of {agents}", goals.get(agents, "")),
+         f"{len(injected)} of {agents}"),
         ("- and reverted, p50 / p99",
          f"{percentile(reverted, 0.5) * 1000:.0f} / {percentile(reverted, 0.99) * 1000:.0f} ms",
-         f"the game day of 6 s took {took:.1f} s", ""),
-        ("- peak memory", f"{peak:.0f} MB", "", ""),
+         f"the game day of 6 s took {took:.1f} s"),
+        ("- peak memory", f"{peak:.0f} MB", ""),
     ]
 
 
@@ -282,7 +281,7 @@ def main():
             print(f"the limit on open files (ulimit -Hn) allows only {most:,} agents", file=sys.stderr)
         for agents in sorted({min(wanted, most) for wanted in options.agents}):
             measure(binaries, Path(folder), agents, rows, options.idle)
-    publish(rows, 1, "controller", "end controller", options.write)
+    publish("controller", rows, 1, options.build, options.write)
 
 
 if __name__ == "__main__":

@@ -65,7 +65,7 @@ def timed(command: list[str], seconds: list[float]) -> bytes:
     return output
 
 
-def compare(program: Path, size: int, runs: int, folder: Path) -> tuple[str, str, str, str]:
+def compare(program: Path, size: int, runs: int, folder: Path) -> tuple[str, str, str]:
     design, scenario, tree = draw_design(size), folder / "cuts.yaml", folder / "cuts.xml"
     scenario.write_text(as_scenario(design), encoding="utf-8")
     tree.write_text(as_fault_tree(design), encoding="utf-8")
@@ -79,8 +79,7 @@ def compare(program: Path, size: int, runs: int, folder: Path) -> tuple[str, str
     if found != expected:
         sys.exit(f"{size} components: {len(found ^ expected)} sets differ from those of SCRAM")
     own, peer = statistics.median(ours), statistics.median(theirs)
-    return (f"{size:,} components; {len(found):,} sets of up to three", f"{own:.2f} s",
-            f"SCRAM: {peer:.2f} s; {own / peer:.1f} x its time", "<= 2 x")
+    return f"{size:,} components, {len(found):,} sets", f"{own:.2f} s", f"{peer:.2f} s"
 
 
 def main() -> None:
@@ -91,7 +90,7 @@ def main() -> None:
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         rows = [compare(options.build / "bin/chokepoint", size, options.runs, Path(folder)) for size in SIZES]
-    publish(rows, options.runs, "cut sets", "end of cut sets", options.write)
+    publish("cut-sets", rows, options.runs, options.build, options.write, ("design", "Chokepoint", "SCRAM"))
 
 
 if __name__ == "__main__":

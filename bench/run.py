@@ -89,12 +89,7 @@ def queue(bench, rows):
         if abs(wait / ERLANG_C_WAIT - 1) > (0.10 if name == "SimPy" else 0.03):
             sys.exit(f"{name} waits {wait}, not {ERLANG_C_WAIT}: it does other work")
         rates[name] = statistics.median(r["customers"] / r["seconds"] for r in found)
-    ours = rates["ours"]
-    rows.append(("M/M/10 at rho 0.8, every request alone, requests per second", f"{ours:,.0f}", "", ""))
-    rows.append(("- ns-3 event core", f"{rates['ns-3']:,.0f}",
-                 f"Chokepoint is {ours / rates['ns-3']:.2f} x as fast", ">= 3 x"))
-    rows.append(("- SimPy 3", f"{rates['SimPy']:,.0f}",
-                 f"Chokepoint is {ours / rates['SimPy']:.1f} x as fast", ">= 50 x"))
+    rows.append(("M/M/10, requests/s", f"{rates['ours']:,.0f}", f"ns-3: {rates['ns-3']:,.0f}; SimPy: {rates['SimPy']:,.0f}"))
 
 
 def shop(bench, rows):
@@ -104,23 +99,16 @@ def shop(bench, rows):
         "exact": [bench.bin / "bench_run", scenario, "--exact"],
         "SimPy": ["/usr/bin/python3", ROOT / "bench/peers/simpy_shop.py", str(SHOP_DIVISOR)],
     })
-    succeeded, rates = {}, {}
+    succeeded = {}
     for name, found in results.items():
         # Only requests that come during the loss fail, and it lasts half of the time.
         succeeded[name] = 1 - 2 * sum(r["failed"] for r in found) / sum(r["requests"] for r in found)
-        rates[name] = statistics.median(r["requests"] / r["seconds"] for r in found)
     if max(succeeded.values()) - min(succeeded.values()) > 0.03:
         sys.exit(f"the shops differ in the share of requests that succeed while the zone is gone: {succeeded}")
-    ours, exact, simpy = rates["ours"], rates["exact"], rates["SimPy"]
-    millions = median(results["ours"], "requests") / 1e6
-    rows.append((f"A shop loses a zone at its peak: 20 min, {millions:.1f} million requests",
-                 f"{median(results['ours'], 'seconds'):.3f} s", f"{succeeded['ours']:.1%} succeed during the loss", ""))
-    rows.append(("- with `--exact`", f"{median(results['exact'], 'seconds'):.1f} s",
-                 f"{succeeded['exact']:.1%} succeed; the default run is {ours / exact:.0f} x as fast", ""))
-    rows.append((f"- SimPy 3, 1/{SHOP_DIVISOR} of the servers and requests",
-                 f"{median(results['SimPy'], 'seconds'):.1f} s",
-                 f"{succeeded['SimPy']:.1%} succeed; per request, `--exact` is {exact / simpy:.0f} x as fast, "
-                 f"the default run {ours / simpy:,.0f} x", ""))
+    seconds = {name: median(found, "seconds") for name, found in results.items()}
+    rows.append((f"shop, {median(results['ours'], 'requests') / 1e6:.1f} million requests",
+                 f"{seconds['ours']:.2f} s; `--exact`: {seconds['exact']:.1f} s",
+                 f"SimPy: {seconds['SimPy']:.1f} s for 1/{SHOP_DIVISOR} of it"))
 
 
 def incident(bench, rows):
@@ -128,9 +116,9 @@ def incident(bench, rows):
         "run": [bench.bin / "bench_run", INCIDENT],
         "process": [bench.bin / "chokepoint", "run", INCIDENT, "--json"],
     })
-    rows.append(("May 2026, 22 h: the run", f"{median(results['run'], 'seconds'):.3f} s", "", "<= 0.1 s"))
-    rows.append(("- whole process, loading and JSON included", f"{median(results['process'], 'wall'):.3f} s", "", ""))
-    rows.append(("- peak memory", f"{median(results['run'], 'peak_mb'):.0f} MB", "", "<= 100 MB"))
+    rows.append(("May 2026, 22 h: the run", f"{median(results['run'], 'seconds'):.3f} s", ""))
+    rows.append(("- whole process, loading and JSON included", f"{median(results['process'], 'wall'):.3f} s", ""))
+    rows.append(("- peak memory", f"{median(results['run'], 'peak_mb'):.0f} MB", ""))
 
 
 def platforms(bench, rows):
@@ -139,9 +127,8 @@ def platforms(bench, rows):
         size: [bench.bin / "bench_run", bench.scenario(f"big-{size}", big_platform(size))] for size in sizes})
     seconds = {size: median(results[size], "seconds") for size in sizes}
     for size in sizes:
-        goal = "<= 2 s" if size == 10000 else ""
         rows.append((f"{size:,} racks in 100 places, set up and run 1 s", f"{seconds[size]:.3f} s",
-                     f"{seconds[size] / seconds[1000]:.1f} x", goal))
+                     f"{seconds[size] / seconds[1000]:.1f} x"))
 
 
 def main():
@@ -150,12 +137,15 @@ def main():
     parser.add_argument("--runs", type=int, default=5)
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
-    rows = []
+    peers, rows = [], []
     with tempfile.TemporaryDirectory() as folder:
         bench = Bench(options.build, folder, options.runs)
-        for part in (queue, shop, incident, platforms):
-            part(bench, rows)
-    publish(rows, options.runs, "simulator", "end of simulator", options.write)
+        queue(bench, peers)
+        shop(bench, peers)
+        incident(bench, rows)
+        platforms(bench, rows)
+    publish("simulators", peers, options.runs, options.build, options.write)
+    publish("simulator", rows, options.runs, options.build, options.write)
 
 
 if __name__ == "__main__":

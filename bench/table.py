@@ -7,21 +7,23 @@ from pathlib import Path
 
 PAGE = Path(__file__).resolve().parent.parent / "docs/PERFORMANCE.md"
 TABLES = PAGE.parent / "performance"
+COLUMNS = ("measured", "Chokepoint", "compared with")
 
 
-def publish(rows, runs, begin, end, write):
-    """Prints the rows; with `write` also puts them into the page, between the two marks, or else into a CSV file."""
-    lines = ["| measured | median | compared with | goal |", "|---|---|---|---|"]
+def publish(name, rows, runs, build, write, columns=COLUMNS):
+    """Prints the rows; with `write` also puts them into the page, if it has marks with this name, or else into a CSV file."""
+    lines = [f"| {' | '.join(columns)} |", "|---" * len(columns) + "|"]
     lines += [f"| {' | '.join(row)} |" for row in rows]
-    method = "one run" if runs == 1 else f"{runs} runs each, in turn; medians"
-    method = f"{os.cpu_count()} cores, {platform.machine()}, {method}"
-    text = "\n".join(lines) + f"\n\n{method}\n"
+    repeats = "one run" if runs == 1 else f"median of {runs} runs"
+    method = f"{os.cpu_count()} cores, {platform.machine()}, {Path(build).name} build, {repeats}"
+    text = "\n".join(lines) + f"\n\n*{method}*\n"
     print(text, end="")
-    if write and f"<!-- {begin} -->" not in PAGE.read_text(encoding="utf-8"):
-        with (TABLES / f"{begin.replace(' ', '-')}.csv").open("w", encoding="utf-8", newline="") as file:
-            csv.writer(file, lineterminator="\n").writerows(
-                [["measured", "median", "compared with", "goal", "method"], *([*row, method] for row in rows)])
-    elif write:
-        head, _, rest = PAGE.read_text(encoding="utf-8").partition(f"<!-- {begin} -->\n")
-        _, _, tail = rest.partition(f"<!-- {end} -->")
-        PAGE.write_text(f"{head}<!-- {begin} -->\n{text}<!-- {end} -->{tail}", encoding="utf-8")
+    if not write:
+        return
+    begin, end = f"<!--{name}-->\n", f"<!--/{name}-->"
+    head, marked, rest = PAGE.read_text(encoding="utf-8").partition(begin)
+    if marked:
+        PAGE.write_text(f"{head}{begin}{text}{end}{rest.partition(end)[2]}", encoding="utf-8")
+        return
+    with (TABLES / f"{name}.csv").open("w", encoding="utf-8", newline="") as file:
+        csv.writer(file, lineterminator="\n").writerows([[*columns, "method"], *([*row, method] for row in rows)])

@@ -36,9 +36,9 @@ def draw_design(size: int, threshold: int, shared: int, needed: int) -> Design:
 
 
 DESIGNS = {
-    "any of 200 multisigs, 3 of 6, with shared signers": draw_design(5, 3, 1, 1),
-    "2 of 200 multisigs, 3 of 6, with shared signers": draw_design(5, 3, 1, 2),
-    "6 of 10 multisigs, 51 of 102, with shared signers": draw_design(100, 51, 2, 6),
+    "any of 200 multisigs": draw_design(5, 3, 1, 1),
+    "2 of 200 multisigs": draw_design(5, 3, 1, 2),
+    "6 of 10 multisigs": draw_design(100, 51, 2, 6),
 }
 
 
@@ -84,25 +84,26 @@ def scram(tree: Path, order: int) -> tuple[float, int | None]:
     return seconds, min((len(product) for product in ElementTree.fromstring(products).iter("product")), default=0)
 
 
-def compare(program: Path, title: str, runs: int, folder: Path) -> tuple[str, str, str, str]:
+def compare(program: Path, title: str, runs: int, folder: Path) -> tuple[str, str, str]:
     scenario, tree = folder / "keys.yaml", folder / "keys.xml"
     scenario.write_text(as_scenario(DESIGNS[title]), encoding="utf-8")
     tree.write_text(as_fault_tree(DESIGNS[title]), encoding="utf-8")
     own, (vault,) = search(program, scenario, runs)
     least, most = vault["theft"]["at_least"], vault["theft"]["at_most"]
-    measured = f"1,000 keys: {title}; {most if least == most else f'{least} to {most}'} take control"
+    measured = f"{title}: {most if least == most else f'{least} to {most}'} keys"
     peer, smallest = scram(tree, most)
     if smallest is None:
-        return measured, f"{own:.2f} s", f"SCRAM: no answer after {peer:.0f} s", "faster"
+        return measured, f"{own:.2f} s", f"no answer in {peer:.0f} s"
     if not least <= smallest <= most:
         sys.exit(f"{title}: the smallest set of SCRAM has {smallest} keys, not {least} to {most}")
     peer = statistics.median([peer] + [scram(tree, most)[0] for _ in range(runs - 1)])
-    return measured, f"{own:.2f} s", f"SCRAM: {peer:.2f} s; {own / peer:.1f} x its time", "<= 2 x"
+    return measured, f"{own:.2f} s", f"{peer:.2f} s"
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--files", type=Path, help="a folder with discovery files of L2BEAT and warp routes of Hyperlane")
+    parser.add_argument("--files", type=Path, help="a folder with discovery files of L2BEAT and warp routes of Hyperlane;"
+                        " the docs have 24 and 4 of them")
     parser.add_argument("--build", type=Path, default=ROOT / "build/release")
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--write", action="store_true")
@@ -114,10 +115,10 @@ def main() -> None:
     if options.files:
         files = [path for path in options.files.rglob("*") if path.suffix in (".json", ".yaml")]
         seconds, vaults = search(program, options.files, options.runs)
-        rows.append((f"{len(files)} real files in one search; {len(vaults)} vaults", f"{seconds:.2f} s", "", "<= 2 s"))
+        rows.append((f"{len(files)} real files, {len(vaults)} vaults", f"{seconds:.2f} s", ""))
     with tempfile.TemporaryDirectory() as folder:
         rows += [compare(program, title, options.runs, Path(folder)) for title in DESIGNS]
-    publish(rows, options.runs, "trust", "end of trust", options.write)
+    publish("trust", rows, options.runs, options.build, options.write, ("design", "Chokepoint", "SCRAM"))
 
 
 if __name__ == "__main__":

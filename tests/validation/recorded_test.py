@@ -11,7 +11,7 @@ from validation.case import all_cases
 from validation.measurement import Result
 from validation.prediction import predict
 
-# docs/evidence.md gives the reasons. A miss that disappears fails the test too.
+# validation/misses.csv gives the reasons. A miss that disappears fails the test too.
 KNOWN_MISSES = {
     "backup-too-small": ["read during %"],
     "cluster-failover": ["order during %"],
@@ -74,8 +74,8 @@ class Evidence(unittest.TestCase):
         self.assertIn("| 31 / 94, 3 s: **miss** |\n", report.tables(predicted, results))
 
     def test_each_miss_has_a_reason(self):
-        subjects = re.findall(r"^- (`.+?`):", self.text, re.MULTILINE)
-        self.assertLessEqual(set(KNOWN_MISSES), set(re.findall(r"[\w-]+", " ".join(subjects))))
+        rows = csv.DictReader(io.StringIO((ROOT / "validation/misses.csv").read_text()))
+        self.assertEqual({row["experiment"] for row in rows if row["reason"]}, set(KNOWN_MISSES))
 
     def test_the_totals_are_right(self):
         first = [report.verdict(CASES[name].first_prediction(), CASES[name].measured()) for name in LAST_BLIND_ROUND]

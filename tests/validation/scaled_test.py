@@ -12,7 +12,7 @@ from validation.prediction import SEEDS, simulate
 SIZES = re.compile(r"\d+(?=/s\b)|\b(?:threads|backlog|queue_limit|burst|clients|crashes_above|at_least): \d+")
 # The timing of health checks decides these runs, so single seeds differ widely at any size.
 SEED_DEPENDENT = {"checks-overload", "removal-loop", "restart-loop", "traefik-survivors-overloaded"}
-# Near saturation, the default run is too pessimistic here: see docs/STATUS.md. A miss that disappears fails the test too.
+# Near saturation, the default run is too pessimistic here. A miss that disappears fails the test too.
 KNOWN_MISSES = {"sessions-outlast-checks"}
 
 
