@@ -51,8 +51,13 @@ bool Agenda::is_ready(const PlannedTrial& planned) const {
 }
 
 std::optional<PlannedTrial> Agenda::take_next() {
+  for (PlannedTrial& one : pending_) {
+    if (one.longest_alone_s > 0 && !neighbour_in_the_way(one.trial).empty())
+      one.trial.set_longest_s(one.longest_alone_s);
+  }
   drop_if([&](const PlannedTrial& one) {
-    return is_ready(one) ? neighbour_in_the_way(one.trial) : "";
+    const bool is_due = one.trial.kind() == v1::Trial::KIND_HOST && is_ready(one);
+    return is_due ? neighbour_in_the_way(one.trial) : "";
   });
   const double left = budget_s_ - used_s();
   std::erase_if(pending_, [&](const PlannedTrial& one) {
@@ -133,7 +138,6 @@ bool Agenda::is_needless(const v1::Trial& trial) const {
 }
 
 std::string Agenda::neighbour_in_the_way(const v1::Trial& trial) const {
-  if (trial.kind() != v1::Trial::KIND_HOST) return "";
   for (const std::string& name : sorted_names(staging_.deployment().components())) {
     const std::vector<StagedCopy> copies = staging_.copies_of(name);
     const auto there = std::ranges::count(

@@ -48,7 +48,7 @@ class Agenda {
 
  private:
   bool is_needless(const v1::Trial& trial) const;
-  // Why the loss of a host would tell nothing about its primary; otherwise empty.
+  // Why the loss of its host would tell nothing about this primary; otherwise empty.
   std::string neighbour_in_the_way(const v1::Trial& trial) const;
   bool is_ready(const PlannedTrial& planned) const;
   double used_s() const;

@@ -117,13 +117,11 @@ class LossLearner {
     } else if (callers.empty() && !model_.spec(name_).health_check().disabled()) {
       model_.note(evidence.text + " The scenario has no field for that.");
     }
-    for (const std::string& caller : callers)
-      model_.narrow(need_path(caller, name_) + ".leaves_after", {.least = seconds}, evidence);
-    evidence.text += " Who waits so long can be slow to notice its return.";
+    evidence.text += " A caller that waits so long can also be slow to notice the return.";
+    const Span late{0, std::max(kLongestBackoff, trials.back()->day.recovery().back_after_s())};
     for (const std::string& caller : callers) {
-      const double back_after = trials.back()->day.recovery().back_after_s();
-      model_.narrow(need_path(caller, name_) + ".returns_after",
-                    {0, std::max(kLongestBackoff, back_after)}, evidence);
+      model_.narrow(need_path(caller, name_) + ".leaves_after", {.least = seconds}, evidence);
+      model_.narrow(need_path(caller, name_) + ".returns_after", late, evidence);
     }
   }
 

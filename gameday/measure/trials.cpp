@@ -148,6 +148,7 @@ class TrialListing {
     const double longest = request_.longest_s.value_or(kLongestLoss);
     lose(*primary, kPrimary, host ? std::min(longest, kShortestLoss) : longest, "the primary of ");
     if (!host) return;
+    list_.trials.back().longest_alone_s = within_budget(longest_loss());
     trial.set_kind(v1::Trial::KIND_HOST);
     add_planned(trial, {*host}, kHost, longest,
                 fmt::format("host {} is cut off, with the primary of {}", trial.agent(),
@@ -223,9 +224,7 @@ class TrialListing {
 
   void add_planned(v1::Trial trial, std::vector<BoundFault> faults, int round, double longest,
                    std::string title) {
-    for (const auto& [capability, budget] : staging_.deployment().budget())
-      longest = std::min(longest, budget.outage());
-    trial.set_longest_s(longest);
+    trial.set_longest_s(within_budget(longest));
     for (const auto& [capability, probe] : staging_.deployment().probes())
       (*trial.mutable_slow_s())[capability] = 2 * slowest_usual(capability) + kNoticeableWait;
     const auto asked = std::ranges::find_if(
@@ -237,6 +236,12 @@ class TrialListing {
          .round = round,
          .urgency = static_cast<std::size_t>(asked - request_.conditions.begin()),
          .question = asked == request_.conditions.end() ? "" : asked->text()});
+  }
+
+  double within_budget(double seconds) const {
+    for (const auto& [capability, budget] : staging_.deployment().budget())
+      seconds = std::min(seconds, budget.outage());
+    return seconds;
   }
 
   bool is_about(const v1::Precondition& condition, const v1::Trial& trial) const {

@@ -21,6 +21,8 @@ struct PlannedTrial {
   // The position of its first condition in the review, and the text of that. Later without one.
   std::size_t urgency = 0;
   std::string question = {};
+  // For the port of a primary: its `longest_s` if the loss of its host cannot follow.
+  double longest_alone_s = 0;
 };
 
 struct TrialRequest {
