@@ -87,10 +87,7 @@ void learn_layout(const Lessons& lessons, MeasuredModel& model) {
     if (const std::string places = places_text(copies, true);
         are_all && spec.in().empty() && !places.empty())
       values.emplace_back(path + ".in", places);
-    std::set<std::string> agents;
-    for (const StagedCopy& copy : copies) agents.insert(copy.member.agent());
-    if (!values.empty())
-      model.set(values, {.text = fmt::format("{} runs on {}.", name, fmt::join(agents, ", "))});
+    if (!values.empty()) model.set(values, {.text = "The agents offer these copies."});
   }
 }
 

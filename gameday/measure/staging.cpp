@@ -5,8 +5,17 @@
 
 #include "gameday/plan/bindings.h"
 #include "scenarios/model/needs.h"
+#include "scenarios/model/products.h"
 
 namespace chokepoint::controller {
+namespace {
+
+bool is_store(const std::string& name, const v1::Component& spec) {
+  const std::string type = spec.type() == "service" ? type_of_product(name) : spec.type();
+  return spec.external() || type == "database" || type == "cache" || type == "queue";
+}
+
+}  // namespace
 
 const v1::ComponentBaseline* Staging::baseline_of(const std::string& component) const {
   const auto& all = plan.baseline().components();
@@ -82,7 +91,10 @@ std::string front_of(const v1::Scenario& scenario, const std::string& capability
                                        need.name()) > 0;
            });
   };
-  const auto found = std::ranges::find_if(needs, is_entry);
+  auto found = std::ranges::find_if(needs, [&](const v1::Need& need) {
+    return is_entry(need) && !is_store(need.name(), scenario.components().at(need.name()));
+  });
+  if (found == needs.end()) found = std::ranges::find_if(needs, is_entry);
   return found == needs.end() ? "" : found->name();
 }
 

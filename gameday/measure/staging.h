@@ -44,7 +44,7 @@ struct Staging {
 };
 
 // The component at which the requests of a capability enter: the first of its needs that
-// no other one calls. May be empty.
+// no other one calls, and if possible no store. May be empty.
 std::string front_of(const v1::Scenario& scenario, const std::string& capability);
 
 // The components without which a request fails, according to the scenario.

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <set>
-#include <tuple>
 #include <utility>
 
 #include "base/sorted.h"
@@ -14,6 +14,7 @@
 #include "gameday/measure/sighting.h"
 #include "gameday/plan/make_plan.h"
 #include "gameday/plan/primitives.h"
+#include "scenarios/loader/value_paths.h"
 #include "scenarios/model/names.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/readable.h"
@@ -74,6 +75,13 @@ class TrialListing {
           fmt::join(unbound, ", ")));
     }
     if (request_.components.empty()) add_load();
+    // The milder trials of a component come first, so they are as urgent as its most urgent one.
+    std::map<std::string, std::size_t> urgencies;
+    for (const PlannedTrial& one : list_.trials) {
+      std::size_t& least = urgencies.try_emplace(one.trial.component(), one.urgency).first->second;
+      least = std::min(least, one.urgency);
+    }
+    for (PlannedTrial& one : list_.trials) one.urgency = urgencies.at(one.trial.component());
     std::ranges::stable_sort(list_.trials, {}, [](const PlannedTrial& one) {
       return std::pair(one.round, one.urgency);
     });
@@ -183,6 +191,11 @@ class TrialListing {
           "controller.");
       return;
     }
+    if (load.max_rate() < 2 * load.rate()) {
+      list_.notes.emplace_back(
+          "To find the capacity, allow more load: set 'max_rate' of 'load' in the configuration of "
+          "the controller.");
+    }
     v1::Trial trial;
     trial.set_kind(v1::Trial::KIND_LOAD);
     for (trial.set_rate(load.rate()); trial.rate() <= load.max_rate();
@@ -244,11 +257,25 @@ class TrialListing {
     return seconds;
   }
 
+  // Whether the trial can settle the condition.
   bool is_about(const v1::Precondition& condition, const v1::Trial& trial) const {
     if (condition.of_peak() || trial.kind() == v1::Trial::KIND_LOAD)
       return condition.of_peak() && trial.kind() == v1::Trial::KIND_LOAD;
     const std::optional<Named> named = names_.find(condition.subject());
-    return named && (named->kind == Kind::need ? named->part : named->whole) == trial.component();
+    if (!named || (named->kind == Kind::need ? named->part : named->whole) != trial.component())
+      return false;
+    const google::protobuf::FieldDescriptor* field = field_at(condition.path());
+    if (field == nullptr)
+      return named->kind == Kind::need && trial.kind() == v1::Trial::KIND_REFUSE;
+    const std::string& name = field->name();
+    if (name == "retries" && trial.copies() < 2) return trial.kind() == v1::Trial::KIND_REFUSE;
+    if (trial.kind() != v1::Trial::KIND_SILENCE && trial.kind() != v1::Trial::KIND_HOST)
+      return false;
+    if (field->containing_type() == v1::Need::descriptor()) return true;
+    const bool is_of_failover = field->containing_type() == v1::Standby::descriptor()
+                                    ? name == "takes" || name == "automatic"
+                                    : name == "election" || name == "every" || name == "misses";
+    return is_of_failover && trial.copies() > 1;
   }
 
   double slowest_usual(const std::string& capability) const {

@@ -18,9 +18,9 @@ struct PlannedTrial {
   std::string title = {};
   // Trials of one round are about as harsh, and a later round is harsher.
   int round = 0;
-  // The position of its first condition in the review, and the text of that. Later without one.
+  // The position in the review of the first condition about its component; later without one.
   std::size_t urgency = 0;
-  std::string question = {};
+  std::string question = {};  // the first condition that it can settle
   // For the port of a primary: its `longest_s` if the loss of its host cannot follow.
   double longest_alone_s = 0;
 };
