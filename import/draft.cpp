@@ -396,7 +396,7 @@ std::string origin_of(const Fact& fact) {
       text = "at least";
       break;
     case Witness::configured:
-      text = "configured";
+      text = fact.is_from_table ? "default" : "configured";
       break;
     case Witness::measured:
       text = "metrics";

@@ -36,6 +36,7 @@ struct Fact {
   Witness witness = Witness::assumed;
   std::uint64_t samples = 0;  // observations behind it; 0 when it was not counted
   Lines lines = {};
+  bool is_from_table = false;  // the files omit it, and a table has its documented default
 };
 
 using Fields = std::map<std::string, Fact>;  // by the name of the field in a scenario
@@ -147,6 +148,7 @@ struct Facts {
   std::map<std::string, std::string> zone_ids = {};  // by place
   std::set<std::string> assumed_places = {};         // those of `places` that no file names
   std::set<std::string> stated_zones = {};           // zones whose names do not show their level
+  std::set<std::string> focus = {};                  // as in `repository::Options`
 
   bool is_empty() const { return components.empty() && parties.empty(); }
 

@@ -20,6 +20,7 @@
 #include "import/control/collector.h"
 #include "import/decoded_input.h"
 #include "import/diagram.h"
+#include "import/encrypted.h"
 #include "import/file_kind.h"
 #include "import/named_paths.h"
 #include "import/read_file.h"
@@ -46,6 +47,15 @@ class PathReader {
     Error error = imported.error();
     error.hint += (error.hint.empty() ? "" : "\n") + escape_line(refusal_of(refused_names()));
     return error;
+  }
+
+  // Those that kept a part from being read.
+  std::set<std::string> encrypted_files(const Result<Imported>& result) const {
+    std::set<std::string> files;
+    if (!result && result.error().where) files.insert(result.error().where->file);
+    for (const repository::Gap& gap : gaps_) files.insert(gap.path);
+    std::erase_if(files, [](const std::string& file) { return !is_encrypted(file); });
+    return files;
   }
 
  private:
@@ -82,6 +92,7 @@ class PathReader {
       }
     }
     result_.facts = sources_.resolve();
+    result_.facts.focus = options_.focus;
     mark_other_environments();
     add_refusals();
     const std::size_t components = result_.facts.components.size() + result_.facts.parties.size();
@@ -135,7 +146,8 @@ class PathReader {
       if (!group.deploying.empty())
         changes::list_unread(what, group.paths, "the import cannot read it", revision);
     }
-    changes::list_acceptances(result_.read, revision);
+    revision.files.insert(result_.read.begin(), result_.read.end());
+    changes::list_acceptances(revision);
   }
 
   static std::string refusal_of(const std::vector<std::string>& names) {
@@ -426,6 +438,29 @@ class PathReader {
   std::set<std::filesystem::path> refused_;         // by the border
 };
 
+// A gate reads the rest as if the encrypted files were empty. A review would mislead without them.
+Result<Imported> read_around_encrypted(const std::vector<std::string>& paths, Reading reading,
+                                       const repository::Options& options,
+                                       const std::vector<std::filesystem::path>& readable) {
+  constexpr std::size_t kMostRounds = 20;  // an error names only one file
+  std::set<std::string> blanked;
+  Result<Imported> imported = Imported();
+  for (std::size_t round = 0; round < kMostRounds; ++round) {
+    Border border(readable, &reading.replacements);
+    PathReader reader(border, reading, options);
+    imported = reader.read(paths);
+    const std::set<std::string> files = reader.encrypted_files(imported);
+    if (!imported) imported = with_encryption_as_cause(imported.error());
+    if (files.empty() || !options.is_gate) break;
+    for (const std::string& file : files)
+      reading.replacements[real_path(file)] = extension_of(file) == ".json" ? "{}" : "";
+    blanked.insert(files.begin(), files.end());
+  }
+  const Border border(readable);
+  if (options.listing) changes::list_encrypted(blanked, *options.listing);
+  return imported;
+}
+
 }  // namespace
 
 Result<Imported> read_paths(const std::vector<std::string>& paths, const Reading& reading,
@@ -433,10 +468,8 @@ Result<Imported> read_paths(const std::vector<std::string>& paths, const Reading
   const Result<std::vector<std::filesystem::path>> readable = readable_paths(paths, options);
   if (!readable) return readable.error();
   Result<Imported> imported = Imported();
-  run_limited(ReadLimit(*readable), [&] {
-    Border border(*readable, &reading.replacements);
-    imported = PathReader(border, reading, options).read(paths);
-  });
+  run_limited(ReadLimit(*readable),
+              [&] { imported = read_around_encrypted(paths, reading, options, *readable); });
   if (options.listing) options.listing->readable = *readable;
   return imported;
 }

@@ -33,6 +33,7 @@ struct Record {
   std::string project = {};  // the folder of the main Compose file, if this one adapts it
   std::vector<std::string> notes = {};          // about labels that have two values
   std::shared_ptr<const Locator> locator = {};  // null: only `line` is known
+  std::string namesake = {};  // of a baseline: the path of this file in the new revision
 
   // The line of `key` in the top-level mapping `section`, or else that of the record.
   std::uint32_t line_of(const std::string& section, const std::string& key) const {

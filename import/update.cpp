@@ -34,6 +34,9 @@ bool has_outdated_origin(const YamlEditor::Field& field, const Entry& entry) {
   const std::string comment = without_numbers(field.comment.substr(2));
   const auto is = [&](const std::string& origin) { return comment == without_numbers(origin); };
   if (is(entry.origin) || is(origin_of({}))) return true;
+  const std::string of_table = origin_of({"", Witness::configured, 0, {}, true});
+  if (is(of_table) || (entry.origin == of_table && is(origin_of({"", Witness::configured}))))
+    return true;
   if (field.value == entry.value) return false;
   const auto witnesses = {Witness::ordered, Witness::hinted, Witness::configured, Witness::measured,
                           Witness::traced};
@@ -61,7 +64,7 @@ bool is_outdated(const Path& path, const YamlEditor::Field& field, const std::se
   if (is_field && path[0] == "components") {
     return current.contains({"origins", path[1]}) &&
            (field.comment == "# configured" || field.comment == "# assumed" ||
-            field.comment == "# at least");
+            field.comment == "# at least" || field.comment == "# default");
   }
   if (path.size() != 2 || path[0] != "assumptions" || !field.comment.empty()) return false;
   const chokepoint::Entry* about = field.node->find("about");

@@ -58,7 +58,9 @@ class AcceptedRisk {
     const std::filesystem::path file = acceptance_.location().file();
     if (origin.type().starts_with("terraform/"))
       return std::filesystem::path(origin.file()).parent_path() == file.parent_path();
-    return origin.file() == file && origin.line() >= acceptance_.location().line();
+    const auto is_passed = [&](const v1::SourceLine& next) { return origin.line() >= next.line(); };
+    return origin.file() == file && origin.line() >= acceptance_.location().line() &&
+           std::ranges::none_of(acceptance_.location().lines(), is_passed);
   }
   bool names(const std::string& name) const {
     return std::ranges::count(acceptance_.about(), name) > 0;

@@ -10,6 +10,8 @@
 #include <tuple>
 
 #include "analysis/baseline/acceptances.h"
+#include "analysis/baseline/change_chains.h"
+#include "analysis/baseline/edits.h"
 #include "analysis/baseline/protections.h"
 #include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
@@ -107,21 +109,6 @@ void mark_uncompared(const v1::SearchReport& report, const UncomparedFindings& u
   }
 }
 
-// One edit of a shared line changes many resources, and counts once.
-std::ptrdiff_t count_edits(const SourceChanges& changes,
-                           const std::function<bool(const v1::SourceChange&)>& test) {
-  std::vector<std::vector<const v1::SourceChange*>> edits;
-  for (const v1::SourceChange& change : changes) {
-    if (!test(change)) continue;
-    const auto same = std::ranges::find_if(edits, [&](const auto& edit) {
-      return std::ranges::all_of(
-          edit, [&](const v1::SourceChange* one) { return is_same_edit(*one, change); });
-    });
-    (same == edits.end() ? edits.emplace_back() : *same).push_back(&change);
-  }
-  return std::ssize(edits);
-}
-
 void sort_changes(SourceChanges& changes) {
   const auto rank = [](const v1::SourceChange& one) {
     const bool is_open = one.change_class() == v1::CHANGE_CLASS_NOT_JUDGED;
@@ -155,8 +142,11 @@ std::string verdict_on_findings(const v1::SearchReport& report) {
 
 // Empty if no change is relevant.
 std::string verdict_on_changes(const v1::SearchReport& report) {
-  const auto& changes = report.baseline().changes();
-  const auto count = [&](const auto& test) { return count_edits(changes, test); };
+  const std::vector<SharedEdit> edits = edits_of(report.baseline());
+  const auto count = [&](const auto& test) {
+    return std::ranges::count_if(
+        edits, [&](const SharedEdit& edit) { return std::invoke(test, *edit.front()); });
+  };
   const auto is_open = [](v1::ChangeClass wanted) {
     return [wanted](const v1::SourceChange& one) {
       return one.change_class() == wanted && !one.has_acceptance() && !makes_worse(one);
@@ -228,14 +218,6 @@ bool makes_worse(const v1::SourceChange& change) {
          change.change_class() != v1::CHANGE_CLASS_NOT_JUDGED;
 }
 
-bool is_same_edit(const v1::SourceChange& one, const v1::SourceChange& other) {
-  const v1::Origin& here = one.location();
-  const v1::Origin& there = other.location();
-  return here.line() > 0 && here.line() == there.line() && here.file() == there.file() &&
-         here.resource() != there.resource() && one.action() == other.action() &&
-         one.attribute().empty() == other.attribute().empty();
-}
-
 bool fails_gate(const v1::SearchReport& report) {
   return report.baseline().regressions() > 0 ||
          std::ranges::any_of(report.baseline().changes(), [](const v1::SourceChange& change) {
@@ -266,6 +248,7 @@ void settle_accounts(const v1::Scenario& design, const SearchBaseline& baseline,
   apply_acceptances(design, baseline.accepted, current_day(), baseline.report, report,
                     baseline.accepted_earlier);
   sort_changes(changes);
+  if (!lists_removed) add_change_chains(design, report);
   result.set_regressions(
       static_cast<std::uint32_t>(std::ranges::count_if(report.findings(), [](const auto& finding) {
         return is_regression(finding) && !finding.has_acceptance();

@@ -39,8 +39,6 @@ v1::SearchReport report_on_broken_files(const std::string& scenario,
 bool is_regression(const v1::Finding& finding);
 // It is broken or causes a regression, and the team does not accept it.
 bool makes_worse(const v1::SourceChange& change);
-// They change two resources through one line, such as that of a template or a YAML anchor.
-bool is_same_edit(const v1::SourceChange& one, const v1::SourceChange& other);
 bool fails_gate(const v1::SearchReport& report);
 
 }  // namespace chokepoint::sim

@@ -234,9 +234,11 @@ Exit search(const SearchArguments& arguments, const Io& io) {
   // Designs side by side show no remedies.
   plain.simulates_remedies = arguments.variants.size() < 2 || arguments.shows_all ||
                              arguments.output == Output::json || !arguments.markdown.empty();
+  ChangePatches patches;
   Finding<std::vector<v1::SearchReport>> found =
-      arguments.baseline.empty() ? search_designs(source, plain, io)
-                                 : search_against_baseline(source, *options.listing, plain, io);
+      arguments.baseline.empty()
+          ? search_designs(source, plain, io)
+          : search_against_baseline(source, *options.listing, plain, io, patches);
   if (!found) return fail(io, found);
   const std::string diff =
       arguments.baseline.empty() ? test_patches(source, plain, io, found.value.front()) : "";
@@ -246,7 +248,7 @@ Exit search(const SearchArguments& arguments, const Io& io) {
   if (is_interrupted() || std::ranges::any_of(found.value, lacks_verdict))
     return show_unfinished(found.value, arguments, source.import_command(), io);
   if (const Status done =
-          write_search_outputs(found.value, plain, source.import_command(), io, diff);
+          write_search_outputs(found.value, plain, source.import_command(), io, diff, patches);
       !done)
     return fail(io, done.error());
   return std::ranges::any_of(found.value, sim::fails_gate) ? Exit::missed : Exit::met;

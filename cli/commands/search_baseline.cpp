@@ -1,12 +1,14 @@
 #include "cli/commands/search_baseline.h"
 
 #include <fmt/format.h>
+#include <google/protobuf/util/message_differencer.h>
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <cstdint>
 #include <filesystem>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -15,12 +17,15 @@
 #include "analysis/experiment/stored_runs.h"
 #include "analysis/remedies/finding_fixes.h"
 #include "base/build_id.h"
+#include "base/shell.h"
+#include "cli/commands/search_patch.h"
 #include "cli/commands/search_unread.h"
 #include "cli/files/git_revision.h"
 #include "cli/files/report_input.h"
 #include "cli/files/system_files.h"
 #include "import/changes/changes.h"
 #include "import/named_paths.h"
+#include "import/paths.h"
 #include "scenarios/loader/library.h"
 #include "scenarios/loader/text_file.h"
 #include "scenarios/model/names.h"
@@ -41,6 +46,17 @@ struct CopyName {
       at += revision.size();
     }
     return text;
+  }
+
+  // A command needs the files of the revision on disk.
+  std::string in_hint(std::string hint) const {
+    if (top.empty() || hint.find(top) == std::string::npos) return hint;
+    const std::string folder = "../baseline";
+    for (std::size_t at = 0; (at = hint.find(top, at)) != std::string::npos; at += folder.size())
+      hint.replace(at, top.size(), folder);
+    return fmt::format(
+        "give --baseline a copy, as from `git worktree add --detach {} {}`; for it, {}", folder,
+        shell_quoted(revision), hint);
   }
 
   void in(google::protobuf::Message& message) const {
@@ -87,6 +103,8 @@ class BaselineInput {
     options.preferred = design.units();
     options.is_gate = true;
     options.listing = files_;
+    if (std::filesystem::is_directory(arguments.file, ignored))
+      options.other_folder = arguments.file;
     const spdlog::level::level_enum level = spdlog::get_level();
     if (!git_.top().empty()) spdlog::set_level(std::max(level, spdlog::level::warn));
     Errors errors = open_path(path, {io.in, io.out, io.err, &options});
@@ -95,7 +113,7 @@ class BaselineInput {
       repair_ = repair_of(errors.front(), *files_, files);
     for (Error& error : errors) {
       error.message = copy_.in(error.message);
-      error.hint = copy_.in(error.hint);
+      error.hint = copy_.in_hint(error.hint);
       if (error.where) error.where->file = copy_.in(error.where->file);
       if (is_unknown && git_.top().empty()) {
         error.hint += std::string(error.hint.empty() ? "" : "\n") +
@@ -106,6 +124,8 @@ class BaselineInput {
   }
 
   const std::string& name() const { return name_; }
+  // Absent for a stored result.
+  std::optional<ScenarioSource>& source() { return source_; }
   // Without declarations, unless it was imported.
   const import::changes::Revision& files() const { return *files_; }
 
@@ -203,19 +223,57 @@ class BaselineInput {
   v1::Report stored_;
 };
 
+// The components that differ, if the limit of entries has cut one of them off. Otherwise none.
+std::set<std::string> focus_of(const ScenarioSource& before, const ScenarioSource& after,
+                               const std::vector<v1::SourceChange>& changes) {
+  std::set<std::string> cut_off;
+  for (const ScenarioSource* source : {&before, &after}) {
+    if (source->files() == nullptr) return {};
+    for (const auto& [name, component] : source->files()->facts.components) {
+      if (component.runtime.is_behind_lost_entry) cut_off.insert(name);
+    }
+  }
+  if (cut_off.empty()) return {};
+  std::set<std::string> focus;
+  for (const v1::SourceChange& change : changes)
+    focus.insert(change.components().begin(), change.components().end());
+  if (std::ranges::find_first_of(focus, cut_off) == focus.end()) return {};
+  // Not each change is tried alone.
+  const v1::Scenario old = before.load({}).scenario;
+  const v1::Scenario now = after.load({}).scenario;
+  for (const auto& [name, spec] : now.components()) {
+    const auto earlier = old.components().find(name);
+    if (earlier == old.components().end() ||
+        !google::protobuf::util::MessageDifferencer::Equals(earlier->second, spec))
+      focus.insert(name);
+  }
+  return focus;
+}
+
+// Takes a copy of `files`, which may belong to the source that it replaces.
+void import_with_focus(ImportedFiles files, const std::set<std::string>& focus, const Io& io,
+                       std::optional<ScenarioSource>& source) {
+  files.options.listing = nullptr;
+  files.options.focus = focus;
+  const spdlog::level::level_enum level = spdlog::get_level();
+  spdlog::set_level(std::max(level, spdlog::level::warn));
+  source.emplace(files.paths, Io{io.in, io.out, io.err, &files.options});
+  spdlog::set_level(level);
+}
+
 }  // namespace
 
 Finding<std::vector<v1::SearchReport>> search_against_baseline(
-    const ScenarioSource& source, const import::changes::Revision& files,
-    const SearchArguments& arguments, const Io& io) {
+    const ScenarioSource& whole, const import::changes::Revision& files,
+    const SearchArguments& arguments, const Io& io, ChangePatches& patches) {
   BaselineInput input;
-  const Errors old_errors = input.open(arguments, source, files, io);
-  const Errors new_errors = source.is_imported() ? Errors() : source.load({}).errors;
+  const Errors old_errors = input.open(arguments, whole, files, io);
+  const Errors new_errors = whole.is_imported() ? Errors() : whole.load({}).errors;
   const auto without_design = [&](const std::vector<v1::SourceChange>& listed) {
     return std::vector{sim::report_on_broken_files(
-        scenario_name_of(source.name()), {.name = input.name(),
-                                          .changes = listed,
-                                          .fails_on_unjudged = arguments.fails_on_unjudged})};
+        scenario_name_of(whole.name()), {.name = input.name(),
+                                         .changes = listed,
+                                         .fails_on_unjudged = arguments.fails_on_unjudged})};
   };
   if (const auto& repair = input.repair()) return without_design({*repair});
   // The user can act on an error in the work tree.
@@ -229,6 +287,14 @@ Finding<std::vector<v1::SearchReport>> search_against_baseline(
     changes = import::changes::changes_between(input.files(), files);
     if (const auto& unknown = input.unknown()) changes->push_back(*unknown);
   }
+  std::optional<ScenarioSource> focused;
+  if (std::optional<ScenarioSource>& old = input.source(); changes && old) {
+    if (const std::set<std::string> focus = focus_of(*old, whole, *changes); !focus.empty()) {
+      import_with_focus(*whole.files(), focus, io, focused);
+      import_with_focus(*old->files(), focus, io, old);
+    }
+  }
+  const ScenarioSource& source = focused ? *focused : whole;
   // A run that only one of the two searches makes would look like a change.
   SearchArguments alike = arguments;
   alike.is_exhaustive =
@@ -267,6 +333,15 @@ Finding<std::vector<v1::SearchReport>> search_against_baseline(
     done =
         sim::add_finding_fixes(loaded.scenario, design_loader(source, selection), *options, report);
     if (!done) return done.error();
+    if (!files.encrypted.empty()) {
+      report.mutable_baseline()->add_caveats(
+          fmt::format("The changes were judged without {}, because of encryption.",
+                      import::abridged({files.encrypted.begin(), files.encrypted.end()})));
+    }
+    if (changes && found.value.size() == 1 && arguments.overrides.empty()) {
+      display.begin("trial of patches", 0, *options);
+      patches = patches_of_changes(source, loaded.scenario, input.files(), files, *options, report);
+    }
     reused = arguments.memory->reused();
   }
   return found;

@@ -39,7 +39,7 @@ Status check_findings_file(const std::string& path, const SearchArguments& argum
 
 std::string findings_text(const std::vector<v1::SearchReport>& reports,
                           const SearchArguments& arguments, const std::string& import_command,
-                          Colour colour) {
+                          const ChangePatches& patches, Colour colour) {
   if (arguments.output == Output::json) return reports_json(reports);
   if (arguments.shows_sources && reports.front().has_source_review())
     return source_review_text(reports.front().source_review(), arguments.file, colour);
@@ -47,7 +47,7 @@ std::string findings_text(const std::vector<v1::SearchReport>& reports,
   std::string text;
   for (const v1::SearchReport& report : reports) {
     text += (text.empty() ? "" : "\n") +
-            baseline_text(report, arguments.shows_all, colour, import_command);
+            baseline_text(report, arguments.shows_all, colour, import_command, patches);
   }
   return text;
 }
@@ -79,13 +79,13 @@ Status check_search_outputs(const SearchArguments& arguments) {
 
 Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
                             const SearchArguments& arguments, const std::string& import_command,
-                            const Io& io, const std::string& diff) {
+                            const Io& io, const std::string& diff, const ChangePatches& patches) {
   std::error_code ignored;
   const SarifContext context{CHOKEPOINT_VERSION, arguments.file,
                              std::filesystem::current_path(ignored)};
   std::vector<std::pair<std::string, std::string>> outputs;
   if (!arguments.markdown.empty())
-    outputs.emplace_back(arguments.markdown, findings_markdown(reports, import_command));
+    outputs.emplace_back(arguments.markdown, findings_markdown(reports, import_command, patches));
   if (!arguments.sarif.empty())
     outputs.emplace_back(arguments.sarif, findings_sarif(reports, context));
   if (!arguments.patch.empty()) {
@@ -96,8 +96,8 @@ Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
           "line may hold a secret");
   }
   if (arguments.markdown != "-" && arguments.sarif != "-" && arguments.patch != "-") {
-    outputs.emplace_back("-",
-                         findings_text(reports, arguments, import_command, colour_for(io.out)));
+    outputs.emplace_back(
+        "-", findings_text(reports, arguments, import_command, patches, colour_for(io.out)));
   }
   Status all = Ok{};  // one output that fails does not cost the others
   for (const auto& [path, text] : outputs) {

@@ -7,6 +7,7 @@
 #include "base/result.h"
 #include "chokepoint/v1/search.pb.h"
 #include "cli/commands/search.h"
+#include "cli/render/changes.h"
 
 namespace chokepoint::cli {
 
@@ -15,6 +16,7 @@ Status check_search_outputs(const SearchArguments& arguments);
 
 Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
                             const SearchArguments& arguments, const std::string& import_command,
-                            const Io& io, const std::string& diff = {});
+                            const Io& io, const std::string& diff = {},
+                            const ChangePatches& patches = {});
 
 }  // namespace chokepoint::cli

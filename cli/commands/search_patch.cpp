@@ -1,5 +1,7 @@
 #include "cli/commands/search_patch.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <memory>
@@ -7,19 +9,22 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/baseline/baseline.h"
+#include "analysis/baseline/edits.h"
 #include "analysis/sources/cure.h"
 #include "analysis/words/part_words.h"
-#include "base/secrets.h"
 #include "import/changes/changes.h"
+#include "import/changes/reverts.h"
 #include "import/draft.h"
 #include "import/patch/diff.h"
 #include "import/patch/edits.h"
 #include "import/paths.h"
-#include "import/words.h"
 
 namespace chokepoint::cli {
 namespace {
 
+using import::changes::Revision;
+using Listing = std::shared_ptr<Revision>;
 using WeakParts = std::vector<const v1::WeakPart*>;
 
 struct TestedPatch {
@@ -28,6 +33,15 @@ struct TestedPatch {
   v1::Scenario design;
   v1::SourceReview review;
 };
+
+Result<import::Imported> read_patched(const ImportedFiles& files,
+                                      const import::PatchedFiles& patched, Listing listing) {
+  import::Reading reading;
+  for (const auto& [name, file] : patched) reading.replacements[file.real] = file.after;
+  import::repository::Options options = files.options;
+  options.listing = std::move(listing);
+  return import::read_paths(files.paths, reading, options);
+}
 
 class PatchTester {
  public:
@@ -58,7 +72,8 @@ class PatchTester {
     Result<import::PatchedFiles> patched =
         import::patched_files(edits, files_.paths, files_.options);
     if (!patched) return std::nullopt;
-    std::optional<v1::Scenario> design = design_with(*patched);
+    const Listing listing = std::make_shared<Revision>();
+    std::optional<v1::Scenario> design = design_with(*patched, listing);
     const auto may_be_cured = [&](const v1::WeakPart* one) {
       return sim::may_cure(before_, *one, *design);
     };
@@ -68,37 +83,26 @@ class PatchTester {
       return sim::is_cured(before_, *one, {*design, *report});
     };
     if (!report || report->is_unfinished() || !std::ranges::all_of(parts, is_cured) ||
-        breaks_something(*patched))
+        breaks_something(*listing))
       return std::nullopt;
     return TestedPatch{edits, *std::move(patched), *std::move(design), report->source_review()};
   }
 
  private:
-  using Listing = std::shared_ptr<import::changes::Revision>;
-
-  Result<import::Imported> read_with(const import::PatchedFiles& patched, Listing listing) const {
-    import::Reading reading;
-    for (const auto& [name, file] : patched) reading.replacements[file.real] = file.after;
-    import::repository::Options options = files_.options;
-    options.listing = std::move(listing);
-    return import::read_paths(files_.paths, reading, options);
-  }
-
   // One value may decide more than redundancy, such as the encryption that replaces a database.
-  bool breaks_something(const import::PatchedFiles& patched) const {
-    const auto listed = [this](const import::PatchedFiles& files) {
-      const Listing listing = std::make_shared<import::changes::Revision>();
-      return read_with(files, listing) ? listing : nullptr;
-    };
-    if (!unpatched_) unpatched_ = listed({});
-    const Listing after = listed(patched);
-    return !unpatched_ || !after ||
-           std::ranges::any_of(import::changes::changes_between(*unpatched_, *after),
+  bool breaks_something(const Revision& patched) const {
+    if (!unpatched_) {
+      unpatched_ = std::make_shared<Revision>();
+      if (!read_patched(files_, {}, unpatched_)) unpatched_ = nullptr;
+    }
+    return !unpatched_ ||
+           std::ranges::any_of(import::changes::changes_between(*unpatched_, patched),
                                &v1::SourceChange::is_worse);
   }
 
-  std::optional<v1::Scenario> design_with(const import::PatchedFiles& patched) const {
-    Result<import::Imported> imported = read_with(patched, nullptr);
+  std::optional<v1::Scenario> design_with(const import::PatchedFiles& patched,
+                                          const Listing& listing) const {
+    Result<import::Imported> imported = read_patched(files_, patched, listing);
     if (!imported || imported->gaps.size() > files_.gaps) return std::nullopt;
     import::settle(imported->facts);
     const import::Draft draft =
@@ -130,12 +134,7 @@ std::optional<v1::Patch> shown_patch(const TestedPatch& tested, const std::strin
   v1::Patch patch;
   for (const auto& [name, file] : tested.files) {
     for (v1::Hunk& hunk : import::hunks_between(name, file.before, file.after)) {
-      const auto has_secret = [](const std::string& line) {
-        return !find_secrets(line).empty() ||
-               import::words::has_word(line, {"pass", "password", "passwd", "pwd", "secret",
-                                              "token", "key", "apikey", "credentials"});
-      };
-      if (std::ranges::any_of(hunk.removed(), has_secret)) return std::nullopt;
+      if (std::ranges::any_of(hunk.removed(), import::may_have_secret)) return std::nullopt;
       *patch.add_hunks() = std::move(hunk);
     }
   }
@@ -143,7 +142,89 @@ std::optional<v1::Patch> shown_patch(const TestedPatch& tested, const std::strin
   return patch;
 }
 
+bool is_same_change(const v1::SourceChange& one, const v1::SourceChange& other) {
+  return one.location().resource() == other.location().resource() &&
+         one.attribute() == other.attribute();
+}
+
+// Old lines with which the change is gone, and no other one is worse instead.
+std::optional<v1::Hunk> tested_revert(const ImportedFiles& files, const v1::SourceChange& change,
+                                      const Revision& before, const Revision& after,
+                                      const v1::BaselineComparison& result) {
+  constexpr std::size_t kMostTrials = 4;
+  const auto is_left = [&](const v1::SourceChange& one) {
+    const auto is_known = [&](const v1::SourceChange& old) { return is_same_change(old, one); };
+    return is_known(change) || (one.is_worse() && std::ranges::none_of(result.changes(), is_known));
+  };
+  for (const auto& revert : import::changes::reverts_of(change, before, after, kMostTrials)) {
+    const Listing listing = std::make_shared<Revision>();
+    if (read_patched(files, revert.files, listing) &&
+        std::ranges::none_of(import::changes::changes_between(before, *listing), is_left))
+      return revert.hunk;
+  }
+  return std::nullopt;
+}
+
+v1::Patch patch_of_revert(const v1::Hunk& hunk, const std::string& baseline) {
+  constexpr int kMostShownLines = 6;
+  v1::Patch patch;
+  const std::optional<v1::Hunk> shown = import::changes::printable_hunk(hunk);
+  if (shown && shown->removed_size() + shown->added_size() <= kMostShownLines)
+    *patch.add_hunks() = *shown;
+  const std::string place = fmt::format("{}:{}", hunk.file(), hunk.line());
+  const int count = hunk.added().empty() ? hunk.removed_size() : hunk.added_size();
+  const std::string lines = count == 1 ? "the line" : fmt::format("the {} lines", count);
+  patch.set_result(hunk.added().empty()
+                       ? fmt::format("Delete {} at {}.", lines, place)
+                       : fmt::format("Restore {} of {} at {}.", lines, baseline, place));
+  return patch;
+}
+
+// For the first part that a finding of the change shows to defeat redundancy.
+std::optional<v1::Patch> patch_of_cure(const PatchTester& tester, const v1::SourceChange& change,
+                                       const v1::SourceReview& review) {
+  const auto part = std::ranges::find_if(review.parts(), [&](const v1::WeakPart& one) {
+    return one.bearing() == v1::BEARING_DEFEATS &&
+           std::ranges::find_first_of(one.findings(), change.findings()) != one.findings().end();
+  });
+  if (part == review.parts().end()) return std::nullopt;
+  const std::optional<TestedPatch> tested = tester.cure_of(*part);
+  std::optional<v1::Patch> patch = tested ? shown_patch(*tested, part->component()) : std::nullopt;
+  if (!patch || patch->hunks().empty()) return std::nullopt;
+  std::vector<std::string> places;
+  for (const v1::Hunk& hunk : patch->hunks())
+    places.push_back(fmt::format("{}:{}", hunk.file(), hunk.line()));
+  patch->set_result(fmt::format("Edit {}. Then: {}", import::abridged(places), patch->result()));
+  return patch;
+}
+
 }  // namespace
+
+ChangePatches patches_of_changes(const ScenarioSource& source, const v1::Scenario& design,
+                                 const Revision& before, const Revision& after,
+                                 sim::SearchOptions options, const v1::SearchReport& report) {
+  constexpr std::size_t kMostChanges = 4;
+  if (source.files() == nullptr) return {};
+  const sim::IsCancelled is_cancelled = options.is_cancelled;
+  const PatchTester tester(*source.files(), {design, report}, std::move(options));
+  ChangePatches patches;
+  std::size_t tried = 0;
+  for (const sim::SharedEdit& edit : sim::edits_of(report.baseline())) {
+    const v1::SourceChange& change = *edit.front();
+    if (!sim::makes_worse(change) || tried++ == kMostChanges || (is_cancelled && is_cancelled()))
+      break;
+    std::optional<v1::Patch> patch;
+    if (const auto hunk = tested_revert(*source.files(), change, before, after, report.baseline()))
+      patch = patch_of_revert(*hunk, report.baseline().name());
+    // What is more than a lower value, such as a new call, is better cured than taken back.
+    if (!patch || patch->hunks().empty()) {
+      if (auto cure = patch_of_cure(tester, change, report.source_review()))
+        patch = std::move(cure);
+    }
+    if (patch) patches[&change] = *std::move(patch);
+  }
+  return patches;
+}
 
 std::string add_patches(const ScenarioSource& source, const v1::Scenario& design,
                         sim::SearchOptions options, std::size_t most, v1::SearchReport& report) {

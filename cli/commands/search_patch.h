@@ -7,6 +7,8 @@
 #include "base/result.h"
 #include "chokepoint/v1/search.pb.h"
 #include "cli/files/scenario_source.h"
+#include "cli/render/changes.h"
+#include "import/changes/revision.h"
 
 namespace chokepoint::cli {
 
@@ -15,5 +17,12 @@ namespace chokepoint::cli {
 // `design`, which is the base of the imported `source`. No file is written.
 std::string add_patches(const ScenarioSource& source, const v1::Scenario& design,
                         sim::SearchOptions options, std::size_t most, v1::SearchReport& report);
+
+// The same for the first changes that fail a gate: the old lines, or else a cure of the part that
+// the change weakens. The results point into `report`, which has been compared with `before`.
+ChangePatches patches_of_changes(const ScenarioSource& source, const v1::Scenario& design,
+                                 const import::changes::Revision& before,
+                                 const import::changes::Revision& after, sim::SearchOptions options,
+                                 const v1::SearchReport& report);
 
 }  // namespace chokepoint::cli

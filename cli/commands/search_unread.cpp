@@ -42,12 +42,16 @@ bool may_deploy(const fs::path& file, const Revision& after) {
   const auto contains_it = [&](const std::string& used) {
     return import::is_below(file, import::real_path(used));
   };
+  const auto is_related = [&](const std::string& used) {
+    return contains_it(used) || import::is_below(import::real_path(used), file);  // a submodule
+  };
   const std::string name = file.filename();
-  if (std::ranges::any_of(after.files, contains_it) ||
+  if (std::ranges::any_of(after.files, is_related) ||
       import::cloud::matches("*.tf|*.tofu|*.tfvars|*.tfvars.json|terragrunt.hcl|.env", name))
     return true;
   if (!contains_it(after.folder)) return false;
   std::error_code ignored;
+  if (fs::is_directory(file, ignored)) return false;
   return fs::exists(file, ignored) ? is_importable(file)
                                    : import::cloud::matches("*.yaml|*.yml|*.json", name);
 }
@@ -82,7 +86,7 @@ Result<std::optional<v1::SourceChange>> unknown_files_of(const GitRevision& git,
     return Error{.code = Code::unavailable,
                  .message = fmt::format("this clone lacks {} of the revision {}",
                                         import::abridged({names.back()}), revision),
-                 .hint = "fetch the revision without --filter"};
+                 .hint = "fetch the revision without --filter, and with --recurse-submodules"};
   }
   if (names.empty()) return std::optional<v1::SourceChange>();
   v1::SourceChange change = change_of_file(v1::CHANGE_CLASS_NOT_JUDGED, names.front(), 0,

@@ -19,6 +19,7 @@
 #include "base/child_process.h"
 #include "base/descriptor.h"
 #include "import/border.h"
+#include "import/encrypted.h"
 #include "import/repository/tool.h"
 
 namespace chokepoint::cli {
@@ -43,10 +44,6 @@ bool stays_inside(const fs::path& path) {
   return path.is_relative() && std::ranges::none_of(path, [](const fs::path& part) {
            return part.empty() || part == "." || part == ".." || part == ".git";
          });
-}
-
-bool is_encrypted(std::string_view content) {
-  return content.starts_with(std::string_view("\0GITCRYPT\0", 10));
 }
 
 // Whether the index has this content for the file, and the file is as old as the index says.
@@ -99,14 +96,16 @@ class TreeCopier {
     // A submodule that is not checked out is missing in the work tree too.
     for (const TreeEntry& one : submodules) {
       const fs::path inner = checkout / one.path;
-      if (import::checkout_of(import::real_path(inner)) == inner)
-        copy(inner, one.id, to / one.path);
+      if (import::checkout_of(import::real_path(inner)) == inner &&
+          !copy(inner, one.id, to / one.path))
+        unknown_.push_back({inner});
     }
     std::vector<TreeEntry> encrypted;
     if (!run(checkout, {"cat-file", "--batch"}, ids) || !write_files(files, to, encrypted))
       return false;
     take_from_work_tree(absent, false, checkout, to);
     take_from_work_tree(encrypted, true, checkout, to);
+    add_ignored_variables(checkout, to);
     return true;
   }
 
@@ -122,6 +121,26 @@ class TreeCopier {
     return ids;
   }
 
+  // Never through a link.
+  static void copy_own_file(const fs::path& own, const fs::path& path, fs::copy_options options) {
+    std::error_code ignored;
+    if (import::real_path(own) == own && import::real_path(path) == path &&
+        !fs::is_symlink(path, ignored))
+      fs::copy_file(own, path, options, ignored);
+  }
+
+  // No commit changes them, so both revisions are deployed with those of the work tree.
+  void add_ignored_variables(const fs::path& checkout, const fs::path& to) const {
+    if (!run(checkout, {"ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--",
+                        "*.tfvars", "*.tfvars.json", "*.env", ".env.*", "*/.env.*"}))
+      return;
+    std::istringstream names(whole_file(output_));
+    for (std::string name; std::getline(names, name, '\0');) {
+      if (stays_inside(name))
+        copy_own_file(checkout / name, to / name, fs::copy_options::skip_existing);
+    }
+  }
+
   void take_from_work_tree(const std::vector<TreeEntry>& files, bool are_encrypted,
                            const fs::path& checkout, const fs::path& to) const {
     if (files.empty()) return;
@@ -129,11 +148,7 @@ class TreeCopier {
     const std::string index = whole_file(output_);
     for (const TreeEntry& file : files) {
       const fs::path own = checkout / file.path;
-      const fs::path path = to / file.path;
-      std::error_code ignored;
-      if (import::real_path(own) == own && import::real_path(path) == path &&
-          !fs::is_symlink(path, ignored))
-        fs::copy_file(own, path, fs::copy_options::overwrite_existing, ignored);
+      copy_own_file(own, to / file.path, fs::copy_options::overwrite_existing);
       if (!is_unchanged(index, file, checkout)) unknown_.push_back({own, are_encrypted});
     }
   }
@@ -150,7 +165,7 @@ class TreeCopier {
       if (!(objects >> id >> type) || type != "blob" || !(objects >> size)) return false;
       std::string content(size, '\0');
       objects.ignore().read(content.data(), static_cast<std::streamsize>(size));
-      if (is_encrypted(content)) encrypted.push_back(file);
+      if (import::is_locked(content)) encrypted.push_back(file);
       const fs::path path = to / file.path;
       if (file.mode == "120000") {
         links.emplace_back(path, std::move(content));

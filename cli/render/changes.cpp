@@ -4,15 +4,16 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <map>
 #include <set>
 #include <span>
 #include <utility>
 
 #include "analysis/baseline/baseline.h"
+#include "analysis/baseline/edits.h"
 #include "analysis/judge/harm.h"
 #include "base/escape.h"
 #include "cli/render/event_table.h"
+#include "cli/render/source_review.h"
 #include "cli/render/table.h"
 
 namespace chokepoint::cli {
@@ -43,37 +44,41 @@ bool share_line(const v1::SourceChange& one, const v1::SourceChange& other) {
          one.location().file() == other.location().file();
 }
 
-// The changes of other resources that the same edit causes.
-using Echoes = std::map<const v1::SourceChange*, std::vector<const v1::SourceChange*>>;
-
-Echoes echoes_of(const v1::BaselineComparison& result) {
-  Echoes echoes;
-  std::vector<const v1::SourceChange*> firsts;
-  for (const v1::SourceChange& change : result.changes()) {
-    const auto repeats = [&](const v1::SourceChange* one) {
-      return sim::is_same_edit(*one, change);
-    };
-    const auto first = std::ranges::find_if(firsts, [&](const v1::SourceChange* one) {
-      return repeats(one) && one->change_class() == change.change_class() &&
-             one->is_worse() == change.is_worse() && one->text() == change.text() &&
-             one->has_acceptance() == change.has_acceptance() &&
-             std::ranges::all_of(echoes.at(one), repeats);
-    });
-    if (first != firsts.end()) {
-      echoes.at(*first).push_back(&change);
-    } else {
-      firsts.push_back(&change);
-      echoes.try_emplace(&change);
-    }
-  }
-  return echoes;
+std::string resources_text(const sim::SharedEdit& edit) {
+  std::vector<std::string> names;
+  for (const v1::SourceChange* one : edit) names.push_back(one->location().resource());
+  return sim::short_list(names, 2);
 }
 
-std::string resources_text(const v1::SourceChange& change,
-                           const std::vector<const v1::SourceChange*>& echoes) {
-  std::vector<std::string> names = {change.location().resource()};
-  for (const v1::SourceChange* one : echoes) names.push_back(one->location().resource());
-  return sim::short_list(names, 2);
+// "use-api needs api (line 7); api needs db (app.tf:10)"
+std::string chain_text(const v1::SourceChange& change) {
+  std::vector<std::string> links;
+  const std::string& file = change.location().file();
+  for (const v1::SourceLine& line : change.location().lines()) {
+    std::string link = line.meaning().empty() ? quoted_setting(line) : line.meaning();
+    if (line.line() > 0)
+      link +=
+          fmt::format(" ({}{})", line.file() == file ? "line " : line.file() + ":", line.line());
+    links.push_back(std::move(link));
+  }
+  return fmt::format("{}", fmt::join(links, "; "));
+}
+
+// What to do, and then the lines of the diff.
+std::vector<std::string> patch_lines(const v1::Patch& patch) {
+  std::vector<std::string> lines = {patch.result()};
+  for (const v1::Hunk& hunk : patch.hunks()) {
+    const auto add = [&](const char* mark, const auto& own, const auto& others) {
+      for (const std::string& line : own) {
+        const std::string code = bare_code(line);
+        if (!code.empty() && std::ranges::count(others, code, bare_code) == 0)
+          lines.push_back(mark + code);
+      }
+    };
+    add("- ", hunk.removed(), hunk.added());
+    add("+ ", hunk.added(), hunk.removed());
+  }
+  return lines;
 }
 
 std::string sentence_about(const v1::SourceChange& change, const std::string& resources) {
@@ -83,6 +88,25 @@ std::string sentence_about(const v1::SourceChange& change, const std::string& re
   if (!is_broken) text += " " + change_verb(change);
   if (!change.text().empty()) return text + ": " + change.text();
   return text + (change.takes_away() && !change.is_worse() ? ": it may take access away" : "");
+}
+
+std::string change_details(const ChangeLine& line, Colour colour) {
+  std::string text;
+  const auto add = [&](std::string label, const std::string& value, Tone tone) {
+    for (const std::string& part : wrap(escape_line(value), kLineWidth - label.size())) {
+      text += paint(label, Tone::dim, colour) + paint(part, tone, colour) + "\n";
+      label.assign(label.size(), ' ');
+    }
+  };
+  if (!line.chain.empty()) add("  chain  ", line.chain, Tone::plain);
+  for (const std::string& row : line.patch) {
+    const bool is_first = &row == &line.patch.front();
+    add(is_first ? "  patch  " : "         ", row,
+        is_first               ? Tone::plain
+        : row.starts_with('-') ? Tone::bad
+                               : Tone::good);
+  }
+  return text;
 }
 
 void add_acceptance_lines(const v1::BaselineComparison& result, std::vector<ChangeLine>& lines) {
@@ -107,17 +131,16 @@ std::string change_sentence(const v1::SourceChange& change) {
   return sentence_about(change, change.location().resource());
 }
 
-std::vector<ChangeLine> change_lines(const v1::SearchReport& report) {
+std::vector<ChangeLine> change_lines(const v1::SearchReport& report, const ChangePatches& patches) {
   const v1::BaselineComparison& result = report.baseline();
   std::vector<ChangeLine> lines;
-  std::vector<const v1::SourceChange*> firsts;  // of each line
+  std::vector<const sim::SharedEdit*> firsts;  // of each line
   std::vector<std::string> harmless;
   std::set<std::string> shown;
-  const Echoes echoes = echoes_of(result);
-  for (const v1::SourceChange& change : result.changes()) {
-    if (!echoes.contains(&change)) continue;
-    const std::vector<const v1::SourceChange*>& others = echoes.at(&change);
-    const std::string resources = resources_text(change, others);
+  const std::vector<sim::SharedEdit> edits = sim::edits_of(result);
+  for (const sim::SharedEdit& edit : edits) {
+    const v1::SourceChange& change = *edit.front();
+    const std::string resources = resources_text(edit);
     // The headline names the parts that a scenario has lost.
     const bool has_place = !change.location().type().empty();
     if (change.change_class() == v1::CHANGE_CLASS_IRRELEVANT || !has_place) continue;
@@ -125,27 +148,28 @@ std::vector<ChangeLine> change_lines(const v1::SearchReport& report) {
       harmless.push_back(sentence_about(change, resources));
       continue;
     }
-    const auto first = std::ranges::find_if(firsts, [&](const v1::SourceChange* one) {
-      return share_line(*one, change) && resources_text(*one, echoes.at(one)) == resources;
+    const auto first = std::ranges::find_if(firsts, [&](const sim::SharedEdit* one) {
+      return share_line(*one->front(), change) && resources_text(*one) == resources;
     });
     if (first != firsts.end()) {
       const std::uint32_t line = change.location().line();
-      lines[static_cast<std::size_t>(first - firsts.begin())].text +=
-          fmt::format("; {} {}{}", change.attribute(), change_verb(change),
-                      line == (*first)->location().line() ? "" : fmt::format(" (line {})", line));
+      lines[static_cast<std::size_t>(first - firsts.begin())].text += fmt::format(
+          "; {} {}{}", change.attribute(), change_verb(change),
+          line == (*first)->front()->location().line() ? "" : fmt::format(" (line {})", line));
       continue;
     }
-    firsts.push_back(&change);
+    firsts.push_back(&edit);
     ChangeLine& line = lines.emplace_back(ChangeLine{
         class_label(change), file_and_line(change.location()), sentence_about(change, resources),
         change.is_worse() && !change.has_acceptance()});
+    line.chain = chain_text(change);
+    if (patches.contains(&change)) line.patch = patch_lines(patches.at(&change));
     if (change.has_acceptance()) line.text += "; " + acceptance_text(change.acceptance());
     for (const v1::Finding& finding : report.findings()) {
       const auto causes_it = [&](const v1::SourceChange* one) {
         return std::ranges::count(one->findings(), finding.id()) > 0;
       };
-      if ((causes_it(&change) || std::ranges::any_of(others, causes_it)) &&
-          shown.insert(finding.id()).second)
+      if (std::ranges::any_of(edit, causes_it) && shown.insert(finding.id()).second)
         line.findings.push_back(&finding);
     }
   }
@@ -175,12 +199,15 @@ std::vector<std::string> baseline_notes(const v1::SearchReport& report) {
   return notes;
 }
 
-std::string changes_text(const v1::SearchReport& report, bool shows_all, Colour colour) {
+std::string changes_text(const v1::SearchReport& report, const ChangePatches& patches,
+                         bool shows_all, Colour colour) {
   constexpr std::size_t kMostLines = 8;
+  constexpr std::size_t kMostDetailed = 3;
   constexpr std::size_t kMostWrappedLines = 3;
-  const std::vector<ChangeLine> lines = change_lines(report);
+  const std::vector<ChangeLine> lines = change_lines(report, patches);
   const std::size_t count = shows_all ? lines.size() : std::min(lines.size(), kMostLines);
   std::string text = lines.empty() ? "" : "\n";
+  std::size_t detailed = 0;
   for (const ChangeLine& line : std::span(lines).first(count)) {
     const std::string whole = escape_line(fmt::format(
         "{}{}: {}", line.label, line.where.empty() ? "" : ", " + line.where, line.text));
@@ -190,6 +217,8 @@ std::string changes_text(const v1::SearchReport& report, bool shows_all, Colour 
       text += std::exchange(indent, "  ") +
               paint(part, line.fails ? Tone::bad : Tone::plain, colour) + "\n";
     }
+    if (shows_all || (line.fails && detailed++ < kMostDetailed))
+      text += change_details(line, colour);
   }
   if (count < lines.size()) text += fmt::format("- --all shows {} more.\n", lines.size() - count);
   return text;

@@ -1,6 +1,7 @@
 #pragma once
 // The changes that a gate accounts for, as lines that the terminal and Markdown share.
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -9,18 +10,25 @@
 
 namespace chokepoint::cli {
 
+// The patches of changes that make things worse. `result` says what to do. A patch has no hunks if
+// its lines may be secret.
+using ChangePatches = std::map<const v1::SourceChange*, v1::Patch>;
+
 struct ChangeLine {
   std::string label = {};  // "Broken", "Worse", "Not judged", ...
   std::string where = {};  // file and line; may be empty
   std::string text = {};
   bool fails = false;
   std::vector<const v1::Finding*> findings = {};  // that no earlier line has
+  std::string chain = {};
+  std::vector<std::string> patch = {};  // what to do, and then the lines of its diff
 };
 
 // In the order of the report. One edit has one line, however many resources it changes. Changes of
 // one resource that were not judged share a line, and so do all that are no worse. Acceptances that
 // are outdated come last.
-std::vector<ChangeLine> change_lines(const v1::SearchReport& report);
+std::vector<ChangeLine> change_lines(const v1::SearchReport& report,
+                                     const ChangePatches& patches = {});
 
 // "multi_az of aws_db_instance.main is changed: REASON"
 std::string change_sentence(const v1::SourceChange& change);
@@ -32,6 +40,7 @@ std::string acceptance_text(const v1::Acceptance& acceptance);
 std::vector<std::string> baseline_notes(const v1::SearchReport& report);
 
 // For the terminal. Without `shows_all`, only the first lines.
-std::string changes_text(const v1::SearchReport& report, bool shows_all, Colour colour);
+std::string changes_text(const v1::SearchReport& report, const ChangePatches& patches,
+                         bool shows_all, Colour colour);
 
 }  // namespace chokepoint::cli

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 #include <string_view>
 #include <utility>
 
@@ -213,50 +214,50 @@ std::string markdown_game_days(const v1::SearchReport& report) {
   return text;
 }
 
-// The lines that decide the weak points of a finding.
-std::string chain_of(const v1::SearchReport& report, const v1::Finding& finding) {
-  std::vector<std::string> links;
-  for (const v1::WeakPart& part : report.source_review().parts()) {
-    if (std::ranges::count(part.findings(), finding.id()) == 0) continue;
-    for (const v1::SourceLine& line : part.lines()) {
-      const std::string& what = line.meaning().empty() ? line.setting() : line.meaning();
-      std::string link = fmt::format("{}:{} {}", line.file(), line.line(), what);
-      if (std::ranges::count(links, link) == 0) links.push_back(std::move(link));
-    }
-  }
-  return fmt::format("{}", fmt::join(links, "; "));
+// The lines of a diff begin with a sign, so none can end its fence.
+std::string markdown_patch(const std::vector<std::string>& patch) {
+  if (patch.empty()) return {};
+  std::string text = markdown_detail("Patch", patch.front());
+  if (patch.size() == 1) return text;
+  text += "    ```diff\n";
+  for (const std::string& line : std::span(patch).subspan(1))
+    text += "    " + shortened_literal(line) + "\n";
+  return text + "    ```\n";
 }
 
-std::string markdown_change(const v1::SearchReport& report, const ChangeLine& line) {
+std::string markdown_change(const ChangeLine& line) {
   constexpr std::size_t kMostFindings = 3;
   const std::string where = line.where.empty() ? "" : " " + code_span(escape_line(line.where));
   std::string text = fmt::format("- {0}{1}{0}{2}: {3}\n", line.fails ? "**" : "", line.label, where,
                                  markdown_literal(line.text));
-  if (!line.fails || line.findings.empty()) return text;
+  if (!line.fails) return text;
   for (std::size_t i = 0; i < std::min(line.findings.size(), kMostFindings); ++i) {
     const v1::Finding& finding = *line.findings[i];
     text += markdown_detail("If " + markdown_literal(finding.title()), finding.harm().text());
   }
-  const v1::Finding& first = *line.findings.front();
+  const v1::Finding& first =
+      line.findings.empty() ? v1::Finding::default_instance() : *line.findings.front();
   text += markdown_detail("Cause", first.cause());
-  text += markdown_detail("Chain", chain_of(report, first));
+  text += markdown_detail("Chain", line.chain);
   text += markdown_detail("Unconfirmed", first.question());
-  text += markdown_detail("Fix", fix_and_cost(first));
-  if (const v1::Remedy* question = open_choice(first))
-    text += markdown_detail("Question", remedy_sentence(*question));
-  return text;
+  if (!line.findings.empty() && line.patch.size() < 2) {
+    text += markdown_detail("Fix", fix_and_cost(first));
+    if (const v1::Remedy* question = open_choice(first))
+      text += markdown_detail("Question", remedy_sentence(*question));
+  }
+  return text + markdown_patch(line.patch);
 }
 
 // The change, and not the review of the whole design.
-std::string markdown_changes(const v1::SearchReport& report, const ListBudgets& budgets) {
+std::string markdown_changes(const v1::SearchReport& report, const ChangePatches& patches,
+                             const ListBudgets& budgets) {
   constexpr std::size_t kMostOpenLines = 10;
   const v1::BaselineComparison& result = report.baseline();
   std::vector<std::string> open;
   std::vector<std::string> rest;
   std::set<const v1::Finding*> shown;
-  for (const ChangeLine& line : change_lines(report)) {
-    (open.size() < kMostOpenLines || line.fails ? open : rest)
-        .push_back(markdown_change(report, line));
+  for (const ChangeLine& line : change_lines(report, patches)) {
+    (open.size() < kMostOpenLines || line.fails ? open : rest).push_back(markdown_change(line));
     shown.insert(line.findings.begin(), line.findings.end());
   }
   for (const v1::Finding* finding : sim::listed_findings(report)) {
@@ -279,8 +280,9 @@ std::string markdown_changes(const v1::SearchReport& report, const ListBudgets& 
          markdown_folded("More", rest, budgets.folded);
 }
 
-std::string markdown_report(const v1::SearchReport& report, const ListBudgets& budgets) {
-  if (report.baseline().compares_files()) return markdown_changes(report, budgets);
+std::string markdown_report(const v1::SearchReport& report, const ChangePatches& patches,
+                            const ListBudgets& budgets) {
+  if (report.baseline().compares_files()) return markdown_changes(report, patches, budgets);
   std::vector<std::string> open;
   std::vector<std::string> known;
   std::vector<std::string> guesses;
@@ -299,7 +301,7 @@ std::string markdown_report(const v1::SearchReport& report, const ListBudgets& b
                              : guesses)
         .push_back(markdown_finding(report, *finding));
   }
-  for (const ChangeLine& line : change_lines(report)) open.push_back(markdown_change(report, line));
+  for (const ChangeLine& line : change_lines(report)) open.push_back(markdown_change(line));
   std::vector<std::string> resolved;
   for (const v1::Finding& finding : report.baseline().resolved()) {
     resolved.push_back(fmt::format("- **{}**\n", markdown_literal(finding.title())));
@@ -328,11 +330,13 @@ std::string markdown_report(const v1::SearchReport& report, const ListBudgets& b
 }
 
 // Appends reports while they fit, and returns their number.
-std::size_t append_reports(const std::vector<v1::SearchReport>& reports, const ListBudgets& budgets,
+std::size_t append_reports(const std::vector<v1::SearchReport>& reports,
+                           const ChangePatches& patches, const ListBudgets& budgets,
                            std::string& text) {
   std::size_t shown = 0;
   for (; shown < reports.size(); ++shown) {
-    const std::string next = (shown == 0 ? "" : "\n") + markdown_report(reports[shown], budgets);
+    const std::string next =
+        (shown == 0 ? "" : "\n") + markdown_report(reports[shown], patches, budgets);
     if (text.size() + next.size() > kMaxCommentBytes) break;
     text += next;
   }
@@ -343,7 +347,7 @@ std::size_t append_reports(const std::vector<v1::SearchReport>& reports, const L
 
 // Shortens the folded lists first, then the open ones. Only then does it leave out variants.
 std::string findings_markdown(const std::vector<v1::SearchReport>& reports,
-                              const std::string& import_command) {
+                              const std::string& import_command, const ChangePatches& patches) {
   constexpr std::size_t kMostDesigns = 8;
   const bool is_side_by_side = reports.size() > 1 && reports.size() <= kMostDesigns;
   std::string overview;
@@ -358,7 +362,7 @@ std::string findings_markdown(const std::vector<v1::SearchReport>& reports,
   if (!advice.empty()) advice = "\n" + markdown_literal(advice + " " + import_command) + "\n";
   for (ListBudgets budgets;;) {
     std::string text = overview;
-    const std::size_t shown = append_reports(reports, budgets, text);
+    const std::size_t shown = append_reports(reports, patches, budgets, text);
     if (shown == reports.size()) return text + advice;
     if (budgets.open == 0) {
       return text + fmt::format("\n**Not shown:** {} more variants, which `--json` lists\n",

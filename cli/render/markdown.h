@@ -5,12 +5,14 @@
 #include <vector>
 
 #include "chokepoint/v1/search.pb.h"
+#include "cli/render/changes.h"
 
 namespace chokepoint::cli {
 
 // Text from the user's files never becomes markup, a link or a mention. Lists are cut short,
 // so that the whole text fits into one comment.
 std::string findings_markdown(const std::vector<v1::SearchReport>& reports,
-                              const std::string& import_command = {});
+                              const std::string& import_command = {},
+                              const ChangePatches& patches = {});
 
 }  // namespace chokepoint::cli

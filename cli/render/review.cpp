@@ -170,11 +170,11 @@ class ReviewWriter {
     return text_;
   }
 
-  std::string write_against_baseline() {
+  std::string write_against_baseline(const ChangePatches& patches) {
     const v1::BaselineComparison& baseline = report_.baseline();
     const std::string variant = report_.variant().empty() ? "" : report_.variant() + ": ";
     text_ = hanging_lines("", variant + baseline.headline(), colour_, Tone::strong);
-    text_ += changes_text(report_, shows_all_, colour_) + "\n";
+    text_ += changes_text(report_, patches, shows_all_, colour_) + "\n";
     if (!report_.events().empty() && (!baseline.compares_files() || shows_all_))
       text_ += event_table_text(event_columns(report_), detail_.row_lines, colour_) + "\n";
     text_ += game_day_review_text(report_, colour_);
@@ -443,27 +443,28 @@ class ReviewWriter {
 };
 
 std::string fitted_review(const v1::SearchReport& report, bool shows_all, Colour colour,
-                          const std::string& import_command, std::string (ReviewWriter::*write)()) {
+                          const std::string& import_command, const auto& write) {
   const bool hides_questions =
       !shows_all && report.has_baseline() && report.baseline().new_unknowns().empty();
   std::string advice = hides_questions ? "" : draft_advice(report, import_command);
   if (!advice.empty()) advice = hanging_lines("- ", advice, colour);
   if (!advice.empty() && !import_command.empty()) advice += "  " + import_command + "\n";
-  if (shows_all) return (ReviewWriter(report, kFullDetail, colour).*write)() + advice;
+  if (shows_all) return write({report, kFullDetail, colour}) + advice;
   std::string text;
   for (const ReviewDetail& detail : kDetails) {
-    text = (ReviewWriter(report, detail, colour).*write)() + advice;
+    text = write({report, detail, colour}) + advice;
     if (std::ranges::count(text, '\n') <= kReviewLines) break;
   }
   if (std::ranges::count(text, '\n') <= kScreenLines) return text;
-  return (ReviewWriter(report, kLeastDetail, colour).*write)() + advice;
+  return write({report, kLeastDetail, colour}) + advice;
 }
 
 }  // namespace
 
 std::string review_text(const v1::SearchReport& report, bool shows_all, Colour colour,
                         const std::string& import_command) {
-  return fitted_review(report, shows_all, colour, import_command, &ReviewWriter::write);
+  return fitted_review(report, shows_all, colour, import_command,
+                       [](ReviewWriter one) { return one.write(); });
 }
 
 std::string designs_review_text(const std::vector<v1::SearchReport>& reports, Colour colour) {
@@ -482,9 +483,9 @@ std::string designs_review_text(const std::vector<v1::SearchReport>& reports, Co
 }
 
 std::string baseline_text(const v1::SearchReport& report, bool shows_all, Colour colour,
-                          const std::string& import_command) {
+                          const std::string& import_command, const ChangePatches& patches) {
   return fitted_review(report, shows_all, colour, import_command,
-                       &ReviewWriter::write_against_baseline);
+                       [&](ReviewWriter one) { return one.write_against_baseline(patches); });
 }
 
 std::string fix_text(const v1::SearchReport& report, bool shows_all, Colour colour,

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "chokepoint/v1/search.pb.h"
+#include "cli/render/changes.h"
 #include "cli/render/paint.h"
 
 namespace chokepoint::cli {
@@ -20,7 +21,7 @@ std::string designs_review_text(const std::vector<v1::SearchReport>& reports, Co
 
 // The verdict against the baseline, with the findings that changed, or with all.
 std::string baseline_text(const v1::SearchReport& report, bool shows_all, Colour colour,
-                          const std::string& import_command);
+                          const std::string& import_command, const ChangePatches& patches = {});
 
 // The remedies of a fix, the harm before and after, and the review of what remains.
 std::string fix_text(const v1::SearchReport& report, bool shows_all, Colour colour,

@@ -49,17 +49,6 @@ std::string place_in(const std::string& folder, const std::string& file, unsigne
   return line > 0 ? fmt::format("{}:{}", name, line) : name;
 }
 
-// Without its indentation and the blanks that align it.
-std::string bare_code(std::string_view line) {
-  std::string code;
-  for (const char c : line) {
-    const bool is_blank = c == ' ' || c == '\t' || c == '\r' || c == '\n';
-    if (!is_blank || (!code.empty() && code.back() != ' ')) code += is_blank ? ' ' : c;
-  }
-  if (code.ends_with(' ')) code.pop_back();
-  return escape_line(code);
-}
-
 // Leaves out the lines that are empty, or only aligned anew.
 void add_hunk_rows(const v1::Hunk& hunk, const std::string& folder, std::vector<QuotedLine>& rows) {
   bool has_place = false;
@@ -223,6 +212,16 @@ class SourceScreen {
 };
 
 }  // namespace
+
+std::string bare_code(std::string_view line) {
+  std::string code;
+  for (const char c : line) {
+    const bool is_blank = c == ' ' || c == '\t' || c == '\r' || c == '\n';
+    if (!is_blank || (!code.empty() && code.back() != ' ')) code += is_blank ? ' ' : c;
+  }
+  if (code.ends_with(' ')) code.pop_back();
+  return escape_line(code);
+}
 
 std::string quoted_setting(const v1::SourceLine& line) {
   std::string setting = escape_line(line.setting());

@@ -2,11 +2,15 @@
 // The first screen of a repository: what defeats the redundancy that its files ask for.
 
 #include <string>
+#include <string_view>
 
 #include "chokepoint/v1/source_review.pb.h"
 #include "cli/render/paint.h"
 
 namespace chokepoint::cli {
+
+// A line of a file, without its indentation and the blanks that align it.
+std::string bare_code(std::string_view line);
 
 // "single_nat_gateway = true", or "no multi_az, so false". Empty for the line of an object.
 std::string quoted_setting(const v1::SourceLine& line);

@@ -10,6 +10,21 @@
 namespace chokepoint::import::changes {
 namespace {
 
+// The acceptance ends where one of these lines begins.
+void add_later_namesakes(const std::set<std::string>& labels, const Revision& revision,
+                         v1::Origin& location) {
+  for (const Declaration& one : revision.declarations) {
+    if (!labels.contains(one.label) || one.origin.file != location.file() ||
+        one.origin.line <= location.line())
+      continue;
+    v1::SourceLine& line = *location.add_lines();
+    line.set_of(one.label);
+    line.set_file(one.origin.file);
+    line.set_line(one.origin.line);
+    line.set_meaning("another resource of this name, which is not accepted");
+  }
+}
+
 // A comment on a line of its own is about the next line that is no comment.
 void list_acceptances_in(const std::string& file, const std::string& content, Revision& revision) {
   static const RE2 kComment(
@@ -41,16 +56,16 @@ void list_acceptances_in(const std::string& file, const std::string& content, Re
         if (one.origin.line == number && one.origin.file == file) labels.insert(one.label);
       }
       acceptance.mutable_about()->Assign(labels.begin(), labels.end());
+      add_later_namesakes(labels, revision, *acceptance.mutable_location());
     }
   }
 }
 
 }  // namespace
 
-void list_acceptances(const std::vector<std::string>& files, Revision& revision) {
+void list_acceptances(Revision& revision) {
   constexpr std::size_t kMostBytes = std::size_t{16} << 20U;
-  std::set<std::string> all(files.begin(), files.end());
-  all.insert(revision.files.begin(), revision.files.end());
+  std::set<std::string> all = revision.files;
   for (const Declaration& one : revision.declarations) all.insert(one.origin.file);
   std::set<std::filesystem::path> seen;
   for (const std::string& file : all) {

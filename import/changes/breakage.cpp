@@ -56,6 +56,8 @@ std::vector<v1::SourceChange> broken_files(const Revision& before, const Revisio
   for (const Declaration& one : after.declarations) {
     if (one.broken.empty()) continue;
     const fs::path unit = fs::path(one.broken).lexically_proximate(after.folder);
+    // The values that a chart requires may be in the encrypted file.
+    if (!after.encrypted.empty() && one.origin.file == one.broken && one.label != unit) continue;
     const auto was_unread = [&](const Declaration& old) {
       return old.key == one.key || (old.form == Form::unread && old.label == unit);
     };

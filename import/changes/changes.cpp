@@ -1,6 +1,7 @@
 #include "import/changes/changes.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <span>
 #include <tuple>
 #include <utility>
@@ -11,6 +12,7 @@
 #include "import/changes/listing.h"
 #include "import/changes/locations.h"
 #include "import/changes/protected_parts.h"
+#include "import/changes/templates.h"
 #include "import/cloud/pattern.h"
 #include "import/paths.h"
 
@@ -164,7 +166,26 @@ class Classifier {
     return one.form == Form::unread ? one.label : cloud::without_keys(one.label);
   }
 
-  static void judge(Change& change, ModelTrials& trials, const ProtectedParts& parts) {
+  // Terraform deletes only what a root that is still applied has lost. A module that is not on disk
+  // may still have it.
+  bool deletes_store(const Edit& edit) const {
+    if (edit.after != nullptr || !keeps_data(*edit.before)) return false;
+    const Declaration& old = *edit.before;
+    const auto is_released = [&](const std::string& address) {
+      return (cloud::dotted_address(old.key) + ".").starts_with(address + ".") ||
+             (cloud::without_keys(old.key) + ".").starts_with(address + ".");
+    };
+    const auto is_opaque = [&](const std::string& key) {
+      const Declaration* module = matching_.find_new(key, old.scope);
+      return module != nullptr && module->is_opaque;
+    };
+    return std::ranges::count(after_.declarations, old.scope, &Declaration::scope) > 0 &&
+           std::ranges::none_of(after_.released, is_released) &&
+           std::ranges::none_of(old.made_by, is_opaque) &&
+           before_.encrypted.size() == after_.encrypted.size();
+  }
+
+  void judge(Change& change, ModelTrials& trials, const ProtectedParts& parts) const {
     v1::SourceChange& result = change.result;
     const auto is_drafted = [](const Edit& edit) { return edit.owner().form < Form::module; };
     const bool needs_trial =
@@ -194,6 +215,12 @@ class Classifier {
         result.set_change_class(v1::CHANGE_CLASS_BROKEN);
         result.set_is_worse(true);
         return result.set_text("Terraform replaces this store with an empty one");
+      }
+      if (deletes_store(edit)) {
+        result.set_change_class(v1::CHANGE_CLASS_BROKEN);
+        result.set_is_worse(true);
+        return result.set_text(
+            "Terraform deletes a store with its data; to keep it, add a moved or removed block");
       }
       const std::optional<SettingChange> setting = parts.change_by(edit);
       if (!setting || setting->components.empty() || result.is_worse()) continue;
@@ -241,15 +268,21 @@ class Classifier {
     made.is_absorbed = true;
   }
 
-  // Lists a template edit only if no rendered object differs; other values may still use it.
+  // The objects that a template renders show its edits. Only the others are listed themselves.
   void absorb_templates() {
-    const bool is_rendered = std::ranges::any_of(changes_, [](const Change& one) {
-      return one.edits.front().owner().form == Form::kubernetes &&
-             one.result.change_class() != v1::CHANGE_CLASS_IRRELEVANT;
-    });
     for (Change& change : changes_) {
-      if (change.edits.front().owner().type == kTemplatesType)
-        change.is_absorbed = is_rendered || change.result.action() != v1::CHANGE_ACTION_CHANGED;
+      const Edit& edit = change.edits.front();
+      if (edit.owner().type != kTemplatesType) continue;
+      const std::optional<Origin> place =
+          edit.before == nullptr || edit.after == nullptr
+              ? std::nullopt
+              : unrendered_edit(edit, matching_.edits(), before_, after_);
+      change.is_absorbed = !place;
+      if (!place) continue;
+      change.result.mutable_location()->set_file(place->file);
+      change.result.mutable_location()->set_line(place->line);
+      change.result.mutable_location()->set_resource(
+          std::filesystem::path(place->file).filename().string());
     }
   }
 

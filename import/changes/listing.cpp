@@ -7,7 +7,6 @@
 #include <tuple>
 #include <utility>
 
-#include "import/border.h"
 #include "import/changes/difference.h"
 #include "import/cloud/catalog.h"
 #include "import/cloud/cloudformation.h"
@@ -62,6 +61,17 @@ void list_cluster(Revision& revision) {
   std::ranges::move(cluster_references(cluster), std::back_inserter(revision.references));
 }
 
+// Only whole lines go, because the format of the file is unknown.
+std::string without_comments(const std::string& content) {
+  std::string kept;
+  for (const std::string_view line : cloud::split(content, "\r\n")) {
+    const std::size_t first = line.find_first_not_of(" \t");
+    if (first != std::string_view::npos && (line[first] != '#' || line.starts_with("#!")))
+      kept.append(line).push_back('\n');
+  }
+  return kept;
+}
+
 void list_project(const manifests::ComposeProject& project, std::size_t index, Revision& revision) {
   for (const auto& [name, service] : project.services) {
     Declaration one{.form = Form::compose,
@@ -95,7 +105,7 @@ void list_project(const manifests::ComposeProject& project, std::size_t index, R
     for (const auto& [variable, setting] : service.env_files)
       one.value["env_file"][variable] = setting.value;
     for (const auto& [content, file] : service.configuration)
-      one.value["mounted files"].push_back(content);
+      one.value["mounted files"].push_back(without_comments(content));
     for (const auto& [other, how] : at(service.spec, "depends_on").items()) {
       if (text(at(how, "required")) == "false") continue;
       Reference use{one.key, one.scope, name, one.origin, "depends_on", other};
@@ -230,20 +240,6 @@ class DocumentLister {
   Revision& revision_;
 };
 
-// A sum, so that it does not depend on the order of lines and files.
-std::uint64_t digest_of_words(const std::string& content) {
-  std::uint64_t sum = 0;
-  for (const std::string_view line : cloud::split(content, "\r\n")) {
-    std::uint64_t hash = 0;
-    for (const std::string_view word : cloud::split(line, " \t\"',")) {
-      if (word.starts_with('#') || word == "//" || word == "---") break;
-      for (const char c : word) hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3U;
-    }
-    sum += hash ^ (hash >> 29U);
-  }
-  return sum;
-}
-
 // The text of a gap has paths as the user spells them, which differs between revisions.
 std::string without_folder(const std::string& text, const std::string& folder) {
   std::string result;
@@ -257,13 +253,6 @@ std::string without_folder(const std::string& text, const std::string& folder) {
     begin = end + 1;
   }
   return result;
-}
-
-void add_files(const std::filesystem::path& path, std::set<std::filesystem::path>& files) {
-  if (!is_folder(path)) files.insert(path);
-  for (const std::filesystem::path& entry : entries_of(path)) {
-    if (!entry.filename().string().starts_with('.') && !is_link(entry)) add_files(entry, files);
-  }
 }
 
 void list_chart(const repository::AbsentRelease& release, Revision& revision) {
@@ -337,27 +326,6 @@ void list_deployer(const Record& object, Revision& revision) {
     for (Json& source : spec["sources"]) drop_chart(source);
   }
   revision.declarations.push_back(std::move(declaration));
-}
-
-void list_unread(const std::string& name, const std::vector<std::string>& paths,
-                 const std::string& reason, Revision& revision) {
-  constexpr std::size_t kMostBytes = std::size_t{16} << 20U;
-  std::set<std::filesystem::path> files;
-  for (const std::string& path : paths) add_files(path, files);
-  std::uint64_t digest = 0;
-  for (const std::filesystem::path& file : files) {
-    if (file.extension() == ".md" || !is_file(file)) continue;
-    if (const Result<std::string> content = read_bytes(file, kMostBytes))
-      digest += digest_of_words(*content);
-  }
-  revision.declarations.push_back(
-      {.form = Form::unread,
-       .key = "unread " + name,
-       .type = "unread",
-       .label = name,
-       .origin = {.file = paths.empty() ? "" : paths.front(), .type = "unread"},
-       .value = digest,
-       .reason = reason});
 }
 
 void list_gaps(const std::vector<repository::Gap>& gaps, Revision& revision) {

@@ -2,6 +2,7 @@
 // Fills in a revision during an import.
 
 #include <functional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -46,8 +47,14 @@ void list_gaps(const std::vector<repository::Gap>& gaps, Revision& revision);
 void list_unread(const std::string& name, const std::vector<std::string>& paths,
                  const std::string& reason, Revision& revision);
 
-// Lists the comments `chokepoint:accept` in these files, and in those of the declarations.
-void list_acceptances(const std::vector<std::string>& files, Revision& revision);
+// The same for encrypted files, and for the templates of a chart that was rendered,
+// whose folder is the first path; the others are its values.
+void list_encrypted(const std::set<std::string>& files, Revision& revision);
+void list_templates(const std::string& name, const std::vector<std::string>& paths,
+                    Revision& revision);
+
+// Lists the comments `chokepoint:accept` in the files of the revision and of its declarations.
+void list_acceptances(Revision& revision);
 
 // The key of a Kubernetes object's declaration.
 std::string object_key(const std::string& kind, const std::string& name);

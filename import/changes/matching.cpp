@@ -1,6 +1,7 @@
 #include "import/changes/matching.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 
 #include "import/cloud/pattern.h"
@@ -24,6 +25,14 @@ void rename_addresses(Json& value, const std::map<std::string, std::string>& mov
     const auto move = moves.find(written.substr(++at, length));
     if (move != moves.end()) written.replace(at, length, move->second);
   }
+}
+
+// Files that were not read have gone; otherwise they are read now.
+bool is_deleted(const Declaration& unread, const Revision& before, const Revision& after) {
+  if (unread.origin.file.empty()) return false;
+  const auto name = std::filesystem::path(unread.origin.file).lexically_proximate(before.folder);
+  std::error_code ignored;
+  return !std::filesystem::exists(after.folder / name, ignored);
 }
 
 template <class Index>
@@ -58,7 +67,7 @@ Matching::Matching(const Revision& before, const Revision& after) {
     for (const Declaration* old : olds) {
       if (const Declaration* now = successor(*old)) {
         add_edits(*old, *now);
-      } else if (old->form != Form::unread) {
+      } else if (old->form != Form::unread || is_deleted(*old, before, after)) {
         edits_.push_back({.before = old, .difference = {.before = &old->value}});
       }
     }

@@ -52,6 +52,7 @@ struct Declaration {
   bool is_opaque = false;   // of a module: the user's files do not contain what it makes
   std::string reason = {};  // of unread files: why
   std::string broken = {};  // of unread files: the folder that does not render
+  std::multimap<std::string, Origin> text = {};  // of templates: the words of each line
 };
 
 // One use of a name that must lead somewhere.
@@ -82,7 +83,10 @@ struct Inputs {
 struct Revision {
   std::string folder = {};  // the first path that the user named, or its folder
   std::vector<std::filesystem::path> readable = {};  // the border of its import
-  std::set<std::string> files = {};                  // that a tool has rendered
+  std::set<std::string> files = {};                  // that were read or rendered
+  std::set<std::string> encrypted = {};              // files that were taken to be empty
+  std::set<std::string> released =
+      {};  // addresses that Terraform moves or forgets, with their data
   Inputs inputs = {};
   std::vector<Declaration> declarations = {};
   std::vector<Reference> references = {};

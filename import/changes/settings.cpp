@@ -107,14 +107,22 @@ bool grants_access(const Declaration& owner, const Difference& difference) {
   return matches(text(settings_table("access")), owner.type + "." + difference.field);
 }
 
+bool keeps_data(const Declaration& declaration) {
+  if (declaration.form != Form::terraform ||
+      !at(declaration.value, "replicate_source_db").is_null() ||
+      declaration.key.find("data." + declaration.type + ".") != std::string::npos)
+    return false;
+  return std::ranges::any_of(settings_table("replaced_by").items(),
+                             [&](const auto& row) { return matches(row.key(), declaration.type); });
+}
+
 bool replaces_store(const Declaration& owner, const Difference& difference) {
   // An omitted flag is false. The default of another omitted field is unknown.
   const auto is_known = [&](const Json* value, const Json* other) {
     return value != nullptr ? !is_open(*value) : other != nullptr && text(*other) == "true";
   };
-  if (owner.form != Form::terraform || !is_known(difference.before, difference.after) ||
-      !is_known(difference.after, difference.before) ||
-      owner.value.contains("replicate_source_db") || owner.key.find("data.") != std::string::npos)
+  if (!keeps_data(owner) || !is_known(difference.before, difference.after) ||
+      !is_known(difference.after, difference.before))
     return false;
   for (const auto& [types, fields] : settings_table("replaced_by").items()) {
     if (matches(types, owner.type) && matches(text(fields), difference.field)) return true;

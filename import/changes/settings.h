@@ -19,6 +19,8 @@ bool is_irrelevant(const Declaration& owner, const Difference& difference);
 // It is about a route, a firewall rule, a DNS record or a permission.
 bool grants_access(const Declaration& owner, const Difference& difference);
 bool replaces_store(const Declaration& owner, const Difference& difference);
+// It is a store in Terraform source, and no copy of another one.
+bool keeps_data(const Declaration& declaration);
 
 // What one row of `protections` says about a declaration.
 struct ProtectiveSetting {

@@ -25,7 +25,7 @@ access: "*route*.*|*Route*.*|*security_group*.*|*SecurityGroup*.*|*firewall*.*|*
   *_policy.|*role_assignment.*|*Role.*|*RoleBinding.*|Ingress.*|Gateway.*|VirtualService.*|Service.*|*.*securitygroup*|compose.ports|\
   compose.networks*"
 
-# Terraform destroys such a store, and creates an empty one, if one of these fields gets another value.
+# The stores whose data is lost with them. Terraform creates an empty one if one of these fields gets another value.
 replaced_by:
   aws_db_instance: dbname|engine|username|storageencrypted|kmskeyid
   aws_rds_cluster: databasename|clusteridentifier|masterusername|storageencrypted|kmskeyid
@@ -36,6 +36,10 @@ replaced_by:
   google_sql_database_instance: name|region
   google_storage_bucket: name|location
   azurerm_*_flexible_server|azurerm_storage_account|azurerm_cosmosdb_account: name|location|resourcegroupname
+
+# Beside numbers, true and false, a patch shows only these values.
+keywords: "RollingUpdate|Recreate|OnDelete|DoNotSchedule|ScheduleAnyway|Enabled|Disabled|Suspended|ELB|EC2|REGIONAL|ZONAL|BASIC|STANDARD_HA|\
+  ZoneRedundant|SameZone|LRS|ZRS|GRS|GZRS|RAGRS|RAGZRS|MIGRATE|TERMINATE|SINGLE_INSTANCE|ACTIVE_STANDBY_MULTI_AZ|always|unless-stopped|no"
 
 # Settings that protect a component, but that no simulation shows. A component has the highest level of all rows of one name.
 #   field    has a number, true or false, or one of `levels`, which go from worse to better

@@ -116,6 +116,7 @@ class SourceLister {
                             "module", block.where);
     one.key = calls_to(call).back();
     one.is_opaque = is_opaque;
+    add_released(*call.module);
     has_own_lines_ = true;
     for (const hcl::Argument& argument : block.arguments) {
       const bool is_address = argument.name == "source" || argument.name == "version";
@@ -129,10 +130,28 @@ class SourceLister {
     add_references(*call.module);
   }
 
+  // A `removed` block destroys its resources, unless it says otherwise.
+  void add_released(const Module& module) {
+    for (const std::string& file : module.source().files) {
+      const Result<const hcl::Block*> parsed = evaluation_.sources.file(file);
+      if (!parsed) continue;
+      for (const hcl::Block& block : (*parsed)->blocks) {
+        const bool is_kept = std::ranges::any_of(block.blocks, [](const hcl::Block& inner) {
+          const Expression* destroys = inner.find("destroy");
+          return destroys != nullptr && spelling_of(*destroys) == "false";
+        });
+        const Expression* from = block.find("from");
+        if (from != nullptr && (block.type == "moved" || (block.type == "removed" && is_kept)))
+          revision_.released.insert(module.path_of_calls() + hcl::dotted_name(*from));
+      }
+    }
+  }
+
   // Providers, their versions and the backend.
   void add_settings(Module& root) {
     std::map<std::string, Declaration> found;
     has_own_lines_ = true;
+    add_released(root);
     for (const std::string& file : root.source().files) {
       const Result<const hcl::Block*> parsed = evaluation_.sources.file(file);
       if (!parsed) continue;

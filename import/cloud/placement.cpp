@@ -212,7 +212,8 @@ class Placer {
     // The maximum of an idle group is no redundancy.
     const int most = size.count == 0 ? 1 : std::clamp(size.most, count, kMostCloudReplicas);
     fields_["replicas"] = {heals ? fmt::format("{}..{}", count, most) : std::to_string(count),
-                           witness_of(size.is_guessed || size.count == 0), 0, size.lines};
+                           witness_of(size.is_guessed || size.count == 0), 0, size.lines,
+                           !size.lines.empty() && size.lines.front().is_default};
     node_.replicas = count;
   }
 

@@ -104,7 +104,8 @@ class ProjectLoader {
     const Record& first = *records.front();
     project_.name = text(at(first.value, "name"));
     project_.is_rendered = is_rendered(first.value);
-    if (project_.name.empty()) project_.name = folder_of(first).filename().string();
+    const Path named = first.namesake.empty() ? first.file : first.namesake;
+    if (project_.name.empty()) project_.name = named.parent_path().filename().string();
     variables_["PWD"] = ".";
     add_variables(first, ".env");
     std::vector<std::string> merged;

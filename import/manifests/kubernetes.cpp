@@ -247,7 +247,11 @@ class ClusterReader {
     Fact& replicas = component.fields["replicas"];
     replicas.value = all_most > all_least ? fmt::format("{}..{}", all_least, all_most)
                                           : std::to_string(all_least);
-    replicas.witness = is_unknown ? Witness::assumed : Witness::configured;
+    replicas.is_from_table = running == 0 && lines.front().is_default &&
+                             (unit.row != nullptr || unit.workload.labels.contains(kPartLabel));
+    // Another version of the operator or chart may run fewer.
+    const bool may_be_fewer = replicas.is_from_table && set.replicas > 1;
+    replicas.witness = is_unknown || may_be_fewer ? Witness::assumed : Witness::configured;
     add_lines(replicas.lines, lines);
     component.runtime.is_persistent |= set.has_volume;
     set.rules = node_rules_.read(unit, set);

@@ -39,8 +39,18 @@ bool add_needs(const Facts& facts, const std::string& name, NameSet& needed) {
   return has_single;
 }
 
+// Among how many entries the journey is still kept. `needed` is what the kept ones lead to.
+std::size_t places_in_focus(const Facts& facts, const std::string& journey, const NameSet& needed,
+                            std::size_t limit) {
+  NameSet reached;
+  add_needs(facts, journey, reached);
+  std::erase_if(reached, [&](const std::string& name) { return !facts.focus.contains(name); });
+  if (reached.empty()) return 1;  // a design needs a capability
+  return std::ranges::includes(needed, reached) ? limit : kMaxEntries;
+}
+
 // Keeps the busiest; among equals, those that lead to most. Beyond the limit, it keeps those that
-// lead to another single replica.
+// lead to another single replica. With a focus, it keeps those that lead to its components instead.
 void limit_journeys(Facts& facts) {
   const auto published = static_cast<std::size_t>(std::ranges::count_if(
       facts.journeys, [](const auto& one) { return one.second.is_published; }));
@@ -57,7 +67,9 @@ void limit_journeys(Facts& facts) {
   for (const auto& [name, journey] : all) {
     NameSet more = needed;
     const bool has_single = add_needs(facts, name, more) && journey.is_published;
-    if (kept.size() < (has_single ? kMaxEntries : limit)) {
+    std::size_t most = has_single ? kMaxEntries : limit;
+    if (!facts.focus.empty()) most = places_in_focus(facts, name, needed, limit);
+    if (kept.size() < most) {
       kept.emplace(name, journey);
       needed = std::move(more);
     } else {
@@ -69,8 +81,8 @@ void limit_journeys(Facts& facts) {
   facts.journeys = std::move(kept);
   if (dropped == 0) return;
   const std::string said =
-      fmt::format("{} entries of users are left out: the {} that call most are kept", dropped,
-                  facts.journeys.size());
+      fmt::format("{} entries of users are left out: the {} that {} are kept", dropped,
+                  facts.journeys.size(), facts.focus.empty() ? "call most" : "a change concerns");
   if (lost.empty()) return facts.notes.push_back(said);
   for (const std::string& name : lost)
     facts.components.at(name).runtime.is_behind_lost_entry = true;

@@ -40,8 +40,9 @@ struct EditPath {
 };
 
 // Each round allows one more edit, and keeps the furthest path of each diagonal.
-std::vector<v1::Hunk> shortest_edit(const TextLines& before, const TextLines& after) {
-  for (std::vector<EditPath> paths(1);;) {
+std::vector<v1::Hunk> shortest_edit(const TextLines& before, const TextLines& after,
+                                    std::size_t most_lines) {
+  for (std::vector<EditPath> paths(1); paths.size() - 1 <= most_lines;) {
     for (EditPath& path : paths) {
       for (; path.old_line < before.size() && path.new_line < after.size() &&
              before[path.old_line] == after[path.new_line];
@@ -62,6 +63,7 @@ std::vector<v1::Hunk> shortest_edit(const TextLines& before, const TextLines& af
     }
     paths = std::move(next);
   }
+  return {};
 }
 
 std::string quoted_for_git(const std::string& path) {
@@ -86,10 +88,20 @@ std::size_t end_of_hunk(const v1::Hunk& hunk) {
 }  // namespace
 
 std::vector<v1::Hunk> hunks_between(const std::string& file, std::string_view before,
-                                    std::string_view after) {
-  std::vector<v1::Hunk> hunks = shortest_edit(lines_with_ends(before), lines_with_ends(after));
+                                    std::string_view after, std::size_t most_lines) {
+  std::vector<v1::Hunk> hunks =
+      shortest_edit(lines_with_ends(before), lines_with_ends(after), most_lines);
   for (v1::Hunk& hunk : hunks) hunk.set_file(file);
   return hunks;
+}
+
+std::string with_hunk(std::string_view text, const v1::Hunk& hunk) {
+  const TextLines lines = lines_with_ends(text);
+  std::string result;
+  for (std::size_t at = 0; at + 1 < hunk.line(); ++at) result += lines[at];
+  for (const std::string& line : hunk.added()) result += line;
+  for (std::size_t at = end_of_hunk(hunk); at < lines.size(); ++at) result += lines[at];
+  return result;
 }
 
 std::string unified_diff(const std::string& file, std::string_view before, std::string_view after) {

@@ -1,6 +1,7 @@
 #pragma once
 // Differences between two versions of a text, line by line.
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -9,9 +10,13 @@
 
 namespace chokepoint::import {
 
-// The fewest lines to remove and add, in the order of the text.
+// The fewest lines to remove and add, in the order of the text. None if they exceed `most_lines`.
 std::vector<v1::Hunk> hunks_between(const std::string& file, std::string_view before,
-                                    std::string_view after);
+                                    std::string_view after,
+                                    std::size_t most_lines = std::string_view::npos);
+
+// The text with one of its hunks applied.
+std::string with_hunk(std::string_view text, const v1::Hunk& hunk);
 
 // The same in Git's unified format, with three lines of context. Empty for equal texts.
 std::string unified_diff(const std::string& file, std::string_view before, std::string_view after);

@@ -9,10 +9,12 @@
 #include <tuple>
 #include <utility>
 
+#include "base/secrets.h"
 #include "import/border.h"
 #include "import/named_paths.h"
 #include "import/patch/hcl_edit.h"
 #include "import/patch/yaml_edit.h"
+#include "scenarios/model/products.h"
 
 namespace chokepoint::import {
 namespace {
@@ -75,6 +77,11 @@ std::vector<Edits> proposed_edits(const Component& component) {
   }
   if (all.size() > 1) proposals.push_back(std::move(all));
   return proposals;
+}
+
+bool may_have_secret(const std::string& line) {
+  const auto names_one = [](const std::string& word) { return is_credential_name("_" + word); };
+  return !find_secrets(line).empty() || std::ranges::any_of(split_words(line), names_one);
 }
 
 Result<PatchedFiles> patched_files(const Edits& edits, const std::vector<std::string>& paths,

@@ -25,6 +25,9 @@ using Edits = std::vector<Edit>;
 // then all together. A flag is flipped, and a count is raised.
 std::vector<Edits> proposed_edits(const Component& component);
 
+// Whether a patch must not show this line of a file.
+bool may_have_secret(const std::string& line);
+
 struct PatchedFile {
   std::string before = {};
   std::string after = {};

@@ -9,6 +9,7 @@
 
 #include "base/shell.h"
 #include "import/charts/release.h"
+#include "import/encrypted.h"
 #include "import/facts.h"
 #include "import/repository/chart_copy.h"
 #include "import/repository/chart_lines.h"
@@ -70,6 +71,9 @@ class Chart {
     const bool needs_tool = missing_.empty() || copy_.has_templates();
     if (needs_tool && !tool) return unread(renderer_.absence_of("helm"));
     if (tool && needs_tool && !is_sketch) {
+      const auto is_unreadable = [](const Values& one) { return is_locked_file(one.file); };
+      if (std::ranges::any_of(layers_, is_unreadable))
+        return unread("its values are unknown", true);
       Result<std::vector<Record>> objects = run(*tool);
       if (!objects) return unread("helm failed" + described(objects.error()), true);
       result_.objects = *std::move(objects);
@@ -78,10 +82,28 @@ class Chart {
       report_repairs();
     }
     add_missing_dependencies();
+    blame_encrypted_values();
     return std::move(result_);
   }
 
  private:
+  // Helm's own errors do not show this cause.
+  void blame_encrypted_values() {
+    const auto has_failed = [](const Gap& gap) { return !gap.path.empty() || !gap.broken.empty(); };
+    if (std::ranges::none_of(result_.gaps, has_failed)) return;
+    for (const Values& values : layers_) {
+      if (values.line > 0 || !is_encrypted(values.file)) continue;
+      for (Gap& gap : result_.gaps) {
+        if (has_failed(gap)) gap.next_step = kDecrypt;
+      }
+      result_.gaps.insert(result_.gaps.begin(),
+                          {.text = fmt::format("{} ({})", values.file, kEncrypted),
+                           .next_step = kDecrypt,
+                           .is_harmless = is_platform_chart(release_),
+                           .path = values.file});
+    }
+  }
+
   void add_workloads(const std::vector<Record>& objects) {
     for (const Record& object : objects) {
       if (auto workload = workload_of(object)) result_.workloads.push_back(*std::move(workload));
@@ -189,6 +211,7 @@ class Chart {
                             is_platform_chart(release_)});
     result_.gaps.back().path = tree_.shown(source_.folder);
     if (has_run) mark_failure(source_.folder);
+    if (has_run) blame_encrypted_values();
     return std::move(result_);
   }
 

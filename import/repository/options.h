@@ -25,6 +25,10 @@ struct Options {
   bool is_gate = false;                   // two versions are compared, so their source must be read
   std::string why_states = {};            // if not empty, states replace their Terraform source
   std::shared_ptr<changes::Revision> listing = {};  // if not null, the import fills it in
+  // Components. If there are too many entries of users, only those that lead to them are kept.
+  std::set<std::string> focus = {};
+  // The folder as the user names it in the other revision; a Compose project is named after it.
+  std::string other_folder = {};
 };
 
 }  // namespace chokepoint::import::repository

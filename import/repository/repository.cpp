@@ -192,6 +192,8 @@ class SystemReader {
       for (Record record : *tree_.documents(file)) {
         record.is_chosen = true;
         record.project = unit.source.folder.string();
+        if (!options_.other_folder.empty())
+          record.namesake = joined(options_.other_folder, tree_.relative(file)).string();
         system_.records.push_back(std::move(record));
       }
     }
@@ -208,9 +210,13 @@ class SystemReader {
       for (const Values& values : source.values) options_.listing->files.insert(values.file);
       if (const Path templates = source.folder / "templates";
           source.format == Format::chart && is_folder(templates)) {
-        changes::list_unread(tree_.relative(templates), {tree_.shown(templates)},
-                             "the reviewed values render no difference", *options_.listing);
-        options_.listing->declarations.back().type = changes::kTemplatesType;
+        std::vector paths = {tree_.shown(templates), tree_.shown(source.folder / "values.yaml")};
+        // Values outside the chart may be meant for other charts too.
+        for (const Values& values : source.values) {
+          if (values.line == 0 && is_below(real_path(values.file), source.folder))
+            paths.push_back(values.file);
+        }
+        changes::list_templates(tree_.relative(templates), paths, *options_.listing);
       }
     }
     for (const Record& object : rendering.objects) {

@@ -175,6 +175,17 @@ class Classes(Gate):
         self.assertEqual(self.gate(old, new, 1), [("JUDGED", "Cluster/db", "spec.enablePDB")])
         self.assertRegex(self.chokepoint("import", "old").stdout, r"disruption_budget: 1} +# assumed")
 
+    def test_the_default_of_a_table_is_not_marked_configured(self):
+        for kind, line in (("zookeeper.pravega.io/v1beta1\nkind: ZookeeperCluster", r"replicas: 3 +# assumed"),
+                           ("rabbitmq.com/v1beta1\nkind: RabbitmqCluster", r"replicas: 1 +# default")):
+            self.save("app.yaml", f"apiVersion: {kind}\nmetadata: {{name: db}}\nspec: {{image: x}}\n")
+            self.assertRegex(self.chokepoint("import", "app.yaml").stdout, line)
+        self.save("chart/Chart.yaml", "apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies:\n"
+                  "- {name: kubernetes-ingress, version: 1.0.0, repository: 'https://haproxytech.example/charts'}\n")
+        self.assertRegex(self.chokepoint("import", "chart").stdout, r"replicas: 2 +# assumed")
+        self.write("stack.json", {"Resources": {"Web": {"Type": "AWS::ECS::Service", "Properties": {"LaunchType": "FARGATE"}}}})
+        self.assertRegex(self.chokepoint("import", "stack.json").stdout, r"replicas: 1\S* +# default")
+
     def test_a_change_of_another_environment_is_named(self):
         for side, staging in (("old", CLUSTER), ("new", CLUSTER.replace("replicas: 3", "replicas: 1"))):
             self.save(side + "/prod/app.yaml", CLUSTER)
@@ -196,7 +207,7 @@ class SmallEdits(Gate):
         for side, name in (("old", "mail"), ("new", "mial")):
             self.save(side + "/Chart.yaml", "apiVersion: v2\nname: web\nversion: 1.0.0\n")
             self.save(side + "/templates/app.yaml", CLUSTER + f"{{{{ if .Values.mail }}}}\n---\nkind: {name}\n{{{{ end }}}}\n")
-        self.assertEqual(self.search("new", "old", 0), [("NOT_JUDGED", "templates", "")])
+        self.assertEqual(self.search("new", "old", 0), [("NOT_JUDGED", "app.yaml", "")])
 
     def test_a_part_without_a_route_may_not_lose_its_second_copy(self):
         more = ("\n---\n{apiVersion: apps/v1, kind: Deployment, metadata: {name: rates}, spec: {replicas: 2,\n"
@@ -304,6 +315,14 @@ class Folders(Gate):
 
 
 class Acceptances(Gate):
+    def test_a_comment_does_not_reach_a_later_namesake(self):
+        shop, blog = (CLUSTER.replace("metadata: {name: web}", f"metadata: {{name: web, namespace: {name}}}") for name in "ab")
+        first = "# chokepoint:accept Only a demo\n" + shop + "---\n"
+        self.save("old/app.yaml", first + blog)
+        for new, code in ((first + blog.replace("replicas: 3", "replicas: 1"), 1), (first.replace("replicas: 3", "replicas: 1") + blog, 0)):
+            self.save("new/app.yaml", new)
+            self.search("new", "old", code)
+
     def accepted(self, words, code):
         self.gate(CLOUD, SINGLE.replace("= false", "= false # chokepoint:accept " + words), code)
 
@@ -414,6 +433,35 @@ class Revisions(Gate):
         self.assertEqual(self.search("infra", "HEAD", 0), [("NOT_JUDGED", "main.tf", "")])
         self.assertIn("`modules/shop/main.tf`", self.comment)
         self.search("infra", "HEAD", 1, "--fail-on-unjudged")
+
+    def test_ignored_variables_are_no_change(self):
+        self.commit("infra/mail.tf", 'variable "size" { default = 1 }\nresource "acme_mail" "a" { size = var.size }\n')
+        self.commit(".gitignore", "out.*\n*.tfvars\n")
+        self.save("infra/terraform.tfvars", "size = 2\n")
+        self.assertEqual(self.search("infra", "HEAD", 0), [])
+
+    def test_a_submodule_that_lacks_its_old_commit_is_refused(self):
+        self.save("infra/mail/main.tf", 'resource "aws_sqs_queue" "mail" {}\n')
+        for words in (("init", "-q"), ("add", "."), ("commit", "-qm", "Add the mail")):
+            self.git("-C", "infra/mail", *words)
+        self.commit("infra/mail.tf", 'module "mail" { source = "./mail" }\n')
+        self.git("update-index", "--add", "--cacheinfo", f"160000,{'1' * 40},infra/mail")
+        self.git("commit", "-qm", "Use the mail")
+        self.search("infra", "HEAD", 2)
+        self.assertIn("lacks infra/mail of the revision HEAD", self.output)
+
+    def test_a_hint_names_no_folder_within_the_revision(self):
+        self.commit("infra/main.tf", 'module "db" { source = "acme/database/aws" }\n')
+        self.save("infra/main.tf", CLOUD)
+        self.search("infra", "HEAD", 2)
+        self.assertRegex(self.output, r"git worktree add --detach ../baseline HEAD`.*-chdir=\.\./baseline/infra")
+
+    def test_the_top_compose_project_has_one_name(self):
+        self.git("rm", "-rq", "infra", "modules")
+        for path, image in (("compose.yaml", "shop"), ("blog/compose.yaml", "blog")):
+            self.commit(path, f"services:\n  {image}: {{image: {image}, ports: ['80'], depends_on: [db]}}\n  db: {{image: postgres}}\n")
+        self.assertEqual(self.search(".", "HEAD", 0, "--unit", "compose.yaml", "--unit", "blog/compose.yaml"), [])
+        self.assertIn("Nothing relevant has changed", self.comment)
 
     def test_says_what_is_missing(self):
         self.search("infra", "origin/main", 2)

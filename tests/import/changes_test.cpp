@@ -7,11 +7,13 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <random>
 #include <regex>
 
 #include "import/changes/difference.h"
 #include "import/paths.h"
+#include "import/repository/tool.h"
 #include "tests/paths.h"
 
 namespace chokepoint::import::changes {
@@ -22,11 +24,65 @@ using Texts = std::vector<std::string>;
 
 constexpr int kMutationsPerFile = 25;
 
+Texts lines_in(const fs::path& path) {
+  Texts lines;
+  std::ifstream file(path);
+  for (std::string line; std::getline(file, line);) lines.push_back(line + "\n");
+  return lines;
+}
+
+void write_lines(const fs::path& path, const Texts& lines) {
+  std::ofstream file(path);
+  for (const std::string& line : lines) file << line;
+}
+
+// Null if the files cannot be imported.
+std::shared_ptr<Revision> revision_in(const fs::path& folder) {
+  const repository::Options options{.is_gate = true, .listing = std::make_shared<Revision>()};
+  return read_paths({folder}, {}, options) ? options.listing : nullptr;
+}
+
+// Changes the value of one setting. Returns false if the line has none.
+bool mutate(std::string& line, bool is_terraform, std::mt19937& random) {
+  static const std::regex kSetting(R"re(([\w./-]+)(?:(?: +=|:) +|=)"?([A-Za-z0-9][\w.-]*))re");
+  // They declare nothing that is deployed, or only the type of a value.
+  static const std::regex kNoAttribute(R"(^\s*(#|(type|value|sensitive) +=)|^(name|version):)");
+  const std::string original = line;
+  const std::vector<std::smatch> settings(
+      std::sregex_iterator(original.begin(), original.end(), kSetting), {});
+  if (settings.empty() || std::regex_search(original, kNoAttribute)) return false;
+  const std::smatch& found = settings[random() % settings.size()];
+  const std::string value = found[2];
+  const auto position = static_cast<std::size_t>(found.position(2));
+  const bool is_number = std::ranges::all_of(value, ::isdigit);
+  const bool is_flag = value == "true" || value == "false";
+  if (original.find('#') < position ||
+      (is_terraform && !is_number && !is_flag && original[position - 1] != '"'))
+    return false;
+  line.replace(position, value.size(),
+               is_flag     ? (value == "true" ? "false" : "true")
+               : is_number ? std::to_string(std::stol(value) + 1)
+                           : "q7" + value);
+  return true;
+}
+
+void expect_account(const std::string& line, const Revision& before, const Revision& after) {
+  static const std::regex kMayBeIrrelevant(
+      "image|ami|description|tags|[Ll]abels|Name|version|build");
+  const std::vector<v1::SourceChange> changes = changes_between(before, after);
+  ASSERT_FALSE(changes.empty()) << line;
+  const auto is_listed = [](const v1::SourceChange& one) {
+    return one.change_class() != v1::CHANGE_CLASS_IRRELEVANT;
+  };
+  EXPECT_TRUE(std::ranges::any_of(changes, is_listed) ||
+              std::regex_search(changes.front().attribute(), kMayBeIrrelevant))
+      << line << changes.front().attribute();
+}
+
 class ChangeLaws : public ::testing::TestWithParam<const char*> {
  protected:
   void SetUp() override {
-    std::ifstream file(source_path(GetParam()));
-    for (std::string line; std::getline(file, line);) lines_.push_back(line + "\n");
+    lines_ = lines_in(source_path(GetParam()));
     ASSERT_FALSE(lines_.empty());
     before_ = revision_of("old", {lines_});
     ASSERT_NE(before_, nullptr);
@@ -42,11 +98,9 @@ class ChangeLaws : public ::testing::TestWithParam<const char*> {
     fs::create_directories(folder);
     for (std::size_t i = 0; i < files.size(); ++i) {
       const std::string name = fs::path(GetParam()).filename();
-      std::ofstream file(folder / (i == 0 ? name : "more-" + name));
-      for (const std::string& line : files[i]) file << line;
+      write_lines(folder / (i == 0 ? name : "more-" + name), files[i]);
     }
-    const repository::Options options{.is_gate = true, .listing = std::make_shared<Revision>()};
-    return read_paths({folder}, {}, options) ? options.listing : nullptr;
+    return revision_in(folder);
   }
 
   const fs::path folder_ = fs::temp_directory_path() / ("changes-" + std::to_string(::getpid()));
@@ -56,41 +110,15 @@ class ChangeLaws : public ::testing::TestWithParam<const char*> {
 };
 
 TEST_P(ChangeLaws, EachMutationIsAccountedFor) {
-  const std::regex setting(R"re(([\w./-]+)(?: +=|:) +"?([A-Za-z0-9][\w.-]*))re");
-  const std::regex may_be_irrelevant("image|ami|description|tags|[Ll]abels|Name|version|build");
-  // They declare nothing that is deployed, or only the type of a value.
-  const std::regex is_no_attribute(R"(^\s*(#|(type|value|sensitive) +=)|^name:)");
   int mutations = 0;
   for (int attempt = 0; attempt < 2000 && mutations < kMutationsPerFile; ++attempt) {
     Texts lines = lines_;
     std::string& line = lines[random_() % lines.size()];
-    const std::string original = line;
-    const std::vector<std::smatch> settings(
-        std::sregex_iterator(original.begin(), original.end(), setting), {});
-    if (settings.empty() || std::regex_search(original, is_no_attribute)) continue;
-    const std::smatch& found = settings[random_() % settings.size()];
-    const std::string value = found[2];
-    const auto position = static_cast<std::size_t>(found.position(2));
-    const bool is_number = std::ranges::all_of(value, ::isdigit);
-    const bool is_flag = value == "true" || value == "false";
-    if (original.find('#') < position ||
-        (is_terraform() && !is_number && !is_flag && original[position - 1] != '"'))
-      continue;
-    line.replace(position, value.size(),
-                 is_flag     ? (value == "true" ? "false" : "true")
-                 : is_number ? std::to_string(std::stol(value) + 1)
-                             : "q7" + value);
+    if (!mutate(line, is_terraform(), random_)) continue;
     const std::shared_ptr<Revision> after = revision_of("new", {lines});
     if (after == nullptr) continue;
     ++mutations;
-    const std::vector<v1::SourceChange> changes = changes_between(*before_, *after);
-    ASSERT_FALSE(changes.empty()) << line;
-    const auto is_listed = [](const v1::SourceChange& one) {
-      return one.change_class() != v1::CHANGE_CLASS_IRRELEVANT;
-    };
-    EXPECT_TRUE(std::ranges::any_of(changes, is_listed) ||
-                std::regex_search(changes.front().attribute(), may_be_irrelevant))
-        << line << changes.front().attribute();
+    expect_account(line, *before_, *after);
   }
   EXPECT_EQ(mutations, kMutationsPerFile);
 }
@@ -122,6 +150,70 @@ INSTANTIATE_TEST_SUITE_P(Repositories, ChangeLaws,
                                            "staging/compose/compose.yaml",
                                            "staging/shop/compose.yaml"),
                          [](const auto& one) { return std::to_string(one.index); });
+
+// The same laws on repositories with several files.
+class RepositoryLaws : public ::testing::TestWithParam<const char*> {
+ protected:
+  void SetUp() override {
+    const std::string name = fs::path(GetParam()).filename();
+    if ((name == "chart" && !repository::find_tool("helm")) ||
+        (name == "overlays" && !repository::find_tool("kustomize")))
+      GTEST_SKIP() << "its tool is not installed";
+    for (const fs::path& copy : {old_, new_}) {
+      fs::create_directories(copy);
+      fs::copy(source_path(GetParam()), copy, fs::copy_options::recursive);
+    }
+    for (const fs::directory_entry& entry : fs::recursive_directory_iterator(new_)) {
+      if (entry.is_regular_file()) files_[entry.path()] = lines_in(entry.path());
+    }
+    before_ = revision_in(old_);
+    ASSERT_NE(before_, nullptr);
+  }
+  void TearDown() override { fs::remove_all(folder_); }
+
+  const fs::path folder_ = fs::temp_directory_path() / ("changes-" + std::to_string(::getpid()));
+  const fs::path old_ = folder_ / "old/shop";
+  const fs::path new_ = folder_ / "new/shop";
+  std::map<fs::path, Texts> files_;
+  std::shared_ptr<Revision> before_;
+};
+
+TEST_P(RepositoryLaws, AMutationOfEachLineIsAccountedFor) {
+  std::mt19937 random(66);
+  int mutations = 0;
+  for (const auto& [path, original] : files_) {
+    for (std::size_t index = 0; index < original.size(); ++index) {
+      Texts lines = original;
+      if (!mutate(lines[index], path.extension().string().starts_with(".tf"), random)) continue;
+      write_lines(path, lines);
+      const std::shared_ptr<Revision> after = revision_in(new_);
+      if (after == nullptr) continue;
+      ++mutations;
+      expect_account(path.string() + ": " + lines[index], *before_, *after);
+    }
+    write_lines(path, original);
+  }
+  EXPECT_GE(mutations, 10);
+}
+
+TEST_P(RepositoryLaws, CommentsAndLineEndsGiveNoLine) {
+  for (auto [path, lines] : files_) {
+    for (std::string& line : lines) line.insert(line.size() - 1, "\r");
+    lines.insert(lines.begin(), "# A remark\r\n\r\n");
+    write_lines(path, lines);
+  }
+  const std::shared_ptr<Revision> after = revision_in(new_);
+  ASSERT_NE(after, nullptr);
+  for (const v1::SourceChange& change : changes_between(*before_, *after))
+    ADD_FAILURE() << change.DebugString();
+}
+
+INSTANTIATE_TEST_SUITE_P(Folders, RepositoryLaws,
+                         ::testing::Values("tests/import/repositories/modules",
+                                           "tests/import/repositories/compose",
+                                           "tests/import/repositories/overlays",
+                                           "tests/import/repositories/chart"),
+                         [](const auto& one) { return fs::path(one.param).filename().string(); });
 
 Texts paths_between(const char* before, const char* after) {
   const Json old = Json::parse(before);

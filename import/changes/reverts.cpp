@@ -1,0 +1,143 @@
+#include "import/changes/reverts.h"
+
+#include <re2/re2.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
+#include <filesystem>
+#include <tuple>
+#include <utility>
+
+#include "import/border.h"
+#include "import/changes/settings.h"
+#include "import/patch/diff.h"
+
+namespace chokepoint::import::changes {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::string key_in_line(const std::string& line) {
+  static const RE2 kKey(R"re(^[\s"-]*([\w./-]+)"?\s*[:=])re");
+  std::string key;
+  RE2::PartialMatch(line, kKey, &key);
+  return key;
+}
+
+// Without its comment and its layout.
+std::string code_in_line(std::string line) {
+  static const RE2 kMargins(R"((?s)(^|\s)(#|//).*|^(\xEF\xBB\xBF)?\s*|\s+$)", RE2::Latin1);
+  static const RE2 kBlanks(R"(\s+)", RE2::Latin1);
+  for (int round = 0; round < 2; ++round) RE2::GlobalReplace(&line, kMargins, "");
+  RE2::GlobalReplace(&line, kBlanks, " ");
+  return line;
+}
+
+// The hunk itself, and each of its settings alone: a hunk may join edits of neighbours.
+std::vector<v1::Hunk> parts_of(const v1::Hunk& hunk) {
+  std::vector<v1::Hunk> parts = {hunk};
+  const auto add = [&](int offset) -> v1::Hunk& {
+    v1::Hunk& part = parts.emplace_back();
+    part.set_file(hunk.file());
+    part.set_line(hunk.line() + static_cast<std::uint32_t>(offset));
+    return part;
+  };
+  for (int i = 0; i < hunk.removed_size() && hunk.removed_size() + hunk.added_size() > 1; ++i) {
+    const std::string key = key_in_line(hunk.removed(i));
+    const auto old = std::ranges::find(hunk.added(), key, key_in_line);
+    const bool was_there = old != hunk.added().end();
+    if (key.empty() || (was_there && code_in_line(*old) == code_in_line(hunk.removed(i)))) continue;
+    v1::Hunk& part = add(i);
+    part.add_removed(hunk.removed(i));
+    if (was_there) part.add_added(*old);
+  }
+  for (const std::string& old : hunk.added()) {
+    const std::string key = key_in_line(old);
+    if (!key.empty() && !hunk.removed().empty() &&
+        std::ranges::count(hunk.removed(), key, key_in_line) == 0)
+      add(0).add_added(old);
+  }
+  if (parts.size() == 2 && parts[0].SerializeAsString() == parts[1].SerializeAsString())
+    parts.pop_back();
+  return parts;
+}
+
+std::string content_within(const Revision& revision, const fs::path& file) {
+  constexpr std::size_t kMostBytes = std::size_t{4} << 20U;
+  const Border border(revision.readable);
+  Result<std::string> content = read_bytes(file, kMostBytes);
+  return content ? *std::move(content) : std::string();
+}
+
+}  // namespace
+
+std::vector<Revert> reverts_of(const v1::SourceChange& change, const Revision& before,
+                               const Revision& after, std::size_t most) {
+  constexpr std::size_t kMostEditedLines = 300;  // the time of a diff grows with their cube
+  const v1::Origin& place = change.location();
+  std::set<std::string> names = after.files;
+  names.insert(place.file());
+  for (const Declaration& one : after.declarations) {
+    names.insert(one.origin.file);
+    for (const auto& [words, line] : one.text) names.insert(line.file);
+  }
+  std::map<std::string, std::string> texts;
+  std::vector<v1::Hunk> hunks;
+  for (const std::string& name : names) {
+    const std::string now = content_within(after, name);
+    const std::string old =
+        content_within(before, before.folder / fs::path(name).lexically_proximate(after.folder));
+    if (now.empty() || old.empty() || now == old) continue;
+    texts[name] = now;
+    for (const v1::Hunk& hunk : hunks_between(name, now, old, kMostEditedLines))
+      std::ranges::move(parts_of(hunk), std::back_inserter(hunks));
+  }
+  std::ranges::stable_sort(hunks, {}, [&](const v1::Hunk& hunk) {
+    const std::int64_t offset = std::int64_t{place.line()} - hunk.line();
+    const bool is_within = offset >= 0 && offset < hunk.removed_size();
+    const auto names_it = [&](const std::string& line) {
+      const std::string key = key_in_line(line);
+      return !key.empty() && change.attribute().ends_with(key);
+    };
+    return std::tuple(hunk.file() != place.file(),
+                      std::ranges::none_of(hunk.removed(), names_it) &&
+                          std::ranges::none_of(hunk.added(), names_it),
+                      is_within ? 0 : std::abs(offset), hunk.removed_size() + hunk.added_size());
+  });
+  hunks.resize(std::min(hunks.size(), most));
+  std::vector<Revert> reverts;
+  for (const v1::Hunk& hunk : hunks) {
+    const std::string& text = texts.at(hunk.file());
+    reverts.push_back(
+        {hunk, {{hunk.file(), {text, with_hunk(text, hunk), real_path(hunk.file())}}}});
+  }
+  return reverts;
+}
+
+std::optional<v1::Hunk> printable_hunk(const v1::Hunk& hunk) {
+  static const RE2 kSetting(
+      R"re("?[A-Za-z][\w./-]*"?(?:: | ?= ?)["']?(?i:\d{1,7}%?|true|false|)re" +
+      text(settings_table("keywords")) + R"re()["']?([,} ]|$))re");
+  static const RE2 kOpening(R"([A-Za-z][\w./-]*(?::$|(?::| ?=)? ?[{\[]))");
+  v1::Hunk shown;
+  shown.set_file(hunk.file());
+  shown.set_line(hunk.line());
+  for (const bool is_added : {false, true}) {
+    for (const std::string& line : is_added ? hunk.added() : hunk.removed()) {
+      const std::string code = code_in_line(line);
+      if (code.empty() ||
+          std::ranges::count(is_added ? hunk.removed() : hunk.added(), code, code_in_line) > 0)
+        continue;
+      std::string rest = code;
+      RE2::GlobalReplace(&rest, kSetting, "\\1");
+      RE2::GlobalReplace(&rest, kOpening, "");
+      if (rest.find_first_not_of(" {}[],-") != std::string::npos || may_have_secret(code))
+        return std::nullopt;
+      is_added ? shown.add_added(code) : shown.add_removed(code);
+    }
+  }
+  return shown;
+}
+
+}  // namespace chokepoint::import::changes

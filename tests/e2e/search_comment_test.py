@@ -1,0 +1,124 @@
+"""The gate on files: chains and patches, lost stores, and what the import cannot read."""
+
+import shutil
+import unittest
+
+from search_changes_test import CLOUD, CLUSTER, SINGLE, Gate
+
+
+class Patches(Gate):
+    def screen(self):
+        return self.chokepoint("search", "new", "--baseline", "old", "--max-failures", "1").stdout
+
+    def test_a_worse_change_has_its_chain_and_the_old_value(self):
+        new = SINGLE.replace("= false", "= false # ferret").replace("protection = true", "protection = false")
+        self.gate(CLOUD, new, 1)
+        self.assertRegex(self.comment, r"  - Chain: use-.*; api needs db \(line 10\)\n")
+        self.assertIn("  - Patch: Restore the line of old at new/main.tf:19.\n"
+                      "    ```diff\n    - multi_az = false\n    + multi_az = true\n    ```\n", self.comment)
+        self.assertRegex(self.screen(), r"\n  chain  use-(?s:.*)api needs db(?s:.*)\n  patch  Restore .*\n +- multi_az = false\n")
+        self.assertNotIn("ferret", self.comment)
+
+    def test_so_has_a_protection_that_is_removed(self):
+        self.gate(CLOUD, CLOUD.replace("  point_in_time_recovery {\n    enabled = true\n  }\n", ""), 1)
+        self.assertIn("api needs carts", self.comment)
+        self.assertIn("    + point_in_time_recovery {\n    + enabled = true\n    + }\n", self.comment)
+
+    def test_the_patch_is_at_the_edit_that_breaks_a_reference(self):
+        self.gate(CLUSTER, CLUSTER.replace("{port: 80,", "{port: 81,").replace("web:1", "web:2"), 1)
+        self.assertIn("**Broken** `new/app.yaml:25`", self.comment)
+        self.assertIn("Patch: Restore the line of old at new/app.yaml:20.", self.comment)
+
+    def test_a_value_that_may_be_secret_is_not_shown(self):
+        old = CLOUD.replace('"shop"', '"weasel"')
+        self.gate(old, CLOUD.replace('"shop"', '"ferret"'), 1)
+        self.assertIn("Patch: Restore the line of old at new/main.tf:18.", self.comment)
+        self.assertNotRegex(self.comment + self.screen(), "weasel|ferret")
+
+    def test_a_new_need_gets_a_patch_of_the_needed_part(self):
+        rates = "---\n" + CLUSTER.replace("web", "rates").replace("replicas: 3", "replicas: 1")
+        self.gate(CLUSTER + rates, CLUSTER.replace("env: [", "env: [{name: RATES_URL, value: 'http://rates'}, ") + rates, 1)
+        self.assertIn("web needs rates", self.comment)
+        self.assertIn("    - replicas: 1\n    + replicas: 2\n", self.comment)
+
+
+class Stores(Gate):
+    NOTES = 'resource "aws_db_instance" "notes" {\n  engine = "postgres"\n}\n'
+
+    def test_a_store_that_is_deleted_or_renamed_is_broken(self):
+        for rest in ("", self.NOTES.replace("notes", "memos"), "removed {\n  from = aws_db_instance.notes\n}\n"):
+            self.assertIn(("BROKEN", "aws_db_instance.notes", ""), self.gate(CLOUD + self.NOTES, CLOUD + rest, 1))
+            self.assertIn("deletes a store", self.comment)
+
+    def test_one_that_terraform_keeps_is_not(self):
+        for rest in ("removed {\n  from = aws_db_instance.notes\n  lifecycle {\n    destroy = false\n  }\n}\n",
+                     'module "notes" { source = "acme/db/aws" }\n'
+                     "moved {\n  from = aws_db_instance.notes\n  to = module.notes.aws_db_instance.this\n}\n"):
+            self.assertIn(("NOT_JUDGED", "aws_db_instance.notes", ""), self.gate(CLOUD + self.NOTES, CLOUD + rest, 0))
+
+
+CHART = {"Chart.yaml": "apiVersion: v2\nname: web\nversion: 1.0.0\n", "values.yaml": "count: 3\n",
+         "templates/app.yaml": CLUSTER.replace("replicas: 3", "replicas: {{ .Values.count }}")
+         + "{{ if .Values.mail }}\n---\nkind: mail\n{{ end }}\n"}
+LOCKED = "\0GITCRYPT\0\x01\x02: ["
+
+
+class Unread(Gate):
+    def both(self, files, code, *edits):
+        for name, text in files.items():
+            self.save("old/" + name, text)
+            for edit in edits:
+                text = text.replace(*edit)
+            self.save("new/" + name, text)
+        return self.search("new", "old", code)
+
+    @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
+    def test_a_rendered_edit_hides_no_other_of_its_template(self):
+        rendered = ("RollingUpdate}", "RollingUpdate}\n  revisionHistoryLimit: 2")
+        self.assertEqual([one[1] for one in self.both(CHART, 0, rendered, ("web:1", "web:2"))], ["Deployment/web"] * 2)
+        self.assertIn(("NOT_JUDGED", "app.yaml", ""), self.both(CHART, 0, rendered, ("kind: mail", "kind: mial")))
+        self.assertIn("`new/templates/app.yaml:29`", self.comment)
+
+    def test_a_swap_or_a_deletion_is_listed(self):
+        staging = CLUSTER + "---\n" + CLUSTER.replace("web", "blog").replace("replicas: 3", "replicas: 1")
+        files = {"prod/app.yaml": CLUSTER.replace("replicas: 3", "replicas: 4"), "staging/app.yaml": staging}
+        swap = (("replicas: 3", "replicas: x"), ("replicas: 1", "replicas: 3"), ("replicas: x", "replicas: 1"))
+        self.assertEqual(self.both(files, 0, *swap), [("NOT_JUDGED", "staging", "")])
+        self.save("new/staging/app.yaml", "---\n".join(reversed(staging.split("---\n"))).replace("\n", "\r\n"))
+        self.assertEqual(self.search("new", "old", 0), [])
+        shutil.rmtree(self.folder / "new/staging")
+        self.assertEqual(self.search("new", "old", 0), [("NOT_JUDGED", "staging", "")])
+
+    @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
+    def test_the_rest_is_judged_without_encrypted_values(self):
+        files = CHART | {"values-prod.yaml": LOCKED}
+        self.assertCountEqual(self.both(files, 1, ("count: 3", "count: 1"), ("\x02", "\x03")),
+                              [("JUDGED", "Deployment/web", "spec.replicas"), ("NOT_JUDGED", "values-prod.yaml", "")])
+        self.assertIn("judged without new/values-prod.yaml", self.comment)
+        self.assertRegex(self.chokepoint("search", "new").stderr, r"values-prod.yaml \(it is encrypted\)(?s:.*)git-crypt unlock")
+
+    @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
+    def test_and_without_those_of_sops_if_helm_fails_on_them(self):
+        files = CHART | {"values-prod.yaml": "count: ENC[AES256_GCM,data:AA==,type:int]\nsops: {version: 3.9.0}\n"}
+        files["templates/app.yaml"] = files["templates/app.yaml"].replace(".Values.count", "ternary 3 1 (gt .Values.count 2.0)")
+        self.assertEqual(self.both(files, 1, ("count: 3", "count: 1")), [("JUDGED", "Deployment/web", "spec.replicas")])
+
+    def test_and_without_encrypted_variables(self):
+        self.both({"main.tf": CLOUD, "terraform.tfvars": LOCKED}, 1, ("multi_az            = true", "multi_az = false"))
+        self.assertRegex(self.chokepoint("search", "new").stderr, r"terraform.tfvars: error: it is encrypted")
+
+    def test_a_change_beyond_the_limit_of_entries_is_judged(self):
+        names = [first + second + "x" for first in "bcdfghjkl" for second in "aeiou"][:42]
+        files = {"shop/main.tf": CLOUD.replace("enabled = true", "enabled = var.safe") + 'variable "safe" {}\n',
+                 "main.tf": "".join(f'module "{name}" {{\n  source = "./shop"\n  safe = true # {name}\n}}\n' for name in names)}
+        self.both(files, 1, ("true # lex", "false"))
+        self.assertIn("use-lex-api", self.comment)
+
+    def test_new_versions_of_modules_share_a_line(self):
+        calls = "".join(f'module "mail{n}" {{\n  source = "acme/mail/aws"\n  version = "1.0.0"\n}}\n' for n in range(2))
+        self.assertEqual(len(self.both({"main.tf": CLOUD + calls}, 0, ("1.0.0", "2.0.0"))), 2)
+        self.assertIn("version of module.mail0 and module.mail1 changed", self.comment)
+
+
+if __name__ == "__main__":
+    unittest.main()

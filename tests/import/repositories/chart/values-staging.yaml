@@ -1,0 +1,2 @@
+mail:
+  enabled: true

@@ -1,0 +1,6 @@
+services:
+  app:
+    image: shop
+    restart: always
+    environment:
+      MODE: fast

@@ -1,0 +1,4 @@
+services:
+  db:
+    restart: always
+    shm_size: 256m

@@ -1,0 +1,9 @@
+variable "standby" {}
+
+variable "retention" {}
+
+variable "memory" {}
+
+variable "timeout" {
+  default = 30
+}

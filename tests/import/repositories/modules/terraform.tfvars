@@ -1,0 +1,2 @@
+standby   = true
+retention = 7

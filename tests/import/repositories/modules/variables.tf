@@ -1,0 +1,3 @@
+variable "standby" {}
+
+variable "retention" {}

@@ -1,0 +1,6 @@
+namespace: trial
+resources:
+- ../base
+replicas:
+- name: web
+  count: 1
