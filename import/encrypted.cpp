@@ -10,9 +10,9 @@ namespace chokepoint::import {
 namespace {
 
 std::string bytes_or_nothing(const std::filesystem::path& file) {
-  constexpr std::size_t kMostBytes = std::size_t{16} << 20U;
+  constexpr std::size_t kLargestProbedFile = std::size_t{16} << 20U;
   if (!is_file(file)) return {};
-  const Result<std::string> content = read_bytes(file, kMostBytes);
+  const Result<std::string> content = read_bytes(file, kLargestProbedFile);
   return content ? *content : std::string();
 }
 
@@ -30,10 +30,11 @@ bool is_encrypted(const std::filesystem::path& file) {
 }
 
 Error with_encryption_as_cause(Error error) {
-  if (!error.where || !is_encrypted(error.where->file)) return error;
-  return {.message = kEncrypted,
-          .where = chokepoint::Span{.file = error.where->file},
-          .hint = kDecrypt};
+  if (!error.where) return error;
+  // What SOPS makes of YAML or JSON is still valid, so an error in that has another cause.
+  const std::filesystem::path file = error.where->file;
+  if (file.extension() == ".tfvars" ? !is_encrypted(file) : !is_locked_file(file)) return error;
+  return {.message = kEncrypted, .where = chokepoint::Span{.file = file}, .hint = kDecrypt};
 }
 
 }  // namespace chokepoint::import

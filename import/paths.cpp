@@ -52,8 +52,11 @@ class PathReader {
   // Those that kept a part from being read.
   std::set<std::string> encrypted_files(const Result<Imported>& result) const {
     std::set<std::string> files;
-    if (!result && result.error().where) files.insert(result.error().where->file);
-    for (const repository::Gap& gap : gaps_) files.insert(gap.path);
+    if (!result && result.error().where && result.error().hint == kDecrypt)
+      files.insert(result.error().where->file);
+    for (const repository::Gap& gap : gaps_) {
+      if (gap.next_step == kDecrypt || is_locked_file(gap.path)) files.insert(gap.path);
+    }
     std::erase_if(files, [](const std::string& file) { return !is_encrypted(file); });
     return files;
   }
@@ -449,8 +452,8 @@ Result<Imported> read_around_encrypted(const std::vector<std::string>& paths, Re
     Border border(readable, &reading.replacements);
     PathReader reader(border, reading, options);
     imported = reader.read(paths);
-    const std::set<std::string> files = reader.encrypted_files(imported);
     if (!imported) imported = with_encryption_as_cause(imported.error());
+    const std::set<std::string> files = reader.encrypted_files(imported);
     if (files.empty() || !options.is_gate) break;
     for (const std::string& file : files)
       reading.replacements[real_path(file)] = extension_of(file) == ".json" ? "{}" : "";
