@@ -49,8 +49,7 @@ class PathReader {
     return error;
   }
 
-  // Those that kept a part from being read.
-  std::set<std::string> encrypted_files(const Result<Imported>& result) const {
+  std::set<std::string> encrypted_gaps(const Result<Imported>& result) const {
     std::set<std::string> files;
     if (!result && result.error().where && result.error().hint == kDecrypt)
       files.insert(result.error().where->file);
@@ -453,7 +452,7 @@ Result<Imported> read_around_encrypted(const std::vector<std::string>& paths, Re
     PathReader reader(border, reading, options);
     imported = reader.read(paths);
     if (!imported) imported = with_encryption_as_cause(imported.error());
-    const std::set<std::string> files = reader.encrypted_files(imported);
+    const std::set<std::string> files = reader.encrypted_gaps(imported);
     if (files.empty() || !options.is_gate) break;
     for (const std::string& file : files)
       reading.replacements[real_path(file)] = extension_of(file) == ".json" ? "{}" : "";

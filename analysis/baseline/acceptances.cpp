@@ -37,6 +37,16 @@ class AcceptedRisk {
     return has_any;
   }
 
+  // A comment at a changed line accepts that change. What changes cause follows from those alone.
+  bool leaves_to_changes(const v1::Finding& finding, const v1::BaselineComparison& result) const {
+    const auto causes_it = [&](const v1::SourceChange& one) {
+      return std::ranges::count(one.findings(), finding.id()) > 0;
+    };
+    const auto is_here = [&](const v1::SourceChange& one) { return is_at(one.location()); };
+    return acceptance_.about().empty() && std::ranges::any_of(result.changes(), causes_it) &&
+           std::ranges::any_of(result.changes(), is_here);
+  }
+
   bool covers(const v1::SourceChange& change) const {
     const auto is_named = [&](const std::string& name) { return names(name); };
     const bool is_old = written_ == Written::in_old_comment;
@@ -165,7 +175,7 @@ void apply_acceptances(const v1::Scenario& design, const std::vector<v1::Accepta
     };
     for (auto* findings : {report.mutable_findings(), report.mutable_unconfirmed()}) {
       for (v1::Finding& finding : *findings) {
-        if (!finding.is_inherent()) apply(finding);
+        if (!finding.is_inherent() && !risk.leaves_to_changes(finding, result)) apply(finding);
       }
     }
     for (v1::SourceChange& change : *result.mutable_changes()) {

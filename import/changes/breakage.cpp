@@ -64,7 +64,7 @@ std::vector<v1::SourceChange> broken_files(const Revision& before, const Revisio
     std::error_code ignored;
     if (fs::exists(before.folder / unit, ignored) &&
         std::ranges::none_of(before.declarations, was_unread))
-      changes.push_back(broken_change(one.origin, one.label,
+      changes.push_back(broken_change(one.origin, one.label == "." ? "the folder" : one.label,
                                       "it no longer renders, so no other change is listed"));
   }
   return changes;

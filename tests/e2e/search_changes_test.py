@@ -332,6 +332,15 @@ class Acceptances(Gate):
         errors = [one for one in self.results if one["level"] == "error"]
         self.assertEqual({one["suppressions"][0]["justification"] for one in errors}, {"It is cheaper (until 2999-01-01)"})
 
+    def test_and_no_other_change_of_its_component(self):
+        new = CLUSTER.replace("RollingUpdate}", "Recreate} # chokepoint:accept Only a demo")
+        self.gate(CLUSTER, new.replace("\n", "\r"), 0)
+        self.gate(CLUSTER, new.replace("replicas: 3", "replicas: 1"), 1)
+        self.assertIn("**Worse** `new/app.yaml:5`", self.comment)
+
+    def test_its_spaces_may_be_pasted(self):
+        self.gate(CLOUD, SINGLE.replace("= false", "= false #\u00a0chokepoint:accept\u00a0It is cheaper"), 0)
+
     def test_it_needs_a_reason_and_a_day_to_come(self):
         for words, said in (("until=2020-01-01 It was cheaper", "Expired acceptance"), ("", "no reason"),
                             ("[until=2020-01-01] It was cheaper", "Expired acceptance"),
