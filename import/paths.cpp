@@ -51,8 +51,8 @@ class PathReader {
 
   std::set<std::string> encrypted_gaps(const Result<Imported>& result) const {
     std::set<std::string> files;
-    if (!result && result.error().where && result.error().hint == kDecrypt)
-      files.insert(result.error().where->file);
+    if (!result && result.error().hint == kDecrypt)
+      files.insert(result.error().where.value_or(chokepoint::Span{}).file);
     for (const repository::Gap& gap : gaps_) {
       if (gap.next_step == kDecrypt || is_locked_file(gap.path)) files.insert(gap.path);
     }

@@ -319,7 +319,8 @@ class Acceptances(Gate):
         shop, blog = (CLUSTER.replace("metadata: {name: web}", f"metadata: {{name: web, namespace: {name}}}") for name in "ab")
         first = "# chokepoint:accept Only a demo\n" + shop + "---\n"
         self.save("old/app.yaml", first + blog)
-        for new, code in ((first + blog.replace("replicas: 3", "replicas: 1"), 1), (first.replace("replicas: 3", "replicas: 1") + blog, 0)):
+        for new, code in ((first + blog.replace("replicas: 3", "replicas: 1"), 1),
+                          (first.replace("replicas: 3", "replicas: 1") + blog, 0)):
             self.save("new/app.yaml", new)
             self.search("new", "old", code)
 
@@ -468,7 +469,8 @@ class Revisions(Gate):
     def test_the_top_compose_project_has_one_name(self):
         self.git("rm", "-rq", "infra", "modules")
         for path, image in (("compose.yaml", "shop"), ("blog/compose.yaml", "blog")):
-            self.commit(path, f"services:\n  {image}: {{image: {image}, ports: ['80'], depends_on: [db]}}\n  db: {{image: postgres}}\n")
+            self.commit(path, f"services:\n  {image}: {{image: {image}, ports: ['80'], depends_on: [db]}}\n"
+                              "  db: {image: postgres}\n")
         self.assertEqual(self.search(".", "HEAD", 0, "--unit", "compose.yaml", "--unit", "blog/compose.yaml"), [])
         self.assertIn("Nothing relevant has changed", self.comment)
 
