@@ -185,7 +185,30 @@ class MeasureRun {
     return refusals;
   }
 
+  std::optional<controller::PlannedTrial> aim(const controller::PlannedTrial& planned) const {
+    const auto client = ControllerClient::dial(address_);
+    if (!client) return planned;  // playing it reports that
+    const std::string& name = planned.trial.component();
+    if (const std::string& command = staging_.deployment().components().at(name).primary();
+        !command.empty()) {
+      const auto located = (*client)->locate_primary(command);
+      return controller::aimed_at_primary(staging_, planned, located ? located->agent() : "");
+    }
+    const auto reply = (*client)->measure_baseline(staging_.deployment(), is_interrupted);
+    return controller::aimed_at_primary(
+        staging_, planned, reply ? controller::primary_in(reply->baseline(), name) : "");
+  }
+
   Exit play(controller::PlannedTrial planned) {
+    if (agenda_->may_have_moved(planned)) {
+      const std::optional<controller::PlannedTrial> aimed = aim(planned);
+      if (!aimed) {
+        agenda_->add_unplayed(planned,
+                              "the primary may have moved, and traffic does not show where it is");
+        return Exit::met;
+      }
+      planned = *aimed;
+    }
     (void)print(io_.err, planned.title + "\n");
     const auto client = ControllerClient::dial(address_);
     const Result<v1::ShowReply> ended =

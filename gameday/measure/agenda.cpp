@@ -51,10 +51,6 @@ bool Agenda::is_ready(const PlannedTrial& planned) const {
 }
 
 std::optional<PlannedTrial> Agenda::take_next() {
-  for (PlannedTrial& one : pending_) {
-    if (one.longest_alone_s > 0 && !neighbour_in_the_way(one.trial).empty())
-      one.trial.set_longest_s(one.longest_alone_s);
-  }
   drop_if([&](const PlannedTrial& one) {
     const bool is_due = one.trial.kind() == v1::Trial::KIND_HOST && is_ready(one);
     return is_due ? neighbour_in_the_way(one.trial) : "";
@@ -114,6 +110,15 @@ std::string Agenda::add_played(PlannedTrial planned, const v1::ShowReply& ended)
   const bool may_go_on = status.state() == v1::GAME_DAY_STATE_INCONCLUSIVE ||
                          (status.state() == v1::GAME_DAY_STATE_ABORTED && is_cut_by_limit);
   return may_go_on ? "" : status.reason();
+}
+
+bool Agenda::may_have_moved(const PlannedTrial& planned) const {
+  return planned.hits_primary && std::ranges::any_of(played_, [&](const PlayedTrial& one) {
+           const bool is_own = one.trial().component() == planned.trial.component();
+           return one.trial().kind() == v1::Trial::KIND_HOST ||
+                  (is_own &&
+                   (one.planned.hits_primary || one.trial().kind() == v1::Trial::KIND_REFUSE));
+         });
 }
 
 bool Agenda::is_needless(const v1::Trial& trial) const {

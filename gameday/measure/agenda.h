@@ -35,6 +35,8 @@ class Agenda {
   // The mildest of the most urgent trials that fit into the rest of the budget. It is no longer
   // pending. Nothing when the measurement is over.
   std::optional<PlannedTrial> take_next();
+  // Whether an earlier trial may have moved the primary that this one is to hit.
+  bool may_have_moved(const PlannedTrial& planned) const;
   // Notes the end of a trial, and drops the trials that it has made needless. Returns why no
   // further one may follow; empty if one may.
   std::string add_played(PlannedTrial planned, const v1::ShowReply& ended);

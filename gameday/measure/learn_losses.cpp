@@ -50,11 +50,10 @@ class LossLearner {
       if (primary_ && one->trial().copy() != *primary_ && model_.spec(name_).has_standby()) {
         learn_synchronous(*one);
       } else if (one->trial().copy() == primary_ && !hosts.empty() && hosts[0]->seen.is_quiet()) {
-        model_.note(
-            fmt::format("Only the loss of its host started a failover of {}; a silent port started "
-                        "none within {}. "
-                        "The variant does not know this difference.",
-                        name_, readable_duration(one->seen.length_s)));
+        model_.note(fmt::format(
+            "A silent port of the primary of {} harmed users for all of {}. The variant has the "
+            "failover after the loss of its host, which is faster.",
+            name_, readable_duration(one->seen.length_s)));
       } else {
         trials.push_back(one);
       }

@@ -45,6 +45,21 @@ std::vector<StagedCopy> Staging::copies_of(const std::string& component) const {
   return copies;
 }
 
+std::vector<StagedCopy> Staging::spares_of(const std::string& component) const {
+  const std::vector<StagedCopy> bound = copies_of(component);
+  const v1::ComponentBaseline* counted = baseline_of(component);
+  if (counted == nullptr || bound.empty()) return {};
+  std::vector<StagedCopy> spares;
+  for (const v1::CopyBaseline& one : counted->copies()) {
+    const auto is_same = [&](const StagedCopy& copy) { return copy.member.agent() == one.agent(); };
+    if (!one.caller().empty() || std::ranges::any_of(bound, is_same)) continue;
+    StagedCopy& spare = spares.emplace_back();
+    spare.member.set_agent(one.agent());
+    spare.member.set_service(one.target().service());
+  }
+  return spares;
+}
+
 std::optional<std::size_t> Staging::primary_of(const std::string& component) const {
   const std::vector<StagedCopy> copies = copies_of(component);
   if (copies.size() < 2) return std::nullopt;
@@ -80,6 +95,12 @@ bool Staging::is_front(const std::string& component) const {
   return std::ranges::all_of(deployment().probes(), [&](const auto& probe) {
     return front_of(scenario, probe.first) == component;
   });
+}
+
+std::string primary_in(const v1::Baseline& baseline, const std::string& component) {
+  const auto found =
+      std::ranges::find(baseline.components(), component, &v1::ComponentBaseline::component);
+  return found == baseline.components().end() ? "" : found->primary();
 }
 
 std::string front_of(const v1::Scenario& scenario, const std::string& capability) {

@@ -30,6 +30,8 @@ struct Staging {
 
   // The members, and then the standby. Empty for an external component, whose members are callers.
   std::vector<StagedCopy> copies_of(const std::string& component) const;
+  // Further standbys, which the deployment does not bind.
+  std::vector<StagedCopy> spares_of(const std::string& component) const;
   // The position of the one copy that does the work while the others wait.
   std::optional<std::size_t> primary_of(const std::string& component) const;
   // Null if the baseline does not have it.
@@ -42,6 +44,9 @@ struct Staging {
   // Whether the requests of all probes enter the system there.
   bool is_front(const std::string& component) const;
 };
+
+// The agent of the only copy that the probes reached; empty if there is none.
+std::string primary_in(const v1::Baseline& baseline, const std::string& component);
 
 // The component at which the requests of a capability enter: the first of its needs that
 // no other one calls, and if possible no store. May be empty.

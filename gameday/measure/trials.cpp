@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <map>
 #include <set>
 #include <utility>
@@ -16,6 +17,7 @@
 #include "gameday/plan/primitives.h"
 #include "scenarios/loader/value_paths.h"
 #include "scenarios/model/names.h"
+#include "scenarios/model/needs.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/readable.h"
 
@@ -43,8 +45,8 @@ enum Round : std::uint8_t {
   kIdleCopy,
   kReplica = kIdleCopy + kMostOfQuorum,
   kLoad = kReplica + kMostOfQuorum,
-  kPrimary,
   kRefusal,
+  kPrimary,
   kOnlyCopy,
   kHost,
 };
@@ -88,6 +90,20 @@ class TrialListing {
     return std::move(list_);
   }
 
+  // The same trial for the primary that runs on this agent.
+  std::optional<PlannedTrial> moved(const PlannedTrial& planned, const std::string& agent) {
+    const std::string& name = planned.trial.component();
+    std::vector<StagedCopy> copies = staging_.copies_of(name);
+    std::ranges::copy(staging_.spares_of(name), std::back_inserter(copies));
+    const auto is_there = [&](const StagedCopy& copy) { return copy.member.agent() == agent; };
+    if (std::ranges::count_if(copies, is_there) != 1) return std::nullopt;
+    add_primary(planned.trial, *std::ranges::find_if(copies, is_there), planned.trial.copy());
+    const auto same = std::ranges::find(list_.trials, planned.round, &PlannedTrial::round);
+    if (same == list_.trials.end()) return std::nullopt;
+    same->trial.set_longest_s(planned.trial.longest_s());
+    return *same;
+  }
+
  private:
   // False if no fault can reach it.
   bool add_component(const std::string& name) {
@@ -111,7 +127,9 @@ class TrialListing {
     if (copies.size() < 2)
       add(trial, copies, kOnlyCopy, longest_wait() + kToInject, name + " does not answer");
     trial.set_kind(v1::Trial::KIND_REFUSE);
-    add(trial, copies, kRefusal, time_for_tests(), name + " refuses connections");
+    std::vector<StagedCopy> all = copies;
+    std::ranges::copy(staging_.spares_of(name), std::back_inserter(all));
+    add(trial, all, kRefusal, time_for_tests(), name + " refuses connections");
     return true;
   }
 
@@ -139,28 +157,32 @@ class TrialListing {
     }
     std::ranges::sort(order);
     order.resize(std::min(order.size(), is_quorum ? kMostOfQuorum : kMostReplicas));
-    const auto lose = [&](std::size_t copy, int round, double longest, const char* role) {
-      trial.set_copy(static_cast<std::uint32_t>(copy));
-      trial.set_agent(copies[copy].member.agent());
-      add(trial, {copies[copy]}, round, longest,
-          fmt::format("{}{} on {} does not answer", role, trial.component(),
-                      copy_name(copies, copy)));
-    };
     int turn = 0;
     for (const auto& [earlier, copy] : order) {
       const bool is_idle = primary || copies[copy].reach == v1::REACH_NOT_REACHED;
-      lose(copy, (is_idle ? kIdleCopy : kReplica) + turn++, longest_loss(), is_idle ? "idle " : "");
+      trial.set_copy(static_cast<std::uint32_t>(copy));
+      trial.set_agent(copies[copy].member.agent());
+      add(trial, {copies[copy]}, (is_idle ? kIdleCopy : kReplica) + turn++, longest_loss(),
+          fmt::format("{}{} on {} does not answer", is_idle ? "idle " : "", trial.component(),
+                      copy_name(copies, copy)));
     }
-    if (!primary || !may_fail_over) return;
-    const std::optional<BoundFault> host = host_fault(copies[*primary]);
+    if (primary && may_fail_over) add_primary(trial, copies[*primary], *primary);
+  }
+
+  void add_primary(v1::Trial trial, const StagedCopy& primary, std::size_t copy) {
+    const std::string& agent = primary.member.agent();
+    trial.set_copy(static_cast<std::uint32_t>(copy));
+    trial.set_agent(agent);
+    trial.set_kind(v1::Trial::KIND_SILENCE);
     const double longest = request_.longest_s.value_or(kLongestLoss);
-    lose(*primary, kPrimary, host ? std::min(longest, kShortestLoss) : longest, "the primary of ");
+    add(trial, {primary}, kPrimary, longest,
+        fmt::format("the primary of {} on {} does not answer", trial.component(), agent));
+    const std::optional<BoundFault> host = host_fault(primary);
     if (!host) return;
-    list_.trials.back().longest_alone_s = within_budget(longest_loss());
     trial.set_kind(v1::Trial::KIND_HOST);
-    add_planned(trial, {*host}, kHost, longest,
-                fmt::format("host {} is cut off, with the primary of {}", trial.agent(),
-                            trial.component()));
+    add_planned(
+        trial, {*host}, kHost, longest,
+        fmt::format("host {} is cut off, with the primary of {}", agent, trial.component()));
   }
 
   static std::string copy_name(const std::vector<StagedCopy>& copies, std::size_t copy) {
@@ -248,7 +270,10 @@ class TrialListing {
          .title = std::move(title),
          .round = round,
          .urgency = static_cast<std::size_t>(asked - request_.conditions.begin()),
-         .question = asked == request_.conditions.end() ? "" : asked->text()});
+         .question = asked == request_.conditions.end() || (round > kDelay && round < kReplica)
+                         ? ""
+                         : asked->text(),
+         .hits_primary = round == kPrimary || round == kHost});
   }
 
   double within_budget(double seconds) const {
@@ -315,7 +340,10 @@ class TrialListing {
   // One that must never be down, and that needs the component; empty if there is none.
   std::string guarded_capability(const std::string& component) const {
     for (const std::string& capability : staging_.deployment().guards().never_down()) {
-      if (std::ranges::count(required_by(staging_.scenario, capability), component) > 0)
+      // A rough scenario may lack the need.
+      const bool may_need = !needed_for(capability, staging_.scenario).contains(component) &&
+                            staging_.round_trips(component, capability).value_or(1) > 0;
+      if (may_need || std::ranges::count(required_by(staging_.scenario, capability), component) > 0)
         return capability;
     }
     return "";
@@ -331,6 +359,13 @@ class TrialListing {
 
 TrialList list_trials(const Staging& staging, const TrialRequest& request) {
   return TrialListing(staging, request).list();
+}
+
+std::optional<PlannedTrial> aimed_at_primary(const Staging& staging, const PlannedTrial& planned,
+                                             const std::string& agent) {
+  if (agent == planned.trial.agent()) return planned;
+  const TrialRequest request;
+  return TrialListing(staging, request).moved(planned, agent);
 }
 
 v1::GameDayPlan trial_plan(const Staging& staging, const PlannedTrial& planned, double now) {

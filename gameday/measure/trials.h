@@ -21,8 +21,7 @@ struct PlannedTrial {
   // The position in the review of the first condition about its component; later without one.
   std::size_t urgency = 0;
   std::string question = {};  // the first condition that it can settle
-  // For the port of a primary: its `longest_s` if the loss of its host cannot follow.
-  double longest_alone_s = 0;
+  bool hits_primary = false;  // it can cause a failover
 };
 
 struct TrialRequest {
@@ -39,6 +38,10 @@ struct TrialList {
 };
 
 TrialList list_trials(const Staging& staging, const TrialRequest& request);
+
+// The same trial for the primary on this agent. Nothing if the agent has not exactly one copy.
+std::optional<PlannedTrial> aimed_at_primary(const Staging& staging, const PlannedTrial& planned,
+                                             const std::string& agent);
 
 // A game day without a prediction. It has the guards of the deployment. Unless the user wrote
 // `outside_band`, harm may last as long as the trial.
