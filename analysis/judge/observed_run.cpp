@@ -147,14 +147,20 @@ std::string as_sentence(std::string text) {
 
 }  // namespace
 
+std::vector<std::string> broken_limits(const v1::Harm& harm) {
+  std::vector<std::string> broken;
+  for (const v1::CapabilityHarm& one : harm.capabilities()) {
+    if (one.has_rto_s()) broken.push_back(objective_name("rto", one.capability()));
+    if (one.is_too_slow()) broken.push_back(objective_name("p95", one.capability()));
+  }
+  return broken;
+}
+
 ObservedJudgement judge_observed(const ObservedRun& run) {
   const ObservedWriter written(run);
   ObservedJudgement result{.judgement = judgement_of(written.design(), written.record(), {}),
                            .broken = {}};
-  for (const v1::CapabilityHarm& harm : result.judgement.harm().capabilities()) {
-    if (harm.has_rto_s()) result.broken.push_back(objective_name("rto", harm.capability()));
-    if (harm.is_too_slow()) result.broken.push_back(objective_name("p95", harm.capability()));
-  }
+  result.broken = broken_limits(result.judgement.harm());
   for (const auto& [name, seen] : run.capabilities) {
     if (missed_verdict(written.record(), "rpo", name) != nullptr)
       result.broken.push_back(objective_name("rpo", name));

@@ -11,6 +11,7 @@
 #include "gameday/compare/fault_impacts.h"
 #include "gameday/compare/objective_results.h"
 #include "gameday/compare/observation.h"
+#include "gameday/compare/predicted_verdict.h"
 #include "gameday/compare/verdicts.h"
 #include "gameday/plan/watch.h"
 
@@ -82,7 +83,10 @@ class JunitCases {
   void add_predictions() {
     const std::vector<controller::Compared> compared = controller::compare(plan_, record_);
     const v1::TrippedGuard& guard = record_.game_day().guard();
+    const std::vector<controller::VerdictSurprise> surprises =
+        controller::verdict_surprises(controller::prediction_of(plan_), record_, is_whole_);
     for (const auto& [capability, resolution] : controller::resolutions_of(plan_)) {
+      bool is_open = false;
       std::vector<std::string> inside;
       std::vector<std::string> outside;
       if (guard.capability() == capability) outside.push_back(guard.text());
@@ -90,6 +94,10 @@ class JunitCases {
         if (one.predicted.capability() != capability || !one.decides || !one.observed) continue;
         const bool is_outside = is_whole_ ? !one.is_inside() : one.is_worse();
         (is_outside ? outside : inside).push_back(text_of(one));
+        is_open = is_open || one.is_open;
+      }
+      for (const controller::VerdictSurprise& one : surprises) {
+        if (one.capability == capability) outside.push_back(one.text);
       }
       JunitCase made{"prediction", capability, CaseResult::skipped, "nothing was compared"};
       if (is_whole_ && is_idle_) {
@@ -99,6 +107,8 @@ class JunitCases {
         made.message = fmt::to_string(fmt::join(outside, "; "));
       } else if (!is_whole_) {
         made.message = "the game day ended early";
+      } else if (is_open) {
+        made.message = "it was still down at the end";
       } else if (controller::unanswered_at_end_s(record_, capability) > 0) {
         made.message = "its tests were still waiting at the end";
       } else if (!inside.empty()) {

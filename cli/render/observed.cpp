@@ -39,7 +39,7 @@ Cell judgement(const v1::ComparedMeasure& one, bool is_whole) {
     return {one.decides() ? "inside, within tolerance" : "outside (informational)", Tone::dim};
   }
   const std::string text =
-      one.unpredicted_s() > 0
+      one.predicted().high() <= 0
           ? "outside, no run predicts it"
           : fmt::format("outside, by {:.1f} times the band", one.normalised_error());
   return {text, is_whole ? Tone::bad : Tone::warning};

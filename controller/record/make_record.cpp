@@ -356,10 +356,8 @@ class Writer {
     const bool was_met =
         is_legacy ? state_ == v1::GAME_DAY_STATE_MET
                   : record_.game_day().prediction().result() == v1::GameDayVerdict::RESULT_MET;
-    const std::set<std::string> legacy_measures = {"outage", "onset", "recovery_time", "slow_time"};
     for (const Compared& one : compare(plan_, record_)) {
-      if (!one.decides || (is_legacy && !legacy_measures.contains(one.predicted.measure())))
-        continue;
+      if (one.predicted.measure() != "outage" && (is_legacy || !one.decides)) continue;
       v1::Verdict& verdict = *record_.add_verdicts();
       verdict.set_name(fmt::format("{}-{}", one.predicted.capability(), one.predicted.measure()));
       verdict.set_met(one.is_inside() || was_met);

@@ -1,6 +1,6 @@
 #pragma once
-// What was predicted beside what happened, capability by capability. docs/verdicts.md lists the
-// tolerances.
+// What was predicted beside what happened, capability by capability. docs/verdicts.md has the
+// rules.
 
 #include <optional>
 #include <string>
@@ -21,16 +21,18 @@ struct Compared {
   // and by chance.
   double tolerance_below = 0;
   double tolerance_above = 0;
-  // Whether the measure is one of those that decide; the others are only shown.
-  bool decides = true;
-  // The total length of the outages that no run predicts and chance does not explain.
+  // Only the outage does; the other measures are shown.
+  bool decides = false;
+  // The capability was still down at the end, so the observed value is a lower bound.
+  bool is_open = false;
+  // The total length of the outages at times when no run predicts one.
   double unpredicted_s = 0;
   // Takes the place of the band's width where a band has neither width nor tolerance.
   double least_scale = 0;
 
   // On the side of the observed value.
   double tolerance() const;
-  // Not more than the tolerance beyond the band, and without an unpredicted outage.
+  // Not more than the tolerance beyond the band. An open value is not yet above it.
   bool is_inside() const;
   // Outside, with more harm than predicted: the rest of a game day cannot undo that.
   bool is_worse() const;
@@ -40,10 +42,8 @@ struct Compared {
   double normalised_error() const;
 };
 
-// By capability, in the order of the bands. The total outage and the success ratio always decide.
-// Onset and recovery time decide when every predicting run and the game day had an outage that the
-// probe can resolve. Response times decide when none had: an outage makes the answers around it
-// slow, too.
+// By capability, in the order of the bands. The total outage decides. Where only some requests
+// fail, `lost_time` follows it, and decides instead.
 std::vector<Compared> compare(const v1::GameDayPlan& plan, const v1::RunRecord& observed);
 
 // The same for a prediction of any origin; capabilities without a resolution are not compared.

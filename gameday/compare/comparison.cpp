@@ -49,9 +49,7 @@ std::optional<Latency> scored_latency(const v1::RunRecord& observed, const std::
 Score score_of(const Prediction& prediction, const v1::RunRecord& observed,
                const std::string& capability, double resolution) {
   const double scale = scale_of(observed);
-  // Once users are back, the rest of the scenario counts as up.
-  const bool is_back = is_whole(observed) && observed.game_day().recovery().users_are_back();
-  const double known_s = std::max(observed.horizon_s(), is_back ? prediction.horizon_s : 0);
+  const double known_s = known_until_s(prediction, observed);
   Score score;
   score.outage = seconds_wrong(prediction.windows_of(capability),
                                observed_down(observed, capability), known_s) /
@@ -251,6 +249,7 @@ v1::Comparison compare_with_game_day(const Prediction& prediction, const v1::Run
   }
   GameDayVerdicts verdicts = judge_game_day(prediction, game_day, comparison.is_whole());
   comparison.set_is_inside(is_inside && comparison.is_whole() && !verdicts.is_misplaced &&
+                           verdicts.prediction.result() != v1::GameDayVerdict::RESULT_MISSED &&
                            verdicts.prediction.result() !=
                                v1::GameDayVerdict::RESULT_NOT_EXERCISED);
   comparison.set_outcome(comparison.is_whole() ? outcome_of(verdicts) : game_day.outcome());

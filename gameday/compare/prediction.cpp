@@ -44,6 +44,15 @@ std::vector<Period> of_capability(const std::vector<Period>& all, const std::str
   return found;
 }
 
+// Of the runs that stay within an upper limit: all, none, or about half. Absent without a band.
+std::optional<double> share_within(const v1::PlannedObjective& objective,
+                                   const Prediction& prediction) {
+  const v1::Band* band = prediction.band(objective.capability(), objective.measure());
+  if (band == nullptr || !objective.has_at_most()) return std::nullopt;
+  if (band->high() <= objective.at_most()) return 1;
+  return band->low() > objective.at_most() ? 0 : 0.5;
+}
+
 // A stored run keeps only the bands of its runs at the ends.
 void widen_by_ranges(const v1::RunRecord& record, std::vector<v1::Band>& bands) {
   for (v1::Band& band : bands) {
@@ -100,6 +109,12 @@ std::optional<Prediction> uncorrected(const Prediction& prediction) {
   written.bands = {source.bands().begin(), source.bands().end()};
   written.windows = {source.windows().begin(), source.windows().end()};
   written.levels = {source.levels().begin(), source.levels().end()};
+  if (!written.objectives) return written;
+  // A plan stores only the bands of these runs. They show where the corrections changed a verdict.
+  for (v1::PlannedObjective& objective : *written.objectives) {
+    const std::optional<double> met = share_within(objective, written);
+    if (met && met != share_within(objective, prediction)) objective.set_predicted_met(*met);
+  }
   return written;
 }
 

@@ -14,6 +14,7 @@
 #include "gameday/compare/objective_results.h"
 #include "gameday/compare/observation.h"
 #include "gameday/compare/optional_needs.h"
+#include "gameday/compare/predicted_verdict.h"
 #include "gameday/compare/service_bands.h"
 #include "gameday/plan/service.h"
 #include "gameday/plan/size_search.h"
@@ -161,12 +162,20 @@ DayVerdict judge_objectives(const Prediction& prediction, const v1::RunRecord& r
 DayVerdict judge_prediction(const Prediction& prediction, const v1::RunRecord& record,
                             bool is_whole, const Reasons& idle) {
   Reasons outside = is_whole ? Reasons() : guard_reasons(prediction, record);
+  Reasons waiting;
   bool is_compared = false;
   for (const Compared& one : compare(prediction, resolutions_of(record), record)) {
     is_compared = is_compared || (one.decides && one.observed);
     const bool is_outside = is_whole ? !one.is_inside() : one.is_worse();
     if (is_outside && std::ranges::count(outside, text_of(one)) == 0)
       outside.push_back(text_of(one));
+    if (one.decides && one.is_open) {
+      waiting.push_back(fmt::format("{}: it was still down at the end; raise `recover_within`",
+                                    one.predicted.capability()));
+    }
+  }
+  for (const VerdictSurprise& one : verdict_surprises(prediction, record, is_whole)) {
+    outside.push_back(one.text);
   }
   if (is_whole && !idle.empty()) {
     return make_verdict(DayVerdict::RESULT_NOT_EXERCISED, {idle, outside});
@@ -180,7 +189,6 @@ DayVerdict judge_prediction(const Prediction& prediction, const v1::RunRecord& r
     return make_verdict(DayVerdict::RESULT_UNKNOWN,
                         {Reasons{"no probe observed a predicted capability"}});
   }
-  Reasons waiting;
   for (const auto& [capability, resolution] : resolutions_of(record)) {
     if (unanswered_at_end_s(record, capability) <= 0) continue;
     waiting.push_back(fmt::format(
@@ -221,6 +229,9 @@ Reasons possible_causes(const Prediction& prediction, const v1::RunRecord& recor
   std::set<std::string> harmed;
   for (const Compared& one : compare(prediction, resolutions_of(record), record)) {
     if (one.is_worse()) harmed.insert(one.predicted.capability());
+  }
+  for (const VerdictSurprise& one : verdict_surprises(prediction, record, is_whole(record))) {
+    if (one.is_worse) harmed.insert(one.capability);
   }
   if (harmed.empty() && guard_reasons(prediction, record).empty()) return {};
   Reasons causes = optional_need_warnings(prediction.optional_needs, prediction.injections, harmed);

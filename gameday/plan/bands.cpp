@@ -47,15 +47,12 @@ std::vector<v1::Band> bands_of(const std::vector<v1::RunRecord>& records) {
       const std::optional<Latency> latency = latency_of(record, capability);
       if (!latency) continue;
       add(kSlowTime, latency->slow_time_s, v1::UNIT_DURATION);
-      add(kLateTime, latency->late_time_s, v1::UNIT_DURATION);
-      add(kTailLateTime, latency->tail_late_time_s, v1::UNIT_DURATION);
       add(kTailResponse, latency->tail_response_s, v1::UNIT_DURATION);
       add(kAddedDelay, latency->added_delay_s, v1::UNIT_DURATION);
     }
   }
   std::vector<std::string> names(std::begin(kComparedMeasures), std::end(kComparedMeasures));
-  names.insert(names.end(), {kSlowTime, kDepth, kLateTime, kTailLateTime, kTailResponse,
-                             kAddedDelay, kFirstTrySuccess});
+  names.insert(names.end(), {kSlowTime, kDepth, kTailResponse, kAddedDelay, kFirstTrySuccess});
   std::vector<v1::Band> bands;
   for (const std::string& capability : capabilities) {
     for (const std::string& measure : names) {

@@ -4,6 +4,8 @@
 #include <map>
 #include <string>
 
+#include "analysis/judge/judge.h"
+#include "analysis/judge/observed_run.h"
 #include "base/sorted.h"
 #include "gameday/plan/bands.h"
 #include "gameday/plan/exposure.h"
@@ -117,6 +119,12 @@ std::vector<v1::PlannedObjective> planned_objectives(
   std::vector<v1::PlannedObjective> objectives = from_expectations(written, played);
   add_slos(played, objectives);
   const double shortened_by_s = shortening_of(written, played);
+  // As in the game day, the judge also counts failed requests, and slow answers around the faults.
+  std::vector<std::vector<std::string>> broken;
+  broken.reserve(predictions.size());
+  for (const v1::RunRecord& record : predictions) {
+    broken.push_back(sim::broken_limits(sim::judge_run({played, record}, {}, {})));
+  }
   for (v1::PlannedObjective& objective : objectives) {
     objective.set_of(objective.capability());
     if (played.capabilities().contains(objective.of()) && objective.measure() == "data_lost") {
@@ -131,12 +139,14 @@ std::vector<v1::PlannedObjective> planned_objectives(
     }
     objective.set_shortened_by_s(shortened_by_s);
     double met = 0;
-    for (const v1::RunRecord& record : predictions) {
+    for (std::size_t run = 0; run < predictions.size(); ++run) {
+      const v1::RunRecord& record = predictions[run];
       const auto verdict =
           std::ranges::find(record.verdicts(), objective.name(), &v1::Verdict::name);
       const bool is_judged = verdict != record.verdicts().end();
       if (is_judged) objective.set_unit(verdict->unit());
-      if (!is_judged || verdict->met()) ++met;
+      if ((!is_judged || verdict->met()) && std::ranges::count(broken[run], objective.name()) == 0)
+        ++met;
     }
     objective.set_predicted_met(met / static_cast<double>(predictions.size()));
   }

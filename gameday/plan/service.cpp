@@ -55,8 +55,6 @@ std::optional<Latency> latency_of(const v1::RunRecord& record, const std::string
   return Latency{.usual_s = *usual,
                  .slow_time_s = time_of(slow),
                  .slow_response_s = median_of(slow),
-                 .late_time_s = time_of(late_responses(medians, *usual, is_late)),
-                 .tail_late_time_s = time_of(tail),
                  .tail_response_s = median_of(tail),
                  .added_delay_s = added / fault_period_of(record).length_s()};
 }
@@ -86,8 +84,9 @@ std::optional<double> first_try_success_of(const v1::RunRecord& record,
 }
 
 bool is_auxiliary(std::string_view measure) {
-  return measure == kLateTime || measure == kTailLateTime || measure == kTailResponse ||
-         measure == kAddedDelay || measure == kFirstTrySuccess;
+  // Only plans up to version 0.4 have the last two.
+  return measure == kTailResponse || measure == kAddedDelay || measure == kFirstTrySuccess ||
+         measure == "late_time" || measure == "tail_late_time";
 }
 
 bool is_late(double response_s, double than_s) {

@@ -25,8 +25,7 @@ std::optional<double> slow_time_of(const v1::RunRecord& record, const std::strin
 // A scenario estimates response times, so only clear differences count: twice as long, and 100 ms.
 inline constexpr double kClearlySlower = 0.1;  // seconds
 bool is_slower(double response_s, double than_s);
-// Half that difference. The gap between the two keeps a delay near the threshold from counting as
-// slow on only one side of a comparison.
+// Half that difference.
 bool is_late(double response_s, double than_s);
 
 // Response times during a run, against the median before the first fault. The tail is the 95th
@@ -35,14 +34,10 @@ struct Latency {
   double usual_s = 0;
   double slow_time_s = 0;
   double slow_response_s = 0;  // median of the slow samples
-  double late_time_s = 0;
-  double tail_late_time_s = 0;
   double tail_response_s = 0;  // median of the late tails
   double added_delay_s = 0;    // mean over the fault period
 };
 inline constexpr const char* kSlowResponse = "slow_response";
-inline constexpr const char* kLateTime = "late_time";
-inline constexpr const char* kTailLateTime = "tail_late_time";
 inline constexpr const char* kTailResponse = "tail_response";
 inline constexpr const char* kAddedDelay = "added_delay";
 // Absent without any answer.
@@ -54,7 +49,7 @@ inline constexpr const char* kFirstTrySuccess = "first_try_success";
 std::optional<double> first_try_success_of(const v1::RunRecord& record,
                                            const std::string& capability);
 
-// Whether the band of a measure serves only tolerances and scores, and is not shown.
+// Whether the band of a measure serves only to compute others, and is not shown.
 bool is_auxiliary(std::string_view measure);
 
 // The worst service in any of the records, which are of one scenario, at each time.

@@ -22,7 +22,7 @@ export interface Course {
   /** How long it was up although all simulated runs were down. */
   missing_s: number;
   resolution_s: number;
-  /** The controller has seen an outage that no tolerance excuses. */
+  /** The controller has seen an outage at a time when no run has one. */
   has_unpredicted_outage: boolean;
 }
 

@@ -17,6 +17,7 @@ const OUTAGE_MEASURES: Record<string, string> = {
 
 const MEASURES: Record<string, string> = {
   ...OUTAGE_MEASURES,
+  lost_time: 'failed tests, as an outage',
   success_ratio: 'tests that succeeded',
   slow_time: 'slow, all together',
   slow_response: 'slow answers took',
@@ -37,7 +38,7 @@ function Measure({ measure }: { measure: ComparedMeasure }) {
   const range_of = (band: Band | undefined) => band && (say(band.low) === say(band.high) ? say(band.low) : `${say(band.low)} to ${say(band.high)}`);
   const range = range_of(predicted);
   const written = range_of(measure.as_written);
-  const off_text = measure.unpredicted_s > 0 ? `no run predicts ${say(measure.unpredicted_s)} of it` : `${say(outside_by)} ${(observed ?? 0) > (predicted?.high ?? 0) ? 'more' : 'less'} than predicted`;
+  const off_text = predicted?.high === 0 ? `no run predicts ${say(outside_by)} of it` : `${say(outside_by)} ${(observed ?? 0) > (predicted?.high ?? 0) ? 'more' : 'less'} than predicted`;
   return (
     <div class="measure">
       <small>{MEASURES[measure.measure] ?? measure.measure.replaceAll('_', ' ')}</small>
@@ -92,7 +93,7 @@ function Capability({ compared, comparison, is_latency }: { compared: ComparedCa
   const is_shown = (one: ComparedMeasure) => {
     if (one.measure in OUTAGE_MEASURES) return was_down;
     if (one.measure === 'success_ratio') return one.observed! < 1 || (one.predicted?.low ?? 1) < 1;
-    return has_graph && one.decides;
+    return one.decides || (has_graph && !was_down);
   };
   const shown = Object.keys(MEASURES)
     .map((name) => measures.find((m) => m.measure === name))

@@ -80,19 +80,12 @@ TEST(Compare, FlagsAnOutageThatDidNotCome) {
   EXPECT_FALSE(outage_in(compare(predicted_outage(), with({{"outage", 0}}))).is_inside());
 }
 
-TEST(Compare, DatesOnlyOutagesThatBothHad) {
-  for (const Compared& one : compare(predicted_outage(0.1, 0.5), with({{"outage", 0}}))) {
-    EXPECT_TRUE(one.is_inside()) << text_of(one);
-    if (one.predicted.measure() != "outage") {
-      EXPECT_FALSE(one.decides);
-    }
-  }
-  bool is_late = false;
+TEST(Compare, DecidesOnlyByTheOutage) {
   for (const Compared& one :
-       compare(predicted_outage(), with({{"outage", 33}, {"onset", 9}, {"recovery_time", 33}}))) {
-    is_late = is_late || !one.is_inside();
+       compare(predicted_outage(), with({{"outage", 33}, {"onset", 9}, {"recovery_time", 60}}))) {
+    EXPECT_TRUE(one.is_inside()) << text_of(one);
+    EXPECT_EQ(one.decides, one.predicted.measure() == "outage");
   }
-  EXPECT_TRUE(is_late) << "it began nine seconds late";
 }
 
 }  // namespace

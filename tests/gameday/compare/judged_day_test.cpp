@@ -1,6 +1,7 @@
 // The judge's answer for a game day.
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -140,48 +141,49 @@ TEST(Tolerance, ExcusesNoOutageAndNoErrorsThatNoRunPredicts) {
   EXPECT_EQ(result({}), Verdict::RESULT_MET);
 }
 
-TEST(Tolerance, OfOneOutageExcusesNoOther) {
-  v1::RunRecord day = probed_day(kFifteenSeconds);
-  *day.add_intervals() = day.intervals(0);
-  day.mutable_intervals(1)->set_from_s(30);
-  day.mutable_intervals(1)->set_to_s(31);
+TEST(Tolerance, CoversTheTotalOutageWheneverItComes) {
+  SampledRecord run(50);
+  run.add_outage(5, 10);
+  run.add_outage(30, 35);
+  SampledRecord day(50);
+  day.add_outage(5, 10);
+  day.add_outage(18, 23);
+  (*day.record.mutable_game_day()->mutable_resolution_s())["buy"] = 1.5;
 
-  EXPECT_THAT(judge_game_day(plan_for(kFifteenSeconds), day).prediction.reasons(),
-              ElementsAre("buy: outage of 1 s at a time when no run predicts one"));
-}
+  const v1::Comparison comparison =
+      compare_with_game_day(prediction_of({run.finish()}), day.finish());
 
-TEST(Tolerance, LetsRandomOutagesComeBetweenThePredictedOnes) {
-  const auto is_inside = [](int outages_of_second_run) {
-    SampledRecord first(50);
-    first.add_outage(5, 10);
-    first.add_outage(30, 35);
-    SampledRecord second(50);
-    second.add_outage(5, 10);
-    if (outages_of_second_run == 2) second.add_outage(30, 35);
-    SampledRecord day(50);
-    day.add_outage(5, 10);
-    day.add_outage(18, 23);
-    (*day.record.mutable_game_day()->mutable_resolution_s())["buy"] = 1.5;
-    return compare_with_game_day(prediction_of({first.finish(), second.finish()}), day.finish())
-        .is_inside();
-  };
-  EXPECT_TRUE(is_inside(1));
-  EXPECT_FALSE(is_inside(2));
+  EXPECT_TRUE(comparison.is_inside());
+  const auto& measures = comparison.capabilities(0).measures();
+  EXPECT_EQ(std::ranges::find(measures, "outage", &v1::ComparedMeasure::measure)->unpredicted_s(),
+            5);
 }
 
 TEST(CorrectedPrediction, DecidesAndTheWrittenOneIsJudgedToo) {
-  const v1::GameDayPlan written = plan_for({.delay_s = 0.15});
-  v1::GameDayPlan plan = plan_for({.delay_s = 0.8});
+  const auto plan_with_delay = [](double delay_s) {
+    v1::GameDayPlan plan = plan_for({.delay_s = delay_s});
+    v1::RunRecord run;
+    add_measure(run, "buy", "response_p95", delay_s);
+    for (const v1::Band& band : bands_of({run})) *plan.add_bands() = band;
+    return plan;
+  };
+  const v1::GameDayPlan written = plan_with_delay(0.15);
+  v1::GameDayPlan plan = plan_with_delay(0.8);
+  add_objective(plan, "p95 of buy", "response_p95", 0.5).set_predicted_met(0);
   *plan.mutable_as_written()->mutable_bands() = written.bands();
   *plan.mutable_as_written()->mutable_levels() = written.levels();
+  v1::RunRecord day = probed_day({.delay_s = 0.8});
+  add_measure(day, "buy", "response_p95", 0.8);
 
-  const v1::Comparison comparison =
-      compare_with_game_day(prediction_of(plan), probed_day({.delay_s = 0.8}));
+  const v1::Comparison comparison = compare_with_game_day(prediction_of(plan), day);
 
-  EXPECT_EQ(comparison.outcome(), v1::OUTCOME_MET);
+  EXPECT_EQ(comparison.prediction().result(), Verdict::RESULT_MET);
   EXPECT_EQ(comparison.prediction_as_written().result(), Verdict::RESULT_MISSED);
-  for (const v1::ComparedMeasure& one : comparison.capabilities(0).measures())
-    EXPECT_EQ(one.has_as_written(), one.measure() == "slow_response") << one.measure();
+  for (const v1::ComparedMeasure& one : comparison.capabilities(0).measures()) {
+    EXPECT_EQ(one.has_as_written(),
+              one.measure() == "slow_response" || one.measure() == "response_p95")
+        << one.measure();
+  }
 }
 
 TEST(CorrectedPrediction, IsNotMetIfItNeededCopiesInOtherPlaces) {

@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <iostream>
 
 #include "gameday/compare/binomial.h"
@@ -59,6 +60,8 @@ TEST(PredictionVerdict, RarelyRejectsARightModel) {
                                                                {.failed = 0.05},
                                                                {.failed = 0.3},
                                                                {.failed = 0.3, .times_out = true},
+                                                               {.failed = 0.6},
+                                                               {.failed = 0.8, .times_out = true},
                                                                {.failed = 0.33, .until_s = 8},
                                                                {.delay_s = 0.1},
                                                                {.delay_s = 0.3},
@@ -100,28 +103,54 @@ TEST(LostTime, CountsTheTestsThatAWaitingCommandSkips) {
   EXPECT_NEAR(lost_time_of(day, "buy").value_or(0), 20, 1.5);
 }
 
-TEST(PredictionVerdict, DoesNotFlipAtTheThresholdOfSlow) {
-  EXPECT_EQ(missed_predictions({.delay_s = 0.095}, {.delay_s = 0.105}), 0);
-  EXPECT_EQ(missed_predictions({.delay_s = 0.105}, {.delay_s = 0.095}), 0);
-}
-
 TEST(PredictionVerdict, RejectsWrongSharesOfErrors) {
   EXPECT_GE(missed_predictions({.failed = 0.05}, {.failed = 0.35}), 90);
   EXPECT_GE(missed_predictions({}, {.failed = 0.25}), 90);
   EXPECT_GE(missed_predictions({.failed = 0.3}, {}), 90);
 }
 
-TEST(PredictionVerdict, RejectsWrongResponseTimes) {
-  EXPECT_EQ(missed_predictions({}, {.delay_s = 0.3}), 100);
-  EXPECT_EQ(missed_predictions({.delay_s = 0.3}, {}), 100);
-  EXPECT_EQ(missed_predictions({.delay_s = 0.15}, {.delay_s = 0.8}), 100);
-  EXPECT_EQ(missed_predictions({.delay_s = 0.8}, {.delay_s = 0.15}), 100);
+TEST(PredictionVerdict, ShowsWrongResponseTimesOnlyAsInformation) {
+  const v1::Comparison comparison = compare_with_game_day(
+      prediction_of(plan_for({.delay_s = 0.15})), probed_day({.delay_s = 0.8}));
+
+  EXPECT_EQ(comparison.prediction().result(), kMet);
+  const auto& measures = comparison.capabilities(0).measures();
+  const auto slow = std::ranges::find(measures, "slow_response", &v1::ComparedMeasure::measure);
+  ASSERT_NE(slow, measures.end());
+  EXPECT_GT(slow->outside_by(), 0.5);
 }
 
-// The model gives up on Redis after 50 ms and answers; the real system fails, or waits for it.
+// The model gives up on Redis after 50 ms and answers; the real system fails.
 TEST(PredictionVerdict, RejectsADependencyThatIsWronglyOptional) {
   EXPECT_EQ(missed_predictions({.delay_s = 0.05}, {.failed = 1, .times_out = true}), 100);
-  EXPECT_EQ(missed_predictions({.delay_s = 0.055}, {.delay_s = 0.3}), 100);
+}
+
+// A balancer sends every third request to a dead replica, so no two tests fail in a row.
+TEST(PredictionVerdict, CountsPartialFailuresAsAnOutageOfAsManyRequests) {
+  v1::RunRecord day = probed_day({});
+  auto& columns = *day.mutable_samples()->mutable_columns();
+  for (int second = 6; second < 26; ++second) {
+    if (second % 3 == 0) continue;
+    columns[SampledRecord::kSucceeded].set_values(second, 1);
+    columns[SampledRecord::kFailed].set_values(second, 1);
+  }
+
+  EXPECT_EQ(judge_game_day(plan_for({.failed = 0.33}), day).prediction.result(), kMet);
+  EXPECT_THAT(judge_game_day(plan_for({}), day).prediction.reasons(),
+              ElementsAre(StartsWith("buy: failed tests equal to an outage of 6.")));
+}
+
+TEST(PredictionVerdict, AllowsAnyLengthBeyondRunsThatNeverRecover) {
+  const ImitatedFault never{.failed = 1, .until_s = 50};
+  const auto result = [](const ImitatedFault& model, double back_s, double length_s) {
+    const v1::RunRecord day = probed_day({.failed = 1, .until_s = back_s}, 100, length_s);
+    return judge_game_day(plan_for(model), day).prediction.result();
+  };
+  EXPECT_EQ(result(never, 80, 90), kMet);
+  EXPECT_EQ(result(never, 999, 90), kMet);
+  EXPECT_EQ(result(never, 25, 35), kMissed);
+  EXPECT_EQ(result(never, 999, 35), kUnknown) << "the probes stopped first";
+  EXPECT_EQ(result({.failed = 1, .until_s = 45}, 80, 90), kMissed);
 }
 
 TEST(PredictionVerdict, AllowsAProbeTheFailuresThatUsersRetry) {
@@ -175,7 +204,7 @@ TEST(PredictionVerdict, OfAnAbortedGameDayIsUnknownUnlessItWasAlreadyWorse) {
 
 TEST(ObjectivesVerdict, IsMissedAlthoughThePredictionWasRight) {
   v1::GameDayPlan plan = plan_for(kDown);
-  add_objective(plan, "rto of buy", "longest_outage", 2);
+  add_objective(plan, "rto of buy", "longest_outage", 2).set_predicted_met(0);
 
   const GameDayVerdicts verdicts = judge_game_day(plan, probed_day(kDown));
 
@@ -267,25 +296,22 @@ TEST(ObjectivesVerdict, DoesNotTakeTheFastSurvivorsOfTimeoutsForAPercentile) {
   EXPECT_EQ(verdict(hangs), kMet) << "these requests fail in the prediction too";
 }
 
-TEST(PredictionVerdict, IsMissedWhenSlowAnswersBreakAPercentileThatAllRunsMeet) {
-  const auto verdict = [](double predicted_s, double observed_s) {
+TEST(PredictionVerdict, IsMissedWhenNoRunHasTheVerdictOfTheSystem) {
+  const auto verdict = [](double predicted_met, double observed_s) {
     v1::GameDayPlan plan = plan_for({});
-    add_objective(plan, "p95 of buy", "response_p95", 2);
-    v1::Band& band = *plan.add_bands();
-    band.set_capability("buy");
-    band.set_measure("response_p95");
-    band.set_unit(v1::UNIT_DURATION);
-    band.set_share(1);
-    band.set_low(predicted_s);
-    band.set_high(predicted_s);
+    add_objective(plan, "p95 of buy", "response_p95", 2).set_predicted_met(predicted_met);
     v1::RunRecord day = probed_day({});
     add_measure(day, "buy", "response_p95", observed_s);
-    return judge_game_day(plan, day).prediction.result();
+    return judge_game_day(plan, day).prediction;
   };
-  EXPECT_EQ(verdict(0.04, 2.9), kMissed);
-  EXPECT_EQ(verdict(0.04, 1.5), kMet) << "the objective holds, as predicted";
-  EXPECT_EQ(verdict(1.8, 2.1), kMet) << "it is hardly slower than predicted";
-  EXPECT_EQ(verdict(2.5, 9), kMet) << "the prediction misses the objective too";
+  EXPECT_THAT(verdict(1, 2.1).reasons(),
+              ElementsAre("it misses the p95 of buy, which all runs meet"));
+  EXPECT_THAT(verdict(0, 1.5).reasons(),
+              ElementsAre("it meets the p95 of buy, which all runs miss"));
+  EXPECT_EQ(verdict(1, 1.5).result(), kMet);
+  EXPECT_EQ(verdict(0, 9).result(), kMet);
+  EXPECT_EQ(verdict(0.5, 1.5).result(), kMet);
+  EXPECT_EQ(verdict(0.5, 9).result(), kMet);
 }
 
 TEST(ObjectivesVerdict, IsUnknownWhenOnlyTheEndOfAShortenedFaultKeptTheLimit) {

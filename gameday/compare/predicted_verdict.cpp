@@ -1,0 +1,52 @@
+#include "gameday/compare/predicted_verdict.h"
+
+#include <cstddef>
+
+#include "gameday/compare/judged_day.h"
+#include "gameday/compare/objective_results.h"
+#include "gameday/compare/service_bands.h"
+
+namespace chokepoint::controller {
+namespace {
+
+// `predicted_met` omits the failures that users retry, which a probe sees. Up to version 0.4, it
+// omitted all failures outside of outages.
+bool loses_more_than(double rto_s, const std::string& capability, const Prediction& prediction) {
+  const auto lost = lost_time_band(prediction, capability, prediction.horizon_s);
+  return lost && lost->high() > rto_s;
+}
+
+}  // namespace
+
+std::vector<VerdictSurprise> verdict_surprises(const Prediction& prediction,
+                                               const v1::RunRecord& record, bool is_whole) {
+  if (!prediction.objectives) return {};
+  const std::vector<ObjectiveResult> results = objective_results(prediction, record, is_whole);
+  std::vector<VerdictSurprise> worse;
+  std::vector<VerdictSurprise> better;
+  bool may_fail = false;
+  for (std::size_t i = 0; i < results.size(); ++i) {
+    const v1::PlannedObjective& objective = (*prediction.objectives)[i];
+    const auto stated = stated_objective(objective, prediction);
+    if (!stated) continue;
+    const bool is_observed = stated->kind == "rpo"
+                                 ? write_check_of(record, stated->capability) != nullptr
+                                 : record.game_day().resolution_s().contains(stated->capability);
+    if (!is_observed) continue;
+    may_fail = may_fail || objective.predicted_met() < 1 ||
+               (stated->kind == "rto" &&
+                loses_more_than(objective.at_most(), stated->capability, prediction));
+    if (results[i].status == ObjectiveResult::Status::exceeded) {
+      worse.push_back({stated->capability,
+                       "it misses the " + objective.name() + ", which all runs meet", true});
+    } else if (results[i].status == ObjectiveResult::Status::met &&
+               objective.predicted_met() <= 0) {
+      better.push_back({stated->capability,
+                        "it meets the " + objective.name() + ", which all runs miss", false});
+    }
+  }
+  if (worse.empty()) return better;
+  return may_fail ? std::vector<VerdictSurprise>() : worse;
+}
+
+}  // namespace chokepoint::controller
