@@ -66,12 +66,8 @@ bool tests_row(const v1::Candidate& failure, const v1::EventVerdict& row,
       (row.answer() != v1::ANSWER_HOLDS || row.game_day().observed() != v1::ANSWER_HOLDS)) {
     return false;
   }
-  for (const auto* findings : {&report.findings(), &report.unconfirmed()}) {
-    for (const v1::Finding& finding : *findings) {
-      if (is_in_finding({failure}, finding)) return finding.id() == row.finding();
-    }
-  }
-  return row.finding().empty();
+  const v1::Finding* finding = simulated_finding({failure}, report);
+  return row.finding() == (finding == nullptr ? "" : finding->id());
 }
 
 std::string next_command(const ReviewedDesign& design, const v1::Scenario& today,
@@ -115,12 +111,17 @@ std::string failures_key(Failures failures) {
   return key;
 }
 
-bool is_in_finding(const Failures& failures, const v1::Finding& finding) {
+const v1::Finding* simulated_finding(const Failures& failures, const v1::SearchReport& report) {
   const std::string key = failures_key(failures);
   const auto is_same = [&](const auto& set) {
     return failures_key({set.failures().begin(), set.failures().end()}) == key;
   };
-  return is_same(finding) || std::ranges::any_of(finding.alike(), is_same);
+  for (const auto* findings : {&report.findings(), &report.unconfirmed()}) {
+    for (const v1::Finding& finding : *findings) {
+      if (is_same(finding) || std::ranges::any_of(finding.alike(), is_same)) return &finding;
+    }
+  }
+  return nullptr;
 }
 
 void choose_next_game_day(const ReviewedDesign& design, const v1::Scenario& today,

@@ -14,8 +14,9 @@ inline constexpr double kTellingFaultSeconds = 60;
 // Failures that happen together, as a key of sets and maps.
 std::string failures_key(Failures failures);
 
-// Whether these failures are the finding's own, or expose the same weakness.
-bool is_in_finding(const Failures& failures, const v1::Finding& finding);
+// The finding with exactly these failures; null if there is none. Call it before failed game days
+// become findings.
+const v1::Finding* simulated_finding(const Failures& failures, const v1::SearchReport& report);
 
 // Fills the `next_` fields. Untested answers come first: a wrong "holds" is the most dangerous, so
 // "unknown" and "fails" follow. `played` has the keys of the failures that were played already.

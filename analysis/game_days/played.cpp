@@ -75,15 +75,6 @@ bool is_same_system(const ReviewedDesign& design, Selection played, const v1::Ru
          is_calibration_of(design, played, design.selection);
 }
 
-v1::Fault without_times(v1::Fault fault) {
-  fault.clear_at();
-  fault.clear_every();
-  fault.clear_for_();
-  fault.clear_chance();
-  fault.clear_fades_over();
-  return fault;
-}
-
 // Replicas are alike, so a search tries only the first, or the component if it has only one.
 v1::Fault on_first_replica(v1::Fault fault, const v1::Scenario& scenario) {
   if (fault.down().of_size() != 1) return fault;
@@ -122,6 +113,30 @@ Failures failures_equal_to(const v1::Fault& fault, const v1::Scenario& scenario,
 
 }  // namespace
 
+v1::Fault without_times(v1::Fault fault) {
+  fault.clear_at();
+  fault.clear_every();
+  fault.clear_for_();
+  fault.clear_chance();
+  fault.clear_fades_over();
+  return fault;
+}
+
+std::set<std::string> injected_faults(const v1::RunRecord& record) {
+  std::set<std::string> names;
+  for (const v1::Injection& injection : record.injections()) names.insert(injection.fault());
+  return names;
+}
+
+TimeSpan injected_span(const v1::RunRecord& record) {
+  TimeSpan span{record.horizon_s(), record.horizon_s()};
+  for (const v1::Injection& one : record.injections()) {
+    double& time = one.is_reverted() ? span.to_s : span.from_s;
+    time = std::min(time, one.at_s());
+  }
+  return span;
+}
+
 ChosenFaults chosen_faults(const ReviewedDesign& design, const v1::Scenario& today,
                            const v1::RunRecord& record) {
   if (record.scenario() != today.scenario()) {
@@ -139,8 +154,7 @@ ChosenFaults chosen_faults(const ReviewedDesign& design, const v1::Scenario& tod
                                            record.variant().empty() ? "base" : record.variant())
                              : "--set, or a difference in staging, made it another design"};
   }
-  std::set<std::string> names;
-  for (const v1::Injection& injection : record.injections()) names.insert(injection.fault());
+  const std::set<std::string> names = injected_faults(record);
   // Agents imitate the loss of a place by cutting it off, and the planner predicts that.
   std::erase_if(selection.overrides, [&](const std::string& change) {
     return std::ranges::any_of(names, [&](const std::string& name) {

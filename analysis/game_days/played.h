@@ -2,10 +2,12 @@
 // Whether a game day tested the design of a review, and which of its failures.
 
 #include <functional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "analysis/failures/failures.h"
+#include "analysis/judge/time_spans.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/search.pb.h"
 #include "scenarios/loader/load.h"
@@ -17,6 +19,20 @@ struct ReviewedDesign {
   Selection selection;
   std::function<LoadResult(const Selection&)> load;  // from that file, as it is now
 };
+
+// Agents need a moment to inject and to revert.
+inline constexpr double kNearlyAllOfAFault = .9;
+
+std::set<std::string> injected_faults(const v1::RunRecord& record);
+
+// From the first injection to the first revert.
+TimeSpan injected_span(const v1::RunRecord& record);
+inline double injected_s(const v1::RunRecord& record) {
+  const TimeSpan span = injected_span(record);
+  return span.to_s - span.from_s;
+}
+
+v1::Fault without_times(v1::Fault fault);
 
 struct ChosenFaults {
   std::vector<v1::Fault> faults = {};  // as the user chose them

@@ -13,24 +13,17 @@
 #include <utility>
 
 #include "analysis/failures/events.h"
+#include "analysis/game_days/failed.h"
 #include "analysis/game_days/next.h"
 #include "analysis/judge/harm.h"
 
 namespace chokepoint::sim {
 namespace {
 
-// Agents need a moment to inject and to revert.
-constexpr double kNearlyAllOfAFault = .9;
-
 // The fault lasted long enough, and users were back before it ended.
 bool outlasted_recovery(const v1::RunRecord& record) {
-  double from_s = record.horizon_s();
-  double to_s = record.horizon_s();
-  for (const v1::Injection& one : record.injections()) {
-    double& time = one.is_reverted() ? to_s : from_s;
-    time = std::min(time, one.at_s());
-  }
-  return to_s - from_s >= kNearlyAllOfAFault * kTellingFaultSeconds &&
+  const double to_s = injected_span(record).to_s;
+  return injected_s(record) >= kNearlyAllOfAFault * kTellingFaultSeconds &&
          std::ranges::none_of(record.intervals(), [&](const v1::Interval& one) {
            return one.scope() == "capability" && one.state() == "down" && one.from_s() < to_s &&
                   one.to_s() >= to_s;
@@ -59,8 +52,16 @@ class GameDayEvidence {
 
   // Records must come in order of time, and outlive this object.
   void add(const v1::RunRecord& record) {
+    // Trials and size searches test no objectives.
+    if (record.game_day().has_trial() ||
+        record.game_day().prediction().result() == v1::GameDayVerdict::RESULT_NOT_APPLICABLE) {
+      return;
+    }
     const ChosenFaults chosen = chosen_faults(design_, today_, record);
     std::string objection = chosen.objection;
+    if (!objection.empty() && record.judgement().answer() == v1::ANSWER_FAILS) {
+      objection += "; staging FAILED there";
+    }
     if (objection.empty()) objection = add_faults(record, chosen.faults);
     if (!objection.empty()) ignored_[objection].push_back(record.game_day().id());
   }
@@ -74,6 +75,7 @@ class GameDayEvidence {
     }
     add_summary(review);
     choose_next_game_day(design_, today_, played_, report_);
+    add_findings(review);
   }
 
  private:
@@ -81,21 +83,18 @@ class GameDayEvidence {
   std::string add_faults(const v1::RunRecord& record, const std::vector<v1::Fault>& faults) {
     if (record.game_day().prediction().result() == v1::GameDayVerdict::RESULT_NOT_EXERCISED)
       return "the fault was not exercised";
-    std::vector<Failures> sets;
-    Failures together;
-    for (const v1::Fault& fault : faults) {
-      const Failures alike = failures_like(fault, today_, report_);
-      if (alike.empty()) return "the review does not try this fault";
-      together.push_back(alike.front());
-      for (const v1::Candidate& one : alike) sets.push_back({one});
-    }
-    if (faults.size() > 1) sets = {together};
     const v1::Judgement& judgement = record.judgement();
+    const bool fails = judgement.answer() == v1::ANSWER_FAILS;
+    if (fails && !harms_searched(judgement.harm())) return "it harmed no capability of this search";
+    const std::vector<Failures> sets = failure_sets_like(faults);
+    if (fails) failed_.add_failed(record, faults, sets.empty() ? Failures() : sets.front());
+    if (judgement.answer() == v1::ANSWER_HOLDS) failed_.add_held(record, faults);
+    if (sets.empty() && !fails) return "the review does not try this fault";
     if (judgement.answer() != v1::ANSWER_HOLDS && judgement.answer() != v1::ANSWER_FAILS) {
       for (const Failures& failures : sets) played_.insert(failures_key(failures));
       return "the result is unknown" + (judgement.reason().empty() ? "" : ": " + plain(judgement));
     }
-    std::string objection = "no answer depends on this fault";
+    std::string objection = fails ? "" : "no answer depends on this fault";
     for (const Failures& failures : sets) {
       if (judgement.answer() == v1::ANSWER_HOLDS && !outlasted_recovery(record) &&
           !is_as_written(failures, faults.front())) {
@@ -113,6 +112,19 @@ class GameDayEvidence {
     return objection;
   }
 
+  // Empty if the search does not try one of the faults.
+  std::vector<Failures> failure_sets_like(const std::vector<v1::Fault>& faults) const {
+    std::vector<Failures> sets;
+    Failures together;
+    for (const v1::Fault& fault : faults) {
+      const Failures alike = failures_like(fault, today_, report_);
+      if (alike.empty()) return {};
+      together.push_back(alike.front());
+      for (const v1::Candidate& one : alike) sets.push_back({one});
+    }
+    return faults.size() > 1 ? std::vector{together} : sets;
+  }
+
   static std::string plain(const v1::Judgement& judgement) {
     return judgement.reason().substr(0, judgement.reason().find_last_not_of('.') + 1);
   }
@@ -122,15 +134,6 @@ class GameDayEvidence {
     if (failures.size() != 1 || failures.front().kind() != kinds::kFault) return false;
     return today_.faults().at(failures.front().name()).for_().SerializeAsString() ==
            played.for_().SerializeAsString();
-  }
-
-  const v1::Finding* finding_with(const Failures& failures) const {
-    for (const auto* findings : {&report_.findings(), &report_.unconfirmed()}) {
-      for (const v1::Finding& finding : *findings) {
-        if (is_in_finding(failures, finding)) return &finding;
-      }
-    }
-    return nullptr;
   }
 
   // False if only capabilities were harmed that the search has left out.
@@ -144,18 +147,15 @@ class GameDayEvidence {
 
   bool bears_on(const v1::EventVerdict& row, const Failures& failures,
                 const v1::RunRecord& record) const {
-    const v1::Finding* finding = finding_with(failures);
+    const v1::Finding* finding = simulated_finding(failures, report_);
     const bool gives_answer = finding != nullptr && finding->id() == row.finding();
     if (row.is_inherent() || row.event() != event_of(today_, failures) ||
         (failures.size() > 1 && !gives_answer)) {
       return false;
     }
-    // Another failure of the same kind does not confirm the one that the row names.
-    if (row.answer() == v1::ANSWER_FAILS && !gives_answer) return false;
+    // A row leaves out the failures that no design contains.
     if (record.judgement().answer() == v1::ANSWER_FAILS) {
-      // An answer that holds leaves out the failures that no design contains.
-      return harms_searched(record.judgement().harm()) &&
-             (finding == nullptr || !finding->is_inherent());
+      return finding == nullptr || !finding->is_inherent();
     }
     if (row.answer() != v1::ANSWER_FAILS) return true;
     // If the game day went as simulated, it was too short for the harm, or missed it by chance.
@@ -181,8 +181,7 @@ class GameDayEvidence {
     const char* verb = row.answer() == v1::ANSWER_UNKNOWN ? (holds ? "held in" : "failed in")
                        : row.answer() == observed         ? "confirmed by"
                                                           : "contradicted by";
-    std::set<std::string> faults;
-    for (const v1::Injection& one : record.injections()) faults.insert(one.fault());
+    const std::set<std::string> faults = injected_faults(record);
     std::string text =
         fmt::format("{} game day {} ({})", verb, record.game_day().id(), fmt::join(faults, ", "));
     if (!holds && row.answer() != observed) {
@@ -214,6 +213,17 @@ class GameDayEvidence {
                                     contradicted, contradicted == 1 ? "answer" : "answers"));
   }
 
+  void add_findings(v1::GameDayReview& review) {
+    const int count = failed_.add_findings(today_, report_);
+    if (count == 0) return;
+    const std::string failed = fmt::format("{} game day{} failed", count, count == 1 ? "" : "s");
+    review.set_summary(fmt::format("{}. {}", failed, review.summary()));
+    report_.set_summary(fmt::format("{}; {}", report_.summary(), failed));
+    report_.set_headline(fmt::format("{}: {} In the simulation: {}", failed,
+                                     report_.findings(0).harm().text(), report_.headline()));
+  }
+
+  FailedGameDays failed_;
   const ReviewedDesign& design_;
   const v1::Scenario& today_;
   v1::SearchReport& report_;

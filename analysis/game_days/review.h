@@ -7,8 +7,9 @@
 
 namespace chokepoint::sim {
 
-// Fills `game_days` of the report, and `game_day` of its rows. No answer changes. The records are
-// of game days, with their `judgement`. Of those that played the same failures, the latest counts.
+// Fills `game_days` of the report, and `game_day` of its rows. No answer changes, but each
+// failure in staging becomes a finding. The records are of game days, with their `judgement`. Of
+// those that played the same failures, the latest counts.
 void add_game_days(const ReviewedDesign& design, std::vector<v1::RunRecord> records,
                    v1::SearchReport& report);
 

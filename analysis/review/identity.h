@@ -31,6 +31,7 @@ inline constexpr std::string_view kSharedNode = "shared-node";
 inline constexpr std::string_view kDrain = "drain";
 inline constexpr std::string_view kUpdate = "update";
 inline constexpr std::string_view kInherent = "inherent";
+inline constexpr std::string_view kGameDay = "game-day";
 // Only a gate has these.
 inline constexpr std::string_view kRelease = "release";
 inline constexpr std::string_view kBackup = "backup";

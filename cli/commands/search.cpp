@@ -185,13 +185,6 @@ Finding<std::vector<v1::SearchReport>> search_designs(const ScenarioSource& sour
       if (!done) return done.error();
     }
     report->set_variant(variant == "base" ? "" : variant);
-    locate_findings(source, *report);
-    if (arguments.output == Output::json) {
-      for (v1::Protection& one : sim::protections_of(loaded.scenario))
-        *report->add_protections() = std::move(one);
-    }
-    if (arguments.baseline.empty())
-      sim::apply_acceptances(loaded.scenario, {}, sim::current_day(), {}, *report);
     if (!arguments.game_days.empty()) {
       sim::add_game_days(
           {.file = source.name(),
@@ -199,6 +192,13 @@ Finding<std::vector<v1::SearchReport>> search_designs(const ScenarioSource& sour
            .load = [&](const Selection& one) { return source.load(one); }},
           *game_days, *report);
     }
+    locate_findings(source, *report);
+    if (arguments.output == Output::json) {
+      for (v1::Protection& one : sim::protections_of(loaded.scenario))
+        *report->add_protections() = std::move(one);
+    }
+    if (arguments.baseline.empty())
+      sim::apply_acceptances(loaded.scenario, {}, sim::current_day(), {}, *report);
     reports.push_back(*std::move(report));
   }
   return reports;

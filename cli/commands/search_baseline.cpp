@@ -15,6 +15,7 @@
 #include "analysis/baseline/baseline.h"
 #include "analysis/experiment/run_memory.h"
 #include "analysis/experiment/stored_runs.h"
+#include "analysis/game_days/failed.h"
 #include "analysis/remedies/finding_fixes.h"
 #include "base/build_id.h"
 #include "base/shell.h"
@@ -325,6 +326,8 @@ Finding<std::vector<v1::SearchReport>> search_against_baseline(
     const LoadResult loaded = source.load(selection);
     display.begin("comparison with the baseline", .5, *options);
     v1::SearchReport compared = report;
+    std::vector<v1::Finding> observed = sim::take_game_day_findings(compared);
+    sim::take_game_day_findings(baseline.value.report);
     Status done = sim::compare_with_baseline(loaded.scenario, baseline.value, *options, compared);
     if (is_cancelled()) break;
     if (!done) return done.error();
@@ -342,6 +345,7 @@ Finding<std::vector<v1::SearchReport>> search_against_baseline(
       display.begin("trial of patches", 0, *options);
       patches = patches_of_changes(source, loaded.scenario, input.files(), files, *options, report);
     }
+    sim::put_game_day_findings(std::move(observed), report);
     reused = arguments.memory->reused();
   }
   return found;

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/game_days/failed.h"
 #include "analysis/remedies/fix.h"
 #include "base/atomic_file.h"
 #include "base/shell.h"
@@ -37,7 +38,9 @@ class FixCommand {
     if (const Status usable = check_request(); !usable) return fail(io_, usable.error());
     Finding<std::vector<v1::SearchReport>> found = search_designs(source_, arguments_, io_);
     if (!found) return fail(io_, found);
-    Result<sim::FixedDesign> fixed = find_fix(found.value.front());
+    v1::SearchReport simulated = found.value.front();
+    sim::take_game_day_findings(simulated);
+    Result<sim::FixedDesign> fixed = find_fix(simulated);
     if (!fixed) return fail(io_, fixed.error());
     fixed->report.set_variant(variant_.of);
     std::string closing;

@@ -261,7 +261,7 @@ std::string markdown_changes(const v1::SearchReport& report, const ChangePatches
     shown.insert(line.findings.begin(), line.findings.end());
   }
   for (const v1::Finding* finding : sim::listed_findings(report)) {
-    if (sim::is_regression(*finding) && !shown.contains(finding))
+    if ((sim::is_regression(*finding) || finding->has_game_day()) && !shown.contains(finding))
       open.insert(open.begin(), markdown_finding(report, *finding));
   }
   for (const std::string& note : baseline_notes(report))
@@ -294,8 +294,7 @@ std::string markdown_report(const v1::SearchReport& report, const ChangePatches&
   const v1::Finding* opening = report.has_baseline() ? nullptr : sim::opening_finding(report);
   for (const v1::Finding* finding : sim::listed_findings(report)) {
     if (finding == opening || std::ranges::count(singles, finding) > 0) continue;
-    const bool is_open =
-        report.has_baseline() ? !change_label(*finding).empty() : finding->question().empty();
+    const bool is_open = report.has_baseline() ? is_news(*finding) : finding->question().empty();
     (is_open                 ? open
      : report.has_baseline() ? known
                              : guesses)

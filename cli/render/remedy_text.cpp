@@ -89,6 +89,10 @@ std::string change_label(const v1::Finding& finding) {
   }
 }
 
+bool is_news(const v1::Finding& finding) {
+  return finding.has_game_day() || !change_label(finding).empty();
+}
+
 std::string draft_advice(const v1::SearchReport& report, const std::string& import_command) {
   const auto is_open = [](const v1::EventVerdict& row) {
     return row.answer() == v1::ANSWER_UNKNOWN;

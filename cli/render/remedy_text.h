@@ -42,4 +42,7 @@ std::string same_cause_titles(const v1::SearchReport& report, const v1::Finding&
 // Empty if nothing is asked, or nothing was imported.
 std::string draft_advice(const v1::SearchReport& report, const std::string& import_command);
 
+// A gate shows it in full: it differs from the baseline, or is a failed game day.
+bool is_news(const v1::Finding& finding);
+
 }  // namespace chokepoint::cli

@@ -179,7 +179,7 @@ class ReviewWriter {
       text_ += event_table_text(event_columns(report_), detail_.row_lines, colour_) + "\n";
     text_ += game_day_review_text(report_, colour_);
     sim::FindingList listed = sim::listed_findings(report_);
-    add_findings(listed, [](const v1::Finding& one) { return !change_label(one).empty(); });
+    add_findings(listed, is_news);
     if (shown_ > 0) text_ += "\n";
     for (const std::string& note : baseline_notes(report_)) add_note(note);
     for (const std::string& caveat : baseline.caveats()) add_note(caveat);
@@ -407,11 +407,12 @@ class ReviewWriter {
     }
     std::vector<std::string> names;
     for (const v1::Finding& finding : report_.findings()) {
+      if (!finding.is_inherent() || finding.has_theft()) continue;
       const std::string& name = finding.failures(0).name();
       const bool is_ranked_too =
           std::ranges::count(report_.findings(), "component:" + name, &v1::Finding::id) > 0 &&
           finding.failures(0).kind() != sim::kinds::kComponent;
-      if (finding.is_inherent() && !is_ranked_too && !finding.has_theft()) names.push_back(name);
+      if (!is_ranked_too) names.push_back(name);
     }
     if (!names.empty()) {
       add_note(fmt::format("Not ranked: losing all of {} at once.",

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/review/identity.h"
 #include "base/escape.h"
 #include "cli/render/changes.h"
 #include "cli/render/remedy_text.h"
@@ -51,6 +52,7 @@ std::string sarif_uri(const std::string& file, const std::filesystem::path& root
 
 // There is one rule for each kind of failure.
 std::string sarif_rule_id(const v1::Finding& finding) {
+  if (finding.has_game_day()) return finding.kind();
   std::string id = finding.failures_size() == 1 ? finding.failures(0).kind() : "combination";
   std::ranges::replace(id, ' ', '-');
   return id;
@@ -63,6 +65,10 @@ SarifJson sarif_rule(const std::string& id) {
   rule["fullDescription"]["text"] = "This kind of failure harms users, their data or their money.";
   rule["help"]["text"] = "'chokepoint search FILE --fix NAME' tests remedies by simulation.";
   rule["properties"]["tags"].push_back("reliability");
+  if (id == sim::weaknesses::kGameDay) {
+    rule["shortDescription"]["text"] = "The staging system failed a game day";
+    rule["help"]["text"] = "Repair the system, and play the same fault again.";
+  }
   return rule;
 }
 
@@ -95,6 +101,7 @@ SarifJson sarif_location(const v1::Origin& origin, const SarifContext& context) 
 // The ids that version 0.3 could give to a finding's failures, where later versions give another.
 // Some depended on details of a run that a finding does not keep, so all candidates count.
 std::set<std::string> ids_in_version_0_3(const v1::Finding& finding) {
+  if (finding.has_game_day()) return {};
   std::vector<v1::Candidate> failures(finding.failures().begin(), finding.failures().end());
   for (const v1::FailureSet& set : finding.alike())
     failures.insert(failures.end(), set.failures().begin(), set.failures().end());
@@ -234,7 +241,9 @@ SarifJson sarif_result(const v1::Finding& finding, const v1::SearchReport& repor
   const bool is_worse = finding.baseline().state() == v1::BASELINE_STATE_WORSE;
   SarifJson result;
   result["ruleId"] = sarif_rule_id(finding);
-  result["level"] = is_new || is_worse ? "error" : finding.question().empty() ? "warning" : "note";
+  result["level"] = is_new || is_worse || finding.has_game_day() ? "error"
+                    : finding.question().empty()                 ? "warning"
+                                                                 : "note";
   result["message"]["text"] = sarif_message(finding);
   result["locations"].push_back(sarif_location(finding.location(), context));
   result["partialFingerprints"] = sarif_fingerprints(finding, report);

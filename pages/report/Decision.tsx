@@ -32,7 +32,7 @@ function Reasons({ finding, search: { price, currency } }: { finding: Finding; s
     Harm: !decision?.what && harm?.text,
     Why: why && <>{why} <Location origin={location} /></>,
     Assumed: assumptions.length > 0 && `${assumptions[0]}${assumptions.length > 1 ? ` The finding lists ${plural(assumptions.length - 1, 'more assumption')}.` : ''}`,
-    Fix: change?.text ?? (fix?.moves_tried ? 'None of the simulated changes helps.' : 'No change was simulated.'),
+    Fix: !finding.game_day && (change?.text ?? (fix?.moves_tried ? 'None of the simulated changes helps.' : 'No change was simulated.')),
     Ask: !change && remedies.find(({ move }) => move === 'question')?.text,
     Cost: change && (price === undefined ? change.cost : `${change.cost} Without it, the stated prices add up to ${monthly_price(price, currency)}.`),
     Then: change?.gain,

@@ -91,6 +91,37 @@ class Loop(unittest.TestCase):
         self.assertIn("a zone is lost  contradicted by game day day-1 (a-lost): buy is down for 50 s", text)
         self.play("HOLDS", "--fault", "a-lost")
         self.assertIn("confirmed by game day day-2", self.review()[0]["zone"])
+        self.assertEqual(self.observed(), [])
+
+    def observed(self, *flags):
+        """The ids of the failed game days, which must come first."""
+        [report] = json.loads(self.chokepoint(*SEARCH, "--json", *flags))
+        ids = [finding["id"] for finding in report["findings"] if "game_day" in finding]
+        self.assertEqual([finding["id"] for finding in report["findings"][:len(ids)]], ids)
+        return ids
+
+    def test_a_failed_game_day_is_a_finding_without_any_matching_row(self):
+        self.play("FAILS", "--set", "faults.odd={every: 1y, for: 20s, slow: pay/1, by: 77ms}", "--set",
+                  "faults.odder={every: 1y, for: 20s, down: web/1}", "--fault", "odd", "--fault", "odder")
+        self.assertEqual(self.observed(), ["game-day:odd+odder"])
+        text = self.chokepoint(*SEARCH, "--sarif", "out.sarif", "--markdown", "out.md")
+        self.assertRegex(text, r"^a game day failed: .*\n +harm +buy is down for 50 s\n +why +Observed in game day day-1")
+        self.assertNotIn("Not counted", text)
+        self.assertIn("a game day failed", (self.folder / "out.md").read_text())
+        first = json.loads((self.folder / "out.sarif").read_text())["runs"][0]["results"][0]
+        self.assertEqual((first["ruleId"], first["partialFingerprints"]), ("game-day", {"findingId/v1": "game-day:odd+odder"}))
+        (self.folder / "old.json").write_text(self.chokepoint(*SEARCH, "--json"))
+        self.assertIn("1. a game day failed", self.chokepoint(*SEARCH, "--baseline", "old.json"))
+
+    def test_a_shorter_fault_clears_no_failure_and_a_trial_is_none(self):
+        self.play("FAILS", "--fault", "a-lost")
+        self.play("HOLDS", "--fault", "a-lost", "--for", "9s")
+        self.assertEqual(self.observed(), ["game-day:a-lost"])
+        path = self.folder / "records/1/record.json"
+        record = json.loads(path.read_text())
+        record["game_day"]["trial"] = {}
+        path.write_text(json.dumps(record))
+        self.assertEqual(self.observed(), [])
 
     def test_weak_evidence_and_other_designs_confirm_nothing(self):
         self.play("HOLDS", "--fault", "a-lost", "--for", "9s")
