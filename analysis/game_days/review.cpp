@@ -122,7 +122,7 @@ class GameDayEvidence {
       together.push_back(alike.front());
       for (const v1::Candidate& one : alike) sets.push_back({one});
     }
-    return faults.size() > 1 ? std::vector{together} : sets;
+    return faults.size() > 1 ? std::vector<Failures>{together} : sets;
   }
 
   static std::string plain(const v1::Judgement& judgement) {

@@ -98,9 +98,20 @@ class CapabilityComparison {
                            .least_scale = resolution_});
   }
 
+  // Whether chance explains the observed outages, if requests fail at random.
+  bool can_fail_in_a_row(double predicted_lost_s) const {
+    double failures = 0;
+    for (const v1::DownWindow& seen : observed_down_) {
+      failures = std::max(failures, failures_during(observed_, seen));
+    }
+    const double faults_s = fault_period_of(observed_).length_s();
+    const double share = std::min(1.0, predicted_lost_s / faults_s);
+    return faults_s / test_s_ * std::pow(share, failures) >= kSignificance;
+  }
+
   // When only some requests fail, the two sides disagree about "down": a run is down while most of
   // its requests fail, and a probe whenever a few tests in a row do. So both are compared as the
-  // length of a full outage that fails as many. Absent if all failures belong to full outages.
+  // length of a full outage that fails as many. Absent if their outages are comparable.
   std::optional<Compared> partial_outage() const {
     const double length = known_until_s(prediction_, observed_);
     const auto band = lost_time_band(prediction_, capability_, length);
@@ -113,9 +124,14 @@ class CapabilityComparison {
         outage_->high() <= 0
             ? in_runs.high() > 0
             : std::abs(in_runs.median() - outage_->median()) > std::max(dating_error(), stray_s);
-    const bool is_partial_in_day = *lost > measure("outage").value_or(0) + stray_s ||
-                                   measure("outages").value_or(0) > predicted_outages();
+    const double down_s = measure("outage").value_or(0);
+    const bool is_partial_in_day =
+        *lost > down_s + stray_s || measure("outages").value_or(0) > predicted_outages();
     if (!is_partial_in_runs && !is_partial_in_day) return std::nullopt;
+    const bool was_down =
+        down_s > *lost / 2 &&
+        (outage_->high() > 0 || (down_s > stray_s && !can_fail_in_a_row(in_runs.high())));
+    if (was_down && (!is_partial_in_day || outage().is_inside())) return std::nullopt;
     // Probes sample the requests. Failures that no run predicts cannot be misdated.
     const double tests = length / test_s_;
     const double more_s = outage_->high() > 0

@@ -179,4 +179,15 @@ double unanswered_at_end_s(const v1::RunRecord& record, const std::string& capab
   return silent > resolution->second + 2 * step ? silent : 0;
 }
 
+double failures_during(const v1::RunRecord& record, const v1::DownWindow& outage) {
+  const ServiceSamples samples(record, outage.capability());
+  double failures = 0;
+  for (int i = 0; i < samples.size(); ++i) {
+    if (covers(i, record.samples().step_s(), outage.from_s(), outage.to_s())) {
+      failures += samples.failures(i);
+    }
+  }
+  return failures;
+}
+
 }  // namespace chokepoint::controller

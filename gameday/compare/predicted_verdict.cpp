@@ -16,6 +16,12 @@ bool loses_more_than(double rto_s, const std::string& capability, const Predicti
   return lost && lost->high() > rto_s;
 }
 
+// By its own measure. The judge also counts brief harm, which the few tests of a probe can miss.
+bool is_always_missed(const v1::PlannedObjective& objective, const Prediction& prediction) {
+  const v1::Band* band = prediction.band(objective.capability(), objective.measure());
+  return objective.predicted_met() <= 0 && (band == nullptr || band->low() > objective.at_most());
+}
+
 }  // namespace
 
 std::vector<VerdictSurprise> verdict_surprises(const Prediction& prediction,
@@ -40,7 +46,7 @@ std::vector<VerdictSurprise> verdict_surprises(const Prediction& prediction,
       worse.push_back({stated->capability,
                        "it misses the " + objective.name() + ", which all runs meet", true});
     } else if (results[i].status == ObjectiveResult::Status::met &&
-               objective.predicted_met() <= 0) {
+               is_always_missed(objective, prediction)) {
       better.push_back({stated->capability,
                         "it meets the " + objective.name() + ", which all runs miss", false});
     }

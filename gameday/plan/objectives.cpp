@@ -123,7 +123,7 @@ std::vector<v1::PlannedObjective> planned_objectives(
   std::vector<std::vector<std::string>> broken;
   broken.reserve(predictions.size());
   for (const v1::RunRecord& record : predictions) {
-    broken.push_back(sim::broken_limits(sim::judge_run({played, record}, {}, {})));
+    broken.push_back(sim::broken_limits(sim::judge_run({played, record}, sim::Usual())));
   }
   for (v1::PlannedObjective& objective : objectives) {
     objective.set_of(objective.capability());

@@ -105,7 +105,7 @@ class Loop(unittest.TestCase):
                   "faults.odder={every: 1y, for: 20s, down: web/1}", "--fault", "odd", "--fault", "odder")
         self.assertEqual(self.observed(), ["game-day:odd+odder"])
         text = self.chokepoint(*SEARCH, "--sarif", "out.sarif", "--markdown", "out.md")
-        self.assertRegex(text, r"^a game day failed: .*\n +harm +buy is down for 50 s\n +why +Observed in game day day-1")
+        self.assertRegex(text, r"^a game day failed: .*\n\n +harm +buy is down for 50 s\n +why +Observed in game day day-1")
         self.assertNotIn("Not counted", text)
         self.assertIn("a game day failed", (self.folder / "out.md").read_text())
         first = json.loads((self.folder / "out.sarif").read_text())["runs"][0]["results"][0]

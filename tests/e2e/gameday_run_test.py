@@ -87,6 +87,7 @@ class Run(Shop):
 
         self.assertIn("aborted: unpredicted outage", done.stdout, done.stderr)
         self.assertRegex(done.stdout, r"objectives +missed")
+        self.assertRegex(done.stdout, "users (were|are NOT) back")
         self.assertEqual(done.returncode, 3, done.stdout)
         self.assertIn("exit code is 3 because of the abort", done.stdout.splitlines()[-1])
         self.nothing_is_in_place()

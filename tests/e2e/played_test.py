@@ -84,8 +84,7 @@ class Played(unittest.TestCase):
 
         self.assertEqual(done.returncode, 1, done.stderr)
         reasons = " ".join(json.loads(done.stdout)["prediction"]["reasons"])
-        self.assertIn("browse: success_ratio", reasons)
-        self.assertIn("browse: outage of 6 s, predicted 0 s", reasons)
+        self.assertRegex(reasons, r"browse: failed tests equal to an outage of [78][.\d]* s, predicted 1[.\d]* s to 2")
 
     def test_a_delay_is_as_predicted_and_can_be_calibrated(self):
         day = PLAYED / "tickets/zone-slow"

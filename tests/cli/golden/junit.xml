@@ -18,7 +18,7 @@
       <skipped message="rpo of buy: probes cannot observe it"/>
     </testcase>
     <testcase classname="shop.prediction" name="buy" time="0">
-      <system-out>buy: outage of 15 s, predicted 15 s; buy: success_ratio of 57.1%, predicted 57.1%</system-out>
+      <system-out>buy: outage of 15 s, predicted 15 s</system-out>
     </testcase>
     <testcase classname="shop.exercised" name="trouble" time="0">
       <system-out>'trouble' touched 120 packets</system-out>
