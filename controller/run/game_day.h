@@ -71,6 +71,8 @@ class GameDay final : public AgentListener, public Prober::Listener {
   v1::GameDayStatus status() const;
   // It never has faults on more agents at the same time.
   std::size_t agents_at_once() const { return agents_at_once_; }
+  // The requests per second that its load command may send.
+  double load_rate() const;
   bool is_over() const;
   // Over, and nothing that an agent may yet say changes anything: all of it is in the store.
   bool is_done() const;

@@ -10,6 +10,12 @@ constexpr double kLoadWarmUp = 1;  // seconds that a load command gets to reach 
 
 }  // namespace
 
+double GameDay::load_rate() const {
+  if (options_.load == nullptr) return 0;
+  const v1::Trial& trial = plan_.trial();
+  return trial.kind() == v1::Trial::KIND_LOAD ? trial.rate() : options_.load->rate();
+}
+
 bool GameDay::follow_trial() {
   if (!trial_ || trial_->has_ended()) return false;
   const bool is_load = plan_.trial().kind() == v1::Trial::KIND_LOAD;

@@ -78,7 +78,7 @@ Status GameDays::take_up() {
                  text_of(progress.state()));
     running_[stored.id] = std::make_shared<GameDay>(
         store_, registry_, stored, *notes, [this](const v1::GameDayNote& note) { announce(note); },
-        state_listener());
+        state_listener(stored.plan));
     for (const v1::PlannedInjection& planned : stored.plan.injections()) {
       objects_[stored.id].insert(object_of(planned));
     }
@@ -112,9 +112,10 @@ void GameDays::announce(const v1::GameDayNote& note) {
   something_.notify_all();
 }
 
-StateListener GameDays::state_listener() {
+StateListener GameDays::state_listener(const v1::GameDayPlan& plan) {
   if (!webhook_) return {};
-  return [this](const v1::GameDayStatus& status) { webhook_->on_state(status); };
+  return std::bind_front(
+      plan.has_trial() ? &WebhookSender::on_trial_state : &WebhookSender::on_state, &*webhook_);
 }
 
 std::uint64_t GameDays::news() const {
@@ -284,15 +285,17 @@ std::vector<Error> GameDays::conflicts(const v1::GameDayPlan& plan) {
 }
 
 Status GameDays::is_small_enough(const v1::GameDayPlan& plan) {
-  if (Status allowed = check_load_step(plan.trial(), config_); !allowed) return allowed;
   const std::lock_guard lock(mutex_);
   std::size_t others = 0;
+  double other_load = 0;
   for (const auto& [id, game_day] : running_) {
     // One that is over may still wait for its probes, but has faults only if a revert failed.
     const v1::GameDayState state = game_day->status().state();
     const bool may_have_faults = !is_final(state) || state == v1::GAME_DAY_STATE_NOT_REVERTED;
     if (may_have_faults && !game_day->is_done()) others += game_day->agents_at_once();
+    if (!is_final(state)) other_load += game_day->load_rate();
   }
+  if (Status allowed = check_load_step(plan.trial(), other_load, config_); !allowed) return allowed;
   const std::size_t most = config_.blast_radius();
   const std::size_t agents = agents_at_once(plan);
   if (agents + others <= most) return Ok{};
@@ -343,7 +346,7 @@ Result<v1::GameDayStatus> GameDays::start(const v1::StartRequest& request) {
   if (!requests.errors.empty()) return all_of(requests.errors);
   GameDayOptions options{.checks = std::move(requests.checks),
                          .load = config_.has_load() ? &config_.load() : nullptr,
-                         .on_state = state_listener()};
+                         .on_state = state_listener(plan)};
   if (needs_baseline(plan, registry_)) {
     options.measure_baseline = std::bind_front(&GameDays::measure, this, plan.deployment());
   }

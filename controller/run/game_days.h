@@ -61,7 +61,7 @@ class GameDays {
       : config_(config), store_(store), registry_(registry), listener_(std::move(listener)) {}
   Status take_up();
   void announce(const v1::GameDayNote& note);
-  StateListener state_listener();
+  StateListener state_listener(const v1::GameDayPlan& plan);
   v1::BaselineReply measure(const v1::Deployment& deployment, const IsCancelled& is_cancelled);
   void forget_done();
   Result<StoredGameDay> find(const std::string& id);

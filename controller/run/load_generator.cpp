@@ -47,7 +47,9 @@ std::string with_rate(std::string word, double rate) {
 }  // namespace
 
 double most_load(const v1::LoadCommand& load) {
-  const double most = load.has_max_rate() ? load.max_rate() : kMostTimesRate * load.rate();
+  // Only `{rate}` or `max_rate` shows that the owner allows more than `rate`.
+  const double usual = takes_rate(load) ? kMostTimesRate * load.rate() : load.rate();
+  const double most = load.has_max_rate() ? load.max_rate() : usual;
   return load.rate() > 0 && takes_rate(load) ? most : std::min(most, kMostCopies * load.rate());
 }
 
@@ -65,7 +67,8 @@ LoadGenerator::LoadGenerator(const v1::LoadCommand& load, double rate) {
     words.push_back(rate > 0 ? with_rate(word, rate) : word);
   const bool is_one = takes_rate(load) || load.rate() <= 0;
   const auto read_end = std::make_shared<Descriptor>(pipe[0]);
-  for (long copies = is_one ? 1 : std::max(1L, std::lround(rate / load.rate())); copies > 0;
+  // Rounded down, because `rate` may be the most that is allowed.
+  for (long copies = is_one ? 1 : std::max(1L, static_cast<long>(rate / load.rate())); copies > 0;
        --copies) {
     ends_.push_back(std::async(std::launch::async, [words, read_end] {
       CommandRun command(words, {.lifeline = read_end->number(), .grace_s = kLoadGrace});

@@ -142,14 +142,24 @@ std::vector<Error> try_requests(const v1::Deployment& deployment, const PlanRequ
   return errors;
 }
 
-Status check_load_step(const v1::Trial& trial, const v1::ControllerConfig& config) {
+Status check_load_step(const v1::Trial& trial, double other_load,
+                       const v1::ControllerConfig& config) {
+  if (trial.kind() != v1::Trial::KIND_LOAD) return Ok{};
   const double most = most_load(config.load());
-  if (trial.kind() != v1::Trial::KIND_LOAD || (trial.rate() > 0 && trial.rate() <= most))
-    return Ok{};
+  // The load command gets the rate as an argument, and may read a tiny one as "no limit".
+  const bool is_allowed = most > 0 && trial.rate() >= config.load().rate() && trial.rate() <= most;
+  if (is_allowed && trial.rate() + other_load <= most) return Ok{};
+  if (is_allowed) {
+    return Error{
+        .code = Code::denied,
+        .message = fmt::format("other game days send {:g}/s already; the most for all is {:g}/s",
+                               other_load, most),
+        .hint = "wait until they have ended"};
+  }
   return Error{
       .code = Code::denied,
-      .message =
-          fmt::format("a load of {:g}/s is not allowed; the most is {:g}/s", trial.rate(), most),
+      .message = fmt::format("a load of {:g}/s is not allowed; only {:g}/s to {:g}/s is",
+                             trial.rate(), config.load().rate(), most),
       .hint = "set 'rate' and 'max_rate' of 'load' in the configuration of the controller"};
 }
 

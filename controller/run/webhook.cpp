@@ -22,6 +22,7 @@ constexpr double kWebhookTimeout = 5;  // seconds
 constexpr std::size_t kMostQueuedBodies = 100;
 constexpr std::size_t kLongestChatLine = 500;  // bytes
 constexpr int kMostChatChanges = 5;
+constexpr std::chrono::minutes kPauseBetweenMeasurements(1);
 
 Result<std::unique_ptr<HttpClient>> webhook_client(const v1::Webhook& webhook) {
   if (Status trusted = check_trusted(webhook.url_file()); !trusted) return trusted.error();
@@ -126,6 +127,17 @@ void WebhookSender::on_state(const v1::GameDayStatus& status) {
   if (bodies_.size() >= kMostQueuedBodies) bodies_.pop_front();
   bodies_.push_back(*std::move(body));
   changed_.notify_all();
+}
+
+void WebhookSender::on_trial_state(const v1::GameDayStatus& status) {
+  std::unique_lock lock(mutex_);
+  const auto now = std::chrono::steady_clock::now();
+  const bool is_first = !last_trial_ || now - *last_trial_ > kPauseBetweenMeasurements;
+  last_trial_ = now;
+  lock.unlock();
+  const bool is_bad =
+      status.state() != v1::GAME_DAY_STATE_INCONCLUSIVE || users_are_not_back(status.recovery());
+  if (is_final(status.state()) ? is_bad : is_first) on_state(status);
 }
 
 void WebhookSender::run() {

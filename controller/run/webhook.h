@@ -3,6 +3,7 @@
 // game day waits for the receiver. Failures go to the log, without the URL. Thread rule: any
 // thread.
 
+#include <chrono>
 #include <condition_variable>
 #include <deque>
 #include <mutex>
@@ -31,6 +32,8 @@ class WebhookSender {
   WebhookSender& operator=(const WebhookSender&) = delete;
 
   void on_state(const v1::GameDayStatus& status);
+  // A measurement has dozens of trials. Only its first start is posted, and each bad end.
+  void on_trial_state(const v1::GameDayStatus& status);
 
  private:
   void run();
@@ -39,6 +42,7 @@ class WebhookSender {
   std::mutex mutex_;
   std::condition_variable changed_;
   std::deque<std::string> bodies_;
+  std::optional<std::chrono::steady_clock::time_point> last_trial_;  // its last change of state
   bool is_ending_ = false;
   std::thread thread_;  // last: it uses all of the above
 };

@@ -302,6 +302,34 @@ TEST_F(HandedIn, TheBlastRadiusHoldsForAllGameDaysTogether) {
   EXPECT_TRUE(submit(plan).ok());
 }
 
+TEST_F(HandedIn, TrialsSendNoMoreLoadThanTheConfigurationAllows) {
+  v1::GameDayPlan plan = good_plan();
+  plan.clear_injections();
+  plan.set_agents_hit(0);
+  plan.mutable_trial()->set_kind(v1::Trial::KIND_LOAD);
+  plan.mutable_trial()->set_rate(300);
+  expect_refused(plan, "is not allowed");  // there is no load command
+
+  v1::LoadCommand& load = *config_.mutable_load();
+  for (const char* word : {"/bin/sleep", "{rate}"}) load.add_command(word);
+  load.set_rate(100);
+  load.set_max_rate(400);
+  for (const double rate : {0.0, 99.0, 401.0}) {
+    plan.mutable_trial()->set_rate(rate);
+    expect_refused(plan, "only 100/s to 400/s");
+  }
+  for (const double rate : {kNotANumber, kInfinity}) {
+    plan.mutable_trial()->set_rate(rate);
+    expect_refused(plan, "");
+  }
+  plan.mutable_trial()->set_rate(300);
+  sign(plan);
+  ASSERT_TRUE(submit(plan).ok());
+  ASSERT_TRUE(start().ok());
+  plan.mutable_trial()->set_rate(200);
+  expect_refused(plan, "other game days send 300/s already");
+}
+
 TEST_F(HandedIn, NothingThatComesFromElsewhereIsRunOrOpened) {
   const std::string mark = file("mark");
   for (const std::string name : {"touch", "another", "a1"}) {

@@ -87,6 +87,33 @@ TEST_F(LoadCommand, DoesNotOutliveAKilledController) {
   EXPECT_TRUE(eventually([&] { return has_ended(child); }));
 }
 
+TEST_F(LoadCommand, MaySendMoreThanItsRateOnlyIfItsOwnerAllowsIt) {
+  v1::LoadCommand command = shell("send");
+  command.set_rate(10);
+  EXPECT_EQ(most_load(command), 10);
+  command.add_command("--rate={rate}");
+  EXPECT_EQ(most_load(command), 160);
+  command.set_max_rate(30);
+  EXPECT_EQ(most_load(command), 30);
+}
+
+TEST_F(LoadCommand, GetsTheRateAsAnArgument) {
+  v1::LoadCommand command = shell(R"(echo {rate} >"$0"; sleep 100)");
+  command.set_rate(10);
+  const LoadGenerator load(command, 40);
+  EXPECT_EQ(number_in_file(), 40);
+}
+
+TEST_F(LoadCommand, RunsInCopiesThatTogetherStayWithinTheRate) {
+  v1::LoadCommand command = shell(R"(printf 1 >>"$0")");
+  command.set_rate(10);
+  {
+    const LoadGenerator load(command, 39);
+    eventually([&] { return number_in_file() >= 111; });
+  }
+  EXPECT_EQ(number_in_file(), 111);
+}
+
 TEST_F(LoadCommand, CanWriteMuchAndTellsHowItEnded) {
   LoadGenerator load(shell("seq 100000; echo refused >&2; exit 7"));
   ASSERT_TRUE(eventually([&] { return !load.early_end().empty(); }));
