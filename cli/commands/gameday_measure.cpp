@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <memory>
 #include <utility>
@@ -21,6 +22,7 @@
 #include "gameday/measure/learn.h"
 #include "scenarios/loader/format_version.h"
 #include "scenarios/model/nearest.h"
+#include "scenarios/model/readable.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -43,7 +45,7 @@ class MeasureRun {
     if (const Errors errors = planner_.load(); !errors.empty()) return fail(io_, errors);
     if (Status ready = prepare_output(); !ready) return fail(io_, ready.error());
     const Finding<v1::SearchReport> before =
-        review(planner_.source(), arguments_.plan.request.variant);
+        review(planner_.source(), is_continued_ ? arguments_.name : file_.of);
     if (!before) return fail(io_, before);
     const Exit exit = measure(before.value);
     if (measurement_.trials().empty()) return exit;
@@ -74,7 +76,9 @@ class MeasureRun {
              .of = variant == "base" ? "" : variant,
              .variant = arguments_.name,
              .record = (folder_ / kMeasurementName).string()};
-    if (const auto model = controller::MeasuredModel::open(file_); !model) return model.error();
+    const Result<controller::MeasuredModel> model = controller::MeasuredModel::open(file_);
+    if (!model) return model.error();
+    is_continued_ = model->is_continued();
     if (arguments_.is_dry_run) return Ok{};
     const bool has_own_file =
         !source.is_imported() && !source.is_from_library() && arguments_.plan.file != "-";
@@ -94,8 +98,8 @@ class MeasureRun {
   }
 
   Finding<v1::SearchReport> review(const ScenarioSource& source, const std::string& variant) const {
-    const auto reports = search_designs(
-        source, {.variants = {variant == "base" ? "" : variant}, .simulates_remedies = false}, io_);
+    const auto reports =
+        search_designs(source, {.variants = {variant}, .simulates_remedies = false}, io_);
     if (!reports) return reports.errors;
     return reports.value.front();
   }
@@ -157,7 +161,7 @@ class MeasureRun {
     notes_ = std::move(list.notes);
     agenda_.emplace(staging_, std::move(list.trials), arguments_.budget_s);
     const Errors refusals = drop_refused(**client);
-    if (!agenda_->pending().empty()) return {};
+    if (!agenda_->pending().empty()) return check_budget();
     if (!refusals.empty()) return {refusals.front()};
     return {
         {.message = "there is nothing to measure",
@@ -165,6 +169,18 @@ class MeasureRun {
                      ? "a trial needs a component behind the one where requests arrive, or several "
                        "copies of that one; add them to the scenario"
                      : notes_.front()}};
+  }
+
+  Errors check_budget() const {
+    const double shortest =
+        std::ranges::min(agenda_->pending(), {}, [](const controller::PlannedTrial& one) {
+          return one.trial.longest_s();
+        }).trial.longest_s();
+    if (shortest <= arguments_.budget_s) return {};
+    return {{.message =
+                 fmt::format("no trial fits into {}; the shortest can take {}",
+                             readable_duration(arguments_.budget_s), readable_duration(shortest)),
+             .hint = "raise --budget"}};
   }
 
   // The controller and the agents say what they allow.
@@ -250,21 +266,37 @@ class MeasureRun {
     learnt_notes_ = model->notes();
     measurement_.mutable_values()->Assign(model->values().begin(), model->values().end());
     describe();
-    const Status written = write_file(out_, model->text(), {.expected = written_});
-    if (written) {
-      written_ = model->text();
-      measurement_.set_variant(arguments_.name);
-      measurement_.set_file(out_);
-    }
+    std::error_code ignored;  // the writes report it
+    std::filesystem::create_directories(folder_, ignored);
+    // The next measurement would take a variant without values for the user's own.
+    const bool has_nothing = model->values().empty() && measurement_.file().empty();
+    const Status written = has_nothing ? Ok{} : write_scenario(model->text());
     const Status recorded = write_record();
     return written ? recorded : written;
   }
 
-  Status write_record() const {
-    std::error_code ignored;  // the write reports it
-    std::filesystem::create_directories(folder_, ignored);
-    return write_file(file_.record, message_json(measurement_));
+  // If somebody has edited the file meanwhile, it stays so, and a copy gets the values.
+  Status write_scenario(const std::string& text) {
+    Status written = write_file(out_, text, {.expected = written_});
+    if (!written && written.error().code == Code::conflict) {
+      const std::filesystem::path copy = folder_ / std::filesystem::path(out_).filename();
+      if (!write_file(copy, text, {.exclusive = true})) return written;
+      notes_.push_back(
+          fmt::format("{} was changed during the measurement, and stays as it is. Copy the variant "
+                      "'{}' into it from {}.",
+                      out_, arguments_.name, copy.string()));
+      describe();
+      out_ = copy;
+    } else if (!written) {
+      return written;
+    }
+    written_ = text;
+    measurement_.set_variant(arguments_.name);
+    measurement_.set_file(out_);
+    return Ok{};
   }
+
+  Status write_record() const { return write_file(file_.record, message_json(measurement_)); }
 
   void compare_with(const v1::SearchReport& before) {
     const Finding<v1::SearchReport> after =
@@ -282,9 +314,10 @@ class MeasureRun {
   FilePlanner planner_;
   GameDayPlayer player_;
   const std::filesystem::path folder_;
-  const std::string out_;
+  std::string out_;
   std::string written_;  // what `out_` holds
   controller::ModelFile file_;
+  bool is_continued_ = false;  // an earlier measurement wrote the variant
   v1::ControllerAddress address_;
   controller::Staging staging_;
   std::optional<controller::Agenda> agenda_;

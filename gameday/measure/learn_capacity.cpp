@@ -37,6 +37,12 @@ std::map<std::string, Demand> demands_of(const Staging& staging, const v1::Scena
   return demands;
 }
 
+double probe_rate(const PlayedTrial& step) {
+  double tests = 0;
+  for (const auto& [capability, seen] : step.seen.capabilities) tests += seen.tests;
+  return tests / step.seen.length_s;
+}
+
 }  // namespace
 
 void learn_capacity(const Lessons& lessons, MeasuredModel& model) {
@@ -67,7 +73,12 @@ void learn_capacity(const Lessons& lessons, MeasuredModel& model) {
                                            rate_text(carried->trial().rate())));
     if (too_much != nullptr && lessons.staging.is_front(name)) {
       const double share = served.busiest() / served.round_trips();
-      span.most = std::max(span.least, too_much->trial().rate() * share);
+      // The probes add to the load, and the command may also send more than it was told to.
+      const double sent = served.round_trips() * calls_per_trip - probe_rate(*carried);
+      const double excess = std::max(1.0, sent / carried->trial().rate());
+      const double offered =
+          excess * too_much->trial().rate() + std::max(probe_rate(*carried), probe_rate(*too_much));
+      span.most = std::max(span.least, offered * share);
       evidence = evidence_of(
           {carried, too_much},
           fmt::format(

@@ -51,13 +51,25 @@ class ComponentNeeds {
   }
 
   void learn() {
-    for (const std::string& capability : failing_) require(capability);
+    if (!failing_.empty() || !tolerating_.empty()) {
+      move_behind_fronts();
+    } else if (is_required_in_vain()) {
+      return model_.note(fmt::format(
+          "No probe calls {}, and none failed without it. It stays required, because other "
+          "requests may call it. If none does, remove it from the 'needs'.",
+          name_));
+    }
+    const Evidence failure =
+        evidence_of(trials_, fmt::format("Without {}, {} {}.", name_, fmt::join(failing_, " and "),
+                                         failing_.size() == 1 ? "fails" : "fail"));
+    if (!failing_.empty() && model_.spec(name_).fail_open())
+      model_.set("components." + name_ + ".fail_open", "false", failure);
+    for (const std::string& capability : failing_) require(capability, failure);
     if (failing_.empty() && !tolerating_.empty()) make_optional();
     if (!failing_.empty() && !tolerating_.empty()) {
-      model_.note(
-          fmt::format("{} calls {}, but works without it. The variant leaves these calls out.",
-                      fmt::join(tolerating_, ", "), name_));
+      model_.note(tolerating_text() + " The variant leaves these calls out.");
     }
+    add_untested_need();
     learn_calls();
   }
 
@@ -80,11 +92,58 @@ class ComponentNeeds {
     const bool is_reached =
         lessons_.staging.round_trips(name_, capability).value_or(0) >= kRoughCalls ||
         (waited && waited->round_trips() >= kRoughCalls);
-    if (is_tolerated && is_reached) tolerating_.push_back(capability);
+    if (is_tolerated) (is_reached ? tolerating_ : unaffected_).push_back(capability);
+  }
+
+  std::string tolerating_text() const {
+    const char* ending = tolerating_.size() == 1 ? "s" : "";
+    return fmt::format("{0} call{1} {2}, but work{1} without it.", fmt::join(tolerating_, " and "),
+                       ending, name_);
+  }
+
+  bool is_required_in_vain() const {
+    return std::ranges::any_of(unaffected_, [&](const std::string& capability) {
+      return contains(required_by(model_.scenario(), capability), name_);
+    });
+  }
+
+  bool has_caller(const std::string& capability) const {
+    return std::ranges::any_of(needed_for(capability, model_.scenario()),
+                               [&](const std::string& other) {
+                                 return contains(needed_to_run(model_.spec(other)), name_);
+                               });
+  }
+
+  // A rough scenario lists all needs at the capability. Only the need of a component can be
+  // optional, and have a count of calls and a timeout.
+  void move_behind_fronts() {
+    for (const std::string& capability : sorted_names(lessons_.staging.deployment().probes())) {
+      const std::string front = front_of(model_.scenario(), capability);
+      const auto& direct = model_.scenario().capabilities().at(capability).needs();
+      const auto need = std::ranges::find(direct, name_, &v1::Need::name);
+      if (need == direct.end() || need->has_share() || need->has_within() || front == name_ ||
+          lessons_.staging.round_trips(front, capability).value_or(0) <= 0) {
+        continue;
+      }
+      const Evidence evidence = evidence_of(
+          trials_,
+          fmt::format("The calls to {} are assigned to {}, where requests arrive.", name_, front));
+      std::vector<std::pair<std::string, std::string>> values = {
+          {fmt::format("capabilities.{}.needs.{}", capability, name_), "null"}};
+      if (!has_caller(capability))
+        values.emplace_back(need_path(front, name_) + ".optional", "false");
+      model_.set(values, evidence);
+    }
+  }
+
+  std::vector<const PlayedTrial*> short_delays() const {
+    std::vector<const PlayedTrial*> delays = lessons_.of(name_, v1::Trial::KIND_DELAY);
+    std::erase_if(delays, [](const PlayedTrial* one) { return is_hang(one->trial()); });
+    return delays;
   }
 
   std::optional<v1::CallsPerRequest> delayed_calls(const std::string& capability) const {
-    const std::vector<const PlayedTrial*> delays = lessons_.of(name_, v1::Trial::KIND_DELAY);
+    const std::vector<const PlayedTrial*> delays = short_delays();
     const double usual = lessons_.staging.usual_s(capability);
     if (delays.empty() || usual <= 0 || !has_answer(delays[0]->trial(), delays[0]->seen))
       return std::nullopt;
@@ -98,14 +157,14 @@ class ComponentNeeds {
     calls.set_uncertainty(std::max(kTimeNoise, kTimeNoise * answer / delay));
     if (calls.uncertainty() > std::max(kRoughCalls, kRoughShare * calls.round_trips()))
       return std::nullopt;
+    // The median request makes a whole number of calls, and may miss a rare one.
+    calls.set_round_trips(std::round(calls.round_trips()));
+    const double counted = lessons_.staging.round_trips(name_, capability).value_or(0);
+    if (calls.round_trips() == 0 && counted > 0 && counted < kRoughCalls) return std::nullopt;
     return calls;
   }
 
-  void require(const std::string& capability) {
-    const Evidence evidence = evidence_of(
-        trials_, fmt::format("Without {}, {} fails.", name_, fmt::join(failing_, " and ")));
-    if (model_.spec(name_).fail_open())
-      model_.set("components." + name_ + ".fail_open", "false", evidence);
+  void require(const std::string& capability, const Evidence& evidence) {
     const NameList required = required_by(model_.scenario(), capability);
     if (contains(required, name_)) return;
     for (const std::string& caller : required) {
@@ -138,12 +197,25 @@ class ComponentNeeds {
     model_.set(need_path(front, name_) + ".optional", optional, evidence);
   }
 
+  // The measurement may end before a trial shows whether a call is optional.
+  void add_untested_need() {
+    for (const std::string& capability : sorted_names(lessons_.staging.deployment().probes())) {
+      const std::optional<v1::CallsPerRequest> waited = delayed_calls(capability);
+      if (!waited || waited->round_trips() < 1 || contains(tolerating_, capability) ||
+          has_caller(capability) || needed_for(capability, model_.scenario()).contains(name_)) {
+        continue;
+      }
+      add_need(capability, "false",
+               evidence_of(short_delays(),
+                           fmt::format("{} waits for {}. No trial showed that it works without it.",
+                                       capability, name_)));
+    }
+  }
+
   void make_optional() {
     const v1::Component spec = model_.spec(name_);
     if (spec.fail_open() || spec.has_queue()) return;
-    const Evidence evidence = evidence_of(
-        trials_,
-        fmt::format("{} calls {}, but works without it.", fmt::join(tolerating_, " and "), name_));
+    const Evidence evidence = evidence_of(trials_, tolerating_text());
     for (const std::string& capability : tolerating_) {
       if (!needed_for(capability, model_.scenario()).contains(name_))
         add_need(capability, "true", evidence);
@@ -158,8 +230,8 @@ class ComponentNeeds {
       }
       const auto& direct = model_.scenario().capabilities().at(capability).needs();
       if (std::ranges::count(direct, name_, &v1::Need::name) == 0) continue;
-      model_.set(fmt::format("capabilities.{}.needs.{}.optional", capability, name_), "true",
-                 evidence);
+      model_.note(fmt::format("{} Move it from the 'needs' of {} to those of its caller.",
+                              evidence.text, capability));
     }
   }
 
@@ -188,7 +260,7 @@ class ComponentNeeds {
     std::vector<const PlayedTrial*> trials;
     for (const std::string& capability : sorted_names(lessons_.staging.deployment().probes())) {
       std::optional<v1::CallsPerRequest> calls = delayed_calls(capability);
-      if (calls) trials = lessons_.of(name_, v1::Trial::KIND_DELAY);
+      if (calls) trials = short_delays();
       for (int i = 0; !calls && counted != nullptr && i < counted->calls_size(); ++i) {
         if (counted->calls(i).capability() == capability) calls = counted->calls(i);
       }
@@ -212,8 +284,9 @@ class ComponentNeeds {
   const std::string name_;
   MeasuredModel& model_;
   std::vector<const PlayedTrial*> trials_;  // in which it was lost
-  NameList failing_;                           // the capabilities that failed then
-  NameList tolerating_;                        // those that call it, and did not fail
+  NameList failing_;                        // the capabilities that failed then
+  NameList tolerating_;                     // those that call it, and did not fail
+  NameList unaffected_;                     // those that neither call it nor failed
 };
 
 }  // namespace

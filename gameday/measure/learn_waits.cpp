@@ -10,6 +10,7 @@
 
 #include "gameday/calibrate/correction_steps.h"
 #include "gameday/measure/learn.h"
+#include "gameday/plan/service.h"
 #include "scenarios/model/calls.h"
 #include "scenarios/model/readable.h"
 
@@ -21,13 +22,22 @@ using Trials = std::vector<const PlayedTrial*>;
 constexpr double kTimerNoise = 0.05;  // share of a wait
 constexpr double kAboutWhole = 0.25;  // attempts
 constexpr double kMostAttempts = 20;
+constexpr double kUsualRetries = 2;  // at most, as the rule of Need.retries says
 
 // What requests waited while one component was silent.
 struct Waits {
   std::optional<Span> span = {};  // the middle half of them
   bool are_answered = false;      // most requests then succeeded
   double calls = 1;               // that such a request makes, at most
+  Trials trials = {};
+
+  bool are_for_answers() const { return !trials.empty() && is_hang(trials[0]->trial()); }
 };
+
+bool overlap(const Span& one, const Span& other) {
+  return one.least <= other.most.value_or(one.least) &&
+         other.least <= one.most.value_or(other.least);
+}
 
 const v1::Retry& retries_of(const v1::Component& caller, const v1::Need& need) {
   return need.has_retries() ? need.retries() : caller.retries();
@@ -40,7 +50,7 @@ class WaitLearner {
   void learn() {
     std::vector<std::string> names = callers_first(model_.scenario());
     for (const std::string& name : names) {
-      waits_[name] = waits_for(name);
+      sort_waits(name);
       if (const auto& span = waits_[name].span)
         longest_ = std::max(longest_, span->most.value_or(span->least));
     }
@@ -49,37 +59,81 @@ class WaitLearner {
         learn_retries(caller, name);
     }
     std::ranges::reverse(names);
-    for (const std::string& name : names) learn_timeout(name);
+    for (const std::string& name : names) {
+      learn_timeout(name);
+      learn_connect_timeout(name);
+    }
   }
 
  private:
+  // A silent port stops a new connection, and a hang only its answer. Each can have its own
+  // timeout.
+  void sort_waits(const std::string& callee) {
+    const Waits silent = waits_for(callee, lessons_.of(callee, v1::Trial::KIND_SILENCE));
+    waits_[callee] = silent;
+    if (!silent.span || !lessons_.staging.gets_new_connections(callee)) return;
+    Trials hangs = lessons_.of(callee, v1::Trial::KIND_DELAY);
+    std::erase_if(hangs, [](const PlayedTrial* one) { return !is_hang(one->trial()); });
+    const Waits hung = waits_for(callee, hangs);
+    const std::vector<std::string> callers = callers_of(callee, lessons_, model_.scenario());
+    const bool is_stated =
+        callers.size() == 1 && need_of(model_.spec(callers[0]), callee).has_connect_timeout();
+    if (is_stated || (hung.span && !overlap(*hung.span, *silent.span))) {
+      connect_waits_[callee] = silent;
+      waits_[callee] = hung;
+    } else if (!hung.span) {
+      model_.note(fmt::format(
+          "Calls to {} open connections, and may wait longer or shorter for an answer than for "
+          "a connection. The variant has one timeout for both.",
+          callee));
+    }
+  }
+
+  void learn_connect_timeout(const std::string& callee) {
+    const std::string caller = only_caller(callee);
+    const Waits& waits = connect_waits_[callee];
+    if (caller.empty() || !waits.span) return;
+    Span span = *waits.span;
+    if (!is_own_timeout(caller, waits)) span.most.reset();
+    divide(span, caller, callee, waits);
+    model_.narrow(need_path(caller, callee) + ".connect_timeout", span,
+                  evidence_of(waits.trials, wait_text(callee, waits)));
+  }
+
   std::string only_caller(const std::string& callee) {
     const std::vector<std::string> callers = callers_of(callee, lessons_, model_.scenario());
-    if (const std::optional<Span>& span = waits_[callee].span; callers.size() > 1 && span) {
+    if (callers.size() > 1 && waits_[callee].span) {
       model_.note(fmt::format("{} It has several callers, so the timeout of none is known.",
-                              wait_text(callee, *span)));
+                              wait_text(callee, waits_[callee])));
     }
     return callers.size() == 1 ? callers.front() : "";
   }
 
-  Waits waits_for(const std::string& callee) const {
-    Waits waits;
+  Waits waits_for(const std::string& callee, const Trials& trials) const {
+    Waits waits{.trials = trials};
     std::vector<double> all;
     std::size_t answered = 0;
     double cut_short = 0;
+    double slack = 0;
     const std::vector<std::string> callers = callers_of(callee, lessons_, model_.scenario());
-    for (const PlayedTrial* one : lessons_.of(callee, v1::Trial::KIND_SILENCE)) {
+    for (const PlayedTrial* one : trials) {
       for (const auto& [capability, seen] : one->seen.capabilities) {
         const double slow = one->trial().slow_s().at(capability);
         const double usual = lessons_.staging.usual_s(capability);
-        for (const double took : seen.answers_after_s) all.push_back(took - usual);
+        // A wait that all requests have shows also if it is too short to harm them.
+        const bool do_all_wait = (one->trial().copies() < 2 || is_hang(one->trial())) &&
+                                 seen.failed == 0 && is_slower(median_of(seen.answers_s), usual);
+        const std::vector<double>& answers = do_all_wait ? seen.answers_s : seen.answers_after_s;
+        for (const double took : answers) all.push_back(took - usual);
         // An error can come at any point of the usual work.
         for (const double took : seen.errors_after_s) {
-          if (took > slow) all.push_back(took - usual / 2);
+          if (took <= slow && !is_slower(took, usual)) continue;
+          all.push_back(took - usual / 2);
+          slack = std::max(slack, usual / 2);
         }
-        answered += seen.answers_after_s.size();
+        answered += answers.size();
         if (seen.cut_short_s > slow) cut_short = std::max(cut_short, seen.cut_short_s - usual);
-        if (seen.answers_after_s.empty() || callers.size() != 1) continue;
+        if (answers.empty() || callers.size() != 1) continue;
         waits.calls = std::max(
             waits.calls, calls_per_request(need_of(model_.spec(callers[0]), callee), capability));
       }
@@ -87,25 +141,27 @@ class WaitLearner {
     std::ranges::sort(all);
     waits.are_answered = 2 * answered > all.size();
     if (std::cmp_greater_equal(all.size(), kFewestHarmed)) {
-      waits.span = {(1 - kTimerNoise) * all[all.size() / 4],
-                    (1 + kTimerNoise) * all[all.size() - 1 - all.size() / 4]};
+      const double shorter = all[all.size() / 4];
+      const double longer = all[all.size() - 1 - all.size() / 4];
+      waits.span = {shorter - std::min(shorter / 2, std::max(slack, kTimerNoise * shorter)),
+                    longer + std::max(slack, kTimerNoise * longer)};
       if (cut_short > kDifferentRatio * all.back()) waits.span->most.reset();
     } else if (cut_short > 0) {
-      waits = {.span = Span{.least = cut_short}};
+      waits = {.span = Span{.least = cut_short}, .trials = trials};
     }
     return waits;
   }
 
-  static std::string wait_text(const std::string& callee, const Span& span) {
-    if (!span.most)
-      return fmt::format("Requests waited at least {} for a silent {}.",
-                         readable_duration(span.least), callee);
-    const bool is_alike = *span.most < kDifferentRatio * span.least;
-    return fmt::format("Requests waited {} for a silent {}.",
-                       is_alike
-                           ? readable_duration((span.least + *span.most) / 2)
-                           : readable_duration(span.least) + " to " + readable_duration(*span.most),
-                       callee);
+  static std::string wait_text(const std::string& callee, const Waits& waits) {
+    const Span span = waits.span.value_or(Span());
+    std::string time = "at least " + readable_duration(span.least);
+    if (span.most && *span.most < kDifferentRatio * span.least) {
+      time = readable_duration((span.least + *span.most) / 2);
+    } else if (span.most) {
+      time = readable_duration(span.least) + " to " + readable_duration(*span.most);
+    }
+    return fmt::format("Requests waited {} for a {} {}.", time,
+                       waits.are_for_answers() ? "hanging" : "silent", callee);
   }
 
   void learn_retries(const std::string& caller, const std::string& callee) {
@@ -190,9 +246,11 @@ class WaitLearner {
     const double attempts = (refused - background) / calls;
     if (attempts < 1 - kAboutWhole || attempts > kMostAttempts) return;
     const Span span{std::floor(attempts + kAboutWhole) - 1, std::ceil(attempts - kAboutWhole) - 1};
-    model_.narrow(need_path(caller, callee) + ".retries.attempts", span,
-                  evidence_of(trials, fmt::format("Each request tried {:g} times to reach {}.",
-                                                  two_digits(attempts), callee)));
+    const std::string text = *span.most == 0
+                                 ? fmt::format("Refused calls to {} were not retried.", callee)
+                                 : fmt::format("Each request tried {:g} times to reach {}.",
+                                               two_digits(attempts), callee);
+    model_.narrow(need_path(caller, callee) + ".retries.attempts", span, evidence_of(trials, text));
   }
 
   // Whether the caller itself ended the waits, and not one nearer to the users.
@@ -212,8 +270,7 @@ class WaitLearner {
     std::optional<Span> span = waits.span;
     Evidence evidence = behind.evidence;
     if (span) {
-      evidence =
-          evidence_of(lessons_.of(callee, v1::Trial::KIND_SILENCE), wait_text(callee, *span));
+      evidence = evidence_of(waits.trials, wait_text(callee, waits));
       const double outer =
           waits.are_answered ? (1 + kTimerNoise) * span->most.value_or(span->least) : span->least;
       if (outer > behind_[caller].seconds) behind_[caller] = {outer, evidence};
@@ -234,16 +291,29 @@ class WaitLearner {
         model_.is_default(caller + ".timeout") ? "" : "components." + caller + ".timeout");
   }
 
-  // With one copy, a request waits once for each attempt, and for each call that it can do without.
+  // Without a working copy, a request waits for each attempt, and for each optional call.
   void divide(Span& span, const std::string& caller, const std::string& callee,
               const Waits& waits) const {
-    if (lessons_.staging.copies_of(callee).size() > 1 && !lessons_.staging.primary_of(callee))
-      return;
+    const auto copies = static_cast<double>(lessons_.staging.copies_of(callee).size());
+    if (copies > 1 && !lessons_.staging.primary_of(callee) && !waits.are_for_answers()) return;
     const v1::Need& need = need_of(model_.spec(caller), callee);
     const double calls = need.optional() && !need.parallel() ? waits.calls : 1;
     // What is retried after a refusal need not be retried after a timeout.
-    span.least /= calls * (1 + retries_of(model_.spec(caller), need).attempts());
+    const bool tries_all = retries_of(model_.spec(caller), need).next_replica();
+    span.least /= calls * std::max(1 + most_retries(caller, need), tries_all ? copies : 1);
     if (span.most) *span.most /= calls;
+  }
+
+  // Retries that nobody counted or stated would hide a short timeout, at which a slow callee fails.
+  // For an optional call, only the whole wait matters.
+  double most_retries(const std::string& caller, const v1::Need& need) const {
+    const v1::Component& spec = model_.spec(caller);
+    if (!need.has_retries() && !spec.has_retries()) return need.optional() ? 0 : kUsualRetries;
+    const std::string owner =
+        need.has_retries() ? need_path(caller, need.name()) : "components." + caller;
+    return model_.stated_at(owner + ".retries.attempts")
+        .value_or(Span())
+        .most.value_or(retries_of(spec, need).attempts());
   }
 
   // The longest wait for something that a component calls.
@@ -255,6 +325,7 @@ class WaitLearner {
   const Lessons& lessons_;
   MeasuredModel& model_;
   std::map<std::string, Waits> waits_;
+  std::map<std::string, Waits> connect_waits_;  // where they differ from `waits_`
   std::map<std::string, Behind> behind_;
   double longest_ = 0;
 };

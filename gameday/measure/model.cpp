@@ -7,6 +7,7 @@
 
 #include "gameday/calibrate/new_design.h"
 #include "scenarios/loader/load.h"
+#include "scenarios/loader/read_scalar.h"
 #include "scenarios/loader/stated_ranges.h"
 #include "scenarios/loader/value_paths.h"
 #include "scenarios/model/origins.h"
@@ -56,13 +57,23 @@ bool has_measured_values(const v1::Scenario& design) {
 }  // namespace
 
 Result<MeasuredModel> MeasuredModel::open(const ModelFile& file) {
+  if (file.variant == "base" || !misspelt(file.variant, v1::SPELLING_NAME).empty()) {
+    return Error{.message = fmt::format("a variant cannot be named '{}'", file.variant),
+                 .hint = "give --name lower-case letters, digits and dashes, but not 'base'"};
+  }
   MeasuredModel model(file);
   model.variant_ = {.name = file.variant,
                     .of = file.of,
                     .comment = {std::string(kMeasuredSignature) + " Each value has its origin."}};
   const LoadResult earlier = load_scenario_text(file.text, "scenario", {.variant = file.variant});
-  if (earlier.errors.empty() && has_measured_values(earlier.scenario) &&
-      (file.of.empty() || file.of == file.variant)) {
+  if (earlier.errors.empty() && has_measured_values(earlier.scenario)) {
+    if (!file.of.empty() && file.of != file.variant) {
+      return Error{
+          .code = Code::conflict,
+          .message = fmt::format("the variant '{}' has measured values already", file.variant),
+          .hint = fmt::format("continue it with --variant {}, or choose another name with --name",
+                              file.variant)};
+    }
     model.variant_ = {.name = file.variant, .of = file.variant};
   }
   if (Status loaded = model.load(model.variant_); !loaded) return loaded.error();

@@ -62,13 +62,16 @@ class MeasuredModel {
 
   // As a scenario writes it, with its ends rounded outwards.
   std::string span_text(const std::string& path, const Span& span) const;
+  // The range or the number that the design has there.
+  std::optional<Span> stated_at(const std::string& path) const;
+  // Whether an earlier measurement wrote the variant.
+  bool is_continued() const { return variant_.name == variant_.of; }
   // Whether the file leaves it to a default: "web.timeout".
   bool is_default(const std::string& name) const;
 
  private:
   explicit MeasuredModel(ModelFile file) : file_(std::move(file)) {}
   Status load(const NewVariant& variant);
-  std::optional<Span> stated_at(const std::string& path) const;
 
   ModelFile file_;
   NewVariant variant_;

@@ -44,6 +44,11 @@ struct TrialSighting {
 TrialSighting sighting_of(const v1::Trial& trial, const v1::TrialObservation& seen,
                           const v1::Deployment& deployment, double now_s = 0);
 
+// A delay that outlasts its trial: connections open, but no answer comes.
+inline bool is_hang(const v1::Trial& trial) {
+  return trial.kind() == v1::Trial::KIND_DELAY && trial.delay_s() >= trial.longest_s();
+}
+
 // Whether a longer fault would tell nothing more.
 bool has_answer(const v1::Trial& trial, const TrialSighting& sighting);
 

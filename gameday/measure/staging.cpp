@@ -91,6 +91,13 @@ std::optional<double> Staging::round_trips(const std::string& component,
   return std::nullopt;
 }
 
+bool Staging::gets_new_connections(const std::string& component) const {
+  const v1::ComponentBaseline* counted = baseline_of(component);
+  return counted != nullptr && std::ranges::any_of(counted->calls(), [](const auto& one) {
+           return 2 * one.connections() > 1;
+         });
+}
+
 bool Staging::is_front(const std::string& component) const {
   return std::ranges::all_of(deployment().probes(), [&](const auto& probe) {
     return front_of(scenario, probe.first) == component;

@@ -41,6 +41,8 @@ struct Staging {
   // The round trips that one request causes there. Absent if they could not be counted.
   std::optional<double> round_trips(const std::string& component,
                                     const std::string& capability) const;
+  // Whether most calls to it open a connection. A silent port then shows only the connect timeout.
+  bool gets_new_connections(const std::string& component) const;
   // Whether the requests of all probes enter the system there.
   bool is_front(const std::string& component) const;
 };

@@ -49,6 +49,7 @@ enum Round : std::uint8_t {
   kPrimary,
   kOnlyCopy,
   kHost,
+  kHang,
 };
 
 v1::State state_for(v1::Trial::Kind kind) {
@@ -130,7 +131,17 @@ class TrialListing {
     std::vector<StagedCopy> all = copies;
     std::ranges::copy(staging_.spares_of(name), std::back_inserter(all));
     add(trial, all, kRefusal, time_for_tests(), name + " refuses connections");
+    // With a primary or a quorum, it could start a failover.
+    if (!primary && !staging_.scenario.components().at(name).has_quorum()) add_hang(trial, copies);
     return true;
+  }
+
+  void add_hang(v1::Trial trial, const std::vector<StagedCopy>& copies) {
+    if (!staging_.gets_new_connections(trial.component())) return;
+    trial.set_kind(v1::Trial::KIND_DELAY);
+    trial.set_delay_s(longest_wait() + kToInject);
+    add(trial, copies, kHang, trial.delay_s(),
+        trial.component() + " accepts connections, but hangs");
   }
 
   void add_delay(v1::Trial trial, const std::vector<StagedCopy>& copies) {

@@ -40,11 +40,14 @@ std::vector<std::string> own_components(const std::string& capability,
   return names;
 }
 
-// Without the services that no capability needs.
+// Without the services that no capability needs, unless --target names them.
 discovery::Expected needed_components(const InitInput& input) {
   discovery::Expected expected = discovery::expected_in("", input.scenario);
   for (const std::string& name : sorted_names(expected)) {
-    if (expected.at(name).kind() == "service" && std::ranges::count(input.components, name) == 0) {
+    const bool is_named = std::ranges::any_of(
+        input.arguments.targets, [&](const auto& one) { return one.starts_with(name + "="); });
+    if (expected.at(name).kind() == "service" && !is_named &&
+        std::ranges::count(input.components, name) == 0) {
       expected.erase(name);
     }
   }

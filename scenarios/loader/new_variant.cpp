@@ -2,7 +2,10 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <deque>
+#include <map>
+#include <optional>
 
 #include "chokepoint/v1/scenario.pb.h"
 #include "scenarios/loader/load.h"
@@ -89,6 +92,78 @@ Result<Yaml> variant_entry(std::string_view scenario, const NewVariant& variant)
       {{variant.name, Yaml::of(*tree).style(Yaml::Style::block).comment_above(variant.comment)}});
 }
 
+// Gives the lines of a rewritten variant their comments back. A line that is gone leaves its
+// comment to the nearest one around it.
+std::string with_line_comments(const std::string& text, const YamlEditor& earlier,
+                               const std::string& variant) {
+  YamlEditor editor(text);
+  std::map<YamlEditor::Path, std::string> comments;
+  for (const YamlEditor::Path& path : earlier.paths()) {
+    std::string_view comment = earlier.find(path)->comment;
+    if (path.size() < 2 || path[0] != kVariants || path[1] != variant) continue;
+    comment.remove_prefix(std::min(comment.size(), comment.find_first_not_of("# ")));
+    if (comment.empty()) continue;
+    std::string& all = comments[editor.existing_prefix(path)];
+    all.append(all.empty() ? "" : "; ").append(comment);
+  }
+  for (const auto& [path, comment] : comments) editor.set_comment(path, comment);
+  return editor.text();
+}
+
+// The offset behind the brace that closes the one at `begin`. Nothing if a comment is between them.
+std::optional<std::size_t> end_of_braces(std::string_view text, std::size_t begin) {
+  int depth = 0;
+  char quote = 0;
+  for (std::size_t at = begin; at < text.size() && text[begin] == '{'; ++at) {
+    const char letter = text[at];
+    const bool starts_word =
+        at > begin && std::string_view(" \t\n{[,:'").find(text[at - 1]) != std::string_view::npos;
+    if (quote != 0) {
+      at += quote == '"' && letter == '\\' ? 1 : 0;
+      if (letter == quote) quote = 0;
+    } else if (starts_word && (letter == '"' || letter == '\'')) {
+      quote = letter;
+    } else if (starts_word && letter == '#') {
+      break;
+    } else if (letter == '{' || letter == '}') {
+      depth += letter == '{' ? 1 : -1;
+      if (depth == 0) return at + 1;
+    }
+  }
+  return std::nullopt;
+}
+
+Result<std::string> with_replaced(std::string_view scenario, const std::string& name,
+                                  const Yaml& entry) {
+  YamlEditor editor(scenario);
+  if (editor.find({kVariants, name}) != nullptr) {
+    editor.replace({kVariants, name}, entry);
+    return with_line_comments(editor.text(), editor, name);
+  }
+  const Source source("scenario", scenario, 0);
+  Problems problems;
+  const NodePtr variants = below(parse_document(source, problems), kVariants);
+  const Entry& old = *variants->find(name);
+  const std::string_view text = source.text();
+  const std::optional<std::size_t> end = end_of_braces(text, old.value->at.offset);
+  if (!end || old.value->at.offset < old.at.offset || !scenario.ends_with(text)) {
+    return Error{.code = Code::conflict,
+                 .message = fmt::format("cannot change the variant '{}' in this layout", name),
+                 .hint = "choose another name with --name"};
+  }
+  const std::string line = text[old.at.offset] == '"' ? entry.json() : entry.line();
+  const std::size_t byte_order_mark = scenario.size() - text.size();
+  return std::string(scenario).replace(byte_order_mark + old.at.offset, *end - old.at.offset, line,
+                                       1, line.size() - 2);
+}
+
+Result<std::string> with_appended(std::string_view scenario, const Yaml& entry) {
+  YamlEditor editor(scenario);
+  if (editor.append(kVariants, entry)) return editor.text();
+  return Error{.message = "cannot add a variant to a scenario in this layout",
+               .hint = "write 'variants' as a mapping of its own, not as an alias or its anchor"};
+}
+
 }  // namespace
 
 Result<std::string> text_of_variant(std::string_view scenario, const NewVariant& variant) {
@@ -100,24 +175,14 @@ Result<std::string> text_of_variant(std::string_view scenario, const NewVariant&
 Result<std::string> with_variant(std::string_view scenario, const NewVariant& variant) {
   const Result<Yaml> entry = variant_entry(scenario, variant);
   if (!entry) return entry.error();
-  YamlEditor editor(scenario);
-  if (variant.name == variant.of) {
-    if (editor.find({kVariants, variant.name}) == nullptr) {
-      return Error{
-          .code = Code::conflict,
-          .message = fmt::format("cannot change the variant '{}' between braces", variant.name),
-          .hint = "choose another name with --name"};
-    }
-    editor.replace({kVariants, variant.name}, *entry);
-  } else if (!editor.append(kVariants, *entry)) {
-    return Error{.message = "cannot add a variant to a scenario in this layout",
-                 .hint = "write 'variants' as a mapping of its own, not as an alias or its anchor"};
-  }
-  std::string text = editor.text();
+  const Result<std::string> text = variant.name == variant.of
+                                       ? with_replaced(scenario, variant.name, *entry)
+                                       : with_appended(scenario, *entry);
+  if (!text) return text.error();
   const LoadResult loaded =
-      load_scenario_text(text, "with the new variant", {.variant = variant.name});
+      load_scenario_text(*text, "with the new variant", {.variant = variant.name});
   if (!loaded.errors.empty()) return loaded.errors.front();
-  return text;
+  return *text;
 }
 
 }  // namespace chokepoint

@@ -10,3 +10,8 @@ add_test(NAME GameDayRun.MeasuresTheHealthySystemFirst
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/baseline_test.py ${PROJECT_BINARY_DIR}/bin)
 set_tests_properties(GameDayRun.MeasuresTheHealthySystemFirst PROPERTIES
   LABELS "e2e;system" TIMEOUT 180 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+
+add_test(NAME GameDayMeasure.LearnsAKnownShopAndLeavesNothingWhenKilled
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/measure_test.py ${PROJECT_BINARY_DIR}/bin)
+set_tests_properties(GameDayMeasure.LearnsAKnownShopAndLeavesNothingWhenKilled PROPERTIES
+  LABELS "e2e;system;apt-staging" TIMEOUT 300 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)

@@ -1,0 +1,128 @@
+#!/usr/bin/python3
+"""`chokepoint gameday measure --local` on a shop whose behaviour is known. Usage: measure_test.py BIN [TEST]
+
+The tests mostly wait, so each class runs at the same time in namespaces of its own.
+"""
+
+import json
+import os
+import pathlib
+import re
+import signal
+import subprocess
+import sys
+import unittest
+
+import yaml
+
+import known_shop
+from derived_setup_test import BIN, INSIDE, InNamespaces, answers, chokepoint_processes
+from network import NEW_NAMESPACES, ip, wait
+
+SCENARIO = """# A rough draft.
+scenario: shop
+components: {front: {needs: [store: {optional: true}, cache]}, store: {}, cache: {}, mail: {}}
+capabilities: {browse: front, order: front}
+users: {people: {rate: 4/s, uses: [browse, order]}}
+"""
+URLS = {name: f"http://127.0.0.1:{known_shop.PORTS['front']}/{name}" for name in ("browse", "order")}
+MEASURE = (BIN / "chokepoint", "gameday", "measure", "shop.yaml", "--local", "--deployment", "quick.yaml")
+
+
+def load_processes():
+    found = subprocess.run(["pgrep", "-f", "known_shop.py load"], capture_output=True, check=False)
+    return found.stdout.split()
+
+
+class OnKnownShop(InNamespaces):
+    def setUp(self):
+        super().setUp()
+        self.scenario = self.folder / "shop.yaml"
+        self.scenario.write_text(SCENARIO)
+        (self.folder / "quick.yaml").write_text("guards: {steady_before: 500ms}")
+        self.start(sys.executable, known_shop.__file__)
+        self.assertTrue(wait(lambda: answers(URLS["order"]), 60))
+        self.command(BIN / "chokepoint", "init", "shop.yaml", *(f"--probe={name}={url}" for name, url in URLS.items()),
+                     *(f"--target={name}={known_shop.PORTS[name]}" for name in ("front", "store", "cache", "mail")))
+
+    def rules(self):
+        return self.command("/usr/sbin/nft", "list", "ruleset")
+
+    def assert_nothing_is_left(self):
+        self.assertTrue(wait(lambda: not chokepoint_processes() and not load_processes(), 100), chokepoint_processes())
+        self.assertEqual(self.rules(), "")
+        self.assertNotIn("netem", self.command("tc", "qdisc"))
+        queues = pathlib.Path("/proc/net/netfilter/nfnetlink_queue")
+        self.assertEqual(queues.read_text() if queues.exists() else "", "")
+        self.assertTrue(all(map(answers, URLS.values())))
+        self.command(BIN / "chokepoint", "check", "shop.yaml")
+        self.assertTrue(self.scenario.read_text().startswith(SCENARIO))
+
+
+class Truth(OnKnownShop):
+    def test_learns_needs_retries_and_timeouts(self):
+        self.command(*MEASURE, "--records", "seen")
+
+        self.assert_nothing_is_left()
+        needs = yaml.safe_load(self.scenario.read_text())["variants"]["measured"]["components"]["front"]["needs"]
+        self.assertEqual({name: need["optional"] for name, need in needs.items()},
+                         {"store": False, "cache": True, "mail": False})
+        self.assertEqual({name: [next(iter(one)) for one in need["only_for"]] for name, need in needs.items()},
+                         {"store": ["browse", "order"], "cache": ["browse"], "mail": ["order"]})
+        for name, retries in known_shop.RETRIES.items():
+            counted = [int(number) for number in re.findall(r"\d+", str(needs[name]["retries"]["attempts"]))]
+            self.assertIn(retries, range(counted[0], counted[-1] + 1), name)
+            self.assertIn("timeout", needs[name])
+        rows = json.loads((self.folder / "seen/measurement.json").read_text())["rows"]
+        self.assertIn("ANSWER_FAILS", [row["after"] for row in rows if row["before"] != row["after"]])
+
+
+class Kills(OnKnownShop):
+    def measure_until(self, is_midway, *words):
+        run = self.start(*MEASURE, *words, start_new_session=True)
+        self.assertTrue(wait(lambda: run.poll() is not None or is_midway(), 100))
+        self.assertIsNone(run.poll(), "the measurement has ended too early")
+        return run
+
+    def kill(self, prefix):
+        os.kill(min(pid for pid, name in chokepoint_processes().items() if name.startswith(prefix)), signal.SIGKILL)
+
+    def test_a_killed_command_keeps_its_values_and_leaves_no_fault(self):
+        self.measure_until(lambda: not answers(URLS["order"]), "--only", "mail").kill()
+
+        self.assert_nothing_is_left()
+        self.assertIn("measured:", self.scenario.read_text())
+
+    def test_a_killed_agent_leaves_no_delay(self):
+        run = self.measure_until(lambda: "queue" in self.rules() or "netem" in self.command("tc", "qdisc"), "--only", "mail")
+        self.kill("chokepoint-agen")
+
+        self.assertIn(run.wait(100), (3, 4))
+        self.assert_nothing_is_left()
+
+    def test_a_killed_controller_leaves_no_load(self):
+        with (self.folder / "gameday/controller.yaml").open("a") as config:
+            print("load:", json.dumps({"command": [sys.executable, known_shop.__file__, "load", "{rate}"], "rate": "5/s"}),
+                  file=config)
+        run = self.measure_until(load_processes)
+        self.kill("chokepoint-cont")
+
+        self.assertEqual(run.wait(100), 4)
+        self.assert_nothing_is_left()
+
+
+def run_side_by_side():
+    if os.geteuid() != 0 or subprocess.run([*NEW_NAMESPACES, "true"], check=False).returncode != 0:
+        print("skipped: needs root and namespaces")
+        return 77
+    runs = [subprocess.Popen([*NEW_NAMESPACES, "--mount-proc", "--kill-child", sys.executable, __file__, BIN, name],
+                             env={**os.environ, INSIDE: "yes"}) for name in sys.argv[2:] or ("Truth", "Kills")]
+    return int(any([run.wait() for run in runs]))
+
+
+if __name__ == "__main__":
+    if INSIDE not in os.environ:
+        sys.exit(run_side_by_side())
+    subprocess.run(["mount", "-t", "tmpfs", "run", "/run"], check=True)  # also hides the host's Docker
+    ip("link", "set", "lo", "up")
+    unittest.main(argv=[sys.argv[0], *sys.argv[2:]], verbosity=2)

@@ -1,0 +1,99 @@
+#include "gameday/measure/agenda.h"
+
+#include <algorithm>
+
+#include "tests/gameday/measure/rehearsal.h"
+
+namespace chokepoint::controller {
+namespace {
+
+Reply unharmed(const TrialMoment& /*now*/) { return {}; }
+
+class AnAgenda : public Rehearsal {
+ protected:
+  void SetUp() override {
+    describe(R"(scenario: shop
+components: {front: {needs: [app, store]}, app: {replicas: 2}, store: {}}
+capabilities: {buy: front}
+users: {people: {rate: 2/s, uses: buy}}
+)");
+    run("front", {{"buy", 1}});
+    run("app", {{"buy", 1}}, {v1::REACH_REACHED, v1::REACH_REACHED});
+    run("store", {{"buy", 1}});
+  }
+
+  std::vector<v1::Trial::Kind> kinds_for(const std::string& component) const {
+    std::vector<v1::Trial::Kind> kinds;
+    for (const PlayedTrial& one : agenda_->played()) {
+      if (one.trial().component() == component) kinds.push_back(one.trial().kind());
+    }
+    return kinds;
+  }
+
+  // Why no trial may follow the first one, which ended so.
+  std::string stop_after(const std::function<void(v1::ShowReply&)>& change) {
+    agenda_.emplace(staging_, list_trials(staging_, {}).trials, 1000);
+    const PlannedTrial first = agenda_->take_next().value_or(PlannedTrial());
+    v1::ShowReply ended = play(first, unharmed);
+    ended.mutable_status()->set_reason("its reason");
+    change(ended);
+    return agenda_->add_played(first, ended);
+  }
+};
+
+TEST_F(AnAgenda, PlaysTheMildestFirstAndSparesTheOnlyFront) {
+  play_all(unharmed);
+
+  EXPECT_THAT(kinds_for("store"),
+              ::testing::ElementsAre(v1::Trial::KIND_DELAY, v1::Trial::KIND_REFUSE,
+                                     v1::Trial::KIND_SILENCE));
+  EXPECT_TRUE(kinds_for("front").empty());
+}
+
+TEST_F(AnAgenda, LosesNoFurtherCopyAfterHarmThatDidNotEnd) {
+  play_all(unharmed);
+  EXPECT_EQ(std::ranges::count(kinds_for("app"), v1::Trial::KIND_SILENCE), 2);
+
+  play_all([](const TrialMoment& now) { return Reply{now.trial.kind() == v1::Trial::KIND_DELAY}; });
+  EXPECT_EQ(std::ranges::count(kinds_for("app"), v1::Trial::KIND_SILENCE), 1);
+}
+
+TEST_F(AnAgenda, StaysWithinItsBudgetAndListsTheRest) {
+  play_all([](const TrialMoment&) { return Reply{false, 60}; }, 20);
+
+  v1::Measurement measurement;
+  agenda_->describe(measurement);
+  EXPECT_GT(measurement.fault_s(), 0);
+  EXPECT_LE(measurement.fault_s(), 20.1);
+  EXPECT_THAT(measurement.trials().rbegin()->result(), ::testing::HasSubstr("budget"));
+}
+
+TEST_F(AnAgenda, DoesNotTakeAwayWhatMustNeverBeDown) {
+  deployment().mutable_guards()->add_never_down("buy");
+
+  play_all(unharmed);
+
+  EXPECT_THAT(kinds_for("store"), ::testing::ElementsAre(v1::Trial::KIND_DELAY));
+  EXPECT_THAT(kinds_for("app"), ::testing::Not(::testing::Contains(v1::Trial::KIND_REFUSE)));
+}
+
+TEST_F(AnAgenda, GoesOnOnlyWhileUsersAreSafe) {
+  const auto trip_guard = [](v1::ShowReply& ended) {
+    ended.mutable_status()->set_state(v1::GAME_DAY_STATE_ABORTED);
+    ended.mutable_record()->mutable_game_day()->mutable_guard()->set_capability("buy");
+  };
+  EXPECT_EQ(stop_after(trip_guard), "");
+  EXPECT_NE(stop_after([](v1::ShowReply& ended) {
+              ended.mutable_record()->mutable_game_day()->mutable_recovery()->add_not_back("buy");
+            }),
+            "");
+  for (const auto state : {v1::GAME_DAY_STATE_ABORTED, v1::GAME_DAY_STATE_NOT_REVERTED}) {
+    EXPECT_EQ(stop_after([&](v1::ShowReply& ended) { ended.mutable_status()->set_state(state); }),
+              "its reason");
+  }
+  deployment().mutable_guards()->add_never_down("buy");
+  EXPECT_EQ(stop_after(trip_guard), "its reason");
+}
+
+}  // namespace
+}  // namespace chokepoint::controller

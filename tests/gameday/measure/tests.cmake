@@ -1,0 +1,2 @@
+chokepoint_tests(measure/tests LINKS chokepoint::gameday LABELS unit
+  FILES measure/agenda_test measure/learn_test measure/model_test measure/sighting_test)
