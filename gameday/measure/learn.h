@@ -35,6 +35,13 @@ void learn_waits(const Lessons& lessons, MeasuredModel& model);
 void learn_losses(const Lessons& lessons, MeasuredModel& model);
 void learn_capacity(const Lessons& lessons, MeasuredModel& model);
 
+// What the agents refused or dropped in a trial. Each attempt to call costs at least one packet.
+struct StoppedPackets {
+  double background = 0;  // what the healthy system sends in that time without the probes
+  double of_probes = 0;   // the rest
+};
+StoppedPackets stopped_packets(const PlayedTrial& played, const Staging& staging);
+
 Evidence evidence_of(const std::vector<const PlayedTrial*>& trials, std::string text);
 
 // The components, each before those that it needs.

@@ -77,22 +77,40 @@ class ComponentNeeds {
   void classify(const std::string& capability) {
     if (front_of(model_.scenario(), capability) == name_) return;
     bool is_tolerated = false;
+    bool is_met = false;
     for (const PlayedTrial* one : trials_) {
       const CapabilitySighting& seen = one->seen.capabilities.at(capability);
       if (seen.failed >= kFewestHarmed) return failing_.push_back(capability);
       const bool hits_all =
           one->trial().kind() == v1::Trial::KIND_REFUSE || one->trial().copies() < 2;
-      is_tolerated |= hits_all && seen.failed == 0 && seen.cut_short_s <= 0 &&
-                      has_answer(one->trial(), one->seen);
-      is_tolerated |= hits_all && seen.failed == 0 &&
-                      std::cmp_greater_equal(seen.answers_after_s.size(), kFewestHarmed);
+      if (!hits_all || seen.failed > 0) continue;
+      const bool has_waited = std::cmp_greater_equal(seen.answers_after_s.size(), kFewestHarmed);
+      if (!has_waited && (seen.cut_short_s > 0 || !has_answer(one->trial(), one->seen))) continue;
+      is_tolerated = true;
+      is_met = is_met || has_waited || has_met_calls(*one);
     }
+    if (!is_tolerated) return;
     // A request that does not reach it proves nothing: a cache may hide the call for a while.
+    if (!is_reached(capability)) return unaffected_.push_back(capability);
+    if (is_met) return tolerating_.push_back(capability);
+    model_.note(fmt::format(
+        "{} worked without {}, but the fault stopped too few of its calls to show that they are "
+        "optional. Check that agents offer all copies.",
+        capability, name_));
+  }
+
+  bool is_reached(const std::string& capability) const {
     const std::optional<v1::CallsPerRequest> waited = delayed_calls(capability);
-    const bool is_reached =
-        lessons_.staging.round_trips(name_, capability).value_or(0) >= kRoughCalls ||
-        (waited && waited->round_trips() >= kRoughCalls);
-    if (is_tolerated) (is_reached ? tolerating_ : unaffected_).push_back(capability);
+    return lessons_.staging.round_trips(name_, capability).value_or(0) >= kRoughCalls ||
+           (waited && waited->round_trips() >= kRoughCalls);
+  }
+
+  // After a failover, the calls may go to a copy that the fault does not hit.
+  bool has_met_calls(const PlayedTrial& trial) const {
+    double tests = 0;
+    for (const auto& [capability, seen] : trial.seen.capabilities)
+      tests += is_reached(capability) ? seen.tests : 0;
+    return stopped_packets(trial, lessons_.staging).of_probes >= kRoughCalls * tests;
   }
 
   std::string tolerating_text() const {
@@ -268,7 +286,9 @@ class ComponentNeeds {
       const bool is_left_out = !failing_.empty() && contains(tolerating_, capability);
       if (!calls || (is_needed && calls->round_trips() < kRoughCalls)) continue;
       // Only a refusal shows that a call for which nobody waits is not needed.
-      if (!is_left_out && calls->round_trips() < kRoughCalls && trials_.empty() &&
+      const bool is_cleared =
+          contains(tolerating_, capability) || contains(unaffected_, capability);
+      if (!is_cleared && calls->round_trips() < kRoughCalls &&
           lessons_.staging.round_trips(name_, capability).value_or(1) > 0) {
         continue;
       }
@@ -290,6 +310,25 @@ class ComponentNeeds {
 };
 
 }  // namespace
+
+StoppedPackets stopped_packets(const PlayedTrial& played, const Staging& staging) {
+  StoppedPackets packets;
+  if (const v1::ComponentBaseline* counted = staging.baseline_of(played.trial().component())) {
+    for (const v1::CopyBaseline& copy : counted->copies()) {
+      double seconds = 0;
+      double attempts = 0;
+      for (const v1::TrafficCount& count : copy.without_probes()) {
+        seconds += count.seconds();
+        attempts += static_cast<double>(std::max(count.connections(), count.round_trips()));
+      }
+      packets.background += seconds > 0 ? played.seen.length_s * attempts / seconds : 0;
+    }
+  }
+  packets.of_probes = -packets.background;
+  for (const v1::InjectionImpact& impact : played.day.impacts())
+    packets.of_probes += static_cast<double>(impact.count());
+  return packets;
+}
 
 void learn_needs(const Lessons& lessons, MeasuredModel& model) {
   for (const std::string& name : callers_first(model.scenario()))

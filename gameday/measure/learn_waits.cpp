@@ -197,23 +197,6 @@ class WaitLearner {
     }
   }
 
-  // Connections per second that the healthy system opens or uses without the probes.
-  double background_rate(const std::string& callee) const {
-    const v1::ComponentBaseline* counted = lessons_.staging.baseline_of(callee);
-    if (counted == nullptr) return 0;
-    double rate = 0;
-    for (const v1::CopyBaseline& copy : counted->copies()) {
-      double seconds = 0;
-      double attempts = 0;
-      for (const v1::TrafficCount& count : copy.without_probes()) {
-        seconds += count.seconds();
-        attempts += static_cast<double>(std::max(count.connections(), count.round_trips()));
-      }
-      rate += seconds > 0 ? attempts / seconds : 0;
-    }
-    return rate;
-  }
-
   bool are_errors_retried_elsewhere(const std::string& callee) const {
     return std::ranges::any_of(model_.scenario().components(), [&](const auto& entry) {
       return std::ranges::any_of(entry.second.needs(), [&](const v1::Need& need) {
@@ -238,12 +221,9 @@ class WaitLearner {
       if (!trips || (need.optional() && calls_per_request(need, capability) > 1)) return;
       calls += *trips > 0 ? seen.tests : 0;
     }
-    double refused = 0;
-    for (const v1::InjectionImpact& impact : trials[0]->day.impacts())
-      refused += static_cast<double>(impact.count());
-    const double background = background_rate(callee) * trials[0]->seen.length_s;
-    if (calls <= 0 || background > kAboutWhole * calls) return;
-    const double attempts = (refused - background) / calls;
+    const StoppedPackets refused = stopped_packets(*trials[0], lessons_.staging);
+    if (calls <= 0 || refused.background > kAboutWhole * calls) return;
+    const double attempts = refused.of_probes / calls;
     if (attempts < 1 - kAboutWhole || attempts > kMostAttempts) return;
     const Span span{std::floor(attempts + kAboutWhole) - 1, std::ceil(attempts - kAboutWhole) - 1};
     const std::string text = *span.most == 0

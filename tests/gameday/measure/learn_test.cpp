@@ -148,6 +148,16 @@ TEST_F(KnownShop, NeedsWhatItWaitsForUntilATrialShowsOtherwise) {
               UnorderedElementsAre("front", "store", "cache"));
 }
 
+TEST_F(KnownShop, KeepsANeedWhoseCallsTheFaultsMissed) {
+  describe_shop("needs: [store]");
+  count_ = nullptr;
+
+  const MeasuredModel model = measure([](const TrialMoment&) { return Reply{}; });
+
+  EXPECT_THAT(required_by(model.scenario(), "browse"), UnorderedElementsAre("front", "store"));
+  EXPECT_THAT(model.notes(), ::testing::Contains(::testing::HasSubstr("too few of its calls")));
+}
+
 TEST_F(KnownShop, KeepsANeedThatNoProbeCallsAndSaysSo) {
   describe_shop("needs: [archive]");
 
