@@ -12,6 +12,7 @@
 #include "cli/remote/controller_client.h"
 #include "cli/render/gameday_status.h"
 #include "cli/render/json.h"
+#include "cli/render/measurement.h"
 #include "cli/render/observed.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/signals.h"
@@ -119,6 +120,7 @@ Exit watch_and_finish(ControllerClient& client, const GameDayArguments& argument
 }  // namespace
 
 std::string report_of(const v1::ShowReply& reply, Exit exit, Colour colour) {
+  if (reply.plan().has_trial()) return trial_text(reply, colour);
   const v1::RunRecord& record = reply.record();
   const Predicted predicted = predicted_by(reply.plan());
   const v1::Comparison comparison =

@@ -159,7 +159,8 @@ class MeasureRun {
                                            .components = arguments_.components,
                                            .longest_s = arguments_.longest_s});
     notes_ = std::move(list.notes);
-    agenda_.emplace(staging_, std::move(list.trials), arguments_.budget_s);
+    agenda_ =
+        std::make_unique<controller::Agenda>(staging_, std::move(list.trials), arguments_.budget_s);
     const Errors refusals = drop_refused(**client);
     if (!agenda_->pending().empty()) return check_budget();
     if (!refusals.empty()) return {refusals.front()};
@@ -320,7 +321,7 @@ class MeasureRun {
   bool is_continued_ = false;  // an earlier measurement wrote the variant
   v1::ControllerAddress address_;
   controller::Staging staging_;
-  std::optional<controller::Agenda> agenda_;
+  std::unique_ptr<controller::Agenda> agenda_;
   std::vector<std::string> notes_;
   std::vector<std::string> learnt_notes_;
   v1::Measurement measurement_;

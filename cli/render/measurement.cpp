@@ -11,6 +11,10 @@
 #include "base/shell.h"
 #include "cli/render/conditions.h"
 #include "cli/render/table.h"
+#include "gameday/measure/sighting.h"
+#include "gameday/measure/staging.h"
+#include "gameday/plan/states.h"
+#include "gameday/plan/watch.h"
 #include "scenarios/model/readable.h"
 
 namespace chokepoint::cli {
@@ -130,6 +134,32 @@ std::string measurement_text(const v1::Measurement& measurement, Colour colour) 
              "Next: chokepoint search {0} --variant {1}\n      chokepoint gameday run {0} "
              "--variant {1} --finding 1\n",
              file, shell_quoted(measurement.variant()));
+}
+
+std::string trial_text(const v1::ShowReply& reply, Colour colour) {
+  const v1::GameDayStatus& status = reply.status();
+  const controller::TrialSighting seen = controller::sighting_of(
+      reply.plan().trial(), reply.record().game_day().observation(), reply.plan().deployment());
+  std::string text = fmt::format("{} is a trial of `gameday measure`: {}\n", status.id(),
+                                 fmt::join(status.faults(), ", "));
+  Table table({Align::left, Align::right, Align::right, Align::right});
+  table.add({{"capability", Tone::dim},
+             {"tests", Tone::dim},
+             {"failed", Tone::dim},
+             {"median answer", Tone::dim}});
+  for (const auto& [capability, one] : seen.capabilities) {
+    table.add(
+        {{capability},
+         {std::to_string(one.tests)},
+         {std::to_string(one.failed)},
+         {one.answers_s.empty() ? "-" : readable_duration(controller::median_of(one.answers_s))}});
+  }
+  if (seen.length_s > 0)
+    text +=
+        heading("Observed for " + readable_duration(seen.length_s), colour) + table.text(colour);
+  if (status.has_recovery()) text += "\n" + controller::text_of(status.recovery());
+  return text + fmt::format("\n{}{}{}\n", controller::text_of(status.state()),
+                            status.reason().empty() ? "" : ": ", status.reason());
 }
 
 }  // namespace chokepoint::cli

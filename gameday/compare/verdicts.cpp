@@ -293,7 +293,8 @@ GameDayVerdicts judge_game_day(const Prediction& prediction, const v1::RunRecord
     verdicts.warnings = possible_causes(prediction, record);
   }
   judge_placement(prediction, verdicts);
-  if (prediction.objectives) {
+  // A trial ends too early to show that a system holds.
+  if (prediction.objectives && !record.game_day().has_trial()) {
     v1::Judgement judgement = observed_harm(prediction, record, is_whole).judgement;
     sim::add_open_points(open_points_of(prediction, record, is_whole), judgement);
     verdicts.judgement = std::move(judgement);

@@ -235,7 +235,8 @@ class WaitLearner {
 
   // Whether the caller itself ended the waits, and not one nearer to the users.
   bool is_own_timeout(const std::string& caller, const Waits& waits) const {
-    return waits.are_answered || kDifferentRatio * waits.span->most.value_or(longest_) < longest_ ||
+    return waits.are_answered ||
+           kDifferentRatio * waits.span.value_or(Span()).most.value_or(longest_) < longest_ ||
            std::ranges::any_of(lessons_.staging.deployment().probes(), [&](const auto& probe) {
              return front_of(model_.scenario(), probe.first) == caller;
            });

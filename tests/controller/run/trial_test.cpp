@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "gameday/compare/verdicts.h"
 #include "tests/controller/run/running_day.h"
 
 namespace chokepoint::controller {
@@ -13,6 +14,7 @@ using ATrial = ThatRuns;
 // Its faults would outlast the wait of the test.
 v1::GameDayPlan plan_of_trial(v1::Trial::Kind kind, double longest_s) {
   v1::GameDayPlan plan = lasting_plan();
+  plan.add_faults("measure-db");
   plan.clear_windows();
   plan.clear_bands();
   plan.mutable_deployment()->mutable_guards()->set_outside_band(60);
@@ -41,6 +43,7 @@ TEST_F(ATrial, EndsWhenItHasItsAnswerAndKeepsEachTest) {
   for (const v1::ProbeTest& test : seen.tests())
     failed += !test.is_good() && test.at_s() >= seen.from_s() && test.at_s() < seen.to_s() ? 1 : 0;
   EXPECT_GE(failed, 8);
+  EXPECT_FALSE(judge_game_day(stored_.plan, record()).judgement);
 }
 
 TEST_F(ATrial, EndsAfterItsLongestTimeWithoutAnAnswer) {

@@ -32,7 +32,7 @@ users: {people: {rate: 2/s, uses: buy}}
 
   // Why no trial may follow the first one, which ended so.
   std::string stop_after(const std::function<void(v1::ShowReply&)>& change) {
-    agenda_.emplace(staging_, list_trials(staging_, {}).trials, 1000);
+    agenda_ = std::make_unique<Agenda>(staging_, list_trials(staging_, {}).trials, 1000);
     const PlannedTrial first = agenda_->take_next().value_or(PlannedTrial());
     v1::ShowReply ended = play(first, unharmed);
     ended.mutable_status()->set_reason("its reason");

@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -122,7 +123,7 @@ class Rehearsal : public ::testing::Test {
 
   void play_all(const Behaviour& behaviour, double budget_s = 1000,
                 const TrialRequest& request = {}) {
-    agenda_.emplace(staging_, list_trials(staging_, request).trials, budget_s);
+    agenda_ = std::make_unique<Agenda>(staging_, list_trials(staging_, request).trials, budget_s);
     while (std::optional<PlannedTrial> next = agenda_->take_next()) {
       const v1::ShowReply ended = play(*next, behaviour);
       ASSERT_EQ(agenda_->add_played(*std::move(next), ended), "");
@@ -144,7 +145,7 @@ class Rehearsal : public ::testing::Test {
   std::string text_;
   Staging staging_;
   std::function<void(const v1::Trial&, v1::GameDayOrigin&)> count_;  // what agents add to a record
-  std::optional<Agenda> agenda_;
+  std::unique_ptr<Agenda> agenda_;
 };
 
 }  // namespace chokepoint::controller
