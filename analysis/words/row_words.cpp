@@ -244,7 +244,7 @@ v1::EventVerdict worded_row(const SearchEvidence& found, const EventRow& row) {
   } else if (verdict.answer() == v1::ANSWER_HOLDS) {
     describe_outcome(found.space, row.worst_harmless, verdict);
     if (!row.exceptions.empty())
-      verdict.set_reason("unless it is all of " + any_of_list(row.exceptions, 2));
+      verdict.set_reason("unless all replicas of " + any_of_list(row.exceptions, 2) + " fail");
   } else if (verdict.event() == events::kData && row.outcome != nullptr &&
              row.outcome->run->lost_writes_s() > 0) {
     verdict.set_lost_writes_s(row.outcome->run->lost_writes_s());

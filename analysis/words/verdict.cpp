@@ -155,7 +155,8 @@ std::string search_headline(const v1::SearchReport& report, bool has_exceptions)
   if (has_exceptions || std::ranges::any_of(report.events(), is_open) ||
       !std::ranges::all_of(report.findings(), &v1::Finding::is_inherent))
     return "No weakness is confirmed, but open questions could change that.";
-  std::string text = "No weakness found: it survives the loss of any one machine, rack or zone";
+  std::string text = report.unconfirmed().empty() ? "No weakness found" : "No confirmed weakness";
+  text += ": it survives the loss of any one machine, rack or zone";
   for (const v1::Finding& finding : report.findings()) {
     if (finding.failures(0).kind() == kinds::kPlace)
       text += ", but not of all of " + finding.failures(0).name();

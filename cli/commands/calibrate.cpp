@@ -186,7 +186,7 @@ class Calibration {
     if (arguments_.free.empty() &&
         controller::measured_values(calibrating_.records, of_, {}).changes.empty()) {
       return fail(io_,
-                  Error{.message = "there is nothing to fit, and no baseline has corrected a value",
+                  Error{.message = "there is nothing to fit, and no game day has corrected a value",
                         .hint = "name a parameter with --free PATH=FROM..TO"});
     }
     if (arguments_.free.size() > controller::kMostParameters) {

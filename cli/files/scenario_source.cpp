@@ -124,9 +124,12 @@ void ScenarioSource::import_from(const std::vector<std::string>& paths, const Io
   const auto counted = [](std::size_t count, const char* noun) {
     return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
   };
-  spdlog::info("imported {} from {}, with {}; to review them: {}",
-               counted(draft.components, "component"), counted(imported->read.size(), "file"),
-               counted(draft.notes.size(), "assumption"), import_command_);
+  const std::string assumptions =
+      draft.notes.empty() ? ""
+                          : fmt::format(", with {}; to review them: {}",
+                                        counted(draft.notes.size(), "assumption"), import_command_);
+  spdlog::info("imported {} from {}{}", counted(draft.components, "component"),
+               counted(imported->read.size(), "file"), assumptions);
   if (content || std::ranges::count(paths, "-") > 0) return;
   files_ = std::make_shared<const ImportedFiles>(ImportedFiles{
       paths, repository_options(io), std::move(imported->facts), imported->gaps.size()});

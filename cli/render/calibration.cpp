@@ -74,7 +74,7 @@ std::string days_of(const v1::Calibration& calibration, Colour colour) {
   Table table({Align::left, Align::left, Align::right, Align::left});
   for (const v1::Comparison& one : calibration.after()) {
     const std::string outside = outside_of(one);
-    table.add({{one.game_day().empty() ? "baseline" : one.game_day()},
+    table.add({{one.game_day().empty() ? "healthy system" : one.game_day()},
                {one.variant().empty() ? "base" : one.variant()},
                {fmt::format("{:.3f}", one.score())},
                {outside.empty() ? "inside" : "outside: " + outside,

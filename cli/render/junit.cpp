@@ -224,7 +224,7 @@ std::string junit_report(const v1::GameDayPlan& plan, const v1::RunRecord& recor
                          xml_escaped(verdicts.judgement->reason()));
   }
   for (const v1::Correction& correction : record.game_day().corrections()) {
-    notes += fmt::format("baseline: {}\n", xml_escaped(correction.text()));
+    notes += fmt::format("healthy system: {}\n", xml_escaped(correction.text()));
   }
   for (const std::string& warning : verdicts.warnings) {
     notes += fmt::format("warning: {}\n", xml_escaped(warning));

@@ -148,7 +148,7 @@ class ReviewWriter {
         return sim::is_service_outage(*one) && one->question().empty();
       });
     }
-    const char* more = listed.empty() ? "" : " These are unconfirmed:";
+    const char* more = listed.empty() ? "" : " These need your answer:";
     if (std::ranges::none_of(report_.findings(), sim::is_distinct_weakness)) {
       text_ += hanging_lines("", report_.headline() + more, colour_, Tone::strong);
     } else if (!has_facts && !services.empty()) {

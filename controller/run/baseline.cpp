@@ -66,7 +66,7 @@ class BaselineRun {
       play_rounds();
       obstacle = active_fault();
     }
-    if (is_cancelled_()) reply_.add_problems()->set_message("the baseline was cancelled");
+    if (is_cancelled_()) reply_.add_problems()->set_message("the measurement was cancelled");
     if (!reply_.problems().empty()) return reply_;
     v1::Baseline& baseline = *reply_.mutable_baseline();
     baseline.set_measured_at(seconds_since_1970());

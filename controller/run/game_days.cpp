@@ -234,7 +234,7 @@ v1::BaselineReply GameDays::measure(const v1::Deployment& deployment,
     return true;
   };
   const Result<Askers> askers = wait_for_turn() ? baseline_askers(deployment, config_)
-                                                : Error{.message = "the baseline was cancelled"};
+                                                : Error{.message = "the measurement was cancelled"};
   if (askers) return measure_baseline(deployment, *askers, registry_, is_cancelled);
   v1::BaselineReply reply;
   *reply.mutable_problems() = check_reply({askers.error()}).problems();

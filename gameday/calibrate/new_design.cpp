@@ -26,7 +26,7 @@ std::string design_name(const v1::Comparison& comparison) {
 }
 
 std::string name_of(const v1::Comparison& comparison) {
-  return comparison.game_day().empty() ? "a baseline" : comparison.game_day();
+  return comparison.game_day().empty() ? "the healthy system" : comparison.game_day();
 }
 
 bool is_decided_by(const std::string& change, const std::vector<std::string>& others) {

@@ -174,8 +174,8 @@ std::vector<FaultImpact> unproven_faults(const v1::RunRecord& record) {
 std::string text_of(const FaultImpact& impact) {
   if (impact.status == FaultImpact::Status::not_counted && impact.is_path_unknown) {
     return fmt::format(
-        "nothing proves that '{}' hit a copy that the probes reach: the baseline could not tell, "
-        "or another fault may have moved their path",
+        "nothing proves that '{}' hit a copy that the probes reach: the healthy system did not "
+        "show it, or another fault may have moved their path",
         impact.fault);
   }
   if (impact.status == FaultImpact::Status::not_counted) {

@@ -85,7 +85,7 @@ class Work {
                                .at(event.subject().substr(slash + 1));
     const Action action = action_of(step);
     if (action.name.empty() || step.has_repair()) return;
-    // When it opens is in the plan already.
+    // The plan already has the reopening time.
     if (step.has_restart() && can_halt(action.target)) return;
     const std::string component = action.target.substr(0, action.target.find('/'));
     if (!deployment_.components().contains(component) && !probed_.contains(component)) return;

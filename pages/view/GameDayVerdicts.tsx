@@ -125,7 +125,7 @@ export function GameDayVerdicts({ record, comparison }: { record: RunRecord | un
       <Verdict title="Prediction" verdict={judged?.prediction} />
       <Verdict title="As written" verdict={written && written.result === judged?.prediction?.result ? { ...written, reasons: [] } : written} />
       <Notes title="Recovery" lines={judged?.recovery ? [recovery_in_words(judged.recovery)] : []} />
-      <Notes title="Baseline" lines={(origin?.corrections ?? []).map((one) => one.text)} />
+      <Notes title="Healthy system" lines={(origin?.corrections ?? []).map((one) => one.text)} />
       <Notes title="Confirmed writes" lines={(origin?.writes ?? []).map(writes_text)} />
       {faults.length > 0 && (
         <div>
