@@ -12,7 +12,7 @@ from xml.etree import ElementTree
 from fixture import BIN, ROOT, ReleasedFiles, lost_keys, read_json
 
 SVG = "{http://www.w3.org/2000/svg}"
-# These parts of a deployment moved to the configurations; docs/compatibility.md lists them.
+# These parts of a deployment moved to the configurations; CHANGELOG.md lists them.
 MOVED = (".deployment.blast_radius", ".deployment.probes.trade.http", ".deployment.probes.view.http",
          ".deployment.components.book.members[].method", ".deployment.components.book.members[].result")
 

@@ -3,7 +3,7 @@
 
 The commands are the lines of `sh` blocks, and those after a $ in `console` blocks. Below these, the page shows what they print;
 `...` stands for omitted lines, or for the rest of one.
-A `yaml` block after "Add these lines" goes to the end of first.yaml; one after "Save this as `FILE`" becomes that file.
+A `yaml` or `hcl` block after "Add these lines" goes to the end of first.yaml; one after "Save this as `FILE`" becomes that file.
 A comment such as `# exit code 3` names the exit code when it is not 0.
 Ports, processes and /var/lib are those of the test.
 """
@@ -42,9 +42,9 @@ def enter_namespaces():
 
 def commands(page):
     """Each command with the text that the page shows below it."""
-    for found in re.finditer(r"^```(sh|console|yaml)\n(.*?)^```", page, re.M | re.S):
+    for found in re.finditer(r"^```(sh|console|yaml|hcl)\n(.*?)^```", page, re.M | re.S):
         kind, block = found.groups()
-        if kind == "yaml":
+        if kind in ("yaml", "hcl"):
             before = page[:found.start()].rsplit("\n\n", 2)[1]
             if "Add these lines" in before:
                 yield f"cat >> first.yaml << 'END'\n{block}END", ""
