@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "base/sorted.h"
@@ -62,11 +63,17 @@ std::optional<PlannedTrial> Agenda::take_next() {
     return true;
   });
   if (pending_.empty()) return std::nullopt;
-  // Time is kept for the more urgent trials, as if each took its longest.
+  // Time is kept for more urgent components. Most trials end early, and a long one makes others
+  // needless, so each component counts with its longest.
   const auto leaves_time = [&](const PlannedTrial& planned) {
+    std::map<std::string, double> longest;
+    for (const PlannedTrial& other : pending_) {
+      if (other.urgency >= planned.urgency) continue;
+      double& seconds = longest[other.trial.component()];
+      seconds = std::max(seconds, other.trial.longest_s());
+    }
     double needed = planned.trial.longest_s();
-    for (const PlannedTrial& other : pending_)
-      needed += other.urgency < planned.urgency ? other.trial.longest_s() : 0;
+    for (const auto& [component, seconds] : longest) needed += seconds;
     return needed <= left;
   };
   auto next = std::ranges::find_if(
