@@ -56,6 +56,7 @@ std::string chain_text(const v1::SourceChange& change) {
   const std::string& file = change.location().file();
   for (const v1::SourceLine& line : change.location().lines()) {
     std::string link = line.meaning().empty() ? quoted_setting(line) : line.meaning();
+    if (!line.meaning().empty() && !line.value().empty()) link = quoted_setting(line) + " " + link;
     if (line.line() > 0)
       link +=
           fmt::format(" ({}{})", line.file() == file ? "line " : line.file() + ":", line.line());

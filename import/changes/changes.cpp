@@ -205,7 +205,9 @@ class Classifier {
     }
     if (!effect.removed.empty()) {
       result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
-      result.set_text("it removes " + abridged({effect.removed.begin(), effect.removed.end()}));
+      // A part of fewer instances can get another name in the model, and is still there.
+      if (result.attribute() != "instances")
+        result.set_text("it removes " + abridged({effect.removed.begin(), effect.removed.end()}));
     } else if (result.takes_away()) {
       // The model does not know all that a rule or a route lets pass.
       result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
