@@ -143,6 +143,7 @@ class LossLearner {
     if (spec.fail_open() || spec.has_shard_size() || !has_replicas(spec))
       return model_.note(evidence.text);
     const Span span{shortest / kPhase, std::max(kFastCheck, kPhase * longest)};
+    note_missing_proxy(trials);
     Span leaves = span;
     if (spec.has_standby()) {
       learn_takeover(span, longest, evidence);
@@ -158,6 +159,23 @@ class LossLearner {
       const std::string path = need_path(caller, name_) + ".leaves_after";
       model_.set(path, model_.span_text(path, leaves), evidence);
     }
+  }
+
+  // Simulated users do not try another copy, so they fail where real ones wait.
+  void note_missing_proxy(const Trials& trials) {
+    if (!lessons_.staging.is_front(name_)) return;
+    const auto were_answered = [](const auto& entry) {
+      return !entry.second.answers_after_s.empty();
+    };
+    if (std::ranges::none_of(trials, [&](const PlayedTrial* one) {
+          return std::ranges::any_of(one->seen.capabilities, were_answered);
+        }))
+      return;
+    model_.note(fmt::format(
+        "Requests that met a silent copy of {} were answered late, but the scenario counts them as "
+        "failed, so "
+        "its p95 is too good. Add the proxy in front of {} as a component, and measure again.",
+        name_, name_));
   }
 
   // The time that the health checks of the scenario need. Nothing if it states none.
@@ -180,8 +198,8 @@ class LossLearner {
   void learn_checks(double shortest, double longest, const Evidence& evidence) {
     const std::optional<Span> stated = detection();
     // Slower callers have their own field.
-    const bool is_late =
-        stated && longest > *stated->most + kFastCheck && staying_callers().empty();
+    const bool is_late = stated && longest > stated->most.value_or(longest) + kFastCheck &&
+                         staying_callers().empty();
     if (stated && stated->least <= shortest + kFastCheck && !is_late) return;
     const double timeout = std::min(model_.spec(name_).health_check().timeout(), kFastCheck);
     const Span every{std::max(kShortestCheck, (shortest - timeout) / kMisses),
@@ -207,7 +225,8 @@ class LossLearner {
     const std::string takes = path_ + ".standby.takes";
     const double least = std::max(0.0, span.least - checked->least);
     values.emplace_back(
-        takes, model_.span_text(takes, {least, std::max(least, *span.most - checked->least)}));
+        takes,
+        model_.span_text(takes, {least, std::max(least, span.most.value_or(0) - checked->least)}));
     values.emplace_back(path_ + ".standby.automatic", "true");
     model_.set(values, evidence);
   }

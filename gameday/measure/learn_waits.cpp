@@ -28,7 +28,6 @@ constexpr double kUsualRetries = 2;  // at most, as the rule of Need.retries say
 struct Waits {
   std::optional<Span> span = {};  // the middle half of them
   bool are_answered = false;      // most requests then succeeded
-  double calls = 1;               // that such a request makes, at most
   Trials trials = {};
 
   bool are_for_answers() const { return !trials.empty() && is_hang(trials[0]->trial()); }
@@ -69,12 +68,12 @@ class WaitLearner {
   // A silent port stops a new connection, and a hang only its answer. Each can have its own
   // timeout.
   void sort_waits(const std::string& callee) {
-    const Waits silent = waits_for(callee, lessons_.of(callee, v1::Trial::KIND_SILENCE));
+    const Waits silent = waits_for(lessons_.of(callee, v1::Trial::KIND_SILENCE));
     waits_[callee] = silent;
     if (!silent.span || !lessons_.staging.gets_new_connections(callee)) return;
     Trials hangs = lessons_.of(callee, v1::Trial::KIND_DELAY);
     std::erase_if(hangs, [](const PlayedTrial* one) { return !is_hang(one->trial()); });
-    const Waits hung = waits_for(callee, hangs);
+    const Waits hung = waits_for(hangs);
     const std::vector<std::string> callers = callers_of(callee, lessons_, model_.scenario());
     const bool is_stated =
         callers.size() == 1 && need_of(model_.spec(callers[0]), callee).has_connect_timeout();
@@ -109,13 +108,12 @@ class WaitLearner {
     return callers.size() == 1 ? callers.front() : "";
   }
 
-  Waits waits_for(const std::string& callee, const Trials& trials) const {
+  Waits waits_for(const Trials& trials) const {
     Waits waits{.trials = trials};
     std::vector<double> all;
     std::size_t answered = 0;
     double cut_short = 0;
     double slack = 0;
-    const std::vector<std::string> callers = callers_of(callee, lessons_, model_.scenario());
     for (const PlayedTrial* one : trials) {
       for (const auto& [capability, seen] : one->seen.capabilities) {
         const double slow = one->trial().slow_s().at(capability);
@@ -133,9 +131,6 @@ class WaitLearner {
         }
         answered += answers.size();
         if (seen.cut_short_s > slow) cut_short = std::max(cut_short, seen.cut_short_s - usual);
-        if (answers.empty() || callers.size() != 1) continue;
-        waits.calls = std::max(
-            waits.calls, calls_per_request(need_of(model_.spec(callers[0]), callee), capability));
       }
     }
     std::ranges::sort(all);
@@ -272,17 +267,16 @@ class WaitLearner {
         model_.is_default(caller + ".timeout") ? "" : "components." + caller + ".timeout");
   }
 
-  // Without a working copy, a request waits for each attempt, and for each optional call.
+  // Without a working copy, a request waits for each attempt. A simulated one makes no further
+  // call to a need that has failed, so the timeout of an optional need stands for all its calls.
   void divide(Span& span, const std::string& caller, const std::string& callee,
               const Waits& waits) const {
     const auto copies = static_cast<double>(lessons_.staging.copies_of(callee).size());
     if (copies > 1 && !lessons_.staging.primary_of(callee) && !waits.are_for_answers()) return;
     const v1::Need& need = need_of(model_.spec(caller), callee);
-    const double calls = need.optional() && !need.parallel() ? waits.calls : 1;
     // What is retried after a refusal need not be retried after a timeout.
     const bool tries_all = retries_of(model_.spec(caller), need).next_replica();
-    span.least /= calls * std::max(1 + most_retries(caller, need), tries_all ? copies : 1);
-    if (span.most) *span.most /= calls;
+    span.least /= std::max(1 + most_retries(caller, need), tries_all ? copies : 1);
   }
 
   // Retries that nobody counted or stated would hide a short timeout, at which a slow callee fails.

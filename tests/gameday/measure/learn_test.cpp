@@ -119,6 +119,12 @@ TEST_F(KnownShop, IsLearntFromComponentsWithoutNeeds) {
   expect_truth(measure_shop());
 }
 
+TEST_F(KnownShop, KeepsTheWholeWaitForAnOptionalNeedWithManyCalls) {
+  callees_.at("cache").calls.at("browse") = 10;
+  describe_shop("");
+  expect_around(measure_shop(), "front.needs.cache.timeout", 0.7, 1.3);
+}
+
 TEST_F(KnownShop, IsLearntFromNeedsThatAreAllAtTheCapability) {
   describe_shop("", "[front, store, cache, mail]");
   expect_truth(measure_shop());
@@ -267,6 +273,25 @@ TEST_F(KnownCopies, AreCountedAndLeftAfterTheObservedTime) {
 TEST_F(KnownCopies, ThatHarmUntilTheEndGiveOnlyALowerBound) {
   expect_only_lower_bound(measure_copies("", v1::REACH_REACHED, {false, 1}, 1000),
                           "front.needs.app.leaves_after", 19);
+}
+
+TEST_F(KnownCopies, ThatHarmUntilTheEndMayBeNoticedLateOnTheirReturn) {
+  const MeasuredModel model = measure_copies("", v1::REACH_REACHED, {false, 1}, 1000);
+  EXPECT_EQ(model.stated_at("components.front.needs.app.returns_after").value_or(Span()).most, 120);
+}
+
+TEST_F(KnownCopies, AreHitWhereThePrimaryIsNow) {
+  measure_copies("", v1::REACH_NOT_REACHED, {false, 1}, 12);
+  const std::vector<PlannedTrial> trials = list_trials(staging_, {}).trials;
+  const auto primary = std::ranges::find(trials, true, &PlannedTrial::hits_primary);
+  ASSERT_NE(primary, trials.end());
+  const std::string other = staging_.copies_of("app")[1].member.agent();
+
+  const PlannedTrial moved = aimed_at_primary(staging_, *primary, other).value_or(*primary);
+
+  ASSERT_EQ(moved.faults.size(), 1);
+  EXPECT_EQ(moved.faults[0].agent, other);
+  EXPECT_FALSE(aimed_at_primary(staging_, *primary, ""));
 }
 
 TEST_F(KnownCopies, ThatAnswerForEachOtherShowRetries) {
