@@ -1,5 +1,6 @@
 """The gate on files: chains and patches, lost stores, and what the import cannot read."""
 
+import pathlib
 import shutil
 import unittest
 
@@ -18,6 +19,15 @@ class Patches(Gate):
                       "    ```diff\n    - multi_az = false\n    + multi_az = true\n    ```\n", self.comment)
         self.assertRegex(self.screen(), r"\n  chain  use-(?s:.*)api needs db(?s:.*)\n  patch  Restore .*\n +- multi_az = false\n")
         self.assertNotIn("ferret", self.comment)
+
+    def test_the_readme_quotes_a_whole_comment(self):
+        root = pathlib.Path(__file__).resolve().parents[2]
+        for name, gateways in (("main", 3), ("checkout", 1)):
+            for file in (root / "scenarios/cloud/checkout").iterdir():
+                self.save(f"{name}/{file.name}", file.read_text().replace("default     = 1", f"default     = {gateways}"))
+        self.search("checkout", "main", 1)
+        quoted = [line[2:] for line in (root / "README.md").read_text().splitlines() if line.startswith(">")]
+        self.assertEqual(quoted, self.comment.replace("checkout/", "").splitlines())
 
     def test_so_has_a_protection_that_is_removed(self):
         self.gate(CLOUD, CLOUD.replace("  point_in_time_recovery {\n    enabled = true\n  }\n", ""), 1)

@@ -260,12 +260,12 @@ def check_notebook(name: Path, text: str):
             yield f"{name}: cell {number} is stored with its output"
 
 
-def check_readme(root: Path):
-    """The first scenario of the README is a file of the library, to the letter."""
-    readme, first = root / "README.md", root / "scenarios/library/examples/first.yaml"
-    if readme.exists() and first.exists():
-        if f"```yaml\n{first.read_text(encoding='utf-8')}```" not in readme.read_text(encoding="utf-8"):
-            yield "README.md: its first scenario is not scenarios/library/examples/first.yaml"
+def check_first_scenario(root: Path):
+    """The scenario of the first tutorial is a file of the library, to the letter."""
+    page, first = root / "docs/first-design.md", root / "scenarios/library/examples/first.yaml"
+    if page.exists() and first.exists():
+        if f"```yaml\n{first.read_text(encoding='utf-8')}```" not in page.read_text(encoding="utf-8"):
+            yield "docs/first-design.md: its first scenario is not scenarios/library/examples/first.yaml"
 
 
 def merged(base, over):
@@ -323,7 +323,7 @@ def breaches(root: Path):
     yield from check_architecture(root, names)
     yield from check_tests(root, names)
     yield from check_pages(root, names)
-    yield from check_readme(root)
+    yield from check_first_scenario(root)
     yield from check_manual({name: text_of(root, name) for name in names})
 
 

@@ -121,9 +121,10 @@ class Tidy(unittest.TestCase):
         cell = {"cell_type": "code", "outputs": [{}], "execution_count": 1, "source": ""}
         self.expect({"notebooks/a.ipynb": json.dumps({"cells": [cell]})}, "output")
 
-    def test_refuses_a_readme_whose_first_scenario_differs_from_the_file(self):
-        tree = {"README.md": "```yaml\nscenario: second\n```\n", "scenarios/library/examples/first.yaml": "scenario: first\n"}
-        self.expect(tree, "README.md: its first scenario")
+    def test_refuses_a_tutorial_whose_first_scenario_differs_from_the_file(self):
+        tree = {"README.md": "[tutorial](docs/first-design.md)\n", "docs/first-design.md": "```yaml\nscenario: second\n```\n",
+                "scenarios/library/examples/first.yaml": "scenario: first\n"}
+        self.expect(tree, "docs/first-design.md: its first scenario")
 
     def incident(self, text):
         return {"scenarios/library/incidents/a.yaml": text}
