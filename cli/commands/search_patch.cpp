@@ -165,10 +165,10 @@ std::optional<v1::Hunk> tested_revert(const ImportedFiles& files, const v1::Sour
   return std::nullopt;
 }
 
-v1::Patch patch_of_revert(const v1::Hunk& hunk, const std::string& baseline) {
+v1::Patch patch_of_revert(const v1::Hunk& hunk, const std::optional<v1::Hunk>& shown,
+                          const std::string& baseline) {
   constexpr int kMostShownLines = 6;
   v1::Patch patch;
-  const std::optional<v1::Hunk> shown = import::changes::printable_hunk(hunk);
   if (shown && shown->removed_size() + shown->added_size() <= kMostShownLines)
     *patch.add_hunks() = *shown;
   const std::string place = fmt::format("{}:{}", hunk.file(), hunk.line());
@@ -182,7 +182,7 @@ v1::Patch patch_of_revert(const v1::Hunk& hunk, const std::string& baseline) {
 
 // For the first part that a finding of the change shows to defeat redundancy.
 std::optional<v1::Patch> patch_of_cure(const PatchTester& tester, const v1::SourceChange& change,
-                                       const v1::SourceReview& review) {
+                                       const v1::SourceReview& review, const Revision& files) {
   const auto part = std::ranges::find_if(review.parts(), [&](const v1::WeakPart& one) {
     return one.bearing() == v1::BEARING_DEFEATS &&
            std::ranges::find_first_of(one.findings(), change.findings()) != one.findings().end();
@@ -192,8 +192,12 @@ std::optional<v1::Patch> patch_of_cure(const PatchTester& tester, const v1::Sour
   std::optional<v1::Patch> patch = tested ? shown_patch(*tested, part->component()) : std::nullopt;
   if (!patch || patch->hunks().empty()) return std::nullopt;
   std::vector<std::string> places;
-  for (const v1::Hunk& hunk : patch->hunks())
+  for (v1::Hunk& hunk : *patch->mutable_hunks()) {
+    const std::optional<v1::Hunk> shown = import::changes::printable_hunk(hunk, files, files);
+    if (!shown) return std::nullopt;
+    hunk = *shown;
     places.push_back(fmt::format("{}:{}", hunk.file(), hunk.line()));
+  }
   patch->set_result(fmt::format("Edit {}. Then: {}", import::abridged(places), patch->result()));
   return patch;
 }
@@ -214,11 +218,14 @@ ChangePatches patches_of_changes(const ScenarioSource& source, const v1::Scenari
     if (!sim::makes_worse(change) || tried++ == kMostChanges || (is_cancelled && is_cancelled()))
       break;
     std::optional<v1::Patch> patch;
-    if (const auto hunk = tested_revert(*source.files(), change, before, after, report.baseline()))
-      patch = patch_of_revert(*hunk, report.baseline().name());
+    if (const auto hunk =
+            tested_revert(*source.files(), change, before, after, report.baseline())) {
+      patch = patch_of_revert(*hunk, import::changes::printable_hunk(*hunk, before, after),
+                              report.baseline().name());
+    }
     // What is more than a lower value, such as a new call, is better cured than taken back.
     if (!patch || patch->hunks().empty()) {
-      if (auto cure = patch_of_cure(tester, change, report.source_review()))
+      if (auto cure = patch_of_cure(tester, change, report.source_review(), after))
         patch = std::move(cure);
     }
     if (patch) patches[&change] = *std::move(patch);

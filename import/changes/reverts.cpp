@@ -70,6 +70,15 @@ std::string content_within(const Revision& revision, const fs::path& file) {
   return content ? *std::move(content) : std::string();
 }
 
+bool has_private_name(const std::string& code, const Revision& revision) {
+  const auto is_within = [&](const std::string& name) {
+    return code.find(name) != std::string::npos;
+  };
+  return std::ranges::any_of(revision.declarations, [&](const Declaration& one) {
+    return std::ranges::any_of(one.private_names, is_within);
+  });
+}
+
 }  // namespace
 
 std::vector<Revert> reverts_of(const v1::SourceChange& change, const Revision& before,
@@ -115,9 +124,11 @@ std::vector<Revert> reverts_of(const v1::SourceChange& change, const Revision& b
   return reverts;
 }
 
-std::optional<v1::Hunk> printable_hunk(const v1::Hunk& hunk) {
+std::optional<v1::Hunk> printable_hunk(const v1::Hunk& hunk, const Revision& before,
+                                       const Revision& after) {
+  // A longer number may be a PIN or an account.
   static const RE2 kSetting(
-      R"re("?[A-Za-z][\w./-]*"?(?:: | ?= ?)["']?(?i:\d{1,7}%?|true|false|)re" +
+      R"re("?[A-Za-z][\w./-]*"?(?:: | ?= ?)["']?(?i:\d{1,3}%?|true|false|)re" +
       text(settings_table("keywords")) + R"re()["']?([,} ]|$))re");
   static const RE2 kOpening(R"([A-Za-z][\w./-]*(?::$|(?::| ?=)? ?[{\[]))");
   v1::Hunk shown;
@@ -132,7 +143,8 @@ std::optional<v1::Hunk> printable_hunk(const v1::Hunk& hunk) {
       std::string rest = code;
       RE2::GlobalReplace(&rest, kSetting, "\\1");
       RE2::GlobalReplace(&rest, kOpening, "");
-      if (rest.find_first_not_of(" {}[],-") != std::string::npos || may_have_secret(code))
+      if (rest.find_first_not_of(" {}[],-") != std::string::npos || may_have_secret(code) ||
+          has_private_name(code, before) || has_private_name(code, after))
         return std::nullopt;
       is_added ? shown.add_added(code) : shown.add_removed(code);
     }

@@ -22,7 +22,8 @@ std::vector<Revert> reverts_of(const v1::SourceChange& change, const Revision& b
                                const Revision& after, std::size_t most);
 
 // Without comments, and without the lines that are only aligned anew. Nothing unless all values
-// are numbers, switches or keywords, because any other may be secret.
-std::optional<v1::Hunk> printable_hunk(const v1::Hunk& hunk);
+// are small numbers, switches or keywords, because any other may be secret.
+std::optional<v1::Hunk> printable_hunk(const v1::Hunk& hunk, const Revision& before,
+                                       const Revision& after);
 
 }  // namespace chokepoint::import::changes

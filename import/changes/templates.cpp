@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "import/changes/settings.h"
+#include "import/cloud/pattern.h"
 #include "import/lines/locator.h"
 
 namespace chokepoint::import::changes {
@@ -65,21 +66,31 @@ bool is_rendered(const std::string& words, const fs::path& name,
 }
 
 // Whether any difference has the value of this line of a values file. A switch or a section shows
-// in any difference at all, and the version of an image is irrelevant.
+// in any difference at all, and the version of an image is irrelevant. A new image or checksum
+// shows no switch, and has digits by chance.
 bool is_value_rendered(const std::string& words, const std::vector<Edit>& edits) {
   static const RE2 kSetting(R"(^(?:- )?(?:([\w./-]+) ?:(?: |$))?([\w./-]*))");
   std::string key;
   std::string value;
   RE2::PartialMatch(words, kSetting, &key, &value);
   if (key == "tag" || key == "digest" || key == "image") return true;
-  if (value == "true" || value == "false") value.clear();
+  const bool is_switch = value == "true" || value == "false";
+  const bool is_plain = is_switch || cloud::is_digits(value);
+  if (is_switch) value.clear();
   const auto has_it = [&](const Json* side) {
     return side != nullptr && dumped(*side).find(value) != std::string::npos;
   };
+  const auto ends_in_it = [&](const Json& side) {
+    return !is_switch && (":" + text(side)).ends_with(":" + value);
+  };
   return std::ranges::any_of(edits, [&](const Edit& edit) {
-    return edit.owner().form != Form::unread &&
-           (has_it(edit.difference.before) || has_it(edit.difference.after) ||
-            has_key(edit.difference, key));
+    const Difference& one = edit.difference;
+    if (edit.owner().form == Form::unread) return false;
+    if (has_key(one, key)) return true;
+    if (is_plain && one.before != nullptr && one.after != nullptr &&
+        is_irrelevant(edit.owner(), one))
+      return ends_in_it(*one.before) || ends_in_it(*one.after);
+    return has_it(one.before) || has_it(one.after);
   });
 }
 

@@ -98,8 +98,10 @@ class SourceLister {
     one.index = id;
     has_own_lines_ = instance.module.download() == nullptr;
     one.value = members_of(instance, Place(), 0, one);
-    if (instance.repetition.doubt.is_unknown())
+    if (instance.repetition.doubt.is_unknown()) {
       one.value["count"] = stable_text(instance.repetition.doubt.text(), one);
+      revision_.released.insert(cloud::without_keys(one.key));  // any instance may remain
+    }
     add_references(instance.module);
     // A name that the other resource states is known, so its value has no mark.
     for (const std::string& target : targets_[&instance.block]) {
@@ -116,6 +118,7 @@ class SourceLister {
                             "module", block.where);
     one.key = calls_to(call).back();
     one.is_opaque = is_opaque;
+    if (call.repetition.doubt.is_unknown()) revision_.released.insert(one.label);
     add_released(*call.module);
     has_own_lines_ = true;
     for (const hcl::Argument& argument : block.arguments) {
@@ -130,8 +133,10 @@ class SourceLister {
     add_references(*call.module);
   }
 
-  // A `removed` block destroys its resources, unless it says otherwise.
+  // A `removed` block destroys its resources, unless it says otherwise. A `moved` block counts only
+  // if its target may exist without being listed; the matching follows all others.
   void add_released(const Module& module) {
+    std::map<std::string, std::string> moves;
     for (const std::string& file : module.source().files) {
       const Result<const hcl::Block*> parsed = evaluation_.sources.file(file);
       if (!parsed) continue;
@@ -141,10 +146,25 @@ class SourceLister {
           return destroys != nullptr && spelling_of(*destroys) == "false";
         });
         const Expression* from = block.find("from");
-        if (from != nullptr && (block.type == "moved" || (block.type == "removed" && is_kept)))
-          revision_.released.insert(module.path_of_calls() + hcl::dotted_name(*from));
+        if (from == nullptr) continue;
+        const std::string address = module.path_of_calls() + hcl::dotted_name(*from);
+        if (block.type == "removed" && is_kept) revision_.released.insert(address);
+        if (const Expression* to = block.find("to"); to != nullptr && block.type == "moved")
+          moves[address] = module.path_of_calls() + hcl::dotted_name(*to);
       }
     }
+    const auto is_within = [](const std::string& part, const std::string& whole) {
+      return (part + ".").starts_with(whole + ".");
+    };
+    const auto release = [&](const auto& move) {
+      const auto has_target = [&](const std::string& one) { return is_within(move.second, one); };
+      return !is_within(move.second, move.first) &&
+             (has_target(module.path_of_calls() + "module") ||
+              std::ranges::any_of(revision_.released, has_target)) &&
+             revision_.released.insert(move.first).second;
+    };
+    // One move may lead to another.
+    for (bool has_grown = true; has_grown;) has_grown = std::ranges::count_if(moves, release) > 0;
   }
 
   // Providers, their versions and the backend.
@@ -408,6 +428,7 @@ void list_terraform(terraform::Evaluation& evaluation,
   std::erase_if(revision.declarations,
                 [](const Declaration& one) { return one.origin.type.starts_with("terraform/"); });
   revision.references.clear();
+  revision.released.clear();
   revision.inputs.resources = resources;
   SourceLister(evaluation, is_secret, revision).list(instances, resources);
   list_module_references(evaluation, instances, revision);

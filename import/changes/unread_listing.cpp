@@ -76,6 +76,19 @@ std::uint64_t digest_of_document(const WordLines& lines, bool is_yaml) {
   return is_yaml && !lines.empty() ? mixed_with(digest, "---") : digest;
 }
 
+// Appends the sections of each line as a comment, so that equal settings of two sections differ.
+WordLines with_sections(const WordLines& lines) {
+  WordLines named;
+  std::vector<const WordLine*> sections;
+  for (const WordLine& line : lines) {
+    while (!sections.empty() && sections.back()->depth >= line.depth) sections.pop_back();
+    std::string& words = named.emplace_back(line).words;
+    for (const WordLine* section : sections) words += " #" + section->words;
+    if (line.words.ends_with(':')) sections.push_back(&line);
+  }
+  return named;
+}
+
 void add_files(const std::filesystem::path& path, std::set<std::filesystem::path>& files) {
   if (!is_folder(path)) files.insert(path);
   for (const std::filesystem::path& entry : entries_of(path)) {
@@ -107,7 +120,8 @@ void add_unread(const std::string& name, const std::vector<std::string>& paths,
     for (const WordLines& lines : word_lines_of(*content)) {
       digest += digest_of_document(lines, is_yaml);
       if (one.type != kTemplatesType) continue;
-      for (const WordLine& line : lines)
+      const bool has_values = std::ranges::count(paths, file.string()) > 0;
+      for (const WordLine& line : has_values ? with_sections(lines) : lines)
         one.text.emplace(line.words, Origin{.file = file.string(), .line = line.number});
     }
   }

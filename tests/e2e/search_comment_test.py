@@ -4,7 +4,7 @@ import pathlib
 import shutil
 import unittest
 
-from search_changes_test import CLOUD, CLUSTER, SINGLE, Gate
+from search_changes_test import CLOUD, CLUSTER, SECRET, SINGLE, Gate
 
 
 class Patches(Gate):
@@ -45,8 +45,14 @@ class Patches(Gate):
         self.assertIn("Patch: Restore the line of old at new/main.tf:18.", self.comment)
         self.assertNotRegex(self.comment + self.screen(), "weasel|ferret")
 
+    def test_nor_is_a_long_number(self):
+        keys = CLUSTER + SECRET.replace("{mode: fast}", "\n  other: x")
+        self.gate(keys + '  mode: "918273"\n', keys, 1)
+        self.assertIn("Patch: Restore the line", self.comment)
+        self.assertNotIn("918273", self.comment)
+
     def test_a_new_need_gets_a_patch_of_the_needed_part(self):
-        rates = "---\n" + CLUSTER.replace("web", "rates").replace("replicas: 3", "replicas: 1")
+        rates = "---\n" + CLUSTER.replace("web", "rates").replace("replicas: 3", "replicas: 1 # ferret")
         self.gate(CLUSTER + rates, CLUSTER.replace("env: [", "env: [{name: RATES_URL, value: 'http://rates'}, ") + rates, 1)
         self.assertIn("web needs rates", self.comment)
         self.assertIn("    - replicas: 1\n    + replicas: 2\n", self.comment)
@@ -59,6 +65,17 @@ class Stores(Gate):
         for rest in ("", self.NOTES.replace("notes", "memos"), "removed {\n  from = aws_db_instance.notes\n}\n"):
             self.assertIn(("BROKEN", "aws_db_instance.notes", ""), self.gate(CLOUD + self.NOTES, CLOUD + rest, 1))
             self.assertIn("deletes a store", self.comment)
+
+    def test_a_move_keeps_only_what_arrives(self):
+        move = "moved {\n  from = aws_db_instance.notes\n  to = aws_db_instance.%s\n}\n"
+        self.gate(CLOUD + self.NOTES, CLOUD + self.NOTES.replace("notes", "memos") + move % "memo", 1)
+        counted = self.NOTES.replace("{", "{\n  count = 1")
+        self.gate(CLOUD + counted + move % "notes[0]", CLOUD + move % "notes[0]", 1)
+        self.assertIn("deletes a store", self.comment)
+
+    def test_an_unknown_count_deletes_nothing(self):
+        old = CLOUD + 'variable "copies" {}\n' + self.NOTES.replace("{", "{\n  count = 2")
+        self.assertEqual({one[0] for one in self.gate(old, old.replace("count = 2", "count = var.copies"), 0)}, {"NOT_JUDGED"})
 
     def test_one_that_terraform_keeps_is_not(self):
         for rest in ("removed {\n  from = aws_db_instance.notes\n  lifecycle {\n    destroy = false\n  }\n}\n",
@@ -88,6 +105,15 @@ class Unread(Gate):
         self.assertEqual([one[1] for one in self.both(CHART, 0, rendered, ("web:1", "web:2"))], ["Deployment/web"] * 2)
         self.assertIn(("NOT_JUDGED", "app.yaml", ""), self.both(CHART, 0, rendered, ("kind: mail", "kind: mial")))
         self.assertIn("`new/templates/app.yaml:29`", self.comment)
+
+    @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
+    def test_a_new_image_hides_no_edit_of_values(self):
+        files = CHART | {"values.yaml": "count: 3\ntag: v12\nsms:\n  active: true\n  pods: 2\nfax:\n  pods: 1\n"}
+        files["templates/app.yaml"] = files["templates/app.yaml"].replace("web:1", "web:{{ .Values.tag }}")
+        image = ("v12", "v21")
+        self.assertEqual([one[0] for one in self.both(files, 0, image)], ["IRRELEVANT"])
+        for edit in (("true", "false"), ("2\nfax:\n  pods: 1", "1\nfax:\n  pods: 2")):
+            self.assertIn(("NOT_JUDGED", "values.yaml", ""), self.both(files, 0, image, edit))
 
     def test_a_swap_or_a_deletion_is_listed(self):
         staging = CLUSTER + "---\n" + CLUSTER.replace("web", "blog").replace("replicas: 3", "replicas: 1")
