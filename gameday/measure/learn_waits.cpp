@@ -80,7 +80,7 @@ class WaitLearner {
     if (is_stated || (hung.span && !overlap(*hung.span, *silent.span))) {
       connect_waits_[callee] = silent;
       waits_[callee] = hung;
-    } else if (!hung.span) {
+    } else if (!hung.span && !callers.empty()) {
       model_.note(fmt::format(
           "Calls to {} open connections, and may wait longer or shorter for an answer than for "
           "a connection. The variant has one timeout for both.",
