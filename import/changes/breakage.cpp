@@ -56,12 +56,20 @@ std::vector<v1::SourceChange> broken_files(const Revision& before, const Revisio
   for (const Declaration& one : after.declarations) {
     if (one.broken.empty()) continue;
     const fs::path unit = fs::path(one.broken).lexically_proximate(after.folder);
-    // The values that a chart requires may be in the encrypted file.
-    if (!after.encrypted.empty() && one.origin.file == one.broken && one.label != unit) continue;
-    const auto was_unread = [&](const Declaration& old) {
-      return old.key == one.key || (old.form == Form::unread && old.label == unit);
+    const auto lacks_values = [&](const Declaration& gap) {
+      return !gap.broken.empty() && gap.origin.file == gap.broken && gap.label != unit;
     };
+    // The values that a chart requires may be in the encrypted file.
+    if (!after.encrypted.empty() && lacks_values(one)) continue;
     std::error_code ignored;
+    // The same chart with other values may have the name of the folder, but not its files.
+    const auto was_unread = [&](const Declaration& old) {
+      // Their labels have the line at which Helm stops, which any edit may shift.
+      if (lacks_values(one) && lacks_values(old))
+        return fs::path(old.broken).lexically_proximate(before.folder) == unit;
+      if (old.form != Form::unread || old.label != unit) return old.key == one.key;
+      return fs::equivalent(old.origin.file, before.folder / unit, ignored);
+    };
     if (fs::exists(before.folder / unit, ignored) &&
         std::ranges::none_of(before.declarations, was_unread))
       changes.push_back(broken_change(one.origin, one.label == "." ? "the folder" : one.label,

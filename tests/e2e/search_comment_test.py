@@ -115,6 +115,17 @@ class Unread(Gate):
         for edit in (("true", "false"), ("2\nfax:\n  pods: 1", "1\nfax:\n  pods: 2")):
             self.assertIn(("NOT_JUDGED", "values.yaml", ""), self.both(files, 0, image, edit))
 
+    @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
+    def test_a_chart_with_values_of_an_environment_must_still_render(self):
+        files = CHART | {"values-prod.yaml": "count: 4\n", "templates/keys.yaml": SECRET}
+        for edit in (("fast", "{{ fast }}"), ("web:1", "{{ end }}")):
+            self.assertEqual([one[0] for one in self.both(files, 1, edit)], ["BROKEN"])
+
+    @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
+    def test_a_value_that_was_lacking_before_breaks_nothing(self):
+        files = CHART | {"templates/keys.yaml": SECRET.replace("{mode: fast}", '\n  mode: {{ required "set it" .Values.mode }}')}
+        self.assertIn(("NOT_JUDGED", "Secret/keys", "stringData.size"), self.both(files, 0, ("\n  mode", "\n  size: s\n  mode")))
+
     def test_a_swap_or_a_deletion_is_listed(self):
         staging = CLUSTER + "---\n" + CLUSTER.replace("web", "blog").replace("replicas: 3", "replicas: 1")
         files = {"prod/app.yaml": CLUSTER.replace("replicas: 3", "replicas: 4"), "staging/app.yaml": staging}
