@@ -75,7 +75,8 @@ Error unmatched(const Assignment& target, const Candidates& candidates) {
                               : fmt::format("choose from {}", fmt::join(choices, ", "))};
 }
 
-// Candidates that no component has yet, and that only their script, product or port identifies.
+// Candidates that no component has yet, and that only their script, an alias, their product or
+// their port identifies.
 Matches similar_to(const std::string& component, const Expected& expected,
                    const Candidates& candidates, const Found& found) {
   const auto unused = [&](auto matches) {
@@ -90,6 +91,11 @@ Matches similar_to(const std::string& component, const Expected& expected,
   Matches matches = unused([&](const Running& running) {
     return !running.script.empty() && name_key(running.script) == name_key(component);
   });
+  if (matches.empty()) {
+    matches = unused([&](const Running& running) {
+      return running.port != 0 && running.aliases.contains(name_key(component));
+    });
+  }
   const std::string& product = expected.at(component).product();
   const auto has_product = [&](const auto& other) { return other.second.product() == product; };
   if (!matches.empty() || product.empty() || std::ranges::count_if(expected, has_product) > 1) {
@@ -128,10 +134,13 @@ Result<Assignment> parse_assignment(const std::string& text, const std::string& 
   if (std::ranges::count(names, component) > 0) {
     return Assignment{.component = component, .value = text.substr(equals + 1)};
   }
+  const char* const none = kinds == std::set<std::string>{"file"}
+                               ? "the scenario has none; add a component with `type: config`, and "
+                                 "name it in the 'needs' of its reader"
+                               : "the scenario has none";
   return Error{.code = Code::not_found,
                .message = fmt::format("'{}' is no component for {}", component, form),
-               .hint = names.empty() ? "the scenario has none"
-                                     : hint_for_unknown(component, names, "there are")};
+               .hint = names.empty() ? none : hint_for_unknown(component, names, "there are")};
 }
 
 Result<Found> choose_targets(const Expected& expected, const Candidates& candidates,

@@ -181,6 +181,10 @@ Running candidate_of(const Listener& listener, bool is_unit) {
                   .product = is_failover(listener) ? "sentinel" : product_in(listener.name).name};
   for (const int port : listener.ports) running.ports[port] = port;
   running.target = is_unit ? Yaml::map({{"unit", listener.unit}}) : process_target(listener);
+  if (const fs::path pid_file = pid_file_of(listener); !pid_file.empty())
+    running.aliases.insert(name_key(pid_file.stem().string()));
+  if (const std::vector<std::string> words = split_words(listener.name); !words.empty())
+    running.aliases.insert(name_key(words.back()));
   if (!running.target.empty()) running.section = is_unit ? "units" : "processes";
   return at_usual_port(running);
 }
@@ -194,6 +198,7 @@ void merge_candidate(std::vector<Running>& candidates, Running running) {
   }
   if (same->section.empty()) std::swap(*same, running);
   if (same->product.empty()) same->product = running.product;
+  same->aliases.merge(running.aliases);
   same->ports.merge(running.ports);
   *same = at_usual_port(*same);
 }

@@ -25,6 +25,8 @@ struct Running {
   std::string label = {};         // `what` without the port
   std::map<int, int> ports = {};  // all of its ports, each with its number on the host or 0
   std::string script = {};        // what an interpreter runs: "app" for `python3 app.py`
+  std::set<std::string> aliases =
+      {};                         // name keys of its PID file, and of the last word of its name
   std::string product = {};       // see scenarios/products.yaml
   std::set<int> containers = {};  // numbers of the containers of a Compose service
 };

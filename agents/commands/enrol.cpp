@@ -8,6 +8,7 @@
 #include <array>
 #include <cstdio>
 #include <filesystem>
+#include <set>
 
 #include "agents/commands/apply.h"
 #include "agents/commands/enrol_start.h"
@@ -63,11 +64,27 @@ Result<std::string> interface_section(const EnrolArguments& arguments) {
   return Yaml::block({{"interfaces", Yaml::block({{"uplink", uplink}})}}).lines();
 }
 
+std::string describe_unmatched(const discovery::Candidates& candidates) {
+  constexpr std::size_t kMostListed = 10;
+  std::set<std::string> ids;
+  for (const auto& [key, all] : candidates) {
+    for (const discovery::Running& running : all) {
+      if (running.port != 0 && ids.size() < kMostListed) ids.insert(escape_line(running.id));
+    }
+  }
+  if (ids.empty()) return "";
+  return fmt::format(
+      "No server here is named like a component. Name one with --target COMPONENT=CHOICE; "
+      "there are: {}\n",
+      fmt::join(ids, ", "));
+}
+
 Result<std::string> config_draft(const EnrolArguments& arguments, const v1::Bundle& bundle,
                                  const fs::path& path) {
-  const auto found =
-      discovery::choose_targets(bundle.components(), discovery::running_here(), arguments.targets);
+  const discovery::Candidates candidates = discovery::running_here();
+  const auto found = discovery::choose_targets(bundle.components(), candidates, arguments.targets);
   if (!found) return found.error();
+  if (found->empty()) fmt::print("{}", describe_unmatched(candidates));
   std::string warnings;
   const auto targets =
       discovery::draft_targets(bundle.components(), *found, arguments.additions, &warnings);

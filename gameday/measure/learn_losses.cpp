@@ -186,10 +186,11 @@ class LossLearner {
                 check.misses() * check.every() + check.timeout()};
   }
 
-  Values checks(const std::string& every, int misses, double timeout) const {
+  Values checks(const std::string& every, int misses, const Span& timeout) const {
     Values values = {{path_ + ".health_check.every", every},
                      {path_ + ".health_check.misses", std::to_string(misses)},
-                     {path_ + ".health_check.timeout", format_duration(timeout)}};
+                     {path_ + ".health_check.timeout",
+                      model_.span_text(path_ + ".health_check.timeout", timeout)}};
     if (model_.spec(name_).health_check().disabled())
       values.emplace_back(path_ + ".health_check.disabled", "false");
     return values;
@@ -202,9 +203,11 @@ class LossLearner {
                          staying_callers().empty();
     if (stated && stated->least <= shortest + kFastCheck && !is_late) return;
     const double timeout = std::min(model_.spec(name_).health_check().timeout(), kFastCheck);
+    // No check waits longer than the harm lasted, and nothing else is known about its timeout.
     const Span every{std::max(kShortestCheck, (shortest - timeout) / kMisses),
                      std::max(kShortestCheck, (longest - timeout) / (kMisses - 1))};
-    model_.set(checks(model_.span_text(path_ + ".health_check.every", every), kMisses, timeout),
+    model_.set(checks(model_.span_text(path_ + ".health_check.every", every), kMisses,
+                      {timeout, std::max(timeout, shortest)}),
                evidence);
     const v1::Component& spec = model_.spec(name_);
     if (!spec.has_quorum() || spec.quorum().election().from() <= kPhase * longest) return;
@@ -219,7 +222,7 @@ class LossLearner {
     std::optional<Span> checked = detection();
     if (!checked || checked->least > observed) {
       const double timeout = std::min(model_.spec(name_).health_check().timeout(), kFastCheck);
-      values = checks(format_duration(kFastCheck), 1, timeout);
+      values = checks(format_duration(kFastCheck), 1, {timeout, timeout});
       checked = Span{timeout, timeout + kFastCheck};
     }
     const std::string takes = path_ + ".standby.takes";

@@ -11,6 +11,7 @@
 #include "base/sorted.h"
 #include "gameday/calibrate/correction_steps.h"
 #include "gameday/measure/learn.h"
+#include "scenarios/model/calls.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/text/yaml.h"
 
@@ -66,9 +67,8 @@ class ComponentNeeds {
       model_.set("components." + name_ + ".fail_open", "false", failure);
     for (const std::string& capability : failing_) require(capability, failure);
     if (failing_.empty() && !tolerating_.empty()) make_optional();
-    if (!failing_.empty() && !tolerating_.empty()) {
-      model_.note(tolerating_text() + " The variant leaves these calls out.");
-    }
+    for (const std::string& capability : failing_.empty() ? NameList() : tolerating_)
+      separate_call(capability);
     add_untested_need();
     learn_calls();
   }
@@ -143,13 +143,13 @@ class ComponentNeeds {
           lessons_.staging.round_trips(front, capability).value_or(0) <= 0) {
         continue;
       }
-      const Evidence evidence = evidence_of(
-          trials_,
-          fmt::format("The calls to {} are assigned to {}, where requests arrive.", name_, front));
+      const std::string caller = likely_caller(model_.scenario(), capability, name_);
+      const Evidence evidence =
+          evidence_of(trials_, fmt::format("The calls to {} are assigned to {}.", name_, caller));
       std::vector<std::pair<std::string, std::string>> values = {
           {fmt::format("capabilities.{}.needs.{}", capability, name_), "null"}};
       if (!has_caller(capability))
-        values.emplace_back(need_path(front, name_) + ".optional", "false");
+        values.emplace_back(need_path(caller, name_) + ".optional", "false");
       model_.set(values, evidence);
     }
   }
@@ -208,11 +208,50 @@ class ComponentNeeds {
     return fmt::format("[{}, {}]", fmt::join(entries, ", "), yaml_scalar(capability));
   }
 
+  // One need is optional for all capabilities or for none, so this one needs a caller of its own.
+  void separate_call(const std::string& capability) {
+    const Evidence evidence = evidence_of(trials_, tolerating_text());
+    const std::string caller = likely_caller(model_.scenario(), capability, name_);
+    if (std::ranges::any_of(failing_, [&](const std::string& other) {
+          return contains(required_by(model_.scenario(), other), caller);
+        })) {
+      require(capability, evidence);
+      return model_.note(fmt::format("{} The need stays required, because {} cannot do without it.",
+                                     evidence.text, fmt::join(failing_, " and ")));
+    }
+    std::vector<std::pair<std::string, std::string>> values = {
+        {need_path(caller, name_) + ".optional", "true"}};
+    const NameList callers = callers_of(name_, lessons_, model_.scenario());
+    for (const std::string& other : callers) {
+      const v1::Need& need = need_of(model_.spec(other), name_);
+      if (other != caller && is_for(need, capability) &&
+          needed_for(capability, model_.scenario()).contains(other))
+        values.emplace_back(need_path(other, name_) + ".only_for",
+                            only_for_without(need, capability));
+    }
+    model_.set(values, evidence);
+  }
+
+  std::string only_for_without(const v1::Need& need, const std::string& capability) const {
+    NameList entries;
+    for (const std::string& other : sorted_names(model_.scenario().capabilities())) {
+      const double calls = calls_per_request(need, other);
+      if (other != capability && calls > 0)
+        entries.push_back(fmt::format("{}: {}x", yaml_scalar(other), calls));
+    }
+    return fmt::format("[{}]", fmt::join(entries, ", "));
+  }
+
   // The probes cannot see who makes the call.
   void add_need(const std::string& capability, const char* optional, Evidence evidence) {
-    const std::string front = front_of(model_.scenario(), capability);
-    evidence.text += fmt::format(" The call is assigned to {}, where requests arrive.", front);
-    model_.set(need_path(front, name_) + ".optional", optional, evidence);
+    const std::string caller = likely_caller(model_.scenario(), capability, name_);
+    evidence.text += fmt::format(" The call is assigned to {}.", caller);
+    std::vector<std::pair<std::string, std::string>> values = {
+        {need_path(caller, name_) + ".optional", optional}};
+    // Other capabilities reach it in another way.
+    if (!callers_of(name_, lessons_, model_.scenario()).empty())
+      values.emplace_back(need_path(caller, name_) + ".only_for", yaml_scalar(capability));
+    model_.set(values, evidence);
   }
 
   // The measurement may end before a trial shows whether a call is optional.
@@ -283,7 +322,6 @@ class ComponentNeeds {
         if (counted->calls(i).capability() == capability) calls = counted->calls(i);
       }
       const bool is_needed = contains(failing_, capability);
-      const bool is_left_out = !failing_.empty() && contains(tolerating_, capability);
       if (!calls || (is_needed && calls->round_trips() < kRoughCalls)) continue;
       // Only a refusal shows that a call for which nobody waits is not needed.
       const bool is_cleared =
@@ -292,8 +330,6 @@ class ComponentNeeds {
           lessons_.staging.round_trips(name_, capability).value_or(1) > 0) {
         continue;
       }
-      if (is_left_out) calls->set_round_trips(0);
-      if (is_left_out) trials = trials_;
       *own.add_calls() = *calls;
     }
     v1::Scenario scenario = model_.scenario();
@@ -331,8 +367,12 @@ StoppedPackets stopped_packets(const PlayedTrial& played, const Staging& staging
 }
 
 void learn_needs(const Lessons& lessons, MeasuredModel& model) {
-  for (const std::string& name : callers_first(model.scenario()))
-    ComponentNeeds(lessons, name, model).learn();
+  NameList names = callers_first(model.scenario());
+  // A store that calls nothing may lack its caller, which must have its place by then.
+  std::ranges::stable_partition(names, [&](const std::string& name) {
+    return !is_store(name, model.spec(name)) || !needed_by(model.spec(name)).empty();
+  });
+  for (const std::string& name : names) ComponentNeeds(lessons, name, model).learn();
   v1::Baseline times;
   *times.mutable_capabilities() = lessons.staging.plan.baseline().capabilities();
   apply(corrections_from(model.scenario(), times, lessons.simulate), {}, model);

@@ -6,12 +6,14 @@
 #include <cmath>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "gameday/calibrate/correction_steps.h"
 #include "gameday/measure/learn.h"
 #include "gameday/plan/service.h"
 #include "scenarios/model/calls.h"
+#include "scenarios/model/needs.h"
 #include "scenarios/model/readable.h"
 
 namespace chokepoint::controller {
@@ -59,7 +61,9 @@ class WaitLearner {
     }
     std::ranges::reverse(names);
     for (const std::string& name : names) {
-      learn_timeout(name);
+      for (const std::string& caller : callers_of(name, lessons_, model_.scenario()))
+        learn_timeout(caller, name,
+                      only_caller(name).empty() ? waits_at(caller, name) : waits_[name]);
       learn_connect_timeout(name);
     }
   }
@@ -99,16 +103,34 @@ class WaitLearner {
                   evidence_of(waits.trials, wait_text(callee, waits)));
   }
 
-  std::string only_caller(const std::string& callee) {
+  std::string only_caller(const std::string& callee) const {
     const std::vector<std::string> callers = callers_of(callee, lessons_, model_.scenario());
-    if (callers.size() > 1 && waits_[callee].span) {
-      model_.note(fmt::format("{} It has several callers, so the timeout of none is known.",
-                              wait_text(callee, waits_[callee])));
-    }
     return callers.size() == 1 ? callers.front() : "";
   }
 
-  Waits waits_for(const Trials& trials) const {
+  // Of several callers, one is seen through the capabilities that use no other.
+  Waits waits_at(const std::string& caller, const std::string& callee) {
+    std::set<std::string> others;
+    for (const auto& [capability, probe] : lessons_.staging.deployment().probes()) {
+      const std::set<std::string> passed = needed_for(capability, model_.scenario());
+      for (const std::string& one : callers_of(callee, lessons_, model_.scenario())) {
+        const bool is_used =
+            passed.contains(one) && is_for(need_of(model_.spec(one), callee), capability);
+        if (is_used != (one == caller)) others.insert(capability);
+      }
+    }
+    Trials hangs = lessons_.of(callee, v1::Trial::KIND_DELAY);
+    std::erase_if(hangs, [](const PlayedTrial* one) { return !is_hang(one->trial()); });
+    Waits waits = waits_for(hangs, others);
+    if (!waits.span) waits = waits_for(lessons_.of(callee, v1::Trial::KIND_SILENCE), others);
+    if (!waits.span && waits_[callee].span) {
+      model_.note(fmt::format("{} It has several callers, and the timeout of {} is not known.",
+                              wait_text(callee, waits_[callee]), caller));
+    }
+    return waits;
+  }
+
+  Waits waits_for(const Trials& trials, const std::set<std::string>& left_out = {}) const {
     Waits waits{.trials = trials};
     std::vector<double> all;
     std::size_t answered = 0;
@@ -116,6 +138,7 @@ class WaitLearner {
     double slack = 0;
     for (const PlayedTrial* one : trials) {
       for (const auto& [capability, seen] : one->seen.capabilities) {
+        if (left_out.contains(capability)) continue;
         const double slow = one->trial().slow_s().at(capability);
         const double usual = lessons_.staging.usual_s(capability);
         // A wait that all requests have shows also if it is too short to harm them.
@@ -237,11 +260,20 @@ class WaitLearner {
            });
   }
 
+  // Requests that need no answer failed, so something nearer to the users gave up first. Before
+  // the front, the scenario has only the users themselves.
+  double wait_beyond(const std::string& caller, const Waits& waits) const {
+    const Span span = waits.span.value_or(Span());
+    double seconds = (1 + 2 * kTimerNoise) * span.most.value_or(span.least);
+    for (const auto& [capability, probe] : lessons_.staging.deployment().probes()) {
+      if (front_of(model_.scenario(), capability) == caller)
+        seconds = std::max(seconds, probe.timeout());
+    }
+    return seconds;
+  }
+
   // Callees come first, so what was waited behind this one is known.
-  void learn_timeout(const std::string& callee) {
-    const std::string caller = only_caller(callee);
-    if (caller.empty()) return;
-    const Waits& waits = waits_[callee];
+  void learn_timeout(const std::string& caller, const std::string& callee, const Waits& waits) {
     const Behind behind = behind_[callee];
     std::optional<Span> span = waits.span;
     Evidence evidence = behind.evidence;
@@ -252,6 +284,10 @@ class WaitLearner {
       if (outer > behind_[caller].seconds) behind_[caller] = {outer, evidence};
       if (!is_own_timeout(caller, waits)) span->most.reset();
       divide(*span, caller, callee, waits);
+      if (need_of(model_.spec(caller), callee).optional() && !waits.are_answered) {
+        span = Span{.least = wait_beyond(caller, waits)};
+        evidence.text += " They failed before their caller went on without it.";
+      }
     }
     if (behind.seconds > behind_[caller].seconds) behind_[caller] = behind;
     if (behind.seconds > span.value_or(Span()).least) {

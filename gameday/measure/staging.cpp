@@ -10,12 +10,22 @@
 namespace chokepoint::controller {
 namespace {
 
+bool is_proxy(const std::string& name) {
+  const ProductRole role = product_in(name).role;
+  return role == ProductRole::balancer || role == ProductRole::gateway ||
+         role == ProductRole::ingress ||
+         std::ranges::any_of(split_words(name), [](const std::string& word) {
+           return word == "proxy" || word == "lb" || word == "balancer" || word == "gateway" ||
+                  word == "ingress";
+         });
+}
+
+}  // namespace
+
 bool is_store(const std::string& name, const v1::Component& spec) {
   const std::string type = spec.type() == "service" ? type_of_product(name) : spec.type();
   return spec.external() || type == "database" || type == "cache" || type == "queue";
 }
-
-}  // namespace
 
 const v1::ComponentBaseline* Staging::baseline_of(const std::string& component) const {
   const auto& all = plan.baseline().components();
@@ -144,6 +154,18 @@ std::vector<std::string> required_by(const v1::Scenario& scenario, const std::st
     for (const v1::Choice& choice : spec.one_of()) add(choice.name());
   }
   return found;
+}
+
+std::string likely_caller(const v1::Scenario& scenario, const std::string& capability,
+                          const std::string& callee) {
+  const std::string front = front_of(scenario, capability);
+  if (!is_proxy(front) || !is_store(callee, scenario.components().at(callee))) return front;
+  std::vector<std::string> services = required_by(scenario, capability);
+  std::erase_if(services, [&](const std::string& name) {
+    const v1::Component& spec = scenario.components().at(name);
+    return name == front || !spec.called() || is_store(name, spec);
+  });
+  return services.size() == 1 ? services.front() : front;
 }
 
 double median_of(std::vector<double> values) {

@@ -57,6 +57,14 @@ std::string front_of(const v1::Scenario& scenario, const std::string& capability
 // The components without which a request fails, according to the scenario.
 std::vector<std::string> required_by(const v1::Scenario& scenario, const std::string& capability);
 
+// By its type, or by the product in its name. An external service counts too.
+bool is_store(const std::string& name, const v1::Component& spec);
+
+// Who makes a call that the scenario lacks. A proxy leaves stores to the service behind it, if
+// there is only one. Otherwise it is the front.
+std::string likely_caller(const v1::Scenario& scenario, const std::string& capability,
+                          const std::string& callee);
+
 double median_of(std::vector<double> values);  // 0 for none
 
 }  // namespace chokepoint::controller

@@ -54,6 +54,14 @@ class Discovery : public ::testing::Test {
   std::string sockets_ = "titles\n";
 };
 
+TEST_F(Discovery, FindsAServerByTheLastWordOfItsName) {
+  listen("docker-registry", 5000, "/");
+  listen("redis-exporter", 9121, "/");
+  const Found found = find({"registry", "docker"});
+  ASSERT_EQ(found.size(), 1);
+  EXPECT_EQ(found.at("registry").port, 5000);
+}
+
 TEST_F(Discovery, FindsAUnitWithItsWorkersAndItsUsualPort) {
   listen("nginx", 80, "/system.slice/nginx.service");
   listen("nginx", 80, "/system.slice/nginx.service");

@@ -260,6 +260,62 @@ users: {{people: {{rate: 2/s, uses: buy}}}}
   }
 };
 
+TEST_F(KnownCopies, LeaveTheTimeoutOfTheirChecksOpen) {
+  expect_around(measure_copies("", v1::REACH_REACHED, {false, 1}, 6), "app.health_check.timeout", 3,
+                10);
+}
+
+// The proxy gives up after 4 s. The application waits longer for its cache, but works without it.
+TEST_F(Rehearsal, PutsAStoreBehindTheServiceAndItsWaitUnderTheTimeoutOfTheProxy) {
+  describe(R"(scenario: images
+components: {traefik: {}, redis: {}, app: {}}
+capabilities: {pull: traefik}
+users: {people: {rate: 4/s, uses: pull}}
+)");
+  for (const char* name : {"traefik", "redis", "app"}) run(name, {{"pull", 1}});
+  count_ = [](const v1::Trial&, v1::GameDayOrigin& day) {
+    day.add_impacts()->set_count(static_cast<std::uint64_t>(day.observation().tests_size()));
+  };
+  const MeasuredModel model = measure([](const TrialMoment& now) {
+    if (now.trial.kind() == v1::Trial::KIND_DELAY) return Reply{true, now.trial.delay_s()};
+    if (now.trial.kind() == v1::Trial::KIND_SILENCE) return Reply{false, 4};
+    return Reply{now.trial.component() == "redis", 0};
+  });
+
+  ASSERT_EQ(model.spec("app").needs_size(), 1) << model.text();
+  EXPECT_TRUE(need_of(model.spec("app"), "redis").optional());
+  expect_only_lower_bound(model, "app.needs.redis.timeout", 4.3);
+  expect_around(model, "traefik.needs.app.timeout", 4, 1.3);
+}
+
+TEST_F(Rehearsal, KeepsACallThatOnlyOneCapabilityCanDoWithout) {
+  describe(R"(scenario: charts
+components: {haproxy: {}, influxdb: {}, app: {}}
+capabilities: {archive: haproxy, query: haproxy}
+users: {people: {rate: 4/s, uses: [archive, query]}}
+)");
+  for (const char* name : {"haproxy", "influxdb"}) run(name, {{"archive", 1}, {"query", 1}});
+  run("app", {{"archive", 0}, {"query", 1}});
+  count_ = [](const v1::Trial&, v1::GameDayOrigin& day) {
+    day.add_impacts()->set_count(static_cast<std::uint64_t>(day.observation().tests_size()));
+  };
+  const MeasuredModel model = measure([](const TrialMoment& now) {
+    const bool is_store = now.trial.component() == "influxdb";
+    if (!is_store && now.capability == "archive") return Reply{};
+    if (now.trial.kind() == v1::Trial::KIND_DELAY) return Reply{true, now.trial.delay_s()};
+    const bool goes_on = is_store && now.capability == "query";
+    const double wait = goes_on ? 2 : 5;
+    return Reply{goes_on, now.trial.kind() == v1::Trial::KIND_SILENCE ? wait : 0};
+  });
+
+  ASSERT_THAT(required_by(model.scenario(), "query"), UnorderedElementsAre("haproxy", "app"))
+      << model.text();
+  ASSERT_THAT(required_by(model.scenario(), "archive"),
+              UnorderedElementsAre("haproxy", "influxdb"));
+  expect_around(model, "app.needs.influxdb.timeout", 2, 1.3);
+  expect_around(model, "haproxy.needs.influxdb.timeout", 5, 4);
+}
+
 TEST_F(KnownCopies, AreCountedAndLeftAfterTheObservedTime) {
   const MeasuredModel model = measure_copies("", v1::REACH_REACHED, {false, 1}, 6);
 
