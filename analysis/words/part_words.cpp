@@ -236,6 +236,8 @@ void add_worded_parts(const v1::Scenario& design, const PartsReview& found,
     v1::WeakPart& part = *review.add_parts() = ranked.part;
     if (part.bearing() == v1::BEARING_SINGLE) {
       part.set_text(bystander_text(design, ranked));
+      if (has_guessed_copies(design, name) && !part.lines().empty())
+        part.mutable_lines(0)->set_is_guess(true);
       continue;
     }
     part.set_text(!ranked.has_copies()             ? single_text(design, ranked)
@@ -257,6 +259,11 @@ std::string counted_things(std::ptrdiff_t count, const char* one, const char* se
 
 std::string parts_headline(const v1::Scenario& design, const PartsReview& found,
                            const v1::SourceReview& review) {
+  const auto is_uncounted = [&](const RankedPart& one) {
+    return has_guessed_copies(design, one.part.component());
+  };
+  if (review.redundant().empty() && std::ranges::any_of(found.parts, is_uncounted))
+    return "These files show no redundancy, but leave some counts open, so there is no verdict.";
   if (review.redundant().empty())
     return review.unread().empty()
                ? "These files ask for no redundancy, so there is no verdict."

@@ -291,6 +291,13 @@ class Screens(Repository):
         self.assertIn("Compose starts all of this on one machine", screen)
         self.assertIn("FAILS", self.chokepoint("search", "repo", "--all").stdout)
 
+    def test_a_count_without_a_value_is_not_said_to_be_written(self):
+        self.files(main_tf=CLOUD.replace("  default = false # too expensive so far\n", "")
+                   .replace("desired_count   = 3", "desired_count = var.standby ? 3 : 1"))
+        screen = self.screen()
+        self.assertIn("leave some counts open", screen)
+        self.assertNotRegex(screen, "ledger main.tf")
+
     def test_a_public_service_has_users_although_a_job_calls_it(self):
         self.files(main_tf=JOB_CALLS_PORTAL)
         harmed = {one["capability"] for found in self.report()["findings"] for one in found["harm"]["capabilities"]}
