@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <set>
+#include <string_view>
 #include <utility>
 
 #include "base/sorted.h"
@@ -29,16 +30,32 @@ std::string system_digest(v1::Scenario design) {
       spec.mutable_standby()->clear_in();
     }
     std::sort(spec.mutable_in()->begin(), spec.mutable_in()->end());
+    // Origins do not keep the order in which a measurement added needs.
+    std::sort(
+        spec.mutable_needs()->pointer_begin(), spec.mutable_needs()->pointer_end(),
+        [](const v1::Need* one, const v1::Need* other) { return one->name() < other->name(); });
   }
   return digest_of(design);
 }
 
-// The changes that `calibrate` has written into a design.
+// The path of the need that a change is about; empty for any other change.
+std::string need_around(const std::string& change) {
+  constexpr std::string_view kNeeds = ".needs.";
+  const std::string path = change.substr(0, change.find('='));
+  const std::size_t needs = path.find(kNeeds, path.find('.') + 1);
+  if (needs == std::string::npos) return "";
+  return path.substr(0, path.find('.', needs + kNeeds.size()));
+}
+
+// The changes that `calibrate` or a measurement has written into a design.
 std::vector<std::string> calibrated_values(const v1::Scenario& design) {
   std::vector<std::string> changes;
   for (const std::string& name : sorted_names(design.origins())) {
     const v1::Origin& origin = design.origins().at(name);
-    if (is_from_staging(origin)) changes.push_back(origin.resource());
+    if (!is_from_staging(origin)) continue;
+    if (const std::string need = need_around(origin.resource()); !need.empty())
+      changes.push_back(need + "={}");  // --set changes only the needs that exist
+    changes.push_back(origin.resource());
   }
   return changes;
 }
@@ -73,6 +90,13 @@ bool is_same_system(const ReviewedDesign& design, Selection played, const v1::Ru
   return digest_with(design, played) == digest_with(design, design.selection) ||
          is_calibration_of(design, design.selection, played) ||
          is_calibration_of(design, played, design.selection);
+}
+
+// Each measurement changes its variant, but repairs nothing in staging.
+bool has_failed_in_measured(const v1::Scenario& played, const v1::RunRecord& record) {
+  return record.judgement().answer() == v1::ANSWER_FAILS && !record.variant().empty() &&
+         std::ranges::any_of(played.origins(),
+                             [](const auto& one) { return one.second.type() == kTrialOrigin; });
 }
 
 // Replicas are alike, so a search tries only the first, or the component if it has only one.
@@ -145,7 +169,8 @@ ChosenFaults chosen_faults(const ReviewedDesign& design, const v1::Scenario& tod
   Selection selection{.variant = record.variant(),
                       .overrides = {record.overrides().begin(), record.overrides().end()}};
   const LoadResult played = design.load(selection);
-  if (!played.errors.empty() || played.digest != record.digest()) {
+  if (!played.errors.empty() ||
+      (played.digest != record.digest() && !has_failed_in_measured(played.scenario, record))) {
     return {.objection = "the scenario has changed since"};
   }
   if (!is_same_system(design, selection, record)) {

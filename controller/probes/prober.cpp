@@ -65,14 +65,15 @@ void Prober::run() {
     asked.began = std::chrono::steady_clock::now();
     lock.unlock();
     asked.answer = asker_->ask();
-    report(number, asked);
+    report(number, std::move(asked));
   }
 }
 
-void Prober::report(std::uint64_t number, const Asked& asked) {
+void Prober::report(std::uint64_t number, Asked asked) {
   const std::lock_guard lock(report_mutex_);
+  asked.has_overtaken = number != next_in_order_;
   listener_.asked(capability_, asked);
-  out_of_order_.emplace(number, asked);
+  out_of_order_.emplace(number, std::move(asked));
   while (const auto next = out_of_order_.extract(next_in_order_)) {
     ++next_in_order_;
     if (const auto turn = turns_.take(next.mapped())) listener_.turned(capability_, *turn);

@@ -44,7 +44,7 @@ class Prober {
 
  private:
   void run();
-  void report(std::uint64_t number, const Asked& asked);
+  void report(std::uint64_t number, Asked asked);
 
   const std::string capability_;
   const SteadyTime::duration every_;

@@ -17,6 +17,7 @@ using SteadyTime = std::chrono::steady_clock::time_point;
 struct Asked {
   SteadyTime began;
   Answer answer;
+  bool has_overtaken = false;  // an earlier test was still waiting when it ended
 };
 
 struct Turn {

@@ -174,7 +174,7 @@ void GameDay::turned(const std::string& capability, const Turn& turn) {
 
 void GameDay::asked(const std::string& capability, const Asked& one) {
   const std::lock_guard lock(mutex_);
-  watch_.tested(capability, at_s(one.began), one.answer.is_good);
+  watch_.tested(capability, at_s(one.began), one.answer.is_good, one.has_overtaken);
   v1::SampleNote& sample = samples_[capability];
   sample.set_capability(capability);
   sample.set_asked(sample.asked() + 1);

@@ -28,8 +28,7 @@ bool GameDay::follow_trial() {
   if (!trial_->has_begun() && is_in_place && (!is_load || now_s() >= kLoadWarmUp))
     trial_->begin(now_s());
   // Slow agents can use up the time of the plan, which then reverts the faults by itself.
-  const bool is_cut_short =
-      !is_load && (trial_->has_begun() ? !is_in_place : injections_.is_over());
+  const bool is_cut_short = !is_in_place && (trial_->has_begun() || injections_.is_over());
   if (!is_cut_short && !trial_->is_due(now_s())) return true;
   const double at_s = now_s();
   take_changes(injections_.revert_all(at_s));

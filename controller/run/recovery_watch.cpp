@@ -17,10 +17,12 @@ RecoveryWatch::RecoveryWatch(const v1::GameDayPlan& plan)
   }
 }
 
-void RecoveryWatch::tested(const std::string& capability, double at_s, bool is_good) {
+void RecoveryWatch::tested(const std::string& capability, double at_s, bool is_good,
+                           bool has_overtaken) {
   Probed& probed = probed_[capability];
   double& last = is_good ? probed.last_success_s : probed.last_failure_s;
   last = std::max(last, at_s);
+  if (is_good && !has_overtaken) probed.settled_s = std::max(probed.settled_s, at_s);
 }
 
 void RecoveryWatch::turned(const std::string& capability, double at_s, bool is_up) {
@@ -34,10 +36,11 @@ void RecoveryWatch::begin(double at_s) {
 }
 
 // Only a test that began after the revert counts: the earlier ones may be the last before a hang.
+// And no test may still wait for a lost replica while the others answer.
 bool RecoveryWatch::is_back(const Probed& probed) const {
   const double since_s = std::max(probed.up_since_s, probed.last_failure_s + probed.every_s);
-  return probed.is_up && !probed.is_failing() && probed.last_success_s >= reverted_s_.value_or(0) &&
-         probed.last_success_s + probed.every_s >= since_s + steady_s_;
+  return probed.is_up && !probed.is_failing() && probed.settled_s >= reverted_s_.value_or(0) &&
+         probed.settled_s + probed.every_s >= since_s + steady_s_;
 }
 
 bool RecoveryWatch::is_over(double at_s, bool is_aborted) const {

@@ -17,7 +17,7 @@ class RecoveryWatch {
   explicit RecoveryWatch(const v1::GameDayPlan& plan);
 
   // For all tests and changes of a game day, dated by the start of the test, in any order of tests.
-  void tested(const std::string& capability, double at_s, bool is_good);
+  void tested(const std::string& capability, double at_s, bool is_good, bool has_overtaken = false);
   void turned(const std::string& capability, double at_s, bool is_up);
 
   // The last fault is reverted. Only the first call counts.
@@ -39,6 +39,7 @@ class RecoveryWatch {
     double up_since_s = kLongAgo;
     double last_failure_s = kLongAgo;
     double last_success_s = kLongAgo;
+    double settled_s = kLongAgo;  // of the last success that left no earlier test waiting
 
     bool is_failing() const { return last_success_s <= last_failure_s; }
   };

@@ -73,8 +73,10 @@ class CapabilityComparison {
       if (is_lasting)
         one.tolerance_above += std::max(0.0, seen.to_s() - std::max(horizon, seen.from_s()));
     }
-    const bool is_still_down = is_whole(observed_) && !observed_down_.empty() &&
-                               observed_down_.back().to_s() >= observed_.horizon_s();
+    const bool is_still_down =
+        is_whole(observed_) &&
+        (std::ranges::count(observed_.game_day().recovery().not_back(), capability_) > 0 ||
+         (!observed_down_.empty() && observed_down_.back().to_s() >= observed_.horizon_s()));
     const bool has_reached_band = one.observed >= one.predicted.low() - one.tolerance_below;
     one.is_open = is_still_down && !(is_lasting && has_reached_band);
     return one;

@@ -177,7 +177,10 @@ class ObjectiveCheck {
                                              double resolution, const std::string& text) const {
     const bool can_be_exceeded =
         measure.harm == Harm::grows ? objective_.has_at_most() : objective_.has_at_least();
-    if (measure.is_cumulative && can_be_exceeded && is_still_down()) {
+    const bool still_fails =
+        is_still_down() ||
+        std::ranges::count(record_.game_day().recovery().not_back(), capability_) > 0;
+    if (measure.is_cumulative && can_be_exceeded && still_fails) {
       return undecided(text, "it was still down at the end",
                        "look at the system, or raise `recover_within`");
     }

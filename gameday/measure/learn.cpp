@@ -10,6 +10,7 @@
 
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
+#include "scenarios/model/origins.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/workload/estimates.h"
 
@@ -30,6 +31,13 @@ std::string places_text(const std::vector<StagedCopy>& copies, bool with_counts)
     parts.push_back(is_even ? place : fmt::format("{}: {}", place, count));
   return is_even ? fmt::format("[{}]", fmt::join(parts, ", "))
                  : fmt::format("{{{}}}", fmt::join(parts, ", "));
+}
+
+// Such a value describes staging as it was at an earlier measurement.
+bool is_measured(const v1::Scenario& design, const std::string& path) {
+  return std::ranges::any_of(design.origins(), [&](const auto& one) {
+    return is_from_staging(one.second) && set_same_value(one.second.resource(), path);
+  });
 }
 
 // False if the scenario has roles for the copies, or the copies have no places.
@@ -80,12 +88,13 @@ void learn_layout(const Lessons& lessons, MeasuredModel& model) {
     // A scenario with more replicas may describe production.
     const bool is_fixed =
         spec.replicas().least() == spec.replicas().most() && !spec.replicas().is_fixed_group();
-    if (model.is_default(name + ".replicas") ||
+    if (model.is_default(name + ".replicas") || is_measured(model.scenario(), path + ".replicas") ||
         (is_fixed && copies.size() > spec.replicas().least()))
       values.emplace_back(path + ".replicas", std::to_string(copies.size()));
     const bool are_all = !values.empty() || copies.size() == spec.replicas().least();
     if (const std::string places = places_text(copies, true);
-        are_all && spec.in().empty() && !places.empty())
+        are_all && (spec.in().empty() || is_measured(model.scenario(), path + ".in")) &&
+        !places.empty())
       values.emplace_back(path + ".in", places);
     if (!values.empty()) model.set(values, {.text = "The agents offer these copies."});
   }

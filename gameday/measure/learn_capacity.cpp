@@ -43,6 +43,20 @@ double probe_rate(const PlayedTrial& step) {
   return tests / step.seen.length_s;
 }
 
+// Of the counted components where requests arrive; null if there is none.
+const v1::ServedLoad* busiest_front(const PlayedTrial& step, const Staging& staging) {
+  const v1::ServedLoad* busiest = nullptr;
+  for (const v1::ServedLoad& served : step.day.observation().served()) {
+    const bool is_front =
+        std::ranges::any_of(staging.deployment().probes(), [&](const auto& probe) {
+          return front_of(staging.scenario, probe.first) == served.component();
+        });
+    if (is_front && (busiest == nullptr || served.round_trips() > busiest->round_trips()))
+      busiest = &served;
+  }
+  return busiest;
+}
+
 }  // namespace
 
 void learn_capacity(const Lessons& lessons, MeasuredModel& model) {
@@ -60,6 +74,7 @@ void learn_capacity(const Lessons& lessons, MeasuredModel& model) {
   }
   const std::map<std::string, Demand> demands = demands_of(lessons.staging, model.scenario());
   bool has_value = false;
+  bool has_limit = false;
   for (const v1::ServedLoad& served : carried->day.observation().served()) {
     const std::string& name = served.component();
     const auto demand = demands.find(name);
@@ -71,7 +86,8 @@ void learn_capacity(const Lessons& lessons, MeasuredModel& model) {
     Evidence evidence =
         evidence_of({carried}, fmt::format("With a load of {}, users were not harmed.",
                                            rate_text(carried->trial().rate())));
-    if (too_much != nullptr && lessons.staging.is_front(name)) {
+    if (too_much != nullptr && &served == busiest_front(*carried, lessons.staging)) {
+      has_limit = true;
       const double share = served.busiest() / served.round_trips();
       // The probes add to the load, and the command may also send more than it was told to.
       const double sent = served.round_trips() * calls_per_trip - probe_rate(*carried);
@@ -90,6 +106,12 @@ void learn_capacity(const Lessons& lessons, MeasuredModel& model) {
     }
     model.narrow("components." + name + ".capacity", span, evidence);
     has_value = true;
+  }
+  if (too_much != nullptr && !has_limit) {
+    return model.note(
+        fmt::format("A load of {} harmed users, but the variant lacks this limit, because no agent "
+                    "counted the component where requests arrive. State its 'capacity'.",
+                    rate_text(too_much->trial().rate())));
   }
   if (has_value) return;
   model.note(

@@ -32,6 +32,13 @@ int harmed_tests(const PlayedTrial& trial) {
   return harmed;
 }
 
+bool has_stopped_nothing(const PlayedTrial& trial) {
+  const auto is_idle = [](const v1::InjectionImpact& one) {
+    return one.has_count() && one.count() == 0;
+  };
+  return !trial.day.impacts().empty() && std::ranges::all_of(trial.day.impacts(), is_idle);
+}
+
 class LossLearner {
  public:
   LossLearner(const Lessons& lessons, std::string name, MeasuredModel& model)
@@ -66,14 +73,21 @@ class LossLearner {
     if (!open.empty()) return learn_stay(open);
     // An idle copy that harms nobody says nothing about its callers.
     std::erase_if(trials, [&](const PlayedTrial* one) {
-      const bool is_used = copies_[one->trial().copy()].reach == v1::REACH_REACHED;
+      const bool is_used =
+          copies_[one->trial().copy()].reach == v1::REACH_REACHED && !has_stopped_nothing(*one);
       return !one->seen.is_quiet() || (!is_used && harmed_tests(*one) < kFewestHarmed);
     });
     const bool has_harm =
         std::ranges::any_of(trials, [](const PlayedTrial* one) { return one->seen.has_harm(); });
     if (has_harm)
       std::erase_if(trials, [](const PlayedTrial* one) { return !one->seen.has_harm(); });
-    if (!trials.empty() && (has_harm || is_required())) learn_recovery(trials);
+    if (trials.empty() || (!has_harm && !is_required())) return;
+    if (has_harm || !primary_) return learn_recovery(trials);
+    // No failover is instant, and the loss of another component can move a primary.
+    model_.note(
+        fmt::format("A silent primary of {0} harmed nobody, so the fault may have missed it. "
+                    "Measure it again with --only {0}.",
+                    name_));
   }
 
  private:

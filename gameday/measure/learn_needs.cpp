@@ -49,6 +49,9 @@ class ComponentNeeds {
     if (trials_.empty()) trials_ = lessons.of(name_, v1::Trial::KIND_SILENCE);
     for (const std::string& capability : sorted_names(lessons.staging.deployment().probes()))
       classify(capability);
+    for (const PlayedTrial* one : fatal_waits_) {
+      if (std::ranges::count(trials_, one) == 0) trials_.push_back(one);
+    }
   }
 
   void learn() {
@@ -92,11 +95,30 @@ class ComponentNeeds {
     if (!is_tolerated) return;
     // A request that does not reach it proves nothing: a cache may hide the call for a while.
     if (!is_reached(capability)) return unaffected_.push_back(capability);
+    if (const PlayedTrial* fatal = wait_that_failed(capability)) {
+      model_.note(
+          fmt::format("{} works while {} refuses connections, but fails when it does not answer in "
+                      "time. The variant requires it.",
+                      capability, name_));
+      fatal_waits_.push_back(fatal);
+      return failing_.push_back(capability);
+    }
     if (is_met) return tolerating_.push_back(capability);
     model_.note(fmt::format(
         "{} worked without {}, but the fault stopped too few of its calls to show that they are "
         "optional. Check that agents offer all copies.",
         capability, name_));
+  }
+
+  // Some callers handle a refusal, but not a timeout. An optional need would survive both.
+  const PlayedTrial* wait_that_failed(const std::string& capability) const {
+    for (const v1::Trial::Kind kind : {v1::Trial::KIND_SILENCE, v1::Trial::KIND_DELAY}) {
+      for (const PlayedTrial* one : lessons_.of(name_, kind)) {
+        const std::vector<double>& errors = one->seen.capabilities.at(capability).errors_after_s;
+        if (std::cmp_greater_equal(errors.size(), kFewestHarmed)) return one;
+      }
+    }
+    return nullptr;
   }
 
   bool is_reached(const std::string& capability) const {
@@ -339,10 +361,11 @@ class ComponentNeeds {
   const Lessons& lessons_;
   const std::string name_;
   MeasuredModel& model_;
-  std::vector<const PlayedTrial*> trials_;  // in which it was lost
-  NameList failing_;                        // the capabilities that failed then
-  NameList tolerating_;                     // those that call it, and did not fail
-  NameList unaffected_;                     // those that neither call it nor failed
+  std::vector<const PlayedTrial*> trials_;       // in which it was lost
+  std::vector<const PlayedTrial*> fatal_waits_;  // in which it was only silent or slow
+  NameList failing_;                             // the capabilities that failed then
+  NameList tolerating_;                          // those that call it, and did not fail
+  NameList unaffected_;                          // those that neither call it nor failed
 };
 
 }  // namespace

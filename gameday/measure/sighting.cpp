@@ -21,7 +21,7 @@ int quiet_tests_for(const v1::Trial& trial) {
 struct Window {
   double from_s = 0;
   double to_s = 0;
-  bool is_open = false;  // tests are still on their way
+  bool may_lack_tests = false;  // that still hang
 };
 
 std::vector<const v1::ProbeTest*> tests_in(const Window& window, const std::string& capability,
@@ -46,7 +46,7 @@ CapabilitySighting sight(const std::vector<const v1::ProbeTest*>& tests, const W
     const bool is_harmed = !test->is_good() || test->took_s() > slow_s;
     const bool is_inside = test->at_s() + test->took_s() <= window.to_s;
     // A test that has not ended yet leaves a gap, and may turn out harmed.
-    if (window.is_open && test->at_s() > due) {
+    if (window.may_lack_tests && test->at_s() > due) {
       quiet = 0;
       quiet_since = test->at_s();
     }
@@ -95,9 +95,10 @@ double TrialSighting::harm_lasts_s() const {
 TrialSighting sighting_of(const v1::Trial& trial, const v1::TrialObservation& seen,
                           const v1::Deployment& deployment, double now_s) {
   if (!seen.has_from_s()) return {};
+  // An abort can end the record while tests hang. Under load, the probes themselves can be late.
   const Window window{.from_s = seen.from_s(),
                       .to_s = seen.has_to_s() ? seen.to_s() : now_s,
-                      .is_open = !seen.has_to_s()};
+                      .may_lack_tests = !seen.has_to_s() || trial.kind() != v1::Trial::KIND_LOAD};
   TrialSighting sighting{.length_s = std::max(0.0, window.to_s - window.from_s)};
   for (const auto& [name, slow_s] : trial.slow_s()) {
     const auto probe = deployment.probes().find(name);

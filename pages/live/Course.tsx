@@ -7,8 +7,9 @@ import { type Course, courses_of, error_in_words, is_as_predicted } from './cour
 import type { ShowReply } from './controller.ts';
 import { local_start } from './story.ts';
 
-function State({ course }: { course: Course }) {
+function State({ course, is_trial }: { course: Course; is_trial: boolean }) {
   const state = course.is_up ? 'works' : 'down';
+  if (is_trial) return <small class={course.is_up ? 'good' : 'poor'}>{state}</small>;
   if (!is_as_predicted(course)) return <small class="bad">{`${state}; was ${error_in_words(course)}`}</small>;
   const response = course.response_s === undefined ? '' : ` in ${duration(course.response_s)}`;
   if (course.too_slow_s !== undefined) {
@@ -36,7 +37,7 @@ export function Courses({ day }: { day: ShowReply }) {
       {courses_of(day, at_s).map((course) => (
         <div class="course" key={course.capability}>
           <h3>
-            {course.capability} <State course={course} />
+            {course.capability} <State course={course} is_trial={Boolean(day.plan.trial)} />
           </h3>
           <LiveResponses day={day} capability={course.capability} />
           <div class="course-lanes" style={{ '--now': now }}>

@@ -52,6 +52,7 @@ function running(day: ShowReply, agents: AgentStatus[]): Story {
   const wrong = courses_of(day, day.status.at_s).filter((course) => !is_as_predicted(course));
   const then = faults_in_words(day, active_faults(day.plan, day.status, agents));
   const start = `${day.status.scenario} is running:`;
+  if (day.plan.trial) return { start, end: 'a trial, which only measures', tone: '', then };
   const slow = courses_of(day, day.status.at_s).filter((course) => course.too_slow_s !== undefined).map((one) => one.capability);
   const missed = exceeded_objectives(day);
   if (wrong.length === 0 && missed.length > 0) return { start, end: `as predicted, it misses ${list_of(missed)}`, tone: 'bad', then };
@@ -77,6 +78,7 @@ function ended(day: ShowReply): Story {
       }
       return { start: `${scenario} went`, end: 'as predicted', tone: 'good', then };
     case 'INCONCLUSIVE':
+      if (day.plan.trial) return { start: `${scenario} has`, end: 'finished a trial', tone: '', then };
       return { start: `${scenario} was`, end: 'inconclusive', tone: 'poor', then };
     case 'NOT_EXERCISED':
       return { start: `${scenario} was`, end: 'not exercised', tone: 'bad', then };

@@ -159,6 +159,24 @@ class Loop(unittest.TestCase):
             self.assertEqual("zone" in self.review("--variant", variant)[0], is_confirmed, variant)
         self.assertEqual(self.review("--variant", "calibrated", "--set", "components.web.takes=1ms")[0], {})
 
+    def measure(self, timeout):
+        """Writes the variant as a measurement does. Its new needs are not in the order of their names."""
+        needs = {"mail.optional": "true", "cache.optional": "true", "db.timeout": timeout}
+        origins = {f"components-web-needs-{path.replace('.', '-')}":
+                   {"type": "trial", "resource": f"components.web.needs.{path}={value}"} for path, value in needs.items()}
+        web = "{needs: {mail: {optional: true}, cache: {optional: true}, db: {timeout: %s}}}" % timeout
+        (self.folder / "shop.yaml").write_text(SHOP.replace("capabilities:", "  mail: {}\n  cache: {}\ncapabilities:") +
+                                               f"  measured: {{components: {{web: {web}}}, origins: {json.dumps(origins)}}}\n")
+
+    def test_a_measurement_hides_no_failed_game_day(self):
+        self.measure("1s")
+        self.play("FAILS", "--fault", "a-lost")
+        self.assertEqual(self.observed("--variant", "measured"), ["game-day:a-lost"])
+        self.play("HOLDS", "--fault", "a-lost")
+        self.play("FAILS", "--fault", "a-lost", "--variant", "measured")
+        self.measure("2s")
+        self.assertEqual(self.observed("--variant", "measured"), ["game-day:a-lost"])
+
     def test_a_missing_folder_is_an_error(self):
         self.chokepoint("search", "shop.yaml", "--game-days", "recods", codes=(2,))
 

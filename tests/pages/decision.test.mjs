@@ -60,6 +60,13 @@ const fixed = (id, more = {}) => finding(id, {
   fix: { remedies: [{ move: 'standby', component: id, text: `fix of ${id}`, is_proved: true }] }, ...more,
 });
 
+test('a failed game day is the decision, also without any simulated failure', options, async (context) => {
+  const observed = finding('odd', { title: 'a game day failed: odd', kind: 'game-day', failures: [], remedies: [], game_day: { id: 'day-1', observed: 'ANSWER_FAILS' } });
+  const page = await open_search(context, [observed, fixed('db')]);
+  assert.deepEqual(await words(page.locator('h1')), ['a game day failed: odd']);
+  assert.deepEqual(await words(page.locator('.decision dd')), ['harm of odd', 'cause of odd']);
+});
+
 test('the first printed page has the decision, its chain and only simulated changes', options, async (context) => {
   const chains = [
     { links: [link('place', 'eu/a'), link('component', 'db', 'RUNS_IN'), link('component', 'web', 'WAITS_FOR'), link('capability', 'buy', 'NEEDS')] },

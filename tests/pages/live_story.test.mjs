@@ -104,6 +104,15 @@ test('an aborted game day says whether users are back', () => {
   assert.match(down.then, /trade still failed 2 min after/);
 });
 
+test('a trial has no prediction to meet', () => {
+  const end = (state) => {
+    const one = day({ at_s: 30, state });
+    one.plan.trial = { kind: 'KIND_SILENCE' };
+    return story_of(live, [one]).end;
+  };
+  assert.deepEqual(['RUNNING', 'INCONCLUSIVE'].map(end), ['a trial, which only measures', 'finished a trial']);
+});
+
 test('a fault that may be left comes first', () => {
   const left = day({ at_s: 50, state: 'NOT_REVERTED', step: 'UNKNOWN' });
   const { start, end, tone, then } = story_of(live, [day({ at_s: 5 }), left]);

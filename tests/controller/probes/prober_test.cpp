@@ -144,6 +144,7 @@ TEST(Prober, OverlapsTestsAndTurnsInTheOrderOfTheirStarts) {
     ASSERT_TRUE(heard.wait_for_turns(2));
   }
   for (std::size_t i = 0; i < 5; ++i) EXPECT_TRUE(heard.all_asked()[i].answer.is_good);
+  EXPECT_TRUE(heard.all_asked()[4].has_overtaken);
   EXPECT_EQ(heard.turns()[heard.turns().size() - 2].text, "timeout");
   EXPECT_TRUE(heard.turns().back().is_up);
   EXPECT_LT(heard.turns().front().at, heard.turns().back().at);

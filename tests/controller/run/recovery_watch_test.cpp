@@ -94,6 +94,18 @@ TEST(RecoveryWatch, WaitsForThePredictedRecoveryWithoutAStatedLimit) {
   EXPECT_EQ(recovery_limit_s(plan), 70);
 }
 
+TEST(RecoveryWatch, WaitsForATestThatStillHangsWhileOthersSucceed) {
+  RecoveryWatch watch(watched_plan());
+  watch.turned("trade", -3, true);
+  watch.begin(5);
+  watch.tested("trade", 5.5, true, true);
+  EXPECT_FALSE(watch.is_over(5.6, true));
+
+  watch.tested("trade", 4.5, true);
+  watch.tested("trade", 6, true);
+  EXPECT_TRUE(watch.is_over(6.1, true));
+}
+
 TEST(RecoveryWatch, ClaimsNothingWhenItIsCutShortBeforeATest) {
   RecoveryWatch watch(watched_plan());
   watch.tested("trade", 4, true);

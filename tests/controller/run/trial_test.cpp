@@ -69,6 +69,16 @@ TEST_F(ATrial, KeepsWhatItSawBeforeAGuardAbortedIt) {
   EXPECT_EQ(in_place_, 0);
 }
 
+TEST_F(ATrial, EndsItsLoadIfItsFaultsAreOverBeforeItBegins) {
+  for (const char* word : {"/bin/sleep", "60"}) load_.add_command(word);
+  load_.set_rate(10);
+  v1::GameDayPlan plan = plan_of_trial(v1::Trial::KIND_LOAD, 0.3);
+  *plan.mutable_injections() = quick_plan().injections();
+  begin(plan, {.load = &load_});
+
+  EXPECT_EQ(end().state(), v1::GAME_DAY_STATE_INCONCLUSIVE);
+}
+
 TEST_F(ATrial, IsAbortedWhenItsLoadCommandEnds) {
   for (const char* word : {"/bin/sh", "-c", "echo cannot send {rate}; exit 3"})
     load_.add_command(word);

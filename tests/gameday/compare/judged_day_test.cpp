@@ -112,6 +112,15 @@ TEST(JudgedDay, IsUnknownWhenAFaultMissedOrTestsStillWait) {
   EXPECT_EQ(verdicts.prediction.result(), Verdict::RESULT_UNKNOWN);
 }
 
+TEST(JudgedDay, IsUnknownWhileSomeTestsStillFail) {
+  const v1::GameDayPlan plan = plan_with_rto(kFifteenSeconds, 20);
+  v1::RunRecord day = probed_day(kFifteenSeconds);
+  day.mutable_game_day()->mutable_recovery()->add_not_back("buy");
+
+  EXPECT_EQ(answer_for(plan, day).answer(), v1::ANSWER_UNKNOWN);
+  EXPECT_EQ(judge_game_day(plan, day).prediction.result(), Verdict::RESULT_UNKNOWN);
+}
+
 TEST(JudgedDay, MissesThePercentileOfAnAbortedGameDayOnlyIfNothingCouldSaveIt) {
   const auto answer = [](double slow_until_s) {
     v1::GameDayPlan plan = plan_for({});

@@ -164,6 +164,18 @@ TEST_F(KnownShop, KeepsANeedWhoseCallsTheFaultsMissed) {
   EXPECT_THAT(model.notes(), ::testing::Contains(::testing::HasSubstr("too few of its calls")));
 }
 
+TEST_F(KnownShop, NeedsWhatItSparesOnlyAfterARefusal) {
+  describe_shop("");
+
+  const MeasuredModel model = measure([this](const TrialMoment& now) {
+    Reply answer = reply(now);
+    if (now.trial.kind() == v1::Trial::KIND_SILENCE && answer.added_s > 0) answer.is_good = false;
+    return answer;
+  });
+
+  EXPECT_THAT(required_by(model.scenario(), "browse"), ::testing::Contains("cache"));
+}
+
 TEST_F(KnownShop, KeepsANeedThatNoProbeCallsAndSaysSo) {
   describe_shop("needs: [archive]");
 
@@ -221,6 +233,23 @@ TEST_F(KnownShop, HasItsCapacityInTheRangeWhateverTheLoadCommandReallySends) {
     sent_ = sent;
     expect_around(measure_shop(), "front.capacity", kCapacity, 3);
   }
+}
+
+TEST_F(KnownShop, HasALimitAlsoIfRequestsArriveAtTwoComponents) {
+  describe_shop("capacity: 1000/s");
+  offer_load();
+  play_all([this](const TrialMoment& now) { return reply(now); });
+  (*staging_.scenario.mutable_capabilities())["order"].mutable_needs(0)->set_name("mail");
+
+  expect_around(learnt_from(agenda_->played()), "front.capacity", kCapacity, 3);
+}
+
+TEST_F(KnownShop, NamesAHarmfulLoadThatItCannotAssign) {
+  describe_shop("");
+  offer_load();
+  count_ = nullptr;
+  EXPECT_THAT(measure_shop().notes(),
+              ::testing::Contains(::testing::HasSubstr("40/s harmed users")));
 }
 
 TEST_F(KnownShop, GetsNoCapacityIfTheLeastLoadIsTooMuch) {
@@ -348,6 +377,30 @@ TEST_F(KnownCopies, AreHitWhereThePrimaryIsNow) {
   ASSERT_EQ(moved.faults.size(), 1);
   EXPECT_EQ(moved.faults[0].agent, other);
   EXPECT_FALSE(aimed_at_primary(staging_, *primary, ""));
+}
+
+TEST_F(KnownCopies, AreCountedAgainInTheNextMeasurement) {
+  text_ = measure_copies("", v1::REACH_REACHED, {false, 1}, 6).text();
+  (*deployment().mutable_places())["two"].clear_agents();
+  (*deployment().mutable_places())["one"].add_agents("b");
+  EXPECT_THAT(learnt_from({}).spec("app").in(), ::testing::ElementsAre("one"));
+
+  (*deployment().mutable_components())["app"].mutable_members()->RemoveLast();
+  const MeasuredModel model = learnt_from({});
+  EXPECT_EQ(model.spec("app").replicas().least(), 1) << ::testing::PrintToString(model.notes());
+}
+
+TEST_F(KnownCopies, GetNoRecoveryFromFaultsThatStoppedNoPacket) {
+  count_ = [](const v1::Trial&, v1::GameDayOrigin& day) { day.add_impacts()->set_count(0); };
+  EXPECT_THAT(measure_copies("", v1::REACH_REACHED, {}, 0).text(),
+              ::testing::Not(::testing::HasSubstr("leaves_after")));
+}
+
+TEST_F(KnownCopies, GetNoFailoverFromAPrimaryWhoseLossHarmedNobody) {
+  const MeasuredModel model = measure_copies("", v1::REACH_NOT_REACHED, {}, 0);
+
+  EXPECT_THAT(model.text(), ::testing::Not(::testing::HasSubstr("standby.takes")));
+  EXPECT_THAT(model.notes(), ::testing::Contains(::testing::HasSubstr("may have missed it")));
 }
 
 TEST_F(KnownCopies, ThatAnswerForEachOtherShowRetries) {

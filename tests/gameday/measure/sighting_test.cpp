@@ -53,6 +53,17 @@ TEST_F(Sighting, WaitsForRequestsThatStillHang) {
   EXPECT_NEAR(seen.length_s, trial_.longest_s(), 0.2);
 }
 
+TEST_F(Sighting, IsNotQuietIfTheRecordLacksTestsThatStillHung) {
+  int requests = 0;
+  v1::TrialObservation seen = observe(trial_, deployment_, [&](const TrialMoment&) {
+    return ++requests % 3 == 0 ? Reply{false, 60} : Reply{};
+  });
+  while (seen.tests().rbegin()->at_s() + seen.tests().rbegin()->took_s() > seen.to_s())
+    seen.mutable_tests()->RemoveLast();
+
+  EXPECT_FALSE(sighting_of(trial_, seen, deployment_).is_quiet());
+}
+
 TEST_F(Sighting, KeepsTheTimeoutOfTheProbeApartFromThatOfTheSystem) {
   trial_.set_copies(1);
 
