@@ -172,6 +172,12 @@ std::string origin_change(const std::string& change, std::string_view type,
                      yaml_scalar(change), yaml_scalar(file));
 }
 
+bool is_measured(const v1::Scenario& design, const std::string& path) {
+  return std::ranges::any_of(design.origins(), [&](const auto& one) {
+    return is_from_staging(one.second) && set_same_value(one.second.resource(), path);
+  });
+}
+
 bool is_from_trial(const v1::Scenario& design, std::string_view change) {
   return std::ranges::any_of(design.origins(), [&](const auto& entry) {
     return entry.second.type() == kTrialOrigin && set_same_value(entry.second.resource(), change);

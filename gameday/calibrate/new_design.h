@@ -26,6 +26,9 @@ struct NewDesign {
 std::string origin_change(const std::string& change, std::string_view type,
                           const std::string& file);
 
+// Whether the value at this path comes from staging.
+bool is_measured(const v1::Scenario& design, const std::string& path);
+
 // Whether a trial has measured the value of this change, or of this path.
 bool is_from_trial(const v1::Scenario& design, std::string_view change);
 

@@ -9,22 +9,23 @@
 #include <utility>
 
 #include "base/sorted.h"
+#include "gameday/calibrate/new_design.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/origins.h"
 #include "scenarios/model/replicas.h"
+#include "scenarios/text/yaml.h"
 #include "scenarios/workload/estimates.h"
 
 namespace chokepoint::controller {
 namespace {
 
 // "[zone-a, zone-b]", or with counts where they differ. Empty unless each copy has a place.
-std::string places_text(const std::vector<StagedCopy>& copies, bool with_counts) {
+std::string places_text(const std::vector<StagedCopy>& copies) {
   std::map<std::string, int> counts;
   for (const StagedCopy& copy : copies) ++counts[copy.place];
   if (counts.empty() || counts.contains("")) return "";
-  const bool is_even = !with_counts || std::ranges::all_of(counts, [&](const auto& one) {
-    return one.second == counts.begin()->second;
-  });
+  const bool is_even = std::ranges::all_of(
+      counts, [&](const auto& one) { return one.second == counts.begin()->second; });
   std::vector<std::string> parts;
   parts.reserve(counts.size());
   for (const auto& [place, count] : counts)
@@ -33,30 +34,32 @@ std::string places_text(const std::vector<StagedCopy>& copies, bool with_counts)
                  : fmt::format("{{{}}}", fmt::join(parts, ", "));
 }
 
-// Such a value describes staging as it was at an earlier measurement.
-bool is_measured(const v1::Scenario& design, const std::string& path) {
-  return std::ranges::any_of(design.origins(), [&](const auto& one) {
-    return is_from_staging(one.second) && set_same_value(one.second.resource(), path);
-  });
-}
-
-// False if the scenario has roles for the copies, or the copies have no places.
-bool learn_standby(const std::string& name, std::vector<StagedCopy> copies, std::size_t primary,
-                   MeasuredModel& model) {
+// As a quorum, and not as a standby: a fault in the component then still hits all its copies, and
+// any of them may lead after a failover.
+void learn_leader(const std::string& name, const std::vector<StagedCopy>& copies,
+                  std::size_t leader, MeasuredModel& model) {
   const v1::Component& spec = model.spec(name);
-  if (spec.has_quorum() || spec.writes() > 0 || spec.has_shard_size() || spec.hits() > 0)
-    return false;
-  const StagedCopy first = copies[primary];
-  copies.erase(copies.begin() + static_cast<std::ptrdiff_t>(primary));
-  const std::string others = places_text(copies, false);
-  if (first.place.empty() || others.empty()) return false;
-  const std::string path = "components." + name;
-  return model.set(
-      {{path + ".replicas", "1"},
-       {path + ".in", places_text({first}, false)},
-       {path + ".standby.in", others}},
-      {.text = fmt::format("The probes reach {} only on {}, so its other copies are standbys.",
-                           name, first.member.agent())});
+  if (spec.has_quorum() || spec.writes() > 0 || spec.has_shard_size() || spec.hits() > 0 ||
+      spec.replicas().least() != copies.size())
+    return;
+  const Evidence evidence{
+      .text = fmt::format("The probes reach {} only on {}, so one of its copies leads.", name,
+                          copies[leader].member.agent())};
+  std::vector<std::pair<std::string, std::string>> values = {
+      {"components." + name + ".quorum.need",
+       std::to_string(copies.size() > 2 ? copies.size() / 2 + 1 : 1)}};
+  // A quorum loses no write, but these copies may.
+  const auto has_rpo = [](const auto& entry) { return entry.second.slo().has_rpo(); };
+  if (std::ranges::any_of(model.scenario().capabilities(), has_rpo)) {
+    values.emplace_back(
+        fmt::format("assumptions.{}-keeps-writes", name),
+        fmt::format("{{text: {}, about: [{}], topic: replicas, question: {}}}",
+                    yaml_scalar(fmt::format("a failover of {} loses no write", name)),
+                    yaml_scalar(name),
+                    yaml_scalar(fmt::format(
+                        "Do the copies of {} lag? Then describe it with 'standby'.", name))));
+  }
+  model.set(values, evidence);
 }
 
 }  // namespace
@@ -80,9 +83,6 @@ void learn_layout(const Lessons& lessons, MeasuredModel& model) {
     const std::vector<StagedCopy> copies = lessons.staging.copies_of(name);
     const v1::Component spec = model.spec(name);
     if (copies.empty() || !has_replicas(spec) || spec.has_standby()) continue;
-    const std::optional<std::size_t> primary = lessons.staging.primary_of(name);
-    if (primary && !lessons.staging.is_front(name) && learn_standby(name, copies, *primary, model))
-      continue;
     const std::string path = "components." + name;
     std::vector<std::pair<std::string, std::string>> values;
     // A scenario with more replicas may describe production.
@@ -92,11 +92,13 @@ void learn_layout(const Lessons& lessons, MeasuredModel& model) {
         (is_fixed && copies.size() > spec.replicas().least()))
       values.emplace_back(path + ".replicas", std::to_string(copies.size()));
     const bool are_all = !values.empty() || copies.size() == spec.replicas().least();
-    if (const std::string places = places_text(copies, true);
+    if (const std::string places = places_text(copies);
         are_all && (spec.in().empty() || is_measured(model.scenario(), path + ".in")) &&
         !places.empty())
       values.emplace_back(path + ".in", places);
     if (!values.empty()) model.set(values, {.text = "The agents offer these copies."});
+    const std::optional<std::size_t> primary = lessons.staging.primary_of(name);
+    if (primary && !lessons.staging.is_front(name)) learn_leader(name, copies, *primary, model);
   }
 }
 

@@ -260,18 +260,6 @@ class WaitLearner {
            });
   }
 
-  // Requests that need no answer failed, so something nearer to the users gave up first. Before
-  // the front, the scenario has only the users themselves.
-  double wait_beyond(const std::string& caller, const Waits& waits) const {
-    const Span span = waits.span.value_or(Span());
-    double seconds = (1 + 2 * kTimerNoise) * span.most.value_or(span.least);
-    for (const auto& [capability, probe] : lessons_.staging.deployment().probes()) {
-      if (front_of(model_.scenario(), capability) == caller)
-        seconds = std::max(seconds, probe.timeout());
-    }
-    return seconds;
-  }
-
   // Callees come first, so what was waited behind this one is known.
   void learn_timeout(const std::string& caller, const std::string& callee, const Waits& waits) {
     const Behind behind = behind_[callee];
@@ -284,10 +272,6 @@ class WaitLearner {
       if (outer > behind_[caller].seconds) behind_[caller] = {outer, evidence};
       if (!is_own_timeout(caller, waits)) span->most.reset();
       divide(*span, caller, callee, waits);
-      if (need_of(model_.spec(caller), callee).optional() && !waits.are_answered) {
-        span = Span{.least = wait_beyond(caller, waits)};
-        evidence.text += " They failed before their caller went on without it.";
-      }
     }
     if (behind.seconds > behind_[caller].seconds) behind_[caller] = behind;
     if (behind.seconds > span.value_or(Span()).least) {

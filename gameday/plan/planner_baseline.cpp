@@ -13,6 +13,15 @@
 #include "gameday/plan/service.h"
 
 namespace chokepoint::controller {
+namespace {
+
+// The callers of a stated quorum may use any member. A measured one says that they use its leader.
+bool shows_leader_by_traffic(const v1::Scenario& scenario, const std::string& component) {
+  return has_primary(scenario.components().at(component)) ||
+         is_measured(scenario, "components." + component + ".quorum.need");
+}
+
+}  // namespace
 
 Errors GameDayPlanner::use_baseline(const v1::Baseline& baseline) {
   baseline_ = baseline;
@@ -21,7 +30,7 @@ Errors GameDayPlanner::use_baseline(const v1::Baseline& baseline) {
     const std::string& name = measured.component();
     const auto bound = deployment().components().find(name);
     if (measured.primary().empty() || bound == deployment().components().end() ||
-        bound->second.members().empty() || !has_primary(scenario().components().at(name))) {
+        bound->second.members().empty() || !shows_leader_by_traffic(scenario(), name)) {
       continue;
     }
     const std::string& assumed = bound->second.members(0).agent();

@@ -294,7 +294,7 @@ TEST_F(KnownCopies, LeaveTheTimeoutOfTheirChecksOpen) {
                 10);
 }
 
-// The proxy gives up after 4 s. The application waits longer for its cache, but works without it.
+// The proxy gives up after 4 s. The application survives only a cache that refuses.
 TEST_F(Rehearsal, PutsAStoreBehindTheServiceAndItsWaitUnderTheTimeoutOfTheProxy) {
   describe(R"(scenario: images
 components: {traefik: {}, redis: {}, app: {}}
@@ -312,8 +312,8 @@ users: {people: {rate: 4/s, uses: pull}}
   });
 
   ASSERT_EQ(model.spec("app").needs_size(), 1) << model.text();
-  EXPECT_TRUE(need_of(model.spec("app"), "redis").optional());
-  expect_only_lower_bound(model, "app.needs.redis.timeout", 4.3);
+  EXPECT_FALSE(need_of(model.spec("app"), "redis").optional());
+  expect_only_lower_bound(model, "app.needs.redis.timeout", 3);
   expect_around(model, "traefik.needs.app.timeout", 4, 1.3);
 }
 
@@ -399,7 +399,7 @@ TEST_F(KnownCopies, GetNoRecoveryFromFaultsThatStoppedNoPacket) {
 TEST_F(KnownCopies, GetNoFailoverFromAPrimaryWhoseLossHarmedNobody) {
   const MeasuredModel model = measure_copies("", v1::REACH_NOT_REACHED, {}, 0);
 
-  EXPECT_THAT(model.text(), ::testing::Not(::testing::HasSubstr("standby.takes")));
+  EXPECT_THAT(model.text(), ::testing::Not(::testing::HasSubstr("quorum.election")));
   EXPECT_THAT(model.notes(), ::testing::Contains(::testing::HasSubstr("may have missed it")));
 }
 
@@ -408,11 +408,25 @@ TEST_F(KnownCopies, ThatAnswerForEachOtherShowRetries) {
   EXPECT_TRUE(need_of(model.spec("front"), "app").retries().next_replica());
 }
 
-TEST_F(KnownCopies, OfWhichOneIsIdleAreAPrimaryAndItsStandby) {
+TEST_F(Rehearsal, DoesNotTakeALeaderForProofThatNoWriteIsLost) {
+  describe(R"(scenario: shop
+components: {front: {needs: db}, db: {}}
+capabilities: {order: {needs: front, slo: {target: 99%, rpo: 1s}}}
+users: {people: {rate: 4/s, uses: order}}
+)");
+  run("db", {{"order", 1}}, {v1::REACH_NOT_REACHED, v1::REACH_REACHED, v1::REACH_NOT_REACHED});
+  const MeasuredModel model = learnt_from({});
+
+  EXPECT_EQ(model.spec("db").quorum().need().value(), 2) << model.text();
+  EXPECT_TRUE(model.scenario().assumptions().contains("db-keeps-writes"));
+}
+
+TEST_F(KnownCopies, OfWhichOneIsIdleHaveALeaderAndStayInTheComponent) {
   const MeasuredModel model = measure_copies("", v1::REACH_NOT_REACHED, {false, 1}, 12);
 
-  EXPECT_TRUE(model.spec("app").standby().automatic()) << model.text();
-  expect_around(model, "app.standby.takes", 11, 3);
+  EXPECT_EQ(model.spec("app").replicas().least(), 2) << model.text();
+  EXPECT_FALSE(model.spec("app").has_standby());
+  expect_around(model, "app.quorum.election", 12, 3);
 }
 
 }  // namespace
