@@ -15,6 +15,7 @@
 #include "controller/record/response_times.h"
 #include "gameday/baseline/copies.h"
 #include "gameday/compare/compare.h"
+#include "gameday/compare/observation.h"
 #include "gameday/plan/sha256.h"
 #include "gameday/plan/states.h"
 #include "scenarios/model/measures.h"
@@ -344,6 +345,18 @@ class Writer {
            state_ == v1::GAME_DAY_STATE_REVERTING || state_ == v1::GAME_DAY_STATE_NOT_REVERTED;
   }
 
+  // Game days of those versions recorded no recovery. They keep their verdicts on the start and the
+  // end of an outage, or else on the time with slow answers.
+  bool was_judged_up_to_0_4(const Compared& one) const {
+    if (!is_final(state_) || record_.game_day().has_recovery()) return false;
+    const std::string& capability = one.predicted.capability();
+    const std::string& name = one.predicted.measure();
+    const bool was_down = measure_of(record_, capability, "outage").value_or(0) > 0;
+    if (name == "onset" || name == "recovery_time") return was_down && one.predicted.share() >= 1;
+    return name == "slow_time" && !was_down &&
+           std::ranges::count(plan_.windows(), capability, &v1::DownWindow::capability) == 0;
+  }
+
   void judge() {
     if (is_cut_short()) record_.set_outcome(v1::OUTCOME_ABORTED);
     if (state_ == v1::GAME_DAY_STATE_NOT_REVERTED) record_.set_outcome(v1::OUTCOME_NOT_REVERTED);
@@ -357,10 +370,14 @@ class Writer {
         is_legacy ? state_ == v1::GAME_DAY_STATE_MET
                   : record_.game_day().prediction().result() == v1::GameDayVerdict::RESULT_MET;
     for (const Compared& one : compare(plan_, record_)) {
-      if (one.predicted.measure() != "outage" && (is_legacy || !one.decides)) continue;
+      const bool is_former = was_judged_up_to_0_4(one);
+      if (one.predicted.measure() != "outage" && (is_legacy || !one.decides) && !is_former)
+        continue;
       v1::Verdict& verdict = *record_.add_verdicts();
       verdict.set_name(fmt::format("{}-{}", one.predicted.capability(), one.predicted.measure()));
-      verdict.set_met(one.is_inside() || was_met);
+      const double resolution = resolution_of(plan_, one.predicted.capability());
+      verdict.set_met(was_met || (is_former ? one.observed && one.outside_by() <= resolution
+                                            : one.is_inside()));
       verdict.set_basis(v1::BASIS_PREDICTED);
       verdict.set_expected(text_of(one));
       if (one.observed) verdict.set_value(*one.observed);
