@@ -158,7 +158,7 @@ std::vector<std::string> required_by(const v1::Scenario& scenario, const std::st
 
 std::string likely_caller(const v1::Scenario& scenario, const std::string& capability,
                           const std::string& callee) {
-  const std::string front = front_of(scenario, capability);
+  std::string front = front_of(scenario, capability);
   if (!is_proxy(front) || !is_store(callee, scenario.components().at(callee))) return front;
   std::vector<std::string> services = required_by(scenario, capability);
   std::erase_if(services, [&](const std::string& name) {

@@ -11,6 +11,7 @@
 #include "base/sorted.h"
 #include "gameday/plan/make_plan.h"
 #include "gameday/plan/primitives.h"
+#include "gameday/plan/schedule.h"
 #include "gameday/plan/service_samples.h"
 #include "gameday/plan/watch.h"
 #include "scenarios/model/quantity.h"

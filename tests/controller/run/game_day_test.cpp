@@ -206,7 +206,8 @@ TEST_F(AGameDay, IsRevertedByTheNextLifeOfItsController) {
   day_.reset();
   a1_->behaviour.answers = b1_->behaviour.answers = true;
 
-  day_.emplace(*store_, registry_, stored_, *notes, [](const v1::GameDayNote&) {});
+  day_ =
+      std::make_unique<GameDay>(*store_, registry_, stored_, *notes, [](const v1::GameDayNote&) {});
 
   const v1::GameDayStatus status = end();
   EXPECT_EQ(status.state(), v1::GAME_DAY_STATE_ABORTED) << status.reason();
@@ -229,7 +230,8 @@ TEST_F(AGameDay, GoesOnInItsOwnTimeThoughTheClockWasSetBetweenTwoLives) {
     }
     const auto begun = std::chrono::steady_clock::now();
 
-    day_.emplace(*store_, registry_, stored_, notes, [](const v1::GameDayNote&) {});
+    day_ = std::make_unique<GameDay>(*store_, registry_, stored_, notes,
+                                     [](const v1::GameDayNote&) {});
 
     EXPECT_EQ(end().state(), v1::GAME_DAY_STATE_ABORTED);
     EXPECT_LT(std::chrono::steady_clock::now() - begun, std::chrono::seconds(5));

@@ -76,7 +76,8 @@ class ThatRuns : public testing::Test {
     ASSERT_TRUE(store_->add(stored_));
     Askers askers;
     askers["trade"] = std::make_unique<StagedAsker>([this] { return is_broken_ || in_place_ > 0; });
-    day_.emplace(
+    day_.reset();  // the earlier one ends first
+    day_ = std::make_unique<GameDay>(
         *store_, registry_, stored_, std::move(askers), [](const v1::GameDayNote&) {},
         std::move(options));
   }
@@ -113,7 +114,7 @@ class ThatRuns : public testing::Test {
   StoredGameDay stored_;
   int begun_ = 0;
   v1::LoadCommand load_;
-  std::optional<GameDay> day_;
+  std::unique_ptr<GameDay> day_;
 };
 using AGameDay = ThatRuns;
 
