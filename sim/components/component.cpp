@@ -265,6 +265,8 @@ std::string Component::state() const {
 
 void Component::set_strain(double share, const Causes& causes) {
   const bool is_news = is_strained() != (share > 0) || causes != causes_of_strain_;
+  // Capabilities rank their causes by this share, and look again only after a change.
+  if (share != strain_) world_.count_change();
   strain_ = share;
   causes_of_strain_ = causes;
   if (is_news) changed();

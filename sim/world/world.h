@@ -68,6 +68,8 @@ class World {
 
   // Counts the changes of entities, so that what follows from them is computed only after one.
   std::uint64_t changes() const { return changes_; }
+  // For a change that needs no update of any entity.
+  void count_change() { ++changes_; }
 
   // For entities alone.
   std::uint32_t add(Entity& entity);
