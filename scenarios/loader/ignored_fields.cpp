@@ -258,7 +258,7 @@ constexpr IgnoredWhen kIgnoredInNeeds[] = {
               stays_single(c.scenario, callee);
      },
      "has no replicas to choose from", "it is for calls to a component with several replicas"},
-    {"leaves_after",
+    {"leaves_after returns_after",
      [](const FieldOwner& c) {
        return !c.gets_requests ||
               !can_stay_with_lost(c.spec, *c.need, c.scenario.components().at(c.need->name()));
