@@ -25,6 +25,7 @@
 #include "scenarios/model/needs.h"
 #include "scenarios/model/pilot_light.h"
 #include "scenarios/model/placement.h"
+#include "scenarios/model/places.h"
 #include "sim/world/states.h"
 
 namespace chokepoint::sim {
@@ -49,6 +50,7 @@ class FlawFinder {
     if (destroys_any_data()) return;
     explain(given);
     if (!given.empty()) explain_survivors(given.front());
+    explain_needed_shares();
     lead_with_loop();
     // A run that blames the network to a place does not say which call took it.
     if (!has_weak_point() && !run_.chains().empty()) {
@@ -211,6 +213,23 @@ class FlawFinder {
         add(make_cause(v1::FLAW_SHARED_SOFTWARE, name, before));
       } else if (position == 0 || link.relation() == v1::RELATION_SHARES_NODE) {
         add_all(flaws_of_target(view_, outcome_, effect, name, is_needed(chain, position)));
+      }
+    }
+  }
+
+  // A run names the first harm. A lost place also stops for good what needs each replica.
+  void explain_needed_shares() {
+    for (const v1::Candidate& effect : outcome_.effects) {
+      if (effect.kind() != kinds::kPlace) continue;
+      for (const std::string& name : components_on_chains()) {
+        const v1::Component& spec = view_.spec(name);
+        const auto is_there = [&](const std::string& in) {
+          return places_overlap(in, effect.name());
+        };
+        if (spec.replicas().least() > 1 && std::ranges::any_of(spec.in(), is_there) &&
+            needs_each_replica(view_.design, name) &&
+            std::ranges::count(causes_, name, &v1::Cause::subject) == 0)
+          add(make_cause(v1::FLAW_NEEDS_EVERY_REPLICA, name));
       }
     }
   }
