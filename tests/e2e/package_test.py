@@ -29,7 +29,8 @@ def run(*command, **options):
 
 def files_in(folder):
     """What was written over the system, without the bookkeeping."""
-    return {name for path in folder.rglob("*") if not path.is_dir()
+    # An overlay marks a removed file with a character device. A purge removes an agent's state that this host had.
+    return {name for path in folder.rglob("*") if not path.is_dir() and not path.is_char_device()
             if not (name := "/" + str(path.relative_to(folder))).startswith(BOOKKEEPING)}
 
 
