@@ -24,7 +24,8 @@ def question(judge):
             said = f"{'Right' if is_right else 'Wrong'}. {why}"
         except UnclearAnswer as error:
             said = str(error)
-        print(textwrap.fill(said, 100))
+        for line in said.splitlines():  # an error of the program points at the line above it
+            print(textwrap.fill(line, 100, break_on_hyphens=False))
     return check
 
 

@@ -60,7 +60,7 @@ def own_night(answer):
     try:
         night = simulate(HALL, **answer)
     except ChokepointError as error:
-        raise UnclearAnswer(f"Write a valid design. {error}") from None
+        raise UnclearAnswer(f"Write a valid design.\n{error}") from None
     design = night.record["design"]
     if not all(design["components"][name].get("in") for name in ("matching-engine", "event-log")):
         raise UnclearAnswer("Write at least one place for each component.")
@@ -87,7 +87,7 @@ def check_own_design(answer):
             if down_s > goal_s:
                 lacks_engine = capability != "view" and run.measure("downtime", "matching-engine") > 1800
                 hint = ("The engine waits for a rebuild. How many nodes are left, and what could take over?" if lacks_engine else
-                        "The defect of the log remains. Who gives its partitions new leaders, where, and how soon? "
+                        "The log's control plane still fails. Who gives the partitions new leaders, where, and how soon? "
                         "After that step, the backlog must still be read, as in question 2.")
                 return False, f"{when}, {capability} is down for {down_s / 60:.0f} min; the goal is {goal_s // 60} min. {hint}"
     commit_ms = night.measure("commit_time", "matching-engine") * 1000

@@ -47,7 +47,7 @@ class Run:
     picture: str = ""  # the swimlanes, as SVG
 
     def __repr__(self):
-        return f"Run of {self.record['scenario']}. Try .verdicts(), .events, or .measure('outage', CAPABILITY)."
+        return f"Run of {self.record['scenario']}. Try .expectations(), .events, or .measure('outage', CAPABILITY)."
 
     def measure(self, name, subject):
         """One measure in its base unit (seconds, shares, US dollars), or None if it has no meaning in this run."""
@@ -62,14 +62,17 @@ class Run:
         rows = self.series.query("metric == @metric and subject == @subject")
         return rows.set_index("utc")["value"]
 
-    def verdicts(self):
-        """One row per expectation, with its verdict."""
+    def expectations(self):
+        """One row per expectation, and whether it is met."""
         shown = ["name", "met", "basis", "grade", "expected", "observed", "source"]
         table = pd.DataFrame(self.record["verdicts"], columns=shown)
         table["basis"] = table["basis"].str.replace("BASIS_", "", regex=False).str.lower()
         table["observed"] = table["observed"].str.replace(r"([hm]\d+)\.\d+s", r"\1s", regex=True)  # whole seconds
-        table["held"] = table["met"]  # the name of this column in 0.1
         return table.set_index("name")
+
+    def verdicts(self):
+        """The expectations, with `met` also under its name of version 0.1, `held`."""
+        return self.expectations().assign(held=lambda table: table["met"])
 
 
 def program():

@@ -26,7 +26,7 @@ function Toggle({ one, is_on, toggle }: { one: StorySwitch; is_on: boolean; togg
 
 function lane_in_words({ spans, down_s }: StoryLane): string {
   if (down_s > 0) return `down for ${duration(down_s)}`;
-  return spans.length > 0 ? 'impaired' : 'up';
+  return spans.length > 0 ? 'degraded' : 'up';
 }
 
 function Lanes({ story, now, before }: { story: Story; now: StoryDesign; before: StoryDesign }) {
@@ -56,7 +56,7 @@ function Lanes({ story, now, before }: { story: Story; now: StoryDesign; before:
       </div>
       <p class="episode-key" aria-hidden="true">
         <small><i class="stopped" /> down</small>
-        <small><i class="impaired" /> impaired</small>
+        <small><i class="impaired" /> degraded</small>
         <small><i class="was" /> with all switches off</small>
       </p>
     </div>

@@ -6,6 +6,7 @@ import io
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -38,6 +39,21 @@ def test_notebooks_use_the_kernel_of_the_system():
         assert notebook["metadata"]["kernelspec"]["name"] == "python3", name
 
 
+def test_links_lead_to_files_that_jupyter_serves():
+    served = {path.name for path in (REPOSITORY / "notebooks").iterdir()}
+    links = [(name, target) for name, notebook in notebooks() for cell in notebook["cells"]
+             if cell["cell_type"] == "markdown" for target in re.findall(r"\]\((?!https:)(.*?)\)", "".join(cell["source"]))]
+
+    assert links
+    for name, target in links:
+        assert target in served, f"{name}: {target}"
+
+
+def test_the_program_explains_the_terms_of_the_lessons():
+    for term in ["backlog", "broker", "compromise", "control plane", "given", "metastable", "partition", "replay"]:
+        assert term in chokepoint.explain(term).partition(": ")[0].split(", "), term
+
+
 def test_simulate_gives_tables():
     run = chokepoint.simulate(STARTER)
 
@@ -45,6 +61,7 @@ def test_simulate_gives_tables():
     assert {"capability", "component"} <= set(run.intervals["scope"])
     assert "power-cut" in set(run.events["subject"])
     assert run.verdicts()["met"].all()
+    assert run.expectations().equals(run.verdicts().drop(columns="held"))
 
 
 def test_simulate_puts_times_on_the_clock():
@@ -170,6 +187,16 @@ def test_an_own_design_must_keep_the_rules():
                    {"teams.streaming-team.runbook.tool": {"takes": "1s", "rebuild": "event-log"}},
                    {"teams.streaming-team.runbook.tool": {"takes": "1h", "repair": "log-cannot-elect"}}]:
         assert feedback(checks.check_own_design, answer).startswith("Write "), answer
+
+
+def test_an_invalid_design_gets_a_mark_below_its_error():
+    said = io.StringIO()
+    with contextlib.redirect_stdout(said):
+        checks.check_own_design({"components.event-log.in": "nowhere"})
+
+    lines = said.getvalue().splitlines()
+    (mark,) = [number for number, line in enumerate(lines) if "^" in line]
+    assert lines[mark - 1][lines[mark].index("^"):] == "nowhere", lines
 
 
 def test_an_own_design_may_keep_the_engine_in_one_place():
