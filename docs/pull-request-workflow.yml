@@ -1,4 +1,4 @@
-# Copy this to .github/workflows/. The runner needs chokepoint installed, and git.
+# Copy this to .github/workflows/. The runner needs chokepoint and git, and helm or kustomize if your files use them.
 name: Resilience
 on: pull_request
 permissions:
@@ -9,7 +9,7 @@ jobs:
   search:
     runs-on: [self-hosted, linux]
     env:
-      DESIGN: infra # Terraform source, manifests or a scenario; no cloud credentials are needed
+      DESIGN: . # or a folder or a scenario; no cloud credentials are needed
     steps:
       - uses: actions/checkout@v4
         with:
@@ -24,9 +24,11 @@ jobs:
           trap 'echo "::$pause::"' EXIT
           # For modules from a registry, add: terraform -chdir="$DESIGN" get
           # If DESIGN is a draft with your objectives, add: chokepoint import infra --out "$DESIGN"
-          chokepoint search "$DESIGN" --baseline HEAD^1 \
+          git update-ref "refs/remotes/origin/$GITHUB_BASE_REF" HEAD^1 # the name that the comment shows
+          chokepoint search "$DESIGN" --baseline "origin/$GITHUB_BASE_REF" \
             --markdown "$GITHUB_STEP_SUMMARY" --sarif findings.sarif
       - uses: github/codeql-action/upload-sarif@v4
         if: ${{ !cancelled() && hashFiles('findings.sarif') != '' }}
+        continue-on-error: true # a private repository may lack code scanning
         with:
           sarif_file: findings.sarif

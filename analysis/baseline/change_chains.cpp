@@ -55,6 +55,15 @@ v1::SourceLine line_of_need(const v1::Scenario& design, const std::string& calle
   return line;
 }
 
+// Whether a line of a weak part adds to this way from the users. The way has its own line for each
+// call, and the part may also defeat components that are not on it.
+bool adds_to_way(const v1::SourceLine& line, const std::vector<std::string>& way) {
+  return !line.setting().empty() && std::ranges::any_of(way, [&](const std::string& name) {
+    return line.of().starts_with(name + ".") &&
+           (!line.value().empty() || line.is_default() || !line.of().starts_with(name + ".needs."));
+  });
+}
+
 void add_chain(const v1::Scenario& design, const v1::SourceReview& review,
                v1::SourceChange& change) {
   std::vector<const v1::WeakPart*> parts;
@@ -76,7 +85,7 @@ void add_chain(const v1::Scenario& design, const v1::SourceReview& review,
       const auto is_there = [&](const auto& one) {
         return one.file() == line.file() && one.line() == line.line();
       };
-      if (!line.setting().empty() && !is_there(place) &&
+      if (adds_to_way(line, way) && !is_there(place) &&
           std::ranges::none_of(place.lines(), is_there))
         *place.add_lines() = line;
     }

@@ -362,7 +362,11 @@ v1::SourceReview worded_parts(const DesignView& view, const PartsReview& found,
   review.mutable_outside()->Assign(found.outside.begin(), found.outside.end());
   for (const std::string& name : sorted_names(design.assumptions())) {
     const v1::Assumption& one = design.assumptions().at(name);
-    if (one.topic() == v1::TOPIC_UNREAD) review.add_unread(one.text());
+    if (one.topic() != v1::TOPIC_UNREAD) continue;
+    // The screen always shows the first gap, so that one has its next step.
+    const bool has_step = review.unread().empty() && !one.question().empty();
+    review.add_unread(has_step ? fmt::format("{}. Next: {}", one.text(), one.question())
+                               : one.text());
   }
   add_worded_parts(design, found, report, review);
   review.set_headline(parts_headline(design, found, review));

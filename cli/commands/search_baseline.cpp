@@ -117,8 +117,9 @@ class BaselineInput {
       error.hint = copy_.in_hint(error.hint);
       if (error.where) error.where->file = copy_.in(error.where->file);
       if (is_unknown && git_.top().empty()) {
-        error.hint += std::string(error.hint.empty() ? "" : "\n") +
-                      "if it is a Git revision, fetch it into the checkout of the design";
+        error.hint +=
+            std::string(error.hint.empty() ? "" : "\n") +
+            "if it is a Git revision, look for its name in `git branch --all`, or fetch it";
       }
     }
     return errors;
@@ -277,9 +278,12 @@ Finding<std::vector<v1::SearchReport>> search_against_baseline(
                                          .fails_on_unjudged = arguments.fails_on_unjudged})};
   };
   if (const auto& repair = input.repair()) return without_design({*repair});
-  // The user can act on an error in the work tree.
-  if (!old_errors.empty())
-    return new_errors.empty() || files.folder.empty() ? old_errors : new_errors;
+  // The user can act on an error in the work tree. A missing design also hides its Git revisions.
+  if (!old_errors.empty()) {
+    const bool blames_design = !new_errors.empty() && (!files.folder.empty() ||
+                                                       new_errors.front().code == Code::not_found);
+    return blames_design ? new_errors : old_errors;
+  }
   std::optional<std::vector<v1::SourceChange>> changes;
   if (!input.files().declarations.empty() && !new_errors.empty()) {
     const auto broken = newly_broken_files(new_errors.front(), input.files(), files);

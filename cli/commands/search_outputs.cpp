@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/atomic_file.h"
+#include "base/shell.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/system_files.h"
 #include "cli/render/json.h"
@@ -42,7 +43,8 @@ std::string findings_text(const std::vector<v1::SearchReport>& reports,
                           const ChangePatches& patches, Colour colour) {
   if (arguments.output == Output::json) return reports_json(reports);
   if (arguments.shows_sources && reports.front().has_source_review())
-    return source_review_text(reports.front().source_review(), arguments.file, colour);
+    return source_review_text(reports.front().source_review(), arguments.file,
+                              arguments.patch.empty(), colour);
   if (arguments.baseline.empty()) return cuts(reports, colour, arguments.shows_all, import_command);
   std::string text;
   for (const v1::SearchReport& report : reports) {
@@ -92,8 +94,8 @@ Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
     outputs.emplace_back(arguments.patch, diff);
     if (diff.empty())
       spdlog::warn(
-          "the patch is empty: no change of a value removes a confirmed finding safely, or its "
-          "line may hold a secret");
+          "the patch is empty, so make any changes by hand: a patch only flips a flag or raises a "
+          "count, for a confirmed finding, and never in a line that may hold a secret");
   }
   if (arguments.markdown != "-" && arguments.sarif != "-" && arguments.patch != "-") {
     outputs.emplace_back(
@@ -104,6 +106,11 @@ Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
     std::FILE* const stream = standard_stream_at(path, io);
     Status done = stream != nullptr ? print(stream, text) : write_file(path, text);
     if (all) all = std::move(done);
+  }
+  if (all && !diff.empty() && !arguments.patch.empty() &&
+      standard_stream_at(arguments.patch, io) == nullptr) {
+    spdlog::info("wrote the tested changes; to make them: git apply {}",
+                 shell_quoted(arguments.patch));
   }
   return all;
 }

@@ -223,7 +223,8 @@ ChangePatches patches_of_changes(const ScenarioSource& source, const v1::Scenari
       patch = patch_of_revert(*hunk, import::changes::printable_hunk(*hunk, before, after),
                               report.baseline().name());
     }
-    // What is more than a lower value, such as a new call, is better cured than taken back.
+    // If no old lines can be shown, as for a new call, a patch that makes the weak part redundant
+    // helps more than the advice to undo the change.
     if (!patch || patch->hunks().empty()) {
       if (auto cure = patch_of_cure(tester, change, report.source_review(), after))
         patch = std::move(cure);

@@ -187,7 +187,8 @@ class ReviewWriter {
         listed, [](const v1::Finding* one) { return !change_label(*one).empty(); });
     if (changed > 0) add_note(fmt::format("--all shows {} more that changed.", changed));
     if (const auto known = std::ssize(listed) - changed; known > 0)
-      add_note(fmt::format("--all shows {} that the baseline has too.", known));
+      add_note(fmt::format("--all shows {} finding{} that the baseline has too.", known,
+                           known == 1 ? "" : "s"));
     if (shows_all_) add_caveats();
     return text_;
   }

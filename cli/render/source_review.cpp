@@ -20,6 +20,7 @@ namespace {
 
 constexpr std::ptrdiff_t kSourceScreenLines = 26;
 constexpr std::size_t kAllLines = std::numeric_limits<std::size_t>::max();
+constexpr std::size_t kLinesWithNextStep = 5;
 constexpr std::string_view kChainIndent = "     ";
 
 // One row of a chain.
@@ -115,8 +116,9 @@ std::string aligned_rows(const std::vector<QuotedLine>& rows, Colour colour) {
 
 class SourceScreen {
  public:
-  SourceScreen(const v1::SourceReview& review, const std::string& folder, Colour colour)
-      : review_(review), folder_(folder), colour_(colour) {
+  SourceScreen(const v1::SourceReview& review, const std::string& folder, bool offers_patch,
+               Colour colour)
+      : review_(review), folder_(folder), offers_patch_(offers_patch), colour_(colour) {
     for (const v1::WeakPart& part : review.parts())
       (part.bearing() == v1::BEARING_SINGLE ? singles_ : items_).push_back(&part);
   }
@@ -141,9 +143,9 @@ class SourceScreen {
     for (int gap = 0; gap < std::min(gaps, all_gaps); ++gap) {
       const std::string count = all_gaps > 1 ? fmt::format(" ({} of {})", gap + 1, all_gaps) : "";
       text += labelled("", fmt::format("Incomplete{}: {}", count, review_.unread(gap)),
-                       Tone::warning, colour_, 2);
+                       Tone::warning, colour_, gap == 0 ? kLinesWithNextStep : 2);
     }
-    const bool has_patch = std::ranges::any_of(items_, &v1::WeakPart::has_patch);
+    const bool has_patch = offers_patch_ && std::ranges::any_of(items_, &v1::WeakPart::has_patch);
     return text +
            paint(fmt::format("{}--all shows every finding and assumption.",
                              has_patch ? "--patch FILE writes the tested changes. " : ""),
@@ -206,6 +208,7 @@ class SourceScreen {
 
   const v1::SourceReview& review_;
   const std::string& folder_;
+  bool offers_patch_;
   Colour colour_;
   std::vector<const v1::WeakPart*> items_;
   std::vector<const v1::WeakPart*> singles_;
@@ -244,10 +247,10 @@ std::string chain_lines(const v1::WeakPart& part, const std::string& folder, Col
 }
 
 std::string source_review_text(const v1::SourceReview& review, const std::string& folder,
-                               Colour colour) {
+                               bool offers_patch, Colour colour) {
   constexpr std::size_t kMostRows = 12;
   constexpr std::size_t kMostChains = 4;
-  const SourceScreen screen(review, folder, colour);
+  const SourceScreen screen(review, folder, offers_patch, colour);
   std::size_t with_text = std::min(screen.parts(), kMostRows);
   std::size_t with_chain = std::min(with_text, kMostChains);
   const auto fits = [&](int gaps) {

@@ -18,8 +18,9 @@ std::string quoted_setting(const v1::SourceLine& line);
 // The chain of one part and its patch, indented. Paths are relative to `folder`, if they are in it.
 std::string chain_lines(const v1::WeakPart& part, const std::string& folder, Colour colour);
 
-// At most 26 lines, which leaves room for the notes of the import.
+// At most 26 lines, which leaves room for the notes of the import. With `offers_patch`, the
+// last line names --patch if a change was tested.
 std::string source_review_text(const v1::SourceReview& review, const std::string& folder,
-                               Colour colour);
+                               bool offers_patch, Colour colour);
 
 }  // namespace chokepoint::cli

@@ -6,6 +6,7 @@
 #include "base/secrets.h"
 #include "import/border.h"
 #include "import/changes/listing.h"
+#include "import/changes/locations.h"
 
 namespace chokepoint::import::changes {
 namespace {
@@ -31,7 +32,6 @@ void list_acceptances_in(const std::string& file, std::string content, Revision&
       R"((?:^|\s|\xBF)(?:#|//)\s*chokepoint:\s*accept\b:?\s*(?:until[=: ]\s*(\d\S*?):?(?:\s+|$))?(.*?)\s*$)",
       RE2::Latin1);
   static const RE2 kLaterDay(R"((?i)(?:until|expires)\W{0,4}(\d{4}-\d+-\d+))", RE2::Latin1);
-  static const RE2 kNoCode(R"((?:\xEF\xBB\xBF)?\s*(?:(?:#|//|---).*)?)", RE2::Latin1);
   static const RE2 kLineEnd(R"(\r\n?)", RE2::Latin1);
   static const RE2 kNoBreakSpace(R"(\xC2\xA0)", RE2::Latin1);
   RE2::GlobalReplace(&content, kLineEnd, "\n");
@@ -51,7 +51,7 @@ void list_acceptances_in(const std::string& file, std::string content, Revision&
       acceptance.mutable_location()->set_file(file);
       acceptance.mutable_location()->set_line(number);
     }
-    if (RE2::FullMatch(line, kNoCode)) continue;
+    if (!has_code(line)) continue;
     for (; waiting < revision.accepted.size(); ++waiting) {
       v1::Acceptance& acceptance = revision.accepted[waiting];
       acceptance.mutable_location()->set_line(number);

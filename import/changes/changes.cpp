@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
+#include <memory>
+#include <optional>
 #include <span>
 #include <tuple>
 #include <utility>
@@ -67,7 +70,7 @@ class Classifier {
   Classifier(const Revision& before, const Revision& after)
       : before_(before), after_(after), matching_(before, after) {}
 
-  std::vector<v1::SourceChange> classify() && {
+  std::vector<v1::SourceChange> classify() {
     std::vector<v1::SourceChange> all = broken_files(before_, after_);
     // What such files made is missing, so all other differences would be false.
     const bool is_complete = all.empty();
@@ -92,10 +95,15 @@ class Classifier {
                                                  change.effect.components.end());
       change.result.mutable_fields()->Assign(change.effect.fields.begin(),
                                              change.effect.fields.end());
+      if (change.result.action() == v1::CHANGE_ACTION_CHANGED && !change.is_irrelevant)
+        new_values_[all.size()] = &change.edits.front();
       all.push_back(std::move(change.result));
     }
     return all;
   }
+
+  // The edits that replace a value, by the index of their change in the result of classify().
+  const std::map<std::size_t, const Edit*>& new_values() const { return new_values_; }
 
  private:
   // The edit that breaks a reference is shown only once, at its own line.
@@ -319,17 +327,22 @@ class Classifier {
   const Revision& after_;
   const Matching matching_;
   std::vector<Change> changes_;
+  std::map<std::size_t, const Edit*> new_values_;
 };
 
 }  // namespace
 
 std::vector<v1::SourceChange> changes_between(const Revision& before, const Revision& after) {
   std::vector<v1::SourceChange> changes;
+  std::unique_ptr<Classifier> classifier;
   // The lines of manifests are read only now.
   run_limited(ReadLimit(after.readable), [&] {
     const Border border(after.readable);
-    changes = Classifier(before, after).classify();
+    classifier = std::make_unique<Classifier>(before, after);
+    changes = classifier->classify();
   });
+  for (const auto& [index, edit] : classifier->new_values())
+    move_to_removed_override(*edit, before, after, *changes[index].mutable_location());
   return changes;
 }
 

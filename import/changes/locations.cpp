@@ -1,19 +1,38 @@
 #include "import/changes/locations.h"
 
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <cstdint>
 #include <cstdlib>
 #include <filesystem>
+#include <optional>
 #include <ranges>
+#include <sstream>
 #include <utility>
 
+#include "base/landlock.h"
 #include "import/border.h"
 #include "import/changes/breakage.h"
 #include "import/cloud/pattern.h"
 #include "import/lines/locator.h"
+#include "import/patch/diff.h"
 
 namespace chokepoint::import::changes {
 namespace {
+
+std::string content_within(const Revision& revision, const std::filesystem::path& file) {
+  constexpr std::size_t kMostBytes = std::size_t{4} << 20U;
+  const Border border(revision.readable);
+  Result<std::string> content = read_bytes(file, kMostBytes);
+  return content ? *std::move(content) : std::string();
+}
+
+std::string name_in(const Revision& to, const std::string& file, const Revision& from) {
+  return (to.folder / std::filesystem::path(file).lexically_proximate(from.folder))
+      .lexically_normal()
+      .string();
+}
 
 // Where the value of a Terraform attribute is written, such as in a variable file; may be null.
 const Line* deciding_line(const cloud::Resource& resource, const Difference& difference) {
@@ -67,6 +86,31 @@ Origin origin_of_attribute(const Declaration& owner, const Edit& edit, const Rev
   return origin;
 }
 
+// The first line of code from `first` on, or else the last line. A comment that accepts a risk
+// belongs to the same line.
+std::uint32_t code_line_from(std::uint32_t first, const std::string& text) {
+  std::istringstream lines(text);
+  std::uint32_t number = 0;
+  for (std::string line; std::getline(lines, line);) {
+    if (++number >= first && has_code(line)) break;
+  }
+  return number;
+}
+
+// The line that now follows the place of an old one. Nothing if the old line is still there.
+std::optional<std::uint32_t> line_after_removed(std::uint32_t old_line, const FileVersions& file) {
+  constexpr std::size_t kMostEditedLines = 300;  // the time of a diff grows with their cube
+  std::int64_t shift = 0;                        // from new line numbers to old ones
+  for (const v1::Hunk& back : hunks_between("", file.now, file.old, kMostEditedLines)) {
+    const std::int64_t offset = old_line - (back.line() + shift);
+    if (offset >= 0 && offset < back.added_size())
+      return code_line_from(back.line() + static_cast<std::uint32_t>(back.removed_size()),
+                            file.now);
+    shift += back.added_size() - back.removed_size();
+  }
+  return std::nullopt;
+}
+
 // What has followed it in its file and remains there, or else what has preceded it; may be null.
 const Declaration* neighbour_of(const Declaration& old, const std::string& file,
                                 const Revision& before, const Matching& matching) {
@@ -99,9 +143,7 @@ Origin origin_of_removed(const Declaration& old, const Revision& before, const R
       near.push_back(matching.successor(*other));
   };
   Origin origin = old.origin;
-  const std::filesystem::path relative =
-      std::filesystem::path(old.origin.file).lexically_proximate(before.folder);
-  origin.file = (after.folder / relative).lexically_normal().string();
+  origin.file = name_in(after, old.origin.file, before);
   if (const Declaration* next = neighbour_of(old, origin.file, before, matching))
     near.push_back(next);
   // A file that remains has lost it by the call of its module, or by a condition of a template.
@@ -120,11 +162,44 @@ Origin origin_of_removed(const Declaration& old, const Revision& before, const R
 
 }  // namespace
 
+FileVersions versions_of_file(const std::string& file, const Revision& before,
+                              const Revision& after) {
+  return {content_within(before, name_in(before, file, after)), content_within(after, file)};
+}
+
+bool has_code(const std::string& line) {
+  static const RE2 kNoCode(R"((?:\xEF\xBB\xBF)?\s*(?:(?:#|//|---).*)?)", RE2::Latin1);
+  return !RE2::FullMatch(line, kNoCode);
+}
+
 v1::Origin locate_edit(const Edit& edit, const Declaration& whole, const Revision& before,
                        const Revision& after, const Matching& matching) {
   return location_at(edit.after == nullptr ? origin_of_removed(whole, before, after, matching)
                                            : origin_of_attribute(whole, edit, after),
                      whole.label);
+}
+
+void move_to_removed_override(const Edit& edit, const Revision& before, const Revision& after,
+                              v1::Origin& location) {
+  if (edit.before == nullptr || edit.after == nullptr) return;
+  if (const auto [old, now] = versions_of_file(location.file(), before, after); old != now) return;
+  Origin earlier;
+  run_limited(ReadLimit(before.readable), [&] {
+    const Border border(before.readable);
+    earlier = origin_of_attribute(*edit.before, edit, before);
+  });
+  const std::string name = name_in(after, earlier.file, before);
+  const FileVersions file = versions_of_file(name, before, after);
+  if (file.now.empty() || file.now == file.old) return;
+  const std::optional<std::uint32_t> line = line_after_removed(earlier.line, file);
+  // An older comment at that line accepts another risk, and must not cover this one.
+  const auto is_older_comment = [&](const v1::Acceptance& one) {
+    return one.location().line() == line &&
+           std::ranges::count(before.accepted, one.reason(), &v1::Acceptance::reason) > 0;
+  };
+  if (!line || std::ranges::any_of(after.accepted, is_older_comment)) return;
+  location.set_file(name);
+  location.set_line(*line);
 }
 
 }  // namespace chokepoint::import::changes

@@ -5,18 +5,16 @@
 #include <algorithm>
 #include <cstdint>
 #include <cstdlib>
-#include <filesystem>
 #include <tuple>
 #include <utility>
 
 #include "import/border.h"
+#include "import/changes/locations.h"
 #include "import/changes/settings.h"
 #include "import/patch/diff.h"
 
 namespace chokepoint::import::changes {
 namespace {
-
-namespace fs = std::filesystem;
 
 std::string key_in_line(const std::string& line) {
   static const RE2 kKey(R"re(^[\s"-]*([\w./-]+)"?\s*[:=])re");
@@ -63,13 +61,6 @@ std::vector<v1::Hunk> parts_of(const v1::Hunk& hunk) {
   return parts;
 }
 
-std::string content_within(const Revision& revision, const fs::path& file) {
-  constexpr std::size_t kMostBytes = std::size_t{4} << 20U;
-  const Border border(revision.readable);
-  Result<std::string> content = read_bytes(file, kMostBytes);
-  return content ? *std::move(content) : std::string();
-}
-
 bool has_private_name(const std::string& code, const Revision& revision) {
   const auto is_within = [&](const std::string& name) {
     return code.find(name) != std::string::npos;
@@ -94,9 +85,7 @@ std::vector<Revert> reverts_of(const v1::SourceChange& change, const Revision& b
   std::map<std::string, std::string> texts;
   std::vector<v1::Hunk> hunks;
   for (const std::string& name : names) {
-    const std::string now = content_within(after, name);
-    const std::string old =
-        content_within(before, before.folder / fs::path(name).lexically_proximate(after.folder));
+    const auto [old, now] = versions_of_file(name, before, after);
     if (now.empty() || old.empty() || now == old) continue;
     texts[name] = now;
     for (const v1::Hunk& hunk : hunks_between(name, now, old, kMostEditedLines))

@@ -172,4 +172,4 @@ understood: [Deployment, StatefulSet, DaemonSet, ReplicaSet, ReplicationControll
              grafana.integreatly.org, snapshot.storage.k8s.io, volsync.backube, velero.io, kyverno.io, karpenter.sh,
              karpenter.k8s.aws, secrets-store.csi.x-k8s.io, secrets.hashicorp.com, onepassword.com, k8s.cni.cncf.io,
              upgrade.cattle.io, ScheduledBackup, TLSOption, TLSStore, ServersTransport, BackendConfig, FrontendConfig,
-             ManagedCertificate, operator.victoriametrics.com]
+             ManagedCertificate, certmanager.k8s.io, operator.victoriametrics.com]

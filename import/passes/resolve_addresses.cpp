@@ -78,7 +78,7 @@ const Product& product_at(const std::string& label, const HostReference& address
 // In a configuration file, the only line that has the host. Otherwise those of the whole setting.
 Lines lines_with(const std::string& host, const Setting& setting) {
   if (setting.text_line == 0 || setting.lines.empty()) return setting.lines;
-  const RE2 word(R"(^[^#]*(?:^|[^\w.#-]))" + RE2::QuoteMeta(host) + R"((?:$|[^\w.-]))");
+  const RE2 word(R"(^[^#]*(?:^|[^\w.#-]))" + RE2::QuoteMeta(host) + R"((?:$|[^\w.-]))", RE2::Quiet);
   Lines found;
   std::istringstream text(setting.value);
   std::uint32_t number = setting.text_line;

@@ -148,11 +148,11 @@ class ChartLines::ObjectLocator : public Locator {
     }
     const bool has_branch =
         node.text.find(printed) != std::string::npos &&
-        RE2::PartialMatch(node.text, R"(\b)" + RE2::QuoteMeta(printed) + R"(\b)");
+        RE2::PartialMatch(node.text, RE2(R"(\b)" + RE2::QuoteMeta(printed) + R"(\b)", RE2::Quiet));
     if (equal.size() == 1 && !has_branch) return used_at(values().find(equal.front()), nodes);
     // The template has the default.
     if (used.empty() || is_any_set || number(value, -1) < 0) return {};
-    const RE2 fallback(R"(default\s+"?)" + RE2::QuoteMeta(printed) + R"(\b)");
+    const RE2 fallback(R"(default\s+"?)" + RE2::QuoteMeta(printed) + R"(\b)", RE2::Quiet);
     if (!RE2::PartialMatch(std::string(file_.source_of(node)), fallback)) return {};
     Found found = found_at(file_, node);
     found.lines.front().value = printed;
@@ -272,7 +272,8 @@ class ChartLines::ObjectLocator : public Locator {
   Found find_in_helpers(const Steps& path, const std::string& printed) const {
     if (path.size() < 2 || path[path.size() - 2].name.empty() || printed.empty()) return {};
     const std::string& name = path[path.size() - 2].name;
-    const RE2 definition(R"(^\s*- name:\s*["']?)" + RE2::QuoteMeta(name) + R"(["']?\s*$)");
+    const RE2 definition(R"(^\s*- name:\s*["']?)" + RE2::QuoteMeta(name) + R"(["']?\s*$)",
+                         RE2::Quiet);
     Found found;
     for (const Path& helper : entries_of(Path(file_.name()).parent_path())) {
       if (!helper.filename().string().starts_with('_')) continue;

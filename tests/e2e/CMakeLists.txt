@@ -38,7 +38,7 @@ foreach(page IN ITEMS README.md docs/first-design.md docs/first-game-day.md docs
     LABELS "e2e;root" TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 endforeach()
 
-foreach(name IN ITEMS fix baseline changes comment kubernetes)
+foreach(name IN ITEMS fix baseline changes comment kubernetes workflow)
   add_test(NAME SearchCommand.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/search_${name}_test.py)
   set_tests_properties(SearchCommand.${name} PROPERTIES LABELS e2e TIMEOUT 1500 ENVIRONMENT "${lesson_environment}")
 endforeach()

@@ -476,7 +476,9 @@ class Revisions(Gate):
 
     def test_says_what_is_missing(self):
         self.search("infra", "origin/main", 2)
-        self.assertIn("fetch it", self.output)
+        self.assertIn("`git branch --all`, or fetch it", self.output)
+        self.search("deploy", "HEAD", 2)
+        self.assertRegex(self.output, r"^deploy: error: no such file")
         self.save("other/main.tf", CLOUD)
         self.search("other", "HEAD", 2)
         self.assertIn("the revision HEAD has no other", self.output)

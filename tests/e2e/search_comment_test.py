@@ -51,11 +51,50 @@ class Patches(Gate):
         self.assertIn("Patch: Restore the line", self.comment)
         self.assertNotIn("918273", self.comment)
 
+    def test_a_chain_has_no_lines_from_beside_its_way(self):
+        broker = "env: [{name: BROKER_URL, value: 'amqps://mq.example.com:5671'}, "
+        web = CLUSTER.replace("env: [", broker) + "---\n"
+        worker = web.split("---")[0].replace("web", "mailer").replace("        ports: [{name: http, containerPort: 8080}]\n", "")
+        self.gate(web + worker, web + worker.replace("replicas: 3", "replicas: 1"), 1)
+        self.assertRegex(self.comment, r"Chain: run-mailer needs mailer \(line \d+\)\n")
+        self.assertRegex(self.screen(), r"--all shows \d+ findings? that the baseline has too")
+
     def test_a_new_need_gets_a_patch_of_the_needed_part(self):
         rates = "---\n" + CLUSTER.replace("web", "rates").replace("replicas: 3", "replicas: 1 # ferret")
         self.gate(CLUSTER + rates, CLUSTER.replace("env: [", "env: [{name: RATES_URL, value: 'http://rates'}, ") + rates, 1)
         self.assertIn("web needs rates", self.comment)
         self.assertIn("    - replicas: 1\n    + replicas: 2\n", self.comment)
+
+
+class Overrides(Gate):
+    MODULE = CLOUD.replace("multi_az            = true", "multi_az = var.standby") + 'variable "standby" { default = false }\n'
+    CALL = 'module "shop" {\n  source = "./shop"\n  standby = true\n  # the rest\n}\n'
+
+    def edit(self, files, name, old, new, code):
+        for path, text in files.items():
+            self.save("old/" + path, text)
+            self.save("new/" + path, text.replace(old, new) if path == name else text)
+        for checkout in ("old", "new"):  # neither may read the other, as with a Git revision
+            (self.folder / checkout / ".git").mkdir(exist_ok=True)
+        self.search("new", "old", code)
+
+    def test_a_removed_argument_is_shown_and_accepted_where_it_was(self):
+        files = {"shop/main.tf": self.MODULE, "main.tf": self.CALL}
+        self.edit(files, "main.tf", "  standby = true\n", "", 1)
+        self.assertIn("**Worse** `new/main.tf:4`", self.comment)
+        self.edit(files, "main.tf", "standby = true", "# chokepoint:accept It is cheaper", 0)
+        self.assertIn("Accepted", self.comment)
+
+    def test_an_older_comment_at_the_next_line_does_not_accept_it(self):
+        files = {"main.tf": self.MODULE + 'variable "size" {}\n',
+                 "terraform.tfvars": "standby = true\nsize = 1 # chokepoint:accept It is small\n"}
+        self.edit(files, "terraform.tfvars", "standby = true\n", "", 1)
+
+    @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
+    def test_so_is_a_removed_value_of_an_environment(self):
+        files = CHART | {"values.yaml": "count: 1\n", "values-prod.yaml": "team: a\ncount: 3\nsize: s\n"}
+        self.edit(files, "values-prod.yaml", "count: 3\n", "", 1)
+        self.assertIn("**Worse** `new/values-prod.yaml:2`", self.comment)
 
 
 class Stores(Gate):

@@ -281,6 +281,21 @@ class Screens(Repository):
         self.files(main_tf=CLOUD + modules + 'resource "aws_s3_bucket" "files" {}\n')
         self.assertIn("Incomplete (1 of 2): the network module.core and the database module.orders are not on disk",
                       self.screen())
+        self.assertIn("Next: run `terraform -chdir=repo get`", self.screen())
+
+    def test_a_certificate_of_an_early_cert_manager_is_no_gap(self):
+        self.files(app_yaml=SHOP + "---\napiVersion: certmanager.k8s.io/v1alpha1\nkind: Certificate\nmetadata: {name: tls}\n")
+        self.assertNotIn("Incomplete", self.screen())
+
+    @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
+    def test_a_huge_value_in_a_chart_causes_no_message(self):
+        page = "".join(f"{number:x}/" for number in range(40000))
+        variable = "{name: PAGE_URL, value: '{{ if .Values.host }}http://cart/" + page + "{{ end }}'}"
+        self.files(Chart_yaml="apiVersion: v2\nname: web\nversion: 1.0.0\n", values_yaml="host: cart\n",
+                   templates__app_yaml=workload("web", 2, variable, published=True))
+        done = self.chokepoint("import", "repo")
+        self.assertEqual(done.returncode, 0)
+        self.assertNotIn("re2", done.stderr)
 
     def test_files_without_redundancy_get_a_list_and_no_verdict(self):
         self.files(compose_yaml="services:\n  web: {image: shop/web, ports: ['80:80'], environment: {DB_HOST: db}}\n"

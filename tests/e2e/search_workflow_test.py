@@ -1,0 +1,49 @@
+"""An architect's way from a review to a gate, with the commands of the manual's workflow."""
+
+import os
+import pathlib
+import subprocess
+import unittest
+
+import yaml
+from workspace import PROGRAM, Workspace
+from source_review_test import SHOP
+
+WORKFLOW = pathlib.Path(__file__).resolve().parents[2] / "docs/pull-request-workflow.yml"
+
+
+class Recipe(Workspace):
+    def git(self, *words):
+        subprocess.run(["git", "-c", "user.name=a", "-c", "user.email=a@example.org", *words], cwd=self.folder,
+                       check=True, capture_output=True)
+
+    def job(self):
+        """Runs the unchanged workflow on the last commit. Returns its exit code and its summary."""
+        job = yaml.safe_load(WORKFLOW.read_text())["jobs"]["search"]
+        [script] = [step["run"] for step in job["steps"] if "run" in step]
+        path = f"{pathlib.Path(PROGRAM).resolve().parent}:{os.environ['PATH']}"
+        settings = job["env"] | {"GITHUB_BASE_REF": "trunk", "GITHUB_STEP_SUMMARY": "summary", "PATH": path}
+        done = subprocess.run(["bash", "-eo", "pipefail", "-c", script], cwd=self.folder, env=os.environ | settings,
+                              check=False, capture_output=True, text=True)
+        self.assertLess(done.returncode, 2, done.stderr)
+        return done.returncode, (self.folder / "summary").read_text()
+
+    def test_the_patch_passes_and_its_revert_fails(self):
+        (self.folder / "app.yaml").write_text(SHOP)
+        for words in (("init", "-q"), ("add", "."), ("commit", "-qm", "Add the shop")):
+            self.git(*words)
+        done = self.chokepoint("search", ".", "--patch", "safer.diff")
+        self.assertIn("git apply safer.diff", done.stderr)
+        self.assertNotIn("--patch FILE", done.stdout)
+        self.git("apply", "safer.diff")
+        self.git("commit", "-qam", "Run two carts")
+        self.assertIn("make any changes by hand", self.chokepoint("search", ".", "--patch", "safer.diff").stderr)
+        self.assertEqual(self.job()[0], 0)
+        self.git("revert", "--no-edit", "HEAD")
+        code, summary = self.job()
+        self.assertEqual(code, 1)
+        self.assertIn("Since origin/trunk: 1 change makes things worse", summary)
+
+
+if __name__ == "__main__":
+    unittest.main()
