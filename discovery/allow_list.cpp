@@ -270,7 +270,8 @@ std::string describe_targets(const v1::AgentConfig& config) {
   };
   add(config.units(), [](const auto& unit) { return "stop or pause " + unit.unit(); });
   add(config.processes(), [](const auto& process) {
-    const std::string which = fmt::format("{} ({})", process.executable(), process.pid_file());
+    const std::string which =
+        fmt::format("the process of {} ({})", process.pid_file(), process.executable());
     if (process.restart().empty()) return "pause " + which;
     return fmt::format("stop or pause {}, and restart it with: {}", which,
                        fmt::join(process.restart(), " "));
@@ -312,6 +313,22 @@ std::string describe_targets(const v1::AgentConfig& config) {
   std::string text;
   for (const auto& [name, action] : rows) {
     text += fmt::format("  {:<{}}  {}\n", name, width, escape_line(action));
+  }
+  return text;
+}
+
+std::string describe_other_ports(const Found& found) {
+  std::string text;
+  for (const auto& [component, running] : found) {
+    std::set<int> others;
+    for (const auto& [port, on_host] : running.ports) others.insert(port);
+    for (const auto& [name, other] : found) {
+      if (other.id == running.id) others.erase(other.port);
+    }
+    if (others.empty()) continue;
+    const std::string container = running.containers.empty() ? "" : escape_line(running.id) + ":";
+    text += fmt::format("  {0} also listens on {1}: --target {0}={2}{3}\n", component,
+                        fmt::join(others, ", "), container, *others.begin());
   }
   return text;
 }

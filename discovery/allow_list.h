@@ -32,6 +32,9 @@ std::string unknown_format_warning(const std::string& path);
 // One indented line for each target: what the agent may do to what.
 std::string describe_targets(const v1::AgentConfig& config);
 
+// One indented line for each server with further ports, with the flag that chooses one of them.
+std::string describe_other_ports(const Found& found);
+
 // One indented line for each expected component without a target, with the flag that adds it.
 std::string describe_missing(const Expected& expected, const v1::AgentConfig& config);
 

@@ -80,14 +80,10 @@ std::string describe_unmatched(const discovery::Candidates& candidates) {
 }
 
 Result<std::string> config_draft(const EnrolArguments& arguments, const v1::Bundle& bundle,
-                                 const fs::path& path) {
-  const discovery::Candidates candidates = discovery::running_here();
-  const auto found = discovery::choose_targets(bundle.components(), candidates, arguments.targets);
-  if (!found) return found.error();
-  if (found->empty()) fmt::print("{}", describe_unmatched(candidates));
+                                 const discovery::Found& found, const fs::path& path) {
   std::string warnings;
   const auto targets =
-      discovery::draft_targets(bundle.components(), *found, arguments.additions, &warnings);
+      discovery::draft_targets(bundle.components(), found, arguments.additions, &warnings);
   if (!targets) return targets.error();
   fmt::print("{}", warnings);
   const Result<std::string> interfaces = interface_section(arguments);
@@ -104,7 +100,7 @@ Result<std::string> config_draft(const EnrolArguments& arguments, const v1::Bund
       arguments.state.empty()
           ? ""
           : fmt::format("state: {}\n", yaml_scalar(fs::absolute(arguments.state))),
-      yaml_scalar(bundle.place()), Yaml::list(sorted_names(*found)).line(), *targets, *interfaces,
+      yaml_scalar(bundle.place()), Yaml::list(sorted_names(found)).line(), *targets, *interfaces,
       yaml_scalar(bundle.address()), sibling(".ca.pem"), sibling(".pem"), sibling(".key"));
 }
 
@@ -197,7 +193,11 @@ Result<v1::AgentConfig> renew(const EnrolArguments& arguments, const v1::Bundle&
 
 Result<v1::AgentConfig> enrol_anew(const EnrolArguments& arguments, const v1::Bundle& bundle,
                                    const fs::path& path) {
-  const Result<std::string> text = config_draft(arguments, bundle, path);
+  const discovery::Candidates candidates = discovery::running_here();
+  const auto found = discovery::choose_targets(bundle.components(), candidates, arguments.targets);
+  if (!found) return found.error();
+  if (found->empty()) fmt::print("{}", describe_unmatched(candidates));
+  const Result<std::string> text = config_draft(arguments, bundle, *found, path);
   if (!text) return text.error();
   v1::AgentConfig config;
   const Errors errors = load_message_text(*text, "the drafted configuration", config, "");
@@ -218,6 +218,10 @@ Result<v1::AgentConfig> enrol_anew(const EnrolArguments& arguments, const v1::Bu
              targets.empty() ? "  do nothing\n" : targets);
   if (!config.interfaces().empty()) {
     fmt::print("SSH, DNS and the connection to the controller are always spared.\n");
+  }
+  if (const std::string ports = discovery::describe_other_ports(*found); !ports.empty()) {
+    fmt::print("Faults hit one port of each server. If its callers use another, choose that:\n{}",
+               ports);
   }
   if (const std::string missing = discovery::describe_missing(bundle.components(), config);
       !missing.empty()) {
@@ -254,7 +258,7 @@ Exit enrol(const EnrolArguments& arguments) {
   const Result<std::string> started =
       arguments.only_writes
           ? fmt::format("next: chokepoint-agent run --config {}\n", shell_quoted(path.string()))
-          : start_enrolled(path, config->state(), is_new);
+          : start_enrolled(path, *config, is_new);
   if (!started) return refuse(started.error());
   fmt::print("{}delete {} now: it contains the private key\n", escape_lines(*started),
              escape_line(arguments.bundle));

@@ -5,9 +5,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <csignal>
 #include <cstdio>
+#include <fstream>
+#include <optional>
 
 #include "agents/commands/connection.h"
+#include "agents/commands/start.h"
 #include "agents/journal/journal.h"
 #include "agents/system/failure.h"
 #include "agents/system/output.h"
@@ -22,7 +26,9 @@ namespace fs = std::filesystem;
 
 constexpr const char* kSystemctl = "/usr/bin/systemctl";
 constexpr const char* kAgentUnit = "chokepoint-agent.service";
+constexpr const char* kDetachedLog = "agent.log";
 constexpr double kAgentStart = 30;  // seconds
+constexpr double kAgentEnd = 60;    // seconds; it reverts its faults first
 
 bool is_answering(const std::string& state) {
   const auto agent = Connection::find(state);
@@ -49,7 +55,7 @@ Result<std::string> start_unit(const std::string& state, bool is_changed) {
 
 Result<std::string> start_detached(const fs::path& config, const std::string& state) {
   if (const Result<Journal> journal = Journal::open(state); !journal) return journal.error();
-  const std::string log_path = fs::path(state) / "agent.log";
+  const std::string log_path = fs::path(state) / kDetachedLog;
   const Descriptor log(
       ::open(log_path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_CLOEXEC, 0600));
   const Descriptor input(::open("/dev/null", O_RDONLY | O_CLOEXEC));
@@ -86,16 +92,50 @@ Result<std::string> start_detached(const fs::path& config, const std::string& st
                .hint = "see why: tail " + shell_quoted(log_path)};
 }
 
+// The guardian that start_detached has started, which is the only one that writes to that log.
+std::optional<v1::ProcessIdentity> detached_guardian(const fs::path& state) {
+  for (const v1::ProcessIdentity& process : all_processes()) {
+    const fs::path folder = fmt::format("/proc/{}", process.pid());
+    std::string name;
+    std::getline(std::ifstream(folder / "cmdline"), name, '\0');
+    std::error_code gone;
+    if (name == "chokepoint-guardian" &&
+        fs::equivalent(folder / "fd/1", state / kDetachedLog, gone))
+      return process;
+  }
+  return std::nullopt;
+}
+
+// Any other agent may have a supervisor, which would compete with the new one.
+Status end_detached(const fs::path& state) {
+  const std::optional<v1::ProcessIdentity> guardian = detached_guardian(state);
+  if (!guardian) {
+    return Error{.code = Code::conflict,
+                 .message = fmt::format("the agent of {} still runs with its old targets, because "
+                                        "enrol did not start it",
+                                        state.string()),
+                 .hint = "restart it; the new configuration is written"};
+  }
+  if (Status sent = send_if_there(*guardian, SIGTERM); !sent) return sent;
+  if (wait_for(*guardian, ProcessState::gone, kAgentEnd)) return Ok{};
+  return Error{.code = Code::timed_out,
+               .message = fmt::format("the old agent (PID {}) does not end", guardian->pid()),
+               .hint = "see why: tail " + shell_quoted((state / kDetachedLog).string())};
+}
+
 }  // namespace
 
-Result<std::string> start_enrolled(const fs::path& config, const std::string& state,
+Result<std::string> start_enrolled(const fs::path& path, const v1::AgentConfig& config,
                                    bool is_changed) {
-  if (has_agent_unit(config)) return start_unit(state, is_changed);
-  if (!is_answering(state)) return start_detached(config, state);
-  if (!is_changed) return std::string("the agent runs already, and needs no restart\n");
-  return Error{.code = Code::conflict,
-               .message = fmt::format("the agent of {} still runs with its old targets", state),
-               .hint = "end it, and run this command again without --replace and its targets"};
+  if (has_agent_unit(path)) return start_unit(config.state(), is_changed);
+  if (!is_changed && is_answering(config.state()))
+    return std::string("the agent runs already, and needs no restart\n");
+  for (const fs::path& state : folders_of(config, path)) {
+    if (!is_changed || !is_answering(state)) continue;
+    if (Status ended = end_detached(state); !ended) return ended.error();
+    fmt::print("the old agent has ended\n");
+  }
+  return start_detached(path, config.state());
 }
 
 }  // namespace chokepoint::agents

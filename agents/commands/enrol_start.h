@@ -5,15 +5,16 @@
 #include <string>
 
 #include "base/result.h"
+#include "chokepoint/v1/agent.pb.h"
 
 namespace chokepoint::agents {
 
 inline constexpr const char* kDefaultConfig = "/etc/chokepoint/agent.yaml";
 
 // Uses the systemd service if it is installed and reads this configuration, or else a detached
-// process. An agent that runs already is restarted only by systemd, and only if `is_changed`.
-// Returns what to tell the user. Errors: unavailable, with the agent's own error.
-Result<std::string> start_enrolled(const std::filesystem::path& config, const std::string& state,
+// process. If `is_changed`, it restarts an agent that it has started before. Returns what to tell
+// the user. Errors: unavailable, with the agent's own error; conflict if somebody else started it.
+Result<std::string> start_enrolled(const std::filesystem::path& path, const v1::AgentConfig& config,
                                    bool is_changed);
 
 }  // namespace chokepoint::agents

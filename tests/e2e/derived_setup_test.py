@@ -166,6 +166,25 @@ class OneHost(InNamespaces):
         self.assertIsNone(run.poll(), "the game day has ended before its fault")
         return run
 
+    def test_enrol_restarts_only_the_agent_that_it_started(self):
+        (self.folder / "hello.yaml").write_text(HELLO + "places: [here]\n")
+        self.command(BIN / "chokepoint", "init", "hello.yaml", "--host", "a=here", "--controller", "127.0.0.1")
+        enrol = (BIN / "chokepoint-agent", "enrol", "gameday/a.bundle", "--config", "a/agent.yaml", "--interface", "none",
+                 "--yes", "--replace", "--state")
+        guardians = []
+        for state in ("first", "first", "second"):
+            guardians.append(int(re.search(r"PID (\d+)", self.command(*enrol, state))[1]))
+            self.assertEqual([pid for pid in guardians if pid in chokepoint_processes()], guardians[-1:])
+        os.kill(guardians[-1], signal.SIGTERM)
+        self.assertTrue(wait(lambda: not chokepoint_processes(), 60))
+
+        own = self.start(BIN / "chokepoint-agent", "run", "--config", "a/agent.yaml")
+        self.assertTrue(wait(lambda: len(chokepoint_processes()) > 1, 60))  # its guardian has started the core
+        self.assertIn("restart it; the new configuration is written", self.command(*enrol, "second", codes=(2,)))
+        self.assertIsNone(own.poll())
+        own.terminate()
+        self.assertTrue(wait(lambda: not chokepoint_processes(), 60))
+
     def test_plays_and_keeps_its_history(self):
         for out in ("one", "two"):
             said = self.command(*self.run_words("--fault", "slow", "--out", out, "--fail-on", "objectives",

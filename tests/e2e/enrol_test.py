@@ -200,6 +200,19 @@ class Enrol(unittest.TestCase):
         self.assertEqual([file["container"] for file in config["files"].values()], ["storefront", "storefront-2"])
         self.assertEqual([file["reload"] for file in config["files"].values()], ["storefront", "storefront-2"])
 
+    def test_names_the_other_ports_of_a_server(self):
+        self.init_hosts()
+        self.containers(container("storefront"), container("orders-etcd", ports="2380/tcp, 2379/tcp"))
+        said = self.enrol("--interface", "none", code=2)
+        self.assertIn("  orders-etcd also listens on 2380: --target orders-etcd=shop/orders-etcd:2380\n", said)
+        self.assertNotIn("storefront also", said)
+        self.assertEqual(self.enrolled("--target", "orders-etcd=shop/orders-etcd:2380")["services"]["orders-etcd"]["port"], 2380)
+
+    def test_names_a_process_by_its_pid_file(self):
+        self.init_hosts()
+        self.serve("storefront.py", "--pid-file", "front.pid")
+        self.assertIn(f"pause the process of {self.folder}/front.pid", self.enrol("--interface", "none", code=2))
+
     def test_refuses_bad_flags(self):
         self.init_hosts()
         for words, message in [(("--target", "payment=80"), "no component"), (("--target", "storefront=1"), "nothing"),
