@@ -17,6 +17,7 @@
 #include "cli/commands/gameday_player.h"
 #include "cli/commands/search.h"
 #include "cli/files/output_guard.h"
+#include "cli/files/record_folders.h"
 #include "cli/render/json.h"
 #include "cli/render/measurement.h"
 #include "gameday/measure/learn.h"
@@ -26,8 +27,6 @@
 
 namespace chokepoint::cli {
 namespace {
-
-constexpr const char* kMeasurementName = "measurement.json";
 
 // Simulations fork, so no connection to the controller outlives one step.
 class MeasureRun {
@@ -83,9 +82,10 @@ class MeasureRun {
     const bool has_own_file =
         !source.is_imported() && !source.is_from_library() && arguments_.plan.file != "-";
     if (arguments_.out.empty() && !has_own_file) {
-      return Error{.message = fmt::format("{} is no scenario file, so it cannot take the values",
-                                          source.name()),
-                   .hint = "name a new file with --out"};
+      return Error{
+          .message = fmt::format("the measured values need a scenario file, and {} is not one",
+                                 source.name()),
+          .hint = "name a new file with --out"};
     }
     if (!has_own_file || !is_same_file(out_, arguments_.plan.file)) {
       const std::vector<std::string> inputs = {arguments_.plan.file, arguments_.plan.deployment};
@@ -108,10 +108,10 @@ class MeasureRun {
     const DeferredInterruptions deferred;
     const Result<ControllerSession> session =
         ControllerSession::open(arguments_.plan.session, planner_.scenario(), io_);
-    if (!session) return refuse({session.error()});
+    if (!session) return player_.refuse({session.error()});
     address_ = session->address();
     if (const Errors errors = plan(before); !errors.empty() || is_interrupted())
-      return refuse(errors);
+      return player_.refuse(errors);
     describe();
     if (arguments_.is_dry_run) return Exit::met;
     (void)print(io_.err, measurement_plan(measurement_, colour_for(io_.err)) +
@@ -131,12 +131,6 @@ class MeasureRun {
       measurement_.set_stopped("the command was interrupted");
     describe();
     return is_interrupted() && exit != Exit::not_reverted ? Exit::interrupted : exit;
-  }
-
-  Exit refuse(const Errors& errors) const {
-    if (!is_interrupted()) return fail(io_, errors);
-    (void)print(io_.err, "interrupted: nothing was injected\n");
-    return Exit::interrupted;
   }
 
   Errors plan(const v1::SearchReport& before) {

@@ -8,6 +8,7 @@
 #include "base/instant.h"
 #include "cli/commands/gameday.h"
 #include "cli/render/gameday_status.h"
+#include "cli/terminal/fail.h"
 #include "cli/terminal/watching.h"
 #include "gameday/plan/states.h"
 
@@ -29,6 +30,12 @@ Result<std::string> GameDayPlayer::start(ControllerClient& client, const v1::Gam
                                    "reverts its faults\n",
                                    submitted->id(), clock_of(started->length_s())));
   return submitted->id();
+}
+
+Exit GameDayPlayer::refuse(const Errors& errors) const {
+  if (!is_interrupted()) return fail(io_, errors);
+  (void)print(io_.err, "interrupted: nothing was injected\n");
+  return Exit::interrupted;
 }
 
 Status GameDayPlayer::watch(ControllerClient& client, const std::string& id) {

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <string>
 
+#include "base/exit.h"
 #include "chokepoint/v1/game_days.pb.h"
 #include "cli/remote/controller_client.h"
 #include "cli/terminal/io.h"
@@ -24,6 +25,8 @@ class GameDayPlayer {
   Status watch(ControllerClient& client, const std::string& id);
   // Both, and the result.
   Result<v1::ShowReply> play(ControllerClient& client, const v1::GameDayPlan& plan);
+  // Ends a command before anything is injected. After an interruption, the errors are left out.
+  Exit refuse(const Errors& errors) const;
 
  private:
   const Io& io_;

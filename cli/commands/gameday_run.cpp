@@ -52,15 +52,15 @@ class GameDayRun {
     const DeferredInterruptions deferred;
     const Result<ControllerSession> session =
         ControllerSession::open(arguments_.plan.session, planner_.scenario(), io_);
-    if (!session) return refuse({session.error()});
+    if (!session) return player_.refuse({session.error()});
     if (const Errors errors = planner_.bind(&session->address()); !errors.empty()) {
-      return refuse(errors);
+      return player_.refuse(errors);
     }
     (void)print(io_.err, "measuring the healthy system\n");
     Errors problems = planner_.measure_baseline(session->address());
-    if (is_interrupted()) return refuse({});
+    if (is_interrupted()) return player_.refuse({});
     const Finding<v1::GameDayPlan> planned = planner_.plan();
-    if (!planned) return refuse(planned.errors);
+    if (!planned) return player_.refuse(planned.errors);
     plan_ = planned.value;
     add_new_problems(controller::plan_errors(plan_), problems);
     const auto client = ControllerClient::dial(session->address());
@@ -71,7 +71,7 @@ class GameDayRun {
       add_new_problems({client.error()}, problems);
     }
     if (Status shown = show_plan(); !shown) return fail(io_, shown.error());
-    if (!problems.empty() || is_interrupted()) return refuse(problems);
+    if (!problems.empty() || is_interrupted()) return player_.refuse(problems);
     if (!arguments_.is_dry_run) return play(**client);
     (void)print(io_.err, "the game day can start; nothing was injected\n");
     return Exit::met;
@@ -99,13 +99,6 @@ class GameDayRun {
       if (!check) errors.push_back(check.error());
     }
     return errors;
-  }
-
-  // Ends before anything is injected.
-  Exit refuse(const Errors& errors) const {
-    if (!is_interrupted()) return fail(io_, errors);
-    (void)print(io_.err, "interrupted: nothing was injected\n");
-    return Exit::interrupted;
   }
 
   void add_controller_problems(ControllerClient& client, Errors& problems) const {
@@ -165,10 +158,10 @@ class GameDayRun {
           std::filesystem::absolute(folder_ / kDeploymentName).lexically_normal());
     }
     Result<RunFolder> folder = RunFolder::open(folder_, kResultBytes);
-    if (!folder) return refuse({folder.error()});
+    if (!folder) return player_.refuse({folder.error()});
     if (!arguments_.junit.empty()) {
       const Result<AtomicFile> writable = AtomicFile::create(arguments_.junit);
-      if (!writable) return refuse({writable.error()});
+      if (!writable) return player_.refuse({writable.error()});
     }
     for (const controller::SizeSearch& search : searches_) {
       (void)print(io_.err, fmt::format("searching for the size limit of {}\n", search.component));
@@ -179,7 +172,7 @@ class GameDayRun {
       (void)print(io_.err, controller::text_of(*limit) + "\n");
     }
     const Result<std::string> id = player_.start(client, plan_);
-    if (!id) return refuse({id.error()});
+    if (!id) return player_.refuse({id.error()});
     if (Status watched = player_.watch(client, *id); !watched) return fail(io_, watched.error());
     const Result<v1::ShowReply> reply = client.show(*id);
     if (!reply) return fail(io_, reply.error());

@@ -15,10 +15,12 @@
 #include "analysis/outages/replay.h"
 #include "analysis/trust/control_graph.h"
 #include "base/atomic_file.h"
+#include "base/shell.h"
 #include "cli/commands/compare.h"
 #include "cli/commands/search.h"
 #include "cli/commands/year.h"
 #include "cli/files/example_faults.h"
+#include "cli/files/game_day_files.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/record_folders.h"
 #include "cli/files/report_input.h"
@@ -224,14 +226,31 @@ ReportArguments with_result_subfolders(const ReportArguments& given) {
   return arguments;
 }
 
+// The values of a measurement are in the variant that it wrote.
+Error measurement_error(const std::string& input, const std::string& file, const Io& io) {
+  const Status named = check_result_links(file, repository_options(io));
+  const Result<v1::Measurement> read = named ? measurement_in(file) : named.error();
+  if (!read) return read.error();
+  const bool has_variant = !read->file().empty();
+  return {.message = fmt::format("{} has only measurements, and no page shows these", input),
+          .hint = fmt::format("show the measured model: chokepoint report {} --variant {}",
+                              has_variant ? shell_quoted(read->file()) : "SCENARIO",
+                              has_variant ? shell_quoted(read->variant()) : "measured")};
+}
+
 Exit report_from(const ReportArguments& arguments, const Io& io) {
   if (Status allowed = check_output(arguments.out, arguments.inputs); !allowed) {
     return fail(io, allowed.error());
   }
   v1::Report report;
   std::vector<std::string> system_files;
+  std::size_t measurements = 0;
   for (const std::string& input : arguments.inputs) {
-    if (is_importable(input)) {
+    if (const std::string file = only_measurement_in(input); !file.empty()) {
+      // Beside other inputs, as in `report records/*`, it is only left out.
+      if (++measurements == arguments.inputs.size())
+        return fail(io, measurement_error(input, file, io));
+    } else if (is_importable(input)) {
       system_files.push_back(input);
     } else if (const Exit done = add_input(input, arguments, report, io); done != Exit::met) {
       return done;

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "gameday/compare/optional_needs.h"
+#include "scenarios/loader/text_file.h"
 #include "scenarios/model/deprecated.h"
 #include "upgrade/results/result.h"
 #include "upgrade/results/stored_plan.h"
@@ -89,6 +90,15 @@ Result<v1::RunRecord> record_in(const std::string& path) {
                      "wrote"};
   }
   return record;
+}
+
+Result<v1::Measurement> measurement_in(const std::string& file) {
+  const Result<std::string> text = read_text_file(file);
+  if (!text) return text.error();
+  v1::Measurement measurement;
+  if (read_into(*text, measurement) && !measurement.trials().empty()) return measurement;
+  return Error{.message = fmt::format("{} must be a measurement", file),
+               .hint = "`chokepoint gameday measure` writes one"};
 }
 
 LoadResult design_of(const v1::GameDayPlan& plan) {

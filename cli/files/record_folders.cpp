@@ -60,6 +60,27 @@ std::vector<std::string> result_subfolders(const std::string& path) {
   return results;
 }
 
+std::string only_measurement_in(const std::string& path) {
+  const auto is_measurement = [](const std::filesystem::path& file) {
+    std::error_code ignored;
+    return file.filename() == kMeasurementName && std::filesystem::is_regular_file(file, ignored);
+  };
+  if (is_measurement(path)) return path;
+  std::string newest;  // the names of their folders begin with the time
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry(path, error), end; entry != end;
+       entry.increment(error)) {
+    for (const std::filesystem::path& file : {entry->path(), entry->path() / kMeasurementName}) {
+      if (is_measurement(file)) newest = std::max(newest, file.string());
+    }
+  }
+  if (newest.empty() || has_record(path) || !result_subfolders(path).empty()) return "";
+  const auto describes_system = [&](const std::filesystem::path& file) {
+    return !is_measurement(file) && is_importable(file);
+  };
+  return std::ranges::any_of(import::files_below(path), describes_system) ? "" : newest;
+}
+
 Status check_result_links(const std::string& path, const import::repository::Options& options) {
   if (Status named = import::check_named_path(path, options); !named) return named;
   std::error_code error;

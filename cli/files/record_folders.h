@@ -10,6 +10,8 @@
 
 namespace chokepoint::cli {
 
+inline constexpr const char* kMeasurementName = "measurement.json";
+
 // Whether the path is a record.json, or a folder with one.
 bool has_record(const std::string& path);
 
@@ -20,6 +22,10 @@ std::vector<std::string> record_paths(const std::vector<std::string>& paths);
 // The subfolders that hold results, in order of name. Empty if the path is not a folder, is itself
 // a result folder, or also contains importable files.
 std::vector<std::string> result_subfolders(const std::string& path);
+
+// The newest measurement.json, if the path is one, or a folder that has measurements and nothing
+// else that a command could read. Otherwise empty.
+std::string only_measurement_in(const std::string& path);
 
 // Fails if the path, or a result file in it, follows a link out of a Git checkout that the options
 // do not allow. A pull request can add such a link.

@@ -12,7 +12,7 @@
 #include "cli/render/conditions.h"
 #include "cli/render/table.h"
 #include "gameday/measure/sighting.h"
-#include "gameday/measure/staging.h"
+#include "gameday/plan/median.h"
 #include "gameday/plan/states.h"
 #include "gameday/plan/watch.h"
 #include "scenarios/model/readable.h"
@@ -96,7 +96,12 @@ std::string rows_text(const v1::Measurement& measurement, Colour colour) {
 
 std::string measurement_plan(const v1::Measurement& measurement, Colour colour) {
   Table table({Align::right, Align::left, Align::left});
-  table.add({{"at most", Tone::dim}, {"trial", Tone::dim}, {"it tests whether", Tone::dim}});
+  const bool has_question = std::ranges::any_of(measurement.trials(), [](const auto& one) {
+    return one.result().empty() && !one.question().empty();
+  });
+  table.add({{"at most", Tone::dim},
+             {"trial", Tone::dim},
+             {has_question ? "it tests whether" : "", Tone::dim}});
   std::vector<std::string> asked;
   for (const v1::ListedTrial& one : measurement.trials()) {
     if (!one.result().empty()) continue;

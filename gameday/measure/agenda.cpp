@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/sorted.h"
+#include "gameday/plan/median.h"
 #include "gameday/plan/service.h"
 #include "gameday/plan/watch.h"
 #include "scenarios/model/readable.h"

@@ -11,6 +11,7 @@
 #include "base/sorted.h"
 #include "gameday/calibrate/correction_steps.h"
 #include "gameday/measure/learn.h"
+#include "gameday/plan/median.h"
 #include "scenarios/model/calls.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/text/yaml.h"

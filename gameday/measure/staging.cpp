@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "gameday/plan/bindings.h"
+#include "gameday/plan/median.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/products.h"
 
@@ -166,12 +167,6 @@ std::string likely_caller(const v1::Scenario& scenario, const std::string& capab
     return name == front || !spec.called() || is_store(name, spec);
   });
   return services.size() == 1 ? services.front() : front;
-}
-
-double median_of(std::vector<double> values) {
-  if (values.empty()) return 0;
-  std::ranges::sort(values);
-  return (values[(values.size() - 1) / 2] + values[values.size() / 2]) / 2;
 }
 
 }  // namespace chokepoint::controller

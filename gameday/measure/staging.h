@@ -65,6 +65,4 @@ bool is_store(const std::string& name, const v1::Component& spec);
 std::string likely_caller(const v1::Scenario& scenario, const std::string& capability,
                           const std::string& callee);
 
-double median_of(std::vector<double> values);  // 0 for none
-
 }  // namespace chokepoint::controller

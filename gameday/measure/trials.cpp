@@ -69,12 +69,12 @@ class TrialListing {
         continue;
       const v1::Component& spec = staging_.scenario.components().at(name);
       if (!spec.called()) continue;
-      const bool is_hit = add_component(name);
-      if (!is_hit && !staging_.is_front(name) && spec.one_of().empty()) unbound.push_back(name);
+      if (!add_component(name) && spec.one_of().empty()) unbound.push_back(name);
     }
     if (!unbound.empty()) {
       list_.notes.push_back(fmt::format(
-          "No agent offers a port or an interface of {}. Name them with --target, or with --calls.",
+          "No agent offers a port or an interface of {}. To allow faults there, enrol the host, "
+          "or add --target or --calls.",
           fmt::join(unbound, ", ")));
     }
     if (request_.components.empty()) add_load();

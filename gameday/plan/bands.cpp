@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 
+#include "gameday/plan/median.h"
 #include "gameday/plan/service.h"
 
 namespace chokepoint::controller {
@@ -14,11 +15,6 @@ struct Values {
   std::vector<double> all;
   v1::Unit unit = v1::UNIT_NONE;
 };
-
-double median_of(const std::vector<double>& sorted) {
-  const std::size_t middle = sorted.size() / 2;
-  return sorted.size() % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
-}
 
 }  // namespace
 

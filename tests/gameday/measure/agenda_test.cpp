@@ -50,6 +50,14 @@ TEST_F(AnAgenda, PlaysTheMildestFirstAndSparesTheOnlyFront) {
   EXPECT_TRUE(kinds_for("front").empty());
 }
 
+TEST_F(AnAgenda, NamesAFrontThatNoAgentOffers) {
+  EXPECT_TRUE(list_trials(staging_, {}).notes.empty());
+
+  deployment().mutable_components()->erase("front");
+  EXPECT_THAT(list_trials(staging_, {}).notes,
+              ::testing::ElementsAre(::testing::HasSubstr("an interface of front.")));
+}
+
 TEST_F(AnAgenda, LosesNoFurtherCopyAfterHarmThatDidNotEnd) {
   play_all(unharmed);
   EXPECT_EQ(std::ranges::count(kinds_for("app"), v1::Trial::KIND_SILENCE), 2);
