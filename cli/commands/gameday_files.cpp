@@ -11,6 +11,7 @@
 
 #include "analysis/bands/run_bands.h"
 #include "analysis/failures/failures.h"
+#include "analysis/review/listing.h"
 #include "base/sorted.h"
 #include "cli/commands/search.h"
 #include "cli/remote/controller_client.h"
@@ -37,6 +38,15 @@ std::vector<v1::PlannedRate> planned_rates(const v1::Scenario& scenario, double 
   return rates;
 }
 
+// As `search --all` numbers them, and then those that it does not list.
+sim::FindingList numbered_findings(const v1::SearchReport& report) {
+  sim::FindingList findings = sim::listed_findings(report);
+  for (const v1::Finding& finding : report.findings()) {
+    if (std::ranges::count(findings, &finding) == 0) findings.push_back(&finding);
+  }
+  return findings;
+}
+
 Errors search_for_faults(const ScenarioSource& source, const controller::PlanRequest& request,
                          const Io& io, const v1::Scenario& scenario,
                          std::map<std::string, v1::Fault>& faults) {
@@ -48,14 +58,14 @@ Errors search_for_faults(const ScenarioSource& source, const controller::PlanReq
                       .simulates_remedies = false},
                      io);
   if (!reports) return reports.errors;
-  const auto& findings = reports.value.front().findings();
+  const sim::FindingList findings = numbered_findings(reports.value.front());
   if (request.finding > static_cast<std::uint32_t>(findings.size())) {
     return {{.code = Code::not_found,
              .message = fmt::format("there is no finding {}: the search has {}", request.finding,
                                     findings.size()),
              .hint = "`chokepoint search FILE --all` lists them"}};
   }
-  const v1::Finding& finding = findings[static_cast<int>(request.finding) - 1];
+  const v1::Finding& finding = *findings[request.finding - 1];
   (void)print(io.err, fmt::format("finding {}: {}\n", request.finding, finding.title()));
   const sim::Failures failures(finding.failures().begin(), finding.failures().end());
   faults = sim::faults_of(scenario, failures, kFindingSeconds);

@@ -162,7 +162,11 @@ LoadResult ScenarioSource::load_with_faults(Selection& selection,
       loaded.errors.push_back(
           {.code = Code::not_found,
            .message = fmt::format("there is no fault '{}'", name),
-           .hint = hint_for_unknown(name, sorted_names(loaded.scenario.faults()), "there are")});
+           .hint =
+               loaded.scenario.faults().empty()
+                   ? "the scenario has none; add one such as `faults: {lost: {every: 1y, for: "
+                     "1min, down: NAME}}`"
+                   : hint_for_unknown(name, sorted_names(loaded.scenario.faults()), "there are")});
       return loaded;
     }
     for (std::string& change : changes_for(name, loaded.scenario)) {

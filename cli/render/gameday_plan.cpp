@@ -163,8 +163,9 @@ std::string gameday_plan(const v1::GameDayPlan& plan, Colour colour) {
   std::string name = plan.scenario();
   if (!plan.variant().empty()) name += ", " + plan.variant();
   std::string text = paint(name, Tone::strong, colour);
-  text += fmt::format(" on {}: {} in {}\n\n", plan.deployment().deployment(),
-                      exact_duration(plan.horizon_s()), seconds(plan.horizon_s() / plan.pace()));
+  text += fmt::format(
+      " on {}: {} {}\n\n", plan.deployment().deployment(), exact_duration(plan.horizon_s()),
+      plan.pace() == 1 ? "simulated" : "in " + seconds(plan.horizon_s() / plan.pace()));
   text += baseline_text(plan, colour);
   text += injections_of(plan, colour) + work_of(plan, colour) + unbound_of(plan, colour) +
           bands_of(plan, colour) + objectives_of(plan, colour) + guards_of(plan, colour) +

@@ -26,8 +26,11 @@ std::string binding_hint(std::string_view message) {
   }
   // Such a reason states a limit of all agents.
   if (has_reason("agents ")) return "change the fault, or choose another with --fault NAME";
-  return "bind its target in the deployment; or name it for --local or enrol, with --target "
-         "NAME=PORT, --file NAME=PATH or, for a need, --calls NAME=HOST:PORT";
+  return "if its host has no agent, run `chokepoint init FILE --renew --host NAME=PLACE`, and "
+         "enrol "
+         "it; or name the target for --local or enrol, with --target NAME=PORT, --file NAME=PATH "
+         "or, for a "
+         "need, --calls NAME=HOST:PORT; or bind it in the deployment";
 }
 
 std::string without_rack(const std::string& path) {

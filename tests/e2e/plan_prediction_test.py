@@ -3,6 +3,7 @@
 
 import json
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -160,6 +161,19 @@ class Prediction(unittest.TestCase):
         self.assertEqual(sorted({one["target"] for one in plan["injections"]}), sorted(failures[0]))
         self.assertEqual(plan["injections"][0]["at_s"], 10)
         self.assertIn("there is no finding 999", self.call("--finding", "999").stderr)
+
+    def test_findings_have_the_numbers_of_the_review(self):
+        review = subprocess.run([CHOKEPOINT, "search", "tickets.yaml", "--all"], cwd=self.folder, capture_output=True,
+                                text=True, check=True).stdout
+        number, title = re.findall(r"^(\d+)\. (.*?)(?:, unconfirmed)?(?: \(tickets.*)?$", review, re.MULTILINE)[-1]
+        self.assertIn(f"finding {number}: {title}", self.call("--finding", number).stderr)
+
+    def test_says_how_to_add_the_first_fault(self):
+        (self.folder / "tickets.yaml").write_text(SCENARIO[:SCENARIO.index("faults:")])
+        example = re.search(r"`(faults: .*)`", self.call("--fault", "lost").stderr)[1]
+        with (self.folder / "tickets.yaml").open("a") as scenario:
+            print(example.replace("NAME", "zone-a"), file=scenario)
+        self.assertRegex(self.call("--fault", "lost").stdout, r"^tickets on staging: .* simulated\n")
 
 
 if __name__ == "__main__":

@@ -137,6 +137,7 @@ TEST(Plan, SaysWhatWouldBindItsFault) {
     EXPECT_THAT(hint({.state = state, .target = "zone-b"}), HasSubstr("--host NAME=PLACE"));
   }
   EXPECT_THAT(hint({.target = "web"}), HasSubstr("--target NAME=PORT"));
+  EXPECT_THAT(hint({.target = "web"}), HasSubstr("if its host has no agent"));
   EXPECT_THAT(hint({.state = v1::STATE_FAILING, .target = "zone-a"}),
               HasSubstr("change the fault"));
 }
