@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <simgrid/Exception.hpp>
 #include <simgrid/s4u.hpp>
 #include <utility>
@@ -29,6 +30,8 @@ constexpr const char* kConfig[] = {"network/model:CM02", "network/crosstraffic:0
 constexpr double kFabricBandwidth = 3.125e9;  // 25 Gbit/s
 constexpr double kFabricLatency = 30e-6;      // from rack to rack
 constexpr double kCoreSpeed = 1e9;
+constexpr double kClockMargin = 1e-3;  // SimGrid compares dates with a precision of 1e-5 s
+constexpr double kNoPause = std::numeric_limits<double>::infinity();
 
 using NetPoint = simgrid::kernel::routing::NetPoint;
 
@@ -136,6 +139,8 @@ struct Kernel::Impl {
   std::vector<Baton> back = {};  // of actors whose transfer has ended
   Baton paused = {};             // released by the actor that was resumed
   Baton woken = {};              // released when a transfer ends
+  std::size_t transfers = 0;     // begun by actors that have not been resumed yet
+  double pause_at = kNoPause;    // when SimGrid returns to the caller of run_until
   double horizon = 0;
   bool is_stopped = false;
   bool is_done = false;
@@ -193,8 +198,13 @@ struct Kernel::Impl {
     std::erase_if(waiting, [](const Waiting& one) { return one.baton == nullptr; });
   }
 
-  // SimGrid's clock adds up steps; ours takes the dates as they were asked for.
+  // SimGrid's clock adds up steps; ours takes the dates as they were asked for. Only transfers and
+  // the pause depend on SimGrid's clock, so it stays behind while neither is near.
   void sleep_until(double time) {
+    if (transfers == 0 && time < pause_at - kClockMargin) {
+      now = time;
+      return;
+    }
     const double left = time - sg4::Engine::get_clock();
     const bool is_there = left <= 0 || woken->acquire_timeout(left);
     now = is_there ? time : std::clamp(sg4::Engine::get_clock(), now, time);
@@ -251,13 +261,15 @@ void Kernel::run_until(double pause, double horizon, std::function<bool()> settl
         at_end();
         impl_->is_done = true;
       });
-  if (pause > 0) impl_->engine.run_until(pause);
+  if (pause <= 0) return;
+  impl_->pause_at = pause;
+  impl_->engine.run_until(pause);
+  impl_->pause_at = kNoPause;
 }
 
 void Kernel::run_on(double horizon) {
-  constexpr double kBeyond = 1e-3;  // SimGrid compares dates with a precision of 1e-5 s
   impl_->horizon = horizon;
-  impl_->engine.run_until(horizon + kBeyond);
+  impl_->engine.run_until(horizon + kClockMargin);
   CHOKEPOINT_ASSERT(impl_->is_done, "virtual time stopped before the horizon");
 }
 
@@ -309,6 +321,7 @@ bool Kernel::send(RackId from, RackId to, double bytes) {
   sg4::Host* target = impl_->host(to);
   // SimGrid 3.32 aborts the process on a transfer that begins at or goes to a host that is off.
   if (!source->is_on() || !target->is_on()) return false;
+  if (impl_->transfers++ == 0) sg4::this_actor::sleep_until(now());  // SimGrid's clock catches up
   const Baton mine = sg4::Semaphore::create(0);
   impl_->paused->release();
   bool is_done = true;
@@ -329,6 +342,7 @@ bool Kernel::send(RackId from, RackId to, double bytes) {
   impl_->back.push_back(mine);
   impl_->woken->release();
   mine->acquire();
+  --impl_->transfers;
   return is_done;
 }
 
