@@ -81,3 +81,9 @@ endfunction()
 function(chokepoint_long)
   set_discovered_property(LABELS long ${ARGN})
 endfunction()
+
+# chokepoint_share_runs(TEST ...): these tests of add_test search the same designs many times, so they use the cache of
+# runs, as users do. Not for a test that compares two searches of one design, or that needs root.
+function(chokepoint_share_runs)
+  set_tests_properties(${ARGN} PROPERTIES ENVIRONMENT_MODIFICATION CHOKEPOINT_CACHE=unset:)
+endfunction()

@@ -108,7 +108,9 @@ def main() -> int:
         prefix = as_user(user, folder, Path(home)) if user else []
         if options.system and os.geteuid() != 0:
             prefix = ["sudo"]
-        code = subprocess.run([*prefix, "env", "PYTHONDONTWRITEBYTECODE=1", "CHOKEPOINT_CACHE=off", *CTEST,
+        # Only the tests of chokepoint_share_runs use the cache of runs, which starts empty. Root needs none.
+        cache = [] if options.system else [f"XDG_CACHE_HOME={home}/.cache"]
+        code = subprocess.run([*prefix, "env", "PYTHONDONTWRITEBYTECODE=1", "CHOKEPOINT_CACHE=off", *cache, *CTEST,
                                "--output-junit", str(report),
                                *excluding(arguments, list(excluded))], cwd=folder, check=False).returncode
 

@@ -7,6 +7,7 @@ function(compatibility_test name script)
   add_test(NAME Compatibility.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py)
   set_tests_properties(Compatibility.${name} PROPERTIES
     LABELS e2e TIMEOUT 600 ENVIRONMENT "CHOKEPOINT_BIN=${PROJECT_BINARY_DIR}/bin;PYTHONDONTWRITEBYTECODE=1")
+  chokepoint_share_runs(Compatibility.${name})
 endfunction()
 
 compatibility_test(ReleasedInterfacesRemain interface_test)

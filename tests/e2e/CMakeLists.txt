@@ -36,11 +36,16 @@ foreach(page IN ITEMS README.md docs/first-design.md docs/first-game-day.md docs
     COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/page_test.py ${PROJECT_BINARY_DIR}/bin ${page})
   set_tests_properties(Docs.ShowWhatTheirCommandsPrint.${page} PROPERTIES
     LABELS "e2e;root" TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  if(page MATCHES "^docs/(first-design|outages|search|import|cloud|trust).md")  # these start no agent
+    set_tests_properties(Docs.ShowWhatTheirCommandsPrint.${page} PROPERTIES LABELS e2e)
+    chokepoint_share_runs(Docs.ShowWhatTheirCommandsPrint.${page})
+  endif()
 endforeach()
 
 foreach(name IN ITEMS fix baseline changes comment kubernetes workflow)
   add_test(NAME SearchCommand.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/search_${name}_test.py)
   set_tests_properties(SearchCommand.${name} PROPERTIES LABELS e2e TIMEOUT 1500 ENVIRONMENT "${lesson_environment}")
+  chokepoint_share_runs(SearchCommand.${name})
 endforeach()
 
 # The table of remedies in the docs is the one that its script prints.
@@ -282,3 +287,11 @@ set_tests_properties(Conditions.AgreeWithCompleteDesigns PROPERTIES
 add_test(NAME FastSearch.AgreesWithTheExhaustiveOne
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/fast_and_exhaustive.py $<TARGET_FILE:chokepoint> 1 4)
 set_tests_properties(FastSearch.AgreesWithTheExhaustiveOne PROPERTIES LABELS "long" TIMEOUT 1200)
+
+chokepoint_share_runs(
+  Review.AgreesWithItselfAndItsRemedies Review.ShowsTheOwnersLinesAndTestsPatches Review.ShowsSingleReplicasAsOneTable
+  GrayFailures.AreTriedAndAnyZoneIsTheWorst RecurringFaults.AreTestedBeforeObjectivesAreMet
+  GameDayReview.ConfirmsAnswersAndNamesTheNextGameDay Prices.AppearWhereDesignsAndRemediesAreCompared
+  LibraryCommand.GivesScenariosByName Fix.CuresWhatRequestsDoToReplicas Import.SeesLostChecksAndTargets
+  Import.ReviewsTerraformSource Import.WritesEjectionShardsAndBackoff Import.CountsGroupsWithTheirMinimum
+  Import.ChoosesTheUnitsOfARepository Import.LeavesOutWhatIsNoPartOfTheSystem)
