@@ -23,7 +23,7 @@ endfunction()
 # optimized by how much time programs spend in it. Other build types keep their own level.
 #
 #                                             CHOKEPOINT_QUICK   Release
-#   LIGHT  reads flags, plans and prints      -O0                -O1
+#   LIGHT  reads files, plans and prints      -O0                -Os
 #          all else                           -O0                -O2
 #   BUSY   works in each run or search        -O1                -O2
 #   HOT    works for each simulated request   -O2                -O3
@@ -35,7 +35,7 @@ function(chokepoint_quick target)
       target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-validate-pch>")
     endif()
   elseif("${ARGN}" MATCHES "LIGHT|HOT")
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:$<IF:$<STREQUAL:${ARGN},HOT>,-O3,-O1>>)
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:$<IF:$<STREQUAL:${ARGN},HOT>,-O3,-Os>>)
   endif()
   if(CHOKEPOINT_PRECOMPILED_HEADERS)
     target_precompile_headers(${target} REUSE_FROM chokepoint_headers)

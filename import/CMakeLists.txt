@@ -1,7 +1,7 @@
 # Drafts scenarios from traces, manifests and metrics.
 find_package(nlohmann_json 3.11 REQUIRED)
 find_package(ZLIB REQUIRED)
-chokepoint_layer(import PUBLIC chokepoint::scenarios chokepoint::kubernetes nlohmann_json::nlohmann_json
+chokepoint_layer(import LIGHT PUBLIC chokepoint::scenarios chokepoint::kubernetes nlohmann_json::nlohmann_json
   PRIVATE fmt::fmt ZLIB::ZLIB chokepoint::re2)
 
 embed(chokepoint_import ${CMAKE_CURRENT_SOURCE_DIR}/manifests/kinds.yaml kubernetes_kinds)
