@@ -82,7 +82,8 @@ struct CopyName {
 // A stored result, or anything that is searched like the new design.
 class BaselineInput {
  public:
-  // A path wins over a revision of the same name.
+  // A path wins over a revision of the same name, but not over a remote branch: a pull request
+  // could add a folder origin/main.
   Errors open(const SearchArguments& arguments, const ScenarioSource& design,
               const import::changes::Revision& files, const Io& io) {
     std::string path = arguments.baseline;
@@ -91,8 +92,9 @@ class BaselineInput {
     const bool is_unknown =
         path != "-" && library_scenario_at(path) == nullptr &&
         !std::filesystem::exists(std::filesystem::symlink_status(path, ignored));
-    if (is_unknown) {
-      const Result<std::optional<std::string>> copied = git_.copy(path, arguments.file);
+    const Result<std::optional<std::string>> copied =
+        git_.copy(is_unknown ? path : "refs/remotes/" + path, arguments.file);
+    if (is_unknown || !git_.top().empty()) {
       if (!copied) return {copied.error()};
       path = copied->value_or(path);
       copy_ = {git_.top(), name_};

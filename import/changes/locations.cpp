@@ -10,6 +10,7 @@
 #include <ranges>
 #include <sstream>
 #include <utility>
+#include <vector>
 
 #include "base/landlock.h"
 #include "import/border.h"
@@ -111,6 +112,23 @@ std::optional<std::uint32_t> line_after_removed(std::uint32_t old_line, const Fi
   return std::nullopt;
 }
 
+// Whether the old file has this line of the new one, apart from a comment that accepts a risk.
+bool is_kept(std::uint32_t number, const FileVersions& file) {
+  static const RE2 kEnd(R"(\s*(?:(?:#|//)\s*chokepoint:.*)?$)", RE2::Latin1);
+  const auto lines_of = [](const std::string& text) {
+    std::vector<std::string> lines;
+    std::istringstream stream(text);
+    for (std::string line; std::getline(stream, line); lines.push_back(line))
+      RE2::Replace(&line, kEnd, "");
+    return lines;
+  };
+  const std::vector<std::string> now = lines_of(file.now);
+  if (number == 0 || number > now.size()) return false;
+  const std::string& code = now[number - 1];
+  return !has_code(code) ||
+         std::ranges::count(lines_of(file.old), code) >= std::ranges::count(now, code);
+}
+
 // What has followed it in its file and remains there, or else what has preceded it; may be null.
 const Declaration* neighbour_of(const Declaration& old, const std::string& file,
                                 const Revision& before, const Matching& matching) {
@@ -192,12 +210,14 @@ void move_to_removed_override(const Edit& edit, const Revision& before, const Re
   const FileVersions file = versions_of_file(name, before, after);
   if (file.now.empty() || file.now == file.old) return;
   const std::optional<std::uint32_t> line = line_after_removed(earlier.line, file);
-  // An older comment at that line accepts another risk, and must not cover this one.
-  const auto is_older_comment = [&](const v1::Acceptance& one) {
-    return one.location().line() == line &&
-           std::ranges::count(before.accepted, one.reason(), &v1::Acceptance::reason) > 0;
+  if (!line) return;
+  // An older comment, or one at an edited line, accepts another risk and must not cover this one.
+  const auto accepts_another_risk = [&](const v1::Acceptance& one) {
+    return one.location().line() == *line &&
+           (std::ranges::count(before.accepted, one.reason(), &v1::Acceptance::reason) > 0 ||
+            !is_kept(*line, file));
   };
-  if (!line || std::ranges::any_of(after.accepted, is_older_comment)) return;
+  if (std::ranges::any_of(after.accepted, accepts_another_risk)) return;
   location.set_file(name);
   location.set_line(*line);
 }

@@ -90,6 +90,13 @@ class Overrides(Gate):
                  "terraform.tfvars": "standby = true\nsize = 1 # chokepoint:accept It is small\n"}
         self.edit(files, "terraform.tfvars", "standby = true\n", "", 1)
 
+    def test_nor_does_a_comment_at_an_edited_line(self):
+        files = {"main.tf": self.MODULE + 'variable "size" {}\n', "terraform.tfvars": "standby = true\nsize = 2\n"}
+        for new, code in {"size = 1 # chokepoint:accept It is small": 1, "# chokepoint:accept It is small\nsize = 1": 1,
+                          "size = 2 # chokepoint:accept No standby is cheaper": 0}.items():
+            with self.subTest(new):
+                self.edit(files, "terraform.tfvars", "standby = true\nsize = 2", new, code)
+
     @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
     def test_so_is_a_removed_value_of_an_environment(self):
         files = CHART | {"values.yaml": "count: 1\n", "values-prod.yaml": "team: a\ncount: 3\nsize: s\n"}

@@ -43,6 +43,11 @@ class Recipe(Workspace):
         code, summary = self.job()
         self.assertEqual(code, 1)
         self.assertIn("Since origin/trunk: 1 change makes things worse", summary)
+        # A folder with the name of the branch does not replace it.
+        (self.folder / "origin/trunk").mkdir(parents=True)
+        (self.folder / "origin/trunk/app.yaml").write_text(SHOP)
+        self.assertEqual(self.chokepoint("search", "app.yaml", "--baseline", "origin/trunk").returncode, 1)
+        self.assertEqual(self.chokepoint("search", "app.yaml", "--baseline", "./origin/trunk").returncode, 0)
 
 
 if __name__ == "__main__":
