@@ -98,6 +98,11 @@ Status add_results_text(const std::string& stored, const std::string& path, v1::
   const Result<std::string> text = upgrade::upgrade_result(stored, path, notes);
   if (!text) return text.error();
   const nlohmann::json json = nlohmann::json::parse(*text, nullptr, false);
+  if (json.is_object() && json.contains("moments")) {
+    return Error{
+        .message = fmt::format("{} is a story, and lacks the runs that a page needs", path),
+        .hint = "name its scenario instead; the page then tells the story"};
+  }
   bool is_known = !json.is_discarded();
   if (json.is_array()) {
     for (const nlohmann::json& one : json) is_known = is_known && add_message(one, report);

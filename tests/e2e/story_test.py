@@ -66,7 +66,7 @@ class Demo(Stories):
                      "07:49 Trading is back",
                      "repairing only one gains little", r"\(Coinbase's plan\), trading still waits for the event log",
                      r"A guess: Trading needs the event log.* would give 1 h 3\d min instead of 7 h 51 min",
-                     "misses the published time until the halt: 2 h 9 min"):
+                     "misses the published 28 minutes until the halt: 2 h 9 min"):
             self.assertRegex(prose, part)
 
     def test_its_figures_are_those_of_the_runs(self):
@@ -184,6 +184,13 @@ class Switches(Stories):
         self.assertIn("halt: expected", done.stdout)
         self.assertNotIn("Assumed", done.stdout)
         self.assertEqual(self.data("run", "may-2026", "--variant", "base+zones+no-guess")["verdicts"], [])
+
+    def test_a_stored_story_is_not_taken_for_another_result(self):
+        self.scenario(**TWO_FAILURES)
+        self.write("story.json", self.data("compare", "shop.yaml", "--story"))
+        done = self.chokepoint("report", "story.json")
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("story.json is a story", done.stderr)
 
     def test_two_switches_may_remove_the_same_entry(self):
         change = {"change": {"faults": {"lost": None}}}

@@ -70,7 +70,7 @@ test('each combination has an address, which the keyboard, the back button and a
 test('without the guess, three zones give no outage, and the replay misses the halt', options, async () => {
   for (const [width, theme] of [[1440, 'light'], [390, 'dark']]) {
     const { page } = await open(browser, `${may.href}#no-guess+unknown+zones`, { width, theme });
-    assert.match(await page.getByRole('status').first().innerText(), /Trading stays up\..*misses the published time until the halt: 2 h 9 min instead of 23 min to 33 min/s);
+    assert.match(await page.getByRole('status').first().innerText(), /Trading stays up\..*misses the published 28 minutes until the halt: 2 h 9 min instead of 23 min to 33 min/s);
     await has_no_sideways_scrolling(page);
     await is_accessible(page);
     await toggle(page, 'Drop the guess').uncheck();
