@@ -31,9 +31,11 @@ Status check_jitter(double delay, double jitter) {
 Status check_speaks(const v1::ServiceTarget& target, const std::string& service,
                     const std::string& wanted) {
   if (target.speaks() == wanted) return Ok{};
-  return Error{.code = Code::invalid_input,
-               .message = fmt::format("{} speaks {}, not {}", service, target.speaks(), wanted),
-               .hint = "'speaks' in the agent's configuration says what a service speaks"};
+  return Error{
+      .code = Code::invalid_input,
+      .message = fmt::format("{} speaks {}, not {}", service, target.speaks(), wanted),
+      .hint = fmt::format("if it does, write 'speaks: {}' in the agent's configuration{}", wanted,
+                          wanted == "http" ? ", or add --http COMPONENT to enrol or --local" : "")};
 }
 
 void set_directions(proxy::Rule& rule, v1::Direction direction) {

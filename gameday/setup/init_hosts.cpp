@@ -84,7 +84,8 @@ Result<HostPlaces> parse_hosts(const std::vector<std::string>& flags, const v1::
       return Error{.code = Code::not_found,
                    .message = fmt::format("'{}' must be a place of the scenario", place),
                    .hint = places.empty() ? "write 'places: [zone-a]' in the scenario"
-                                          : hint_for_unknown(place, places, "there are")};
+                                          : hint_for_unknown(place, places,
+                                                             "add it to 'places', or choose from")};
     }
     if (reserved.contains(name) || !hosts.emplace(name, place).second) {
       return Error{.code = Code::conflict,

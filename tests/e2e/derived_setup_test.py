@@ -185,6 +185,11 @@ class OneHost(InNamespaces):
         own.terminate()
         self.assertTrue(wait(lambda: not chokepoint_processes(), 60))
 
+    def test_names_the_flag_that_allows_http_faults(self):
+        words = self.run_words("--set", "faults.errors={every: 1y, for: 2s, failing: web, share: 50%}", "--fault", "errors",
+                               "--dry-run", *LOCAL)
+        self.assertIn("add --http COMPONENT", self.command(*words, codes=(2,)))
+
     def test_plays_and_keeps_its_history(self):
         for out in ("one", "two"):
             said = self.command(*self.run_words("--fault", "slow", "--out", out, "--fail-on", "objectives",

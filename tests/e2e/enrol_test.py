@@ -124,6 +124,7 @@ class Enrol(unittest.TestCase):
     def test_init_refuses_bad_flags_and_writes_nothing(self):
         address = ("--controller", "127.0.0.1")
         for words, message in [(("--host", "a", *address), "NAME=PLACE"), (("--host", "a=zone-d", *address), "zone-a"),
+                               (("--host", "a=edge", *address), "add it to 'places', or choose from: zone-a"),
                                (("--host", "../a=zone-a", *address), "../a"),
                                (("--host", "operator=zone-a", *address), "taken"),
                                ((*HOSTS, "--host", "a=zone-c", *address), "taken"),
