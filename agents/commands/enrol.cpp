@@ -255,10 +255,13 @@ Exit enrol(const EnrolArguments& arguments) {
   const Result<v1::AgentConfig> config =
       is_new ? enrol_anew(arguments, bundle, path) : renew(arguments, bundle, path);
   if (!config) return refuse(config.error());
+  const Enrolment enrolment = arguments.replaces ? Enrolment::replaced
+                              : is_new           ? Enrolment::created
+                                                 : Enrolment::kept;
   const Result<std::string> started =
       arguments.only_writes
           ? fmt::format("next: chokepoint-agent run --config {}\n", shell_quoted(path.string()))
-          : start_enrolled(path, *config, is_new);
+          : start_enrolled(path, *config, enrolment);
   if (!started) return refuse(started.error());
   fmt::print("{}delete {} now: it contains the private key\n", escape_lines(*started),
              escape_line(arguments.bundle));

@@ -35,6 +35,11 @@ bool is_answering(const std::string& state) {
   return agent && agent->has_value();
 }
 
+bool has_faults(const fs::path& state) {
+  const Result<Journal> journal = Journal::open(state);
+  return journal && !journal->entries().empty();
+}
+
 bool has_agent_unit(const fs::path& config) {
   std::error_code error;
   return config == kDefaultConfig && fs::is_directory("/run/systemd/system", error) &&
@@ -126,14 +131,27 @@ Status end_detached(const fs::path& state) {
 }  // namespace
 
 Result<std::string> start_enrolled(const fs::path& path, const v1::AgentConfig& config,
-                                   bool is_changed) {
-  if (has_agent_unit(path)) return start_unit(config.state(), is_changed);
-  if (!is_changed && is_answering(config.state()))
-    return std::string("the agent runs already, and needs no restart\n");
-  for (const fs::path& state : folders_of(config, path)) {
-    if (!is_changed || !is_answering(state)) continue;
-    if (Status ended = end_detached(state); !ended) return ended.error();
-    fmt::print("the old agent has ended\n");
+                                   Enrolment enrolment) {
+  if (has_agent_unit(path)) return start_unit(config.state(), enrolment != Enrolment::kept);
+  if (enrolment == Enrolment::replaced) {
+    for (const fs::path& state : folders_of(config, path)) {
+      if (!is_answering(state)) continue;
+      if (Status ended = end_detached(state); !ended) return ended.error();
+      fmt::print("the old agent has ended\n");
+      if (state != config.state() && has_faults(state)) {
+        return Error{
+            .code = Code::conflict,
+            .message =
+                fmt::format("the old agent could not revert all faults of {}", state.string()),
+            .hint = "run: chokepoint-agent revert --config " + shell_quoted(path.string())};
+      }
+    }
+  } else if (is_answering(config.state())) {
+    if (enrolment == Enrolment::kept)
+      return std::string("the agent runs already, and needs no restart\n");
+    return Error{.code = Code::conflict,
+                 .message = fmt::format("another agent runs with the state {}", config.state()),
+                 .hint = "repeat this with --replace: alone to end it, or with another --state"};
   }
   return start_detached(path, config.state());
 }

@@ -11,10 +11,13 @@ namespace chokepoint::agents {
 
 inline constexpr const char* kDefaultConfig = "/etc/chokepoint/agent.yaml";
 
+// What enrol has done with the configuration.
+enum class Enrolment { kept, created, replaced };
+
 // Uses the systemd service if it is installed and reads this configuration, or else a detached
-// process. If `is_changed`, it restarts an agent that it has started before. Returns what to tell
-// the user. Errors: unavailable, with the agent's own error; conflict if somebody else started it.
+// process. Only a replaced configuration ends a detached agent. Returns what to tell the user.
+// Errors: unavailable, with the agent's own error; conflict if another agent is in the way.
 Result<std::string> start_enrolled(const std::filesystem::path& path, const v1::AgentConfig& config,
-                                   bool is_changed);
+                                   Enrolment enrolment);
 
 }  // namespace chokepoint::agents

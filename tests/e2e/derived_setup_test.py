@@ -175,6 +175,9 @@ class OneHost(InNamespaces):
         for state in ("first", "first", "second"):
             guardians.append(int(re.search(r"PID (\d+)", self.command(*enrol, state))[1]))
             self.assertEqual([pid for pid in guardians if pid in chokepoint_processes()], guardians[-1:])
+        other = (*enrol[:4], "b/agent.yaml", "--interface", "none", "--yes", "--state", "second")
+        self.assertIn("another agent runs", self.command(*other, codes=(2,)))
+        self.assertIn(guardians[-1], chokepoint_processes())
         os.kill(guardians[-1], signal.SIGTERM)
         self.assertTrue(wait(lambda: not chokepoint_processes(), 60))
 
