@@ -9,6 +9,7 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 ROOT = Path(__file__).resolve().parents[2]
 PRESETS = {"version": 6,
@@ -100,6 +101,12 @@ class Lint(unittest.TestCase):
         with (self.root / ".clang-tidy").open("a") as settings:
             settings.write("# changed\n")
         self.assertIn("clang-tidy sim", self.lint(1))
+
+    def test_headers_have_the_same_order_wherever_the_checkout_is(self):
+        in_order = runpy.run_path(str(ROOT / "tools/lint/clean_inputs.py"))["in_order"]
+        for checkout in ("/home/a", "/var/a"):
+            with mock.patch.object(Path, "cwd", return_value=Path(checkout)):
+                self.assertEqual(in_order(["/usr/include/x.h", f"{checkout}/y.h"]), [f"{checkout}/y.h", "/usr/include/x.h"])
 
     def test_a_missing_file_is_an_error(self):
         self.lint(2, "base/nothing.h")

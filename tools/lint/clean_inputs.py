@@ -23,6 +23,12 @@ def file_hash(path: str) -> str:
     return hashlib.sha256(Path(path).read_bytes()).hexdigest() if Path(path).is_file() else "missing"
 
 
+def in_order(words: Iterable[str]) -> list[str]:
+    """Sorts paths, or flags with paths, in the same order in every checkout."""
+    checkout = str(Path.cwd())
+    return sorted(words, key=lambda word: word.replace(checkout, "."))
+
+
 def key_of(words: Iterable[str], files: Iterable[str]) -> str:
     """A hash of the words, and of the files' names and contents. The checkout's own path does not count."""
     text = "\0".join([*words, *(f"{file}\0{file_hash(file)}" for file in files)])

@@ -93,7 +93,8 @@ def includes_by_file(files: list[str], flags: list[str]) -> dict[str, list[str]]
                                     for file in files]), encoding="utf-8")
     rules = subprocess.run(["clang-scan-deps-19", f"--compilation-database={database}"], capture_output=True, text=True,
                            check=False).stdout.replace("\\\n", " ")
-    return {target.removesuffix(".o"): sorted(path.replace("\\ ", " ") for path in re.split(r"(?<!\\) +", paths.strip()))
+    return {target.removesuffix(".o"):
+            clean_inputs.in_order(path.replace("\\ ", " ") for path in re.split(r"(?<!\\) +", paths.strip()))
             for target, _, paths in (rule.partition(": ") for rule in rules.splitlines())}
 
 
@@ -104,7 +105,7 @@ def clang_tidy_checks(files: list[str]) -> Iterator[Check]:
     database = json.loads(Path("build/lint/compile_commands.json").read_text(encoding="utf-8"))
     flags = merged_flags([entry["command"] for entry in database])
 
-    settings = [version_of("clang-tidy-19"), *sorted(flags)]
+    settings = [version_of("clang-tidy-19"), *clean_inputs.in_order(flags)]
     keys = {file: clean_inputs.key_of([file, *settings], [".clang-tidy", *includes])
             for file, includes in includes_by_file(files, flags).items()}
     files = [file for file in files if file not in keys or not clean_inputs.is_clean(keys[file])]
