@@ -28,14 +28,18 @@ endfunction()
 #   BUSY   works in each run or search        -O1                -O2
 #   HOT    works for each simulated request   -O2                -O3
 function(chokepoint_quick target)
+  # Clang would refuse the precompiled headers, only because they were compiled with another level.
+  set(any_level "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-validate-pch>")
   if(CHOKEPOINT_QUICK)
     if("${ARGN}" MATCHES "BUSY|HOT")
       target_compile_options(${target} PRIVATE $<IF:$<STREQUAL:${ARGN},HOT>,-O2,-O1> -fno-omit-frame-pointer)  # for perf
-      # Clang would refuse the precompiled headers, only because they were compiled with another level.
-      target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-validate-pch>")
+      target_compile_options(${target} PRIVATE "${any_level}")
     endif()
   elseif("${ARGN}" MATCHES "LIGHT|HOT")
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:$<IF:$<STREQUAL:${ARGN},HOT>,-O3,-Os>>)
+    if("${ARGN}" STREQUAL "LIGHT")
+      target_compile_options(${target} PRIVATE "${any_level}")
+    endif()
   endif()
   if(CHOKEPOINT_PRECOMPILED_HEADERS)
     target_precompile_headers(${target} REUSE_FROM chokepoint_headers)
