@@ -251,13 +251,13 @@ Exit enrol(const EnrolArguments& arguments) {
                    .hint = "`chokepoint init --host NAME=PLACE` writes bundles"});
   }
   const fs::path path = fs::absolute(arguments.config).lexically_normal();
-  const bool is_new = arguments.replaces || !file_exists(path);
-  const Result<v1::AgentConfig> config =
-      is_new ? enrol_anew(arguments, bundle, path) : renew(arguments, bundle, path);
+  const Enrolment enrolment = arguments.replaces  ? Enrolment::replaced
+                              : file_exists(path) ? Enrolment::kept
+                                                  : Enrolment::created;
+  const Result<v1::AgentConfig> config = enrolment == Enrolment::kept
+                                             ? renew(arguments, bundle, path)
+                                             : enrol_anew(arguments, bundle, path);
   if (!config) return refuse(config.error());
-  const Enrolment enrolment = arguments.replaces ? Enrolment::replaced
-                              : is_new           ? Enrolment::created
-                                                 : Enrolment::kept;
   const Result<std::string> started =
       arguments.only_writes
           ? fmt::format("next: chokepoint-agent run --config {}\n", shell_quoted(path.string()))
