@@ -247,7 +247,7 @@ Exit report_from(const ReportArguments& arguments, const Io& io) {
   std::size_t measurements = 0;
   for (const std::string& input : arguments.inputs) {
     if (const std::string file = only_measurement_in(input); !file.empty()) {
-      // Beside other inputs, as in `report records/*`, it is only left out.
+      // Skip measurements, as in `report records/*`. Fail only if there is no other input.
       if (++measurements == arguments.inputs.size())
         return fail(io, measurement_error(input, file, io));
     } else if (is_importable(input)) {

@@ -26,11 +26,9 @@ std::string binding_hint(std::string_view message) {
   }
   // Such a reason states a limit of all agents.
   if (has_reason("agents ")) return "change the fault, or choose another with --fault NAME";
-  return "if its host has no agent, run `chokepoint init FILE --renew --host NAME=PLACE`, and "
-         "enrol "
-         "it; or name the target for --local or enrol, with --target NAME=PORT, --file NAME=PATH "
-         "or, for a "
-         "need, --calls NAME=HOST:PORT; or bind it in the deployment";
+  return "if its host has no agent, add it with `chokepoint init FILE --renew --host NAME=PLACE`, "
+         "then enrol it; otherwise pass --target NAME=PORT, --file NAME=PATH or, for a need, "
+         "--calls NAME=HOST:PORT to enrol or --local; or bind the target in the deployment";
 }
 
 std::string without_rack(const std::string& path) {
