@@ -30,8 +30,19 @@ std::string table_of(const Host& host) { return "chokepoint_" + unique_name(host
 std::string spoil_at;
 std::function<void()> spoil;
 
+// The folder is opened once, because another mount namespace may have another /proc.
+ino_t mount_namespace() {
+  static const Descriptor self(::open("/proc/self", O_PATH | O_DIRECTORY | O_CLOEXEC));
+  struct stat status = {};
+  EXPECT_EQ(::fstatat(self.number(), "ns/mnt", &status, 0), 0);
+  return status.st_ino;
+}
+ino_t own_mounts = 0;
+
+// A mount namespace that is made during the fault gets a copy of the cover, and the revert enters
+// it to remove that too. Those steps change nothing on this host, so they are not spoilt.
 void on_each_step(std::string_view what) {
-  if (what != spoil_at || !spoil) return;
+  if (what != spoil_at || !spoil || mount_namespace() != own_mounts) return;
   const auto now = std::exchange(spoil, nullptr);  // which takes steps itself
   now();
   spoil = now;
@@ -64,6 +75,7 @@ v1::ProcessIdentity sleeper_of(const Host& host) { return *identify_process(host
 // A cover that somebody else mounts under the name of ours.
 void cover_again(Host& host) {
   const Result<Descriptor> original = open_original(host.file());
+  ASSERT_TRUE(original) << original.error().message;
   (void)cover(*original, {.source = "chokepoint-" + unique_name(host)}, [](int) { return Ok{}; });
 }
 
@@ -129,6 +141,7 @@ class Mutations : public testing::Test {
  protected:
   void SetUp() override {
     if (!enter_own_network()) GTEST_SKIP() << "no network namespace can be made here";
+    own_mounts = mount_namespace();
     on_step(on_each_step);
   }
   void TearDown() override { on_step(nullptr); }
