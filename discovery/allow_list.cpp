@@ -166,6 +166,11 @@ class TargetDraft {
                    .message = fmt::format("--reload '{}' names a component without a file", text),
                    .hint = fmt::format("add --file {}=PATH", reload->component)};
     }
+    const std::string notice = reader + ":" + signal;
+    if (reloads_.emplace(reload->component, notice).first->second != notice) {
+      return Error{.message = fmt::format("--reload names '{}' twice", reload->component),
+                   .hint = "the agent sends one signal to one reader of a file; name only one"};
+    }
     const bool has_pid_file = found_.contains(reader) && found_.at(reader).section == "processes";
     const std::vector<std::string> containers = containers_of(reader);
     for (const auto& [name, container] : file_containers_.at(reload->component)) {
@@ -224,7 +229,8 @@ class TargetDraft {
   std::set<std::string> with_service_;
   // By component and target; empty for a file of the host.
   std::map<std::string, std::map<std::string, std::string>> file_containers_;
-  std::set<std::string> unknown_formats_;  // paths
+  std::map<std::string, std::string> reloads_;  // READER:SIGNAL, by component
+  std::set<std::string> unknown_formats_;       // paths
 };
 
 template <class Target>

@@ -75,6 +75,40 @@ Error unmatched(const Assignment& target, const Candidates& candidates) {
                               : fmt::format("choose from {}", fmt::join(choices, ", "))};
 }
 
+// An agent's target has one port, and a second target of a component counts as another replica.
+Error targeted_twice(const Assignment& first, const Assignment& second, bool is_same_server) {
+  return {.message = fmt::format("--target names two {} for '{}': {} and {}",
+                                 is_same_server ? "ports" : "servers", first.component, first.value,
+                                 second.value),
+          .hint = is_same_server
+                      ? "faults hit one port of a server; name only the one that its callers use"
+                      : fmt::format("name only one; for another replica, add a target with "
+                                    "'component: {}' to the agent's configuration",
+                                    first.component)};
+}
+
+// What the flags name, by component.
+Result<std::map<std::string, Matches>> named_by(const std::vector<std::string>& targets,
+                                                const Expected& expected,
+                                                const Candidates& candidates) {
+  const auto port_of = [](const auto& match) { return match.second.port; };
+  std::map<std::string, Matches> named;
+  std::map<std::string, Assignment> first_flags;
+  for (const std::string& text : targets) {
+    const Result<Assignment> target =
+        parse_assignment(text, "--target COMPONENT=CHOICE", expected, {"service"});
+    if (!target) return target.error();
+    const Matches chosen = chosen_by(target->value, candidates);
+    if (chosen.empty()) return unmatched(*target, candidates);
+    const Assignment& first = first_flags.emplace(target->component, *target).first->second;
+    const Matches& earlier = named.emplace(target->component, chosen).first->second;
+    const bool is_same_server = sorted_names(earlier) == sorted_names(chosen);
+    if (!is_same_server || !std::ranges::equal(earlier, chosen, {}, port_of, port_of))
+      return targeted_twice(first, *target, is_same_server);
+  }
+  return named;
+}
+
 // Candidates that no component has yet, and that only their script, an alias, their product or
 // their port identifies.
 Matches similar_to(const std::string& component, const Expected& expected,
@@ -145,22 +179,15 @@ Result<Assignment> parse_assignment(const std::string& text, const std::string& 
 
 Result<Found> choose_targets(const Expected& expected, const Candidates& candidates,
                              const std::vector<std::string>& targets) {
-  std::map<std::string, Matches> matches;  // by component
-  for (const std::string& text : targets) {
-    const Result<Assignment> target =
-        parse_assignment(text, "--target COMPONENT=CHOICE", expected, {"service"});
-    if (!target) return target.error();
-    Matches chosen = chosen_by(target->value, candidates);
-    if (chosen.empty()) return unmatched(*target, candidates);
-    matches[target->component].merge(chosen);
-  }
+  const auto named = named_by(targets, expected, candidates);
+  if (!named) return named.error();
   std::vector<std::string> services = sorted_names(expected);
   std::erase_if(services, [&](const auto& name) { return expected.at(name).kind() != "service"; });
   Found found;
   std::vector<std::string> ambiguous;
   for (const std::string& component : services) {
-    const Matches own = matches.contains(component)
-                            ? matches.at(component)
+    const Matches own = named->contains(component)
+                            ? named->at(component)
                             : all_matching(candidates, [&](const std::string& key, const auto&) {
                                 return key == name_key(component);
                               });

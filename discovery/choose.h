@@ -18,7 +18,7 @@ using Found = std::map<std::string, Running>;
 // A component is what `targets` say (COMPONENT=ID, COMPONENT=PORT or COMPONENT=ID:PORT), else what
 // has its name, else the only thing with its script or product. Components that do not run are left
 // out. Errors: conflict for several candidates of its name; not_found for a target that matches
-// nothing. Both list the choices.
+// nothing. Both list the choices. Two different targets of one component are invalid_input.
 Result<Found> choose_targets(const Expected& expected, const Candidates& candidates,
                              const std::vector<std::string>& targets);
 

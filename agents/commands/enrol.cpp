@@ -41,7 +41,11 @@ bool file_exists(const fs::path& path) {
 
 // The section `interfaces`. A lost place must lose the right network, so it never guesses.
 Result<std::string> interface_section(const EnrolArguments& arguments) {
-  if (arguments.interface == "none") return std::string();
+  if (arguments.interface == "none") {
+    if (arguments.peers.empty()) return std::string();
+    return Error{.message = "--peers needs an interface to cut off, and --interface is 'none'",
+                 .hint = "name the interface, or leave out --peers"};
+  }
   std::vector<std::string> names;
   std::vector<discovery::HostInterface> chosen;
   for (const discovery::HostInterface& interface : discovery::host_interfaces()) {
@@ -176,6 +180,12 @@ Result<v1::AgentConfig> renew(const EnrolArguments& arguments, const v1::Bundle&
   }
   v1::AgentConfig config;
   if (!load_message(path, config, "").empty()) return enrolled_already(path, ", and has errors");
+  // The empty last part makes a trailing slash irrelevant.
+  const auto folder = [](const fs::path& one) { return (one / "").lexically_normal(); };
+  if (!arguments.state.empty() &&
+      folder(fs::absolute(arguments.state)) != folder(path.parent_path() / config.state())) {
+    return enrolled_already(path, ", with another state folder");
+  }
   std::vector<EnrolledFile> files =
       certificate_files(bundle, config.controller(), path.parent_path());
   const Result<std::string> authority = read_text_file(files.front().path);
@@ -220,8 +230,9 @@ Result<v1::AgentConfig> enrol_anew(const EnrolArguments& arguments, const v1::Bu
     fmt::print("SSH, DNS and the connection to the controller are always spared.\n");
   }
   if (const std::string ports = discovery::describe_other_ports(*found); !ports.empty()) {
-    fmt::print("Faults hit one port of each server. If its callers use another, choose that:\n{}",
-               ports);
+    fmt::print(
+        "Faults hit one port of each server. If its callers use another, name only that:\n{}",
+        ports);
   }
   if (const std::string missing = discovery::describe_missing(bundle.components(), config);
       !missing.empty()) {

@@ -211,7 +211,9 @@ class Derivation {
     member.set_service(offer.name());
   }
 
+  // A member has one target for its calls to a component: the last one.
   void collect_calls(const v1::Hello& hello) {
+    std::map<std::pair<std::string, std::string>, std::string> chosen;  // among several
     for (const v1::OfferedTarget& offer : hello.offers()) {
       const std::string callee = component_of(offer);
       if (callee.empty() || !offer.is_remote()) continue;
@@ -220,10 +222,17 @@ class Derivation {
         for (Instance& instance : instances) {
           if (instance.binding.agent() == hello.agent() &&
               instance.container == offer.container()) {
+            if (instance.binding.calls().contains(callee)) chosen[{caller, callee}] = offer.name();
             (*instance.binding.mutable_calls())[callee] = offer.name();
           }
         }
       }
+    }
+    for (const auto& [call, target] : chosen) {
+      note(fmt::format("Agent {} offers several addresses of {}; faults in the calls from {} "
+                       "affect only the target {}.",
+                       hello.agent(), call.second, call.first, target),
+           "To choose another, write the caller's 'calls' in a deployment file.");
     }
   }
 

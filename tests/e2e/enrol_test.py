@@ -209,6 +209,32 @@ class Enrol(unittest.TestCase):
         self.assertNotIn("storefront also", said)
         self.assertEqual(self.enrolled("--target", "orders-etcd=shop/orders-etcd:2380")["services"]["orders-etcd"]["port"], 2380)
 
+    def test_drops_no_repeated_flag(self):
+        self.init_hosts()
+        self.containers(container("storefront"), container("orders-etcd", ports="2380/tcp, 2379/tcp"))
+        etcd, file = "--target=orders-etcd=shop/orders-etcd", "--file=features=storefront:/etc/a.csv"
+        reload = "--reload=features=storefront"
+        for words, message in [((etcd + ":2379", etcd + ":2380"), "two ports for 'orders-etcd'.*\n.*its callers use"),
+                               ((etcd, "--target=orders-etcd=shop/storefront"), "two servers.*\n.*component: orders-etcd"),
+                               ((file, reload + ":USR1", reload), "--reload names 'features' twice")]:
+            with self.subTest(words):
+                self.assertRegex(self.enrol("--yes", "--interface", "none", *words, code=2), message)
+        self.assertFalse(self.config.parent.exists())
+        config = self.enrolled(etcd, etcd + ":2379", file, file.replace("a.csv", "b.csv"), reload, reload + ":HUP",
+                               "--calls=payment=192.0.2.7:443", "--calls=payment=192.0.2.8:443")
+        self.assertEqual(config["services"]["orders-etcd"]["port"], 2379)
+        self.assertEqual([(one["path"], one["reload"]) for one in config["files"].values()],
+                         [("/etc/a.csv", "storefront"), ("/etc/b.csv", "storefront")])
+        self.assertEqual([one["address"] for one in config["services"].values() if "address" in one],
+                         ["192.0.2.7", "192.0.2.8"])
+
+    def test_refuses_flags_that_would_have_no_effect(self):
+        self.init_hosts()
+        self.assertIn("leave out --peers", self.enrol("--yes", "--interface", "none", "--peers", "192.0.2.0/24", code=2))
+        self.enrolled("--state", "journal")
+        self.assertIn("its targets stay", self.enrol("--state", "./journal/"))
+        self.assertIn("another state folder", self.enrol("--state", "other", code=2))
+
     def test_names_a_process_by_its_pid_file(self):
         self.init_hosts()
         self.serve("storefront.py", "--pid-file", "front.pid")

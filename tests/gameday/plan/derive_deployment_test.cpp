@@ -73,6 +73,22 @@ TEST(DeriveDeployment, BindsWhatHostsOfferInTheOrderOfTheScenario) {
   EXPECT_THAT(deployment.probes(), SizeIs(1));
 }
 
+TEST(DeriveDeployment, SaysWhichOfSeveralAddressesTheCallsLose) {
+  v1::AgentsReply offers = two_hosts();
+  const std::size_t usual = derive_deployment(loaded(kOffered), offers).differences.size();
+  v1::Hello& hello = *offers.mutable_agents(0)->mutable_hello();
+  v1::OfferedTarget second = hello.offers(5);
+  second.set_name("pay-2");
+  *hello.add_offers() = second;
+
+  const DerivedDeployment derived = derive_deployment(loaded(kOffered), offers);
+
+  ASSERT_THAT(derived.differences, SizeIs(usual + 1));
+  EXPECT_THAT(derived.differences[0].text, HasSubstr("from app affect only the target pay-2."));
+  EXPECT_EQ(derived.deployment.components().at("app").members(1).calls().at("payment"), "pay-2");
+  EXPECT_THAT(derived.deployment.components().at("payment").members(), SizeIs(3));
+}
+
 TEST(DeriveDeployment, PrefersTheServiceToAProcessThatCannotBeStopped) {
   const v1::AgentsReply offers = parsed_offers(R"(agents {is_connected: true hello {agent: 'a'
       offers {kind: 'processes' name: 'redis' component: 'redis' is_pause_only: true}
