@@ -17,6 +17,8 @@ MAY_NOT_INSTALL = 77
 LONG_REASON = "./dev test-long runs the long sweeps"
 # As in the test presets. cmake/ChokepointTest.cmake explains the eight jobs and the labels.
 CTEST = ["ctest", "--parallel", "8", "--output-on-failure", "--no-tests=error"]
+# ./dev installs helm and kustomize there. The shell extends the PATH that sudo or --user has set.
+WITH_RENDERERS = ["sh", "-c", 'PATH="$0:$PATH" exec "$@"', str(INSTALLER.parents[2] / "build/render/bin")]
 
 
 def make_test_folder(build: Path, name: str) -> Path:
@@ -110,7 +112,7 @@ def main() -> int:
             prefix = ["sudo"]
         # Only the tests of chokepoint_share_runs use the cache of runs, which starts empty. Root needs none.
         cache = [] if options.system else [f"XDG_CACHE_HOME={home}/.cache"]
-        code = subprocess.run([*prefix, "env", "PYTHONDONTWRITEBYTECODE=1", "CHOKEPOINT_CACHE=off", *cache, *CTEST,
+        code = subprocess.run([*prefix, *WITH_RENDERERS, "env", "PYTHONDONTWRITEBYTECODE=1", "CHOKEPOINT_CACHE=off", *cache, *CTEST,
                                "--output-junit", str(report),
                                *excluding(arguments, list(excluded))], cwd=folder, check=False).returncode
 

@@ -1,16 +1,13 @@
 """What the released build of 0.4.0 stored opens. It has more kinds of imports than the archive of release_0_4_test.py."""
 
 import json
-import os
 import re
 import shutil
 import unittest
 from pathlib import Path
 
 import stored_release
-from fixture import ROOT, read_json
-
-os.environ["PATH"] += f":{ROOT}/build/render/bin"
+from fixture import read_json
 
 
 class Release04Final(stored_release.StoredRelease):

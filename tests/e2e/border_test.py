@@ -14,10 +14,9 @@ from pathlib import Path
 import yaml
 from reaching_repositories import (CALLER, MARKER, OUT, OUTSIDE, RENDERED, REPOSITORIES, VARIABLE, Link, chart, compose,
                                    kustomization, terraform)
-from rendering_test import PATH
 from repository_test import CHART, PROGRAM, server
 
-HAS_TOOLS = all(shutil.which(tool, path=PATH) for tool in ("helm", "kustomize"))
+HAS_TOOLS = all(shutil.which(tool) for tool in ("helm", "kustomize"))
 HAS_LANDLOCK = ctypes.CDLL(None).syscall(444, None, ctypes.c_size_t(0), 1) > 0  # asks for its version
 NO_LANDLOCK = {"CHOKEPOINT_NO_LANDLOCK": "1"}
 SEARCH = ("search", "infra", "--max-failures", "1")
@@ -45,7 +44,7 @@ class Checkout:
             file.write_text(content.replace("ROOT", str(self.root / "outside")), encoding="utf-8")
 
     def run(self, *words, **environment):
-        done = subprocess.run([PROGRAM, *words], cwd=self.folder, env={"PATH": PATH} | environment, text=True,
+        done = subprocess.run([PROGRAM, *words], cwd=self.folder, env={"PATH": os.environ["PATH"]} | environment, text=True,
                               capture_output=True, timeout=120, check=False)
         assert done.returncode in (0, 2, 3), done.stderr
         return done

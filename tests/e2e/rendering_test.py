@@ -5,12 +5,10 @@ import os
 import shutil
 import sys
 import unittest
-from pathlib import Path
 
 import yaml
 from repository_test import CHART, Repository, argo, custom, flux, release, server
 
-PATH = f"{Path(__file__).resolve().parents[2] / 'build/render/bin'}:{os.environ['PATH']}"
 TEMPLATE = yaml.safe_dump(server("NAME", "COUNT"), sort_keys=False).replace("NAME", "{{ .Chart.Name }}").replace(
     "COUNT", "{{ if .Values.single }}1{{ else }}{{ .Values.pods.count }}{{ end }}").replace(
     "shop/{{ .Chart.Name }}", "shop")
@@ -19,7 +17,7 @@ TEMPLATE = yaml.safe_dump(server("NAME", "COUNT"), sort_keys=False).replace("NAM
 class Rendering(Repository):
     def setUp(self):
         super().setUp()
-        self.path = PATH
+        self.path = os.environ["PATH"]
 
     def chart(self, folder, name="shop", **fields):
         self.write(f"{folder}/Chart.yaml", CHART | {"name": name} | fields)
@@ -206,7 +204,7 @@ class Rendering(Repository):
 
 
 if __name__ == "__main__":
-    if not all(shutil.which(tool, path=PATH) for tool in ("helm", "kustomize")):
+    if not all(shutil.which(tool) for tool in ("helm", "kustomize")):
         print("skipped: install helm and kustomize, or micromamba, with which ./dev test gets them")
         sys.exit(77)
     unittest.main()

@@ -156,8 +156,6 @@ INSTANTIATE_TEST_SUITE_P(Repositories, ChangeLaws,
 class RepositoryLaws : public ::testing::TestWithParam<const char*> {
  protected:
   void SetUp() override {
-    const char* path = std::getenv("PATH");
-    setenv("PATH", (source_path("build/render/bin") + ":" + (path ? path : "")).c_str(), 1);
     const std::string name = fs::path(GetParam()).filename();
     if ((name == "chart" && !repository::find_tool("helm")) ||
         (name == "overlays" && !repository::find_tool("kustomize")))

@@ -20,7 +20,6 @@
 #include "import/paths.h"
 #include "import/repository/tool.h"
 #include "scenarios/text/yaml_editor.h"
-#include "tests/paths.h"
 
 namespace chokepoint::import {
 namespace {
@@ -48,8 +47,6 @@ std::string deployment(const std::string& name, const std::string& count,
 class SourceLines : public testing::Test {
  protected:
   void SetUp() override {
-    const char* path = std::getenv("PATH");
-    setenv("PATH", (source_path("build/render/bin") + ":" + (path ? path : "")).c_str(), 1);
     std::filesystem::create_directories(folder_.place_of("repo"));
     std::filesystem::current_path(folder_.place_of("repo"));
   }
