@@ -82,8 +82,6 @@ struct CopyName {
 // A stored result, or anything that is searched like the new design.
 class BaselineInput {
  public:
-  // A path wins over a revision of the same name, but not over a remote branch: a pull request
-  // could add a folder origin/main.
   Errors open(const SearchArguments& arguments, const ScenarioSource& design,
               const import::changes::Revision& files, const Io& io) {
     std::string path = arguments.baseline;
@@ -93,7 +91,7 @@ class BaselineInput {
         path != "-" && library_scenario_at(path) == nullptr &&
         !std::filesystem::exists(std::filesystem::symlink_status(path, ignored));
     const Result<std::optional<std::string>> copied =
-        git_.copy(is_unknown ? path : "refs/remotes/" + path, arguments.file);
+        git_.copy(is_unknown ? path : revision_before_path(path), arguments.file);
     if (is_unknown || !git_.top().empty()) {
       if (!copied) return {copied.error()};
       path = copied->value_or(path);
@@ -101,6 +99,11 @@ class BaselineInput {
       const auto unknown = unknown_files_of(git_, name_, files);
       if (!unknown) return {unknown.error()};
       unknown_ = *unknown;
+    } else if (git_.exists(path, arguments.file)) {
+      spdlog::warn(
+          "the baseline {0} is both a path and a Git revision, and the path is used; write {1} for "
+          "the path, or {2} for the revision",
+          shell_quoted(path), shell_quoted("./" + path), shell_quoted(path + "^0"));
     }
     RepositoryOptions options = options_for_baseline(repository_options(io), arguments.file, path);
     options.preferred = design.units();

@@ -265,9 +265,38 @@ void add_downloads(const fs::path& checkout, const fs::path& top) {
 
 }  // namespace
 
+std::string revision_before_path(const std::string& name) {
+  constexpr std::size_t kIdLength = 40;
+  const bool is_id =
+      name.size() >= kIdLength && name.find_first_not_of("0123456789abcdef") == std::string::npos;
+  const bool is_only_for_git = is_id || name.starts_with("refs/") || name.starts_with("remotes/") ||
+                               name.ends_with("HEAD") || name.find_first_of("~^@") != name.npos;
+  return is_only_for_git ? name : "refs/remotes/" + name;
+}
+
 GitRevision::~GitRevision() {
   std::error_code ignored;
   if (!folder_.empty()) fs::remove_all(folder_, ignored);
+}
+
+Status GitRevision::make_folder() {
+  if (!folder_.empty()) return Ok{};
+  std::error_code error;
+  std::string name = fs::canonical(fs::temp_directory_path(error), error) / "chokepoint-XXXXXX";
+  if (error || ::mkdtemp(name.data()) == nullptr) {
+    return Error{.code = Code::unavailable,
+                 .message = "no temporary folder can be created",
+                 .hint = "check TMPDIR"};
+  }
+  folder_ = name;
+  return Ok{};
+}
+
+bool GitRevision::exists(const std::string& revision, const std::string& design) {
+  const fs::path checkout = import::checkout_of(import::real_path(design));
+  const std::optional<fs::path> git = import::repository::find_tool("git");
+  return !checkout.empty() && git && make_folder() &&
+         !TreeCopier(*git, folder_, unknown_).tree_of(checkout, revision).empty();
 }
 
 Result<std::optional<std::string>> GitRevision::copy(const std::string& revision,
@@ -277,13 +306,7 @@ Result<std::optional<std::string>> GitRevision::copy(const std::string& revision
   const std::optional<fs::path> git = import::repository::find_tool("git");
   std::error_code error;
   if (checkout.empty() || !git || !fs::exists(real, error)) return std::optional<std::string>();
-  std::string name = fs::canonical(fs::temp_directory_path(error), error) / "chokepoint-XXXXXX";
-  if (error || ::mkdtemp(name.data()) == nullptr) {
-    return Error{.code = Code::unavailable,
-                 .message = "no temporary folder can be created",
-                 .hint = "check TMPDIR"};
-  }
-  folder_ = name;
+  if (Status made = make_folder(); !made) return made.error();
   const TreeCopier copier(*git, folder_, unknown_);
   const std::string tree = copier.tree_of(checkout, revision);
   if (tree.empty()) return std::optional<std::string>();

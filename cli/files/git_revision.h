@@ -10,12 +10,20 @@
 
 namespace chokepoint::cli {
 
+// The revision that a name means even if it is also a path, because a pull request could add a
+// folder origin/main or HEAD~1. A local branch or tag does not hide a path: users choose both
+// names.
+std::string revision_before_path(const std::string& name);
+
 class GitRevision {
  public:
   GitRevision() = default;
   ~GitRevision();
   GitRevision(const GitRevision&) = delete;
   GitRevision& operator=(const GitRevision&) = delete;
+
+  // Whether the checkout that contains `design` has this revision.
+  bool exists(const std::string& revision, const std::string& design);
 
   // Copies the revision of the checkout that contains `design`, and returns the path of the design
   // in that copy. Returns nothing if there is no such checkout or revision. Errors: the revision
@@ -34,6 +42,9 @@ class GitRevision {
   const std::vector<Unknown>& unknown() const { return unknown_; }
 
  private:
+  // Creates the temporary folder, once.
+  Status make_folder();
+
   std::filesystem::path folder_;
   std::filesystem::path top_;
   std::vector<Unknown> unknown_;

@@ -49,6 +49,23 @@ class Recipe(Workspace):
         self.assertEqual(self.chokepoint("search", "app.yaml", "--baseline", "origin/trunk").returncode, 1)
         self.assertEqual(self.chokepoint("search", "app.yaml", "--baseline", "./origin/trunk").returncode, 0)
 
+    def test_a_path_hides_only_a_local_branch_and_not_silently(self):
+        design = self.folder / "app.yaml"
+        design.write_text(SHOP)
+        self.assertEqual(self.chokepoint("search", ".", "--patch", "safer.diff").returncode, 0)
+        for words in (("init", "-q", "-b", "trunk"), ("apply", "safer.diff"), ("add", "app.yaml"),
+                      ("commit", "-qm", "Run two carts")):
+            self.git(*words)
+        design.write_text(SHOP)
+        commit = (self.folder / ".git/refs/heads/trunk").read_text().strip()
+        for name, code in ((commit, 1), ("HEAD", 1), ("trunk^0", 1), ("refs/heads/trunk", 1), ("trunk", 0)):
+            (self.folder / name).mkdir(parents=True)
+            (self.folder / name / "app.yaml").write_text(SHOP)
+            done = self.chokepoint("search", "app.yaml", "--baseline", name)
+            self.assertEqual(done.returncode, code, name)
+            self.assertEqual("both a path and a Git revision" in done.stderr, code == 0, name)
+        self.assertNotIn("both a path", self.chokepoint("search", "app.yaml", "--baseline", "./trunk").stderr)
+
 
 if __name__ == "__main__":
     unittest.main()
