@@ -29,6 +29,10 @@ enum class PathKind {
 // The path without query, fragment and parameters, and with `*` for each private segment.
 std::string public_path(std::string_view path, PathKind kind);
 
+// The address of a repository or a file in one, without its login, and with `*` for its query and
+// for each token in its path.
+std::string public_source(std::string_view address);
+
 // The name of a span. A statement ends before its first value; a command of Redis has no arguments.
 std::string public_operation(std::string_view name, bool is_of_store = false);
 

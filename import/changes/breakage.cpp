@@ -87,7 +87,8 @@ std::vector<v1::SourceChange> broken_references(const Revision& before, const Re
   for (const Reference& use : after.references) now[{use.owner, use.attribute}].push_back(&use);
   // The target may have moved into a chart or a remote base.
   const bool has_new_gap = std::ranges::any_of(after.declarations, [&](const Declaration& one) {
-    return (one.type == "chart" || (one.form == Form::unread && one.origin.file.empty())) &&
+    return (one.type == "chart" || one.type == kRemoteType ||
+            (one.form == Form::unread && one.origin.file.empty())) &&
            matching.is_added(one);
   });
   const auto in_scope = [](Uses uses, const std::string& scope) {

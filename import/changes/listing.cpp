@@ -12,6 +12,7 @@
 #include "import/cloud/cloudformation.h"
 #include "import/cloud/pattern.h"
 #include "import/cloud/terraform.h"
+#include "import/private_values.h"
 
 namespace chokepoint::import::changes {
 namespace {
@@ -72,7 +73,22 @@ std::string without_comments(const std::string& content) {
   return kept;
 }
 
+// Of files that are not on disk, only the address can be compared. Its query selects a version.
+void list_remote(const std::string& address, const std::string& file, std::uint32_t line,
+                 Revision& revision) {
+  const std::string key = "source " + public_source(address.substr(0, address.find('?')));
+  revision.declarations.push_back({.form = Form::module,
+                                   .key = key,
+                                   .type = kRemoteType,
+                                   .label = key,
+                                   .origin = {file, line, key, kRemoteType},
+                                   .value = {{"address", address}},
+                                   .is_opaque = true});
+}
+
 void list_project(const manifests::ComposeProject& project, std::size_t index, Revision& revision) {
+  for (const auto& [address, origin] : project.missing)
+    list_remote(address, origin.file, origin.line, revision);
   for (const auto& [name, service] : project.services) {
     Declaration one{.form = Form::compose,
                     .key = "service " + name,
@@ -333,8 +349,10 @@ void list_gaps(const std::vector<repository::Gap>& gaps, Revision& revision) {
   for (const repository::Gap& gap : gaps) {
     if (gap.release) {
       list_chart(*gap.release, revision);
-    } else if (!seen.insert(gap.text).second) {
+    } else if (!seen.insert(gap.remote ? gap.remote->address : gap.text).second) {
       continue;
+    } else if (gap.remote) {
+      list_remote(gap.remote->address, gap.remote->file, gap.remote->line, revision);
     } else if (gap.path.empty()) {
       list_unread(without_folder(gap.text, revision.folder), {}, "it is not read", revision);
       revision.declarations.back().broken = gap.broken;

@@ -18,6 +18,8 @@ namespace chokepoint::import::changes {
 
 // The type of the declaration that has the digest of a rendered chart's templates.
 inline constexpr const char* kTemplatesType = "templates";
+// The type of the declaration that has the address of files that are not on disk.
+inline constexpr const char* kRemoteType = "remote";
 
 // Lists the resources, module calls and providers of Terraform source. Each of `resources` comes
 // from the instance at the same position.

@@ -122,11 +122,11 @@ class SourceLister {
     add_released(*call.module);
     has_own_lines_ = true;
     for (const hcl::Argument& argument : block.arguments) {
-      const bool is_address = argument.name == "source" || argument.name == "version";
-      const bool is_listed =
-          is_opaque ? !cloud::matches(kLeftOut, argument.name)
-                    : argument.name == "providers" ||
-                          (is_address && !terraform::is_local_source(block.constant("source")));
+      const bool is_address =
+          argument.name == "source" && !terraform::is_local_source(block.constant("source"));
+      const bool is_listed = is_opaque
+                                 ? !cloud::matches(kLeftOut, argument.name)
+                                 : is_address || cloud::matches("providers|version", argument.name);
       if (is_listed) add_argument(argument, {call.module, &call.repetition.binding}, Place(), one);
     }
     revision_.declarations.push_back(std::move(one));

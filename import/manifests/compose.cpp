@@ -11,6 +11,7 @@
 #include "import/manifests/containers.h"
 #include "import/manifests/forward_auth.h"
 #include "import/manifests/variables.h"
+#include "import/private_values.h"
 #include "import/words.h"
 #include "kubernetes/workloads.h"
 
@@ -170,9 +171,11 @@ class ProjectReader {
       }
     }
     if (!project_.missing.empty()) {
+      std::set<std::string> names;
+      for (const auto& [address, origin] : project_.missing) names.insert(public_source(address));
       facts_.add_unread(
           "included files were not read; import what `docker compose config` prints: " +
-              words::name_list(project_.missing),
+              words::name_list(names),
           kRenderCompose);
     }
     facts_.notes.insert(facts_.notes.end(), project_.notes.begin(), project_.notes.end());

@@ -198,6 +198,12 @@ class ProjectLoader {
     return record.value.is_object() ? &record : nullptr;
   }
 
+  static Origin origin_of_includes(const Record& record) {
+    const Lines lines =
+        Excerpt{record.locator}.find(steps_of({"include"}), at(record.value, "include")).lines;
+    return {record.file, lines.empty() ? record.line : lines.front().line};
+  }
+
   void add_file(const Record& record) {
     if (!added_.insert(&record).second) return;
     project_.is_for_swarm |= asks_for_swarm(record);
@@ -205,7 +211,7 @@ class ProjectLoader {
       for (const Json& path : entry.is_object() ? at(entry, "path") : entry) {
         const Record* included = open(record, text(path));
         if (included == nullptr) {
-          project_.missing.insert(text(path));
+          project_.missing[text(path)] = origin_of_includes(record);
           continue;
         }
         for (const Json& file : at(entry, "env_file")) add_variables(record, text(file));

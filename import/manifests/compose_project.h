@@ -32,7 +32,7 @@ struct ComposeProject {
   std::set<std::string> profiles = {};  // that COMPOSE_PROFILES enables
   bool is_rendered = false;             // by `docker compose config`, so all its services run
   bool is_for_swarm = false;            // otherwise it runs on one machine
-  std::set<std::string> missing = {};   // included files
+  std::map<std::string, Origin> missing = {};  // included files; an address may be secret
   std::vector<std::string> notes = {};
 };
 

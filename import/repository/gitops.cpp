@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "base/boolean.h"
-#include "base/secrets.h"
 #include "base/shell.h"
 #include "import/facts.h"
 #include "import/named_paths.h"
+#include "import/private_values.h"
 #include "import/words.h"
 
 namespace chokepoint::import::repository {
@@ -25,16 +25,6 @@ std::string last_segment(std::string address) {
   while (address.ends_with('/')) address.pop_back();
   if (address.ends_with(".git")) address.resize(address.size() - 4);
   return address.substr(address.find_last_of("/:") + 1);
-}
-
-// Without a login.
-std::string public_address(std::string address) {
-  const std::size_t scheme = address.find("://");
-  const std::size_t login = address.rfind('@');
-  if (scheme != std::string::npos && login != std::string::npos && login > scheme) {
-    address.erase(scheme + 3, login - scheme - 2);
-  }
-  return mask_secrets(address);
 }
 
 // The object that a reference names; one of the same namespace wins.
@@ -78,7 +68,7 @@ void leave_unread(Unit& unit, const std::string& what, const std::string& next_s
 
 std::string foreign_subject(const Unit& unit, const std::string& path, const std::string& address) {
   return fmt::format("the application {} ({}{}{} is not on disk)", unit.name, path,
-                     address.empty() ? "" : " of ", public_address(address));
+                     address.empty() ? "" : " of ", public_source(address));
 }
 
 void leave_foreign(Unit& unit, const std::string& path, const std::string& address) {
@@ -116,11 +106,12 @@ void use_pulled_chart(const Tree& tree, const Record& object, const RemoteChart&
     unit.source.folder = pulled;
     return;
   }
-  const std::string address = public_address(chart.address);
+  const std::string address = public_source(chart.address);
+  const std::string name = public_source(chart.name);
   const std::string where =
       address.starts_with("oci://")
           ? shell_quoted(address)
-          : fmt::format("{} --repo {}", shell_quoted(chart.name), shell_quoted(address));
+          : fmt::format("{} --repo {}", shell_quoted(name), shell_quoted(address));
   const bool can_pull = address.find("://") != std::string::npos && !chart.name.starts_with('-');
   const std::string version =
       chart.version.empty() ? "" : " --version " + shell_quoted(chart.version);
@@ -129,7 +120,7 @@ void use_pulled_chart(const Tree& tree, const Record& object, const RemoteChart&
       {.name = last_segment(chart.name),
        .address = chart.address,
        .version = chart.version,
-       .subject = fmt::format("{} (the chart {} is not in this repository)", unit.name, chart.name),
+       .subject = fmt::format("{} (the chart {} is not in this repository)", unit.name, name),
        .next_step = can_pull ? fmt::format("run `helm pull {}{} --untar --untardir {}`", where,
                                            version, folder.string())
                              : kExportCluster});

@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "base/secrets.h"
+#include "import/private_values.h"
 #include "import/repository/kustomization.h"
 #include "import/repository/overlay_lines.h"
 #include "import/repository/render.h"
@@ -199,8 +199,11 @@ class Overlay {
     }
     if (is_remote(reference)) {
       const std::string address = reference.substr(0, reference.find('?'));
-      result_.gaps.push_back({"the remote resource " + mask_secrets(address), command(), workloads,
+      result_.gaps.push_back({"the remote resource " + public_source(address), command(), workloads,
                               is_platform_chart(address)});
+      const Path file = kustomization_in(folder);
+      result_.gaps.back().remote = {reference, tree_.shown(file),
+                                    line_with(content_of(file), reference)};
     } else {
       result_.gaps.push_back(
           {tree_.shown(path) + " (it is missing, or outside the repository)",

@@ -81,6 +81,13 @@ struct AbsentRelease {
   std::vector<std::pair<std::string, std::string>> objects = {};  // kinds and names of stand-ins
 };
 
+// A resource of a kustomization that is in another repository.
+struct RemoteResource {
+  std::string address = {};  // may be secret: never print it
+  std::string file = {};
+  std::uint32_t line = 0;
+};
+
 // A part of the system that was not read.
 struct Gap {
   std::string text = {};
@@ -92,6 +99,7 @@ struct Gap {
   std::string path = {};
   std::string broken = {};
   std::optional<AbsentRelease> release = {};
+  std::optional<RemoteResource> remote = {};
 };
 
 struct Unit {

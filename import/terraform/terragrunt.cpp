@@ -27,15 +27,31 @@ TerragruntFile& configuration_of(Evaluation& evaluation, const RootModule& root,
       folder / kTerragruntFile);
 }
 
+// The value is null if no file of the unit has a source.
+std::pair<Value, hcl::Position> written_source(TerragruntFile& unit) {
+  std::pair<Value, hcl::Position> written;
+  for (TerragruntFile* layer : unit.layers()) {
+    for (const hcl::Block* block : layer->blocks("terraform")) {
+      if (const hcl::Expression* source = block->find("source"))
+        written = {layer->value_of(*block, "source"), source->where};
+    }
+  }
+  return written;
+}
+
+// Terragrunt writes the version into the query of the source: ?ref=v1.2 or ?version=1.2.
+void add_version(TerragruntFile& unit, hcl::Block& call) {
+  const auto [source, where] = written_source(unit);
+  const std::size_t query = source.is_null() ? std::string::npos : source.text().find('?');
+  if (query == std::string::npos) return;
+  call.arguments.push_back(
+      {"version", where, {.where = where, .value = Value::of_text(source.text().substr(query))}});
+}
+
 // As in a `module` block; empty if it is unknown. Nothing if the unit deploys no module.
 std::optional<std::string> module_source(TerragruntFile& unit) {
   const fs::path folder = unit.file().parent_path();
-  Value written;
-  for (TerragruntFile* layer : unit.layers()) {
-    for (const hcl::Block* block : layer->blocks("terraform")) {
-      if (block->find("source") != nullptr) written = layer->value_of(*block, "source");
-    }
-  }
+  const Value written = written_source(unit).first;
   if (unit.is_skipped()) return std::nullopt;
   if (written.is_null()) {
     return std::ranges::any_of(files_in(folder), is_source_file) ? std::optional<std::string>(".")
@@ -185,6 +201,7 @@ void read_terragrunt(Evaluation& evaluation, const Variables& arguments, RootMod
       .where = where,
       .arguments = {{"source", where, {.where = where, .value = Value::of_text(*module)}},
                     {kAllInputs, where, {.where = where, .value = inputs}}}};
+  add_version(unit, source.calls[name]);
 }
 
 }  // namespace chokepoint::import::terraform

@@ -3,6 +3,7 @@
 import json
 import os
 import shlex
+import shutil
 import socket
 import subprocess
 import tempfile
@@ -307,6 +308,23 @@ class GitOps(Repository):
         self.write("blog.yaml", release("blog", "pages"))
         for words in ("about 2 of 3", "blog", "wiki", "helm pull pages"):
             self.assertIn(words, self.refusal())
+
+    def test_a_token_in_the_address_of_a_source_is_not_shown(self):
+        token = "k3Zr9QxT7bW2mN8v"
+        for address in (f"https://dl.example.org/{token}/shop/helm/", f"https://dl.example.org/shop?sig={token}",
+                        f"oci://dl.example.org/{token}/shop", f"https://me:a/{token}@dl.example.org/shop"):
+            source = custom("source.toolkit.fluxcd.io/v1", "HelmRepository", "charts", url=address)
+            for documents in ([source, release("wiki", "pages")], [argo("wiki", "apps/wiki", repoURL=address)],
+                              [argo("wiki", "", repoURL=address, chart="pages")]):
+                self.write("app.yaml", server("web"), server("api"), *documents)
+                shown = self.command("import", ".") + self.said
+                self.assertIn("dl.example.org", shown)
+                self.assertNotIn(token, shown)
+            self.write("compose/compose.yaml", compose(web=1, api=1) | {"include": [address]})
+            shown = self.command("import", "compose/compose.yaml") + self.said
+            self.assertIn("dl.example.org", shown)
+            self.assertNotIn(token, shown)
+            shutil.rmtree(self.folder / "compose")
 
 
 class Unread(Repository):

@@ -117,6 +117,19 @@ TEST(PrivateValues, AreNotTakenForTheHost) {
 }
 
 // A random text can look like words, so no rule finds every token.
+TEST(PrivateValues, LeaveOrdinarySourcesAlone) {
+  for (const char* address :
+       {"https://kubernetes-sigs.github.io/metrics-server/", "https://charts.bitnami.com/bitnami",
+        "oci://registry-1.docker.io/bitnamicharts/postgresql", "oci://ghcr.io/bjw-s-labs/helm",
+        "https://k8s-at-home.com/charts/", "https://oauth2-proxy.github.io/manifests",
+        "git@github.com:kubernetes/kube-state-metrics.git", "https://example.org:8443/s3/v1.2.3",
+        "github.com/kubernetes-sigs/kustomize//examples/helloWorld", "charts", ""}) {
+    EXPECT_EQ(public_source(address), address);
+  }
+  EXPECT_EQ(public_source("https://me:pw@example.org/k3Zr9QxT7bW2mN8v/helm/?k=v"),
+            "https://example.org/*/helm/?***");
+}
+
 TEST(PrivateValues, IncludeNearlyAllRandomTokens) {
   const std::string digits = "0123456789";
   const std::string small = "abcdefghijklmnopqrstuvwxyz";
