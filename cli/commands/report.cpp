@@ -15,12 +15,11 @@
 #include "analysis/outages/replay.h"
 #include "analysis/trust/control_graph.h"
 #include "base/atomic_file.h"
-#include "base/shell.h"
+#include "base/escape.h"
 #include "cli/commands/compare.h"
 #include "cli/commands/search.h"
 #include "cli/commands/year.h"
 #include "cli/files/example_faults.h"
-#include "cli/files/game_day_files.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/record_folders.h"
 #include "cli/files/report_input.h"
@@ -187,7 +186,7 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
 
 // Adds a folder of results, a result, or what a scenario gives.
 Exit add_input(const std::string& input, const ReportArguments& arguments, v1::Report& report,
-               const Io& io) {
+               Errors& unshown, const Io& io) {
   const auto exit_after = [&](const Status& added) {
     return added ? Exit::met : fail(io, added.error());
   };
@@ -196,10 +195,12 @@ Exit add_input(const std::string& input, const ReportArguments& arguments, v1::R
     return simulate(ScenarioSource(input, io), arguments, report, io);
   if (const Status named = check_result_links(input, repository_options(io)); !named)
     return fail(io, named.error());
-  if (std::filesystem::is_directory(input, ignored)) return exit_after(add_results(input, report));
+  if (std::filesystem::is_directory(input, ignored))
+    return exit_after(add_result_folder(input, report, unshown));
   const Result<std::string> text = read_text_file(input);  // only once: it may be a pipe
   if (!text) return fail(io, text.error());
-  if (!is_scenario(input, *text)) return exit_after(add_results_text(*text, input, report));
+  if (!is_scenario(input, *text))
+    return exit_after(add_results_text(*text, input, report, &unshown));
   return simulate(ScenarioSource(input, *text), arguments, report, io);
 }
 
@@ -226,33 +227,18 @@ ReportArguments with_result_subfolders(const ReportArguments& given) {
   return arguments;
 }
 
-// The values of a measurement are in the variant that it wrote.
-Error measurement_error(const std::string& input, const std::string& file, const Io& io) {
-  const Status named = check_result_links(file, repository_options(io));
-  const Result<v1::Measurement> read = named ? measurement_in(file) : named.error();
-  if (!read) return read.error();
-  const bool has_variant = !read->file().empty();
-  return {.message = fmt::format("{} has only measurements, and no page shows these", input),
-          .hint = fmt::format("show the measured model: chokepoint report {} --variant {}",
-                              has_variant ? shell_quoted(read->file()) : "SCENARIO",
-                              has_variant ? shell_quoted(read->variant()) : "measured")};
-}
-
 Exit report_from(const ReportArguments& arguments, const Io& io) {
   if (Status allowed = check_output(arguments.out, arguments.inputs); !allowed) {
     return fail(io, allowed.error());
   }
   v1::Report report;
   std::vector<std::string> system_files;
-  std::size_t measurements = 0;
+  Errors unshown;
   for (const std::string& input : arguments.inputs) {
-    if (const std::string file = only_measurement_in(input); !file.empty()) {
-      // Skip measurements, as in `report records/*`. Fail only if there is no other input.
-      if (++measurements == arguments.inputs.size())
-        return fail(io, measurement_error(input, file, io));
-    } else if (is_importable(input)) {
+    if (is_importable(input)) {
       system_files.push_back(input);
-    } else if (const Exit done = add_input(input, arguments, report, io); done != Exit::met) {
+    } else if (const Exit done = add_input(input, arguments, report, unshown, io);
+               done != Exit::met) {
       return done;
     }
   }
@@ -260,6 +246,10 @@ Exit report_from(const ReportArguments& arguments, const Io& io) {
     const Exit done = simulate(ScenarioSource(system_files, io), arguments, report, io);
     if (done != Exit::met) return done;
   }
+  // The last is the newest, because the names of result folders begin with the time.
+  if (!unshown.empty() && report.ByteSizeLong() == 0) return fail(io, unshown.back());
+  for (const Error& why : unshown)
+    spdlog::warn("left out: {}; {}", escape_line(why.message), escape_line(why.hint));
   if (arguments.has_year && report.years().empty())
     spdlog::warn("the page has no year: --year needs a scenario in which a fault has 'every'");
   if (arguments.has_outages && report.outage_reports().empty())

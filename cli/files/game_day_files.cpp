@@ -92,15 +92,6 @@ Result<v1::RunRecord> record_in(const std::string& path) {
   return record;
 }
 
-Result<v1::Measurement> measurement_in(const std::string& file) {
-  const Result<std::string> text = read_text_file(file);
-  if (!text) return text.error();
-  v1::Measurement measurement;
-  if (read_into(*text, measurement) && !measurement.trials().empty()) return measurement;
-  return Error{.message = fmt::format("{} must be a measurement", file),
-               .hint = "`chokepoint gameday measure` writes one"};
-}
-
 LoadResult design_of(const v1::GameDayPlan& plan) {
   return load_scenario(
       plan.scenario_file(),

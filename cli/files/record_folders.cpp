@@ -48,7 +48,8 @@ std::vector<std::string> result_subfolders(const std::string& path) {
   for (; entry != std::filesystem::directory_iterator(); entry.increment(error)) {
     std::error_code ignored;
     const bool has_result = has_record(entry->path() / "record.json") ||
-                            std::filesystem::exists(entry->path() / "sweep.json", ignored);
+                            std::filesystem::exists(entry->path() / "sweep.json", ignored) ||
+                            std::filesystem::exists(entry->path() / kMeasurementName, ignored);
     if (has_result && !is_importable(entry->path())) results.push_back(entry->path());
   }
   if (results.empty()) return {};
@@ -58,27 +59,6 @@ std::vector<std::string> result_subfolders(const std::string& path) {
   };
   if (std::ranges::any_of(import::files_below(path), describes_system)) return {};
   return results;
-}
-
-std::string only_measurement_in(const std::string& path) {
-  const auto is_measurement = [](const std::filesystem::path& file) {
-    std::error_code ignored;
-    return file.filename() == kMeasurementName && std::filesystem::is_regular_file(file, ignored);
-  };
-  if (is_measurement(path)) return path;
-  std::string newest;  // the names of their folders begin with the time
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry(path, error), end; entry != end;
-       entry.increment(error)) {
-    for (const std::filesystem::path& file : {entry->path(), entry->path() / kMeasurementName}) {
-      if (is_measurement(file)) newest = std::max(newest, file.string());
-    }
-  }
-  if (newest.empty() || has_record(path) || !result_subfolders(path).empty()) return "";
-  const auto describes_system = [&](const std::filesystem::path& file) {
-    return !is_measurement(file) && is_importable(file);
-  };
-  return std::ranges::any_of(import::files_below(path), describes_system) ? "" : newest;
 }
 
 Status check_result_links(const std::string& path, const import::repository::Options& options) {

@@ -23,10 +23,6 @@ std::vector<std::string> record_paths(const std::vector<std::string>& paths);
 // a result folder, or also contains importable files.
 std::vector<std::string> result_subfolders(const std::string& path);
 
-// The newest measurement.json, if the path is one, or a folder that has measurements and nothing
-// else that a command could read. Otherwise empty.
-std::string only_measurement_in(const std::string& path);
-
 // Fails if the path, or a result file in it, follows a link out of a Git checkout that the options
 // do not allow. A pull request can add such a link.
 Status check_result_links(const std::string& path, const import::repository::Options& options);

@@ -3,12 +3,16 @@
 #include <fmt/format.h>
 #include <google/protobuf/util/json_util.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
 #include "analysis/stored/stored_words.h"
 #include "analysis/sweep/summary.h"
+#include "base/shell.h"
+#include "chokepoint/v1/measurement.pb.h"
 #include "cli/files/game_day_files.h"
+#include "cli/files/record_folders.h"
 #include "cli/files/sweep_folder.h"
 #include "scenarios/loader/text_file.h"
 #include "upgrade/results/result.h"
@@ -57,9 +61,33 @@ bool read_into(const nlohmann::json& json, Message& message) {
   return google::protobuf::util::JsonStringToMessage(json.dump(), &message, options).ok();
 }
 
-// Each kind of result has a field that no other has.
-bool add_message(const nlohmann::json& json, v1::Report& report) {
+// The values of a measurement are in the variant that it wrote.
+Error unshown_measurement(const v1::Measurement& measurement, const std::string& path) {
+  return {
+      .message = fmt::format("{} is a measurement, and no page shows its trials", path),
+      .hint =
+          measurement.file().empty()
+              ? "it wrote no variant; name a scenario, or run `chokepoint gameday measure` again"
+              : fmt::format("show the measured model: chokepoint report {} --variant {}",
+                            shell_quoted(measurement.file()), shell_quoted(measurement.variant()))};
+}
+
+// Each kind of result has a field that none of the later ones has.
+bool add_message(const nlohmann::json& json, const std::string& path, v1::Report& report,
+                 Errors& unshown) {
   if (!json.is_object()) return false;
+  if (json.contains("trials")) {
+    v1::Measurement measurement;
+    if (!read_into(json, measurement) || measurement.trials().empty()) return false;
+    unshown.push_back(unshown_measurement(measurement, path));
+    return true;
+  }
+  if (json.contains("moments")) {
+    unshown.push_back(
+        {.message = fmt::format("{} is a story, and lacks the runs that a page needs", path),
+         .hint = "name its scenario instead; the page then tells the story"});
+    return true;
+  }
   if (json.contains("fingerprint")) {
     v1::RunRecord record;
     if (!read_into(json, record)) return false;
@@ -84,31 +112,26 @@ bool add_message(const nlohmann::json& json, v1::Report& report) {
 
 }  // namespace
 
-Status add_results(const std::string& path, v1::Report& report) {
-  std::error_code none;
-  if (fs::is_directory(path, none)) {
-    return has(path, "sweep.json") ? add_sweep(path, report) : add_record(path, report);
-  }
-  const Result<std::string> text = read_text_file(path);
-  return text ? add_results_text(*text, path, report) : text.error();
+Status add_result_folder(const std::string& folder, v1::Report& report, Errors& unshown) {
+  if (has(folder, "sweep.json")) return add_sweep(folder, report);
+  if (has(folder, "record.json") || !has(folder, kMeasurementName))
+    return add_record(folder, report);
+  const fs::path file = fs::path(folder) / kMeasurementName;
+  const Result<std::string> text = read_text_file(file);
+  return text ? add_results_text(*text, file, report, &unshown) : text.error();
 }
 
-Status add_results_text(const std::string& stored, const std::string& path, v1::Report& report) {
+Status add_results_text(const std::string& stored, const std::string& path, v1::Report& report,
+                        Errors* unshown) {
   std::vector<std::string> notes;
   const Result<std::string> text = upgrade::upgrade_result(stored, path, notes);
   if (!text) return text.error();
   const nlohmann::json json = nlohmann::json::parse(*text, nullptr, false);
-  if (json.is_object() && json.contains("moments")) {
-    return Error{
-        .message = fmt::format("{} is a story, and lacks the runs that a page needs", path),
-        .hint = "name its scenario instead; the page then tells the story"};
-  }
-  bool is_known = !json.is_discarded();
-  if (json.is_array()) {
-    for (const nlohmann::json& one : json) is_known = is_known && add_message(one, report);
-  } else {
-    is_known = is_known && add_message(json, report);
-  }
+  Errors ignored;
+  const auto add = [&](const nlohmann::json& one) {
+    return add_message(one, path, report, unshown == nullptr ? ignored : *unshown);
+  };
+  const bool is_known = json.is_array() ? std::all_of(json.begin(), json.end(), add) : add(json);
   if (is_known) return Ok{};
   return Error{.message = fmt::format("{} must be a scenario or a result", path),
                .hint =

@@ -5,14 +5,16 @@
 
 #include "base/result.h"
 #include "chokepoint/v1/page.pb.h"
+#include "scenarios/loader/load.h"
 
 namespace chokepoint::cli {
 
-// Adds what is in a folder of a run, a game day or a sweep, or in a file that a command printed
-// with
-// --json. Errors: cannot be read (as read_text_file), is none of these (Code::invalid_input).
-Status add_results(const std::string& path, v1::Report& report);
-// The same for the content of such a file.
-Status add_results_text(const std::string& stored, const std::string& path, v1::Report& report);
+// Adds what is in the folder of a run, a game day, a sweep or a measurement. A result that no page
+// shows, such as a measurement, goes to `unshown` instead, with the reason and a next step.
+// Errors: cannot be read (as read_text_file), is none of these (Code::invalid_input).
+Status add_result_folder(const std::string& folder, v1::Report& report, Errors& unshown);
+// The same for what a command printed with --json.
+Status add_results_text(const std::string& stored, const std::string& path, v1::Report& report,
+                        Errors* unshown = nullptr);
 
 }  // namespace chokepoint::cli

@@ -10,6 +10,7 @@
 
 #include "base/escape.h"
 #include "base/shell.h"
+#include "cli/files/record_folders.h"
 #include "cli/terminal/progress.h"
 #include "import/draft.h"
 #include "import/folder.h"
@@ -31,13 +32,15 @@ bool is_result_folder(const std::filesystem::path& folder) {
   };
   if (is_result("record.json") || is_result("sweep.json")) return true;
   const auto is_of_results = [](const std::filesystem::path& file) {
-    return file.filename() == "record.json" || file.filename() == "sweep.json";
+    return file.filename() == "record.json" || file.filename() == "sweep.json" ||
+           file.filename() == kMeasurementName;
   };
   std::error_code ignored;
   const auto has_entry = [&](const char* name) {
     return std::filesystem::exists(folder / name, ignored);
   };
-  return std::ranges::any_of(std::array{"record.json", "series.csv", "sweep.json"}, has_entry) &&
+  return std::ranges::any_of(
+             std::array{"record.json", "series.csv", "sweep.json", kMeasurementName}, has_entry) &&
          std::ranges::all_of(import::files_below(folder), [&](const auto& file) {
            return is_of_results(file) || !is_importable(file);
          });

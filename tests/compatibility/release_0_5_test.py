@@ -86,6 +86,20 @@ class Release05(release_0_4_final_test.Release04Final):
         self.assertIn("components.front.needs.store.timeout", [one["path"] for one in stored["ranges"]])
         self.assertEqual({one["resource"] for one in stored["origins"].values()}, set(map("=".join, values.items())))
 
+    def test_a_report_leads_from_a_measurement_to_its_variant(self):
+        stored = read_json(MEASUREMENT)
+        shutil.copytree(Path(MEASUREMENT).parent, "all/first")
+        shutil.copy(MEASUREMENT, "printed.json")
+        hint = f"chokepoint report {stored['file']} --variant measured"
+        for path in (MEASUREMENT, "all/first", "all", "printed.json"):
+            self.assertRegex(self.call(f"report {path}", codes=(2,)).stderr, f"json is a measurement.*\n.*{hint}")
+        Path("printed.json").write_text(json.dumps({**stored, "file": "", "variant": ""}))
+        self.assertIn("it wrote no variant", self.call("report printed.json", codes=(2,)).stderr)
+        self.assertFalse(Path("report.html").exists())
+        shutil.copytree("game-day/missed", "all/second")
+        self.assertRegex(self.call("report all").stderr, f"left out: all/first/measurement.json .*{hint}")
+        self.assertTrue(Path("report.html").exists())
+
     def test_a_database_keeps_its_trials_and_recoveries(self):
         def shown(folder, ids):
             Path(folder, "state").mkdir(mode=0o700)

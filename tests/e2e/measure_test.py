@@ -75,11 +75,8 @@ class Truth(OnKnownShop):
             self.assertIn("timeout", needs[name])
         rows = json.loads((self.folder / "seen/measurement.json").read_text())["rows"]
         self.assertIn("ANSWER_FAILS", [row["after"] for row in rows if row["before"] != row["after"]])
-        (self.folder / "all").mkdir()
-        (self.folder / "seen").rename(self.folder / "all/seen")
-        for path in ("all", "all/seen", "all/seen/measurement.json"):
-            self.assertIn("chokepoint report shop.yaml --variant measured",
-                          self.command(BIN / "chokepoint", "report", path, codes=(2,)))
+        self.assertIn("chokepoint report shop.yaml --variant measured",
+                      self.command(BIN / "chokepoint", "report", "seen", codes=(2,)))
 
     def test_a_plan_without_questions_has_no_column_for_them(self):
         said = self.command(*MEASURE, "--dry-run", "--only", "mail")

@@ -173,7 +173,7 @@ bool is_result(const std::string& json) {
   const Tree& first = tree.is_array() && !tree.empty() ? tree.front() : tree;
   constexpr std::array kKeys = {"fingerprint",  "suspects",  "candidates",  "designs",
                                 "runs_planned", "is_inside", "plan_sha256", "record",
-                                "parameters",   "replays"};
+                                "parameters",   "replays",   "trials"};
   return std::ranges::any_of(kKeys, [&](const char* key) { return first.contains(key); });
 }
 
