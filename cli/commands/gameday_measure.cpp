@@ -196,32 +196,23 @@ class MeasureRun {
     return refusals;
   }
 
-  std::optional<controller::PlannedTrial> aim(const controller::PlannedTrial& planned) const {
-    const auto client = ControllerClient::dial(address_);
-    if (!client) return planned;  // playing it reports that
-    const std::string& name = planned.trial.component();
-    if (const std::string& command = staging_.deployment().components().at(name).primary();
-        !command.empty()) {
-      const auto located = (*client)->locate_primary(command);
-      return controller::aimed_at_primary(staging_, planned, located ? located->agent() : "");
-    }
-    const auto reply = (*client)->measure_baseline(staging_.deployment(), is_interrupted);
-    return controller::aimed_at_primary(
-        staging_, planned, reply ? controller::primary_in(reply->baseline(), name) : "");
+  controller::PrimaryLookup lookup_at(ControllerClient& client) const {
+    return {
+        .locate = [&client](const std::string& command) { return client.locate_primary(command); },
+        .measure_baseline =
+            [this, &client] {
+              return client.measure_baseline(staging_.deployment(), is_interrupted);
+            }};
   }
 
   Exit play(controller::PlannedTrial planned) {
-    if (agenda_->may_have_moved(planned)) {
-      const std::optional<controller::PlannedTrial> aimed = aim(planned);
-      if (!aimed) {
-        agenda_->add_unplayed(planned,
-                              "the primary may have moved, and traffic does not show where it is");
-        return Exit::met;
-      }
-      planned = *aimed;
+    const auto client = ControllerClient::dial(address_);
+    if (client) {
+      std::optional<controller::PlannedTrial> aimed = agenda_->aim(planned, lookup_at(**client));
+      if (!aimed) return Exit::met;
+      planned = *std::move(aimed);
     }
     (void)print(io_.err, planned.title + "\n");
-    const auto client = ControllerClient::dial(address_);
     const Result<v1::ShowReply> ended =
         client ? player_.play(**client,
                               controller::trial_plan(staging_, planned, seconds_since_1970()))

@@ -129,6 +129,25 @@ bool Agenda::may_have_moved(const PlannedTrial& planned) const {
          });
 }
 
+std::optional<PlannedTrial> Agenda::aim(const PlannedTrial& planned, const PrimaryLookup& lookup) {
+  if (!may_have_moved(planned)) return planned;
+  const std::string& name = planned.trial.component();
+  const std::string& command = staging_.deployment().components().at(name).primary();
+  std::string agent;
+  if (command.empty()) {
+    if (const auto reply = lookup.measure_baseline()) agent = primary_in(reply->baseline(), name);
+  } else if (const auto located = lookup.locate(command)) {
+    agent = located->agent();
+  }
+  std::optional<PlannedTrial> aimed = aimed_at_primary(staging_, planned, agent);
+  if (!aimed) {
+    add_unplayed(planned,
+                 fmt::format("the primary may have moved, and {} does not show where it is",
+                             command.empty() ? "traffic" : "the command " + command));
+  }
+  return aimed;
+}
+
 bool Agenda::is_needless(const v1::Trial& trial) const {
   if (trial.kind() == v1::Trial::KIND_HOST) {
     const auto is_its_port = [&](const v1::Trial& other) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "chokepoint/v1/game_days.pb.h"
 #include "chokepoint/v1/measurement.pb.h"
 #include "gameday/measure/sighting.h"
@@ -23,6 +24,12 @@ struct PlayedTrial {
   bool is_open_ended() const;
 };
 
+// What the controller can be asked about the primary of a component.
+struct PrimaryLookup {
+  std::function<Result<v1::LocatePrimaryReply>(const std::string& command)> locate;
+  std::function<Result<v1::BaselineReply>()> measure_baseline;
+};
+
 class Agenda {
  public:
   // `budget_s` limits the total length of all trials. `staging` outlives it.
@@ -35,8 +42,9 @@ class Agenda {
   // The mildest of the most urgent trials that fit into the rest of the budget. It is no longer
   // pending. Nothing when the measurement is over.
   std::optional<PlannedTrial> take_next();
-  // Whether an earlier trial may have moved the primary that this one is to hit.
-  bool may_have_moved(const PlannedTrial& planned) const;
+  // The trial at the present primary, if an earlier trial may have moved that; otherwise the trial
+  // as it is. If the primary cannot be found, the trial is listed as not played.
+  std::optional<PlannedTrial> aim(const PlannedTrial& planned, const PrimaryLookup& lookup);
   // Notes the end of a trial, and drops the trials that it has made needless. Returns why no
   // further one may follow; empty if one may.
   std::string add_played(PlannedTrial planned, const v1::ShowReply& ended);
@@ -49,6 +57,7 @@ class Agenda {
   void describe(v1::Measurement& measurement) const;
 
  private:
+  bool may_have_moved(const PlannedTrial& planned) const;
   bool is_needless(const v1::Trial& trial) const;
   // Why the loss of its host would tell nothing about this primary; otherwise empty.
   std::string neighbour_in_the_way(const v1::Trial& trial) const;

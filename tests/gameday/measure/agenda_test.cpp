@@ -1,6 +1,7 @@
 #include "gameday/measure/agenda.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "tests/gameday/measure/rehearsal.h"
 
@@ -101,6 +102,72 @@ TEST_F(AnAgenda, GoesOnOnlyWhileUsersAreSafe) {
   }
   deployment().mutable_guards()->add_never_down("buy");
   EXPECT_EQ(stop_after(trip_guard), "its reason");
+}
+
+// The primary of `store` is on a. Traffic will show it on b, and a command on c.
+class AMovedPrimary : public Rehearsal {
+ protected:
+  void SetUp() override {
+    describe(R"(scenario: shop
+components: {front: {needs: store}, store: {replicas: 3}}
+capabilities: {buy: front}
+users: {people: {rate: 2/s, uses: buy}}
+)");
+    run("front", {{"buy", 1}});
+    run("store", {{"buy", 1}}, {v1::REACH_REACHED, v1::REACH_NOT_REACHED, v1::REACH_NOT_REACHED});
+    const std::vector<PlannedTrial> trials = list_trials(staging_, {}).trials;
+    const auto found = std::ranges::find(trials, true, &PlannedTrial::hits_primary);
+    ASSERT_NE(found, trials.end());
+    trial_ = *found;
+    agenda_ = std::make_unique<Agenda>(staging_, std::vector<PlannedTrial>(), 1000);
+    lookup_.locate = [](const std::string& command) -> Result<v1::LocatePrimaryReply> {
+      if (command != "ask") return Error{.message = "no such command"};
+      v1::LocatePrimaryReply reply;
+      reply.set_agent("c");
+      return reply;
+    };
+    lookup_.measure_baseline = []() -> Result<v1::BaselineReply> {
+      v1::BaselineReply reply;
+      v1::ComponentBaseline& store = *reply.mutable_baseline()->add_components();
+      store.set_component("store");
+      store.set_primary("b");
+      return reply;
+    };
+  }
+
+  void fail_over() { agenda_->add_played(trial_, play(trial_, unharmed)); }
+  void set_command(const std::string& command) {
+    (*deployment().mutable_components())["store"].set_primary(command);
+  }
+  std::vector<std::string> agents_hit() {
+    const PlannedTrial aimed = agenda_->aim(trial_, lookup_).value_or(PlannedTrial());
+    std::vector<std::string> agents;
+    std::ranges::transform(aimed.faults, std::back_inserter(agents), &BoundFault::agent);
+    return agents;
+  }
+
+  PlannedTrial trial_;
+  PrimaryLookup lookup_;
+};
+
+TEST_F(AMovedPrimary, IsSoughtOnlyAfterAFailoverAndPreferablyByItsCommand) {
+  EXPECT_THAT(agents_hit(), ::testing::ElementsAre("a"));
+  fail_over();
+  EXPECT_THAT(agents_hit(), ::testing::ElementsAre("b"));
+  set_command("ask");
+  EXPECT_THAT(agents_hit(), ::testing::ElementsAre("c"));
+}
+
+TEST_F(AMovedPrimary, IsNotHitIfItCannotBeFound) {
+  fail_over();
+  set_command("broken");
+
+  EXPECT_THAT(agents_hit(), ::testing::IsEmpty());
+
+  v1::Measurement measurement;
+  agenda_->describe(measurement);
+  EXPECT_THAT(measurement.trials().rbegin()->result(),
+              ::testing::HasSubstr("the command broken does not show"));
 }
 
 }  // namespace

@@ -365,20 +365,6 @@ TEST_F(KnownCopies, ThatHarmUntilTheEndMayBeNoticedLateOnTheirReturn) {
   EXPECT_EQ(model.stated_at("components.front.needs.app.returns_after").value_or(Span()).most, 120);
 }
 
-TEST_F(KnownCopies, AreHitWhereThePrimaryIsNow) {
-  measure_copies("", v1::REACH_NOT_REACHED, {false, 1}, 12);
-  const std::vector<PlannedTrial> trials = list_trials(staging_, {}).trials;
-  const auto primary = std::ranges::find(trials, true, &PlannedTrial::hits_primary);
-  ASSERT_NE(primary, trials.end());
-  const std::string other = staging_.copies_of("app")[1].member.agent();
-
-  const PlannedTrial moved = aimed_at_primary(staging_, *primary, other).value_or(*primary);
-
-  ASSERT_EQ(moved.faults.size(), 1);
-  EXPECT_EQ(moved.faults[0].agent, other);
-  EXPECT_FALSE(aimed_at_primary(staging_, *primary, ""));
-}
-
 TEST_F(KnownCopies, AreCountedAgainInTheNextMeasurement) {
   text_ = measure_copies("", v1::REACH_REACHED, {false, 1}, 6).text();
   (*deployment().mutable_places())["two"].clear_agents();
