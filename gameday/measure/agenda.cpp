@@ -205,7 +205,7 @@ std::string result_text(const PlayedTrial& played, const Staging& staging) {
   std::vector<std::string> parts;
   for (const auto& [capability, seen] : played.seen.capabilities) {
     const double answer = median_of(seen.answers_s);
-    if (trial.kind() == v1::Trial::KIND_DELAY && !is_hang(trial) && seen.failed == 0) {
+    if (is_short_delay(trial) && seen.failed == 0) {
       const double added = answer - staging.usual_s(capability);
       if (added > trial.delay_s() / 2)
         parts.push_back(fmt::format("{} takes {} longer", capability, readable_duration(added)));

@@ -66,9 +66,14 @@ void learn_leader(const std::string& name, const std::vector<StagedCopy>& copies
 
 std::vector<const PlayedTrial*> Lessons::of(const std::string& component,
                                             v1::Trial::Kind kind) const {
+  return of(component, [&](const v1::Trial& trial) { return trial.kind() == kind; });
+}
+
+std::vector<const PlayedTrial*> Lessons::of(
+    const std::string& component, const std::function<bool(const v1::Trial&)>& is_wanted) const {
   std::vector<const PlayedTrial*> found;
   for (const PlayedTrial& one : played) {
-    if (one.trial().component() == component && one.trial().kind() == kind) found.push_back(&one);
+    if (one.trial().component() == component && is_wanted(one.trial())) found.push_back(&one);
   }
   return found;
 }

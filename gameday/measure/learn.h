@@ -2,6 +2,7 @@
 // From the trials of a measurement to the values of a scenario. A trial shows only what the probes
 // saw, so each step writes the range of values that would explain it.
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,9 @@ struct Lessons {
 
   // In the order in which they were played.
   std::vector<const PlayedTrial*> of(const std::string& component, v1::Trial::Kind kind) const;
+  // The same for a finer class of trials, such as is_hang.
+  std::vector<const PlayedTrial*> of(const std::string& component,
+                                     const std::function<bool(const v1::Trial&)>& is_wanted) const;
 };
 
 // Runs all steps below, in their order.

@@ -177,14 +177,8 @@ class ComponentNeeds {
     }
   }
 
-  std::vector<const PlayedTrial*> short_delays() const {
-    std::vector<const PlayedTrial*> delays = lessons_.of(name_, v1::Trial::KIND_DELAY);
-    std::erase_if(delays, [](const PlayedTrial* one) { return is_hang(one->trial()); });
-    return delays;
-  }
-
   std::optional<v1::CallsPerRequest> delayed_calls(const std::string& capability) const {
-    const std::vector<const PlayedTrial*> delays = short_delays();
+    const std::vector<const PlayedTrial*> delays = lessons_.of(name_, is_short_delay);
     const double usual = lessons_.staging.usual_s(capability);
     if (delays.empty() || usual <= 0 || !has_answer(delays[0]->trial(), delays[0]->seen))
       return std::nullopt;
@@ -286,7 +280,7 @@ class ComponentNeeds {
         continue;
       }
       add_need(capability, "false",
-               evidence_of(short_delays(),
+               evidence_of(lessons_.of(name_, is_short_delay),
                            fmt::format("{} waits for {}. No trial showed that it works without it.",
                                        capability, name_)));
     }
@@ -340,7 +334,7 @@ class ComponentNeeds {
     std::vector<const PlayedTrial*> trials;
     for (const std::string& capability : sorted_names(lessons_.staging.deployment().probes())) {
       std::optional<v1::CallsPerRequest> calls = delayed_calls(capability);
-      if (calls) trials = short_delays();
+      if (calls) trials = lessons_.of(name_, is_short_delay);
       for (int i = 0; !calls && counted != nullptr && i < counted->calls_size(); ++i) {
         if (counted->calls(i).capability() == capability) calls = counted->calls(i);
       }

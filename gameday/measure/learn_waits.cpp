@@ -76,9 +76,7 @@ class WaitLearner {
     const Waits silent = waits_for(lessons_.of(callee, v1::Trial::KIND_SILENCE));
     waits_[callee] = silent;
     if (!silent.span || !lessons_.staging.gets_new_connections(callee)) return;
-    Trials hangs = lessons_.of(callee, v1::Trial::KIND_DELAY);
-    std::erase_if(hangs, [](const PlayedTrial* one) { return !is_hang(one->trial()); });
-    const Waits hung = waits_for(hangs);
+    const Waits hung = waits_for(lessons_.of(callee, is_hang));
     const std::vector<std::string> callers = callers_of(callee, lessons_, model_.scenario());
     const bool is_stated =
         callers.size() == 1 && need_of(model_.spec(callers[0]), callee).has_connect_timeout();
@@ -120,9 +118,7 @@ class WaitLearner {
         if (is_used != (one == caller)) others.insert(capability);
       }
     }
-    Trials hangs = lessons_.of(callee, v1::Trial::KIND_DELAY);
-    std::erase_if(hangs, [](const PlayedTrial* one) { return !is_hang(one->trial()); });
-    Waits waits = waits_for(hangs, others);
+    Waits waits = waits_for(lessons_.of(callee, is_hang), others);
     if (!waits.span) waits = waits_for(lessons_.of(callee, v1::Trial::KIND_SILENCE), others);
     if (!waits.span && waits_[callee].span) {
       model_.note(fmt::format("{} It has several callers, and the timeout of {} is not known.",

@@ -49,6 +49,11 @@ inline bool is_hang(const v1::Trial& trial) {
   return trial.kind() == v1::Trial::KIND_DELAY && trial.delay_s() >= trial.longest_s();
 }
 
+// Any other delay: the answers come, but late.
+inline bool is_short_delay(const v1::Trial& trial) {
+  return trial.kind() == v1::Trial::KIND_DELAY && !is_hang(trial);
+}
+
 // Whether a longer fault would tell nothing more.
 bool has_answer(const v1::Trial& trial, const TrialSighting& sighting);
 
