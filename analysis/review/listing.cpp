@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <set>
 #include <string_view>
@@ -27,23 +28,48 @@ const v1::Harm& harm_of_lost_machine(const v1::Finding& finding) {
   return finding.harm();
 }
 
+// One finding for each cause, also those that rest on a guess.
+FindingList leading_findings(const v1::SearchReport& report) {
+  FindingList leading;
+  for (const v1::Finding& finding : report.findings()) {
+    if (!finding.is_inherent() && finding.same_cause_as().empty()) leading.push_back(&finding);
+  }
+  for (const v1::Finding& finding : report.unconfirmed()) leading.push_back(&finding);
+  // A hang that the user can prevent matters more than a provider's outage.
+  std::ranges::stable_partition(leading, [](const v1::Finding* one) {
+    return one->question().empty() ? !is_service_outage(*one)
+                                   : one->kind() == weaknesses::kTimeouts;
+  });
+  return leading;
+}
+
+bool is_added_to_search(const v1::Finding* finding) {
+  constexpr std::array kAddedKinds = {weaknesses::kGameDay, weaknesses::kRelease,
+                                      weaknesses::kBackup, weaknesses::kStopped,
+                                      weaknesses::kTargets};
+  return std::ranges::count(kAddedKinds, finding->kind()) > 0;
+}
+
 }  // namespace
 
 FindingList listed_findings(const v1::SearchReport& report) {
+  if (!report.has_baseline()) return leading_findings(report);
   FindingList listed;
   for (const v1::Finding& finding : report.findings()) {
     const bool has_changed = finding.baseline().state() > v1::BASELINE_STATE_NOT_WORSE;
     if (!finding.is_inherent() && (finding.same_cause_as().empty() || has_changed))
       listed.push_back(&finding);
   }
-  if (report.has_baseline()) return listed;
-  for (const v1::Finding& finding : report.unconfirmed()) listed.push_back(&finding);
-  // A hang that the user can prevent matters more than a provider's outage.
-  std::ranges::stable_partition(listed, [](const v1::Finding* one) {
-    return one->question().empty() ? !is_service_outage(*one)
-                                   : one->kind() == weaknesses::kTimeouts;
-  });
   return listed;
+}
+
+FindingList numbered_findings(const v1::SearchReport& report) {
+  FindingList numbered = leading_findings(report);
+  for (const v1::Finding& finding : report.findings()) {
+    if (finding.is_inherent() || !finding.same_cause_as().empty()) numbered.push_back(&finding);
+  }
+  std::erase_if(numbered, is_added_to_search);
+  return numbered;
 }
 
 FindingList single_replica_findings(const v1::SearchReport& report) {

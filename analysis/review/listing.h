@@ -13,6 +13,10 @@ using FindingList = std::vector<const v1::Finding*>;
 // One finding for each cause, and each that has changed against a baseline.
 FindingList listed_findings(const v1::SearchReport& report);
 
+// Every screen and `gameday --finding` give a finding its position here as its number. Those that
+// only a gate or a game day adds have none, so that they move no other.
+FindingList numbered_findings(const v1::SearchReport& report);
+
 // The findings about single replicas, in the order of their ranks; those that rest on a guess come
 // last. Empty if they are too few for a table.
 FindingList single_replica_findings(const v1::SearchReport& report);

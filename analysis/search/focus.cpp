@@ -12,8 +12,6 @@
 namespace chokepoint::sim {
 namespace {
 
-constexpr std::size_t kFirstFindings = 3;
-
 std::vector<const Evidence*> first_leads(const std::vector<RankedFinding>& findings) {
   std::vector<const Evidence*> leads;
   for (const RankedFinding& ranked : findings) {

@@ -2,11 +2,15 @@
 // The outcomes on which the rows and the first findings of a review rest. Where runs are costly,
 // only these are played to their end, and tried at the ends of the guesses.
 
+#include <cstddef>
 #include <vector>
 
 #include "analysis/review/event_table.h"
 
 namespace chokepoint::sim {
+
+// A search that saves work ranks so many findings as an exhaustive one does.
+inline constexpr std::size_t kFirstFindings = 3;
 
 // Each lists positions in SearchEvidence::all.
 struct Focus {

@@ -12,6 +12,7 @@
 #include "analysis/bands/run_bands.h"
 #include "analysis/failures/failures.h"
 #include "analysis/review/listing.h"
+#include "analysis/search/focus.h"
 #include "base/sorted.h"
 #include "cli/commands/search.h"
 #include "cli/remote/controller_client.h"
@@ -38,13 +39,11 @@ std::vector<v1::PlannedRate> planned_rates(const v1::Scenario& scenario, double 
   return rates;
 }
 
-// As `search --all` numbers them, and then those that it does not list.
-sim::FindingList numbered_findings(const v1::SearchReport& report) {
-  sim::FindingList findings = sim::listed_findings(report);
-  for (const v1::Finding& finding : report.findings()) {
-    if (std::ranges::count(findings, &finding) == 0) findings.push_back(&finding);
-  }
-  return findings;
+// The first screen of imported files counts weak parts, and several can share one finding.
+bool has_numbered_parts(const v1::SearchReport& report) {
+  return std::ranges::any_of(report.source_review().parts(), [](const v1::WeakPart& one) {
+    return one.bearing() != v1::BEARING_SINGLE;
+  });
 }
 
 Errors search_for_faults(const ScenarioSource& source, const controller::PlanRequest& request,
@@ -55,10 +54,11 @@ Errors search_for_faults(const ScenarioSource& source, const controller::PlanReq
                      {.variants = {request.variant == "base" ? "" : request.variant},
                       .overrides = request.overrides,
                       .seed = request.seed,
-                      .simulates_remedies = false},
+                      .simulates_remedies = false,
+                      .is_exhaustive = request.finding > sim::kFirstFindings},
                      io);
   if (!reports) return reports.errors;
-  const sim::FindingList findings = numbered_findings(reports.value.front());
+  const sim::FindingList findings = sim::numbered_findings(reports.value.front());
   if (request.finding > static_cast<std::uint32_t>(findings.size())) {
     return {{.code = Code::not_found,
              .message = fmt::format("there is no finding {}: the search has {}", request.finding,
@@ -67,6 +67,11 @@ Errors search_for_faults(const ScenarioSource& source, const controller::PlanReq
   }
   const v1::Finding& finding = *findings[request.finding - 1];
   (void)print(io.err, fmt::format("finding {}: {}\n", request.finding, finding.title()));
+  if (has_numbered_parts(reports.value.front())) {
+    (void)print(io.err,
+                "note: the first screen of a folder numbers its weak parts; `search --all` has the "
+                "numbers of the findings\n");
+  }
   const sim::Failures failures(finding.failures().begin(), finding.failures().end());
   faults = sim::faults_of(scenario, failures, kFindingSeconds);
   for (auto& [name, fault] : faults) fault.set_every(sim::kYear);

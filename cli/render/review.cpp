@@ -22,6 +22,7 @@
 #include "analysis/words/titles.h"
 #include "cli/render/changes.h"
 #include "cli/render/event_table.h"
+#include "cli/render/finding_rows.h"
 #include "cli/render/game_day_review.h"
 #include "cli/render/remedy_text.h"
 #include "cli/render/table.h"
@@ -81,33 +82,6 @@ std::string first_clauses(std::string sentence, std::size_t most_lines) {
   return sentence;
 }
 
-// One line each. A location that does not fit loses its first folders.
-std::string single_replica_rows(std::span<const v1::Finding* const> findings, Colour colour) {
-  constexpr std::size_t kWidestHarm = 36;  // a wider one moves its location
-  std::size_t name_width = 0;
-  std::size_t harm_width = 0;
-  for (const v1::Finding* finding : findings) {
-    name_width = std::max(name_width, finding->single_replica().size());
-    harm_width = std::max(harm_width, std::min(kWidestHarm, sim::short_harm(*finding).size()));
-  }
-  std::string text;
-  for (const v1::Finding* finding : findings) {
-    const std::string row = fmt::format("   {:<{}}  {}", finding->single_replica(), name_width,
-                                        sim::short_harm(*finding));
-    const std::size_t column = std::max(row.size(), 5 + name_width + harm_width) + 2;
-    v1::Origin origin = finding->location();
-    if (!origin.file().empty()) origin.clear_resource();
-    std::string where = origin_text(origin);
-    while (!where.empty() && column + width_of(where) > kLineWidth) {
-      const std::size_t slash = where.find('/', std::string_view("…/").size());
-      where = slash == std::string::npos ? "" : "…" + where.substr(slash);
-    }
-    text += paint(row, finding->question().empty() ? Tone::bad : Tone::warning, colour);
-    text += (where.empty() ? "" : std::string(column - row.size(), ' ') + where) + "\n";
-  }
-  return text;
-}
-
 bool has_proposal(const v1::Finding& finding) {
   return std::ranges::any_of(finding.remedies(),
                              [](const v1::Remedy& one) { return !one.changes().empty(); });
@@ -121,6 +95,7 @@ class ReviewWriter {
  public:
   ReviewWriter(const v1::SearchReport& report, const ReviewDetail& detail, Colour colour)
       : report_(report),
+        numbered_(sim::numbered_findings(report)),
         detail_(detail),
         shows_all_(detail.findings == kUnlimited),
         colour_(colour) {}
@@ -270,12 +245,13 @@ class ReviewWriter {
   void add_single_replicas() {
     has_table_ = true;
     start_item();
-    text_ += hanging_lines(fmt::format("{}. ", ++shown_),
-                           fmt::format("one of {} single replicas is lost", singles_.size()),
-                           colour_, Tone::strong);
+    ++shown_;
+    text_ +=
+        hanging_lines("", fmt::format("If one of {} single replicas is lost:", singles_.size()),
+                      colour_, Tone::strong);
     const std::size_t rows =
         singles_.size() > detail_.singles + 1 ? detail_.singles : singles_.size();
-    text_ += single_replica_rows(std::span(singles_).first(rows), colour_);
+    text_ += single_replica_rows(std::span(singles_).first(rows), numbered_, colour_);
     std::vector<std::string> others;
     for (const v1::Finding* finding : std::span(singles_).subspan(rows))
       others.push_back(finding->single_replica());
@@ -326,7 +302,10 @@ class ReviewWriter {
   void add_decision(const v1::Finding& finding) {
     constexpr std::size_t kLinesOfCause = 3;
     const bool has_what = !finding.decision().what().empty();
-    text_ += hanging_lines("", has_what ? finding.decision().what() : finding.title(), colour_,
+    // Readers take an opening without a number for the first finding.
+    const bool is_first = !numbered_.empty() && numbered_.front() == &finding;
+    text_ += hanging_lines(is_first ? "" : number_label(numbered_, finding),
+                           has_what ? finding.decision().what() : finding.title(), colour_,
                            Tone::strong) +
              "\n";
     if (!has_what) add_field("harm", finding.harm().text(), Tone::bad, kLinesOfCause);
@@ -353,7 +332,8 @@ class ReviewWriter {
     const bool is_guess = !finding.question().empty();
     const std::string title = finding.title() + (is_guess ? ", unconfirmed" : "");
     const std::string where = origin_text(finding.location());
-    const std::string label = fmt::format("{}. ", ++shown_);
+    const std::string label = number_label(numbered_, finding);
+    ++shown_;
     const bool fits =
         !where.empty() && label.size() + width_of(title) + width_of(where) + 3 <= kLineWidth;
     text_ += hanging_lines(label, fits ? fmt::format("{} ({})", title, where) : title, colour_,
@@ -433,6 +413,7 @@ class ReviewWriter {
   }
 
   const v1::SearchReport& report_;
+  sim::FindingList numbered_;
   ReviewDetail detail_;
   bool shows_all_;
   Colour colour_;

@@ -100,6 +100,17 @@ export function causes_of({ findings, unconfirmed, baseline }: SearchReport): Fi
   return causes.sort((a, b) => group_of(a) - group_of(b));
 }
 
+const ADDED_KINDS = ['game-day', 'release', 'backup', 'stopped', 'targets'];
+
+/** As `numbered_findings` in the terminal, and so for `gameday --finding`. A gate's or game day's own findings get 0. */
+export function number_of({ findings, unconfirmed }: SearchReport, finding: Finding): number {
+  const leads = ({ is_inherent, same_cause_as }: Finding) => !is_inherent && !same_cause_as;
+  const is_early = ({ question, kind }: Finding) => (question ? kind === 'timeouts' : kind !== 'service');
+  const leading = [...findings.filter(leads), ...unconfirmed];
+  const numbered = [...leading.filter(is_early), ...leading.filter((one) => !is_early(one)), ...findings.filter((one) => !leads(one))];
+  return numbered.filter(({ kind }) => !ADDED_KINDS.includes(kind)).indexOf(finding) + 1;
+}
+
 /** As in the terminal: the first confirmed finding that is no outage of a managed service. Against a baseline, it must have changed. */
 export function opening_finding(search: SearchReport): Finding | undefined {
   const is_wanted = (finding: Finding) => (search.baseline ? change_of(finding) : finding.kind !== 'service');

@@ -3,7 +3,7 @@ import { type ComponentChildren, Fragment } from 'preact';
 import type { Finding, SearchReport } from '../generated/schema.ts';
 import { ChainMap } from '../map/ChainMap.tsx';
 import type { AssessedRun } from '../records/read.ts';
-import { causes_of, opening_finding, type ReviewedDesign } from '../records/reviews.ts';
+import { causes_of, number_of, opening_finding, type ReviewedDesign } from '../records/reviews.ts';
 import { list_of, plural } from '../text/names.ts';
 import { money } from '../text/numbers.ts';
 import { Location } from '../view/ReviewFindings.tsx';
@@ -42,9 +42,9 @@ function Reasons({ finding, search: { price, currency } }: { finding: Finding; s
 
 function Changes({ search }: { search: SearchReport }) {
   const confirmed = causes_of(search).filter(([main]) => !main.question);
-  const rows = confirmed.flatMap(([finding], i) => {
+  const rows = confirmed.flatMap(([finding]) => {
     const change = fix_of(finding, search.currency);
-    return change ? [{ ...change, rank: i + 1, title: finding.title, harm: finding.harm?.text }] : [];
+    return change ? [{ ...change, rank: number_of(search, finding), title: finding.title, harm: finding.harm?.text }] : [];
   });
   if (rows.length === 0) return null;
   const left = confirmed.length - rows.length;
@@ -60,8 +60,8 @@ function Changes({ search }: { search: SearchReport }) {
       </thead>
       <tbody>
         {rows.map(({ rank, title, harm, text, gain, cost }) => (
-          <tr key={rank}>
-            <th scope="row">{rank}. {title} <small>{harm}</small></th>
+          <tr key={`${rank} ${title}`}>
+            <th scope="row">{rank > 0 && `${rank}. `}{title} <small>{harm}</small></th>
             <td>{text}</td>
             <td>{gain}</td>
             <td>{cost}</td>

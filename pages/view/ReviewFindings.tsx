@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Candidate, Finding, Origin, Remedy, SearchReport } from '../generated/schema.ts';
-import { causes_of, change_of } from '../records/reviews.ts';
+import { causes_of, change_of, number_of } from '../records/reviews.ts';
 import { plural } from '../text/names.ts';
 import { Fold } from './Fold.tsx';
 
@@ -86,12 +86,11 @@ export interface ReviewFindingsProps {
 
 interface ListProps extends ReviewFindingsProps {
   causes: Finding[][];
-  first_rank: number;
   most: number;
   noun: string;
 }
 
-function List({ causes, first_rank, most, noun, search, chosen, choose, actions }: ListProps) {
+function List({ causes, most, noun, search, chosen, choose, actions }: ListProps) {
   const [shows_all, show_all] = useState(false);
   const is_wanted = (finding: Finding) => finding === chosen || change_of(finding) || search.events.some((row) => row.finding === finding.id);
   const first = causes.filter((cause, i) => i < most || cause.some(is_wanted));
@@ -105,7 +104,7 @@ function List({ causes, first_rank, most, noun, search, chosen, choose, actions 
     return (
       <li key={cause[0].id} class={finding === chosen ? 'finding is-open' : 'finding'}>
         <button type="button" aria-expanded={finding === chosen} onClick={() => choose(finding === chosen ? null : id)}>
-          <span class="finding-rank">{is_inherent ? '–' : first_rank + causes.indexOf(cause)}</span>
+          <span class="finding-rank">{(!is_inherent && number_of(search, cause[0])) || '–'}</span>
           <b>{question || title}{change && <> <mark>{change}</mark></>}</b>
           <span>{question && `Unconfirmed: ${title}. `}{harm?.text}</span>
         </button>
@@ -137,11 +136,11 @@ export function ReviewFindings(props: ReviewFindingsProps) {
   const unranked = props.chosen?.is_inherent ? [[props.chosen]] : [];
   return (
     <div class="review-findings">
-      <List {...props} causes={[...facts, ...unranked]} first_rank={1} most={MOST_FINDINGS} noun="finding" />
+      <List {...props} causes={[...facts, ...unranked]} most={MOST_FINDINGS} noun="finding" />
       {questions.length > 0 && (
         <div class="questions" role="group" aria-label="Questions">
           <p><b>Questions</b> <small>These findings rest on a guess.</small></p>
-          <List {...props} causes={questions} first_rank={facts.length + 1} most={MOST_QUESTIONS} noun="question" />
+          <List {...props} causes={questions} most={MOST_QUESTIONS} noun="question" />
         </div>
       )}
     </div>

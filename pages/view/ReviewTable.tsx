@@ -1,7 +1,7 @@
 // The table that opens a review: the answer for each kind of event. Several designs and a baseline are side by side.
 import type { Answer, EventVerdict, SearchReport } from '../generated/schema.ts';
 import { conditions_of } from '../records/conditions.ts';
-import { causes_of, columns_of, type EventColumn, finding_of, rows_of } from '../records/reviews.ts';
+import { causes_of, columns_of, type EventColumn, finding_of, number_of, rows_of } from '../records/reviews.ts';
 import { plural } from '../text/names.ts';
 import { compared_price } from '../text/numbers.ts';
 import { answer_word, HoldsIf } from './Judgement.tsx';
@@ -48,7 +48,8 @@ function link_of({ searches, choose }: ReviewTableProps, { design, name }: Event
   if (design === undefined) return undefined;
   const finding = finding_of(searches[design], verdict.finding);
   if (!finding) return undefined;
-  const rank = causes_of(searches[design]).findIndex((cause) => cause.includes(finding)) + 1;
+  const main = causes_of(searches[design]).find((cause) => cause.includes(finding))?.[0];
+  const rank = main ? number_of(searches[design], main) : 0;
   const text = rank === 0 ? 'Details' : `${finding.question ? 'Question' : 'Finding'} ${rank}`;
   const label = `${text}${searches.length > 1 ? ` of ${name}` : ''}: ${finding.title}`;
   return {

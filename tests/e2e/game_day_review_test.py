@@ -111,7 +111,7 @@ class Loop(unittest.TestCase):
         first = json.loads((self.folder / "out.sarif").read_text())["runs"][0]["results"][0]
         self.assertEqual((first["ruleId"], first["partialFingerprints"]), ("game-day", {"findingId/v1": "game-day:odd+odder"}))
         (self.folder / "old.json").write_text(self.chokepoint(*SEARCH, "--json"))
-        self.assertIn("1. a game day failed", self.chokepoint(*SEARCH, "--baseline", "old.json"))
+        self.assertIn("\na game day failed", self.chokepoint(*SEARCH, "--baseline", "old.json"))
 
     def test_a_shorter_fault_clears_no_failure_and_a_trial_is_none(self):
         self.play("FAILS", "--fault", "a-lost")

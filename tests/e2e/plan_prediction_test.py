@@ -168,6 +168,17 @@ class Prediction(unittest.TestCase):
         number, title = re.findall(r"^(\d+)\. (.*?)(?:, unconfirmed)?(?: \(tickets.*)?$", review, re.MULTILINE)[-1]
         self.assertIn(f"finding {number}: {title}", self.call("--finding", number).stderr)
 
+    def test_the_first_screen_has_the_numbers_that_are_played(self):
+        singles = "  ads: {replicas: 1}\n  cart: {replicas: 1}\n  mail: {replicas: 1}\n  payment:"
+        (self.folder / "tickets.yaml").write_text(
+            SCENARIO.replace("  payment:", singles).replace("[store,", "[store, ads, cart, mail: {only_for: buy},"))
+        screen = subprocess.run([CHOKEPOINT, "search", "tickets.yaml"], cwd=self.folder, capture_output=True, text=True,
+                                check=True).stdout
+        items = re.findall(r"^ ?(\d+)\. (\S+) ", screen, re.MULTILINE)
+        self.assertLess({"ads", "cart", "mail"}, {name for _, name in items})
+        for number, name in items:
+            self.assertIn(f"finding {number}: {name} ", self.call("--finding", number).stderr)
+
     def test_says_how_to_add_the_first_fault(self):
         (self.folder / "tickets.yaml").write_text(SCENARIO[:SCENARIO.index("faults:")])
         example = re.search(r"`(faults: .*)`", self.call("--fault", "lost").stderr)[1]

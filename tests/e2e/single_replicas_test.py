@@ -37,7 +37,7 @@ class Review(Workspace):
 
     def rows(self):
         screen = self.chokepoint("search", "shop.yaml").stdout
-        return re.findall(r"^   (\w+) +((?:stops|may stop) .*?)  +shop\.yaml:\d+$", screen, re.MULTILINE)
+        return re.findall(r"^ *\d+\. (\w+) +((?:stops|may stop) .*?)  +shop\.yaml:\d+$", screen, re.MULTILINE)
 
     def findings(self, file):
         return json.loads(self.chokepoint("search", file, "--json").stdout)[0]["findings"]

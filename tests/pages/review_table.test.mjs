@@ -10,7 +10,7 @@ import { has_browser, has_no_sideways_scrolling, is_accessible, launch, open } f
 import { load } from './load.mjs';
 import { program } from './studio_program.mjs';
 
-const { columns_of, rows_of, sections_of } = await load('records/reviews.ts');
+const { columns_of, number_of, rows_of, sections_of } = await load('records/reviews.ts');
 const options = { skip: (!has_browser && 'Chromium is missing') || (!program && 'chokepoint is not built') };
 const folder = mkdtempSync(join(tmpdir(), 'chokepoint-table-'));
 let browser;
@@ -30,6 +30,12 @@ const search = (variant, events, more = {}) => ({
   scenario: 'shop', variant, events, summary: `summary of ${variant || 'base'}`, headline: 'headline', candidates: [], judges_objectives: true, ...more,
 });
 const aligned = (...searches) => rows_of(columns_of(searches)).map(({ key, cells }) => [key, ...cells.map((cell) => cell?.answer.slice(7))]);
+
+test('findings have the numbers of the terminal, and a game day moves none', () => {
+  const findings = [finding('day', { kind: 'game-day' }), finding('dns', { kind: 'service' }), finding('db'), finding('zone', { same_cause_as: 'db' })];
+  const unconfirmed = [finding('data', { question: 'Backups?' }), finding('hang', { kind: 'timeouts', question: 'Timeouts?' })];
+  assert.deepEqual([...findings, ...unconfirmed].map((one) => number_of({ findings, unconfirmed }, one)), [0, 3, 1, 5, 4, 2]);
+});
 
 test('rows have the order that the schema states, and new events come last', () => {
   const schema = readFileSync(new URL('../../scenarios/schema/chokepoint/v1/search.proto', import.meta.url), 'utf8');
