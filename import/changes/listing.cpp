@@ -86,6 +86,17 @@ void list_remote(const std::string& address, const std::string& file, std::uint3
                                    .is_opaque = true});
 }
 
+void list_patch(const repository::Patch& patch, Revision& revision) {
+  const std::string key = "patch for " + patch.kind + "/" + patch.name;
+  revision.declarations.push_back({.form = Form::module,
+                                   .key = key,
+                                   .type = "patch",
+                                   .label = key,
+                                   .origin = {patch.file, patch.line, key, "kustomize/patch"},
+                                   .value = patch.value,
+                                   .is_opaque = true});
+}
+
 void list_project(const manifests::ComposeProject& project, std::size_t index, Revision& revision) {
   for (const auto& [address, origin] : project.missing)
     list_remote(address, origin.file, origin.line, revision);
@@ -347,6 +358,7 @@ void list_deployer(const Record& object, Revision& revision) {
 void list_gaps(const std::vector<repository::Gap>& gaps, Revision& revision) {
   std::set<std::string> seen;
   for (const repository::Gap& gap : gaps) {
+    for (const repository::Patch& patch : gap.patches) list_patch(patch, revision);
     if (gap.release) {
       list_chart(*gap.release, revision);
     } else if (!seen.insert(gap.remote ? gap.remote->address : gap.text).second) {

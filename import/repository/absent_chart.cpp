@@ -75,6 +75,7 @@ Rendering render_absent_chart(const Source& source, const AbsentChart& chart) {
                        {{"source", chart.name},
                         {"repository", chart.address},
                         {"version", chart.version},
+                        {"namespace", source.space},
                         {"values", release.values}}};
   const bool is_known = charts::is_known_chart(release);
   const bool is_infrastructure = !is_known && is_infrastructure_chart(chart.name);

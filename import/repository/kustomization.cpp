@@ -47,20 +47,10 @@ void add_targeted_patches(const std::string& content, Json& patches) {
 // The patches that name a workload.
 std::vector<Record> workload_patches(const Tree& tree, const Path& folder, const Json& document) {
   std::vector<Record> found;
-  for (const char* key : {"patchesStrategicMerge", "patches"}) {
-    for (const Json& entry : at(document, key)) {
-      const std::string path = text(entry.is_object() ? at(entry, "path") : entry);
-      const bool is_in_file = !path.empty() && !is_inline(path);
-      const Path file = is_in_file ? joined(folder, path) : kustomization_in(folder);
-      const auto patches =
-          parse_documents(is_in_file ? content_of(file) : path + text(at(entry, "patch")));
-      if (!patches || entry.contains("target")) continue;
-      for (const Record& patch : *patches) {
-        if (!workload_of(patch) || group_of(patch) != "apps") continue;
-        found.push_back(
-            {.value = patch.value, .file = tree.shown(file), .line = is_in_file ? patch.line : 1});
-      }
-    }
+  for (Patch& patch : patches_of(tree, folder, document)) {
+    Record record{.value = std::move(patch.value), .file = patch.file, .line = patch.line};
+    if (!patch.has_target && workload_of(record) && group_of(record) == "apps")
+      found.push_back(std::move(record));
   }
   return found;
 }
@@ -165,6 +155,33 @@ void accept_old_patches(Json& document) {
   for (Json& entry : std::exchange(document["patches"], Json::array()))
     (entry.is_string() ? merges : document["patches"]).push_back(std::move(entry));
   if (!merges.empty()) document["patchesStrategicMerge"] = std::move(merges);
+}
+
+std::vector<Patch> patches_of(const Tree& tree, const Path& folder, const Json& document) {
+  std::vector<Patch> found;
+  for (const char* key : {"patchesStrategicMerge", "patches", "patchesJson6902"}) {
+    for (const Json& entry : at(document, key)) {
+      const std::string path = text(entry.is_object() ? at(entry, "path") : entry);
+      const bool is_in_file = !path.empty() && !is_inline(path);
+      const Path file = is_in_file ? joined(folder, path) : kustomization_in(folder);
+      const std::string content = is_in_file ? content_of(file) : path + text(at(entry, "patch"));
+      if (const Json& target = at(entry, "target"); target.is_object()) {
+        const std::string name = text(at(target, "name"));
+        found.push_back({text(at(target, "kind")),
+                         name,
+                         {{"target", target}, {"patch", typed_document(content)}},
+                         tree.shown(file),
+                         is_in_file ? 1 : line_with(content_of(file), "name: " + name),
+                         true});
+      } else if (const auto patches = parse_documents(content)) {
+        for (const Record& patch : *patches) {
+          found.push_back({kind_of(patch), name_of(patch), patch.value, tree.shown(file),
+                           is_in_file ? patch.line : 1});
+        }
+      }
+    }
+  }
+  return found;
 }
 
 std::vector<Record> patched_workloads(const Tree& tree, const Path& folder, const Json& document) {

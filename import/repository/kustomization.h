@@ -26,11 +26,13 @@ std::vector<Source> charts_of_kustomization(const Tree& tree, const Path& file,
 // Moves paths from `patches` to `patchesStrategicMerge`, as Kustomize did before version 5.
 void accept_old_patches(Json& document);
 
-// An empty workload with unknown replicas for each one that a patch names. The paths of the
-// patches must have been checked.
+// The paths of the patches must have been checked, also for the next two functions.
+std::vector<Patch> patches_of(const Tree& tree, const Path& folder, const Json& document);
+
+// An empty workload with unknown replicas for each one that a patch names.
 std::vector<Record> patched_workloads(const Tree& tree, const Path& folder, const Json& document);
 
-// Its patches that delete a workload, under the same condition.
+// Its patches that delete a workload.
 std::vector<Record> deleted_workloads(const Tree& tree, const Path& folder, const Json& document);
 
 // An object as a document that Kustomize accepts.

@@ -133,6 +133,7 @@ class Overlay {
     add_charts(folder, file, document);
     if (remotes_ > remotes) add_patched_workloads(folder, document);
     note_deleted_workloads(folder, document);
+    if (!result_.gaps.empty()) note_unmatched_patches(folder, document);
     lines_.add_kustomization(tree_, folder, written, std::exchange(first_patched_, outer_first),
                              final_names_);
     for (std::size_t i = first; i < result_.objects.size(); ++i) {
@@ -358,6 +359,19 @@ class Overlay {
         if (final_names_[i] == name_of(patch) && kind_of(result_.objects[i]) == kind_of(patch))
           deleted_.insert(i);
       }
+    }
+  }
+
+  // They may change what was not read, which no rendered object shows.
+  void note_unmatched_patches(const Path& folder, const Json& document) {
+    for (Patch& patch : patches_of(tree_, folder, document)) {
+      bool is_matched = false;
+      for (std::size_t i = first_patched_; i < result_.objects.size(); ++i) {
+        const Record& object = result_.objects[i];
+        is_matched |= words::is_one_of(patch.kind, {"", kind_of(object)}) &&
+                      words::is_one_of(patch.name, {"", name_of(object), final_names_[i]});
+      }
+      if (!is_matched) result_.gaps.back().patches.push_back(std::move(patch));
     }
   }
 

@@ -88,6 +88,16 @@ struct RemoteResource {
   std::uint32_t line = 0;
 };
 
+// A patch of a kustomization, and the object that it is for. Kind and name may be empty.
+struct Patch {
+  std::string kind = {};
+  std::string name = {};
+  Json value = {};  // may be secret: never print it
+  std::string file = {};
+  std::uint32_t line = 0;
+  bool has_target = false;  // otherwise the value names the object
+};
+
 // A part of the system that was not read.
 struct Gap {
   std::string text = {};
@@ -100,6 +110,7 @@ struct Gap {
   std::string broken = {};
   std::optional<AbsentRelease> release = {};
   std::optional<RemoteResource> remote = {};
+  std::vector<Patch> patches = {};  // that match no object that was read
 };
 
 struct Unit {

@@ -1,5 +1,6 @@
-"""The gate lists a change of the address of files that are not on disk."""
+"""The gate lists changes that concern files which are not on disk."""
 
+import shutil
 import unittest
 
 from search_changes_test import CLOUD, CLUSTER, COMPOSE, Gate
@@ -35,6 +36,30 @@ class Addresses(Gate):
 
     def test_a_remote_resource_of_a_kustomization(self):
         self.check(overlay, 3)
+
+    @unittest.skipUnless(shutil.which("kustomize"), "kustomize is not installed")
+    def test_a_patch_for_what_is_not_on_disk(self):
+        def patched(count=3, port=80, size=3):
+            files = overlay(ADDRESS)
+            files["kustomization.yaml"] += (
+                "patches:\n- path: settings.yaml\n- target: {kind: Deployment, name: proxy}\n"
+                f"  patch: '- {{op: replace, path: /spec/replicas, value: {count}}}'\n"
+                "- target: {kind: Deployment, name: web}\n"
+                f"  patch: '- {{op: add, path: /spec/unheard, value: {port}}}'\n")
+            return files | {"settings.yaml": f"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: proxy}}, data: {{size: '{size}'}}}}"}
+
+        self.assertEqual(self.compare(patched(), patched()), [])
+        for change, resource in (({"count": 1}, "patch for Deployment/proxy"), ({"size": 1}, "patch for ConfigMap/proxy"),
+                                 ({"port": 81}, "Deployment/web")):
+            self.assertEqual([kind for kind, _ in self.compare(patched(), patched(**change))], ["NOT_JUDGED"])
+            self.assertEqual(self.result["changes"][0]["location"]["resource"], resource)
+
+    def test_the_namespace_of_a_chart(self):
+        def release(space):
+            return {"app.yaml": CLUSTER, "kustomization.yaml": "resources: [app.yaml]\nhelmCharts:\n"
+                    f"- {{name: cert-manager, repo: 'https://example.org', namespace: {space}}}\n"}
+
+        self.assertEqual(self.compare(release("a"), release("b")), [("NOT_JUDGED", "namespace")])
 
     def test_an_included_compose_file(self):
         self.check(project, 2)
