@@ -47,6 +47,10 @@ Stakes::Stakes(const v1::Scenario& design) : design_(design) {
     if (asks_for_copies(design, name)) redundant_.insert(name);
     for (const std::string& callee : needed_by(spec)) callers_[callee].insert(name);
   }
+  const auto only_forwards = [&](const std::string& name) {
+    return has_node_per_zone(design.components().at(name));
+  };
+  if (std::ranges::all_of(redundant_, only_forwards)) redundant_.clear();
   routed_ = reached_by_users("");
 }
 

@@ -48,7 +48,8 @@ class Stakes {
  public:
   explicit Stakes(const v1::Scenario& design);
 
-  // Sorted. Empty unless the design is judged by its files.
+  // Sorted. Empty unless the design is judged by its files, and they ask for more than balancers
+  // and gateways.
   const std::set<std::string>& redundant() const { return redundant_; }
 
   const Stake& of(const std::string& component) const;

@@ -43,11 +43,17 @@ std::size_t zone_count(const v1::Scenario& design, const v1::Component& spec) {
   return zones.size();
 }
 
+bool has_node_per_zone(const v1::Component& spec) {
+  return spec.external() && spec.replicas().least() > 1 && !spec.has_standby() &&
+         spec.one_of_size() < 2;
+}
+
 bool asks_for_copies(const v1::Scenario& design, const std::string& name) {
   if (!is_defined_by_files(design, name)) return false;
   const v1::Component& spec = design.components().at(name);
   if (spec.has_standby() || spec.one_of_size() > 1) return true;
-  if (spec.replicas().least() > 1) return !spec.external() || spec.needs().empty();
+  if (has_node_per_zone(spec)) return spec.needs().empty();
+  if (spec.replicas().least() > 1) return true;
   const bool hides_count = is_regional(spec)
                                ? !spec.needs().empty()
                                : spec.replicas().most() > 1 && has_guessed_replicas(design, name);

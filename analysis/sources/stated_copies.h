@@ -20,6 +20,10 @@ bool is_judged_by_files(const v1::Scenario& design);
 // demands of a balancer do not count.
 bool asks_for_copies(const v1::Scenario& design, const std::string& name);
 
+// Its replicas are a provider's nodes, one in each zone, as for a balancer or NAT gateways. They
+// only pass requests on, so they are no copy of a service or a store.
+bool has_node_per_zone(const v1::Component& spec);
+
 // They run one copy of it, in one zone at a time. A guessed count of one counts too.
 bool is_single_copy(const v1::Scenario& design, const std::string& name);
 

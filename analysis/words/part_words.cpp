@@ -57,7 +57,8 @@ std::string copies_of(const v1::Scenario& design, const std::string& name) {
   const v1::Component& spec = design.components().at(name);
   if (spec.one_of_size() > 1) return fmt::format("{} targets behind {}", spec.one_of_size(), name);
   if (spec.has_standby()) return name + " with a standby";
-  if (spec.replicas().least() > 1 && !has_guessed_replicas(design, name))
+  if (spec.replicas().least() > 1 && !has_guessed_replicas(design, name) &&
+      !has_node_per_zone(spec))
     return fmt::format("{} replicas of {}", spec.replicas().least(), name);
   const std::size_t zones = zone_count(design, spec);
   return zones > 1 ? fmt::format("{} in {} zones", name, zones) : "several replicas of " + name;
@@ -275,7 +276,11 @@ std::string parts_headline(const v1::Scenario& design, const PartsReview& found,
     }
   };
   for (const v1::WeakPart& part : review.parts()) add(part.defeats());
-  add(review.redundant());
+  PartNames redundant(review.redundant().begin(), review.redundant().end());
+  std::erase_if(redundant, [&](const std::string& name) {
+    return has_node_per_zone(design.components().at(name));
+  });
+  add(redundant);
   const std::size_t others = names.size() - std::min<std::size_t>(names.size(), 2);
   names.resize(names.size() - others);
   for (std::string& name : names) name = copies_of(design, name);

@@ -170,6 +170,16 @@ class Repository(Workspace):
 
 
 class Screens(Repository):
+    def test_balancers_and_gateways_are_no_replicas_of_a_service(self):
+        text = (CLOUD.replace("single_nat_gateway = true", "single_nat_gateway = false")
+                + 'resource "aws_lb" "admin" {\n  subnets = module.vpc.public_subnets\n}\n')
+        self.files(main_tf=text)
+        screen = self.screen()
+        self.assertIn("These files run 3 replicas of api. One thing defeats that.", screen)
+        self.assertRegex(screen, r"Covered: [^.]*nat-gateways")
+        self.files(main_tf=text.replace("desired_count   = 3", "desired_count   = 1"))
+        self.assertIn("ask for no redundancy, so there is no verdict. Single, as you wrote: ", self.screen())
+
     def test_a_worker_comes_before_a_dashboard_that_nothing_needs(self):
         self.files(app_yaml=workload("orders", 8, BROKER, published=True) + workload("stats", 1, published=True)
                    + workload("mailer", 1, BROKER, serves=False))
