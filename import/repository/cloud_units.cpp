@@ -7,7 +7,9 @@
 #include <map>
 #include <utility>
 
+#include "import/cloud/catalog.h"
 #include "import/repository/discovery.h"
+#include "import/terraform/module_content.h"
 #include "import/terraform/roots.h"
 #include "import/terraform/summaries.h"
 #include "import/words.h"
@@ -49,33 +51,51 @@ void note_cloud_type(const std::string& type, Unit& unit) {
 struct Scan {
   std::set<Path> folders = {};
   std::string text = {};  // of their source files
+  bool has_balancer = false;
+  bool may_hide_servers = false;  // in a module that is not on disk
 };
 
 void scan_module(const Path& folder, Scan& scan, Unit& unit);
 
-void scan_source(const Path& folder, const std::string& source, Scan& scan, Unit& unit) {
+// `call` is the name of the module's block, if it has one.
+void scan_source(const Path& folder, const std::string& source, const std::string& call, Scan& scan,
+                 Unit& unit) {
   if (source.starts_with('.')) return scan_module(joined(folder, source), scan, unit);
   if (std::ranges::count(source, '/') < 2) return;  // a provider
   const std::string address = terraform::registry_address(source);
   note_cloud_type(address.empty() ? source : address, unit);
   unit.workloads.push_back({.name = source.substr(0, source.find('?'))});
+  if (terraform::summary_of(source) != nullptr || terraform::is_supporting_module(source)) return;
+  const std::string content = terraform::content_of_absent_module(source, call);
+  unit.has_backends |= content == "database";
+  scan.may_hide_servers |= content.empty();
+}
+
+bool is_balancer(const std::string& type) {
+  const cloud::Kind kind(cloud::Resource{.type = type});
+  return kind.role() == cloud::Role::front && kind.is_zonal();
 }
 
 // A look at the text is enough to tell copies of a system from its layers.
 void scan_module(const Path& folder, Scan& scan, Unit& unit) {
   static const RE2 kBlock(
-      R"re((?m)^\s*(?:resource\s+"([\w-]+)"\s+"([\w-]+)"|source\s*=\s*"([^"]+)"))re");
+      R"re((?m)^\s*(?:resource\s+"([\w-]+)"\s+"([\w-]+)"|source\s*=\s*"([^"]+)")re"
+      R"re(|module\s+"([\w-]+)"))re");
   if (!scan.folders.insert(folder).second || scan.folders.size() > 200) return;
   for (const Path& file : entries_of(folder)) {
     if (!terraform::is_source_file(file)) continue;
     const std::string content = content_of(file);
     scan.text += content;
     re2::StringPiece rest(content);
-    for (std::string type, name, source;
-         RE2::FindAndConsume(&rest, kBlock, &type, &name, &source);) {
-      if (type.empty()) {
-        scan_source(folder, source, scan, unit);
+    std::string call;
+    for (std::string type, name, source, module;
+         RE2::FindAndConsume(&rest, kBlock, &type, &name, &source, &module);) {
+      if (!module.empty()) {
+        call = module;
+      } else if (type.empty()) {
+        scan_source(folder, source, std::exchange(call, ""), scan, unit);
       } else {
+        scan.has_balancer |= is_balancer(type);
         note_cloud_type(type, unit);
         unit.workloads.push_back({.name = type + "." + name});
       }
@@ -158,7 +178,9 @@ std::vector<std::string> production_settings(const terraform::Root& root, const 
 std::set<Path> scan_root(const terraform::Root& root, Unit& unit) {
   Scan scan;
   scan_module(root.folder, scan, unit);
-  if (!root.source.empty()) scan_source(root.folder, root.source, scan, unit);
+  if (!root.source.empty()) scan_source(root.folder, root.source, "", scan, unit);
+  // Without a machine that could run Compose, a balancer's targets are in those modules.
+  unit.has_backends |= scan.has_balancer && scan.may_hide_servers && !unit.has_compute;
   unit.letters = letters_of(scan.text);
   if (root.source.empty() && (root.is_sample || unit.environment.stage >= Stage::unspecified))
     unit.source.parameters = production_settings(root, scan.text);

@@ -138,7 +138,7 @@ struct Unit {
   bool has_compute = false;        // those, functions or machines
   bool is_other_platform = false;  // its path names a platform, and no unit has a cluster
   std::string letters = {};        // of its files, in lower case
-  bool has_backends = false;       // functions, groups of machines or databases
+  bool has_backends = false;  // functions, groups of machines or databases, also in absent modules
 
   bool is_kubernetes() const { return source.format >= Format::manifests; }
   bool is_compose() const { return source.format == Format::compose; }

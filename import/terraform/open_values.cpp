@@ -13,7 +13,7 @@
 #include "import/cloud/sizes.h"
 #include "import/hcl/unknown.h"
 #include "import/paths.h"
-#include "scenarios/model/products.h"
+#include "import/terraform/module_content.h"
 
 namespace chokepoint::import::terraform {
 namespace {
@@ -31,31 +31,6 @@ constexpr std::string_view kPlacementFields =
     "placementgroup|networkconfiguration|vpcconfig|vpcoptions|subnetmapping";
 constexpr std::string_view kReplicaFields =
     "mincapacity|autoscalingpolicy.minreplicas|zonebalancingenabled|zoneredundancyenabled";
-
-// Whether the source names a kind of module that creates no components.
-bool is_supporting_module(const std::string& source) {
-  return cloud::matches("*security-group*|*key-pair*", source) ||
-         std::ranges::any_of(cloud::split(source, "/-_.?"), [](std::string_view word) {
-           return cloud::matches("iam|label|acm|kms|ecr|cloudwatch|tfstate|naming", word);
-         });
-}
-
-// "database", "cache", "queue" or "network" if the last telling word of a module's name says so:
-// not for vpc-flow-logs. Otherwise "".
-std::string content_by_name(std::string_view name) {
-  std::vector<std::string> parts = split_words(name.substr(0, name.find('?')));
-  std::erase_if(parts, [](const std::string& word) {
-    return cloud::count_in(word) ||
-           cloud::matches(
-               "aws|azurerm|google|git|module|modules|cluster|instance|server|flexible|"
-               "serverless|gateway|main|primary",
-               word);
-  });
-  if (parts.empty()) return {};
-  if (cloud::matches("vpc|vnet|network|networking|virtualnetwork|subnet|subnets|nat", parts.back()))
-    return "network";
-  return cloud::matches("aurora|cloudsql", parts.back()) ? "database" : type_of_store(parts.back());
-}
 
 // Adds the fields of a condition of the catalog to a pattern.
 void add_fields_of(std::string_view condition, std::string& pattern) {
@@ -219,10 +194,9 @@ Status describe_unread(const Evaluation& evaluation, Evaluated& result) {
             ? fmt::format("put the module at {}, for example with `git submodule update --init`",
                           module.source)
             : command_for_modules(*module.root);
-    const bool is_supporting = is_supporting_module(module.source);
-    std::string content = content_by_name(module.source);
-    if (content.empty()) content = content_by_name(address.substr(address.rfind('.') + 1));
-    if (!content.empty() && !is_supporting) {
+    const std::string content =
+        content_of_absent_module(module.source, address.substr(address.rfind('.') + 1));
+    if (!content.empty()) {
       central.push_back({fmt::format("the {} {}", content, call), module.where.span().file, step});
     } else {
       result.assumptions.push_back(
@@ -232,7 +206,7 @@ Status describe_unread(const Evaluation& evaluation, Evaluated& result) {
            .if_wrong = v1::IF_WRONG_WORSE,
            .question = step});
     }
-    if (is_supporting) continue;
+    if (is_supporting_module(module.source)) continue;
     ++hidden;
     steps.insert(escape_line(step));
     calls.push_back(call);

@@ -373,6 +373,18 @@ class Unread(Repository):
             self.assertEqual(self.replicas(".", "--unit", "compose.yaml"), {"web": 1})
             (self.folder / file).unlink()
 
+    def test_compose_is_not_merged_with_a_production_in_absent_modules(self):
+        self.write("compose.yaml", {"services": {"web": {"image": "web", "ports": ["80"], "restart": "always"}}})
+        balancer, machine = 'resource "aws_lb" "front" {}\n', 'resource "aws_instance" "host" {}\n'
+        rest = 'resource "aws_elasticache_cluster" "sessions" {}\nresource "aws_sqs_queue" "jobs" {}\n'
+        for name, resources, is_read in [("orders_db", "", False), ("shop", balancer, False),
+                                         ("shop", balancer + machine, True), ("shop", "", True), ("vpc", balancer, True)]:
+            with self.subTest(name=name, resources=resources):
+                call = f'module "{name}" {{\n  source = "git::https://example.com/a/b"\n}}\n'
+                self.write("infra/main.tf", call + resources + rest)
+                self.assertEqual("web" in self.replicas(), is_read)
+                self.assertEqual("--unit compose.yaml" in self.said, not is_read)
+
     def test_compose_that_is_deployed_stays_the_system(self):
         self.write("compose.yaml", compose(web=1))
         self.write("examples/fly.toml", "app = 'shop'")
