@@ -19,7 +19,9 @@ namespace chokepoint::sim {
 namespace {
 
 bool checks_remove_replicas(const v1::Component& spec) {
-  return has_replicas(spec) && spec.replicas().most() > 1 && !spec.health_check().disabled();
+  const bool has_probe = spec.scheduling().readiness() && !spec.has_standby();
+  return has_replicas(spec) && (spec.replicas().most() > 1 || has_probe) &&
+         !spec.health_check().disabled();
 }
 
 // Requests that it can hold at once.

@@ -186,7 +186,10 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
     {"balance", [](const FieldOwner& c) { return c.is_single(); },
      "changes nothing with a single replica", "write 'replicas: 2', or leave it out"},
     {"health_check",
-     [](const FieldOwner& c) { return c.is_single() && !c.acts_on_checks() && c.has_checks(); },
+     [](const FieldOwner& c) {
+       return c.is_single() && !c.spec.scheduling().readiness() && !c.acts_on_checks() &&
+              c.has_checks();
+     },
      "changes nothing with a single replica, which callers keep calling",
      "write 'replicas: 2', or leave it out"},
     {"health_check",

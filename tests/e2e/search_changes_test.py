@@ -168,6 +168,17 @@ class Classes(Gate):
         self.search("new", "old.json", 1)
         self.assertIn("A stored result has no files", self.comment)
 
+    def test_an_only_pod_may_get_longer_to_answer_its_probe(self):
+        # Its caller can do without it, and waits only until the probe has removed it.
+        probe = "{httpGet: {path: /, port: http}, periodSeconds: 5, timeoutSeconds: 1}"
+        mail = CLUSTER[:CLUSTER.index("---\napiVersion: networking")].replace("web", "emailservice").replace(
+            "replicas: 3", "replicas: 1")
+        mail = mail.replace("        env:", f"        readinessProbe: {probe}\n        livenessProbe: {probe}\n        env:")
+        old = CLUSTER.replace("env: [", "env: [{name: EMAIL_SERVICE_ADDR, value: 'emailservice:80'}, ") + f"---\n{mail}"
+        self.assertEqual(self.gate(old, old.replace("timeoutSeconds: 1", "timeoutSeconds: 10", 1), 0),
+                         [("JUDGED", "Deployment/emailservice",
+                           "spec.template.spec.containers[emailservice].readinessProbe.timeoutSeconds")])
+
     def test_an_operator_can_lose_its_budget(self):
         old = CLUSTER.replace("env: [", "env: [{name: DB, value: 'postgres://db-rw/shop'}, ")
         old += "---\napiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: db}\nspec: {instances: 3}\n"
