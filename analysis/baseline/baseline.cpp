@@ -343,8 +343,11 @@ class BaselineGate {
                                                   : v1::BASELINE_STATE_NEW);
       verdict.clear_harm();
       if (suspect.before.has_harm()) *verdict.mutable_harm() = suspect.before.harm();
+      const Failures lead = suspect.before.has_harm()
+                                ? suspect.failures
+                                : known_.new_failures_to_report(*suspect.finding, suspect.failures);
       // This replaces the finding, and `verdict` with it.
-      lead_with_regression(design_, report_, suspect.failures, *suspect.finding);
+      lead_with_regression(design_, report_, lead, *suspect.finding);
       return true;
     }
     if (is_paired && suspect.worse == 0 && seeds >= std::max(kDismissAfter, report_.seeds()))

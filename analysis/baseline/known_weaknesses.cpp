@@ -9,6 +9,7 @@
 #include "analysis/failures/gray_failures.h"
 #include "analysis/failures/redundancy.h"
 #include "analysis/judge/harm.h"
+#include "analysis/sources/weak_parts.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -160,6 +161,19 @@ v1::FailureSet KnownWeaknesses::counterpart(const v1::Finding& finding, const v1
   v1::FailureSet harmless = set;
   harmless.clear_harm();
   return harmless;
+}
+
+Failures KnownWeaknesses::new_failures_to_report(const v1::Finding& finding,
+                                                 const Failures& failures) const {
+  if (failures.size() != 1 || failures.front().kind() != kinds::kComponent) return failures;
+  v1::Candidate best = failures.front();
+  for (const v1::FailureSet& set : failure_sets(finding)) {
+    if (set.failures_size() == 1 && shows_machine_loss(set.failures(0), &best) &&
+        owner_of(design_, set.failures(0).name()) == failures.front().name() &&
+        !before_.contains(failure_key(failures_in(set))))
+      best = set.failures(0);
+  }
+  return {best};
 }
 
 bool KnownWeaknesses::is_resolved(const v1::Finding& old) const {

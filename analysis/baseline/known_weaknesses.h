@@ -26,6 +26,10 @@ class KnownWeaknesses {
   // showed the weakness there before it moved or was renamed. Without a harm if there is neither.
   v1::FailureSet counterpart(const v1::Finding& finding, const v1::FailureSet& set);
 
+  // The failures with which to report that these are new. For the crash of a component, that is the
+  // loss of its machine as the review reports it, unless the baseline had that finding too.
+  Failures new_failures_to_report(const v1::Finding& finding, const Failures& failures) const;
+
   // Whether nothing is left of this finding of the baseline. Call counterpart() on all sets first.
   bool is_resolved(const v1::Finding& old) const;
 

@@ -182,15 +182,11 @@ class PartFinder {
     }
   }
 
-  // A scheduler or a group replaces a lost machine, so a crash for good comes last.
   void note_loss(const Outcome& outcome) {
-    constexpr std::array kOrder = {kinds::kNode, kinds::kReplica, kinds::kComponent};
-    const auto position = [&](const Outcome& one) {
-      return std::ranges::find(kOrder, one.failures.front().kind());
-    };
-    if (position(outcome) == kOrder.end()) return;
-    const Outcome*& loss = blames_[owner_of(design_, outcome.failures.front().name())].loss;
-    if (loss == nullptr || position(outcome) < position(*loss)) loss = &outcome;
+    const v1::Candidate& failure = outcome.failures.front();
+    if (!shows_machine_loss(failure, nullptr)) return;
+    const Outcome*& loss = blames_[owner_of(design_, failure.name())].loss;
+    if (loss == nullptr || shows_machine_loss(failure, &loss->failures.front())) loss = &outcome;
   }
 
   OpenLink open_link_of(const v1::Cause& cause) const {
@@ -335,6 +331,12 @@ class PartFinder {
 };
 
 }  // namespace
+
+bool shows_machine_loss(const v1::Candidate& failure, const v1::Candidate* other) {
+  constexpr std::array kOrder = {kinds::kNode, kinds::kReplica, kinds::kComponent};
+  return std::ranges::find(kOrder, failure.kind()) <
+         (other == nullptr ? kOrder.end() : std::ranges::find(kOrder, other->kind()));
+}
 
 PartsReview weak_parts(const DesignView& view, const std::vector<Evidence>& all) {
   return PartFinder(view, all).review();

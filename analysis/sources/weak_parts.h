@@ -35,6 +35,11 @@ struct PartsReview {
   std::vector<std::string> stopped;  // something calls them, but they have no replicas
 };
 
+// Whether `failure` says better than `other` what the loss of a component's machine does. A
+// scheduler or a group replaces a lost machine, so a crash for good comes last. `other` may be
+// null.
+bool shows_machine_loss(const v1::Candidate& failure, const v1::Candidate* other);
+
 // `all` must be ranked, and outlive the result.
 PartsReview weak_parts(const DesignView& view, const std::vector<Evidence>& all);
 

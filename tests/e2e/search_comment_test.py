@@ -59,6 +59,15 @@ class Patches(Gate):
         self.assertRegex(self.comment, r"Chain: run-mailer needs mailer \(line \d+\)\n")
         self.assertRegex(self.screen(), r"--all shows \d+ findings? that the baseline has too")
 
+    def test_a_last_pod_is_lost_for_as_long_as_the_review_says(self):
+        rates = "---\n" + CLUSTER.replace("web", "rates")
+        web = CLUSTER.replace("env: [", "env: [{name: RATES_URL, value: 'http://rates'}, ")
+        self.gate(web + rates, web + rates.replace("replicas: 3", "replicas: 1"), 1)
+        self.assertRegex(self.comment, r"If a node of rates is lost: Stops .* for (6 min [3-5]\d s|7 min)")
+        self.assertNotIn("until it is repaired", self.comment + self.screen())
+        review = " ".join(self.chokepoint("search", "new", "--max-failures", "1").stdout.split())
+        self.assertIn("rates has one copy. If it is lost, web fails for about 7 min.", review)
+
     def test_a_new_need_gets_a_patch_of_the_needed_part(self):
         rates = "---\n" + CLUSTER.replace("web", "rates").replace("replicas: 3", "replicas: 1 # ferret")
         self.gate(CLUSTER + rates, CLUSTER.replace("env: [", "env: [{name: RATES_URL, value: 'http://rates'}, ") + rates, 1)
