@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
-#include <memory>
 #include <optional>
 #include <span>
 #include <tuple>
@@ -95,15 +94,10 @@ class Classifier {
                                                  change.effect.components.end());
       change.result.mutable_fields()->Assign(change.effect.fields.begin(),
                                              change.effect.fields.end());
-      if (change.result.action() == v1::CHANGE_ACTION_CHANGED && !change.is_irrelevant)
-        new_values_[all.size()] = &change.edits.front();
       all.push_back(std::move(change.result));
     }
     return all;
   }
-
-  // The edits that replace a value, by the index of their change in the result of classify().
-  const std::map<std::size_t, const Edit*>& new_values() const { return new_values_; }
 
  private:
   // The edit that breaks a reference is shown only once, at its own line.
@@ -143,6 +137,7 @@ class Classifier {
     for (const Declaration& one : before_.declarations) old_blocks.insert(block_of(one));
     for (const Declaration& one : after_.declarations) new_blocks.insert(block_of(one));
     std::map<std::tuple<std::string, std::string, std::string, int>, std::size_t> positions;
+    EditLocator locator(before_, after_, matching_);
     for (const Edit& edit : matching_.edits()) {
       const Declaration& whole = whole_of(edit);
       const bool is_whole = edit.before == nullptr || edit.after == nullptr;
@@ -163,7 +158,7 @@ class Classifier {
       }
       result.set_action(action_of(edit));
       result.set_attribute(attribute_of(edit));
-      *result.mutable_location() = locate_edit(edit, whole, before_, after_, matching_);
+      *result.mutable_location() = locator.locate_edit(edit, whole);
       if (is_whole && whole.form != Form::kubernetes &&
           (edit.after == nullptr ? new_blocks : old_blocks).contains(block_of(whole)))
         result.set_attribute("instances");
@@ -327,22 +322,17 @@ class Classifier {
   const Revision& after_;
   const Matching matching_;
   std::vector<Change> changes_;
-  std::map<std::size_t, const Edit*> new_values_;
 };
 
 }  // namespace
 
 std::vector<v1::SourceChange> changes_between(const Revision& before, const Revision& after) {
   std::vector<v1::SourceChange> changes;
-  std::unique_ptr<Classifier> classifier;
   // The lines of manifests are read only now.
   run_limited(ReadLimit(after.readable), [&] {
     const Border border(after.readable);
-    classifier = std::make_unique<Classifier>(before, after);
-    changes = classifier->classify();
+    changes = Classifier(before, after).classify();
   });
-  for (const auto& [index, edit] : classifier->new_values())
-    move_to_removed_override(*edit, before, after, *changes[index].mutable_location());
   return changes;
 }
 

@@ -190,36 +190,51 @@ bool has_code(const std::string& line) {
   return !RE2::FullMatch(line, kNoCode);
 }
 
-v1::Origin locate_edit(const Edit& edit, const Declaration& whole, const Revision& before,
-                       const Revision& after, const Matching& matching) {
-  return location_at(edit.after == nullptr ? origin_of_removed(whole, before, after, matching)
-                                           : origin_of_attribute(whole, edit, after),
-                     whole.label);
+v1::Origin EditLocator::locate_edit(const Edit& edit, const Declaration& whole) {
+  if (edit.after == nullptr)
+    return location_at(origin_of_removed(whole, before_, after_, matching_), whole.label);
+  Origin origin = origin_of_attribute(whole, edit, after_);
+  const bool replaces_value = edit.before != nullptr && edit.difference.before != nullptr &&
+                              edit.difference.after != nullptr;
+  if (replaces_value && versions_of(origin.file).old == versions_of(origin.file).now) {
+    if (const std::optional<Origin> removed = origin_of_override(edit)) {
+      origin.file = removed->file;
+      origin.line = removed->line;
+    }
+  }
+  return location_at(origin, whole.label);
 }
 
-void move_to_removed_override(const Edit& edit, const Revision& before, const Revision& after,
-                              v1::Origin& location) {
-  if (edit.before == nullptr || edit.after == nullptr) return;
-  if (const auto [old, now] = versions_of_file(location.file(), before, after); old != now) return;
-  Origin earlier;
-  run_limited(ReadLimit(before.readable), [&] {
-    const Border border(before.readable);
-    earlier = origin_of_attribute(*edit.before, edit, before);
+const FileVersions& EditLocator::versions_of(const std::string& file) {
+  const auto [entry, is_new] = files_.try_emplace(file);
+  FileVersions& versions = entry->second;
+  if (is_new) run_unlimited([&] { versions = versions_of_file(file, before_, after_); });
+  return versions;
+}
+
+std::optional<Origin> EditLocator::origin_of_override(const Edit& edit) {
+  Origin origin;
+  // The limit of the new revision hides the old one, and a limit can only be narrowed.
+  run_unlimited([&] {
+    run_limited(ReadLimit(before_.readable), [&] {
+      const Border border(before_.readable);
+      origin = origin_of_attribute(*edit.before, edit, before_);
+    });
   });
-  const std::string name = name_in(after, earlier.file, before);
-  const FileVersions file = versions_of_file(name, before, after);
-  if (file.now.empty() || file.now == file.old) return;
-  const std::optional<std::uint32_t> line = line_after_removed(earlier.line, file);
-  if (!line) return;
+  origin.file = name_in(after_, origin.file, before_);
+  const FileVersions& file = versions_of(origin.file);
+  if (file.now.empty() || file.now == file.old) return std::nullopt;
+  const std::optional<std::uint32_t> line = line_after_removed(origin.line, file);
+  if (!line) return std::nullopt;
   // An older comment, or one at an edited line, accepts another risk and must not cover this one.
   const auto accepts_another_risk = [&](const v1::Acceptance& one) {
     return one.location().line() == *line &&
-           (std::ranges::count(before.accepted, one.reason(), &v1::Acceptance::reason) > 0 ||
+           (std::ranges::count(before_.accepted, one.reason(), &v1::Acceptance::reason) > 0 ||
             !is_kept(*line, file));
   };
-  if (std::ranges::any_of(after.accepted, accepts_another_risk)) return;
-  location.set_file(name);
-  location.set_line(*line);
+  if (std::ranges::any_of(after_.accepted, accepts_another_risk)) return std::nullopt;
+  origin.line = *line;
+  return origin;
 }
 
 }  // namespace chokepoint::import::changes

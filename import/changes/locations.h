@@ -1,6 +1,8 @@
 #pragma once
 // The line of the new revision at which a change is shown.
 
+#include <map>
+#include <optional>
 #include <string>
 
 #include "chokepoint/v1/provenance.pb.h"
@@ -21,15 +23,27 @@ FileVersions versions_of_file(const std::string& file, const Revision& before,
 // False for a blank line, a comment, or a separator of documents.
 bool has_code(const std::string& line);
 
-// `whole` is the edit's declaration, or the module that is added or removed with it. What is
-// removed gets the line of the nearest thing that remains.
-v1::Origin locate_edit(const Edit& edit, const Declaration& whole, const Revision& before,
-                       const Revision& after, const Matching& matching);
+// Reads each file once. Keeps references to its arguments.
+class EditLocator {
+ public:
+  EditLocator(const Revision& before, const Revision& after, const Matching& matching)
+      : before_(before), after_(after), matching_(matching) {}
 
-// If an override is removed, such as an argument of a module or a value of one environment, a
-// default in an untouched file decides. This moves the location to where the override was. It reads
-// both revisions, so it must not run within the read limit of one.
-void move_to_removed_override(const Edit& edit, const Revision& before, const Revision& after,
-                              v1::Origin& location);
+  // `whole` is the edit's declaration, or the module that is added or removed with it. What is
+  // removed gets the line of the nearest thing that remains. So does a removed override, such as an
+  // argument of a module, although a default in an untouched file then decides.
+  // Call it within the read limit of the new revision.
+  v1::Origin locate_edit(const Edit& edit, const Declaration& whole);
+
+ private:
+  const FileVersions& versions_of(const std::string& file);
+  // Nothing unless the line that gave the old value is gone from a file that remains.
+  std::optional<Origin> origin_of_override(const Edit& edit);
+
+  const Revision& before_;
+  const Revision& after_;
+  const Matching& matching_;
+  std::map<std::string, FileVersions> files_;  // by their names in the new revision
+};
 
 }  // namespace chokepoint::import::changes
