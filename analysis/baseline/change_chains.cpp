@@ -55,13 +55,23 @@ v1::SourceLine line_of_need(const v1::Scenario& design, const std::string& calle
   return line;
 }
 
-// Whether a line of a weak part adds to this way from the users. The way has its own line for each
-// call, and the part may also defeat components that are not on it.
-bool adds_to_way(const v1::SourceLine& line, const std::vector<std::string>& way) {
-  return !line.setting().empty() && std::ranges::any_of(way, [&](const std::string& name) {
-    return line.of().starts_with(name + ".") &&
-           (!line.value().empty() || line.is_default() || !line.of().starts_with(name + ".needs."));
-  });
+// The settings of the components on a way from the users. A line that only shows a call is left
+// out, because the way has its own.
+std::vector<v1::SourceLine> settings_on(const v1::Scenario& design,
+                                        const std::vector<std::string>& way) {
+  std::vector<v1::SourceLine> settings;
+  for (const std::string& name : way) {
+    if (!design.origins().contains(name) || !design.components().contains(name)) continue;
+    std::set<std::string> calls;
+    for (const std::string& callee : needed_by(design.components().at(name)))
+      calls.insert("needs." + callee);
+    for (const v1::SourceLine& line : design.origins().at(name).lines()) {
+      if (!line.setting().empty() &&
+          (!line.value().empty() || line.is_default() || !calls.contains(line.of())))
+        settings.push_back(line);
+    }
+  }
+  return settings;
 }
 
 void add_chain(const v1::Scenario& design, const v1::SourceReview& review,
@@ -79,13 +89,18 @@ void add_chain(const v1::Scenario& design, const v1::SourceReview& review,
   v1::Origin& place = *change.mutable_location();
   for (std::size_t next = 1; next < way.size(); ++next)
     *place.add_lines() = line_of_need(design, way[next - 1], way[next]);
+  // A part may also defeat components that are not on the way.
+  const std::vector<v1::SourceLine> settings = settings_on(design, way);
   for (const v1::WeakPart* part : parts) {
     if (way.empty() || part->component() != way.back()) continue;
     for (const v1::SourceLine& line : part->lines()) {
       const auto is_there = [&](const auto& one) {
         return one.file() == line.file() && one.line() == line.line();
       };
-      if (adds_to_way(line, way) && !is_there(place) &&
+      const auto is_same = [&](const v1::SourceLine& one) {
+        return is_there(one) && one.setting() == line.setting();
+      };
+      if (std::ranges::any_of(settings, is_same) && !is_there(place) &&
           std::ranges::none_of(place.lines(), is_there))
         *place.add_lines() = line;
     }
