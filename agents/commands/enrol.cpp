@@ -42,9 +42,9 @@ bool file_exists(const fs::path& path) {
 // The section `interfaces`. A lost place must lose the right network, so it never guesses.
 Result<std::string> interface_section(const EnrolArguments& arguments) {
   if (arguments.interface == "none") {
-    if (arguments.peers.empty()) return std::string();
-    return Error{.message = "--peers needs an interface to cut off, and --interface is 'none'",
-                 .hint = "name the interface, or leave out --peers"};
+    if (!arguments.peers.empty())
+      fmt::print(stderr, "warning: --peers has no effect, because --interface is 'none'\n");
+    return std::string();
   }
   std::vector<std::string> names;
   std::vector<discovery::HostInterface> chosen;
@@ -184,7 +184,8 @@ Result<v1::AgentConfig> renew(const EnrolArguments& arguments, const v1::Bundle&
   const auto folder = [](const fs::path& one) { return (one / "").lexically_normal(); };
   if (!arguments.state.empty() &&
       folder(fs::absolute(arguments.state)) != folder(path.parent_path() / config.state())) {
-    return enrolled_already(path, ", with another state folder");
+    fmt::print(stderr,
+               "warning: --state has no effect without --replace; the agent keeps its folder\n");
   }
   std::vector<EnrolledFile> files =
       certificate_files(bundle, config.controller(), path.parent_path());

@@ -73,13 +73,7 @@ void write_rules(const NodeRules& rules, Component& component) {
     scheduling.add("moves_after", Yaml::literal(std::to_string(*rules.moves_after) + "s"));
   if (!rules.disruption_budget.empty())
     scheduling.add("disruption_budget", Yaml::literal(rules.disruption_budget));
-  if (!rules.has_readiness) {
-    scheduling.add("readiness", Yaml::literal("false"));
-  } else if (most_replicas(component) == 1 && component.fields.contains("health_check") &&
-             !component.fields.contains("standby")) {
-    // Without this, callers would keep calling an only pod that its probe has removed.
-    scheduling.add("readiness", Yaml::literal("true"));
-  }
+  if (!rules.has_readiness) scheduling.add("readiness", Yaml::literal("false"));
   component.fields["scheduling"] = {
       scheduling.line(), rules.has_operator_default ? Witness::assumed : Witness::configured, 0,
       rules.scheduling_lines};

@@ -228,12 +228,12 @@ class Enrol(unittest.TestCase):
         self.assertEqual([one["address"] for one in config["services"].values() if "address" in one],
                          ["192.0.2.7", "192.0.2.8"])
 
-    def test_refuses_flags_that_would_have_no_effect(self):
+    def test_warns_of_flags_that_have_no_effect(self):
         self.init_hosts()
-        self.assertIn("leave out --peers", self.enrol("--yes", "--interface", "none", "--peers", "192.0.2.0/24", code=2))
-        self.enrolled("--state", "journal")
-        self.assertIn("its targets stay", self.enrol("--state", "./journal/"))
-        self.assertIn("another state folder", self.enrol("--state", "other", code=2))
+        self.assertIn("--peers has no effect",
+                      self.enrol("--yes", "--interface", "none", "--peers", "192.0.2.0/24", "--state", "journal"))
+        self.assertNotIn("no effect", self.enrol("--state", "./journal/"))
+        self.assertIn("--state has no effect", self.enrol("--state", "other"))
 
     def test_names_a_process_by_its_pid_file(self):
         self.init_hosts()

@@ -70,14 +70,14 @@ TEST(ImportNodes, ReadsVolumesThatOnlyOneNodeMounts) {
   EXPECT_EQ(scheduling_of(mount, claim_with("accessModes: [ReadWriteMany]")),
             "{moves_after: 350s}");
   EXPECT_EQ(scheduling_of(mount, claim_with(once + ", storageClassName: local-path"), 1),
-            "{node: node-of-files, readiness: true}");
+            "{node: node-of-files}");
   const auto with_folder = [](const std::string& path) {
     return Drafted(app("web", 1, std::string(kProbed) + ", volumeMounts: [{name: v}]",
                        "volumes: [{name: v, hostPath: {path: " + path + "}}]"))
         .field("web", "scheduling");
   };
-  EXPECT_EQ(with_folder("/srv/wiki"), "{node: node-of-web, readiness: true}");
-  EXPECT_EQ(with_folder("/var/run/docker.sock"), "{moves_after: 350s, readiness: true}");
+  EXPECT_EQ(with_folder("/srv/wiki"), "{node: node-of-web}");
+  EXPECT_EQ(with_folder("/var/run/docker.sock"), "{moves_after: 350s}");
 }
 
 // The figures are those of "Specifying a Disruption Budget for your Application" at kubernetes.io.
@@ -117,7 +117,6 @@ TEST(ImportNodes, ReadsStrategiesAndReadiness) {
   EXPECT_EQ(Drafted(workload("DaemonSet", "")).field("web", "scheduling"), "");
   EXPECT_EQ(Drafted(app("web", 3)).field("web", "scheduling"),
             "{moves_after: 350s, readiness: false}");
-  EXPECT_EQ(scheduling_of("", "", 1), "{moves_after: 350s, readiness: true}");
 }
 
 TEST(ImportNodes, FollowsTolerationsAndRunningPods) {
