@@ -100,9 +100,10 @@ class BaselineInput {
       if (!unknown) return {unknown.error()};
       unknown_ = *unknown;
     } else if (git_.exists(path, arguments.file)) {
-      spdlog::warn(
-          "the baseline {0} is both a path and a Git revision, and the path is used; write {1} for "
-          "the path, or {2} for the revision",
+      name_ = "./" + path;
+      caveat_ = fmt::format(
+          "The baseline {} is both a path and a Git revision, and the path was used. Write {} for "
+          "the path, or {} for the revision.",
           shell_quoted(path), shell_quoted("./" + path), shell_quoted(path + "^0"));
     }
     RepositoryOptions options = options_for_baseline(repository_options(io), arguments.file, path);
@@ -131,6 +132,8 @@ class BaselineInput {
   }
 
   const std::string& name() const { return name_; }
+  // Empty unless its name has two meanings.
+  const std::string& caveat() const { return caveat_; }
   // Absent for a stored result.
   std::optional<ScenarioSource>& source() { return source_; }
   // Without declarations, unless it was imported.
@@ -221,6 +224,7 @@ class BaselineInput {
   }
 
   std::string name_;
+  std::string caveat_;
   GitRevision git_;
   CopyName copy_;
   std::optional<v1::SourceChange> unknown_;
@@ -345,6 +349,7 @@ Finding<std::vector<v1::SearchReport>> search_against_baseline(
     done =
         sim::add_finding_fixes(loaded.scenario, design_loader(source, selection), *options, report);
     if (!done) return done.error();
+    if (!input.caveat().empty()) report.mutable_baseline()->add_caveats(input.caveat());
     if (!files.encrypted.empty()) {
       report.mutable_baseline()->add_caveats(
           fmt::format("The changes were judged without {}, because of encryption.",

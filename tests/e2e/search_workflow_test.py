@@ -61,10 +61,11 @@ class Recipe(Workspace):
         for name, code in ((commit, 1), ("HEAD", 1), ("trunk^0", 1), ("refs/heads/trunk", 1), ("trunk", 0)):
             (self.folder / name).mkdir(parents=True)
             (self.folder / name / "app.yaml").write_text(SHOP)
-            done = self.chokepoint("search", "app.yaml", "--baseline", name)
+            done = self.chokepoint("search", "app.yaml", "--baseline", name, "--markdown", "comment.md")
             self.assertEqual(done.returncode, code, name)
-            self.assertEqual("both a path and a Git revision" in done.stderr, code == 0, name)
-        self.assertNotIn("both a path", self.chokepoint("search", "app.yaml", "--baseline", "./trunk").stderr)
+            self.assertEqual("both a path and a Git revision" in done.stdout, code == 0, name)
+            self.assertEqual("ince ./" in (self.folder / "comment.md").read_text(), code == 0, name)
+        self.assertNotIn("both a path", self.chokepoint("search", "app.yaml", "--baseline", "./trunk").stdout)
 
 
 if __name__ == "__main__":
