@@ -14,7 +14,8 @@ using FindingList = std::vector<const v1::Finding*>;
 FindingList listed_findings(const v1::SearchReport& report);
 
 // Every screen and `gameday --finding` give a finding its position here as its number. Those that
-// only a gate or a game day adds have none, so that they move no other.
+// only a gate or a game day adds have none, so that they move no other. An abridged search may
+// order all but its first findings differently.
 FindingList numbered_findings(const v1::SearchReport& report);
 
 // The findings about single replicas, in the order of their ranks; those that rest on a guess come

@@ -93,7 +93,7 @@ void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
       "Inject this fault, besides the scheduled ones; repeatable");
   command
       .add_option("--finding", arguments.request.finding,
-                  "Play this finding of `search`; by default for 1min")
+                  "Play this finding of `search --all`; by default for 1min")
       ->type_name("NUMBER")
       ->check(CLI::Range(1, 100000));
   command.add_option("--for", request.duration, "Let the faults last this long")
