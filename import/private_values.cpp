@@ -417,17 +417,13 @@ std::string public_path(std::string_view path, PathKind kind) {
 }
 
 std::string public_source(std::string_view address) {
+  // Without a scheme, a login is the user of git@host:path.
   const std::size_t scheme = address.find("://");
-  std::size_t host = scheme == kAbsent ? 0 : scheme + 3;
-  const std::string_view head = address.substr(0, host);
-  // A password may contain any sign. Without a scheme, a login is the user of git@host:path.
-  if (const std::size_t login = address.rfind('@'); scheme < login && login != kAbsent)
-    host = login + 1;
-  const std::size_t path = std::min(address.find_first_of("/?#", host), address.size());
-  const std::size_t query = std::min(address.find('?', path), address.size());
-  return mask_secrets(fmt::format("{}{}{}{}", head, address.substr(host, path - host),
-                                  public_path(address.substr(path, query - path), PathKind::route),
-                                  address.substr(query)));
+  const std::string_view head = address.substr(0, scheme == kAbsent ? 0 : scheme + 3);
+  const std::string_view rest = scheme == kAbsent ? address : without_login(address);
+  const std::size_t path = std::min(rest.find_first_of("/?#"), rest.size());
+  return mask_secrets(fmt::format("{}{}", head, rest.substr(0, path))) +
+         public_path(rest.substr(path), PathKind::route) + (has_any(rest, "?") ? "?*" : "");
 }
 
 std::string public_operation(std::string_view name, bool is_of_store) {

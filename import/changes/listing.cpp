@@ -76,7 +76,8 @@ std::string without_comments(const std::string& content) {
 // Of files that are not on disk, only the address can be compared. Its query selects a version.
 void list_remote(const std::string& address, const std::string& file, std::uint32_t line,
                  Revision& revision) {
-  const std::string key = "source " + public_source(address.substr(0, address.find('?')));
+  const std::string shown = public_source(address);
+  const std::string key = "source " + shown.substr(0, shown.find('?'));
   revision.declarations.push_back({.form = Form::module,
                                    .key = key,
                                    .type = kRemoteType,
@@ -87,7 +88,8 @@ void list_remote(const std::string& address, const std::string& file, std::uint3
 }
 
 void list_patch(const repository::Patch& patch, Revision& revision) {
-  const std::string key = "patch for " + patch.kind + "/" + patch.name;
+  const auto or_any = [](const std::string& word) { return word.empty() ? "*" : word; };
+  const std::string key = "patch for " + or_any(patch.kind) + "/" + or_any(patch.name);
   revision.declarations.push_back({.form = Form::module,
                                    .key = key,
                                    .type = "patch",

@@ -52,7 +52,15 @@ Matching::Matching(const Revision& before, const Revision& after) {
   for (const auto& [key, olds] : old_) {
     const auto news = new_.find(key);
     if (news == new_.end()) continue;
-    // First in the same scope. What is left has moved to another one.
+    // Among several with one key, those that are unchanged belong together, in any order.
+    for (const Declaration* old : olds) {
+      if (olds.size() + news->second.size() == 2) break;
+      const auto same = std::ranges::find_if(news->second, [&](const Declaration* one) {
+        return is_added(*one) && one->scope == old->scope && one->value == old->value;
+      });
+      if (same != news->second.end()) join(*old, **same);
+    }
+    // Then in the same scope. What is left has moved to another one.
     for (const bool wants_scope : {true, false}) {
       for (const Declaration* old : olds) {
         const auto same = std::ranges::find_if(news->second, [&](const Declaration* one) {

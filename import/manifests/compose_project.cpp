@@ -211,7 +211,9 @@ class ProjectLoader {
       for (const Json& path : entry.is_object() ? at(entry, "path") : entry) {
         const Record* included = open(record, text(path));
         if (included == nullptr) {
-          project_.missing[text(path)] = origin_of_includes(record);
+          const bool is_remote = text(path).find(':') != std::string::npos;
+          project_.missing[is_remote ? text(path) : Path(text(path)).lexically_normal().string()] =
+              origin_of_includes(record);
           continue;
         }
         for (const Json& file : at(entry, "env_file")) add_variables(record, text(file));

@@ -113,6 +113,7 @@ void use_pulled_chart(const Tree& tree, const Record& object, const RemoteChart&
           ? shell_quoted(address)
           : fmt::format("{} --repo {}", shell_quoted(name), shell_quoted(address));
   const bool can_pull = address.find("://") != std::string::npos && !chart.name.starts_with('-');
+  const char* masked = address.find('*') == std::string::npos ? "" : ", with your own value for *";
   const std::string version =
       chart.version.empty() ? "" : " --version " + shell_quoted(chart.version);
   leave_absent(
@@ -121,8 +122,8 @@ void use_pulled_chart(const Tree& tree, const Record& object, const RemoteChart&
        .address = chart.address,
        .version = chart.version,
        .subject = fmt::format("{} (the chart {} is not in this repository)", unit.name, name),
-       .next_step = can_pull ? fmt::format("run `helm pull {}{} --untar --untardir {}`", where,
-                                           version, folder.string())
+       .next_step = can_pull ? fmt::format("run `helm pull {}{} --untar --untardir {}`{}", where,
+                                           version, folder.string(), masked)
                              : kExportCluster});
 }
 

@@ -199,9 +199,10 @@ class Overlay {
       return true;
     }
     if (is_remote(reference)) {
-      const std::string address = reference.substr(0, reference.find('?'));
-      result_.gaps.push_back({"the remote resource " + public_source(address), command(), workloads,
-                              is_platform_chart(address)});
+      const std::string shown = public_source(reference);
+      const std::string address = shown.substr(0, shown.find('?'));
+      result_.gaps.push_back(
+          {"the remote resource " + address, command(), workloads, is_platform_chart(address)});
       const Path file = kustomization_in(folder);
       result_.gaps.back().remote = {reference, tree_.shown(file),
                                     line_with(content_of(file), reference)};
@@ -362,14 +363,14 @@ class Overlay {
     }
   }
 
-  // They may change what was not read, which no rendered object shows.
+  // They may change what was not read, which no rendered object shows. So may any selector.
   void note_unmatched_patches(const Path& folder, const Json& document) {
     for (Patch& patch : patches_of(tree_, folder, document)) {
       bool is_matched = false;
       for (std::size_t i = first_patched_; i < result_.objects.size(); ++i) {
         const Record& object = result_.objects[i];
         is_matched |= words::is_one_of(patch.kind, {"", kind_of(object)}) &&
-                      words::is_one_of(patch.name, {"", name_of(object), final_names_[i]});
+                      words::is_one_of(patch.name, {name_of(object), final_names_[i]});
       }
       if (!is_matched) result_.gaps.back().patches.push_back(std::move(patch));
     }

@@ -31,6 +31,8 @@ class Addresses(Gate):
         for other in (ADDRESS.replace("v1", "v2"), ADDRESS.replace(TOKEN, TOKEN[::-1])):
             self.assertEqual(self.compare(files(ADDRESS), files(other)), [("NOT_JUDGED", "address")])
             self.assertEqual(self.result["changes"][0]["location"]["line"], line)
+        pinned = ADDRESS.replace(TOKEN, TOKEN[::-1])
+        self.assertEqual(self.compare(files(ADDRESS, pinned), files(pinned, ADDRESS)), [])
         self.assertEqual(self.compare(files(ADDRESS), files()), [("NOT_JUDGED", "")])
         self.assertEqual(self.compare(files(), files(ADDRESS)), [("NOT_JUDGED", "")])
 
@@ -39,18 +41,20 @@ class Addresses(Gate):
 
     @unittest.skipUnless(shutil.which("kustomize"), "kustomize is not installed")
     def test_a_patch_for_what_is_not_on_disk(self):
-        def patched(count=3, port=80, size=3):
+        def patched(count=3, port=80, size=3, selected=3):
             files = overlay(ADDRESS)
             files["kustomization.yaml"] += (
                 "patches:\n- path: settings.yaml\n- target: {kind: Deployment, name: proxy}\n"
                 f"  patch: '- {{op: replace, path: /spec/replicas, value: {count}}}'\n"
+                "- target: {kind: Deployment, labelSelector: app=proxy}\n"
+                f"  patch: '- {{op: replace, path: /spec/replicas, value: {selected}}}'\n"
                 "- target: {kind: Deployment, name: web}\n"
                 f"  patch: '- {{op: add, path: /spec/unheard, value: {port}}}'\n")
             return files | {"settings.yaml": f"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: proxy}}, data: {{size: '{size}'}}}}"}
 
         self.assertEqual(self.compare(patched(), patched()), [])
         for change, resource in (({"count": 1}, "patch for Deployment/proxy"), ({"size": 1}, "patch for ConfigMap/proxy"),
-                                 ({"port": 81}, "Deployment/web")):
+                                 ({"selected": 0}, "patch for Deployment/*"), ({"port": 81}, "Deployment/web")):
             self.assertEqual([kind for kind, _ in self.compare(patched(), patched(**change))], ["NOT_JUDGED"])
             self.assertEqual(self.result["changes"][0]["location"]["resource"], resource)
 
@@ -64,6 +68,7 @@ class Addresses(Gate):
     def test_an_included_compose_file(self):
         self.check(project, 2)
         self.assertEqual(self.compare(project(), project("gone.yaml")), [("NOT_JUDGED", "")])
+        self.assertEqual(self.compare(project("gone.yaml"), project("./gone.yaml")), [])
 
     def test_the_version_of_a_terragrunt_module(self):
         def live(source):

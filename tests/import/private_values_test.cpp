@@ -123,11 +123,14 @@ TEST(PrivateValues, LeaveOrdinarySourcesAlone) {
         "oci://registry-1.docker.io/bitnamicharts/postgresql", "oci://ghcr.io/bjw-s-labs/helm",
         "https://k8s-at-home.com/charts/", "https://oauth2-proxy.github.io/manifests",
         "git@github.com:kubernetes/kube-state-metrics.git", "https://example.org:8443/s3/v1.2.3",
-        "github.com/kubernetes-sigs/kustomize//examples/helloWorld", "charts", ""}) {
+        "github.com/kubernetes-sigs/kustomize//examples/helloWorld",
+        "https://example.org/base@v1/all.yaml", "charts", ""}) {
     EXPECT_EQ(public_source(address), address);
   }
   EXPECT_EQ(public_source("https://me:pw@example.org/k3Zr9QxT7bW2mN8v/helm/?k=v"),
-            "https://example.org/*/helm/?***");
+            "https://example.org/*/helm/?*");
+  EXPECT_EQ(public_source("https://me:hunter?x@example.org/base"), "https://example.org/base");
+  EXPECT_EQ(public_source("me:hunter@example.org/base").find("hunter"), std::string::npos);
 }
 
 TEST(PrivateValues, IncludeNearlyAllRandomTokens) {
