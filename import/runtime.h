@@ -78,6 +78,7 @@ struct Runtime {
   ClusterRole cluster_role = ClusterRole::none;
   bool asks_cluster_dns = false;
   std::set<std::string> needed_to_start = {};  // webhooks and registries
+  bool has_readiness_probe = false;            // `health_check` comes from one
   std::string node_loss_check = {};    // the `health_check` that applies when whole nodes fail
   std::string machine = {};            // that all replicas share, as those of a Compose project do
   std::string other_environment = {};  // that has its address, and was not read

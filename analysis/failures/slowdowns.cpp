@@ -9,6 +9,7 @@
 #include <string>
 
 #include "analysis/failures/dependencies.h"
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/workload/workload.h"
@@ -19,8 +20,7 @@ namespace chokepoint::sim {
 namespace {
 
 bool checks_remove_replicas(const v1::Component& spec) {
-  const bool has_probe = spec.scheduling().readiness() && !spec.has_standby();
-  return has_replicas(spec) && (spec.replicas().most() > 1 || has_probe) &&
+  return has_replicas(spec) && (spec.replicas().most() > 1 || checks_remove_only_replica(spec)) &&
          !spec.health_check().disabled();
 }
 

@@ -70,6 +70,7 @@ void add_health_check(const Json& container, const char* grace, Component& compo
     component.runtime.node_loss_check = fmt::format("{{node_grace: {}}}", grace);
     return;
   }
+  component.runtime.has_readiness_probe |= readiness.is_object();
   const Probe probe(readiness.is_object() ? readiness : liveness);
   const bool waits_in_line = liveness.contains("httpGet") || liveness.contains("grpc");
   const std::string check =

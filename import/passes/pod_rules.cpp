@@ -97,6 +97,14 @@ void share_machine(Component& component) {
     write_rules({.node = component.runtime.machine, .scheduling_lines = {service}}, component);
 }
 
+// A readiness probe takes even an only pod out of its Service.
+void remove_unready_pod(Component& component) {
+  const auto check = component.fields.find("health_check");
+  if (!component.runtime.has_readiness_probe || check == component.fields.end()) return;
+  std::string& map = check->second.value;
+  if (map.ends_with('}')) map.insert(map.size() - 1, ", removes_only_replica: true");
+}
+
 }  // namespace
 
 void add_pod_rules(Facts& facts) {
@@ -110,6 +118,7 @@ void add_pod_rules(Facts& facts) {
     const bool is_balanced = has_copies && !component.fields.contains("quorum");
     if (is_balanced && rules.is_apart && !component.runtime.node_loss_check.empty())
       component.fields["health_check"].value = component.runtime.node_loss_check;
+    if (most_replicas(component) == 1 && !has_copies) remove_unready_pod(component);
   }
 }
 

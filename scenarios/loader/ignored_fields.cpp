@@ -16,6 +16,7 @@
 #include "scenarios/loader/path.h"
 #include "scenarios/loader/remarks.h"
 #include "scenarios/model/deliveries.h"
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/lost_replicas.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/replicas.h"
@@ -106,7 +107,7 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
      "changes nothing, because 'one_of' alone has no replicas", kAddReplicas},
     {"health_check.every health_check.misses health_check.timeout health_check.deep "
      "health_check.connect_timeout health_check.hits health_check.queued health_check.restarts "
-     "health_check.node_grace",
+     "health_check.node_grace health_check.removes_only_replica",
      [](const FieldOwner& c) { return c.spec.health_check().disabled(); },
      "has no checks to act on beside 'disabled'", kRemoveField},
     {"bypass_after", [](const FieldOwner& c) { return !c.spec.fail_open(); },
@@ -116,6 +117,9 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
      [](const FieldOwner& c) { return !c.gets_requests || !is_bypassed_by_replica(c.spec); },
      "does not apply beside 'one_of', 'members', 'queue', 'leases' or 'called: false'",
      kRemoveField},
+    {"health_check.removes_only_replica",
+     [](const FieldOwner& c) { return c.spec.replicas().least() > 1 || c.spec.has_standby(); },
+     "changes nothing with several replicas or a standby", kRemoveField},
     {"health_check.takes_out health_check.hold",
      [](const FieldOwner& c) { return c.spec.one_of().empty(); },
      "changes nothing without 'one_of'", kRemoveField},
@@ -187,7 +191,7 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
      "changes nothing with a single replica", "write 'replicas: 2', or leave it out"},
     {"health_check",
      [](const FieldOwner& c) {
-       return c.is_single() && !c.spec.scheduling().readiness() && !c.acts_on_checks() &&
+       return c.is_single() && !checks_remove_only_replica(c.spec) && !c.acts_on_checks() &&
               c.has_checks();
      },
      "changes nothing with a single replica, which callers keep calling",

@@ -26,4 +26,9 @@ inline double wait_before_restart(const v1::RestartBackoff& backoff, double earl
   return std::min(backoff.max(), backoff.first() * std::pow(factor, earlier));
 }
 
+// With a standby, the takeover decides instead.
+inline bool checks_remove_only_replica(const v1::Component& spec) {
+  return spec.health_check().removes_only_replica() && !spec.has_standby();
+}
+
 }  // namespace chokepoint

@@ -312,10 +312,8 @@ void Replica::check_health() {
     return until_next() + (check.misses() - 1) * check.every() +
            missed_check_takes(check, refuses());
   };
-  // A single one is asked whatever checks say, if there is nobody to replace it. But a stated
-  // readiness probe removes even an only pod, unless a standby's takeover decides.
-  const bool has_probe = spec.scheduling().readiness() && !spec.has_standby();
-  const bool is_single = component_.replicas().size() < 2 && !has_probe;
+  // A single one is asked whatever checks say, if there is nobody to replace it.
+  const bool is_single = component_.replicas().size() < 2 && !checks_remove_only_replica(spec);
   const bool is_alone = (is_single || has_plain_shards(spec)) && !replaces_replicas(spec);
   const bool seems_ready = is_new_ && !waits_for_readiness(spec) && is_powered();
   const bool answers = (time <= check.timeout() && !is_overloaded_) || is_alone || seems_ready;

@@ -119,6 +119,20 @@ TEST(ImportNodes, ReadsStrategiesAndReadiness) {
             "{moves_after: 350s, readiness: false}");
 }
 
+TEST(ImportNodes, LetsOnlyAReadinessProbeRemoveAnOnlyPod) {
+  const auto removes = [](int replicas, const std::string& probes) {
+    const Drafted drafted(object("apps/v1", "Deployment", "web",
+                                 "spec: {replicas: " + std::to_string(replicas) +
+                                     ", template: {spec: {containers: [{image: web, " + probes +
+                                     "}]}}}"));
+    return drafted.field("web", "health_check").find("removes_only_replica: true") !=
+           std::string::npos;
+  };
+  EXPECT_TRUE(removes(1, "readinessProbe: {grpc: {}}"));
+  EXPECT_FALSE(removes(2, "readinessProbe: {grpc: {}}"));
+  EXPECT_FALSE(removes(1, "startupProbe: {grpc: {}}, livenessProbe: {grpc: {}}"));
+}
+
 TEST(ImportNodes, FollowsTolerationsAndRunningPods) {
   const std::string toleration = "tolerations: [{key: node.kubernetes.io/unreachable";
   EXPECT_EQ(scheduling_of(toleration + ", tolerationSeconds: 10}]"), "{moves_after: 60s}");
