@@ -116,7 +116,8 @@ TEST(ImportCluster, ReadsAllThreeProbes) {
   const Drafted patient(app("web", 1,
                             "readinessProbe: {periodSeconds: 1, failureThreshold: 120}, "
                             "startupProbe: {failureThreshold: 30}"));
-  EXPECT_EQ(patient.field("web", "health_check"), "{every: 2s, misses: 60, timeout: 1s}");
+  EXPECT_EQ(patient.field("web", "health_check"),
+            "{every: 2s, misses: 60, timeout: 1s, removes_only_replica: true}");
   EXPECT_EQ(patient.field("web", "startup"), "");  // a limit is no start time
   EXPECT_EQ(
       Drafted(app("web", 1, "startupProbe: {initialDelaySeconds: 90}")).field("web", "startup"),
