@@ -112,8 +112,8 @@ def main() -> int:
             prefix = ["sudo"]
         # Only the tests of chokepoint_share_runs use the cache of runs, which starts empty. Root needs none.
         cache = [] if options.system else [f"XDG_CACHE_HOME={home}/.cache"]
-        code = subprocess.run([*prefix, *WITH_RENDERERS, "env", "PYTHONDONTWRITEBYTECODE=1", "CHOKEPOINT_CACHE=off", *cache, *CTEST,
-                               "--output-junit", str(report),
+        code = subprocess.run([*prefix, *WITH_RENDERERS, "env", "PYTHONDONTWRITEBYTECODE=1", "CHOKEPOINT_CACHE=off",
+                               *cache, *CTEST, "--output-junit", str(report),
                                *excluding(arguments, list(excluded))], cwd=folder, check=False).returncode
 
     skipped = skipped_by_reason(report) if report.exists() else {}

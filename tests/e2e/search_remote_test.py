@@ -50,7 +50,8 @@ class Addresses(Gate):
                 f"  patch: '- {{op: replace, path: /spec/replicas, value: {selected}}}'\n"
                 "- target: {kind: Deployment, name: web}\n"
                 f"  patch: '- {{op: add, path: /spec/unheard, value: {port}}}'\n")
-            return files | {"settings.yaml": f"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: proxy}}, data: {{size: '{size}'}}}}"}
+            settings = f"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: proxy}}, data: {{size: '{size}'}}}}"
+            return files | {"settings.yaml": settings}
 
         self.assertEqual(self.compare(patched(), patched()), [])
         for change, resource in (({"count": 1}, "patch for Deployment/proxy"), ({"size": 1}, "patch for ConfigMap/proxy"),
