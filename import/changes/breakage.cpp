@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <tuple>
 
+#include "import/changes/listing.h"
 #include "import/lines/locator.h"
 
 namespace chokepoint::import::changes {
