@@ -52,19 +52,16 @@ Matching::Matching(const Revision& before, const Revision& after) {
   for (const auto& [key, olds] : old_) {
     const auto news = new_.find(key);
     if (news == new_.end()) continue;
-    // Among several with one key, those that are unchanged belong together, in any order.
-    for (const Declaration* old : olds) {
-      if (olds.size() + news->second.size() == 2) break;
-      const auto same = std::ranges::find_if(news->second, [&](const Declaration* one) {
-        return is_added(*one) && one->scope == old->scope && one->value == old->value;
-      });
-      if (same != news->second.end()) join(*old, **same);
-    }
-    // Then in the same scope. What is left has moved to another one.
-    for (const bool wants_scope : {true, false}) {
+    // Unchanged ones first, so that their order does not matter. Then those in the same scope; the
+    // rest have moved to another one.
+    enum class Equal { value, scope, key };
+    const bool has_choice = olds.size() > 1 || news->second.size() > 1;
+    for (const Equal wanted : {Equal::value, Equal::scope, Equal::key}) {
+      if (wanted == Equal::value && !has_choice) continue;
       for (const Declaration* old : olds) {
         const auto same = std::ranges::find_if(news->second, [&](const Declaration* one) {
-          return is_added(*one) && (!wants_scope || one->scope == old->scope);
+          return is_added(*one) && (wanted == Equal::key || one->scope == old->scope) &&
+                 (wanted != Equal::value || one->value == old->value);
         });
         if (!successors_.contains(old) && same != news->second.end()) join(*old, **same);
       }
