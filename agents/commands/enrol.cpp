@@ -43,7 +43,7 @@ bool file_exists(const fs::path& path) {
 Result<std::string> interface_section(const EnrolArguments& arguments) {
   if (arguments.interface == "none") {
     if (!arguments.peers.empty())
-      fmt::print(stderr, "warning: --peers has no effect, because --interface is 'none'\n");
+      fmt::print(stderr, "warning: --peers has no effect with --interface none\n");
     return std::string();
   }
   std::vector<std::string> names;
@@ -184,8 +184,7 @@ Result<v1::AgentConfig> renew(const EnrolArguments& arguments, const v1::Bundle&
   const auto folder = [](const fs::path& one) { return (one / "").lexically_normal(); };
   if (!arguments.state.empty() &&
       folder(fs::absolute(arguments.state)) != folder(path.parent_path() / config.state())) {
-    fmt::print(stderr,
-               "warning: --state has no effect without --replace; the agent keeps its folder\n");
+    fmt::print(stderr, "warning: --state has no effect without --replace\n");
   }
   std::vector<EnrolledFile> files =
       certificate_files(bundle, config.controller(), path.parent_path());

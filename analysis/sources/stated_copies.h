@@ -21,7 +21,7 @@ bool is_judged_by_files(const v1::Scenario& design);
 bool asks_for_copies(const v1::Scenario& design, const std::string& name);
 
 // Its replicas are a provider's nodes, one in each zone, as for a balancer or NAT gateways. They
-// only pass requests on, so they are no copy of a service or a store.
+// only forward requests, so they do not make a service or a store redundant.
 bool has_node_per_zone(const v1::Component& spec);
 
 // They run one copy of it, in one zone at a time. A guessed count of one counts too.

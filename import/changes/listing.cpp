@@ -73,7 +73,8 @@ std::string without_comments(const std::string& content) {
   return kept;
 }
 
-// Of files that are not on disk, only the address can be compared. Its query selects a version.
+// For a remote source, the gate compares only the address. The key omits the query, which selects
+// a version.
 void list_remote(const std::string& address, const std::string& file, std::uint32_t line,
                  Revision& revision) {
   const std::string shown = public_source(address);

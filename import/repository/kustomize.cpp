@@ -363,7 +363,7 @@ class Overlay {
     }
   }
 
-  // They may change what was not read, which no rendered object shows. So may any selector.
+  // A patch that names no local object may change a remote one, so the gate must list it.
   void note_unmatched_patches(const Path& folder, const Json& document) {
     for (Patch& patch : patches_of(tree_, folder, document)) {
       bool is_matched = false;
