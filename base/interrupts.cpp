@@ -1,8 +1,11 @@
 #include "base/interrupts.h"
 
+#include <dirent.h>
+#include <fcntl.h>
 #include <unistd.h>
 
 #include <atomic>
+#include <string_view>
 
 #include "base/assert.h"
 
@@ -13,6 +16,7 @@ constexpr std::size_t kMostPaths = 64;
 
 // A signal handler may read lock-free atomics and call unlink(2), rmdir(2), write(2) and _exit(2).
 std::array<std::atomic<const char*>, kMostPaths> g_unfinished{};
+std::array<std::atomic<bool>, kMostPaths> g_is_tree{};
 static_assert(std::atomic<const char*>::is_always_lock_free);
 
 std::size_t take_slot(const char* path) {
@@ -23,12 +27,35 @@ std::size_t take_slot(const char* path) {
   assertion_failed("slot", "more unfinished files at once than this program writes");
 }
 
+// Uses only system calls, because readdir(3) allocates. It follows no link.
+void remove_tree(int parent, const char* name) {
+  if (unlinkat(parent, name, 0) == 0) return;
+  const int folder = openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+  if (folder < 0) return;
+  alignas(dirent64) std::array<char, 1024> entries{};
+  for (ssize_t size = 0; (size = getdents64(folder, entries.data(), entries.size())) > 0;) {
+    for (ssize_t offset = 0; offset < size;) {
+      const auto* entry = reinterpret_cast<const dirent64*>(entries.data() + offset);
+      offset += entry->d_reclen;
+      if (const std::string_view inner = entry->d_name; inner != "." && inner != "..")
+        remove_tree(folder, entry->d_name);
+    }
+  }
+  close(folder);
+  unlinkat(parent, name, AT_REMOVEDIR);
+}
+
 }  // namespace
 
 void remove_unfinished() {
-  for (auto path = g_unfinished.rbegin(); path != g_unfinished.rend(); ++path) {
-    const char* unfinished = path->load();
-    if (unfinished != nullptr && unlink(unfinished) != 0) rmdir(unfinished);
+  for (std::size_t slot = kMostPaths; slot-- > 0;) {
+    const char* unfinished = g_unfinished[slot].load();
+    if (unfinished == nullptr) continue;
+    if (g_is_tree[slot]) {
+      remove_tree(AT_FDCWD, unfinished);
+    } else if (unlink(unfinished) != 0) {
+      rmdir(unfinished);
+    }
   }
 }
 
@@ -39,10 +66,15 @@ sigset_t interruptions() {
   return set;
 }
 
-RemovedOnInterrupt::RemovedOnInterrupt(const std::filesystem::path& path)
-    : path_(path.string()), slot_(take_slot(path_.c_str())) {}
+RemovedOnInterrupt::RemovedOnInterrupt(const std::filesystem::path& path, Extent extent)
+    : path_(path.string()), slot_(take_slot(path_.c_str())) {
+  g_is_tree[slot_] = extent == Extent::tree;
+}
 
-RemovedOnInterrupt::~RemovedOnInterrupt() { g_unfinished[slot_] = nullptr; }
+RemovedOnInterrupt::~RemovedOnInterrupt() {
+  g_is_tree[slot_] = false;
+  g_unfinished[slot_] = nullptr;
+}
 
 InterruptsHeld::InterruptsHeld() {
   const sigset_t set = interruptions();

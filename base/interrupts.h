@@ -16,10 +16,13 @@ sigset_t interruptions();
 // Removes the paths of all RemovedOnInterrupt objects. Async-signal-safe.
 void remove_unfinished();
 
-// While this lives, an interruption removes the file or the empty folder at `path`.
+// While this lives, an interruption removes the file or the empty folder at `path`. With
+// `Extent::tree`, it removes the folder with all its content.
 class RemovedOnInterrupt {
  public:
-  explicit RemovedOnInterrupt(const std::filesystem::path& path);
+  enum class Extent : bool { entry, tree };
+
+  explicit RemovedOnInterrupt(const std::filesystem::path& path, Extent extent = Extent::entry);
   ~RemovedOnInterrupt();
   RemovedOnInterrupt(const RemovedOnInterrupt&) = delete;
   RemovedOnInterrupt& operator=(const RemovedOnInterrupt&) = delete;

@@ -17,6 +17,7 @@ namespace {
 namespace fs = std::filesystem;
 
 thread_local Border* g_border = nullptr;
+thread_local std::function<bool(const fs::path&)> g_omits;
 
 // A file that reports how much of it has been read.
 class ProgressFile : public std::istream {
@@ -79,6 +80,12 @@ Border::Border(const std::vector<fs::path>& readable, const Replacements* replac
 Border::~Border() { g_border = outer_; }
 
 std::set<fs::path> Border::take_refused() { return std::exchange(refused_, {}); }
+
+ListingFilter::ListingFilter(std::function<bool(const fs::path&)> omits) {
+  g_omits = std::move(omits);
+}
+
+ListingFilter::~ListingFilter() { g_omits = nullptr; }
 
 bool is_inside(const fs::path& path) {
   if (g_border == nullptr) return false;
@@ -153,6 +160,10 @@ Result<std::vector<fs::path>> list_entries(const fs::path& folder) {
     entries.push_back(entry->path());
   }
   if (error) return not_opened(folder, Code::unavailable, "cannot be read: " + error.message());
+  if (g_omits) {
+    const fs::path real = real_path(folder);
+    std::erase_if(entries, [&](const fs::path& entry) { return g_omits(real / entry.filename()); });
+  }
   std::ranges::sort(entries);
   return entries;
 }

@@ -50,6 +50,16 @@ class Border {
   const Replacements* replacements_;
 };
 
+// While it lives, the listings of this thread omit the entries for which `omits` is true. It gets
+// them below the real path of their folder. Such a file can still be opened by its name.
+class ListingFilter {
+ public:
+  explicit ListingFilter(std::function<bool(const std::filesystem::path&)> omits);
+  ~ListingFilter();
+  ListingFilter(const ListingFilter&) = delete;
+  ListingFilter& operator=(const ListingFilter&) = delete;
+};
+
 // Whether the path is inside the border, after following all links. It need not exist.
 bool is_inside(const std::filesystem::path& path);
 // The same, but a refusal is recorded, so that the user learns of it.

@@ -19,23 +19,6 @@ bool has_any_entry(const std::filesystem::path& folder, words::WordList names) {
   });
 }
 
-// Whether there is evidence that the entry deploys nothing.
-bool is_ignored_entry(const std::filesystem::path& folder, const std::string& name) {
-  if (name.starts_with('.')) {
-    return !words::is_one_of(name, {".k8s", ".kubernetes", ".helm", ".chart", ".kustomize",
-                                    ".deploy", ".deployment", ".infra", ".infrastructure"});
-  }
-  if (name == "vendor") {
-    return has_any_entry(folder, {"go.mod", "composer.json", "Gemfile", "Cargo.toml",
-                                  "jsonnetfile.json", "vendor/modules.txt"});
-  }
-  if (name.starts_with("asset.")) {  // cdk.out also has a file of that name
-    return folder.filename() == "cdk.out" || has_any_entry(folder, {"cdk.out", "manifest.json"});
-  }
-  if (name == "venv") return has_any_entry(folder, {"venv/pyvenv.cfg"});
-  return words::is_one_of(name, {"node_modules", "site-packages", "__pycache__"});
-}
-
 bool is_sample_folder(const std::filesystem::path& folder) {
   return words::is_one_of(folder.filename().string(),
                           {"test", "tests", "testdata", "__tests__", "e2e", "fixtures", "example",
@@ -92,6 +75,22 @@ void walk_folder(const std::filesystem::path& top, const std::filesystem::path& 
 }
 
 }  // namespace
+
+bool is_ignored_entry(const std::filesystem::path& folder, const std::string& name) {
+  if (name.starts_with('.')) {
+    return !words::is_one_of(name, {".k8s", ".kubernetes", ".helm", ".chart", ".kustomize",
+                                    ".deploy", ".deployment", ".infra", ".infrastructure"});
+  }
+  if (name == "vendor") {
+    return has_any_entry(folder, {"go.mod", "composer.json", "Gemfile", "Cargo.toml",
+                                  "jsonnetfile.json", "vendor/modules.txt"});
+  }
+  if (name.starts_with("asset.")) {  // cdk.out also has a file of that name
+    return folder.filename() == "cdk.out" || has_any_entry(folder, {"cdk.out", "manifest.json"});
+  }
+  if (name == "venv") return has_any_entry(folder, {"venv/pyvenv.cfg"});
+  return words::is_one_of(name, {"node_modules", "site-packages", "__pycache__"});
+}
 
 FolderListing list_folder(const std::filesystem::path& folder) {
   FolderListing listing;

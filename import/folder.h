@@ -23,6 +23,9 @@ FolderListing list_folder(const std::filesystem::path& folder);
 // The files of that listing outside an import, wherever links lead. Show nothing of their text.
 FolderListing::Paths files_below(const std::filesystem::path& folder);
 
+// Whether there is evidence that the entry deploys nothing.
+bool is_ignored_entry(const std::filesystem::path& folder, const std::string& name);
+
 // Whether each folder in a folder of this name is an environment: "overlays", "envs", ...
 bool holds_environments(const std::string& name);
 

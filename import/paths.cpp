@@ -14,14 +14,13 @@
 #include <utility>
 
 #include "base/escape.h"
-#include "base/landlock.h"
 #include "base/shell.h"
 #include "import/call_list.h"
 #include "import/changes/listing.h"
 #include "import/draft.h"
 #include "import/encrypted.h"
 #include "import/file_kind.h"
-#include "import/named_paths.h"
+#include "import/path_reader.h"
 #include "import/read_file.h"
 #include "import/repository/repository.h"
 #include "import/resolver.h"
@@ -96,10 +95,11 @@ class PathReader {
     mark_other_environments();
     add_refusals();
     const std::size_t components = result_.facts.components.size() + result_.facts.parties.size();
-    if (components == 0 && !unconverted_.empty() && (gaps_.empty() || folder_.empty()))
-      return first_unconverted();
+    const bool has_only_unconverted =
+        components == 0 && !unconverted_.empty() && (gaps_.empty() || folder_.empty());
     add_unconverted();
     finish_listing();
+    if (has_only_unconverted) return first_unconverted();
     if (Status enough =
             repository::check_coverage(gaps_, components, folder_, result_.other_commands);
         !enough && (!options_.accepts_gaps || components == 0)) {
@@ -160,6 +160,7 @@ class PathReader {
     }
     revision.files.insert(result_.read.begin(), result_.read.end());
     changes::list_acceptances(revision);
+    revision.is_complete = true;
   }
 
   static std::string refusal_of(const std::vector<std::string>& names) {
@@ -341,7 +342,10 @@ class PathReader {
   Status skip(const std::string& path, const Rejection& rejection) {
     switch (rejection.kind) {
       case Rejection::Kind::broken:
-        if (!loose_.contains(path) || loose_.at(path).is_central) return rejection.error;
+        if (!loose_.contains(path) || (loose_.at(path).is_central && !options_.compares_files))
+          return rejection.error;
+        if (loose_.at(path).is_central)
+          changes::list_invalid({{path, rejection.error}}, *options_.listing);
         gaps_.push_back({fmt::format("{} ({})", path, rejection.error.message),
                          rejection.error.hint, 1, loose_.at(path).is_minor});
         break;
@@ -456,40 +460,15 @@ class PathReader {
   std::set<std::filesystem::path> refused_;         // by the border
 };
 
-// A gate reads the rest as if the encrypted files were empty. A review would mislead without them.
-Result<Imported> read_around_encrypted(const std::vector<std::string>& paths, Reading reading,
-                                       const repository::Options& options,
-                                       const std::vector<std::filesystem::path>& readable) {
-  constexpr std::size_t kMostRounds = 20;  // an error names only one file
-  std::set<std::string> blanked;
-  Result<Imported> imported = Imported();
-  for (std::size_t round = 0; round < kMostRounds; ++round) {
-    Border border(readable, &reading.replacements);
-    PathReader reader(border, reading, options);
-    imported = reader.read(paths);
-    if (!imported) imported = with_encryption_as_cause(imported.error());
-    const std::set<std::string> files = reader.encrypted_gaps(imported);
-    if (files.empty() || !options.is_gate) break;
-    for (const std::string& file : files)
-      reading.replacements[real_path(file)] = extension_of(file) == ".json" ? "{}" : "";
-    blanked.insert(files.begin(), files.end());
-  }
-  const Border border(readable);
-  if (options.listing) changes::list_encrypted(blanked, *options.listing);
-  return imported;
-}
-
 }  // namespace
 
-Result<Imported> read_paths(const std::vector<std::string>& paths, const Reading& reading,
-                            const repository::Options& options) {
-  const Result<std::vector<std::filesystem::path>> readable = readable_paths(paths, options);
-  if (!readable) return readable.error();
-  Result<Imported> imported = Imported();
-  run_limited(ReadLimit(*readable),
-              [&] { imported = read_around_encrypted(paths, reading, options, *readable); });
-  if (options.listing) options.listing->readable = *readable;
-  return imported;
+Attempt read_paths_once(const std::vector<std::string>& paths, Border& border,
+                        const Reading& reading, const repository::Options& options) {
+  PathReader reader(border, reading, options);
+  Result<Imported> imported = reader.read(paths);
+  if (!imported) imported = with_encryption_as_cause(imported.error());
+  std::set<std::string> encrypted = reader.encrypted_gaps(imported);
+  return {std::move(imported), std::move(encrypted)};
 }
 
 }  // namespace chokepoint::import

@@ -56,7 +56,14 @@ class AcceptedRisk {
     // A broken change needs an acceptance of its own; one for the component does not cover it.
     if (change.change_class() == v1::CHANGE_CLASS_BROKEN)
       return !is_old && (is_at(change.location()) || names_resource(change.location()));
-    return is_at(change.location()) || names_resource(change.location()) ||
+    const auto is_here = [&](const v1::SourceLine& line) { return is_at(line); };
+    const auto is_of_named_part = [&](const v1::ProtectionChange& one) {
+      return !one.is_worse() || names_resource(one.origin()) || is_at(one.origin());
+    };
+    const bool names_parts = change.is_worse() && !change.protections().empty() &&
+                             std::ranges::all_of(change.protections(), is_of_named_part);
+    return is_at(change.location()) || names_resource(change.location()) || names_parts ||
+           std::ranges::any_of(change.location().lines(), is_here) ||
            (!change.components().empty() && std::ranges::all_of(change.components(), is_named));
   }
 
@@ -122,7 +129,8 @@ void pass_on(v1::SearchReport& report) {
       return finding.has_acceptance();
     };
     if (!change.has_acceptance() && change.change_class() != v1::CHANGE_CLASS_BROKEN &&
-        std::ranges::all_of(change.findings(), is_accepted) && last != nullptr)
+        change.protections().empty() && std::ranges::all_of(change.findings(), is_accepted) &&
+        last != nullptr)
       *change.mutable_acceptance() = *last;
   }
 }
@@ -181,7 +189,9 @@ void apply_acceptances(const v1::Scenario& design, const std::vector<v1::Accepta
     for (v1::SourceChange& change : *result.mutable_changes()) {
       if (change.is_worse() || change.change_class() == v1::CHANGE_CLASS_NOT_JUDGED) apply(change);
     }
-    if (!is_used) *result.add_unmatched_acceptances() = acceptance;
+    // The weakness of an older comment is no part of this change.
+    if (!is_used && written != Written::in_old_comment)
+      *result.add_unmatched_acceptances() = acceptance;
   }
   if (!all.empty()) pass_on(report);
 }

@@ -1,7 +1,6 @@
 #include "analysis/baseline/additions.h"
 
 #include <algorithm>
-#include <vector>
 
 #include "analysis/failures/failures.h"
 #include "scenarios/model/needs.h"
@@ -9,12 +8,18 @@
 namespace chokepoint::sim {
 namespace {
 
-// The pairs of adjacent letters that both names have.
-std::size_t likeness_of_names(const std::string& one, const std::string& other) {
-  std::size_t count = 0;
-  for (std::size_t at = 0; at + 1 < one.size(); ++at)
-    count += other.find(one.substr(at, 2)) != std::string::npos ? 1 : 0;
-  return count;
+// Whether the capability enters a component that the old design has too, by its origin.
+bool enters_old_part(const v1::Scenario& design, const std::string& capability,
+                     const v1::Scenario& old) {
+  const auto is_old = [&](const v1::Need& need) {
+    const auto origin = design.origins().find(need.name());
+    return origin == design.origins().end() ||
+           std::ranges::any_of(old.origins(), [&](const auto& entry) {
+             return entry.second.resource() == origin->second.resource() &&
+                    entry.second.type() == origin->second.type();
+           });
+  };
+  return std::ranges::any_of(design.capabilities().at(capability).needs(), is_old);
 }
 
 }  // namespace
@@ -25,16 +30,15 @@ Additions::Additions(const v1::Scenario& design, const SearchBaseline& baseline,
   // A hand-written capability, or one with an objective, is always compared.
   if (design.origins().empty()) return;
   for (const auto& cuts : report.capabilities()) added_.insert(cuts.capability());
-  std::vector<std::string> gone;
-  for (const auto& cuts : baseline.report.capabilities()) {
-    if (added_.erase(cuts.capability()) == 0) gone.push_back(cuts.capability());
-  }
-  // Each one that is gone may have been renamed.
-  for (const std::string& old : gone) {
-    const auto successor = std::ranges::max_element(
-        added_, {}, [&](const std::string& name) { return likeness_of_names(old, name); });
-    if (successor != added_.end()) added_.erase(successor);
-  }
+  std::size_t gone = 0;
+  for (const auto& cuts : baseline.report.capabilities())
+    gone += added_.erase(cuts.capability()) == 0 ? 1 : 0;
+  // One that is gone may have been renamed. Only origins can rule that out.
+  const bool may_all_be_renamed = !baseline.design || added_.size() <= gone;
+  const auto is_renamed = [&](const std::string& name) {
+    return may_all_be_renamed || enters_old_part(design, name, *baseline.design);
+  };
+  if (gone > 0) std::erase_if(added_, is_renamed);
   for (const auto& [name, capability] : design.capabilities()) {
     if (capability.has_slo()) added_.erase(name);
   }
@@ -57,17 +61,14 @@ std::set<std::string> Additions::capabilities_in(const v1::Finding& finding,
              baseline_.design->components().contains(name) &&
              !relations_.is_surely_needed(name, capability);
     };
-    if (std::ranges::all_of(weak, is_newly_assumed)) names.insert(capability);
+    const auto is_assumed = [&](const std::string& name) {
+      return now.contains(name) && !relations_.is_surely_needed(name, capability);
+    };
+    if (baseline_.has_same_guesses ? std::ranges::any_of(weak, is_assumed)
+                                   : std::ranges::all_of(weak, is_newly_assumed))
+      names.insert(capability);
   }
   return names;
-}
-
-void Additions::note(const v1::Finding& finding, const v1::Harm& harm) {
-  const bool has_added = std::ranges::any_of(
-      harm.capabilities(), [&](const auto& one) { return added_.contains(one.capability()); });
-  weaknesses_.try_emplace(finding.id(), (has_added ? "the new part fails if "
-                                                   : "an assumed call may pass on the harm if ") +
-                                            finding.title());
 }
 
 v1::Harm harm_without(v1::Harm harm, const std::set<std::string>& capabilities) {

@@ -238,7 +238,6 @@ class BaselineGate {
       const std::set<std::string> ignored = additions_.capabilities_in(finding, set.harm());
       const bool is_suspect = is_worse(harm_without(set.harm(), ignored), known);
       const bool is_higher = is_worse(set.harm(), known);
-      if (is_higher && !is_suspect) additions_.note(finding, set.harm());
       is_compared = is_compared || is_higher || before.has_harm();
       const bool is_unclear =
           before.has_harm() && early_ends_.needs_rerun(finding, set.harm(), before.harm());
@@ -434,8 +433,7 @@ class BaselineGate {
           "The baseline lists no protections, so an older backup, or a second cause of a known "
           "weakness, may be hidden. Store a new baseline.");
     }
-    settle_accounts(design_, baseline_, removed, additions_.weaknesses(), add_new_unknowns(result),
-                    report_);
+    settle_accounts(design_, baseline_, removed, add_new_unknowns(result), report_);
   }
 
   const v1::Scenario& design_;

@@ -18,10 +18,8 @@ struct SearchBaseline {
   std::optional<v1::Scenario> design = {};  // absent for a stored result
   // The design in the `stored_runs` of a stored result. It finishes the runs that ended early.
   std::optional<v1::Scenario> simulated = {};
-  // What differs between the files of both designs; absent unless both were imported.
-  std::optional<std::vector<v1::SourceChange>> changes = {};
-  std::vector<v1::Acceptance> accepted = {};          // by comments in the new files
-  std::vector<v1::Acceptance> accepted_earlier = {};  // by comments in the old files
+  std::vector<v1::Acceptance> accepted = {};  // by comments in the new files
+  bool has_same_guesses = false;              // so harm that passes a guessed call is not compared
   bool fails_on_unjudged = false;
 };
 
@@ -30,10 +28,6 @@ struct SearchBaseline {
 // Errors: those of search; a baseline with another min_outage (Code::conflict).
 Status compare_with_baseline(const v1::Scenario& design, const SearchBaseline& baseline,
                              const SearchOptions& options, v1::SearchReport& report);
-
-// The report on files that do not render, and so give no design.
-v1::SearchReport report_on_broken_files(const std::string& scenario,
-                                        const SearchBaseline& baseline);
 
 // It is new or worse, even if the team accepts it.
 bool is_regression(const v1::Finding& finding);

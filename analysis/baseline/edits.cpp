@@ -1,6 +1,8 @@
 #include "analysis/baseline/edits.h"
 
-#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <string>
 #include <tuple>
 
 namespace chokepoint::sim {
@@ -12,31 +14,36 @@ bool is_module_update(const v1::SourceChange& change) {
          (change.attribute() == "source" || change.attribute() == "version");
 }
 
-bool is_same_edit(const v1::SourceChange& one, const v1::SourceChange& other) {
-  const auto verdict = [](const v1::SourceChange& change) {
-    return std::tuple(change.change_class(), change.is_worse(), change.text(), change.action(),
-                      change.has_acceptance(), change.attribute().empty());
-  };
-  const v1::Origin& here = one.location();
-  const v1::Origin& there = other.location();
-  const bool shares_line =
-      here.line() > 0 && here.line() == there.line() && here.file() == there.file();
-  const bool updates_modules =
-      is_module_update(one) && is_module_update(other) && one.attribute() == other.attribute();
-  return ((shares_line && here.resource() != there.resource()) || updates_modules) &&
-         verdict(one) == verdict(other);
+// Changes can be one edit only if this is equal.
+auto key_of_edit(const v1::SourceChange& change) {
+  const v1::Origin& place = change.location();
+  const bool updates_module = is_module_update(change);
+  return std::tuple(change.change_class(), change.is_worse(), change.text(), change.action(),
+                    change.has_acceptance(), change.attribute().empty(),
+                    updates_module ? change.attribute() : place.file(),
+                    updates_module ? 0 : place.line());
 }
 
 }  // namespace
 
 std::vector<SharedEdit> edits_of(const v1::BaselineComparison& result) {
+  // A further change of the same resource at one line is a further edit.
+  struct AtOneLine {
+    std::vector<std::size_t> edits;
+    std::map<std::string, std::size_t> counts;  // by resource
+  };
+  std::map<decltype(key_of_edit({})), AtOneLine> lines;
   std::vector<SharedEdit> edits;
   for (const v1::SourceChange& change : result.changes()) {
-    const auto same = std::ranges::find_if(edits, [&](const SharedEdit& edit) {
-      return std::ranges::all_of(
-          edit, [&](const v1::SourceChange* one) { return is_same_edit(*one, change); });
-    });
-    (same == edits.end() ? edits.emplace_back() : *same).push_back(&change);
+    AtOneLine& line = lines[key_of_edit(change)];
+    const bool has_line = change.location().line() > 0 || is_module_update(change);
+    const std::size_t turn =
+        has_line ? line.counts[change.location().resource()]++ : line.edits.size();
+    if (turn == line.edits.size()) {
+      line.edits.push_back(edits.size());
+      edits.emplace_back();
+    }
+    edits[line.edits[turn]].push_back(&change);
   }
   return edits;
 }

@@ -27,7 +27,6 @@
 #include "cli/files/system_files.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/signals.h"
-#include "import/changes/revision.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint::cli {
@@ -57,6 +56,7 @@ Exit show_unfinished(const std::vector<v1::SearchReport>& reports, SearchArgumen
       !std::exchange(arguments.baseline, "").empty())
     notice += "; it was not compared with the baseline";
   const bool is_piped_file = arguments.sarif == "-" || arguments.patch == "-";
+  arguments.annotations.clear();
   if (!std::exchange(arguments.patch, "").empty()) notice += "; no patch was written";
   if (!std::exchange(arguments.sarif, "").empty()) notice += "; no SARIF was written";
   if (arguments.markdown != "-" && !std::exchange(arguments.markdown, "").empty())
@@ -247,9 +247,9 @@ Exit search(const SearchArguments& arguments, const Io& io) {
   if (const Status safe = check_search_outputs(arguments); !safe) return fail(io, safe.error());
   const Result<sim::IsCancelled> is_cancelled = cancellation(arguments.time_limit);
   if (!is_cancelled) return fail(io, is_cancelled.error());
-  RepositoryOptions options = repository_options(io);
-  options.is_gate = !arguments.baseline.empty();
-  if (options.is_gate) options.listing = std::make_shared<import::changes::Revision>();
+  std::optional<BaselineInput> baseline;
+  if (!arguments.baseline.empty()) baseline.emplace(arguments.baseline, arguments.file, io);
+  const RepositoryOptions options = baseline ? baseline->design_options() : repository_options(io);
   Io reading = io;
   reading.repository = &options;
   const ScenarioSource source(arguments.file, reading, ScenarioSource::Import::quiet);
@@ -282,10 +282,9 @@ Exit search(const SearchArguments& arguments, const Io& io) {
   ChangePatches patches;
   const std::optional<v1::SearchReport> local = review_without_runs(source, plain);
   Finding<std::vector<v1::SearchReport>> found =
-      local ? std::vector{*local}
-      : arguments.baseline.empty()
-          ? search_designs(source, plain, io)
-          : search_against_baseline(source, *options.listing, plain, io, patches);
+      local      ? std::vector{*local}
+      : baseline ? search_against_baseline(source, *baseline, plain, io, patches)
+                 : search_designs(source, plain, io);
   if (!found) {
     if (source.has_failed_import() && wants_first_screen(arguments))
       show_what_was_read(arguments, options, io);

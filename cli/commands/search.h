@@ -46,9 +46,10 @@ struct SearchArguments {
   bool judges_each_failure = true;  // as in sim::SearchOptions
   std::string time_limit = {};
   sim::IsCancelled is_cancelled = {};
-  std::string patch = {};      // file to write; "-" is standard output
-  bool shows_sources = false;  // the text is the review of the owner's files, if there is one
-  bool lists_sources = false;  // the text begins with all of that review
+  std::string patch = {};        // file to write; "-" is standard output
+  std::string annotations = {};  // the same
+  bool shows_sources = false;    // the text is the review of the owner's files, if there is one
+  bool lists_sources = false;    // the text begins with all of that review
 };
 
 Result<sim::SearchOptions> search_options_of(const SearchArguments& arguments,

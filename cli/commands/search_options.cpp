@@ -44,6 +44,9 @@ void add_fix_and_baseline(CLI::App& command, SearchArguments& arguments) {
                     "Write the findings as Markdown; - is standard output"));
   fix->excludes(
       add("--sarif", arguments.sarif, "FILE", "Write the findings as SARIF; - is standard output"));
+  add("--annotations", arguments.annotations, "FILE",
+      "Write what fails the gate as annotations for GitHub Actions; - is standard output")
+      ->needs(baseline);
   add("--patch", arguments.patch, "FILE",
       "Write the tested changes to your files as a unified diff; - is standard output")
       ->excludes(fix)

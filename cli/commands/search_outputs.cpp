@@ -13,6 +13,7 @@
 #include "base/shell.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/system_files.h"
+#include "cli/render/annotations.h"
 #include "cli/render/json.h"
 #include "cli/render/markdown.h"
 #include "cli/render/review.h"
@@ -62,7 +63,7 @@ ReviewedSources reviewed_sources(const ScenarioSource& source, const SearchArgum
 // Git skips the paths outside its working folder without a word.
 std::string apply_command(const std::string& patch, const std::string& diff,
                           const ImportedFiles& files) {
-  const std::filesystem::path top = import::top_of_patch(files.paths);
+  const std::filesystem::path top = import::top_of_patch(files.paths, files.options);
   const std::filesystem::path way = top.lexically_proximate(import::real_path("."));
   const char* flag = import::needs_zero_context(diff) ? "--unidiff-zero " : "";
   if (way == ".") return fmt::format("git apply {}{}", flag, shell_quoted(patch));
@@ -118,7 +119,8 @@ Status check_search_outputs(const SearchArguments& arguments) {
     return std::filesystem::absolute(path, ignored).lexically_normal();
   };
   const std::vector<std::string> paths = {arguments.output == Output::json ? "-" : "",
-                                          arguments.markdown, arguments.sarif, arguments.patch};
+                                          arguments.markdown, arguments.sarif, arguments.patch,
+                                          arguments.annotations};
   for (auto at = paths.begin(); at != paths.end(); ++at) {
     const std::string& path = *at;
     const auto is_shared = [&](const std::string& other) {
@@ -126,8 +128,9 @@ Status check_search_outputs(const SearchArguments& arguments) {
              (resolved(path) == resolved(other) || is_same_file(path, other));
     };
     if (std::any_of(at + 1, paths.end(), is_shared)) {
-      return Error{.message = "two formats cannot go to the same output",
-                   .hint = "give --markdown, --sarif and --patch files of their own"};
+      return Error{
+          .message = "two formats cannot go to the same output",
+          .hint = "give --markdown, --sarif, --annotations and --patch files of their own"};
     }
     if (path.empty() || path == "-") continue;
     if (Status safe = check_findings_file(path, arguments); !safe) return safe;
@@ -147,6 +150,8 @@ Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
     outputs.emplace_back(arguments.markdown, findings_markdown(reports, import_command, patches));
   if (!arguments.sarif.empty())
     outputs.emplace_back(arguments.sarif, findings_sarif(reports, context));
+  if (!arguments.annotations.empty())
+    outputs.emplace_back(arguments.annotations, gate_annotations(reports, context.root));
   if (!arguments.patch.empty()) {
     outputs.emplace_back(arguments.patch, diff);
     if (diff.empty())
@@ -154,7 +159,7 @@ Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
           "the patch is empty, so make any changes by hand: a patch only sets a flag or a count "
           "that adds a copy, and never in a line that may hold a secret");
   }
-  if (arguments.markdown != "-" && arguments.sarif != "-" && arguments.patch != "-") {
+  if (std::ranges::none_of(outputs, [](const auto& output) { return output.first == "-"; })) {
     outputs.emplace_back(
         "-", findings_text(reports, arguments, reviewed_file(arguments, import_command, io),
                            reviewed_sources(source, arguments), patches, colour_for(io.out)));

@@ -1,7 +1,5 @@
 #include "cli/commands/search_patch.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cstddef>
 #include <memory>
@@ -9,12 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/baseline/baseline.h"
-#include "analysis/baseline/edits.h"
 #include "analysis/sources/cure.h"
 #include "analysis/words/part_words.h"
 #include "import/changes/changes.h"
-#include "import/changes/reverts.h"
 #include "import/draft.h"
 #include "import/patch/diff.h"
 #include "import/patch/edits.h"
@@ -87,7 +82,8 @@ class PatchTester {
       if (!read_patched(files_, {}, unpatched_)) unpatched_ = nullptr;
     }
     return !unpatched_ ||
-           std::ranges::any_of(import::changes::changes_between(*unpatched_, patched),
+           std::ranges::any_of(import::changes::changes_between(*unpatched_, patched,
+                                                                import::changes::Extent::verdicts),
                                &v1::SourceChange::is_worse);
   }
 
@@ -132,97 +128,7 @@ std::optional<v1::Patch> shown_patch(const TestedPatch& tested, const std::strin
   return patch;
 }
 
-bool is_same_change(const v1::SourceChange& one, const v1::SourceChange& other) {
-  return one.location().resource() == other.location().resource() &&
-         one.attribute() == other.attribute();
-}
-
-// Old lines with which the change is gone, and no other one is worse instead.
-std::optional<v1::Hunk> tested_revert(const ImportedFiles& files, const v1::SourceChange& change,
-                                      const Revision& before, const Revision& after,
-                                      const v1::BaselineComparison& result) {
-  constexpr std::size_t kMostTrials = 4;
-  const auto is_left = [&](const v1::SourceChange& one) {
-    const auto is_known = [&](const v1::SourceChange& old) { return is_same_change(old, one); };
-    return is_known(change) || (one.is_worse() && std::ranges::none_of(result.changes(), is_known));
-  };
-  for (const auto& revert : import::changes::reverts_of(change, before, after, kMostTrials)) {
-    const Listing listing = std::make_shared<Revision>();
-    if (read_patched(files, revert.files, listing) &&
-        std::ranges::none_of(import::changes::changes_between(before, *listing), is_left))
-      return revert.hunk;
-  }
-  return std::nullopt;
-}
-
-v1::Patch patch_of_revert(const v1::Hunk& hunk, const std::optional<v1::Hunk>& shown,
-                          const std::string& baseline) {
-  constexpr int kMostShownLines = 6;
-  v1::Patch patch;
-  if (shown && shown->removed_size() + shown->added_size() <= kMostShownLines)
-    *patch.add_hunks() = *shown;
-  const std::string place = fmt::format("{}:{}", hunk.file(), hunk.line());
-  const int count = hunk.added().empty() ? hunk.removed_size() : hunk.added_size();
-  const std::string lines = count == 1 ? "the line" : fmt::format("the {} lines", count);
-  patch.set_result(hunk.added().empty()
-                       ? fmt::format("Delete {} at {}.", lines, place)
-                       : fmt::format("Restore {} of {} at {}.", lines, baseline, place));
-  return patch;
-}
-
-// For the first part that a finding of the change shows to defeat redundancy.
-std::optional<v1::Patch> patch_of_cure(const PatchTester& tester, const v1::SourceChange& change,
-                                       const v1::SourceReview& review, const Revision& files) {
-  const auto part = std::ranges::find_if(review.parts(), [&](const v1::WeakPart& one) {
-    return one.bearing() == v1::BEARING_DEFEATS &&
-           std::ranges::find_first_of(one.findings(), change.findings()) != one.findings().end();
-  });
-  if (part == review.parts().end()) return std::nullopt;
-  const std::optional<TestedPatch> tested = tester.cure_of(*part);
-  std::optional<v1::Patch> patch = tested ? shown_patch(*tested, part->component()) : std::nullopt;
-  if (!patch || patch->hunks().empty()) return std::nullopt;
-  std::vector<std::string> places;
-  for (v1::Hunk& hunk : *patch->mutable_hunks()) {
-    const std::optional<v1::Hunk> shown = import::changes::printable_hunk(hunk, files, files);
-    if (!shown) return std::nullopt;
-    hunk = *shown;
-    places.push_back(fmt::format("{}:{}", hunk.file(), hunk.line()));
-  }
-  patch->set_result(fmt::format("Edit {}. Then: {}", import::abridged(places), patch->result()));
-  return patch;
-}
-
 }  // namespace
-
-ChangePatches patches_of_changes(const ScenarioSource& source, const v1::Scenario& design,
-                                 const Revision& before, const Revision& after,
-                                 const sim::IsCancelled& is_cancelled,
-                                 const v1::SearchReport& report) {
-  constexpr std::size_t kMostChanges = 4;
-  if (source.files() == nullptr) return {};
-  const PatchTester tester(*source.files(), design, is_cancelled);
-  ChangePatches patches;
-  std::size_t tried = 0;
-  for (const sim::SharedEdit& edit : sim::edits_of(report.baseline())) {
-    const v1::SourceChange& change = *edit.front();
-    if (!sim::makes_worse(change) || tried++ == kMostChanges || (is_cancelled && is_cancelled()))
-      break;
-    std::optional<v1::Patch> patch;
-    if (const auto hunk =
-            tested_revert(*source.files(), change, before, after, report.baseline())) {
-      patch = patch_of_revert(*hunk, import::changes::printable_hunk(*hunk, before, after),
-                              report.baseline().name());
-    }
-    // If no old lines can be shown, as for a new call, a patch that makes the weak part redundant
-    // helps more than the advice to undo the change.
-    if (!patch || patch->hunks().empty()) {
-      if (auto cure = patch_of_cure(tester, change, report.source_review(), after))
-        patch = std::move(cure);
-    }
-    if (patch) patches[&change] = *std::move(patch);
-  }
-  return patches;
-}
 
 std::string add_patches(const ScenarioSource& source, const v1::Scenario& design,
                         const sim::IsCancelled& is_cancelled, std::size_t most,

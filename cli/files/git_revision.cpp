@@ -1,14 +1,12 @@
-// Only `rev-parse`, `ls-tree`, `ls-files`, `rev-list` and `cat-file` run, and this file writes what
-// they print. `checkout` and `archive` would apply the attributes and filters of the repository.
+// Git only lists and prints objects, and this file writes them. `checkout` and `archive` would
+// apply the attributes and filters of the repository.
 #include "cli/files/git_revision.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 #include <fstream>
 #include <set>
@@ -16,11 +14,9 @@
 #include <utility>
 #include <vector>
 
-#include "base/child_process.h"
 #include "base/descriptor.h"
 #include "import/border.h"
 #include "import/encrypted.h"
-#include "import/repository/tool.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -37,6 +33,16 @@ std::string whole_file(const fs::path& path) {
   std::ostringstream content;
   content << std::ifstream(path, std::ios::binary).rdbuf();
   return std::move(content).str();
+}
+
+std::string first_line(const Result<std::string>& printed) {
+  return printed ? printed->substr(0, printed->find('\n')) : "";
+}
+
+// The id of the object with this name, or "".
+std::string id_of(const fs::path& checkout, const std::string& name) {
+  if (name.starts_with('-')) return {};
+  return first_line(import::run_git(checkout, {"rev-parse", "--verify", "--quiet", name}));
 }
 
 // Git accepts trees with any names, so each is checked before it becomes a path.
@@ -59,20 +65,11 @@ bool is_unchanged(const std::string& index, const TreeEntry& file, const fs::pat
 
 class TreeCopier {
  public:
-  TreeCopier(fs::path git, const fs::path& scratch, std::vector<GitRevision::Unknown>& unknown)
-      : unknown_(unknown),
-        git_(std::move(git)),
-        input_(scratch / ".input"),
-        output_(scratch / ".output") {}
+  TreeCopier(const fs::path& scratch, std::vector<GitRevision::Unknown>& unknown)
+      : unknown_(unknown), output_(scratch / ".output") {}
 
-  // The id of the revision's tree, or "".
-  std::string tree_of(const fs::path& checkout, const std::string& revision) const {
-    if (revision.starts_with('-') ||
-        !run(checkout, {"rev-parse", "--verify", "--quiet", revision + "^{tree}"}))
-      return {};
-    const std::string id = whole_file(output_);
-    return id.substr(0, id.find('\n'));
-  }
+  // Why copy() has failed, in the words of Git; may be empty.
+  const std::string& failure() const { return failure_; }
 
   bool copy(const fs::path& checkout, const std::string& tree, const fs::path& to) const {
     const std::set<std::string> missing = missing_objects(checkout, tree);
@@ -131,9 +128,10 @@ class TreeCopier {
 
   // No commit changes them, so both revisions are deployed with those of the work tree.
   void add_ignored_variables(const fs::path& checkout, const fs::path& to) const {
-    if (!run(checkout, {"ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--",
-                        "*.tfvars", "*.tfvars.json", "*.env", ".env.*", "*/.env.*"}))
-      return;
+    std::vector<std::string> words = {"ls-files",           "-z", "--others", "--ignored",
+                                      "--exclude-standard", "--"};
+    words.insert(words.end(), import::kVariableFiles.begin(), import::kVariableFiles.end());
+    if (!run(checkout, words)) return;
     std::istringstream names(whole_file(output_));
     for (std::string name; std::getline(names, name, '\0');) {
       if (stays_inside(name))
@@ -183,42 +181,16 @@ class TreeCopier {
 
   bool run(const fs::path& checkout, const std::vector<std::string>& arguments,
            const std::string& input = {}) const {
-    std::ofstream(input_, std::ios::binary) << input;
-    std::vector<std::string> words = {git_, "-C", checkout, "-c", "core.fsmonitor=false"};
-    words.insert(words.end(), arguments.begin(), arguments.end());
-    // A partial clone would fetch what it lacks.
-    std::vector<std::string> environment = {"GIT_ALLOW_PROTOCOL=none", "GIT_NO_LAZY_FETCH=1",
-                                            "GIT_OPTIONAL_LOCKS=0", "GIT_TERMINAL_PROMPT=0"};
-    for (char** entry = environ; *entry != nullptr; ++entry) {
-      const std::string_view setting = *entry;
-      if (!setting.starts_with("GIT_") || setting.starts_with("GIT_CONFIG"))
-        environment.emplace_back(setting);
-    }
-    std::array<std::vector<char*>, 2> pointers;
-    for (std::string& word : words) pointers[0].push_back(word.data());
-    for (std::string& setting : environment) pointers[1].push_back(setting.data());
-    for (std::vector<char*>& list : pointers) list.push_back(nullptr);
-    const Descriptor in(::open(input_.c_str(), O_RDONLY | O_CLOEXEC));
     const Descriptor out(::open(output_.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
-    const Descriptor nowhere(::open("/dev/null", O_WRONLY | O_CLOEXEC));
-    const pid_t child = in.is_open() && out.is_open() ? fork_tied_child() : -1;
-    if (child == 0) {
-      ::dup2(in.number(), STDIN_FILENO);
-      ::dup2(out.number(), STDOUT_FILENO);
-      ::dup2(nowhere.number(), STDERR_FILENO);
-      ::execve(pointers[0][0], pointers[0].data(), pointers[1].data());
-      ::_exit(1);
-    }
-    int status = 1;
-    while (child > 0 && ::waitpid(child, &status, 0) < 0 && errno == EINTR) {
-    }
-    return status == 0;
+    if (!out.is_open()) return false;
+    const Result<std::string> done = import::run_git(checkout, arguments, input, out.number());
+    if (!done) failure_ = done.error().message;
+    return static_cast<bool>(done);
   }
 
   std::vector<GitRevision::Unknown>& unknown_;
-  fs::path git_;
-  fs::path input_;
   fs::path output_;
+  mutable std::string failure_;
 };
 
 std::string chart_dependencies(const fs::path& chart) {
@@ -280,7 +252,7 @@ GitRevision::~GitRevision() {
 }
 
 Status GitRevision::make_folder() {
-  if (!folder_.empty()) return Ok{};
+  const InterruptsHeld held;
   std::error_code error;
   std::string name = fs::canonical(fs::temp_directory_path(error), error) / "chokepoint-XXXXXX";
   if (error || ::mkdtemp(name.data()) == nullptr) {
@@ -289,38 +261,61 @@ Status GitRevision::make_folder() {
                  .hint = "check TMPDIR"};
   }
   folder_ = name;
+  on_interrupt_.emplace(folder_, RemovedOnInterrupt::Extent::tree);
   return Ok{};
 }
 
-bool GitRevision::exists(const std::string& revision, const std::string& design) {
-  const fs::path checkout = import::checkout_of(import::real_path(design));
-  const std::optional<fs::path> git = import::repository::find_tool("git");
-  return !checkout.empty() && git && make_folder() &&
-         !TreeCopier(*git, folder_, unknown_).tree_of(checkout, revision).empty();
+bool GitRevision::exists(const import::Checkout& checkout, const std::string& revision) {
+  return !id_of(checkout.top(), revision + "^{tree}").empty();
 }
 
-Result<std::optional<std::string>> GitRevision::copy(const std::string& revision,
+std::string GitRevision::choose_tree(const fs::path& checkout, std::string revision) {
+  const bool wants_tip = revision.ends_with("..HEAD") && !revision.ends_with("...HEAD");
+  if (revision.ends_with("..HEAD")) revision.resize(revision.rfind("..HEAD") - (wants_tip ? 0 : 1));
+  const std::string tip = id_of(checkout, revision + "^{commit}");
+  if (tip.empty() || wants_tip) return id_of(checkout, revision + "^{tree}");
+  std::vector<std::string> words = {"merge-base", tip, "HEAD"};
+  // During a merge, the work tree has the changes of both parents.
+  if (!id_of(checkout, "MERGE_HEAD").empty()) words.emplace_back("MERGE_HEAD");
+  const std::string base = first_line(import::run_git(checkout, words));
+  if (base.empty()) {
+    caveat_ =
+        "Git shows no commit that the baseline shares with this branch, so later changes of the "
+        "baseline count too. In a shallow clone, fetch more history.";
+  } else if (base != tip) {
+    caveat_ = fmt::format(
+        "The baseline has commits that this branch lacks, so their merge base {} was compared.",
+        base.substr(0, 12));
+  }
+  return id_of(checkout, (base.empty() ? tip : base) + "^{tree}");
+}
+
+Result<std::optional<std::string>> GitRevision::copy(const import::Checkout& work_tree,
+                                                     const std::string& revision,
                                                      const std::string& design) {
   const fs::path real = import::real_path(design);
-  const fs::path checkout = import::checkout_of(real);
-  const std::optional<fs::path> git = import::repository::find_tool("git");
+  const fs::path& checkout = work_tree.top();
   std::error_code error;
-  if (checkout.empty() || !git || !fs::exists(real, error)) return std::optional<std::string>();
-  if (Status made = make_folder(); !made) return made.error();
-  const TreeCopier copier(*git, folder_, unknown_);
-  const std::string tree = copier.tree_of(checkout, revision);
+  const bool is_inside = fs::exists(real, error) && import::is_below(real, checkout);
+  const std::string tree = is_inside ? choose_tree(checkout, revision) : "";
   if (tree.empty()) return std::optional<std::string>();
+  if (Status made = make_folder(); !made) return made.error();
+  const TreeCopier copier(folder_, unknown_);
   // The names of folders tell the import about environments and releases.
   top_ = folder_ / "copy" / checkout.filename();
   fs::create_directories(top_, error);
   if (!copier.copy(checkout, tree, top_)) {
     return Error{.code = Code::unavailable,
-                 .message = fmt::format("the files of the revision {} cannot be copied", revision),
+                 .message = fmt::format("the files of the revision {} cannot be copied{}", revision,
+                                        copier.failure().empty() ? "" : ": " + copier.failure()),
                  .hint = "fetch it without --filter, and check the free space in TMPDIR"};
   }
   add_downloads(checkout, top_);
   fs::create_symlink(checkout / ".git", top_ / ".git", error);  // its remotes name the repository
   const fs::path path = real == checkout ? top_ : top_ / real.lexically_relative(checkout);
+  // The change may add the first files of a system.
+  if (fs::is_directory(real, error) && import::real_path(path) == path)
+    fs::create_directories(path, error);
   if (!fs::exists(path, error)) {
     return Error{.code = Code::not_found,
                  .message = fmt::format("the revision {} has no {}", revision, design),

@@ -6,7 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "base/interrupts.h"
 #include "base/result.h"
+#include "import/checkout.h"
 
 namespace chokepoint::cli {
 
@@ -22,13 +24,17 @@ class GitRevision {
   GitRevision(const GitRevision&) = delete;
   GitRevision& operator=(const GitRevision&) = delete;
 
-  // Whether the checkout that contains `design` has this revision.
-  bool exists(const std::string& revision, const std::string& design);
+  static bool exists(const import::Checkout& checkout, const std::string& revision);
 
-  // Copies the revision of the checkout that contains `design`, and returns the path of the design
-  // in that copy. Returns nothing if there is no such checkout or revision. Errors: the revision
-  // lacks the design, or some of its trees; the copy cannot be written.
-  Result<std::optional<std::string>> copy(const std::string& revision, const std::string& design);
+  // Copies the last commit that the revision shares with the checkout, or with REVISION..HEAD the
+  // revision itself. Returns the path of `design` in the copy, or nothing if there is no such
+  // revision. A folder that the commit lacks is empty. Errors: the commit lacks a file `design`, or
+  // some of its trees; the copy cannot be written.
+  Result<std::optional<std::string>> copy(const import::Checkout& checkout,
+                                          const std::string& revision, const std::string& design);
+
+  // A sentence if the copy is not of the revision itself, or if it may have later commits.
+  const std::string& caveat() const { return caveat_; }
 
   // The top of the copy; empty if there is none.
   const std::filesystem::path& top() const { return top_; }
@@ -42,10 +48,13 @@ class GitRevision {
   const std::vector<Unknown>& unknown() const { return unknown_; }
 
  private:
-  // Creates the temporary folder, once.
   Status make_folder();
+  // The id of the tree to copy, or "".
+  std::string choose_tree(const std::filesystem::path& checkout, std::string revision);
 
   std::filesystem::path folder_;
+  std::optional<RemovedOnInterrupt> on_interrupt_;
+  std::string caveat_;
   std::filesystem::path top_;
   std::vector<Unknown> unknown_;
 };

@@ -107,7 +107,9 @@ ScenarioSource::ScenarioSource(const std::vector<std::string>& paths, const Io& 
 
 void ScenarioSource::import_from(const std::vector<std::string>& paths, const Io& io,
                                  const std::optional<std::string>& content) {
-  Result<import::Imported> imported = import_paths(paths, io, content);
+  const RepositoryOptions options = repository_options(io, paths.front());
+  Result<import::Imported> imported =
+      import_paths(paths, {io.in, io.out, io.err, &options}, content);
   if (!imported) {
     unreadable_.push_back(imported.error());
     has_failed_import_ = !content && paths.front() != "-";
@@ -135,10 +137,9 @@ void ScenarioSource::import_from(const std::vector<std::string>& paths, const Io
                                       counted(imported->read.size(), "file"), assumptions));
   if (!is_quiet_) log_import();
   if (content || std::ranges::count(paths, "-") > 0) return;
-  files_ = std::make_shared<const ImportedFiles>(
-      ImportedFiles{paths, repository_options(io), std::move(imported->facts),
-                    imported->gaps.size(), imported->read.size(), !imported->other_commands.empty(),
-                    imported->labels, imported->unused});
+  files_ = std::make_shared<const ImportedFiles>(ImportedFiles{
+      paths, options, std::move(imported->facts), imported->gaps.size(), imported->read.size(),
+      !imported->other_commands.empty(), imported->labels, imported->unused});
 }
 
 void ScenarioSource::log_import() const {

@@ -13,6 +13,7 @@
 #include "base/shell.h"
 #include "cli/files/record_folders.h"
 #include "cli/terminal/progress.h"
+#include "import/checkout.h"
 #include "import/draft.h"
 #include "import/folder.h"
 #include "import/named_paths.h"
@@ -94,8 +95,16 @@ RepositoryOptions repository_options(const Io& io) {
   return io.repository == nullptr ? RepositoryOptions() : *io.repository;
 }
 
+RepositoryOptions repository_options(const Io& io, const std::string& path) {
+  RepositoryOptions options = repository_options(io);
+  if (options.checkout || path == "-") return options;
+  if (const auto checkout = import::Checkout::around(path)) options.checkout = *checkout;
+  return options;
+}
+
 RepositoryOptions options_for_baseline(RepositoryOptions options, const std::string& design,
                                        const std::string& baseline) {
+  options.checkout = nullptr;
   for (std::string& file : options.values) file = rebased(file, design, baseline);
   for (std::string& unit : options.units) unit = rebased(unit, design, baseline);
   for (auto& variable : options.variables) {
@@ -158,8 +167,9 @@ Result<import::Imported> import_paths(const std::vector<std::string>& paths, con
     constexpr std::uint64_t kMegabyte = 1'000'000;
     progress.show({.done = done / kMegabyte, .total = total / kMegabyte, .unit = "MB"});
   };
-  Result<import::Imported> imported = import::read_paths(
-      paths, {*std::move(piped), content.has_value(), show}, repository_options(io));
+  Result<import::Imported> imported =
+      import::read_paths(paths, {*std::move(piped), content.has_value(), show},
+                         repository_options(io, paths.empty() ? "-" : paths.front()));
   if (!imported) return imported;
   import::settle(imported->facts);
   // The lines of a baseline cannot be corrected any more.

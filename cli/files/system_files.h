@@ -22,6 +22,9 @@ using RepositoryOptions = import::repository::Options;
 // What the flags say about folders.
 RepositoryOptions repository_options(const Io& io);
 
+// The same, with the checkout around this path. If Git refuses it, a review does without.
+RepositoryOptions repository_options(const Io& io, const std::string& path);
+
 // The same options for an earlier version: paths into `design` lead into `baseline`.
 RepositoryOptions options_for_baseline(RepositoryOptions options, const std::string& design,
                                        const std::string& baseline);

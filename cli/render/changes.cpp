@@ -4,12 +4,13 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <span>
+#include <tuple>
 #include <utility>
 
 #include "analysis/baseline/baseline.h"
-#include "analysis/baseline/edits.h"
 #include "analysis/judge/harm.h"
 #include "base/escape.h"
 #include "cli/render/event_table.h"
@@ -34,35 +35,10 @@ const char* class_label(const v1::SourceChange& change) {
   return change.change_class() == v1::CHANGE_CLASS_NOT_JUDGED ? "Not judged" : "Worse";
 }
 
-bool share_line(const v1::SourceChange& one, const v1::SourceChange& other) {
-  const auto is_plain = [](const v1::SourceChange& change) {
-    return change.change_class() == v1::CHANGE_CLASS_NOT_JUDGED && !change.has_acceptance() &&
-           !change.attribute().empty();
-  };
-  return is_plain(one) && is_plain(other) && one.text() == other.text() &&
-         one.location().resource() == other.location().resource() &&
-         one.location().file() == other.location().file();
-}
-
 std::string resources_text(const sim::SharedEdit& edit) {
   std::vector<std::string> names;
   for (const v1::SourceChange* one : edit) names.push_back(one->location().resource());
   return sim::short_list(names, 2);
-}
-
-// "use-api needs api (line 7); api needs db (app.tf:10)"
-std::string chain_text(const v1::SourceChange& change) {
-  std::vector<std::string> links;
-  const std::string& file = change.location().file();
-  for (const v1::SourceLine& line : change.location().lines()) {
-    std::string link = line.meaning().empty() ? quoted_setting(line) : line.meaning();
-    if (!line.meaning().empty() && !line.value().empty()) link = quoted_setting(line) + " " + link;
-    if (line.line() > 0)
-      link +=
-          fmt::format(" ({}{})", line.file() == file ? "line " : line.file() + ":", line.line());
-    links.push_back(std::move(link));
-  }
-  return fmt::format("{}", fmt::join(links, "; "));
 }
 
 // What to do, and then the lines of the diff.
@@ -82,7 +58,34 @@ std::vector<std::string> patch_lines(const v1::Patch& patch) {
   return lines;
 }
 
-std::string sentence_about(const v1::SourceChange& change, const std::string& resources) {
+using Failures = std::vector<std::string>;
+
+template <class Item>
+void add_once(std::vector<Item>& items, Item item) {
+  constexpr std::size_t kMostItems = 100;  // the text names only a few
+  if (items.size() < kMostItems && std::ranges::count(items, item) == 0)
+    items.push_back(std::move(item));
+}
+
+// "web and api", and "replicas 3 → 1"
+std::pair<std::string, std::string> entry_of(const sim::SharedEdit& edit) {
+  std::vector<std::string> names;
+  std::set<std::string> seen;
+  for (const v1::SourceChange* change : edit) {
+    for (const v1::ProtectionChange& one : change->protections()) {
+      if (seen.insert(one.component()).second) names.push_back(one.component());
+    }
+  }
+  return {sim::short_list(names, 3), edit.front()->text()};
+}
+
+std::string sentence_about(const sim::SharedEdit& edit) {
+  const v1::SourceChange& change = *edit.front();
+  if (!change.protections().empty() && change.change_class() == v1::CHANGE_CLASS_JUDGED) {
+    const auto [names, protections] = entry_of(edit);
+    return names + ": " + protections;
+  }
+  const std::string resources = resources_text(edit);
   const bool is_broken = change.change_class() == v1::CHANGE_CLASS_BROKEN;
   std::string text =
       change.attribute().empty() ? resources : change.attribute() + " of " + resources;
@@ -90,6 +93,128 @@ std::string sentence_about(const v1::SourceChange& change, const std::string& re
   if (!change.text().empty()) return text + ": " + change.text();
   return text + (change.takes_away() && !change.is_worse() ? ": it may take access away" : "");
 }
+
+std::vector<const v1::Finding*> findings_of(const v1::SearchReport& report,
+                                            const sim::SharedEdit& edit) {
+  std::set<std::string> ids;
+  for (const v1::SourceChange* one : edit)
+    ids.insert(one->findings().begin(), one->findings().end());
+  std::vector<const v1::Finding*> findings;
+  for (const v1::Finding& finding : report.findings()) {
+    if (ids.contains(finding.id())) findings.push_back(&finding);
+  }
+  return findings;
+}
+
+// Only a change that a simulation has judged shows findings, because they may name other parts.
+void add_failures(const v1::SearchReport& report, const sim::SharedEdit& edit, Failures& failures) {
+  constexpr std::size_t kMostFindings = 3;
+  const v1::SourceChange& change = *edit.front();
+  for (const v1::ProtectionChange& one : change.protections()) {
+    if (!one.failure().empty()) add_once(failures, one.failure());
+  }
+  if (!change.protections().empty() || change.change_class() != v1::CHANGE_CLASS_JUDGED) return;
+  for (const v1::Finding* finding : findings_of(report, edit)) {
+    if (failures.size() < kMostFindings)
+      add_once(failures, "If " + finding->title() + ": " + finding->harm().text());
+  }
+}
+
+class LineWriter {
+ public:
+  LineWriter(const v1::SearchReport& report, const ChangePatches& patches, bool shows_all)
+      : report_(report), patches_(patches), shows_all_(shows_all) {}
+
+  void add(const sim::SharedEdit& edit) {
+    const v1::SourceChange& change = *edit.front();
+    // The headline names the parts that a scenario has lost.
+    if (change.change_class() == v1::CHANGE_CLASS_IRRELEVANT || change.location().type().empty())
+      return;
+    const bool is_judged = change.change_class() == v1::CHANGE_CLASS_JUDGED;
+    if (is_judged && !change.protections().empty() && join_entry(edit)) return;
+    if (is_judged && !change.is_worse()) {
+      (change.protections().empty() ? harmless_ : entries_).push_back(sentence_about(edit));
+    } else if (is_plain(change)) {
+      const std::string where = file_and_line(change.location());
+      unjudged_.push_back(sentence_about(edit) + (where.empty() ? "" : " (" + where + ")"));
+    } else {
+      add_line(edit);
+    }
+  }
+
+  std::vector<ChangeLine> lines() && {
+    if (!unjudged_.empty()) lines_.push_back({"Not judged", "", listed(unjudged_)});
+    entries_.insert(entries_.end(), harmless_.begin(), harmless_.end());
+    if (!entries_.empty()) {
+      const v1::BaselineComparison& result = report_.baseline();
+      const bool has_other_cause =
+          result.regressions() > 0 && std::ranges::none_of(result.changes(), sim::makes_worse);
+      lines_.push_back({has_other_cause ? "Judged" : "No worse", "", listed(entries_)});
+    }
+    return std::move(lines_);
+  }
+
+ private:
+  using EntryKey = std::tuple<std::string, std::string, std::string, bool>;
+
+  bool is_plain(const v1::SourceChange& change) const {
+    return !shows_all_ && change.change_class() == v1::CHANGE_CLASS_NOT_JUDGED &&
+           !change.is_worse() && !change.has_acceptance() && !change.removes() &&
+           !change.takes_away();
+  }
+
+  std::string listed(const std::vector<std::string>& items) const {
+    constexpr std::size_t kMostListed = 4;
+    const std::size_t count = shows_all_ ? items.size() : std::min(items.size(), kMostListed);
+    const std::string rest =
+        count < items.size() ? fmt::format("; and {} more", items.size() - count) : "";
+    return fmt::format("{}{}", fmt::join(std::span(items).first(count), "; "), rest);
+  }
+
+  static EntryKey key_of(const sim::SharedEdit& edit) {
+    const v1::Origin& origin = edit.front()->protections(0).origin();
+    return {entry_of(edit).first, origin.file(), origin.resource(), edit.front()->has_acceptance()};
+  }
+
+  void add_details(const sim::SharedEdit& edit, ChangeLine& line) const {
+    if (!edit.front()->findings().empty())
+      std::ranges::copy(findings_of(report_, edit), std::back_inserter(line.findings));
+    add_failures(report_, edit, line.failures);
+    if (patches_.contains(edit.front()))
+      add_once(line.patches, patch_lines(patches_.at(edit.front())));
+  }
+
+  // Returns whether its component has a line already.
+  bool join_entry(const sim::SharedEdit& edit) {
+    const auto position = positions_.find(key_of(edit));
+    if (position == positions_.end()) return false;
+    ChangeLine& line = lines_[position->second];
+    const std::string where = file_and_line(edit.front()->location());
+    line.text += "; " + edit.front()->text() + (where == line.where ? "" : " (" + where + ")");
+    add_details(edit, line);
+    return true;
+  }
+
+  void add_line(const sim::SharedEdit& edit) {
+    const v1::SourceChange& change = *edit.front();
+    if (!change.protections().empty() && change.change_class() == v1::CHANGE_CLASS_JUDGED)
+      positions_[key_of(edit)] = lines_.size();
+    ChangeLine& line = lines_.emplace_back(
+        ChangeLine{class_label(change), file_and_line(change.location()), sentence_about(edit),
+                   change.is_worse() && !change.has_acceptance()});
+    if (change.has_acceptance()) line.text += "; " + acceptance_text(change.acceptance());
+    add_details(edit, line);
+  }
+
+  const v1::SearchReport& report_;
+  const ChangePatches& patches_;
+  bool shows_all_;
+  std::vector<ChangeLine> lines_;
+  std::map<EntryKey, std::size_t> positions_;  // in `lines_`
+  std::vector<std::string> unjudged_;
+  std::vector<std::string> entries_;   // that are no worse
+  std::vector<std::string> harmless_;  // other changes
+};
 
 std::string change_details(const ChangeLine& line, Colour colour) {
   std::string text;
@@ -99,13 +224,11 @@ std::string change_details(const ChangeLine& line, Colour colour) {
       label.assign(label.size(), ' ');
     }
   };
-  if (!line.chain.empty()) add("  chain  ", line.chain, Tone::plain);
-  for (const std::string& row : line.patch) {
-    const bool is_first = &row == &line.patch.front();
-    add(is_first ? "  patch  " : "         ", row,
-        is_first               ? Tone::plain
-        : row.starts_with('-') ? Tone::bad
-                               : Tone::good);
+  for (const std::string& failure : line.failures) add("  ", failure, Tone::plain);
+  for (const std::vector<std::string>& patch : line.patches) {
+    add("  patch  ", patch.front(), Tone::plain);
+    for (const std::string& row : std::span(patch).subspan(1))
+      add("         ", row, row.starts_with('-') ? Tone::bad : Tone::good);
   }
   return text;
 }
@@ -128,60 +251,20 @@ std::string acceptance_text(const v1::Acceptance& acceptance) {
          (acceptance.until().empty() ? "" : " (until " + acceptance.until() + ")");
 }
 
-std::string change_sentence(const v1::SourceChange& change) {
-  return sentence_about(change, change.location().resource());
+std::string edit_message(const v1::SearchReport& report, const sim::SharedEdit& edit) {
+  Failures failures;
+  add_failures(report, edit, failures);
+  std::string text = sentence_about(edit) + (failures.empty() ? "" : ".");
+  for (const std::string& failure : failures) text += " " + failure;
+  return text;
 }
 
-std::vector<ChangeLine> change_lines(const v1::SearchReport& report, const ChangePatches& patches) {
-  const v1::BaselineComparison& result = report.baseline();
-  std::vector<ChangeLine> lines;
-  std::vector<const sim::SharedEdit*> firsts;  // of each line
-  std::vector<std::string> harmless;
-  std::set<std::string> shown;
-  const std::vector<sim::SharedEdit> edits = sim::edits_of(result);
-  for (const sim::SharedEdit& edit : edits) {
-    const v1::SourceChange& change = *edit.front();
-    const std::string resources = resources_text(edit);
-    // The headline names the parts that a scenario has lost.
-    const bool has_place = !change.location().type().empty();
-    if (change.change_class() == v1::CHANGE_CLASS_IRRELEVANT || !has_place) continue;
-    if (change.change_class() == v1::CHANGE_CLASS_JUDGED && !change.is_worse()) {
-      harmless.push_back(sentence_about(change, resources));
-      continue;
-    }
-    const auto first = std::ranges::find_if(firsts, [&](const sim::SharedEdit* one) {
-      return share_line(*one->front(), change) && resources_text(*one) == resources;
-    });
-    if (first != firsts.end()) {
-      const std::uint32_t line = change.location().line();
-      lines[static_cast<std::size_t>(first - firsts.begin())].text += fmt::format(
-          "; {} {}{}", change.attribute(), change_verb(change),
-          line == (*first)->front()->location().line() ? "" : fmt::format(" (line {})", line));
-      continue;
-    }
-    firsts.push_back(&edit);
-    ChangeLine& line = lines.emplace_back(ChangeLine{
-        class_label(change), file_and_line(change.location()), sentence_about(change, resources),
-        change.is_worse() && !change.has_acceptance()});
-    line.chain = chain_text(change);
-    if (patches.contains(&change)) line.patch = patch_lines(patches.at(&change));
-    if (change.has_acceptance()) line.text += "; " + acceptance_text(change.acceptance());
-    for (const v1::Finding& finding : report.findings()) {
-      const auto causes_it = [&](const v1::SourceChange* one) {
-        return std::ranges::count(one->findings(), finding.id()) > 0;
-      };
-      if (std::ranges::any_of(edit, causes_it) && shown.insert(finding.id()).second)
-        line.findings.push_back(&finding);
-    }
-  }
-  constexpr std::size_t kMostHarmless = 5;
-  if (!harmless.empty()) {
-    const bool has_other_cause =
-        result.regressions() > 0 && std::ranges::none_of(result.changes(), sim::makes_worse);
-    lines.push_back(
-        {has_other_cause ? "Judged" : "No worse", "", sim::short_list(harmless, kMostHarmless)});
-  }
-  add_acceptance_lines(result, lines);
+std::vector<ChangeLine> change_lines(const v1::SearchReport& report, const ChangePatches& patches,
+                                     bool shows_all) {
+  LineWriter writer(report, patches, shows_all);
+  for (const sim::SharedEdit& edit : sim::edits_of(report.baseline())) writer.add(edit);
+  std::vector<ChangeLine> lines = std::move(writer).lines();
+  add_acceptance_lines(report.baseline(), lines);
   return lines;
 }
 
@@ -205,7 +288,7 @@ std::string changes_text(const v1::SearchReport& report, const ChangePatches& pa
   constexpr std::size_t kMostLines = 8;
   constexpr std::size_t kMostDetailed = 3;
   constexpr std::size_t kMostWrappedLines = 3;
-  const std::vector<ChangeLine> lines = change_lines(report, patches);
+  const std::vector<ChangeLine> lines = change_lines(report, patches, shows_all);
   const std::size_t count = shows_all ? lines.size() : std::min(lines.size(), kMostLines);
   std::string text = lines.empty() ? "" : "\n";
   std::size_t detailed = 0;

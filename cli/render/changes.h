@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/baseline/edits.h"
 #include "chokepoint/v1/search.pb.h"
 #include "cli/render/paint.h"
 
@@ -19,19 +20,20 @@ struct ChangeLine {
   std::string where = {};  // file and line; may be empty
   std::string text = {};
   bool fails = false;
-  std::vector<const v1::Finding*> findings = {};  // that no earlier line has
-  std::string chain = {};
-  std::vector<std::string> patch = {};  // what to do, and then the lines of its diff
+  std::vector<const v1::Finding*> findings = {};  // that its changes cause
+  std::vector<std::string> failures = {};         // what can now happen, one sentence each
+  std::vector<std::vector<std::string>> patches =
+      {};  // each: what to do, and the lines of its diff
 };
 
-// In the order of the report. One edit has one line, however many resources it changes. Changes of
-// one resource that were not judged share a line, and so do all that are no worse. Acceptances that
-// are outdated come last.
+// In the order of the report. One component has one line with all its protections, and so has one
+// edit, however many resources it changes. All that are no worse share a line. Unless `shows_all`,
+// so do those that were not judged and remove nothing. Acceptances that are outdated come last.
 std::vector<ChangeLine> change_lines(const v1::SearchReport& report,
-                                     const ChangePatches& patches = {});
+                                     const ChangePatches& patches = {}, bool shows_all = false);
 
-// "multi_az of aws_db_instance.main is changed: REASON"
-std::string change_sentence(const v1::SourceChange& change);
+// "faq: replicas 4 → 1. The loss of one replica stops it."
+std::string edit_message(const v1::SearchReport& report, const sim::SharedEdit& edit);
 
 // "REASON (until 2027-03-31)"
 std::string acceptance_text(const v1::Acceptance& acceptance);

@@ -215,7 +215,6 @@ std::string markdown_game_days(const v1::SearchReport& report) {
 
 // The lines of a diff begin with a sign, so none can end its fence.
 std::string markdown_patch(const std::vector<std::string>& patch) {
-  if (patch.empty()) return {};
   std::string text = markdown_detail("Patch", patch.front());
   if (patch.size() == 1) return text;
   text += "    ```diff\n";
@@ -225,26 +224,14 @@ std::string markdown_patch(const std::vector<std::string>& patch) {
 }
 
 std::string markdown_change(const ChangeLine& line) {
-  constexpr std::size_t kMostFindings = 3;
   const std::string where = line.where.empty() ? "" : " " + code_span(escape_line(line.where));
   std::string text = fmt::format("- {0}{1}{0}{2}: {3}\n", line.fails ? "**" : "", line.label, where,
                                  markdown_literal(line.text));
   if (!line.fails) return text;
-  for (std::size_t i = 0; i < std::min(line.findings.size(), kMostFindings); ++i) {
-    const v1::Finding& finding = *line.findings[i];
-    text += markdown_detail("If " + markdown_literal(finding.title()), finding.harm().text());
-  }
-  const v1::Finding& first =
-      line.findings.empty() ? v1::Finding::default_instance() : *line.findings.front();
-  text += markdown_detail("Cause", first.cause());
-  text += markdown_detail("Chain", line.chain);
-  text += markdown_detail("Unconfirmed", first.question());
-  if (!line.findings.empty() && line.patch.size() < 2) {
-    text += markdown_detail("Fix", fix_and_cost(first));
-    if (const v1::Remedy* question = open_choice(first))
-      text += markdown_detail("Question", remedy_sentence(*question));
-  }
-  return text + markdown_patch(line.patch);
+  for (const std::string& failure : line.failures)
+    text += "  - " + markdown_literal(failure) + "\n";
+  for (const std::vector<std::string>& patch : line.patches) text += markdown_patch(patch);
+  return text;
 }
 
 // The change, and not the review of the whole design.
@@ -263,15 +250,8 @@ std::string markdown_changes(const v1::SearchReport& report, const ChangePatches
     if ((sim::is_regression(*finding) || finding->has_game_day()) && !shown.contains(finding))
       open.insert(open.begin(), markdown_finding(report, *finding));
   }
-  for (const std::string& note : baseline_notes(report))
-    open.push_back("- " + markdown_literal(note) + "\n");
-  // They concern only changes of the model.
-  const bool is_simulated = std::ranges::any_of(
-      result.changes(), [](const v1::SourceChange& one) { return !one.fields().empty(); });
-  for (const std::string& caveat : result.caveats()) {
-    if (is_simulated || !result.unmatched_acceptances().empty())
-      rest.push_back(fmt::format("- Note: {}\n", markdown_literal(caveat)));
-  }
+  for (const std::string& caveat : result.caveats())
+    rest.push_back(fmt::format("- Note: {}\n", markdown_literal(caveat)));
   const std::string variant = report.variant().empty() ? "" : ", variant " + report.variant();
   return fmt::format("**Chokepoint, {}:** {}\n", markdown_literal(report.scenario() + variant),
                      markdown_literal(result.headline())) +

@@ -5,8 +5,10 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <set>
 #include <string_view>
 
+#include "analysis/baseline/baseline.h"
 #include "analysis/review/listing.h"
 #include "cli/render/changes.h"
 #include "cli/render/event_table.h"
@@ -106,6 +108,21 @@ std::string proved_remedy_lines(const v1::Fix& fix, bool shows_all, Colour colou
   return text + "\nWhat remains:\n";
 }
 
+// What a gate on files says beside its changes: the findings that none of them explains.
+std::string other_causes_text(const v1::SearchReport& report, Colour colour) {
+  std::set<std::string> explained;
+  for (const v1::SourceChange& change : report.baseline().changes())
+    explained.insert(change.findings().begin(), change.findings().end());
+  std::string text;
+  for (const v1::Finding* finding : sim::listed_findings(report)) {
+    if ((sim::is_regression(*finding) || finding->has_game_day()) &&
+        !explained.contains(finding->id()))
+      text += finding_text(report, *finding, false, colour) + "\n";
+  }
+  for (const std::string& caveat : report.baseline().caveats()) text += note_lines(caveat, colour);
+  return text;
+}
+
 }  // namespace
 
 std::string review_text(const v1::SearchReport& report, bool shows_all, Colour colour,
@@ -138,6 +155,7 @@ std::string baseline_text(const v1::SearchReport& report, bool shows_all, Colour
   if (!report.events().empty() && (!baseline.compares_files() || shows_all))
     text += event_table_text(event_columns(report), shows_all, colour) + "\n";
   text += game_day_review_text(report, colour);
+  if (baseline.compares_files() && !shows_all) return text + other_causes_text(report, colour);
   std::size_t shown = 0;
   std::size_t changed = 0;
   std::size_t known = 0;

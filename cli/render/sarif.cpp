@@ -203,21 +203,19 @@ void add_suppression(const v1::Acceptance& acceptance, SarifJson& result) {
   suppression["justification"] = escape_line(acceptance_text(acceptance));
 }
 
-// The changes that no finding stands for.
+// Each stands at its own line, which is where a pull request is annotated.
 void add_sarif_changes(const v1::SearchReport& report, const SarifContext& context,
                        SarifJson& run) {
   std::set<std::string> rules;
   for (const v1::SourceChange& change : report.baseline().changes()) {
     const bool is_open = change.change_class() == v1::CHANGE_CLASS_NOT_JUDGED;
     const bool is_broken = change.change_class() == v1::CHANGE_CLASS_BROKEN;
-    if (change.location().type().empty() ||
-        (!is_open && !is_broken && (!change.is_worse() || !change.findings().empty())))
-      continue;
+    if (change.location().type().empty() || (!is_open && !change.is_worse())) continue;
     const std::string id = is_open ? "not-judged" : is_broken ? "broken" : "weaker-protection";
     SarifJson& result = run["results"].emplace_back();
     result["ruleId"] = id;
     result["level"] = change.is_worse() ? "error" : "note";
-    result["message"]["text"] = sarif_literal(change_sentence(change));
+    result["message"]["text"] = sarif_literal(edit_message(report, {&change}));
     result["locations"].push_back(sarif_location(change.location(), context));
     result["partialFingerprints"]["changeId/v1"] =
         change.location().resource() + " " + change.attribute();
@@ -241,9 +239,15 @@ SarifJson sarif_result(const v1::Finding& finding, const v1::SearchReport& repor
   const bool is_worse = finding.baseline().state() == v1::BASELINE_STATE_WORSE;
   SarifJson result;
   result["ruleId"] = sarif_rule_id(finding);
-  result["level"] = is_new || is_worse || finding.has_game_day() ? "error"
-                    : finding.question().empty()                 ? "warning"
-                                                                 : "note";
+  // The error of a change stands at its line.
+  const auto causes_it = [&](const v1::SourceChange& change) {
+    return std::ranges::count(change.findings(), finding.id()) > 0;
+  };
+  const bool fails =
+      (is_new || is_worse) && std::ranges::none_of(report.baseline().changes(), causes_it);
+  result["level"] = fails || finding.has_game_day() ? "error"
+                    : finding.question().empty()    ? "warning"
+                                                    : "note";
   result["message"]["text"] = sarif_message(finding);
   result["locations"].push_back(sarif_location(finding.location(), context));
   result["partialFingerprints"] = sarif_fingerprints(finding, report);

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "import/changes/listing.h"
+#include "import/changes/locations.h"
 #include "import/lines/locator.h"
 
 namespace chokepoint::import::changes {
@@ -23,16 +24,32 @@ v1::SourceChange broken_change(const Origin& origin, const std::string& label,
 
 using Uses = std::vector<const Reference*>;
 
-bool has_target(const Uses& uses, const std::string& target) {
-  return std::ranges::count(uses, target, &Reference::target) > 0;
+std::ptrdiff_t count_of(const Uses& uses, const std::string& target) {
+  return std::ranges::count(uses, target, &Reference::target);
+}
+
+bool has_target(const Uses& uses, const std::string& target) { return count_of(uses, target) > 0; }
+
+// The invalid files of one revision that are not invalid in the other, by their names in `to`.
+std::map<std::string, const Error*> only_invalid_in(const Revision& one, const Revision& other,
+                                                    const Revision& to) {
+  std::map<std::string, const Error*> files;
+  for (const auto& [file, error] : one.invalid) files[name_in(to, file, one)] = &error;
+  for (const auto& [file, error] : other.invalid) files.erase(name_in(to, file, other));
+  return files;
+}
+
+Origin origin_of_file(const std::string& file, int line) {
+  return {.file = file, .line = static_cast<std::uint32_t>(line), .type = "unread"};
 }
 
 // `old` and `now` are the references of the same attribute.
 bool has_resolved(const Reference& use, const Uses& old, const Uses& now,
                   const Matching& matching) {
   return std::ranges::any_of(old, [&](const Reference* one) {
-    // Another target that is still written says nothing about this one.
-    if (one->target != use.target && (has_target(old, use.target) || has_target(now, one->target)))
+    // Another target that is written as often as before says nothing about this one.
+    if (one->target != use.target &&
+        (has_target(old, use.target) || count_of(now, one->target) >= count_of(old, one->target)))
       return false;
     return std::ranges::any_of(one->found, [&](const std::string& key) {
       return !use.is_guard || matching.find_new(key, "") != nullptr;
@@ -54,6 +71,12 @@ v1::Origin location_at(const Origin& origin, const std::string& label) {
 std::vector<v1::SourceChange> broken_files(const Revision& before, const Revision& after) {
   namespace fs = std::filesystem;
   std::vector<v1::SourceChange> changes;
+  for (const auto& [file, error] : only_invalid_in(after, before, after)) {
+    changes.push_back(broken_change(
+        origin_of_file(file, error->where ? error->where->line : 0), fs::path(file).filename(),
+        "it is no longer valid, so no other change is listed (" + error->message + ")"));
+  }
+  if (!changes.empty()) return changes;
   for (const Declaration& one : after.declarations) {
     if (one.broken.empty()) continue;
     const fs::path unit = fs::path(one.broken).lexically_proximate(after.folder);
@@ -79,19 +102,45 @@ std::vector<v1::SourceChange> broken_files(const Revision& before, const Revisio
   return changes;
 }
 
-std::vector<v1::SourceChange> broken_references(const Revision& before, const Revision& after,
-                                                const Matching& matching) {
+void add_repairs(const Revision& before, const Revision& after,
+                 std::vector<v1::SourceChange>& changes) {
+  for (const auto& [name, error] : only_invalid_in(before, after, after)) {
+    const std::filesystem::path file = name;
+    std::erase_if(changes, [&](const v1::SourceChange& one) {
+      return std::filesystem::path(one.location().file()).lexically_normal() == file;
+    });
+    v1::SourceChange& change = changes.emplace_back(
+        broken_change(origin_of_file(file, 0), file.filename(),
+                      "it was not valid in the baseline, so it cannot be compared"));
+    change.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
+    change.set_is_worse(false);
+  }
+}
+
+std::vector<v1::SourceChange> broken_references(const RevisionPair& pair) {
+  const Revision& before = pair.before;
+  const Revision& after = pair.after;
+  const Matching& matching = pair.matching;
   using Key = std::tuple<std::string, std::string>;
   std::map<Key, Uses> old;
   std::map<Key, Uses> now;
   for (const Reference& use : before.references) old[{use.owner, use.attribute}].push_back(&use);
   for (const Reference& use : after.references) now[{use.owner, use.attribute}].push_back(&use);
-  // The target may have moved into a chart or a remote base.
-  const bool has_new_gap = std::ranges::any_of(after.declarations, [&](const Declaration& one) {
-    return (one.type == "chart" || one.type == kRemoteType ||
-            (one.form == Form::unread && one.origin.file.empty())) &&
-           matching.is_added(one);
-  });
+  // The target may have moved into a new chart or remote base in the same folder or namespace.
+  std::set<std::string> folders;
+  std::set<std::string> spaces;
+  bool has_nameless_gap = false;
+  for (const Declaration& one : after.declarations) {
+    if (!matching.is_added(one)) continue;
+    has_nameless_gap |= one.form == Form::unread && one.origin.file.empty();
+    if (one.type != "chart" && one.type != kRemoteType) continue;
+    folders.insert(pair.folder_of(one.origin.file, false));
+    if (!one.scope.empty()) spaces.insert(one.scope);
+  }
+  const auto may_have_moved = [&](const Reference& use) {
+    return has_nameless_gap || spaces.contains(use.scope) ||
+           folders.contains(pair.folder_of(use.origin.file, false));
+  };
   const auto in_scope = [](Uses uses, const std::string& scope) {
     if (std::ranges::count(uses, scope, &Reference::scope) > 0)
       std::erase_if(uses, [&](const Reference* one) { return one->scope != scope; });
@@ -120,7 +169,7 @@ std::vector<v1::SourceChange> broken_references(const Revision& before, const Re
       const Declaration* owner = matching.find_new(use->owner, use->scope);
       const bool is_stand_in =
           owner != nullptr && owner->form == Form::kubernetes && !owner->made_by.empty();
-      if (is_stand_in || (has_new_gap && !use->is_local)) {
+      if (is_stand_in || (may_have_moved(*use) && !use->is_local)) {
         change.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
         change.set_is_worse(false);
         change.set_takes_away(true);

@@ -8,7 +8,6 @@
 #include <tuple>
 #include <utility>
 
-#include "base/landlock.h"
 #include "base/secrets.h"
 #include "import/changes/breakage.h"
 #include "import/changes/listing.h"
@@ -17,18 +16,10 @@
 #include "import/changes/templates.h"
 #include "import/cloud/pattern.h"
 #include "import/paths.h"
+#include "scenarios/model/protection_text.h"
 
 namespace chokepoint::import::changes {
 namespace {
-
-// The same edit of all instances of a block, or all edits of a module that is added or removed.
-struct Change {
-  std::vector<Edit> edits = {};  // the first one names it
-  v1::SourceChange result = {};
-  Effect effect = {};
-  bool is_irrelevant = false;
-  bool is_absorbed = false;  // by the argument of a module that causes it
-};
 
 std::string attribute_of(const Edit& edit) {
   constexpr std::size_t kLongestStep = 80;
@@ -64,32 +55,47 @@ bool takes_access_away(const Edit& edit) {
   });
 }
 
+// "replicas 4 → 1, zones 3 → 1"
+std::string protections_text(const v1::SourceChange& change) {
+  std::vector<std::string> parts;
+  for (const v1::ProtectionChange& one : change.protections()) {
+    const std::string part = protection_text(one);
+    if (std::ranges::count(parts, part) == 0) parts.push_back(part);
+  }
+  return abridged(parts);
+}
+
 class Classifier {
  public:
-  Classifier(const Revision& before, const Revision& after)
-      : before_(before), after_(after), matching_(before, after) {}
+  Classifier(const Revision& before, const Revision& after, Extent extent)
+      : extent_(extent), pair_(before, after), locator_(before, after, matching_) {}
 
   std::vector<v1::SourceChange> classify() {
-    std::vector<v1::SourceChange> all = broken_files(before_, after_);
-    // What such files made is missing, so all other differences would be false.
-    const bool is_complete = all.empty();
-    if (is_complete) all = broken_references(before_, after_, matching_);
-    if (!is_complete || matching_.edits().empty()) return all;
+    std::vector<v1::SourceChange> all = broken_references(pair_);
+    if (matching_.edits().empty()) return all;
     group_edits();
+    for (const Declaration& one : after_.declarations) scopes_.insert(one.scope);
     ModelTrials trials(before_, after_, matching_.ids());
-    const ProtectedParts parts(before_, after_, matching_, trials);
+    const Parts new_parts(after_.inputs);
+    add_protections(new_parts, trials);
     for (const bool are_irrelevant : {false, true}) {
       for (Change& change : changes_) {
-        if (change.is_irrelevant == are_irrelevant) judge(change, trials, parts);
+        if (change.is_irrelevant == are_irrelevant) judge(change, trials);
       }
     }
     absorb_into_arguments();
+    for (Change& change : changes_) {
+      if (change.is_absorbed) continue;
+      add_named_settings(new_parts, change);
+      settle_class(change);
+    }
     absorb_templates();
     const std::size_t broken = all.size();
     for (Change& change : changes_) {
       const auto is_same = [&](v1::SourceChange& one) { return merges_into(change, one); };
       if (change.is_absorbed || std::ranges::any_of(std::span(all).first(broken), is_same))
         continue;
+      change.effect.components.erase("");
       change.result.mutable_components()->Assign(change.effect.components.begin(),
                                                  change.effect.components.end());
       change.result.mutable_fields()->Assign(change.effect.fields.begin(),
@@ -137,7 +143,6 @@ class Classifier {
     for (const Declaration& one : before_.declarations) old_blocks.insert(block_of(one));
     for (const Declaration& one : after_.declarations) new_blocks.insert(block_of(one));
     std::map<std::tuple<std::string, std::string, std::string, int>, std::size_t> positions;
-    EditLocator locator(before_, after_, matching_);
     for (const Edit& edit : matching_.edits()) {
       const Declaration& whole = whole_of(edit);
       const bool is_whole = edit.before == nullptr || edit.after == nullptr;
@@ -158,7 +163,7 @@ class Classifier {
       }
       result.set_action(action_of(edit));
       result.set_attribute(attribute_of(edit));
-      *result.mutable_location() = locator.locate_edit(edit, whole);
+      *result.mutable_location() = locator_.locate_edit(edit, whole);
       if (is_whole && whole.form != Form::kubernetes &&
           (edit.after == nullptr ? new_blocks : old_blocks).contains(block_of(whole)))
         result.set_attribute("instances");
@@ -174,27 +179,29 @@ class Classifier {
   bool deletes_store(const Edit& edit) const {
     if (edit.after != nullptr || !keeps_data(*edit.before)) return false;
     const Declaration& old = *edit.before;
-    const auto is_released = [&](const std::string& address) {
-      return (cloud::dotted_address(old.key) + ".").starts_with(address + ".") ||
-             (cloud::without_keys(old.key) + ".").starts_with(address + ".");
-    };
     const auto is_opaque = [&](const std::string& key) {
       const Declaration* module = matching_.find_new(key, old.scope);
       return module != nullptr && module->is_opaque;
     };
-    return std::ranges::count(after_.declarations, old.scope, &Declaration::scope) > 0 &&
-           std::ranges::none_of(after_.released, is_released) &&
+    return scopes_.contains(old.scope) && !is_released(old, after_) &&
            std::ranges::none_of(old.made_by, is_opaque) &&
            before_.encrypted.size() == after_.encrypted.size();
   }
 
-  void judge(Change& change, ModelTrials& trials, const ProtectedParts& parts) const {
+  void judge(Change& change, ModelTrials& trials) {
+    // Its protections decide about such a change. A trial only adds the names of its fields.
+    constexpr int kMostProtectionTrials = 10;
     v1::SourceChange& result = change.result;
-    const auto is_drafted = [](const Edit& edit) { return edit.owner().form < Form::module; };
     const bool needs_trial =
-        trials.do_models_differ() && std::ranges::any_of(change.edits, is_drafted);
+        extent_ == Extent::all && trials.do_models_differ() &&
+        std::ranges::any_of(change.edits, &Edit::is_drafted) &&
+        (result.protections().empty() || protection_trials_++ < kMostProtectionTrials);
     const bool is_cut_off = needs_trial && !trials.has_budget();
-    if (needs_trial && !is_cut_off) change.effect = trials.effect_of(change.edits);
+    if (needs_trial && !is_cut_off) {
+      Effect tried = trials.effect_of(change.edits);
+      tried.components.merge(change.effect.components);
+      change.effect = std::move(tried);
+    }
     const Effect& effect = change.effect;
     result.set_change_class(!effect.fields.empty() ? v1::CHANGE_CLASS_JUDGED
                             : change.is_irrelevant ? v1::CHANGE_CLASS_IRRELEVANT
@@ -202,10 +209,7 @@ class Classifier {
     if (result.change_class() == v1::CHANGE_CLASS_IRRELEVANT) return result.clear_takes_away();
     result.set_text(is_cut_off ? "there are too many changes to try each alone"
                                : change.edits.front().owner().reason);
-    if (effect.loses_copies) {
-      result.set_is_worse(true);
-      return result.set_text("it leaves only one copy");
-    }
+    result.set_removes(!effect.removed.empty() || change.edits.front().after == nullptr);
     if (!effect.removed.empty()) {
       result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
       // A part of fewer instances can get another name in the model, and is still there.
@@ -227,16 +231,34 @@ class Classifier {
         return result.set_text(
             "Terraform deletes a store with its data; to keep it, add a moved or removed block");
       }
-      const std::optional<SettingChange> setting = parts.change_by(edit);
-      if (!setting || setting->components.empty() || result.is_worse()) continue;
-      if (setting->is_lower) {
-        result.set_is_worse(true);
-        result.set_text("it weakens a protection: " + setting->name);
-      }
-      if (setting->is_lower || effect.removed.empty())
-        result.set_change_class(v1::CHANGE_CLASS_JUDGED);
-      change.effect.components.insert(setting->components.begin(), setting->components.end());
     }
+  }
+
+  // The parts come first, because the model knows most about them. Then the tables fill the gaps.
+  void add_protections(const Parts& new_parts, const ModelTrials& trials) {
+    std::optional<Parts> old_parts;
+    within_border(before_, [&] { old_parts.emplace(before_.inputs); });
+    add_part_changes(pair_, *old_parts, new_parts, trials, changes_);
+    ProtectedParts settings(pair_, new_parts);
+    for (Change& change : changes_) settings.add_to(change);
+    add_removals(pair_, *old_parts, changes_);
+  }
+
+  void settle_class(Change& change) {
+    v1::SourceChange& result = change.result;
+    if (result.change_class() == v1::CHANGE_CLASS_BROKEN) return result.clear_protections();
+    if (change.adds_single_copy && result.change_class() == v1::CHANGE_CLASS_JUDGED) {
+      result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
+      result.set_text("the new part has one copy");
+    }
+    const bool is_worse =
+        std::ranges::any_of(result.protections(), &v1::ProtectionChange::is_worse);
+    if (!is_worse && (result.protections().empty() || result.removes() || result.takes_away()))
+      return;
+    result.set_change_class(v1::CHANGE_CLASS_JUDGED);
+    result.set_is_worse(is_worse);
+    result.set_text(protections_text(result));
+    if (is_worse) locator_.move_to_changed_line(change);
   }
 
   // Whether the argument of a module has the name or the values of what it has made.
@@ -268,6 +290,9 @@ class Classifier {
       result.mutable_location()->set_file(made.result.location().file());
       result.mutable_location()->set_line(made.result.location().line());
     }
+    result.set_removes(result.removes() || made.result.removes());
+    result.mutable_protections()->MergeFrom(made.result.protections());
+    result.mutable_location()->mutable_lines()->MergeFrom(made.result.location().lines());
     argument.effect.components.merge(made.effect.components);
     argument.effect.fields.merge(made.effect.fields);
     made.is_absorbed = true;
@@ -300,7 +325,7 @@ class Classifier {
             cloud::matches("source|version|repository", edit.difference.field))
           continue;
         auto& list = arguments[edit.owner().key];
-        if (std::ranges::count(list, &change) == 0) list.push_back(&change);
+        if (list.empty() || list.back() != &change) list.push_back(&change);
       }
     }
     for (Change& made : changes_) {
@@ -318,21 +343,27 @@ class Classifier {
     }
   }
 
-  const Revision& before_;
-  const Revision& after_;
-  const Matching matching_;
+  Extent extent_;
+  int protection_trials_ = 0;
+  const RevisionPair pair_;
+  const Revision& before_ = pair_.before;
+  const Revision& after_ = pair_.after;
+  const Matching& matching_ = pair_.matching;
+  EditLocator locator_;
+  std::set<std::string> scopes_;  // of the new revision
   std::vector<Change> changes_;
 };
 
 }  // namespace
 
-std::vector<v1::SourceChange> changes_between(const Revision& before, const Revision& after) {
-  std::vector<v1::SourceChange> changes;
+std::vector<v1::SourceChange> changes_between(const Revision& before, const Revision& after,
+                                              Extent extent) {
+  std::vector<v1::SourceChange> changes = broken_files(before, after);
+  // What such files made is missing, so all other differences would be false.
+  if (!changes.empty()) return changes;
   // The lines of manifests are read only now.
-  run_limited(ReadLimit(after.readable), [&] {
-    const Border border(after.readable);
-    changes = Classifier(before, after).classify();
-  });
+  within_border(after, [&] { changes = Classifier(before, after, extent).classify(); });
+  add_repairs(before, after, changes);
   return changes;
 }
 

@@ -8,8 +8,13 @@
 
 namespace chokepoint::import::changes {
 
-// `is_worse` marks what is broken, and what lowers a protective setting of `components`. Only the
-// gate knows whether users need these. No result contains a value.
-std::vector<v1::SourceChange> changes_between(const Revision& before, const Revision& after);
+// With `verdicts`, only `is_worse` and the protections are sure. That saves the trials of the
+// model.
+enum class Extent : bool { verdicts, all };
+
+// `is_worse` marks what is broken, and what lowers a protection too far. No result contains a value
+// other than that of a protection. If a file is newly broken, only that is listed.
+std::vector<v1::SourceChange> changes_between(const Revision& before, const Revision& after,
+                                              Extent extent = Extent::all);
 
 }  // namespace chokepoint::import::changes

@@ -2,6 +2,7 @@
 // Fills in a revision during an import.
 
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -18,6 +19,8 @@ namespace chokepoint::import::changes {
 
 // The type of the declaration that has the digest of a rendered chart's templates.
 inline constexpr const char* kTemplatesType = "templates";
+// The type of the declaration that has the digest of a unit that was not chosen.
+inline constexpr const char* kOtherUnitType = "unit";
 // The type of the declaration that has the address of files that are not on disk.
 inline constexpr const char* kRemoteType = "remote";
 
@@ -54,6 +57,13 @@ void list_unread(const std::string& name, const std::vector<std::string>& paths,
 void list_encrypted(const std::set<std::string>& files, Revision& revision);
 void list_templates(const std::string& name, const std::vector<std::string>& paths,
                     Revision& revision);
+
+// The same for files that are not valid.
+void list_invalid(const std::map<std::string, Error>& files, Revision& revision);
+
+// The same for a unit that was not chosen.
+void list_other_unit(const std::string& name, const std::vector<std::string>& paths,
+                     Revision& revision);
 
 // Lists the comments `chokepoint:accept` in the files of the revision and of its declarations.
 void list_acceptances(Revision& revision);

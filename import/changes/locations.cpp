@@ -4,10 +4,8 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <cstdlib>
 #include <filesystem>
 #include <optional>
-#include <ranges>
 #include <sstream>
 #include <utility>
 #include <vector>
@@ -15,7 +13,6 @@
 #include "base/landlock.h"
 #include "import/border.h"
 #include "import/changes/breakage.h"
-#include "import/cloud/pattern.h"
 #include "import/lines/locator.h"
 #include "import/patch/diff.h"
 
@@ -29,17 +26,16 @@ std::string content_within(const Revision& revision, const std::filesystem::path
   return content ? *std::move(content) : std::string();
 }
 
-std::string name_in(const Revision& to, const std::string& file, const Revision& from) {
-  return (to.folder / std::filesystem::path(file).lexically_proximate(from.folder))
-      .lexically_normal()
-      .string();
-}
-
 // Where the value of a Terraform attribute is written, such as in a variable file; may be null.
-const Line* deciding_line(const cloud::Resource& resource, const Difference& difference) {
-  const auto& all = resource.attributes;
-  if (std::ranges::count(all, difference.field, &cloud::Attribute::field) != 1) return nullptr;
-  const Lines& lines = std::ranges::find(all, difference.field, &cloud::Attribute::field)->lines;
+const Line* deciding_line(const cloud::Resource& resource, const Difference& difference,
+                          AttributeIndex& index) {
+  const auto [entry, is_new] = index.try_emplace(&resource);
+  auto& fields = entry->second;
+  if (is_new) {
+    for (const cloud::Attribute& one : resource.attributes) fields.emplace(one.field, &one);
+  }
+  if (fields.count(difference.field) != 1) return nullptr;
+  const Lines& lines = fields.find(difference.field)->second->lines;
   return lines.empty() || lines.front().setting.empty() || lines.front().is_default
              ? nullptr
              : &lines.front();
@@ -55,7 +51,8 @@ Lines lines_in_manifest(const Declaration& owner, Json::json_pointer place,
       revision.inputs.compose[owner.index].services.at(owner.place.back()), keys);
 }
 
-Origin origin_of_attribute(const Declaration& owner, const Edit& edit, const Revision& revision) {
+Origin origin_of_attribute(const Declaration& owner, const Edit& edit, const Revision& revision,
+                           AttributeIndex& index) {
   const Difference& difference = edit.difference;
   Origin origin = owner.origin;
   // What is newly written has changed there, wherever its value comes from.
@@ -64,7 +61,8 @@ Origin origin_of_attribute(const Declaration& owner, const Edit& edit, const Rev
                                 owner.lines.contains(written) &&
                                 !edit.before->lines.contains(written);
   if (owner.form == Form::terraform && !is_newly_written) {
-    if (const Line* line = deciding_line(revision.inputs.resources[owner.index], difference)) {
+    if (const Line* line =
+            deciding_line(revision.inputs.resources[owner.index], difference, index)) {
       origin.file = line->file;
       origin.line = line->line;
       return origin;
@@ -99,10 +97,10 @@ std::uint32_t code_line_from(std::uint32_t first, const std::string& text) {
 }
 
 // The line that now follows the place of an old one. Nothing if the old line is still there.
-std::optional<std::uint32_t> line_after_removed(std::uint32_t old_line, const FileVersions& file) {
-  constexpr std::size_t kMostEditedLines = 300;  // the time of a diff grows with their cube
-  std::int64_t shift = 0;                        // from new line numbers to old ones
-  for (const v1::Hunk& back : hunks_between("", file.now, file.old, kMostEditedLines)) {
+std::optional<std::uint32_t> line_after_removed(std::uint32_t old_line, const FileVersions& file,
+                                                const std::vector<v1::Hunk>& hunks) {
+  std::int64_t shift = 0;  // from new line numbers to old ones
+  for (const v1::Hunk& back : hunks) {
     const std::int64_t offset = old_line - (back.line() + shift);
     if (offset >= 0 && offset < back.added_size())
       return code_line_from(back.line() + static_cast<std::uint32_t>(back.removed_size()),
@@ -112,8 +110,8 @@ std::optional<std::uint32_t> line_after_removed(std::uint32_t old_line, const Fi
   return std::nullopt;
 }
 
-// Whether the old file has this line of the new one, apart from a comment that accepts a risk.
-bool is_kept(std::uint32_t number, const FileVersions& file) {
+// The lines of code that the old file has less often, apart from a comment that accepts a risk.
+std::set<std::uint32_t> changed_lines(const FileVersions& file) {
   static const RE2 kEnd(R"(\s*(?:(?:#|//)\s*chokepoint:.*)?$)", RE2::Latin1);
   const auto lines_of = [](const std::string& text) {
     std::vector<std::string> lines;
@@ -123,62 +121,38 @@ bool is_kept(std::uint32_t number, const FileVersions& file) {
     return lines;
   };
   const std::vector<std::string> now = lines_of(file.now);
-  if (number == 0 || number > now.size()) return false;
-  const std::string& code = now[number - 1];
-  return !has_code(code) ||
-         std::ranges::count(lines_of(file.old), code) >= std::ranges::count(now, code);
+  std::map<std::string, int> surplus;
+  for (const std::string& line : now) ++surplus[line];
+  for (const std::string& line : lines_of(file.old)) --surplus[line];
+  std::set<std::uint32_t> numbers;
+  for (std::uint32_t number = 1; number <= now.size(); ++number) {
+    if (surplus[now[number - 1]] > 0 && has_code(now[number - 1])) numbers.insert(number);
+  }
+  return numbers;
 }
 
-// What has followed it in its file and remains there, or else what has preceded it; may be null.
-const Declaration* neighbour_of(const Declaration& old, const std::string& file,
-                                const Revision& before, const Matching& matching) {
-  const Declaration* best = nullptr;
-  const auto distance = [&](const Declaration& one) {
-    return std::pair(one.origin.line < old.origin.line,
-                     std::abs(std::int64_t{one.origin.line} - old.origin.line));
-  };
-  for (const Declaration& one : before.declarations) {
-    const Declaration* now = matching.successor(one);
-    if (now == nullptr || one.origin.file != old.origin.file || one.made_by != old.made_by ||
-        (one.form == Form::setting && old.form == Form::compose) ||
-        std::filesystem::path(now->origin.file).lexically_normal() != file)
-      continue;
-    if (best == nullptr || distance(one) < distance(*best)) best = &one;
-  }
-  return best == nullptr ? nullptr : matching.successor(*best);
-}
-
-Origin origin_of_removed(const Declaration& old, const Revision& before, const Revision& after,
-                         const Matching& matching) {
-  std::vector<const Declaration*> near;
-  for (const Declaration& one : after.declarations) {
-    if (one.form == old.form && cloud::without_keys(one.label) == cloud::without_keys(old.label))
-      near.push_back(&one);
-  }
-  const auto add = [&](const std::string& key) {
-    const Declaration* other = matching.find_old(key, old.scope);
-    if (other != nullptr && matching.successor(*other) != nullptr)
-      near.push_back(matching.successor(*other));
-  };
-  Origin origin = old.origin;
-  origin.file = name_in(after, old.origin.file, before);
-  if (const Declaration* next = neighbour_of(old, origin.file, before, matching))
-    near.push_back(next);
-  // A file that remains has lost it by the call of its module, or by a condition of a template.
-  const bool has_file = is_file(origin.file);
-  if (has_file) std::ranges::for_each(std::views::reverse(old.made_by), add);
-  if (!has_file) {
-    for (const std::string& key : old.refers_to) add(key);
-    for (const Reference& use : before.references) {
-      if (use.owner == old.key) std::ranges::for_each(use.found, add);
-    }
-  }
-  if (!near.empty()) origin.file = near[0]->origin.file;
-  origin.line = !near.empty() ? near[0]->origin.line : has_file ? 1 : 0;
-  return origin;
+bool changes_code(const v1::Hunk& hunk) {
+  return std::ranges::any_of(hunk.added(), has_code) ||
+         std::ranges::any_of(hunk.removed(), has_code);
 }
 
 }  // namespace
+
+std::string name_in(const Revision& to, const std::string& file, const Revision& from) {
+  return (to.folder / std::filesystem::path(file).lexically_proximate(from.folder))
+      .lexically_normal()
+      .string();
+}
+
+void within_border(const Revision& revision, const std::function<void()>& work) {
+  // The limit of one revision hides the other, and a limit can only be narrowed.
+  run_unlimited([&] {
+    run_limited(ReadLimit(revision.readable), [&] {
+      const Border border(revision.readable);
+      work();
+    });
+  });
+}
 
 FileVersions versions_of_file(const std::string& file, const Revision& before,
                               const Revision& after) {
@@ -191,12 +165,14 @@ bool has_code(const std::string& line) {
 }
 
 v1::Origin EditLocator::locate_edit(const Edit& edit, const Declaration& whole) {
-  if (edit.after == nullptr)
-    return location_at(origin_of_removed(whole, before_, after_, matching_), whole.label);
-  Origin origin = origin_of_attribute(whole, edit, after_);
+  if (edit.after == nullptr) {
+    if (!neighbours_) neighbours_.emplace(before_, after_, matching_);
+    return location_at(neighbours_->origin_of_removed(whole), whole.label);
+  }
+  Origin origin = origin_of_attribute(whole, edit, after_, attributes_);
   const bool replaces_value = edit.before != nullptr && edit.difference.before != nullptr &&
                               edit.difference.after != nullptr;
-  if (replaces_value && versions_of(origin.file).old == versions_of(origin.file).now) {
+  if (replaces_value && compared(origin.file).is_same) {
     if (const std::optional<Origin> removed = origin_of_override(edit)) {
       origin.file = removed->file;
       origin.line = removed->line;
@@ -205,34 +181,107 @@ v1::Origin EditLocator::locate_edit(const Edit& edit, const Declaration& whole) 
   return location_at(origin, whole.label);
 }
 
-const FileVersions& EditLocator::versions_of(const std::string& file) {
+EditLocator::ComparedFile& EditLocator::compared(const std::string& file) {
   const auto [entry, is_new] = files_.try_emplace(file);
-  FileVersions& versions = entry->second;
-  if (is_new) run_unlimited([&] { versions = versions_of_file(file, before_, after_); });
-  return versions;
+  ComparedFile& both = entry->second;
+  if (!is_new) return both;
+  run_unlimited([&] { both.versions = versions_of_file(file, before_, after_); });
+  both.is_same = both.versions.old == both.versions.now;
+  return both;
+}
+
+const std::vector<v1::Hunk>& EditLocator::hunks_of(const std::string& file) {
+  constexpr std::size_t kMostEditedLines = 300;  // the time of a diff grows with their cube
+  ComparedFile& both = compared(file);
+  if (!both.hunks)
+    both.hunks = hunks_between("", both.versions.now, both.versions.old, kMostEditedLines);
+  return *both.hunks;
+}
+
+bool EditLocator::is_changed(const std::string& file, std::uint32_t line) {
+  ComparedFile& both = compared(file);
+  if (!both.changed) both.changed = changed_lines(both.versions);
+  return both.changed->contains(line);
+}
+
+bool EditLocator::accepts_another_risk(const std::string& file, std::uint32_t line) {
+  return std::ranges::any_of(after_.accepted, [&](const v1::Acceptance& one) {
+    return one.location().line() == line &&
+           (std::ranges::count(before_.accepted, one.reason(), &v1::Acceptance::reason) > 0 ||
+            is_changed(file, line));
+  });
+}
+
+std::optional<Origin> EditLocator::only_changed_origin() {
+  if (!changed_places_) {
+    changed_places_.emplace();
+    std::set<std::string> names;
+    for (const std::filesystem::path file : after_.files) names.insert(file.lexically_normal());
+    for (const std::string& name : names) {
+      if (compared(name).is_same) continue;
+      for (const v1::Hunk& hunk : hunks_of(name)) {
+        if (changes_code(hunk))
+          changed_places_->push_back(
+              {name, code_line_from(hunk.line(), compared(name).versions.now)});
+      }
+    }
+  }
+  if (changed_places_->size() != 1) return std::nullopt;
+  const Origin& only = changed_places_->front();
+  // A comment at the only line that has changed can mean nothing else.
+  const v1::Hunk& hunk = *std::ranges::find_if(hunks_of(only.file), changes_code);
+  const bool is_one_line = hunk.removed_size() == 1 && hunk.added_size() == 1;
+  if (!is_one_line && accepts_another_risk(only.file, only.line)) return std::nullopt;
+  return only;
+}
+
+std::optional<Origin> EditLocator::changed_origin(const Change& change) {
+  const Edit& edit = change.edits.front();
+  for (const Line& line : change.new_lines) {
+    if (!line.setting.empty() && is_changed(line.file, line.line)) return {{line.file, line.line}};
+  }
+  if (edit.after == nullptr) {
+    // The neighbour of a declaration whose text is gone stands beside the change.
+    const std::string file = name_in(after_, edit.before->origin.file, before_);
+    if (compared(file).versions.now.empty() || origin_of_gone(edit.before->origin))
+      return std::nullopt;
+  } else if (edit.before != nullptr && edit.difference.before != nullptr) {
+    if (std::optional<Origin> gone = origin_of_override(edit)) return gone;
+  }
+  for (const Line& line : change.old_lines) {
+    if (line.setting.empty()) continue;
+    if (std::optional<Origin> gone = origin_of_gone({line.file, line.line})) return gone;
+  }
+  return only_changed_origin();
+}
+
+void EditLocator::move_to_changed_line(Change& change) {
+  v1::Origin& place = *change.result.mutable_location();
+  if (is_changed(place.file(), place.line())) return;
+  const std::optional<Origin> changed = changed_origin(change);
+  if (!changed || (changed->file == place.file() && changed->line == place.line())) return;
+  v1::SourceLine& former = *place.add_lines();
+  former.set_of(change.result.protections(0).name());
+  former.set_file(place.file());
+  former.set_line(place.line());
+  place.set_file(changed->file);
+  place.set_line(changed->line);
 }
 
 std::optional<Origin> EditLocator::origin_of_override(const Edit& edit) {
   Origin origin;
-  // The limit of the new revision hides the old one, and a limit can only be narrowed.
-  run_unlimited([&] {
-    run_limited(ReadLimit(before_.readable), [&] {
-      const Border border(before_.readable);
-      origin = origin_of_attribute(*edit.before, edit, before_);
-    });
-  });
+  within_border(before_,
+                [&] { origin = origin_of_attribute(*edit.before, edit, before_, attributes_); });
+  return origin_of_gone(origin);
+}
+
+std::optional<Origin> EditLocator::origin_of_gone(Origin origin) {
   origin.file = name_in(after_, origin.file, before_);
-  const FileVersions& file = versions_of(origin.file);
-  if (file.now.empty() || file.now == file.old) return std::nullopt;
-  const std::optional<std::uint32_t> line = line_after_removed(origin.line, file);
-  if (!line) return std::nullopt;
-  // An older comment, or one at an edited line, accepts another risk and must not cover this one.
-  const auto accepts_another_risk = [&](const v1::Acceptance& one) {
-    return one.location().line() == *line &&
-           (std::ranges::count(before_.accepted, one.reason(), &v1::Acceptance::reason) > 0 ||
-            !is_kept(*line, file));
-  };
-  if (std::ranges::any_of(after_.accepted, accepts_another_risk)) return std::nullopt;
+  const ComparedFile& file = compared(origin.file);
+  if (file.versions.now.empty() || file.is_same) return std::nullopt;
+  const std::optional<std::uint32_t> line =
+      line_after_removed(origin.line, file.versions, hunks_of(origin.file));
+  if (!line || accepts_another_risk(origin.file, *line)) return std::nullopt;
   origin.line = *line;
   return origin;
 }

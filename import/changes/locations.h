@@ -1,12 +1,17 @@
 #pragma once
 // The line of the new revision at which a change is shown.
 
+#include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <vector>
 
 #include "chokepoint/v1/provenance.pb.h"
-#include "import/changes/matching.h"
+#include "chokepoint/v1/source_review.pb.h"
+#include "import/changes/change.h"
+#include "import/changes/neighbours.h"
 
 namespace chokepoint::import::changes {
 
@@ -16,12 +21,21 @@ struct FileVersions {
   std::string now = {};
 };
 
+// Does the work where it can read the files of this revision, and no others.
+void within_border(const Revision& revision, const std::function<void()>& work);
+
+// The name in one revision of a file of another.
+std::string name_in(const Revision& to, const std::string& file, const Revision& from);
+
 // `file` is a name in the new revision.
 FileVersions versions_of_file(const std::string& file, const Revision& before,
                               const Revision& after);
 
 // False for a blank line, a comment, or a separator of documents.
 bool has_code(const std::string& line);
+
+using AttributeIndex =
+    std::map<const cloud::Resource*, std::multimap<std::string, const cloud::Attribute*>>;
 
 // Reads each file once. Keeps references to its arguments.
 class EditLocator {
@@ -35,15 +49,38 @@ class EditLocator {
   // Call it within the read limit of the new revision.
   v1::Origin locate_edit(const Edit& edit, const Declaration& whole);
 
+  // If the line of the change is the same in both revisions, finds a changed one that decides it.
+  // The former line stays among `lines`, so that a comment there still accepts the change.
+  void move_to_changed_line(Change& change);
+
  private:
-  const FileVersions& versions_of(const std::string& file);
+  struct ComparedFile {
+    FileVersions versions = {};
+    bool is_same = false;
+    std::optional<std::set<std::uint32_t>> changed = {};  // lines of the new version
+    std::optional<std::vector<v1::Hunk>> hunks = {};      // from the new version to the old one
+  };
+
+  ComparedFile& compared(const std::string& file);
+  const std::vector<v1::Hunk>& hunks_of(const std::string& file);
+  bool is_changed(const std::string& file, std::uint32_t line);
+  // An older comment there, or one at an edited line, must not cover a change that only ends there.
+  bool accepts_another_risk(const std::string& file, std::uint32_t line);
+  // Nothing unless this line of the old revision is gone from a file that remains.
+  std::optional<Origin> origin_of_gone(Origin origin);
+  std::optional<Origin> changed_origin(const Change& change);
+  // Nothing unless exactly one place of all files that were read has changed.
+  std::optional<Origin> only_changed_origin();
   // Nothing unless the line that gave the old value is gone from a file that remains.
   std::optional<Origin> origin_of_override(const Edit& edit);
 
   const Revision& before_;
   const Revision& after_;
   const Matching& matching_;
-  std::map<std::string, FileVersions> files_;  // by their names in the new revision
+  AttributeIndex attributes_;
+  std::optional<Neighbours> neighbours_;
+  std::optional<std::vector<Origin>> changed_places_;
+  std::map<std::string, ComparedFile> files_;  // by their names in the new revision
 };
 
 }  // namespace chokepoint::import::changes

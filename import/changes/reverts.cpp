@@ -1,10 +1,12 @@
 #include "import/changes/reverts.h"
 
+#include <fmt/format.h>
 #include <re2/re2.h>
 
 #include <algorithm>
 #include <cstdint>
 #include <cstdlib>
+#include <ranges>
 #include <tuple>
 #include <utility>
 
@@ -12,6 +14,7 @@
 #include "import/changes/locations.h"
 #include "import/changes/settings.h"
 #include "import/patch/diff.h"
+#include "import/paths.h"
 
 namespace chokepoint::import::changes {
 namespace {
@@ -70,49 +73,7 @@ bool has_private_name(const std::string& code, const Revision& revision) {
   });
 }
 
-}  // namespace
-
-std::vector<Revert> reverts_of(const v1::SourceChange& change, const Revision& before,
-                               const Revision& after, std::size_t most) {
-  constexpr std::size_t kMostEditedLines = 300;  // the time of a diff grows with their cube
-  const v1::Origin& place = change.location();
-  std::set<std::string> names = after.files;
-  names.insert(place.file());
-  for (const Declaration& one : after.declarations) {
-    names.insert(one.origin.file);
-    for (const auto& [words, line] : one.text) names.insert(line.file);
-  }
-  std::map<std::string, std::string> texts;
-  std::vector<v1::Hunk> hunks;
-  for (const std::string& name : names) {
-    const auto [old, now] = versions_of_file(name, before, after);
-    if (now.empty() || old.empty() || now == old) continue;
-    texts[name] = now;
-    for (const v1::Hunk& hunk : hunks_between(name, now, old, kMostEditedLines))
-      std::ranges::move(parts_of(hunk), std::back_inserter(hunks));
-  }
-  std::ranges::stable_sort(hunks, {}, [&](const v1::Hunk& hunk) {
-    const std::int64_t offset = std::int64_t{place.line()} - hunk.line();
-    const bool is_within = offset >= 0 && offset < hunk.removed_size();
-    const auto names_it = [&](const std::string& line) {
-      const std::string key = key_in_line(line);
-      return !key.empty() && change.attribute().ends_with(key);
-    };
-    return std::tuple(hunk.file() != place.file(),
-                      std::ranges::none_of(hunk.removed(), names_it) &&
-                          std::ranges::none_of(hunk.added(), names_it),
-                      is_within ? 0 : std::abs(offset), hunk.removed_size() + hunk.added_size());
-  });
-  hunks.resize(std::min(hunks.size(), most));
-  std::vector<Revert> reverts;
-  for (const v1::Hunk& hunk : hunks) {
-    const std::string& text = texts.at(hunk.file());
-    reverts.push_back(
-        {hunk, {{hunk.file(), {text, with_hunk(text, hunk), real_path(hunk.file())}}}});
-  }
-  return reverts;
-}
-
+// Without comments, and without the lines that are only aligned anew. Nothing if it may be secret.
 std::optional<v1::Hunk> printable_hunk(const v1::Hunk& hunk, const Revision& before,
                                        const Revision& after) {
   // A longer number may be a PIN or an account.
@@ -139,6 +100,113 @@ std::optional<v1::Hunk> printable_hunk(const v1::Hunk& hunk, const Revision& bef
     }
   }
   return shown;
+}
+
+// Lower for the hunks that are more likely to undo the setting at this line.
+auto distance_of(const v1::Hunk& hunk, const v1::SourceLine& place) {
+  const std::int64_t offset = std::int64_t{place.line()} - hunk.line();
+  const bool is_within = offset >= 0 && offset < hunk.removed_size();
+  const auto names_it = [&](const std::string& line) {
+    const std::string key = key_in_line(line);
+    return !key.empty() && place.setting().ends_with(key);
+  };
+  return std::tuple(hunk.file() != place.file(),
+                    std::ranges::none_of(hunk.removed(), names_it) &&
+                        std::ranges::none_of(hunk.added(), names_it),
+                    is_within ? 0 : std::abs(offset), hunk.removed_size() + hunk.added_size());
+}
+
+bool overlap(const v1::Hunk& one, const v1::Hunk& other) {
+  const auto end_of = [](const v1::Hunk& hunk) {
+    return hunk.line() + static_cast<std::uint32_t>(std::max(hunk.removed_size(), 1));
+  };
+  return one.file() == other.file() && one.line() < end_of(other) && other.line() < end_of(one);
+}
+
+Revert revert_with(std::vector<v1::Hunk> hunks, const std::map<std::string, std::string>& texts) {
+  std::ranges::sort(hunks, {},
+                    [](const v1::Hunk& one) { return std::pair(one.file(), one.line()); });
+  Revert revert{hunks};
+  for (const v1::Hunk& hunk : std::views::reverse(hunks)) {
+    const std::string& text = texts.at(hunk.file());
+    PatchedFile& file =
+        revert.files.try_emplace(hunk.file(), PatchedFile{text, text, real_path(hunk.file())})
+            .first->second;
+    file.after = with_hunk(file.after, hunk);
+  }
+  return revert;
+}
+
+}  // namespace
+
+std::vector<Revert> reverts_of(const v1::SourceChange& change, const Revision& before,
+                               const Revision& after, std::size_t most) {
+  constexpr std::size_t kMostEditedLines = 300;  // the time of a diff grows with their cube
+  const v1::Origin& place = change.location();
+  std::set<std::string> names = after.files;
+  names.insert(place.file());
+  for (const Declaration& one : after.declarations) {
+    names.insert(one.origin.file);
+    for (const auto& [words, line] : one.text) names.insert(line.file);
+  }
+  std::map<std::string, std::string> texts;
+  std::vector<v1::Hunk> hunks;
+  for (const std::string& name : names) {
+    const auto [old, now] = versions_of_file(name, before, after);
+    if (now.empty() || old.empty() || now == old) continue;
+    texts[name] = now;
+    for (const v1::Hunk& hunk : hunks_between(name, now, old, kMostEditedLines))
+      std::ranges::move(parts_of(hunk), std::back_inserter(hunks));
+  }
+  const auto sorted_for = [&](const v1::SourceLine& line) {
+    std::vector<v1::Hunk> nearest = hunks;
+    std::ranges::stable_sort(nearest, {},
+                             [&](const auto& hunk) { return distance_of(hunk, line); });
+    nearest.resize(std::min(nearest.size(), most));
+    return nearest;
+  };
+  std::vector<v1::Hunk> others;
+  for (const v1::SourceLine& line : place.lines()) {
+    if (!line.setting().empty() && !hunks.empty()) others.push_back(sorted_for(line).front());
+  }
+  v1::SourceLine own;
+  own.set_file(place.file());
+  own.set_line(place.line());
+  own.set_setting(change.attribute());
+  std::vector<Revert> reverts;
+  for (const v1::Hunk& hunk : sorted_for(own)) {
+    std::vector<v1::Hunk> all = {hunk};
+    for (const v1::Hunk& other : others) {
+      if (std::ranges::none_of(all, [&](const v1::Hunk& one) { return overlap(one, other); }))
+        all.push_back(other);
+    }
+    reverts.push_back(revert_with(std::move(all), texts));
+  }
+  return reverts;
+}
+
+v1::Patch patch_of_revert(const Revert& revert, const Revision& before, const Revision& after,
+                          const std::string& baseline) {
+  constexpr int kMostShownLines = 6;
+  v1::Patch patch;
+  std::vector<std::string> places;
+  int removed = 0;
+  int added = 0;
+  for (const v1::Hunk& hunk : revert.hunks) {
+    const std::optional<v1::Hunk> shown = printable_hunk(hunk, before, after);
+    if (shown && shown->removed_size() + shown->added_size() <= kMostShownLines)
+      *patch.add_hunks() = *shown;
+    places.push_back(fmt::format("{}:{}", hunk.file(), hunk.line()));
+    removed += hunk.removed_size();
+    added += hunk.added_size();
+  }
+  if (patch.hunks_size() < std::ssize(revert.hunks)) patch.clear_hunks();
+  const int count = added == 0 ? removed : added;
+  const std::string lines = count == 1 ? "the line" : fmt::format("the {} lines", count);
+  patch.set_result(added == 0
+                       ? fmt::format("Delete {} at {}.", lines, abridged(places))
+                       : fmt::format("Restore {} of {} at {}.", lines, baseline, abridged(places)));
+  return patch;
 }
 
 }  // namespace chokepoint::import::changes

@@ -13,17 +13,18 @@
 namespace chokepoint::import::changes {
 
 struct Revert {
-  v1::Hunk hunk = {};  // may be secret: never print it
+  std::vector<v1::Hunk> hunks = {};  // may be secret: never print them
   PatchedFiles files = {};
 };
 
-// The first `most`, beginning with the smallest one at the line of the change.
+// The first `most`, beginning with the smallest one at the line of the change. Each also restores
+// the other settings in its `lines`.
 std::vector<Revert> reverts_of(const v1::SourceChange& change, const Revision& before,
                                const Revision& after, std::size_t most);
 
-// Without comments, and without the lines that are only aligned anew. Nothing unless all values
-// are small numbers, switches or keywords, because any other may be secret.
-std::optional<v1::Hunk> printable_hunk(const v1::Hunk& hunk, const Revision& before,
-                                       const Revision& after);
+// Says which lines to restore. It has the hunks only if they are short, and if all their values are
+// small numbers, switches or keywords, because any other may be secret.
+v1::Patch patch_of_revert(const Revert& revert, const Revision& before, const Revision& after,
+                          const std::string& baseline);
 
 }  // namespace chokepoint::import::changes

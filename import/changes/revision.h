@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "chokepoint/v1/provenance.pb.h"
 #include "import/cloud/resource.h"
 #include "import/facts.h"
@@ -85,6 +86,11 @@ struct Revision {
   std::vector<std::filesystem::path> readable = {};  // the border of its import
   std::set<std::string> files = {};                  // that were read or rendered
   std::set<std::string> encrypted = {};              // files that were taken to be empty
+  std::map<std::string, Error> invalid = {};         // files that would stop a review
+  std::set<std::string> units = {};                  // that were read
+  std::set<std::string> other_units = {};            // that were not, but may be deployed too
+  std::set<std::string> rehearsals = {};  // those of them that have a twin at a later stage
+  bool is_complete = false;               // even if the import has found nothing to simulate
   std::set<std::string> released =
       {};  // addresses that Terraform moves or forgets, with their data
   Inputs inputs = {};

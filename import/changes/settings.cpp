@@ -1,5 +1,7 @@
 #include "import/changes/settings.h"
 
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <functional>
 #include <sstream>
@@ -17,18 +19,6 @@ namespace chokepoint::import::changes {
 namespace {
 
 using cloud::matches;
-using FieldTest = std::function<bool(const std::string& field, const Json& value)>;
-
-// Whether the test holds for the value, or for any value below it.
-bool any_field(const Json& value, const std::string& field, const FieldTest& test) {
-  if (value.is_null() || (value.is_array() && value.empty())) return false;
-  if (!value.is_array() && test(field, value)) return true;
-  if (!value.is_structured()) return false;
-  for (const auto& [key, member] : value.items()) {
-    if (any_field(member, value.is_array() ? field : field_below(field, key), test)) return true;
-  }
-  return false;
-}
 
 bool any_changed_field(const Difference& difference, const FieldTest& test) {
   return (difference.before != nullptr && any_field(*difference.before, difference.field, test)) ||
@@ -42,21 +32,34 @@ std::string own_field(const Declaration& owner, const std::string& field) {
   return is_nested ? field.substr(kProperties.size()) : field;
 }
 
-bool is_open(const Json& value) {
-  return value.is_object() || text(value).find(kOpenBegin) != std::string::npos;
+bool is_open(const Json& value) { return value.is_object() || is_unknown_value(value); }
+
+std::optional<Level> list_level(const Json& row, const Json& list) {
+  if (text(at(row, "count")) != "list") return std::nullopt;
+  return Level{static_cast<double>(list.size()), std::to_string(list.size())};
 }
 
-std::optional<double> level_of(const Json& row, const Json& value) {
-  if (value.is_null() || is_open(value)) return std::nullopt;
-  const std::string word = cloud::lower_case(text(value));
+std::optional<Level> word_level(const Json& row, const std::string& word) {
+  // Longer numbers and words may be secret.
+  static const RE2 kAmount("([0-9]{1,7})(?:(h)(?:0m0s)?|([dw]))?");
+  static const RE2 kKeyword("[a-z0-9_-]{1,32}");
   const Json& levels = at(row, "levels");
   for (std::size_t level = 0; level < levels.size(); ++level) {
-    if (matches(text(levels[level]), word)) return static_cast<double>(level);
+    if (matches(text(levels[level]), word) && RE2::FullMatch(word, kKeyword))
+      return Level{static_cast<double>(level), word};
   }
   if (!levels.is_null()) return std::nullopt;
-  if (cloud::is_digits(word)) return std::min(number(value), number(at(row, "enough"), 1e18));
-  if (const std::optional<bool> flag = parse_boolean(word)) return *flag ? 1 : 0;
-  return std::nullopt;
+  double amount = 0;
+  std::string hours;
+  std::string unit;
+  if (RE2::FullMatch(word, kAmount, &amount, &hours, &unit)) {
+    const double days = !hours.empty() ? amount / 24 : unit == "w" ? amount * 7 : amount;
+    return Level{std::min(days, number(at(row, "enough"), days)), word};
+  }
+  const std::optional<bool> flag = parse_boolean(word);
+  if (!flag || row.contains("count")) return std::nullopt;
+  return Level{*flag != row.contains("inverted") ? 1.0 : 0.0,
+               *flag != row.contains("inverted") ? "yes" : "no"};
 }
 
 }  // namespace
@@ -70,6 +73,48 @@ const Json& settings_table(std::string_view section) {
     return table;
   }();
   return at(kTable, section);
+}
+
+bool any_field(const Json& value, const std::string& field, const FieldTest& test) {
+  if (value.is_null() || (value.is_array() && value.empty())) return false;
+  if (!value.is_array() && test(field, value)) return true;
+  if (!value.is_structured()) return false;
+  for (const auto& [key, member] : value.items()) {
+    if (any_field(member, value.is_array() ? field : field_below(field, key), test)) return true;
+  }
+  return false;
+}
+
+bool is_unknown_value(const Json& value) {
+  return text(value).find(kOpenBegin) != std::string::npos;
+}
+
+bool is_lookup(const Declaration& declaration) {
+  return declaration.key.find("data." + declaration.type + ".") != std::string::npos;
+}
+
+bool is_released(const Declaration& old, const Revision& after) {
+  return std::ranges::any_of(after.released, [&](const std::string& address) {
+    return (cloud::dotted_address(old.key) + ".").starts_with(address + ".") ||
+           (cloud::without_keys(old.key) + ".").starts_with(address + ".");
+  });
+}
+
+std::string failure_of(const std::string& protection) {
+  return text(at(settings_table("failures"), protection));
+}
+
+std::optional<Level> level_in_row(const Json& row, const Json& value) {
+  if (value.is_null()) return std::nullopt;
+  std::optional<Level> level = row.contains("present") ? Level{1, "yes"}
+                               : value.is_array()      ? list_level(row, value)
+                               : is_open(value)        ? std::nullopt
+                                                : word_level(row, cloud::lower_case(text(value)));
+  const std::string name = text(at(row, "name"));
+  if (level && row.contains("count") && name == kReplicas)
+    return replica_level(std::stoi(level->text), {});
+  if (level) level->failure = failure_of(name);
+  return level;
 }
 
 bool is_irrelevant(const Declaration& owner, const Difference& difference) {
@@ -109,8 +154,7 @@ bool grants_access(const Declaration& owner, const Difference& difference) {
 
 bool keeps_data(const Declaration& declaration) {
   if (declaration.form != Form::terraform ||
-      !at(declaration.value, "replicate_source_db").is_null() ||
-      declaration.key.find("data." + declaration.type + ".") != std::string::npos)
+      !at(declaration.value, "replicate_source_db").is_null() || is_lookup(declaration))
     return false;
   return std::ranges::any_of(settings_table("replaced_by").items(),
                              [&](const auto& row) { return matches(row.key(), declaration.type); });
@@ -148,13 +192,15 @@ std::vector<ProtectiveSetting> protective_settings(const Declaration& declaratio
     });
     if (is_hidden) continue;
     if (row.contains("present")) {
-      setting.level = setting.field.empty() || !values.empty() ? 1 : 0;
+      setting.level = flag_level(setting.field.empty() || !values.empty(), failure_of(setting.name),
+                                 Level::Fails::always);
       continue;
     }
     if (values.empty() && row.contains("default")) values.push_back(&row["default"]);
-    std::vector<std::optional<double>> levels;
-    for (const Json* value : values) levels.push_back(level_of(row, *value));
-    if (!levels.empty()) setting.level = std::ranges::min(levels);
+    std::vector<std::optional<Level>> levels;
+    for (const Json* value : values) levels.push_back(level_in_row(row, *value));
+    const auto rank = [](const std::optional<Level>& one) { return one ? one->value : -1; };
+    if (!levels.empty()) setting.level = std::ranges::min(levels, {}, rank);
     // Of two rows for two formats, only one has a value.
     if (levels.empty() && std::ranges::count(all, setting.name, &ProtectiveSetting::name) > 1)
       all.pop_back();

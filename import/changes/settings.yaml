@@ -72,6 +72,9 @@ protections:
   - {name: copy in another region, type: aws_*_replication_configuration|aws_db_instance_automated_backups_replication, present: true, part: true}
   - {name: copy in another region, type: azurerm_*_server, field: georedundantbackupenabled, default: false}
   - {name: copy in another region, type: azurerm_storage_account, field: accountreplicationtype, levels: [lrs|zrs, '*grs|*gzrs']}
+  - {name: copy in another region, type: aws_dynamodb_table, field: replica|replicas, present: true}
+  - {name: deletion protection, type: google_sql_database_instance|google_container_cluster|google_spanner_database|google_bigtable_instance,
+     field: deletionprotection, default: true}
   - {name: dead-letter queue, type: aws_lambda_function, field: deadletterconfig, present: true}
   - {name: dead-letter queue, type: aws_sqs_queue, field: redrivepolicy, present: true}
   - {name: dead-letter queue, type: aws_sqs_queue_redrive_policy, present: true, part: true}
@@ -93,8 +96,94 @@ protections:
   - {name: automatic repair, type: google_compute_*instance_group_manager, field: autohealingpolicies, present: true}
   - {name: automatic repair, type: google_compute_instance*, field: scheduling.automaticrestart, default: true}
   - {name: automatic repair, type: Deployment|StatefulSet|Rollout, field: spec.template.spec.containers.livenessprobe, present: true}
+  - {name: automatic repair, type: compose, field: restart, levels: ['no', always|unless-stopped|on-failure], default: 'no'}
   - {name: live migration, type: google_compute_instance, field: scheduling.onhostmaintenance, levels: [terminate, migrate], default: migrate}
   - {name: reserved machine, type: google_compute_instance, field: scheduling.preemptible, levels: ['true', 'false'], default: false}
+
+# Settings that are known by their name, in any resource and in the values of any chart or module. `field` begins with a dot.
+#   count     it fails only if it falls to one or none; with `list`, the length of a list counts too
+#   inverted  false is the better value
+#   except    TYPE.FIELD to which it does not apply
+#   unread    it does not apply to a component, or to a type of `modelled`: the model judges those
+#   unless    a field that takes its place if the same change sets it
+# A value that is removed fails unless a `default` says otherwise, or the row `keeps_default`.
+modelled: "*autoscal*|*Autoscal*|ScaledObject|ConfigMap|Secret|Job|CronJob|Deployment|StatefulSet|Parameters|Mappings|compose"
+settings:
+  - {name: deletion protection, field: "*deletionprotection|*deletionprotectionenabled|*.deleteprotection|*terminationprotection|*.disableapitermination|\
+      *.preventdestroy|*.purgeprotectionenabled", default: false, except: google_sql_database_instance.deletionprotection}
+  - {name: deletion protection, field: '*.deletionprotection', levels: [inactive, active]}
+  - {name: deletion protection, field: '*.forcedestroy', inverted: true, default: false, except: 'aws_iam_*'}
+  - {name: deletion protection, field: '*.deletionpolicy|*.reclaimpolicy|*.persistentvolumereclaimpolicy', levels: [delete, snapshot|retain*|orphan]}
+  - {name: final snapshot, field: '*.skipfinalsnapshot', inverted: true, default: false}
+  - {name: backup retention, field: "*backupretentionperiod|*backupretentiondays|*.snapshotretentionlimit|*.retainedbackups|*.lifecycle.deleteafter|\
+      *.lifecycle.deleteafterdays|*.backup.retentionpolicy|*.backups.retentionpolicy"}
+  - {name: backup retention, field: .spec.template.ttl|.spec.retentionpolicy|*.schedules.*.template.ttl, keeps_default: true}
+  - {name: backup, field: '*.backup.enabled|*.backups.enabled|*.backupenabled|*.enablebackup|*.enablebackups|*.backup|*.backups', unread: true}
+  - {name: point-in-time recovery, field: '*pointintimerecovery*enabled|*.enablepointintimerecovery', unread: true}
+  - {name: versioning, field: '*.versioning.enabled|*.versioningenabled|*.versioning|*.enableversioning', unread: true}
+  - {name: replicas, count: true, unread: true, field: "*.replicas|*.replicacount|*.minreplicas|*.minreplicacount|*.numberofreplicas|\
+      *.default*replicacount|*.replicationfactor|*.replicated.size|*.instances|*.instancecount|*.desiredcount|*.clustersize|*.nodecount|\
+      *.minsize|*.mincount|*.minnodes|*.minnodecount|*.numcacheclusters|*.numbercacheclusters|*.numcachenodes"}
+  - {name: zones, count: list, unread: true, keeps_default: true,
+     field: '*.zones|*.azs|*.azcount|*.availabilityzones|*.nodelocations|*.subnetids'}
+  - {name: standby, field: "*.multiaz|*.multiazenabled|*.automaticfailoverenabled|*.zoneredundant|*.highavailability|*.highavailability.enabled|\
+      *.ha.enabled|*.sentinel.enabled", unread: true}
+  - {name: standby, field: '*.availabilitytype|*.architecture', levels: [zonal|standalone, regional|replication|replicaset], unread: true}
+  - {name: NAT gateway in each zone, field: '*.singlenatgateway', inverted: true, default: false, unread: true}
+  - {name: disruption budget, field: '*.poddisruptionbudget.enabled|*.pdb.enabled|*.pdb.create', unread: true}
+  - {name: spread over nodes, field: '*.podantiaffinity|*.topologyspreadconstraints', present: true, unread: true}
+  - {name: readiness probe, field: '*.readinessprobe.enabled|*.probes.readiness.enabled', unread: true, keeps_default: true}
+  - {name: automatic repair, field: '*.livenessprobe.enabled|*.probes.liveness.enabled', unread: true, keeps_default: true}
+  - {name: volume, field: '*.persistence.enabled|*.persistentvolume.enabled', unread: true, keeps_default: true}
+  - {name: entries for users, field: '*.ingress.enabled', unread: true, unless: '*route*|*gateway*'}
+
+# What fails if it is removed, and nothing of the same name is added in its folder.
+#   when    FIELD=VALUE that it must have
+#   hosts   the field of its host names: each is an entry, which may move to any other object
+#   whole   only the removal of the declaration counts
+#   guards  it may go with what it protects
+removals:
+  - {name: entries for users, type: Ingress, hosts: spec.rules.host}
+  - {name: entries for users, type: HTTPRoute|GRPCRoute|TLSRoute, hosts: spec.hostnames}
+  - {name: entries for users, type: IngressRoute|IngressRouteTCP|HTTPProxy|Route|Gateway, hosts: spec.host|spec.virtualhost.fqdn}
+  - {name: entries for users, type: VirtualService, when: 'spec.gateways=*', hosts: spec.hosts}
+  - {name: entries for users, type: Service, when: spec.type=loadbalancer}
+  - {name: entries for users, type: compose, when: 'ports=*|ports.*', whole: true}
+  - {name: entries for users, type: "aws_lb|aws_alb|aws_elb|aws_lb_listener|aws_alb_listener|aws_cloudfront_distribution|\
+      aws_api_gateway_rest_api|aws_apigatewayv2_api|aws_lambda_function_url|aws_globalaccelerator_accelerator|\
+      google_compute_*forwarding_rule|azurerm_lb|azurerm_application_gateway|azurerm_frontdoor|azurerm_cdn_frontdoor_endpoint|\
+      hcloud_load_balancer|digitalocean_loadbalancer|cloudflare_load_balancer|kubernetes_ingress*"}
+  - {name: clusters, type: aws_eks_cluster|google_container_cluster|azurerm_kubernetes_cluster|digitalocean_kubernetes_cluster}
+  - {name: backup schedules, type: Schedule|ScheduledBackup|ReplicationSource|aws_backup_plan|aws_dlm_lifecycle_policy, guards: true}
+
+# What can happen to a component without each protection.
+failures:
+  NAT gateway in each zone: The loss of one zone cuts all its subnets off from the internet.
+  automatic failover: It is down until somebody promotes a replica.
+  automatic repair: A broken replica may stay broken until somebody acts.
+  backup: Its data may not be restorable.
+  backup plan: No plan in these files saves its data.
+  backup retention: Its older data cannot be restored.
+  backup schedules: What it saved is no longer backed up.
+  clusters: All that runs in it stops.
+  copy in another region: The loss of its region can take its data along.
+  dead-letter queue: A message that fails is lost.
+  deletion protection: One wrong command can delete it.
+  disruption budget: A drain may stop all its pods at once.
+  entries for users: Users who come this way get no answer.
+  final snapshot: Its deletion leaves no snapshot.
+  live migration: Maintenance of its host stops it.
+  message retention: A shorter outage of its readers loses messages.
+  point-in-time recovery: A wrong write cannot be undone.
+  readiness probe: A pod gets requests before it is ready.
+  reserved machine: The provider can stop it at any time.
+  second instance: The loss of one instance stops it.
+  spread over nodes: All its pods may be on one node.
+  standby: The loss of its machine or its zone stops it.
+  standby in another zone: The loss of one zone stops it.
+  versioning: An object that is overwritten or deleted is gone.
+  volume: A new pod starts without its data.
+  zones: The loss of one zone stops it.
 
 # The references of Kubernetes objects. `at` starts at `spec`; for the kind `pods`, at the spec of any object's pods.
 #   to               a kind, unless the reference states one; or pods, own pods, port of pods, own port, own volume, own containers

@@ -6,12 +6,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "import/changes/parts.h"
 #include "import/cloud/cloud.h"
 #include "import/cloud/pattern.h"
 #include "import/draft.h"
 #include "import/manifests/compose.h"
-#include "import/manifests/gateways.h"
-#include "import/manifests/kubernetes.h"
 
 namespace chokepoint::import::changes {
 namespace {
@@ -21,8 +20,6 @@ constexpr std::size_t kMostDraftedDeclarations = 30'000;
 constexpr std::size_t kLeastTrials = 10;
 constexpr std::size_t kMostTrials = 300;
 constexpr int kFirstRestoredBlock = 1'000'000;
-
-std::string origin_key(const Origin& origin) { return origin.type + " " + origin.resource; }
 
 std::string parent_field(const std::string& field) {
   const std::size_t dot = field.rfind('.');
@@ -82,12 +79,8 @@ ModelTrials::ModelTrials(const Revision& before, const Revision& after,
                               kLeastTrials, kMostTrials)) {}
 
 ModelTrials::Model ModelTrials::model_of(Inputs inputs) {
-  kubernetes::Objects cluster;
-  for (const kubernetes::Object& object : inputs.cluster)
-    cluster.add(object.json, object.file, object.line);
-  manifests::add_gateway_proxies(cluster);
   Facts facts;
-  if (!cluster.is_empty()) merge(facts, manifests::cluster_facts(cluster));
+  merge(facts, cluster_facts_of(inputs));
   merge(facts, manifests::project_facts(inputs.compose));
   cloud::Collector cloud;
   for (const Record& document : inputs.documents) cloud.add(document);
@@ -133,30 +126,25 @@ Effect ModelTrials::effect_between(const Model& before, const Model& after) cons
       }
     }
   }
-  for (const auto& [path, needed] : before.values) {
-    if (path.size() != 3 || path[0] != "capabilities" || path[2] != "needs" ||
-        after.values.contains({path[0], path[1]}) || !after.values.contains({"components", needed}))
-      continue;
-    effect.loses_copies |= effect.fields.contains("components." + needed + ".replicas") ||
-                           effect.fields.contains("components." + needed + ".standby");
-  }
   return effect;
+}
+
+Inputs ModelTrials::inputs_without(const std::vector<Edit>& edits) const {
+  const bool is_removal = edits.front().after == nullptr;
+  Inputs inputs = (is_removal ? old_revision_ : new_revision_).inputs;
+  for (const Edit& edit : edits)
+    is_removal ? remove_declaration(*edit.before, inputs) : take_back(edit, inputs);
+  return inputs;
 }
 
 Effect ModelTrials::effect_of(const std::vector<Edit>& edits) {
   if (trials_left_ > 0) --trials_left_;
-  if (edits.front().after == nullptr) {
-    Inputs inputs = old_revision_.inputs;
-    for (const Edit& edit : edits) remove_declaration(*edit.before, inputs);
-    return effect_between(before_, model_of(std::move(inputs)));
-  }
-  Inputs inputs = new_revision_.inputs;
-  for (const Edit& edit : edits) take_back(edit, inputs);
-  return effect_between(model_of(std::move(inputs)), after_);
+  const Model trial = model_of(inputs_without(edits));
+  return edits.front().after == nullptr ? effect_between(before_, trial)
+                                        : effect_between(trial, after_);
 }
 
-std::string ModelTrials::component_of(const Declaration& declaration) const {
-  Origin origin = declaration.origin;
+std::string ModelTrials::component_of(Origin origin) const {
   auto found = after_.components.find(origin_key(origin));
   origin.resource = cloud::without_keys(origin.resource);
   if (found == after_.components.end()) found = after_.components.find(origin_key(origin));

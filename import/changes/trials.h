@@ -19,13 +19,14 @@ struct Edit {
   Difference difference = {};
 
   const Declaration& owner() const { return after != nullptr ? *after : *before; }
+  // The model is drafted from its declaration.
+  bool is_drafted() const { return owner().form < Form::module; }
 };
 
 struct Effect {
   std::set<std::string> components = {};
   std::set<std::string> fields = {};   // as for --set
   std::set<std::string> removed = {};  // components and needs, for readers
-  bool loses_copies = false;           // of a component that only its copies made a capability
 };
 
 // Keeps references to the revisions.
@@ -40,14 +41,17 @@ class ModelTrials {
   // The edits must all remove declarations, or none of them.
   Effect effect_of(const std::vector<Edit>& edits);
 
-  // The component of the new revision that this declaration defines, or "".
-  std::string component_of(const Declaration& declaration) const;
+  // The new inputs without these edits. For removals, the old inputs with them.
+  Inputs inputs_without(const std::vector<Edit>& edits) const;
+
+  // The component of the new revision that is defined there, or "".
+  std::string component_of(Origin origin) const;
 
  private:
   struct Model {
     std::map<std::vector<std::string>, std::string> values = {};  // by their path in a draft
-    std::map<std::string, std::string> components = {};  // by the type and name of their origin
-    std::set<std::vector<std::string>> guesses = {};     // the paths of assumed values
+    std::map<std::string, std::string> components = {};           // by `origin_key`
+    std::set<std::vector<std::string>> guesses = {};              // the paths of assumed values
   };
 
   static Model model_of(Inputs inputs);

@@ -142,6 +142,20 @@ void list_encrypted(const std::set<std::string>& files, Revision& revision) {
     list_unread(file.lexically_proximate(revision.folder), {file}, kEncrypted, revision);
 }
 
+void list_invalid(const std::map<std::string, Error>& files, Revision& revision) {
+  for (const auto& [file, error] : files) {
+    if (!revision.invalid.try_emplace(file, error).second) continue;
+    list_unread(std::filesystem::path(file).lexically_proximate(revision.folder), {file},
+                "it is not valid", revision);
+  }
+}
+
+void list_other_unit(const std::string& name, const std::vector<std::string>& paths,
+                     Revision& revision) {
+  add_unread(name, paths, "another unit is reviewed; choose this with --unit", kOtherUnitType,
+             revision);
+}
+
 void list_templates(const std::string& name, const std::vector<std::string>& paths,
                     Revision& revision) {
   add_unread(name, paths, "the reviewed values do not render this edit", kTemplatesType, revision);

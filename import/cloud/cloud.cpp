@@ -225,7 +225,8 @@ void Collector::add(std::vector<Resource> resources, std::vector<Assumption> ass
   std::ranges::move(assumptions, std::back_inserter(assumptions_));
 }
 
-void Collector::merge_into(Facts& facts) {
+void Collector::with_graph(Facts& facts,
+                           const std::function<void(Topology&, const IdentityIndex&)>& work) {
   std::ranges::move(assumptions_, std::back_inserter(facts.assumptions));
   if (resources_.empty() && templates_.empty()) return;
   remove_duplicates(resources_);
@@ -234,21 +235,37 @@ void Collector::merge_into(Facts& facts) {
   link_by_values(resources_, index);
   link_by_selectors(resources_);
   const ResourceGraph graph(std::move(resources_));
-
   Topology topology(graph, facts);
-  drop_rehearsals(topology);
-  place_nodes(topology);
-  connect_routes(topology);
-  connect_usage(topology);
-  connect_by_security_groups(topology);
-  connect_workloads(topology, index, facts);
-  connect_copies(topology);
-  connect_egress(topology);
-  report_unread_zones(topology);
-  replace_node_groups(topology, facts);
+  work(topology, index);
+}
 
-  report_stopped(topology, facts);
-  merge(facts, facts_of(topology));
+void Collector::survey(const std::function<void(const Topology&)>& visit) {
+  Facts none;
+  with_graph(none, [&](Topology& topology, const IdentityIndex&) {
+    place_nodes(topology);
+    connect_routes(topology);
+    connect_copies(topology);
+    for (const Node& node : topology.nodes) add_caveat(topology, node);
+    visit(topology);
+  });
+}
+
+void Collector::merge_into(Facts& facts) {
+  with_graph(facts, [&](Topology& topology, const IdentityIndex& index) {
+    drop_rehearsals(topology);
+    place_nodes(topology);
+    connect_routes(topology);
+    connect_usage(topology);
+    connect_by_security_groups(topology);
+    connect_workloads(topology, index, facts);
+    connect_copies(topology);
+    connect_egress(topology);
+    report_unread_zones(topology);
+    replace_node_groups(topology, facts);
+
+    report_stopped(topology, facts);
+    merge(facts, facts_of(topology));
+  });
 }
 
 }  // namespace chokepoint::import::cloud

@@ -1,6 +1,7 @@
 #pragma once
 // Collects Terraform states and plans and CloudFormation templates, which form one system.
 
+#include <functional>
 #include <set>
 #include <string>
 #include <vector>
@@ -10,6 +11,9 @@
 #include "import/records.h"
 
 namespace chokepoint::import::cloud {
+
+class IdentityIndex;
+class Topology;
 
 // Thread rule: one thread.
 class Collector {
@@ -21,8 +25,13 @@ class Collector {
 
   // Adds its components to those of all other sources. Call it once.
   void merge_into(Facts& facts);
+  // Instead: shows all its nodes, with their places, targets and copies. No other source has a say.
+  void survey(const std::function<void(const Topology&)>& visit);
 
  private:
+  // Takes the resources, and links them.
+  void with_graph(Facts& facts, const std::function<void(Topology&, const IdentityIndex&)>& work);
+
   std::vector<Resource> resources_ = {};
   std::vector<Record> templates_ = {};
   std::set<std::string> lineages_ = {};

@@ -234,6 +234,7 @@ void Topology::name_nodes(const Facts& known) {
   }
   for (Node& node : nodes) {
     const std::string preferred = preferred_name(node, graph[node.members.front()]);
+    node.own_name = preferred;
     const bool holds_data = node.kind.role() == Role::store || node.kind.role() == Role::queue;
     const bool may_match = !undefined.empty() && !node.kind.is("node_group");
     for (const std::string& name :

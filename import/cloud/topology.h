@@ -20,6 +20,7 @@ struct Node {
   Ids members = {};  // interchangeable resources; at least one
   Ids parts = {};    // the members and what describes them, such as launch templates
   std::string name = {};
+  std::string own_name = {};  // the name that it would have alone
   Component component = {};
   Places zones = {};              // where it may run
   bool is_in_zones = false;       // not in a whole region

@@ -90,6 +90,31 @@ std::string masked_template(std::string text) {
   return text;
 }
 
+// As `children_at` for a file that is no template. The first letter of an entry says what it is.
+std::vector<const Outline*> indexed_children(const Outline& node, const Step& step) {
+  const bool is_map = node.kind == yaml::Kind::map;
+  if (!node.index) {
+    std::multimap<std::string, std::size_t> index;
+    for (std::size_t position = 0; position < node.children.size(); ++position) {
+      const Outline& child = node.children[position];
+      index.emplace("k" + (is_map ? child.key : child.text.substr(0, child.text.find('='))),
+                    position);
+      if (is_map) continue;
+      index.emplace("n" + child.text_at("name"), position);
+      index.emplace("p" + std::to_string(position), position);
+    }
+    node.index = std::make_shared<const decltype(index)>(std::move(index));
+  }
+  const std::string wanted = !step.is_item       ? "k" + step.key
+                             : step.name.empty() ? "p" + step.key
+                                                 : "n" + step.name;
+  std::vector<const Outline*> found;
+  for (auto [one, end] = node.index->equal_range(wanted); one != end; ++one)
+    found.push_back(&node.children[one->second]);
+  if (is_map && found.size() > 1) return {found.back()};
+  return found;
+}
+
 }  // namespace
 
 const Outline* Outline::find(std::string_view wanted) const {
@@ -192,6 +217,8 @@ std::vector<const Outline*> OutlinedFile::children_at(const Outline& node, const
       if (is_it(child)) found.push_back(&child);
     }
   };
+  constexpr std::size_t kMostUnindexed = 32;
+  if (node.children.size() > kMostUnindexed && !is_template()) return indexed_children(node, step);
   if (node.kind == yaml::Kind::scalar) {
     for (const Outline& document : documents_in(node))
       std::ranges::copy(children_at(document, step), std::back_inserter(found));

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -34,6 +35,8 @@ struct Outline {
   std::string key = {};
   std::string text = {};  // of a scalar
   std::vector<Outline> children = {};
+  // Of a large node, once it has been searched: the positions of its children, by key or name.
+  mutable std::shared_ptr<const std::multimap<std::string, std::size_t>> index = {};
 
   // The last child with this key, or null.
   const Outline* find(std::string_view wanted) const;

@@ -20,6 +20,9 @@ int least_replicas(const Component& component);
 // The upper end of its replicas.
 int most_replicas(const Component& component);
 
+// The zones that its selectors name.
+NameSet named_zones(const PodSet& set);
+
 // What a manifest says that it runs; without one, what its name says.
 const Product& running_product(const Facts& facts, const std::string& name);
 

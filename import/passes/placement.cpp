@@ -49,18 +49,6 @@ std::string written_places(const PlaceList& places) {
   return fmt::format("{}{}{}", is_even ? '[' : '{', fmt::join(parts, ", "), is_even ? ']' : '}');
 }
 
-// The zones that its selectors name.
-NameSet named_zones(const PodSet& set) {
-  NameSet zones;
-  for (const kubernetes::Selector& term : set.node_terms) {
-    for (const kubernetes::Requirement& rule : term.requirements) {
-      if (rule.key != kubernetes::kZoneLabel || rule.is_negated) continue;
-      for (const std::string& zone : rule.values) zones.insert(plain_name(zone));
-    }
-  }
-  return zones;
-}
-
 bool has_standby_replicas(const Component& component) {
   const Replication replication = component.runtime.replication;
   return component.runtime.is_known && is_store(component) && least_replicas(component) > 1 &&
@@ -426,6 +414,17 @@ bool has_stated_replicas(const Component& component) {
 }
 
 }  // namespace
+
+NameSet named_zones(const PodSet& set) {
+  NameSet zones;
+  for (const kubernetes::Selector& term : set.node_terms) {
+    for (const kubernetes::Requirement& rule : term.requirements) {
+      if (rule.key != kubernetes::kZoneLabel || rule.is_negated) continue;
+      for (const std::string& zone : rule.values) zones.insert(plain_name(zone));
+    }
+  }
+  return zones;
+}
 
 void place_replicas(Facts& facts) { Scheduler(facts).run(); }
 

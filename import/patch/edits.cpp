@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "import/border.h"
+#include "import/checkout.h"
 #include "import/named_paths.h"
 #include "import/patch/hcl_edit.h"
 #include "import/patch/yaml_edit.h"
@@ -75,7 +76,9 @@ std::vector<Edits> proposed_edits(const Component& component) {
   return proposals;
 }
 
-std::filesystem::path top_of_patch(const std::vector<std::string>& paths) {
+std::filesystem::path top_of_patch(const std::vector<std::string>& paths,
+                                   const repository::Options& options) {
+  if (options.checkout) return options.checkout->top();
   std::error_code ignored;
   const std::filesystem::path start = real_path(paths.front());
   return top_of(std::filesystem::is_directory(start, ignored) ? start : start.parent_path());
@@ -99,7 +102,7 @@ Result<PatchedFiles> patched_files(const Edits& edits, const std::vector<std::st
   PatchedFiles files;
   for (const auto& [slot, value] : ordered) {
     if (!files.contains(slot.file)) {
-      Result<PatchedFile> file = unpatched_file(slot.file, top_of_patch(paths));
+      Result<PatchedFile> file = unpatched_file(slot.file, top_of_patch(paths, options));
       if (!file) return file.error();
       files.emplace(slot.file, *std::move(file));
     }

@@ -35,8 +35,9 @@ struct PatchedFile {
 
 using PatchedFiles = std::map<std::string, PatchedFile>;  // by `Slot::file`
 
-// The folder from which a diff names its files. `paths` are those of the import.
-std::filesystem::path top_of_patch(const std::vector<std::string>& paths);
+// The folder from which a diff names its files. The arguments are those of the import.
+std::filesystem::path top_of_patch(const std::vector<std::string>& paths,
+                                   const repository::Options& options);
 
 // Writes nothing. `paths` and `options` are those of the import. Of two edits of one slot, the
 // later wins. Errors: a file is outside the checkout, or its layout allows no such edit.

@@ -8,128 +8,15 @@
 #include <tuple>
 #include <utility>
 
+#include "import/repository/candidate.h"
 #include "import/repository/render.h"
 #include "import/repository/side_manifests.h"
-#include "import/words.h"
 #include "scenarios/model/products.h"
 
 namespace chokepoint::import::repository {
 namespace {
 
 constexpr const char* kProductionFirst = "production comes first";
-
-enum class Wish { none, shared, below, exact };  // how --unit names a unit
-
-// A workload as it is compared.
-struct Named {
-  const Workload* workload = nullptr;
-  std::string key;
-  std::string part = {};  // the rest of a name that begins with that of its chart
-};
-
-struct Candidate {
-  const Unit* unit = nullptr;
-  Wish wish = Wish::none;
-  bool is_preferred = false;
-  bool is_replaced = false;    // a state by its Terraform source, or the reverse
-  std::size_t group_size = 0;  // workloads of all units with its label and cluster
-  std::vector<Named> workloads = {};
-
-  const Environment& environment() const { return unit->environment; }
-  std::size_t size() const { return workloads.size(); }
-  int platform() const { return unit->is_kubernetes() ? 2 : unit->is_cloud() ? 1 : 0; }
-  // Whether its folder or file is meant for something other than production.
-  bool is_rehearsal() const {
-    return environment().is_clear && environment().stage < Stage::unspecified;
-  }
-
-  // What Flux or Argo CD deploys is real, so it outranks a folder that is only named production.
-  bool is_deployed() const {
-    if (environment().stage == Stage::production) return unit->is_managed || is_preferred;
-    return environment().stage == Stage::unspecified && unit->is_synced;
-  }
-
-  // All that speaks for a unit; the higher wins.
-  auto merit() const {
-    const bool is_compose_variant = unit->is_compose() && !unit->variant_of.empty();
-    return std::tuple(wish, unit->is_observed && !is_rehearsal(),
-                      std::pair(is_deployed(), environment().stage), is_preferred, unit->is_managed,
-                      unit->is_readable, group_size, is_compose_variant && unit->is_default, size(),
-                      unit->is_default, unit->source.format, -std::ranges::count(unit->name, '/'));
-  }
-  // Among equals, the same label wins for all applications.
-  auto order() const {
-    const auto all = merit();
-    return std::tuple(std::get<0>(all), std::get<1>(all), std::get<2>(all), std::get<3>(all),
-                      std::get<4>(all), std::get<5>(all), group_size,
-                      -std::ssize(environment().label));
-  }
-};
-
-bool precedes(const Candidate& one, const Candidate& other) {
-  if (one.order() != other.order()) return one.order() > other.order();
-  const auto labels = [](const Candidate& of) {
-    return std::tie(of.environment().cluster, of.environment().label);
-  };
-  if (labels(one) != labels(other)) return labels(one) < labels(other);
-  return one.merit() != other.merit() ? one.merit() > other.merit()
-                                      : one.unit->name < other.unit->name;
-}
-
-bool is_same_workload(const Candidate& first, const Named& one, const Candidate& second,
-                      const Named& other) {
-  const bool is_same_format = first.unit->source.format == second.unit->source.format;
-  const bool is_same_label = first.environment().label == second.environment().label;
-  const Workload& a = *one.workload;
-  const Workload& b = *other.workload;
-  const bool is_same_file = !a.file.empty() && a.file == b.file;
-  if (is_same_file && !is_same_label) return true;
-  // Two editions of a chart have the same parts.
-  constexpr std::size_t kFewestParts = 5;
-  if (!one.part.empty() && one.part == other.part &&
-      std::min(first.size(), second.size()) >= kFewestParts)
-    return true;
-  if (one.key != other.key) {  // a chart puts the name of its release in front
-    const auto extends = [](const Candidate& of, const std::string& name, const std::string& end) {
-      return of.unit->source.format == Format::chart && name.ends_with(end) &&
-             name.size() > end.size() && name[name.size() - end.size() - 1] == '-';
-    };
-    // A package that installs the program on its own, beside the overlay that runs it.
-    const bool is_same_program =
-        first.environment().label.empty() && first.unit->source.format != Format::manifests &&
-        first.size() == 1 && second.environment().stage == Stage::production &&
-        !first.unit->is_managed && !a.image.empty() && a.image == b.image &&
-        product_in(a.image).name.empty();
-    return is_same_program || (!is_same_format && (extends(first, one.key, other.key) ||
-                                                   extends(second, other.key, one.key)));
-  }
-  if (is_same_file || !is_same_format || !is_same_label) return true;
-  const auto fits = [](const std::string& x, const std::string& y) {
-    return x.empty() || y.empty() || x == y;
-  };
-  return fits(a.image, b.image) &&
-         (fits(without_stage(a.space), without_stage(b.space)) || first.size() > 2);
-}
-
-// A chart and a kustomization or manifests that install the same program, each with its stores.
-bool are_other_installations(const Candidate& one, const Candidate& other) {
-  const auto is_whole = [](const Candidate& of) {
-    return of.unit->is_kubernetes() && !of.unit->is_managed && of.size() > 2 &&
-           of.wish != Wish::exact;
-  };
-  const auto is_common = [&](const Named& own) {
-    const std::string& image = own.workload->image;
-    return !image.empty() && product_in(image).name.empty() &&
-           !words::is_one_of(image, {"busybox", "alpine", "python", "node", "ubuntu", "debian"}) &&
-           std::ranges::any_of(other.workloads, [&](const Named& theirs) {
-             return theirs.workload->image == image;
-           });
-  };
-  return is_whole(one) && is_whole(other) &&
-         (one.unit->source.format == Format::chart) !=
-             (other.unit->source.format == Format::chart) &&
-         std::ranges::any_of(one.workloads, is_common);
-}
 
 // The regions of one system have the same resources.
 bool differ_only_in_region(const Unit& one, const Unit& other) {
@@ -147,20 +34,30 @@ class Chooser {
     choose_source_or_state();
     choose_platforms();
     weigh_gitops();
+    std::ranges::stable_partition(candidates_,
+                                  [this](const Candidate& one) { return fixed(one) == true; });
     for (const Candidate& candidate : candidates_) {
-      if (accepts(candidate)) {
+      if (const std::optional<bool> is_taken = fixed(candidate);
+          is_taken ? *is_taken : accepts(candidate)) {
         chosen_.push_back(&candidate);
         choice_.chosen.push_back(candidate.unit);
         sizes_[candidate.platform()] += candidate.size();
         if (cluster_.empty()) cluster_ = candidate.environment().cluster;
       } else if (options_.units.empty() || candidate.wish >= Wish::below) {
         choice_.others.push_back(candidate.unit);
+        if (is_eligible(candidate)) choice_.deployed.push_back(candidate.unit);
       }
     }
     return std::move(choice_);
   }
 
  private:
+  // Nothing if the usual rules decide.
+  std::optional<bool> fixed(const Candidate& one) const {
+    if (!options_.fixed_choice || !is_eligible(one)) return std::nullopt;
+    return options_.fixed_choice->takes(one.unit->name);
+  }
+
   static Wish wish_for(const Unit& unit, const std::string& wanted) {
     const auto is_inside = [&](const std::string& name) {
       return name == wanted || wanted == "." || name.starts_with(wanted + "/");

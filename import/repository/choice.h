@@ -25,6 +25,8 @@ struct Choice {
   std::vector<const Unit*> chosen = {};
   std::vector<const Unit*> others = {};  // the best first
   std::vector<std::string> reasons = {};
+  // Those of `others` that may be deployed too: no source replaces them, and no list omits them.
+  std::vector<const Unit*> deployed = {};
 };
 
 // Error (Code::not_found): an entry of `options.units` names nothing.

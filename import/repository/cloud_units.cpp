@@ -205,6 +205,7 @@ Scan scan_root(const terraform::Root& root, Unit& unit) {
   // Without a machine that could run Compose, a balancer's targets are in those modules.
   unit.has_backends |= scan.has_balancer && scan.may_hide_servers && !unit.has_compute;
   unit.letters = letters_of(scan.text);
+  unit.modules = scan.folders;
   return scan;
 }
 

@@ -2,6 +2,7 @@
 // What the user says about the folders to import.
 
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -9,14 +10,28 @@
 #include "import/terraform/variables.h"
 
 namespace chokepoint::import {
+class Checkout;
 struct CallList;
-}
+}  // namespace chokepoint::import
 
 namespace chokepoint::import::changes {
 struct Revision;
 }
 
 namespace chokepoint::import::repository {
+
+// Makes the import of one revision read the same units as that of another.
+struct FixedChoice {
+  std::set<std::string> chosen = {};
+  std::set<std::string> refused = {};
+  bool takes_others = false;  // the usual rules decide about the remaining units
+
+  // Nothing if those rules decide.
+  std::optional<bool> takes(const std::string& unit) const {
+    if (chosen.contains(unit)) return true;
+    return takes_others && !refused.contains(unit) ? std::nullopt : std::optional(false);
+  }
+};
 
 struct Options {
   std::vector<std::string> units = {};   // paths, applications or environments; empty: choose
@@ -36,6 +51,11 @@ struct Options {
   bool accepts_gaps = false;  // even if they are most of the system
   // Of a baseline: the newer revision's list of calls. It applies if the baseline has none.
   std::shared_ptr<const CallList> call_list = {};
+  std::shared_ptr<const Checkout> checkout = {};  // around the first path; may be null
+  // The `listing` is compared with that of another revision, so no invalid file stops the import.
+  bool compares_files = false;
+  bool compares_commits = false;  // and one is a commit, which has nothing that Git ignores
+  std::optional<FixedChoice> fixed_choice = {};
 };
 
 }  // namespace chokepoint::import::repository

@@ -21,6 +21,7 @@
 #include "import/repository/gitops.h"
 #include "import/repository/helmfile.h"
 #include "import/repository/laptop.h"
+#include "import/repository/unit_listing.h"
 #include "import/resolver.h"
 
 namespace chokepoint::import::repository {
@@ -65,12 +66,14 @@ class SystemReader {
     add_releases();
     add_other_addresses(*choice);
     for (const Gap& gap : system_.gaps) {
-      if (gap.error) return *gap.error;
+      if (!gap.error) continue;
+      if (!options_.compares_files || !gap.error->where) return *gap.error;
+      changes::list_invalid({{gap.error->where->file, *gap.error}}, *options_.listing);
     }
     add_rest(listing, files.others, choice->chosen);
     add_templates(files.templates);
     summarize(*choice);
-    if (options_.listing) list_others(*choice);
+    if (options_.listing) list_units(renderer_, *choice, *options_.listing);
     return std::move(system_);
   }
 
@@ -84,7 +87,8 @@ class SystemReader {
     const auto runs_servers = [&](const Unit* unit) {
       return !unit->is_cloud() && !unit->workloads.empty() && !is_local(unit);
     };
-    if (!options_.units.empty() || std::ranges::none_of(choice.chosen, is_local) ||
+    if (!options_.units.empty() || options_.compares_files ||
+        std::ranges::none_of(choice.chosen, is_local) ||
         std::ranges::any_of(choice.chosen, runs_servers)) {
       return;
     }
@@ -338,31 +342,6 @@ class SystemReader {
       names.push_back(tree_.shown(joined(tree_.folder(), unit.name)));
     }
     return fmt::format("{}", fmt::join(names, " with "));
-  }
-
-  // A gate must say that it has not looked at them.
-  void list_others(const Choice& choice) {
-    std::set<Path> read;
-    for (const Unit* unit : choice.chosen) {
-      read.insert(unit->source.folder);
-      read.insert(unit->source.files.begin(), unit->source.files.end());
-    }
-    for (const Unit* unit : choice.others) {
-      const Source& source = unit->source;
-      std::vector<std::string> paths;
-      const auto add = [&](const Path& path) {
-        const auto is_in_it = [&](const Path& one) { return is_below(one, path); };
-        if (std::ranges::none_of(read, is_in_it)) paths.push_back(tree_.shown(path));
-      };
-      std::ranges::for_each(source.files, add);
-      for (const Values& values : source.values) {
-        if (values.line == 0) paths.push_back(values.file);
-      }
-      if (source.format == Format::terraform || source.format > Format::manifests)
-        add(source.folder);
-      changes::list_unread(unit->name, paths, "another unit is reviewed; choose this with --unit",
-                           *options_.listing);
-    }
   }
 
   void summarize(const Choice& choice) {

@@ -59,14 +59,6 @@ bool forbid_sockets() {
   ::_exit(kCannotConfine);
 }
 
-std::vector<char*> pointers_to(std::vector<std::string>& texts) {
-  std::vector<char*> pointers;
-  pointers.reserve(texts.size() + 1);
-  for (std::string& one : texts) pointers.push_back(one.data());
-  pointers.push_back(nullptr);
-  return pointers;
-}
-
 struct ToolPipe {
   ToolPipe() {
     std::array<int, 2> ends = {-1, -1};
@@ -148,6 +140,14 @@ std::vector<std::filesystem::path> software_for(const std::filesystem::path& pro
 }
 
 }  // namespace
+
+std::vector<char*> pointers_to(std::vector<std::string>& texts) {
+  std::vector<char*> pointers;
+  pointers.reserve(texts.size() + 1);
+  for (std::string& one : texts) pointers.push_back(one.data());
+  pointers.push_back(nullptr);
+  return pointers;
+}
 
 std::optional<std::filesystem::path> find_tool(const std::string& name) {
   const char* const path = std::getenv("PATH");

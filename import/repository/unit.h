@@ -137,6 +137,7 @@ struct Unit {
   bool has_services = false;       // containers or applications that the cloud runs itself
   bool has_compute = false;        // those, functions or machines
   bool is_other_platform = false;  // its path names a platform, and no unit has a cluster
+  std::set<Path> modules = {};     // the folders of a root and of its local modules
   std::string letters = {};        // of its files, in lower case
   bool has_backends = false;  // functions, groups of machines or databases, also in absent modules
 

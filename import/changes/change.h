@@ -1,0 +1,57 @@
+#pragma once
+// What the steps that judge two revisions share.
+
+#include <filesystem>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "chokepoint/v1/source_change.pb.h"
+#include "import/changes/matching.h"
+#include "import/changes/parts.h"
+
+namespace chokepoint::import::changes {
+
+// The same edit of all instances of a block, or all edits of a module that is added or removed.
+struct Change {
+  std::vector<Edit> edits = {};  // the first one names it
+  v1::SourceChange result = {};
+  Effect effect = {};
+  bool is_irrelevant = false;
+  bool is_absorbed = false;  // by the argument of a module that causes it
+  bool adds_single_copy = false;
+  // That decide its protections, in the new and the old revision.
+  Lines new_lines = {};
+  Lines old_lines = {};
+};
+
+// Keeps references to the revisions.
+struct RevisionPair {
+  RevisionPair(const Revision& old_revision, const Revision& new_revision);
+
+  // Whether the folder of this old file has a new chart, module or other source that was not read.
+  // What the file has lost may be in there now.
+  bool may_have_moved(const std::string& old_file) const;
+  // The folder of a file of the old or the new revision, from the top of that revision.
+  std::string folder_of(const std::string& file, bool is_old) const;
+
+  const Revision& before;
+  const Revision& after;
+  const Matching matching;
+
+ private:
+  std::set<std::string> folders_with_gaps_;
+};
+
+// Adds a protection of the component with this name and origin. A worse one fails the change.
+void add_protection(const std::string& component, const Origin& origin, const std::string& name,
+                    const Level& before, const Level& after, bool is_worse, Change& change);
+
+// These add the protections that the changes raise or lower: those of the parts, and those of
+// `settings` and `removals` in settings.yaml. The last two skip a change that already has one.
+void add_part_changes(const RevisionPair& pair, const Parts& old_parts, const Parts& new_parts,
+                      const ModelTrials& trials, std::vector<Change>& changes);
+void add_named_settings(const Parts& new_parts, Change& change);
+void add_removals(const RevisionPair& pair, const Parts& old_parts, std::vector<Change>& changes);
+
+}  // namespace chokepoint::import::changes

@@ -1,0 +1,135 @@
+// The protections of Kubernetes workloads and Compose services.
+#include <algorithm>
+#include <charconv>
+#include <set>
+#include <utility>
+
+#include "import/changes/parts.h"
+#include "import/manifests/compose.h"
+#include "import/manifests/gateways.h"
+#include "import/manifests/kubernetes.h"
+#include "import/passes/graph.h"
+
+namespace chokepoint::import::changes {
+namespace {
+
+using Fails = Level::Fails;
+
+void add_replicas(const Component& component, Part& part) {
+  const auto field = component.fields.find("replicas");
+  const Fact count = field == component.fields.end() ? Fact() : field->second;
+  const bool may_be_zero = !count.lines.empty() && count.lines.front().value == "0";
+  if (component.runtime.absence == kNoReplicas || may_be_zero) {
+    part.protections[kReplicas] = replica_level(0, count.lines);
+  } else if (count.witness != Witness::assumed || count.is_from_table) {
+    part.protections[kReplicas] =
+        replica_level(passes::least_replicas(component), count.lines,
+                      component.runtime.replication == Replication::quorum);
+  }
+}
+
+// Whether this number or share of pods can be all of them.
+bool covers_all(const std::string& amount, int replicas) {
+  int value = 0;
+  std::from_chars(amount.data(), amount.data() + amount.size(), value);
+  return value >= (amount.ends_with('%') ? 100 : std::max(replicas, 2));
+}
+
+Level zone_level(const PodSet& pods) {
+  const std::size_t named = passes::named_zones(pods).size();
+  const bool is_single = named == 1 || pods.spread == ZoneSpread::single_zone;
+  return {is_single ? 1.0 : 2.0,
+          is_single   ? "1"
+          : named > 1 ? std::to_string(named)
+                      : "any",
+          kLosesZone, Fails::with_copies, pods.zone_lines};
+}
+
+Level spread_level(const PodSet& pods) {
+  if (pods.spread == ZoneSpread::required) return {2, "required"};
+  const bool is_preferred = pods.spread == ZoneSpread::preferred;
+  return {is_preferred ? 1.0 : 0.0, is_preferred ? "preferred" : "none",
+          "All its pods may be in one zone.", Fails::with_copies, pods.zone_lines};
+}
+
+Level node_level(const NodeRules& rules) {
+  if (!rules.node.empty()) {
+    return {0, "one node", "The loss of one node stops it.", Fails::with_copies,
+            rules.scheduling_lines};
+  }
+  return {rules.is_apart ? 2.0 : 1.0, rules.is_apart ? "apart" : "no rule",
+          "All its pods may be on one node.", Fails::with_copies, rules.scheduling_lines};
+}
+
+Level budget_level(const PodSet& pods) {
+  const std::string& budget = pods.rules.disruption_budget;
+  if (budget == "0" || budget == "0%") {
+    return {-1, "no pod may go", "A drain waits until somebody stops its pods by force.",
+            Fails::with_copies, pods.rules.scheduling_lines};
+  }
+  return flag_level(!budget.empty() && !covers_all(budget, pods.replicas),
+                    "A drain may stop all its pods at once.", Fails::with_copies);
+}
+
+void add_pod_rules(const Component& component, Part& part) {
+  const PodSet& pods = *std::ranges::max_element(component.runtime.pods, {}, &PodSet::replicas);
+  const NodeRules& rules = pods.rules;
+  if (!rules.are_known) return;
+  auto& all = part.protections;
+  all["zones"] = zone_level(pods);
+  all["spread over zones"] = spread_level(pods);
+  all["spread over nodes"] = node_level(rules);
+  all["disruption budget"] = budget_level(pods);
+  all["readiness probe"] =
+      flag_level(rules.has_readiness, "A pod gets requests before it is ready.", Fails::always);
+  // An only pod with a volume often cannot be replaced in another way.
+  all["rolling release"] = flag_level(
+      !covers_all(rules.max_unavailable, pods.replicas), "A release stops all its pods at once.",
+      pods.has_volume ? Fails::with_copies : Fails::always, rules.rollout_lines);
+  if (part.is_store)
+    all["volume"] =
+        flag_level(pods.has_volume, "A new pod starts without its data.", Fails::always);
+}
+
+void add_workloads(const Facts& facts, std::vector<Part>& parts) {
+  std::map<std::string, int> counts;
+  for (const auto& [name, component] : facts.components) ++counts[origin_key(component.origin)];
+  for (const auto& [name, component] : facts.components) {
+    if (!component.runtime.is_known || !component.origin.is_known()) continue;
+    const std::string& written = component.origin.resource;  // with its namespace
+    const std::string key = origin_key(component.origin);
+    Part part{.name = written.substr(written.find('/') + 1),
+              .origin = component.origin,
+              .members = {key},
+              .is_store = is_store(component)};
+    // An operator also runs routers and poolers.
+    if (counts[key] > 1 && !part.is_store) {
+      part.facet = component.runtime.product;
+      part.name += " (" + part.facet + ")";
+    }
+    add_replicas(component, part);
+    if (component.origin.type.starts_with("kubernetes/") && !component.runtime.pods.empty())
+      add_pod_rules(component, part);
+    parts.push_back(std::move(part));
+  }
+}
+
+}  // namespace
+
+std::vector<Part> workload_parts(const Inputs& inputs) {
+  std::vector<Part> parts;
+  add_workloads(cluster_facts_of(inputs, true), parts);
+  for (const manifests::ComposeProject& project : inputs.compose)
+    add_workloads(manifests::project_facts({project}), parts);
+  return parts;
+}
+
+Facts cluster_facts_of(const Inputs& inputs, bool wants_lines) {
+  kubernetes::Objects cluster;
+  for (const kubernetes::Object& object : inputs.cluster)
+    cluster.add(object.json, object.file, object.line, wants_lines ? object.locator : std::any());
+  manifests::add_gateway_proxies(cluster);
+  return cluster.is_empty() ? Facts() : manifests::cluster_facts(cluster);
+}
+
+}  // namespace chokepoint::import::changes
