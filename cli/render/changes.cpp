@@ -164,7 +164,7 @@ class LineWriter {
   }
 
   std::string listed(const std::vector<std::string>& items) const {
-    constexpr std::size_t kMostListed = 4;
+    constexpr std::size_t kMostListed = 3;
     const std::size_t count = shows_all_ ? items.size() : std::min(items.size(), kMostListed);
     const std::string rest =
         count < items.size() ? fmt::format("; and {} more", items.size() - count) : "";

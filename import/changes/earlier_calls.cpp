@@ -51,6 +51,8 @@ class CallReverter {
         if (now_.components.contains(name)) old_names_.try_emplace(name, name);
         undeclared_.insert(name);
       } else if (const Declaration* now = matching.successor(*declaration->second)) {
+        if (declaration->second->form == Form::kubernetes && !declaration->second->made_by.empty())
+          stand_ins_.insert(name);
         auto [first, end] = names.equal_range(origin_key(now->origin));
         if (first == end) std::tie(first, end) = names.equal_range(block_key(now->origin));
         for (auto one = first; one != end; ++one) {
@@ -63,7 +65,7 @@ class CallReverter {
   EarlierCalls take_back() && {
     for (const auto& [name, old_name] : old_names_) {
       const Component& old = old_.components.at(old_name);
-      take_back_calls(name, old);
+      take_back_calls(name, old_name);
       take_back_fields(name, old, undeclared_.contains(old_name));
     }
     const auto is_same = [](const auto& one, const auto& other) {
@@ -92,22 +94,41 @@ class CallReverter {
     });
   }
 
-  void take_back_calls(const std::string& name, const Component& old) {
+  // An edit, the owner's list or a source without declarations states the call.
+  bool is_stated_anew(const std::string& name, const std::string& callee, const Call& call) {
+    const std::string field = "needs." + callee;
+    if (call.seen.witness < Witness::configured || is_judged(name, field)) return false;
+    return !setters_of(name, field).empty() || !call.arrows.empty() ||
+           call.seen.witness > Witness::configured || undeclared_.contains(old_names_.at(name));
+  }
+
+  // The old files may not show all calls of a chart that is not on disk, and no file shows the
+  // copies of a callee that is only an address.
+  bool is_new_call(const std::string& old_name, const std::string& callee) const {
+    const Component& target = now_.components.at(callee);
+    const bool is_only_address = target.runtime.is_placeholder ||
+                                 (target.fields.contains("type") && !target.origin.is_known() &&
+                                  target.fields.at("type").value == "external");
+    return !stand_ins_.contains(old_name) && !is_only_address &&
+           !replaces_call(old_.components.at(old_name), callee);
+  }
+
+  void take_back_calls(const std::string& name, const std::string& old_caller) {
+    const Component& old = old_.components.at(old_caller);
     auto& calls = result_.facts.components.at(name).calls;
     for (const auto& [callee, call] : now_.components.at(name).calls) {
-      const std::string field = "needs." + callee;
-      if (call.seen.witness < Witness::configured || is_judged(name, field)) continue;
+      if (!is_stated_anew(name, callee, call)) continue;
       const auto old_name = old_names_.find(callee);
       const auto earlier = old.calls.find(old_name == old_names_.end() ? callee : old_name->second);
-      if (earlier != old.calls.end()) {
+      if (earlier != old.calls.end() && earlier->second.seen.witness >= Witness::configured) {
         if (have_same_values(earlier->second.fields, call.fields)) continue;
         calls.at(callee).fields = earlier->second.fields;
-      } else if (replaces_call(old, callee)) {
-        continue;
-      } else {
+      } else if (is_new_call(old_caller, callee)) {
         calls.erase(callee);
+      } else {
+        continue;
       }
-      note(name, field);
+      note(name, "needs." + callee);
       result_.components.insert(callee);
     }
   }
@@ -156,6 +177,7 @@ class CallReverter {
   std::map<std::string, std::vector<std::size_t>> setters_;  // changes, by their fields
   std::map<std::string, std::string> old_names_;             // by new names
   std::set<std::string> undeclared_;                         // old names
+  std::set<std::string> stand_ins_;                          // the same
 };
 
 }  // namespace

@@ -212,27 +212,25 @@ bool EditLocator::accepts_another_risk(const std::string& file, std::uint32_t li
   });
 }
 
-std::optional<Origin> EditLocator::only_changed_origin() {
-  if (!changed_places_) {
-    changed_places_.emplace();
-    std::set<std::string> names;
-    for (const std::filesystem::path file : after_.files) names.insert(file.lexically_normal());
-    for (const std::string& name : names) {
-      if (compared(name).is_same) continue;
-      for (const v1::Hunk& hunk : hunks_of(name)) {
-        if (changes_code(hunk))
-          changed_places_->push_back(
-              {name, code_line_from(hunk.line(), compared(name).versions.now)});
-      }
+std::optional<Origin> EditLocator::only_changed_origin(const std::string& own_file) {
+  const auto has_edits = [this](const std::string& name) {
+    return !compared(name).is_same && !compared(name).versions.old.empty();
+  };
+  if (!edited_files_) {
+    edited_files_.emplace();
+    for (const std::filesystem::path name : after_.files) {
+      if (has_edits(name)) edited_files_->insert(name.lexically_normal());
     }
   }
-  if (changed_places_->size() != 1) return std::nullopt;
-  const Origin& only = changed_places_->front();
+  if (!has_edits(own_file) && edited_files_->size() != 1) return std::nullopt;
+  const std::string& file = has_edits(own_file) ? own_file : *edited_files_->begin();
+  if (std::ranges::count_if(hunks_of(file), changes_code) != 1) return std::nullopt;
+  const v1::Hunk& hunk = *std::ranges::find_if(hunks_of(file), changes_code);
+  const std::uint32_t line = code_line_from(hunk.line(), compared(file).versions.now);
   // A comment at the only line that has changed can mean nothing else.
-  const v1::Hunk& hunk = *std::ranges::find_if(hunks_of(only.file), changes_code);
   const bool is_one_line = hunk.removed_size() == 1 && hunk.added_size() == 1;
-  if (!is_one_line && accepts_another_risk(only.file, only.line)) return std::nullopt;
-  return only;
+  if (!is_one_line && accepts_another_risk(file, line)) return std::nullopt;
+  return Origin{file, line};
 }
 
 std::optional<Origin> EditLocator::changed_origin(const Change& change) {
@@ -252,7 +250,7 @@ std::optional<Origin> EditLocator::changed_origin(const Change& change) {
     if (line.setting.empty()) continue;
     if (std::optional<Origin> gone = origin_of_gone({line.file, line.line})) return gone;
   }
-  return only_changed_origin();
+  return only_changed_origin(change.result.location().file());
 }
 
 void EditLocator::move_to_changed_line(Change& change) {

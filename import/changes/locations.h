@@ -69,8 +69,8 @@ class EditLocator {
   // Nothing unless this line of the old revision is gone from a file that remains.
   std::optional<Origin> origin_of_gone(Origin origin);
   std::optional<Origin> changed_origin(const Change& change);
-  // Nothing unless exactly one place of all files that were read has changed.
-  std::optional<Origin> only_changed_origin();
+  // Nothing unless exactly one place of this file has changed, or else of all that were read.
+  std::optional<Origin> only_changed_origin(const std::string& own_file);
   // Nothing unless the line that gave the old value is gone from a file that remains.
   std::optional<Origin> origin_of_override(const Edit& edit);
 
@@ -79,7 +79,7 @@ class EditLocator {
   const Matching& matching_;
   AttributeIndex attributes_;
   std::optional<Neighbours> neighbours_;
-  std::optional<std::vector<Origin>> changed_places_;
+  std::optional<std::set<std::string>> edited_files_;
   std::map<std::string, ComparedFile> files_;  // by their names in the new revision
 };
 

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 #include <utility>
 
+#include "import/changes/settings.h"
 #include "import/cloud/pattern.h"
 
 namespace chokepoint::import::changes {
@@ -49,6 +51,14 @@ const Declaration* find_declaration(const Index& index, const std::string& key,
 Matching::Matching(const Revision& before, const Revision& after) {
   for (const Declaration& one : before.declarations) old_[one.key].push_back(&one);
   for (const Declaration& one : after.declarations) new_[one.key].push_back(&one);
+  // A stack that shares resources with another is its copy, and nothing has moved between them.
+  std::set<std::pair<std::string, std::string>> copies;
+  for (const auto& [key, news] : new_) {
+    if (news.front()->form != Form::terraform || is_lookup(*news.front())) continue;
+    for (const Declaration* one : news) {
+      for (const Declaration* other : news) copies.emplace(one->scope, other->scope);
+    }
+  }
   for (const auto& [key, olds] : old_) {
     const auto news = new_.find(key);
     if (news == new_.end()) continue;
@@ -60,7 +70,9 @@ Matching::Matching(const Revision& before, const Revision& after) {
       if (wanted == Equal::value && !has_choice) continue;
       for (const Declaration* old : olds) {
         const auto same = std::ranges::find_if(news->second, [&](const Declaration* one) {
-          return is_added(*one) && (wanted == Equal::key || one->scope == old->scope) &&
+          return is_added(*one) &&
+                 (one->scope == old->scope ||
+                  (wanted == Equal::key && !copies.contains({old->scope, one->scope}))) &&
                  (wanted != Equal::value || one->value == old->value);
         });
         if (!successors_.contains(old) && same != news->second.end()) join(*old, **same);

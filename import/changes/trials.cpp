@@ -92,11 +92,15 @@ ModelTrials::Model ModelTrials::model_of(Inputs inputs) {
     model.components.try_emplace(origin_key(component.origin), name);
   if (facts.is_empty()) return model;
   const std::string assumed = origin_of({.value = "", .witness = Witness::assumed});
+  const std::string ordered = origin_of({.value = "", .witness = Witness::ordered});
   for (Entry& entry : draft_of(std::move(facts), "trial").entries) {
     const std::string& section = entry.path.front();
     if (section != "components" && section != "capabilities") continue;
     model.values[{section, entry.path[1]}];
     if (entry.origin == assumed) model.guesses.insert(entry.path);
+    // To state a guessed call is a change too.
+    const bool is_call = entry.path.size() == 4 && entry.path[2] == "needs";
+    if (is_call && (entry.origin == assumed || entry.origin == ordered)) entry.value += " guessed";
     model.values[std::move(entry.path)] = std::move(entry.value);
   }
   return model;

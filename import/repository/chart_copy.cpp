@@ -122,7 +122,7 @@ Result<std::string> ChartCopy::render(const Path& tool, const std::string& relea
   for (int repairs = 0;; ++repairs) {
     for (const auto& [copy, content] : rewritten_) sandbox.write(copy, content);
     sandbox.write("sections.yaml", sections_.dump());
-    Result<std::string> output = sandbox.run(tool, arguments);
+    Result<std::string> output = sandbox.render(tool, arguments);
     if (output) return output;
     Error error = output.error();
     error.where = place_of_error(sandbox.errors(), source);

@@ -399,8 +399,8 @@ class Overlay {
                     document.dump(1, ' ', false, Json::error_handler_t::replace));
     }
     // Kustomize's own restriction stays on: it loads no file from outside a kustomization's folder.
-    const Result<std::string> output =
-        sandbox.run(tool, {is_kubectl ? "kustomize" : "build", sandbox.place_of(source_.folder)});
+    const Result<std::string> output = sandbox.render(
+        tool, {is_kubectl ? "kustomize" : "build", sandbox.place_of(source_.folder)});
     if (!output) {
       const std::string& reason = output.error().message;
       return Error{.message = reason.empty()

@@ -14,6 +14,7 @@
 #include <cerrno>
 #include <cstdlib>
 #include <fstream>
+#include <mutex>
 #include <sstream>
 #include <system_error>
 
@@ -191,6 +192,7 @@ void Sandbox::write(const std::filesystem::path& path, std::string_view content)
   if (!failure_.empty()) return;
   std::error_code ignored;
   std::filesystem::create_directories(place_of(path).parent_path(), ignored);
+  written_[place_of(path)] = content;
   std::ofstream file(place_of(path), std::ios::binary);
   if (!(file << content << std::flush)) failure_ = "a temporary file cannot be written";
 }
@@ -209,6 +211,36 @@ Result<std::string> Sandbox::run(const std::filesystem::path& program,
   // A child inherits the limit of the import's thread, under which the tool could not start.
   Result<std::string> output = std::string();
   run_unlimited([&] { output = run_here(program, arguments, limit); });
+  return output;
+}
+
+Result<std::string> Sandbox::render(const std::filesystem::path& program,
+                                    const std::vector<std::string>& arguments) {
+  constexpr std::size_t kMostRememberedBytes = std::size_t{64} << 20U;
+  static std::mutex mutex;
+  static std::map<std::string, std::string> outputs;  // by all that the program gets
+  static std::size_t bytes = 0;
+  // The copies of two revisions differ only in the folder above all their files.
+  std::filesystem::path top = written_.empty() ? folder_ : written_.begin()->first.parent_path();
+  while (!written_.empty() && !is_below(written_.rbegin()->first, top)) top = top.parent_path();
+  std::string key = program;
+  const auto add = [&](const std::string& text) {
+    key += fmt::format(" {}:{}", text.size(), text);
+  };
+  for (const std::string& word : arguments)
+    add(is_below(word, top) ? word.substr(top.native().size()) : word);
+  for (const auto& [place, content] : written_) {
+    add(place.lexically_relative(top));
+    add(content);
+  }
+  if (const std::scoped_lock lock(mutex); failure_.empty() && outputs.contains(key))
+    return outputs.at(key);
+  Result<std::string> output = run(program, arguments);
+  const std::scoped_lock lock(mutex);
+  if (output && bytes + key.size() + output->size() <= kMostRememberedBytes) {
+    bytes += key.size() + output->size();
+    outputs.emplace(std::move(key), *output);
+  }
   return output;
 }
 

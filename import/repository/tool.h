@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstddef>
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -45,6 +46,11 @@ class Sandbox {
                           const std::vector<std::string>& arguments,
                           std::chrono::milliseconds limit = std::chrono::seconds(kMaxToolSeconds));
 
+  // The same for a program whose output follows from the files and its arguments. A gate renders
+  // most units of both revisions, and of each patch, so the process remembers what has succeeded.
+  Result<std::string> render(const std::filesystem::path& program,
+                             const std::vector<std::string>& arguments);
+
   // All that the last program printed as errors. It may contain secrets, so never show it.
   const std::string& errors() const { return errors_; }
 
@@ -55,6 +61,7 @@ class Sandbox {
 
   InterruptsHeld held_;
   std::filesystem::path folder_;
+  std::map<std::filesystem::path, std::string> written_;  // by their place
   std::string failure_;
   std::string errors_;
 };

@@ -42,7 +42,7 @@ foreach(page IN ITEMS README.md docs/first-design.md docs/first-game-day.md docs
   endif()
 endforeach()
 
-foreach(name IN ITEMS fix baseline changes comment kubernetes remote workflow)
+foreach(name IN ITEMS fix baseline changes comment entries kubernetes remote workflow)
   add_test(NAME SearchCommand.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/search_${name}_test.py)
   set_tests_properties(SearchCommand.${name} PROPERTIES LABELS e2e TIMEOUT 1500 ENVIRONMENT "${lesson_environment}")
   chokepoint_share_runs(SearchCommand.${name})

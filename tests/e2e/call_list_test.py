@@ -144,7 +144,7 @@ class CallList(Repository):
             self.assertIn("Without it, calls from web fail.", done.stdout)
             self.assertEqual("complete only for its own folder" in done.stderr, folder == "repo")
 
-    def test_the_gate_passes_a_new_list_and_judges_by_it(self):
+    def test_the_gate_passes_a_new_list_and_still_judges_the_parts(self):
         self.files(app_yaml=workload("web", 4, published=True) + workload("backup", 1, serves=False)
                    + workload("cleanup", 2, serves=False))
         shutil.copytree(self.folder / "repo", self.folder / "old")
@@ -154,7 +154,10 @@ class CallList(Repository):
         app.write_text(app.read_text().replace("replicas: 2", "replicas: 1"))
         done = self.chokepoint("search", "repo", "--baseline", "old")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("chokepoint.calls:1", done.stdout)
+        self.assertIn("cleanup: replicas 2 → 1", done.stdout)
+        # A denial does not hide it.
+        self.files(chokepoint_calls="web -/> cleanup\n")
+        self.assertEqual(self.chokepoint("search", "repo", "--baseline", "old").returncode, 1)
 
 
 if __name__ == "__main__":

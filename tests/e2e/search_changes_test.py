@@ -101,11 +101,11 @@ class Classes(Gate):
         new = new.replace("protection = true", "protection = false")
         self.assertEqual(self.gate(CLOUD, new, 1), [
             ("JUDGED", "aws_db_instance.db", "multi_az"),
+            ("JUDGED", "aws_db_instance.db", "deletion_protection"),
             ("NOT_JUDGED", "aws_security_group.api", "egress.to_port"),
-            ("NOT_JUDGED", "aws_db_instance.db", "deletion_protection"),
             ("NOT_JUDGED", "aws_lambda_function.api", "environment.variables.MODE"),
             ("IRRELEVANT", "aws_db_instance.db", "tags.team")])
-        self.assertIn("1 change makes things worse, 3 were not judged", self.comment)
+        self.assertIn("2 changes make things worse, 2 were not judged", self.comment)
         self.assertIn("**Worse** `new/main.tf:19`", self.comment)
         self.assertNotIn("| event |", self.comment)
         self.assertNotRegex(self.output + self.comment, "ferret|badger")
@@ -119,9 +119,9 @@ class Classes(Gate):
         self.assertEqual(self.gate(CLOUD, new, 0), [("NOT_JUDGED", "acme_thing.x", "")])
         self.gate(CLOUD, new, 1, "--fail-on-unjudged")
 
-    def test_a_weaker_protection_fails_only_if_users_need_it(self):
+    def test_a_weaker_protection_fails_whoever_needs_it(self):
         unused = CLOUD.replace("TABLE = aws_dynamodb_table.carts.name, ", "")
-        self.assertEqual(self.gate(unused, unused.replace("enabled = true", "enabled = false"), 0)[0][0], "NOT_JUDGED")
+        self.assertEqual(self.gate(unused, unused.replace("enabled = true", "enabled = false"), 1)[0][0], "JUDGED")
         off = ("enabled = true", "enabled = false")
         self.gate(CLOUD, CLOUD.replace(*off), 1)
         self.assertIn("point-in-time recovery", self.comment)
@@ -224,7 +224,7 @@ class SmallEdits(Gate):
         more = ("\n---\n{apiVersion: apps/v1, kind: Deployment, metadata: {name: rates}, spec: {replicas: 2,\n"
                 "  template: {spec: {containers: [{name: rates, image: example/rates}]}}}}\n")
         self.gate(CLUSTER + more, CLUSTER + more.replace("replicas: 2", "replicas: 1"), 1)
-        self.assertIn("it leaves only one copy", self.comment)
+        self.assertIn("rates: replicas 2 → 1", self.comment)
         self.gate(CLUSTER + more, CLUSTER + more.replace("replicas: 2", "replicas: 3"), 0)
 
     def test_what_only_looks_irrelevant_is_listed(self):
@@ -263,7 +263,7 @@ class Folders(Gate):
     def test_a_new_part_is_listed_with_its_weakness_and_passes(self):
         second = CLUSTER.replace("web", "blog").replace("replicas: 3", "replicas: 1")
         self.gate(CLUSTER, CLUSTER + "---\n" + second, 0)
-        self.assertIn("Deployment/blog added: the new part fails if", self.comment)
+        self.assertIn("Deployment/blog added: the new part has one copy", self.comment)
         self.search("new", "old", 1, "--fail-on-unjudged")
         self.gate(CLUSTER, second, 1)
 
@@ -449,10 +449,11 @@ class Revisions(Gate):
 
     def test_the_repair_of_a_revision_passes(self):
         self.commit("modules/shop/main.tf", CLOUD + "}")
-        self.search("infra", "HEAD", 2)
+        self.assertEqual(self.search("infra", "HEAD", 0), [])
+        self.assertIn("judged without modules/shop/main.tf, because of errors", self.comment)
         self.save("modules/shop/main.tf", CLOUD)
         self.assertEqual(self.search("infra", "HEAD", 0), [("NOT_JUDGED", "main.tf", "")])
-        self.assertIn("`modules/shop/main.tf`", self.comment)
+        self.assertIn("(modules/shop/main.tf)", self.comment)
         self.search("infra", "HEAD", 1, "--fail-on-unjudged")
 
     def test_ignored_variables_are_no_change(self):
@@ -471,11 +472,10 @@ class Revisions(Gate):
         self.search("infra", "HEAD", 2)
         self.assertIn("lacks infra/mail of the revision HEAD", self.output)
 
-    def test_a_hint_names_no_folder_within_the_revision(self):
+    def test_a_baseline_of_modules_that_are_not_on_disk_refuses_nothing(self):
         self.commit("infra/main.tf", 'module "db" { source = "acme/database/aws" }\n')
         self.save("infra/main.tf", CLOUD)
-        self.search("infra", "HEAD", 2)
-        self.assertRegex(self.output, r"git worktree add --detach ../baseline HEAD`.*-chdir=\.\./baseline/infra")
+        self.assertIn(("NOT_JUDGED", "module.db", ""), self.search("infra", "HEAD", 0))
 
     def test_the_top_compose_project_has_one_name(self):
         self.git("rm", "-rq", "infra", "modules")
@@ -491,8 +491,9 @@ class Revisions(Gate):
         self.search("deploy", "HEAD", 2)
         self.assertRegex(self.output, r"^deploy: error: no such file")
         self.save("other/main.tf", CLOUD)
-        self.search("other", "HEAD", 2)
-        self.assertIn("the revision HEAD has no other", self.output)
+        self.search("other/main.tf", "HEAD", 2)
+        self.assertIn("the revision HEAD has no other/main.tf", self.output)
+        self.search("other", "HEAD", 0)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""The gate on files: chains and patches, lost stores, and what the import cannot read."""
+"""The gate on files: entries and patches, lost stores, and what the import cannot read."""
 
 import pathlib
 import shutil
@@ -11,13 +11,14 @@ class Patches(Gate):
     def screen(self):
         return self.chokepoint("search", "new", "--baseline", "old", "--max-failures", "1").stdout
 
-    def test_a_worse_change_has_its_chain_and_the_old_value(self):
+    def test_a_worse_change_has_its_failure_and_the_old_value(self):
         new = SINGLE.replace("= false", "= false # ferret").replace("protection = true", "protection = false")
         self.gate(CLOUD, new, 1)
-        self.assertRegex(self.comment, r"  - Chain: use-.*; api needs db \(line 10\)\n")
+        self.assertIn("- **Worse** `new/main.tf:19`: db: standby in another zone → none; deletion protection yes → no "
+                      "(new/main.tf:20)\n  - The loss of its machine or its zone stops it.\n", self.comment)
         self.assertIn("  - Patch: Restore the line of old at new/main.tf:19.\n"
                       "    ```diff\n    - multi_az = false\n    + multi_az = true\n    ```\n", self.comment)
-        self.assertRegex(self.screen(), r"\n  chain  use-(?s:.*)api needs db(?s:.*)\n  patch  Restore .*\n +- multi_az = false\n")
+        self.assertRegex(self.screen(), r"\n  The loss of its machine(?s:.*)\n  patch  Restore .*\n +- multi_az = false\n")
         self.assertNotIn("ferret", self.comment)
 
     def test_the_readme_quotes_a_whole_comment(self):
@@ -31,7 +32,7 @@ class Patches(Gate):
 
     def test_so_has_a_protection_that_is_removed(self):
         self.gate(CLOUD, CLOUD.replace("  point_in_time_recovery {\n    enabled = true\n  }\n", ""), 1)
-        self.assertIn("api needs carts", self.comment)
+        self.assertIn("carts-table: point-in-time recovery yes → no", self.comment)
         self.assertIn("    + point_in_time_recovery {\n    + enabled = true\n    + }\n", self.comment)
 
     def test_the_patch_is_at_the_edit_that_breaks_a_reference(self):
@@ -51,28 +52,11 @@ class Patches(Gate):
         self.assertIn("Patch: Restore the line", self.comment)
         self.assertNotIn("918273", self.comment)
 
-    def test_a_chain_has_no_lines_from_beside_its_way(self):
-        broker = "env: [{name: BROKER_URL, value: 'amqps://mq.example.com:5671'}, "
-        web = CLUSTER.replace("env: [", broker) + "---\n"
-        worker = web.split("---")[0].replace("web", "mailer").replace("        ports: [{name: http, containerPort: 8080}]\n", "")
-        self.gate(web + worker, web + worker.replace("replicas: 3", "replicas: 1"), 1)
-        self.assertRegex(self.comment, r"Chain: run-mailer needs mailer \(line \d+\)\n")
-        self.assertRegex(self.screen(), r"--all shows \d+ findings? that the baseline has too")
-
-    def test_a_last_pod_is_lost_for_as_long_as_the_review_says(self):
-        rates = "---\n" + CLUSTER.replace("web", "rates")
-        web = CLUSTER.replace("env: [", "env: [{name: RATES_URL, value: 'http://rates'}, ")
-        self.gate(web + rates, web + rates.replace("replicas: 3", "replicas: 1"), 1)
-        self.assertRegex(self.comment, r"If a node of rates is lost: Stops .* for (6 min [3-5]\d s|7 min)")
-        self.assertNotIn("until it is repaired", self.comment + self.screen())
-        review = " ".join(self.chokepoint("search", "new", "--max-failures", "1", "--all").stdout.split())
-        self.assertRegex(review, r"rates has no second copy.* for (6 min [3-5]\d s|7 min)")
-
-    def test_a_new_need_gets_a_patch_of_the_needed_part(self):
+    def test_a_new_call_shows_its_failure_and_edits_no_other_part(self):
         rates = "---\n" + CLUSTER.replace("web", "rates").replace("replicas: 3", "replicas: 1 # ferret")
         self.gate(CLUSTER + rates, CLUSTER.replace("env: [", "env: [{name: RATES_URL, value: 'http://rates'}, ") + rates, 1)
-        self.assertIn("web needs rates", self.comment)
-        self.assertIn("    - replicas: 1\n    + replicas: 2\n", self.comment)
+        self.assertRegex(self.comment, r"RATES.*added\n  - If .*rates.*use-web.*\n  - Patch: Restore the line of old at new/app.yaml:15.\n")
+        self.assertNotIn("replicas", self.comment)
 
 
 class Overrides(Gate):
@@ -159,7 +143,7 @@ class Unread(Gate):
         rendered = ("RollingUpdate}", "RollingUpdate}\n  revisionHistoryLimit: 2")
         self.assertEqual([one[1] for one in self.both(CHART, 0, rendered, ("web:1", "web:2"))], ["Deployment/web"] * 2)
         self.assertIn(("NOT_JUDGED", "app.yaml", ""), self.both(CHART, 0, rendered, ("kind: mail", "kind: mial")))
-        self.assertIn("`new/templates/app.yaml:29`", self.comment)
+        self.assertIn("(new/templates/app.yaml:29)", self.comment)
 
     @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
     def test_a_new_image_hides_no_edit_of_values(self):
@@ -214,7 +198,7 @@ class Unread(Gate):
         files = {"shop/main.tf": CLOUD.replace("enabled = true", "enabled = var.safe") + 'variable "safe" {}\n',
                  "main.tf": "".join(f'module "{name}" {{\n  source = "./shop"\n  safe = true # {name}\n}}\n' for name in names)}
         self.both(files, 1, ("true # lex", "false"))
-        self.assertIn("use-lex-api", self.comment)
+        self.assertIn("lex-carts-table: point-in-time recovery", self.comment)
 
     def test_new_versions_of_modules_share_a_line(self):
         calls = "".join(f'module "mail{n}" {{\n  source = "acme/mail/aws"\n  version = "1.0.0"\n}}\n' for n in range(2))

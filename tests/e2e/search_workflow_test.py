@@ -1,11 +1,13 @@
 """An architect's way from a review to a gate, with the commands of the manual's workflow."""
 
+import hashlib
 import os
 import pathlib
 import subprocess
 import unittest
 
 import yaml
+from search_changes_test import CLUSTER
 from workspace import PROGRAM, Workspace
 from source_review_test import SHOP
 
@@ -17,16 +19,46 @@ class Recipe(Workspace):
         subprocess.run(["git", "-c", "user.name=a", "-c", "user.email=a@example.org", *words], cwd=self.folder,
                        check=True, capture_output=True)
 
-    def job(self):
-        """Runs the unchanged workflow on the last commit. Returns its exit code and its summary."""
+    def step(self, name, **settings):
+        """Runs an unchanged step of the workflow."""
         job = yaml.safe_load(WORKFLOW.read_text())["jobs"]["search"]
-        [script] = [step["run"] for step in job["steps"] if "run" in step]
+        [script] = [step["run"] for step in job["steps"] if step.get("name", "").startswith(name)]
         path = f"{pathlib.Path(PROGRAM).resolve().parent}:{os.environ['PATH']}"
-        settings = job["env"] | {"GITHUB_BASE_REF": "trunk", "GITHUB_STEP_SUMMARY": "summary", "PATH": path}
-        done = subprocess.run(["bash", "-eo", "pipefail", "-c", script], cwd=self.folder, env=os.environ | settings,
-                              check=False, capture_output=True, text=True)
+        return subprocess.run(["bash", "-eo", "pipefail", "-c", script], cwd=self.folder, check=False, text=True,
+                              env=os.environ | job["env"] | {"PATH": path} | settings, capture_output=True)
+
+    def job(self, **settings):
+        """Compares the last commit. Returns the exit code and the summary."""
+        done = self.step("Compare", **{"GITHUB_BASE_REF": "trunk", "GITHUB_STEP_SUMMARY": "summary"} | settings)
         self.assertLess(done.returncode, 2, done.stderr)
+        self.log = done.stdout.splitlines()
         return done.returncode, (self.folder / "summary").read_text()
+
+    def test_only_the_archive_with_the_checksum_is_installed(self):
+        (self.folder / "chokepoint-9/bin").mkdir(parents=True)
+        (self.folder / "chokepoint-9/bin/chokepoint").write_text("the program")
+        subprocess.run(["tar", "-czf", "release.tar.gz", "chokepoint-9"], cwd=self.folder, check=True)
+        archive = self.folder / "release.tar.gz"
+        for name, checksum in (("unset", ""), ("wrong", "0" * 64), ("right", hashlib.sha256(archive.read_bytes()).hexdigest())):
+            temporary = self.folder / name
+            temporary.mkdir()
+            done = self.step("Install", ARCHIVE_URL=archive.as_uri(), ARCHIVE_SHA256=checksum, RUNNER_TEMP=str(temporary),
+                             GITHUB_PATH=str(temporary / "path"))
+            self.assertEqual((done.returncode == 0, (temporary / "chokepoint").exists()), (name == "right",) * 2, done.stderr)
+        self.assertEqual(pathlib.Path((temporary / "path").read_text().strip(), "chokepoint").read_text(), "the program")
+
+    def test_a_merge_queue_compares_all_its_commits_and_annotates_the_line(self):
+        name = "a,b:%\n::warning::.yaml"
+        (self.folder / name).write_text(CLUSTER)
+        for words in (("init", "-q", "-b", "trunk"), ("add", "."), ("commit", "-qm", "Add the shop"), ("checkout", "-qb", "queue")):
+            self.git(*words)
+        (self.folder / name).write_text(CLUSTER.replace("replicas: 3", "replicas: 1"))
+        self.git("commit", "-qam", "Save money")
+        self.git("commit", "-qm", "Change nothing", "--allow-empty")
+        self.assertEqual(self.job(GITHUB_BASE_REF="", QUEUE_BASE="trunk")[0], 1)
+        self.assertEqual(self.log[-2], "::" + self.log[0].split("::")[2] + "::")
+        self.assertEqual(self.log[-1], r"::error file=a%2Cb%3A%25\n%3A%3Awarning%3A%3A.yaml,line=5,title=Chokepoint::"
+                                       "web: replicas 3 → 1. The loss of one replica stops it.")
 
     def test_the_patch_passes_and_its_revert_fails(self):
         (self.folder / "app.yaml").write_text(SHOP)

@@ -124,14 +124,14 @@ class Source(Workspace):
             self.assertIn("standby: {", self.command(f"import {path} --var standby=false --var-file prod.tfvars", 0).stdout)
             self.assertNotIn("standby: {", self.command(f"import {path} --var-file prod.tfvars --var standby=false", 0).stdout)
 
-    def test_the_gate_points_to_the_call_of_a_downloaded_module(self):
+    def test_the_gate_points_to_the_value_for_a_downloaded_module(self):
         self.root("old")
         self.root("new", standby="false")
         flags = "--var-file prod.tfvars --var db_password=badger44badger --max-failures 1"
         sarif = json.loads(self.command(f"search new --baseline old {flags} --sarif -", 1).stdout)
         places = [result["locations"][0]["physicalLocation"] for result in sarif["runs"][0]["results"]
                   if result["level"] == "error"]
-        self.assertIn(("new/main.tf", 7), [(one["artifactLocation"]["uri"], one["region"]["startLine"]) for one in places])
+        self.assertIn(("new/prod.tfvars", 1), [(one["artifactLocation"]["uri"], one["region"]["startLine"]) for one in places])
         self.command(f"search old --baseline new {flags}", 0)
 
     def with_state(self, name, source, state="terraform.tfstate"):
@@ -167,24 +167,24 @@ class Source(Workspace):
         self.with_state("new", DATABASE + "locals {\n")
         for words in ("search new --baseline old", "search new --baseline old --unit ."):
             self.assertIn("Broken, new/main.tf:7", self.command(words, 1).stdout)
-        for words in ("import new", "search old --baseline new"):
-            done = self.command(words, 2)
-            self.assertIn("new/main.tf:7", done.stderr)
-            self.assertIn("--unit new/terraform.tfstate", done.stderr)
+        done = self.command("import new", 2)
+        self.assertIn("new/main.tf:7", done.stderr)
+        self.assertIn("--unit new/terraform.tfstate", done.stderr)
+        self.assertIn("not valid in the baseline", self.command("search old --baseline new --all", 0).stdout)
 
-    def test_broken_source_beside_other_units_has_its_place_and_stops_a_gate(self):
+    def test_broken_source_beside_other_units_has_its_place_and_is_named_by_a_gate(self):
         (self.folder / "main.tf").write_text(DATABASE + "locals {\n", encoding="utf-8")
         self.write("web.json", {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"},
                                 "spec": {"template": {"spec": {"containers": [{"name": "web", "image": "web"}]}}}})
         self.assertIn("main.tf:7: this block has no end", self.command("import .", 0).stderr)
-        self.assertIn("main.tf:7", self.command("search . --baseline .", 2).stderr)
+        self.assertIn("judged without main.tf", self.command("search . --baseline .", 0).stdout)
 
     def test_a_state_stands_in_for_missing_modules_but_not_in_a_gate(self):
         self.with_state("infra", 'module "db" { source = "acme/db/aws" }\n')
         done = self.command("import infra", 0)
         self.assertIn("standby: {", done.stdout)
         self.assertRegex(done.stderr, "edits of its .tf files are ignored, because .*module")
-        self.assertIn("`terraform -chdir=infra get`", self.command("search infra --baseline infra", 2).stderr)
+        self.assertNotIn("edits of its .tf files are ignored", self.command("search infra --baseline infra", 0).stderr)
         self.command("search infra --baseline infra --unit terraform.tfstate --max-failures 1", 0)
 
 
