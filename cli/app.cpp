@@ -36,8 +36,9 @@ std::vector<Subcommand> describe(CLI::App& app, bool& is_quiet) {
   };
   group("Scenarios", {add_library(app), add_new(app), add_import(app), add_check(app),
                       add_explain(app), add_schema(app), add_upgrade(app)});
-  group("Simulations", {add_run(app), add_search(app), add_year(app), add_outages(app),
-                        add_compare(app), add_sweep(app), add_studio(app), add_report(app)});
+  group("Simulations",
+        {add_run(app), add_search(app), add_year(app), add_outages(app), add_compare(app),
+         add_concentration(app), add_sweep(app), add_studio(app), add_report(app)});
   group("Game days",
         {add_init(app), add_gameday(app), add_calibrate(app), add_export(app), add_pki(app)});
   app.footer(
@@ -89,7 +90,8 @@ int run_app(int argc, const char* const* argv, const Io& io) {
   bool is_quiet = false;
   const std::vector<Subcommand> commands = describe(app, is_quiet);
   import::repository::Options repository;
-  for (const char* name : {"import", "run", "search", "studio", "year", "compare", "report"}) {
+  for (const char* name :
+       {"import", "run", "search", "studio", "year", "compare", "concentration", "report"}) {
     add_repository_options(*app.get_subcommand(name), repository);
   }
   CLI::App* const gameday = app.get_subcommand("gameday");

@@ -19,6 +19,7 @@ struct Subcommand {
 Subcommand add_calibrate(CLI::App& app);
 Subcommand add_check(CLI::App& app);
 Subcommand add_compare(CLI::App& app);
+Subcommand add_concentration(CLI::App& app);
 Subcommand add_explain(CLI::App& app);
 Subcommand add_export(CLI::App& app);
 Subcommand add_gameday(CLI::App& app);

@@ -18,6 +18,7 @@
 #include "base/atomic_file.h"
 #include "base/escape.h"
 #include "cli/commands/compare.h"
+#include "cli/commands/concentration.h"
 #include "cli/commands/search.h"
 #include "cli/commands/year.h"
 #include "cli/files/example_faults.h"
@@ -93,6 +94,18 @@ void add_replays(const ScenarioSource& source, const v1::RunRecord& run, v1::Rep
   }
   replays->set_variant(run.variant());
   *report.add_outage_reports() = *std::move(replays);
+}
+
+// An incident that hits many systems also shows which other providers could.
+void add_concentration_of_market(const ScenarioSource& source, const ReportArguments& arguments,
+                                 v1::Report& report, const Io& io) {
+  const v1::Scenario design = source.load({}).scenario;
+  if (!sim::is_market(design)) return;
+  if (auto result = concentration_of_design(design, source.name(), arguments.seed, io)) {
+    *report.add_concentrations() = *std::move(result);
+  } else {
+    spdlog::warn("the page has no concentration: {}", result.error().message);
+  }
 }
 
 // Reviews each design. That takes seconds and a column each, so of many only the first is reviewed,
@@ -179,7 +192,10 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
   const bool has_capabilities = !loaded.scenario.capabilities().empty();
   if (arguments.has_outages && has_capabilities)
     add_replays(source, runs.value.front(), report, io);
-  if (is_incident(loaded.scenario)) return Exit::met;
+  if (is_incident(loaded.scenario)) {
+    add_concentration_of_market(source, arguments, report, io);
+    return Exit::met;
+  }
   if (has_capabilities || !sim::guarded_vaults(loaded.scenario).empty())
     add_searches(source, arguments, runs.value, report, io);
   return Exit::met;

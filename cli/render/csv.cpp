@@ -25,14 +25,6 @@ bool is_formula(std::string_view text) {
   return std::from_chars(text.data() + 1, end, value).ptr != end;
 }
 
-std::string quoted(const std::string& cell) {
-  const std::string text = is_formula(cell) ? "'" + cell : cell;
-  if (text.find_first_of(",;\t\"\r\n") == std::string::npos) return text;
-  std::string result = "\"";
-  for (const char c : text) result += c == '"' ? "\"\"" : std::string(1, c);
-  return result + "\"";
-}
-
 std::string number(double value) { return std::isfinite(value) ? fmt::format("{}", value) : ""; }
 
 // Shards may differ in which measures and expectations they have, and in what order.
@@ -50,21 +42,21 @@ class SweepTable {
     std::vector<std::string> header = {"variant"};
     const std::vector<std::string> axes = sorted_names(sweep_.vary());
     const std::vector<std::string> drawn = sorted_names(sweep_.draw());
-    for (const std::string& name : axes) header.push_back(quoted(name));
+    for (const std::string& name : axes) header.push_back(csv_field(name));
     header.emplace_back("seed");
-    for (const std::string& name : drawn) header.push_back(quoted(name));
-    for (const std::string& name : measures_) header.push_back(quoted(name));
-    for (const std::string& name : expectations_) header.push_back(quoted("expect." + name));
+    for (const std::string& name : drawn) header.push_back(csv_field(name));
+    for (const std::string& name : measures_) header.push_back(csv_field(name));
+    for (const std::string& name : expectations_) header.push_back(csv_field("expect." + name));
     header.insert(header.end(), {"fingerprint", "error"});
     std::string text = fmt::format("{}\n", fmt::join(header, ","));
     for (const v1::SweepShard& shard : shards_) {
       for (const v1::SweepRun& run : shard.runs()) {
         const SweepPoint point = point_of(sweep_, run.point());
-        std::vector<std::string> row = {point.variant.empty() ? "base" : quoted(point.variant)};
-        for (const std::string& value : point.values) row.push_back(quoted(value));
+        std::vector<std::string> row = {point.variant.empty() ? "base" : csv_field(point.variant)};
+        for (const std::string& value : point.values) row.push_back(csv_field(value));
         row.push_back(fmt::format("{}", run.seed()));
         for (const std::string& name : drawn) {
-          row.push_back(quoted(value_at(sweep_.draw().at(name), share(run.seed(), name))));
+          row.push_back(csv_field(value_at(sweep_.draw().at(name), share(run.seed(), name))));
         }
         add_results(shard, run, row);
         text += fmt::format("{}\n", fmt::join(row, ","));
@@ -95,8 +87,8 @@ class SweepTable {
       verdicts[shard.expectations(i)] = run.verdicts(i) == v1::SWEEP_VERDICT_MISSED ? "0" : "1";
     }
     for (const std::string& name : expectations_) row.push_back(verdicts[name]);
-    row.push_back(quoted(run.fingerprint()));
-    row.push_back(quoted(run.error()));
+    row.push_back(csv_field(run.fingerprint()));
+    row.push_back(csv_field(run.error()));
   }
 
   const v1::Sweep& sweep_;
@@ -107,6 +99,14 @@ class SweepTable {
 
 }  // namespace
 
+std::string csv_field(const std::string& cell) {
+  const std::string text = is_formula(cell) ? "'" + cell : cell;
+  if (text.find_first_of(",;\t\"\r\n") == std::string::npos) return text;
+  std::string result = "\"";
+  for (const char c : text) result += c == '"' ? "\"\"" : std::string(1, c);
+  return result + "\"";
+}
+
 std::string sweep_csv(const v1::Sweep& sweep, const std::vector<v1::SweepShard>& shards,
                       const std::function<double(std::uint64_t, const std::string&)>& share) {
   return SweepTable(sweep, shards).text(share);
@@ -116,8 +116,8 @@ std::string series_csv(const v1::RunRecord& record) {
   std::string text = "t_s,scope,subject,metric,value\n";
   const double step_s = record.samples().step_s();
   for (const v1::Column& column : record.samples().columns()) {
-    const std::string who = fmt::format("{},{},{}", quoted(column.scope()),
-                                        quoted(column.subject()), quoted(column.metric()));
+    const std::string who = fmt::format("{},{},{}", csv_field(column.scope()),
+                                        csv_field(column.subject()), csv_field(column.metric()));
     for (int i = 0; i < column.values_size(); ++i) {
       fmt::format_to(std::back_inserter(text), "{},{},{}\n", number(i * step_s), who,
                      number(column.values(i)));
@@ -130,8 +130,9 @@ std::string intervals_csv(const v1::RunRecord& record) {
   std::string text = "from_s,to_s,scope,subject,state,cause\n";
   for (const v1::Interval& interval : record.intervals()) {
     fmt::format_to(std::back_inserter(text), "{},{},{},{},{},{}\n", number(interval.from_s()),
-                   number(interval.to_s()), quoted(interval.scope()), quoted(interval.subject()),
-                   quoted(interval.state()), quoted(interval.cause()));
+                   number(interval.to_s()), csv_field(interval.scope()),
+                   csv_field(interval.subject()), csv_field(interval.state()),
+                   csv_field(interval.cause()));
   }
   return text;
 }

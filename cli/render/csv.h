@@ -13,6 +13,9 @@
 
 namespace chokepoint::cli {
 
+// Quoted where CSV needs it, and so that no spreadsheet takes it for a formula.
+std::string csv_field(const std::string& cell);
+
 // t_s,scope,subject,metric,value: the samples, one value a row; t_s is the start of the sample.
 std::string series_csv(const v1::RunRecord& record);
 

@@ -4,6 +4,7 @@ import type { AssessedReport, AssessedRun } from '../records/read.ts';
 import { has_review, type ReviewedDesign, sections_of } from '../records/reviews.ts';
 import { examples_in } from '../records/year.ts';
 import { list_of } from '../text/names.ts';
+import { Concentration } from '../view/Concentration.tsx';
 import { Expectations } from '../view/Expectations.tsx';
 import { GameDay } from '../view/GameDay.tsx';
 import { PlayedFaults } from '../view/PlayedFaults.tsx';
@@ -98,7 +99,8 @@ function ScenarioPart({ report, records }: { report: AssessedReport; records: As
     const detail = year
       ? <Register {...year} records={records} comparison={comparison} is_first={false}>{null}</Register>
       : <Story records={records} comparison={comparison} title="The replay in detail" />;
-    return <>{account}{detail}{reviews}</>;
+    const concentration = report.concentrations.find(({ title }) => title === scenario);
+    return <>{account}{concentration && <Concentration result={concentration} leads={false} />}{detail}{reviews}</>;
   }
   if (year) {
     const register = <Register {...year} records={records} comparison={comparison} is_first={!leads}>{!leads && reviews}</Register>;
@@ -146,10 +148,11 @@ export function App({ report }: { report: AssessedReport }) {
   const table_leads = scenarios.length === 0 && has_table(lone_reviews[0] ?? []) && report.title === lone_searches[0].scenario;
   return (
     <main>
-      {scenarios.length === 0 && !table_leads && <h1 class="title">{report.title || 'Chokepoint'}</h1>}
+      {scenarios.length === 0 && !table_leads && report.concentrations.length === 0 && <h1 class="title">{report.title || 'Chokepoint'}</h1>}
       {scenarios.map((records) => (
         <ScenarioPart key={records[0]!.scenario} report={report} records={records} />
       ))}
+      {scenarios.length === 0 && report.concentrations.map((result, i) => <Concentration key={i} result={result} leads />)}
       {lone_reviews.map((sections, i) => (
         <Reviews key={i} sections={sections} records={[]} leads={table_leads && i === 0} />
       ))}

@@ -1,0 +1,272 @@
+#include "analysis/concentration/concentration.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "analysis/concentration/providers.h"
+#include "analysis/concentration/systems.h"
+#include "analysis/outcomes/outcome_judge.h"
+#include "analysis/repeat/named_failures.h"
+#include "analysis/search/trials.h"
+#include "analysis/words/concentration_words.h"
+#include "base/shell.h"
+#include "base/sorted.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/model/places.h"
+
+namespace chokepoint::sim {
+namespace {
+
+using Effect = v1::ProviderEffect;
+using NameSet = std::set<std::string>;
+
+std::vector<std::vector<std::string>> systems_in(const v1::Scenario& design, SystemUnit unit) {
+  const std::vector<std::string> all = sorted_names(design.capabilities());
+  if (unit == SystemUnit::design) return {all};
+  std::vector<std::vector<std::string>> systems;
+  for (const std::string& name : all) {
+    if (!only_counts_others(design, name)) systems.push_back({name});
+  }
+  return systems;
+}
+
+// One design with its runs.
+class Subject {
+ public:
+  Subject(const SourcedDesign& input, SystemUnit unit, const SearchOptions& options,
+          bool has_others)
+      : input(input),
+        capabilities(systems_in(input.design, unit)),
+        systems(input.design, capabilities),
+        providers(providers_of(input.design, has_others)),
+        vendors(independent_vendors(input.design)),
+        judge_(input.design, options.judge_options()),
+        runner_(input.design, judge_.view().dependencies, options) {}
+
+  Status play_own_providers() {
+    if (Status healthy = runner_.run_baseline(); !healthy) return healthy;
+    return play(providers);
+  }
+
+  // Another design shows that these vendors fail with the provider. This one says nothing of them.
+  Status play_hidden_providers(const std::map<ProviderKey, NameSet>& lost_with) {
+    Providers hidden;
+    for (const auto& [key, lost] : lost_with) {
+      for (const std::string& vendor : lost) {
+        if (!vendors.contains(vendor) || !is_bare(input.design.components().at(vendor)) ||
+            lost_vendors(key).contains(vendor))
+          continue;
+        const auto own = providers.find(key);
+        hidden.try_emplace(key, own == providers.end() ? Provider() : own->second)
+            .first->second.failures.push_back(candidate(kinds::kComponent, vendor));
+      }
+    }
+    return play(hidden);
+  }
+
+  NameSet lost_vendors(const ProviderKey& key) const {
+    const auto outcome = outcomes.find(key);
+    NameSet lost = outcome == outcomes.end() ? NameSet() : down_in(*outcome->second.run);
+    std::erase_if(lost, [&](const std::string& name) { return !vendors.contains(name); });
+    return lost;
+  }
+
+  const SourcedDesign& input;
+  const std::vector<std::vector<std::string>> capabilities;  // of each system
+  const DesignSystems systems;
+  const Providers providers;
+  const NameSet vendors;
+  std::map<ProviderKey, Outcome> outcomes;
+
+ private:
+  Status play(const Providers& some) {
+    std::vector<Failures> sets;
+    for (const auto& [key, provider] : some) sets.push_back(provider.failures);
+    Result<std::vector<v1::SearchRun>> runs = runner_.run(sets);
+    if (!runs) return runs.error();
+    auto run = runs->begin();
+    for (const auto& [key, provider] : some) {
+      const v1::SearchRun& kept = runs_.emplace_back(std::move(*run++));
+      outcomes.insert_or_assign(key, judge_.outcome_of(provider.failures, kept));
+    }
+    return Ok{};
+  }
+
+  OutcomeJudge judge_;
+  TrialRunner runner_;
+  std::deque<v1::SearchRun> runs_;  // the outcomes point to them
+};
+
+Error in_source(Error error, const std::string& source) {
+  if (!error.where) error.where = chokepoint::Span{.file = source};
+  return error;
+}
+
+// The place of one of the system's components that contains the provider's, or "".
+std::string larger_place(const Subject& subject, std::size_t system, const ProviderKey& key) {
+  if (!key.is_place() || subject.providers.contains(key)) return {};
+  for (const std::string& name : subject.systems.needs_of(system)) {
+    for (const std::string& place : subject.input.design.components().at(name).in()) {
+      const bool is_whole = places_with_racks(subject.input.design, place) == std::vector{place};
+      if (is_whole && is_within(key.name, place)) return place;
+    }
+  }
+  return {};
+}
+
+Effect effect_on(const Subject& subject, std::size_t system, const ProviderKey& key) {
+  Effect effect;
+  effect.set_effect(Effect::EFFECT_NOT_STATED);
+  if (const auto outcome = subject.outcomes.find(key); outcome != subject.outcomes.end()) {
+    effect = subject.systems.effect_on(system, outcome->second);
+    std::string command = subject.input.run_command;
+    for (const v1::Candidate& failure : outcome->second.failures) {
+      effect.add_failures(failure_name(failure));
+      command += " --failure " + shell_quoted(failure_name(failure));
+    }
+    if (!subject.input.run_command.empty()) effect.set_command(command);
+  }
+  // A vendor that fails is no way to itself.
+  const bool is_vendor = key.group == provider_kinds::kVendor;
+  if (is_vendor && std::ranges::count(effect.through(), key.name) > 0) effect.clear_through();
+  const std::string place = larger_place(subject, system, key);
+  if (!place.empty() && effect.effect() != Effect::EFFECT_STOPPED)
+    effect.set_effect(Effect::EFFECT_UNKNOWN);
+  effect.set_text(effect_text(effect, place));
+  return effect;
+}
+
+void add_systems(const std::deque<Subject>& subjects, SystemUnit unit, v1::Concentration& result) {
+  std::map<std::string, int> namesakes;
+  for (const Subject& subject : subjects) ++namesakes[subject.input.design.scenario()];
+  for (const Subject& subject : subjects) {
+    const v1::Scenario& design = subject.input.design;
+    const std::string& name =
+        namesakes[design.scenario()] > 1 ? subject.input.source : design.scenario();
+    for (const std::vector<std::string>& capabilities : subject.capabilities) {
+      v1::ConcentrationSystem& system = *result.add_systems();
+      system.set_source(subject.input.source);
+      system.mutable_capabilities()->Assign(capabilities.begin(), capabilities.end());
+      const std::string prefix = subjects.size() > 1 ? name + "/" : "";
+      const bool is_whole = unit == SystemUnit::design;
+      const std::string& title = design.capabilities().at(capabilities.front()).title();
+      system.set_name(is_whole ? name : prefix + capabilities.front());
+      system.set_title(is_whole || title.empty() ? system.name() : prefix + title);
+    }
+  }
+}
+
+void add_providers(const std::deque<Subject>& subjects, v1::Concentration& result) {
+  std::map<ProviderKey, std::string> all;  // with their kinds
+  for (const Subject& subject : subjects) {
+    for (const auto& [key, provider] : subject.providers) {
+      if (std::string& kind = all[key]; kind.empty() || kind == kinds::kPlace) kind = provider.kind;
+    }
+  }
+  for (const auto& [key, kind] : all) {
+    v1::ProviderReach reach;
+    reach.set_name(key.name);
+    reach.set_kind(kind);
+    for (const Subject& subject : subjects) {
+      for (std::size_t system = 0; system < subject.capabilities.size(); ++system) {
+        Effect& effect = *reach.add_effects() = effect_on(subject, system, key);
+        effect.set_system(result.systems(reach.effects_size() - 1).name());
+      }
+    }
+    const auto count = [&](Effect::Effect wanted, bool needs_alternative = false) {
+      return static_cast<std::uint32_t>(
+          std::ranges::count_if(reach.effects(), [&](const Effect& one) {
+            return one.effect() == wanted && (!needs_alternative || !one.alternatives().empty());
+          }));
+    };
+    if (std::cmp_equal(count(Effect::EFFECT_NOT_STATED), reach.effects_size())) continue;
+    reach.set_stops(count(Effect::EFFECT_STOPPED));
+    reach.set_impairs(count(Effect::EFFECT_IMPAIRED));
+    reach.set_saved(count(Effect::EFFECT_SURVIVES, true));
+    reach.set_how(reach_text(reach));
+    *result.add_providers() = std::move(reach);
+  }
+  auto& providers = *result.mutable_providers();
+  std::stable_sort(providers.pointer_begin(), providers.pointer_end(), [](auto* one, auto* other) {
+    return std::tuple(one->stops(), one->impairs(), one->saved()) >
+           std::tuple(other->stops(), other->impairs(), other->saved());
+  });
+}
+
+ConcentrationGaps gaps_of(const std::deque<Subject>& subjects, SystemUnit unit) {
+  ConcentrationGaps gaps{.designs = subjects.size(),
+                         .counts_capabilities = unit != SystemUnit::design};
+  NameSet placed;
+  for (const Subject& subject : subjects) {
+    const v1::Scenario& design = subject.input.design;
+    for (const std::string& vendor : subject.vendors) {
+      const v1::Component& spec = design.components().at(vendor);
+      const bool is_needed = std::ranges::any_of(design.capabilities(), [&](const auto& one) {
+        return needed_for(one.first, design).contains(vendor);
+      });
+      if (is_needed) (is_bare(spec) ? gaps.bare_vendors : placed).insert(vendor);
+    }
+    for (const auto& [name, capability] : design.capabilities()) {
+      if (gaps.counts_capabilities && only_counts_others(design, name)) gaps.summaries.insert(name);
+    }
+    const auto is_unread = [](const auto& one) { return one.second.topic() == v1::TOPIC_UNREAD; };
+    if (std::ranges::any_of(design.assumptions(), is_unread))
+      gaps.partly_read.insert(subject.input.source);
+    const auto is_place = [](const auto& one) { return one.first.is_place(); };
+    if (std::ranges::none_of(subject.providers, is_place))
+      gaps.placeless.insert(subject.input.source);
+  }
+  for (const std::string& vendor : placed) {
+    if (gaps.bare_vendors.erase(vendor) > 0) gaps.described_elsewhere.insert(vendor);
+  }
+  return gaps;
+}
+
+}  // namespace
+
+bool is_market(const v1::Scenario& design) {
+  return std::ranges::any_of(design.capabilities(), [&](const auto& one) {
+    return only_counts_others(design, one.first);
+  });
+}
+
+Result<v1::Concentration> concentration_of(const std::vector<SourcedDesign>& designs,
+                                           SystemUnit unit, const SearchOptions& options,
+                                           const std::function<void(std::size_t)>& on_design) {
+  std::deque<Subject> subjects;
+  std::map<ProviderKey, NameSet> lost_with;  // vendors
+  for (const SourcedDesign& input : designs) {
+    if (input.design.capabilities().empty()) {
+      return in_source({.code = Code::not_found,
+                        .message = "the design has no capabilities, so nothing can stop",
+                        .hint = "add 'capabilities', or leave this file out"},
+                       input.source);
+    }
+    Subject& subject = subjects.emplace_back(input, unit, options, designs.size() > 1);
+    if (const Status done = subject.play_own_providers(); !done)
+      return in_source(done.error(), input.source);
+    for (const auto& [key, provider] : subject.providers)
+      lost_with[key].merge(subject.lost_vendors(key));
+    if (on_design) on_design(subjects.size());
+  }
+  for (Subject& subject : subjects) {
+    if (const Status done = subject.play_hidden_providers(lost_with); !done)
+      return in_source(done.error(), subject.input.source);
+  }
+  v1::Concentration result;
+  result.set_seed(options.seed);
+  add_systems(subjects, unit, result);
+  add_providers(subjects, result);
+  result.set_title(designs.size() == 1 ? designs.front().design.scenario()
+                                       : fmt::format("{} designs", designs.size()));
+  describe_concentration(gaps_of(subjects, unit), result);
+  return result;
+}
+
+}  // namespace chokepoint::sim

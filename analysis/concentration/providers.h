@@ -1,0 +1,48 @@
+#pragma once
+// What a design gets from others, by the names under which other designs know it too.
+
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "analysis/failures/failures.h"
+#include "chokepoint/v1/scenario.pb.h"
+
+namespace chokepoint::sim {
+
+// Values of ProviderReach.kind beside those of places.
+namespace provider_kinds {
+inline constexpr std::string_view kVendor = "vendor";
+inline constexpr std::string_view kService = "service";
+inline constexpr std::string_view kSoftware = "software";
+}  // namespace provider_kinds
+
+// Places of all levels share one group, because two designs may give one place different levels.
+struct ProviderKey {
+  std::string group;  // "place", or a kind above
+  std::string name;
+
+  bool is_place() const { return group == kinds::kPlace; }
+  auto operator<=>(const ProviderKey&) const = default;
+};
+
+struct Provider {
+  std::string kind;
+  Failures failures = {};  // that take all of it away in this design
+};
+
+using Providers = std::map<ProviderKey, Provider>;
+
+// Its places at each level, its vendors, the services of its clouds, and its software. A place that
+// an import has made up is none. With `uses_zone_ids`, a zone that has an id goes by that.
+Providers providers_of(const v1::Scenario& design, bool uses_zone_ids);
+
+// The vendors that need nothing of the design's own, so that they fail alike for all their
+// customers.
+std::set<std::string> independent_vendors(const v1::Scenario& design);
+
+// The design says neither where this component runs, nor what it needs or runs.
+bool is_bare(const v1::Component& spec);
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,182 @@
+#include "analysis/concentration/systems.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "analysis/chains/relations.h"
+#include "analysis/failures/vendors.h"
+#include "analysis/judge/thresholds.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/model/places.h"
+
+namespace chokepoint::sim {
+namespace {
+
+using Effect = v1::ProviderEffect;
+
+// Its alternatives and its members.
+std::vector<std::string> choices_of(const v1::Component& spec) {
+  std::vector<std::string> choices;
+  for (const auto& one : spec.one_of()) choices.push_back(one.name());
+  for (const v1::Party& member : spec.members()) choices.push_back(member.name());
+  return choices;
+}
+
+// The places of its copies that no failure takes away.
+std::vector<std::string> spared_places(const v1::Component& spec, const Failures& failures) {
+  std::vector<std::string> places(spec.in().begin(), spec.in().end());
+  places.insert(places.end(), spec.standby().in().begin(), spec.standby().in().end());
+  std::erase_if(places, [&](const std::string& place) {
+    return std::ranges::any_of(failures, [&](const v1::Candidate& failure) {
+      return failure.kind() == kinds::kPlace && is_within(place, failure.name());
+    });
+  });
+  return places;
+}
+
+bool is_member_hit(const v1::Party& member, const Failures& failures) {
+  return std::ranges::any_of(failures, [&](const v1::Candidate& failure) {
+    const auto is_there = [&](const std::string& place) {
+      return is_within(place, failure.name());
+    };
+    return failure.kind() == kinds::kSoftware
+               ? member.software() == failure.name()
+               : failure.kind() == kinds::kPlace && std::ranges::any_of(member.in(), is_there);
+  });
+}
+
+}  // namespace
+
+std::set<std::string> down_in(const v1::SearchRun& run) {
+  std::set<std::string> down;
+  for (const v1::SearchComponent& component : run.components()) {
+    if (2 * component.down_s() >= kFailureLasts) down.insert(component.name());
+  }
+  return down;
+}
+
+bool only_counts_others(const v1::Scenario& design, const std::string& capability) {
+  const auto is_entry = [&](const v1::Party& member) {
+    return std::ranges::any_of(design.capabilities(), [&](const auto& other) {
+      return std::ranges::count(other.second.needs(), member.name(), &v1::Need::name) > 0;
+    });
+  };
+  return std::ranges::all_of(design.capabilities().at(capability).needs(), [&](const auto& need) {
+    const auto& members = design.components().at(need.name()).members();
+    return members.size() > 1 && std::ranges::all_of(members, is_entry);
+  });
+}
+
+DesignSystems::DesignSystems(const v1::Scenario& design,
+                             const std::vector<std::vector<std::string>>& systems)
+    : design_(design), vendors_(vendors_of(design)) {
+  for (const std::vector<std::string>& capabilities : systems) {
+    System& system = systems_.emplace_back(System{capabilities});
+    for (const std::string& name : capabilities) system.needs.merge(needed_for(name, design));
+    std::erase_if(system.needs,
+                  [&](const auto& one) { return !design.components().contains(one); });
+    for (const std::string& name : system.needs) ++users_[name];
+  }
+  for (System& system : systems_) find_partners(system);
+}
+
+void DesignSystems::find_partners(System& system) const {
+  // A group only chooses, so the way leads through it. What users call first is their own.
+  std::vector<std::pair<std::string, bool>> open;
+  for (const std::string& capability : system.capabilities) {
+    for (const v1::Need& need : design_.capabilities().at(capability).needs())
+      open.emplace_back(need.name(), true);
+  }
+  while (!open.empty()) {
+    const auto [name, is_entry] = std::move(open.back());
+    open.pop_back();
+    if (!system.needs.contains(name)) continue;
+    const v1::Component& spec = design_.components().at(name);
+    const bool is_partner =
+        choices_of(spec).empty() && (vendors_.contains(name) || (!is_entry && users_.at(name) > 1));
+    // A CDN that users call first stands in front of the system's own parts.
+    if (is_partner) system.partners.insert(name);
+    if ((is_partner && !(is_entry && vendors_.contains(name))) || !system.own.insert(name).second)
+      continue;
+    for (const std::string& callee : needed_by(spec)) open.emplace_back(callee, false);
+  }
+}
+
+bool DesignSystems::is_hit(const std::string& name, const Failures& failures) const {
+  const v1::Component& spec = design_.components().at(name);
+  const auto hits = [&](const v1::Candidate& failure) {
+    if (failure.kind() == kinds::kPlace) return runs_in(spec, failure.name());
+    return failure.name() == (failure.kind() == kinds::kSoftware ? spec.software() : name);
+  };
+  return std::ranges::any_of(failures, hits) ||
+         std::ranges::any_of(spec.members(),
+                             [&](const v1::Party& one) { return is_member_hit(one, failures); });
+}
+
+void DesignSystems::add_way(const System& system, const Outcome& outcome, const Parts& down,
+                            Effect& effect) const {
+  const auto is_lost_directly = [&](const std::string& name) {
+    return down.contains(name) && !system.partners.contains(name) && is_hit(name, outcome.failures);
+  };
+  if (std::ranges::any_of(system.own, is_lost_directly)) return;
+  for (const std::string& partner : system.partners) {
+    if (down.contains(partner) && !system.own.contains(partner)) effect.add_through(partner);
+  }
+}
+
+void DesignSystems::add_alternatives(const System& system, const Outcome& outcome,
+                                     const Parts& down, Effect& effect) const {
+  const bool has_survived = effect.effect() == Effect::EFFECT_SURVIVES;
+  Parts alternatives;
+  for (const std::string& name : system.needs) {
+    if (down.contains(name) == has_survived) continue;
+    const v1::Component& spec = design_.components().at(name);
+    const auto is_lost = [&](const std::string& choice) {
+      const auto member = std::ranges::find(spec.members(), choice, &v1::Party::name);
+      return down.contains(choice) ||
+             (member != spec.members().end() && is_member_hit(*member, outcome.failures));
+    };
+    std::vector<std::string> choices = choices_of(spec);
+    const std::size_t all = choices.size();
+    const std::size_t lost = std::erase_if(choices, is_lost);
+    if (!has_survived) {
+      if (all > 1 && lost == all) choices = choices_of(spec);
+      if (lost == all) alternatives.insert(choices.begin(), choices.end());
+    } else if (lost > 0) {
+      alternatives.insert(choices.begin(), choices.end());
+    } else if (is_hit(name, outcome.failures)) {
+      for (const std::string& place : spared_places(spec, outcome.failures))
+        alternatives.insert(place);
+    }
+  }
+  effect.mutable_alternatives()->Assign(alternatives.begin(), alternatives.end());
+}
+
+Effect DesignSystems::effect_on(std::size_t position, const Outcome& outcome) const {
+  const System& system = systems_[position];
+  Effect effect;
+  const bool is_used = std::ranges::any_of(
+      system.needs, [&](const std::string& name) { return is_hit(name, outcome.failures); });
+  effect.set_effect(is_used ? Effect::EFFECT_SURVIVES : Effect::EFFECT_NOT_STATED);
+  bool is_sure = false;  // of any harm
+  for (const v1::CapabilityHarm& harm : outcome.harm.capabilities()) {
+    if (std::ranges::count(system.capabilities, harm.capability()) == 0) continue;
+    const bool is_outage = harm.outage_s() > 0 || harm.only_for_good();
+    if (effect.effect() != Effect::EFFECT_STOPPED)
+      effect.set_effect(is_outage ? Effect::EFFECT_STOPPED : Effect::EFFECT_IMPAIRED);
+    effect.set_outage_s(std::max(effect.outage_s(), harm.outage_s()));
+    effect.set_until_repaired(effect.until_repaired() || harm.until_repaired() ||
+                              harm.only_for_good());
+    is_sure |= !harm.is_assumed();
+  }
+  if (effect.effect() == Effect::EFFECT_NOT_STATED) return effect;
+  const bool is_harmed = effect.effect() != Effect::EFFECT_SURVIVES;
+  const Parts down = down_in(*outcome.run);
+  effect.set_is_unsure((is_harmed && !is_sure) ||
+                       (outcome.doubt && !outcome.doubt->assumption().empty()));
+  if (is_harmed) add_way(system, outcome, down, effect);
+  add_alternatives(system, outcome, down, effect);
+  return effect;
+}
+
+}  // namespace chokepoint::sim

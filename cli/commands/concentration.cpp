@@ -1,0 +1,141 @@
+#include "cli/commands/concentration.h"
+
+#include <fmt/format.h>
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <set>
+#include <thread>
+
+#include "base/atomic_file.h"
+#include "base/shell.h"
+#include "cli/files/output_guard.h"
+#include "cli/files/scenario_source.h"
+#include "cli/files/system_files.h"
+#include "cli/files/user_cache.h"
+#include "cli/render/concentration.h"
+#include "cli/render/json.h"
+#include "cli/render/page.h"
+#include "cli/terminal/fail.h"
+#include "cli/terminal/progress.h"
+#include "import/border.h"
+#include "scenarios/model/nearest.h"
+
+namespace chokepoint::cli {
+namespace {
+
+// Each flag begins with a space.
+std::string design_flags(const ConcentrationArguments& arguments, const std::string& variant,
+                         const Io& io) {
+  std::string flags = " " + repository_flags(repository_options(io));
+  if (!variant.empty()) flags += "--variant " + shell_quoted(variant) + " ";
+  for (const std::string& change : arguments.overrides)
+    flags += "--set " + shell_quoted(change) + " ";
+  if (arguments.seed != 1) flags += fmt::format("--seed {} ", arguments.seed);
+  flags.pop_back();
+  return flags;
+}
+
+std::string run_command(const std::string& source, const std::string& flags) {
+  return source == "-" ? "" : "chokepoint run " + shell_quoted(source) + flags;
+}
+
+// Of several inputs, each one that lacks the variant counts with its base.
+Finding<std::vector<sim::SourcedDesign>> load_designs(const ConcentrationArguments& arguments,
+                                                      const Io& io) {
+  std::vector<sim::SourcedDesign> designs;
+  std::set<std::filesystem::path> seen;
+  bool has_variant = arguments.variant.empty() || arguments.variant == "base";
+  for (const std::string& input : arguments.inputs) {
+    if (!seen.insert(import::real_path(input)).second) continue;
+    const ScenarioSource source(input, io, ScenarioSource::Import::quiet);
+    const bool is_last_chance = &input == &arguments.inputs.back() && !has_variant;
+    const bool has_it = std::ranges::count(source.load({}).variants, arguments.variant) > 0;
+    const std::string variant = has_it || is_last_chance ? arguments.variant : "";
+    has_variant |= has_it;
+    LoadResult loaded = source.load({.variant = variant, .overrides = arguments.overrides});
+    if (!loaded.errors.empty()) return loaded.errors;
+    designs.push_back({input, std::move(loaded.scenario),
+                       run_command(input, design_flags(arguments, variant, io))});
+  }
+  return designs;
+}
+
+Result<v1::Concentration> play(const std::vector<sim::SourcedDesign>& designs, sim::SystemUnit unit,
+                               std::uint64_t seed, const Io& io) {
+  Progress progress(io.err, "failures of providers");
+  const sim::SearchOptions options{.seed = seed,
+                                   .workers = std::max(1U, std::thread::hardware_concurrency()),
+                                   .memory = memory_with_cache()};
+  return sim::concentration_of(designs, unit, options, [&](std::size_t done) {
+    progress.show({.done = done, .total = designs.size(), .unit = "designs"});
+  });
+}
+
+Status write_page(const v1::Concentration& result, const std::string& path) {
+  v1::Report report;
+  report.set_title(result.title());
+  *report.add_concentrations() = result;
+  const Result<std::string> page = report_page(std::move(report));
+  if (!page) return page.error();
+  if (Status written = write_file(path, *page); !written) return written;
+  spdlog::info("wrote {}: open it in a browser", path);
+  return Ok{};
+}
+
+Result<std::string> screen_of(const v1::Concentration& result,
+                              const ConcentrationArguments& arguments, const Io& io) {
+  if (arguments.is_json) return message_json(result);
+  if (arguments.is_csv) return concentration_csv(result);
+  const Colour colour = colour_for(io.out);
+  if (arguments.provider.empty()) {
+    constexpr std::size_t kMostShownInputs = 3;
+    std::string command = "chokepoint concentration";
+    for (const std::string& input : arguments.inputs) command += " " + shell_quoted(input);
+    if (!arguments.by.empty()) command += " --by " + arguments.by;
+    command += design_flags(arguments, arguments.variant, io);
+    if (arguments.inputs.size() > kMostShownInputs) command = "the same command with";
+    return concentration_text(result, command, arguments.shows_all, colour);
+  }
+  std::string text;
+  std::vector<std::string> names;
+  for (const v1::ProviderReach& one : result.providers()) {
+    names.push_back(one.name());
+    if (one.name() == arguments.provider)
+      text += (text.empty() ? "" : "\n") + provider_text(result, one, arguments.shows_all, colour);
+  }
+  if (!text.empty()) return text;
+  return Error{.code = Code::not_found,
+               .message = fmt::format("no system uses a provider '{}'", arguments.provider),
+               .hint = hint_for_unknown(arguments.provider, names, "there are")};
+}
+
+}  // namespace
+
+Result<v1::Concentration> concentration_of_design(const v1::Scenario& design,
+                                                  const std::string& source, std::uint64_t seed,
+                                                  const Io& io) {
+  const std::string command = run_command(source, design_flags({.seed = seed}, "", io));
+  return play({{source, design, command}}, sim::SystemUnit::capability, seed, io);
+}
+
+Exit concentration(const ConcentrationArguments& arguments, const Io& io) {
+  if (!arguments.out.empty()) {
+    if (const Status allowed = check_output(arguments.out, arguments.inputs); !allowed)
+      return fail(io, allowed.error());
+  }
+  const Finding<std::vector<sim::SourcedDesign>> designs = load_designs(arguments, io);
+  if (!designs) return fail(io, designs);
+  const bool counts_files =
+      arguments.by.empty() ? designs.value.size() > 1 : arguments.by == "file";
+  const Result<v1::Concentration> result =
+      play(designs.value, counts_files ? sim::SystemUnit::design : sim::SystemUnit::capability,
+           arguments.seed, io);
+  if (!result) return fail(io, result.error());
+  const Result<std::string> screen = screen_of(*result, arguments, io);
+  Status done = screen ? print(io.out, *screen) : screen.error();
+  if (done && !arguments.out.empty()) done = write_page(*result, arguments.out);
+  return done ? Exit::met : fail(io, done.error());
+}
+
+}  // namespace chokepoint::cli
