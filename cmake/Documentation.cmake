@@ -12,7 +12,7 @@ add_dependencies(chokepoint_notices chokepoint_pages)
 
 # The layout is that of the source tree, so that links between guides work, and lessons find their scenarios.
 set(documentation ${CMAKE_INSTALL_DATADIR}/doc/chokepoint)
-install(FILES README.md CHANGELOG.md CONTRIBUTING.md LICENSE DESTINATION ${documentation} COMPONENT chokepoint)
+install(FILES README.md CHANGELOG.md CONTRIBUTING.md LICENSE pyproject.toml DESTINATION ${documentation} COMPONENT chokepoint)
 install(DIRECTORY docs notebooks DESTINATION ${documentation} COMPONENT chokepoint
         REGEX "/(__pycache__|\\.ipynb_checkpoints)$" EXCLUDE)
 install(DIRECTORY scenarios/cloud scenarios/deployments scenarios/recipes scenarios/sweeps scenarios/schema
@@ -20,7 +20,8 @@ install(DIRECTORY scenarios/cloud scenarios/deployments scenarios/recipes scenar
 foreach(folder IN ITEMS agents controller pages staging validation)
   install(FILES ${folder}/README.md DESTINATION ${documentation}/${folder} COMPONENT chokepoint)
 endforeach()
-foreach(path IN ITEMS agents/proxy/http.h packages/apt/build.txt validation/results.csv validation/misses.csv)
+foreach(path IN ITEMS agents/proxy/http.h packages/apt/build.txt packages/python/wheel_backend.py
+                      validation/results.csv validation/misses.csv)
   cmake_path(GET path PARENT_PATH folder)
   install(FILES ${path} DESTINATION ${documentation}/${folder} COMPONENT chokepoint)
 endforeach()

@@ -1,14 +1,18 @@
 """Judges the answers to the questions of the lessons. It contains all answers, so answer first."""
 
 import re
+import warnings
 from math import comb
+from pathlib import Path
 
 from answers import UnclearAnswer, formula, one_of, question, whole_number
-from chokepoint import ChokepointError, count, explain, search, simulate
+from chokepoint import (ChokepointError, NoFaultWarning, concentration, concentration_effects, count, explain, search, simulate,
+                        year)
 
 HALL = "may-2026"
 SIGNATURES = "drift"
 RETRIES = "retry-storm"
+MARKET = Path(__file__).resolve().with_name("market.yaml")
 
 
 # Why one hall stopped an exchange
@@ -230,7 +234,9 @@ def stopped_by(failure, scenario, changes=None):
 
 @question
 def check_chokepoint(answer, scenario):
-    component = one_of(answer, simulate(scenario).record["design"]["components"])
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore", NoFaultWarning)  # only the names are needed
+        component = one_of(answer, simulate(scenario).record["design"]["components"])
     stopped = stopped_by(f"component {component}", scenario)
     if component == "web":
         return False, "'web' stops both, because all requests begin there. Which other component stops both?"
@@ -255,3 +261,63 @@ def check_setting(answer, scenario):
     if name != "optional":
         return False, f"With '{setting}', `web` calls the forecast less often. But a search that calls it still fails."
     return True, "In the real system, `web` must then show its page without a forecast. Does it? A game day tests that."
+
+
+# How few providers stop a market
+
+
+@question
+def check_venues(answer: object) -> tuple[bool, str]:
+    guess = whole_number(answer, range(7), "venues", "of 6")
+    stopped = concentration_effects(MARKET).query("provider == 'cloud-a' and effect == 'stopped'")
+    if guess < len(stopped):
+        return False, f"It stops more than {guess}. Venues are not all that runs in cloud-a. Who needs the rest?"
+    if guess > len(stopped):
+        return False, f"It stops fewer than {guess}. Which venue needs nobody else?"
+    indirect = stopped["through"].map(bool).sum()
+    return True, (f"Only {len(stopped) - indirect} venues run in cloud-a. The other {indirect} have no contract with it, but "
+                  "their vendor rpc-one runs there.")
+
+
+def wallet_down(variant: str, changes: dict[str, str] | None = None) -> float:
+    """The share of the time in which nobody can send tokens."""
+    return 1 - float(year(MARKET, variant, changes).set_index("capability").loc["send-tokens", "availability"])
+
+
+@question
+def check_hours_with_two_vendors(answer: object) -> tuple[bool, str]:
+    guess = whole_number(answer, range(101), "hours", "hour", "h")
+    hours = round(wallet_down("same-cloud") * 365.25 * 24)
+    if guess < hours:
+        return False, f"It is down for more than {guess} h. Which fault stops both vendors at the same moment?"
+    if guess > hours:
+        return False, f"It is down for less than {guess} h. When only one vendor fails, does the wallet notice?"
+    return True, (f"The second vendor covers the failures of the first one alone. The {hours} h of cloud-a remain, because "
+                  "both vendors run there.")
+
+
+@question
+def check_share_down(answer: object) -> tuple[bool, str]:
+    share_down = formula(answer, "cloud", "vendor")
+    for cloud, vendor in [(0.01, 0.1), (0.05, 0.02), (0.02, 0.2)]:
+        said = share_down(cloud, vendor)
+        changes = {}
+        for name, share in [("cloud-a", cloud), ("rpc-one", vendor), ("rpc-two", vendor)]:
+            changes[f"faults.{name}-fails.for"] = "6h"
+            changes[f"faults.{name}-fails.every"] = f"{6 * (1 - share) / share:.0f}h"  # from one's end to the next one's start
+        measured = wallet_down("same-cloud", changes)
+        if abs(said / measured - 1) > 0.05:
+            return False, (f"If the cloud is down {cloud:.0%} of the time and each vendor {vendor:.0%}, the wallet is down "
+                           f"{measured:.2%}. You say {said:.2%}. Which failure is enough alone, and which two must meet?")
+    return True, ("Either the cloud is down, or it is up and both vendors are down: cloud + (1 - cloud) × vendor². More vendors "
+                  "shrink only the second term.")
+
+
+@question
+def check_largest_provider(answer: object) -> tuple[bool, str]:
+    stops = concentration(MARKET, variant="other-cloud").set_index("provider")["stops"]
+    provider = one_of(answer, sorted(stops.index))
+    text = f"'{provider}' then stops {stops[provider]} of the 6 venues."
+    if stops[provider] < stops.max():
+        return False, f"{text} Another provider stops more. What do the venues still share?"
+    return True, f"{text} The second vendor changed nothing about that. After each remedy, count again."

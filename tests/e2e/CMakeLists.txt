@@ -19,6 +19,7 @@ set(lesson_environment CHOKEPOINT=$<TARGET_FILE:chokepoint> PYTHONNOUSERSITE=1 P
 add_test(NAME Lessons.HaveAModuleThatWorks
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/notebooks_test.py)
 file(GLOB lessons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/notebooks/*.ipynb)
+list(FILTER lessons EXCLUDE REGEX "/market\\.ipynb$")  # suites/python.cmake runs it with the installed package
 set(lesson_tests Lessons.HaveAModuleThatWorks)
 foreach(lesson IN LISTS lessons)
   cmake_path(GET lesson STEM name)

@@ -44,7 +44,8 @@ class Installation(unittest.TestCase):
         self.assertIn(f"{self.first}/bin/chokepoint-controller", unit)
 
     def test_contains_guides_and_lessons_with_their_scenarios(self):
-        for path in ("README.md", "docs/install.md", "notebooks/may-2026.ipynb", "scenarios/library/starter.yaml"):
+        for path in ("README.md", "docs/install.md", "notebooks/may-2026.ipynb", "scenarios/library/starter.yaml",
+                     "pyproject.toml", "LICENSE", "packages/python/wheel_backend.py", "notebooks/chokepoint.py"):
             self.assertTrue((self.documents / path).is_file(), path)
 
     def test_each_relative_link_of_the_manual_resolves(self):

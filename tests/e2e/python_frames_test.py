@@ -1,0 +1,143 @@
+#!/usr/bin/python3
+"""The data frames of the Python package say what the program says, and arguments reach the program as they are."""
+
+import contextlib
+import doctest
+import os
+import sys
+import tempfile
+import unittest
+import warnings
+from pathlib import Path
+from unittest import mock
+
+ROOT = Path(__file__).resolve().parents[2]
+MARKET = ROOT / "notebooks/market.yaml"
+sys.path.insert(0, str(ROOT / "notebooks"))
+
+import chokepoint  # noqa: E402  (found through the line above)
+
+
+def shop(name, place):
+    return f"scenario: {name}\nplaces: [{place}]\ncomponents: {{web: {{in: {place}}}}}\ncapabilities: {{buy: {{needs: web}}}}\n"
+
+
+class FaultTest(unittest.TestCase):
+    def test_a_run_without_a_fault_warns_and_names_the_faults(self):
+        with self.assertWarnsRegex(chokepoint.NoFaultWarning, 'fault="payment-down" or fault="zone-a-lost"') as caught:
+            run = chokepoint.simulate("first")
+        self.assertEqual(caught.filename, __file__)
+        self.assertIn("No fault was played", repr(run))
+        with self.assertWarnsRegex(chokepoint.NoFaultWarning, "The scenario has none"):
+            chokepoint.compare_capabilities(shop("shop", "cloud") + "variants: {two: {components: {web: {replicas: 2}}}}")
+
+    def test_a_chosen_fault_is_played_without_a_warning(self):
+        with warnings.catch_warnings():
+            warnings.simplefilter("error", chokepoint.NoFaultWarning)
+            run = chokepoint.simulate("first", fault="payment-down")
+            both = chokepoint.simulate("first", fault=["payment-down", "zone-a-lost"])
+        self.assertAlmostEqual(run.measure("outage", "buy"), 45 * 60, delta=5)
+        self.assertEqual(run.measure("outage", "browse"), 0)
+        self.assertEqual(both.record["judgement"]["faults"], ["payment-down", "zone-a-lost"])
+
+
+class FrameTest(unittest.TestCase):
+    def test_findings_have_their_fix_and_can_be_played(self):
+        found = chokepoint.findings("first", exhaustive=True)
+        first = found.iloc[0]
+        self.assertEqual(list(found["number"]), list(range(1, len(found) + 1)))
+        self.assertEqual((first["id"], first["failures"], first["line"]), ("place:zone-a", ("place:zone-a",), 5))
+        self.assertIn("standby", first["fix"])
+        self.assertEqual(set(found.query("not is_confirmed")["question"].map(bool)), {True})
+        self.assertGreater(chokepoint.simulate("first", finding=first["number"]).measure("outage", "browse"), 1800)
+
+    def test_compare_has_a_row_for_each_design_and_recurring_fault(self):
+        runs = chokepoint.compare("first")
+        self.assertEqual(list(zip(runs["variant"], runs["faults"])),
+                         [(variant, faults) for variant in ("base", "standby")
+                          for faults in [(), ("payment-down",), ("zone-a-lost",)]])
+        self.assertEqual(list(runs["answer"][:3]), ["holds", "fails", "fails"])
+        chosen = chokepoint.compare("first", fault="zone-a-lost")
+        self.assertEqual(chosen.values.tolist(), runs.iloc[[2, 5]].values.tolist())
+
+    def test_compare_capabilities_shows_whom_a_design_helps(self):
+        rows = chokepoint.compare_capabilities(MARKET, ["base", "other-cloud"], fault="cloud-a-fails")
+        self.assertEqual(rows.groupby("variant")["is_down"].sum().to_dict(), {"base": 5, "other-cloud": 2})
+
+    def test_year_agrees_with_the_closed_form_of_the_lesson(self):
+        year_h = 365.25 * 24
+        cloud, vendor = 6 / (year_h + 6), 1 / (year_h / 4 + 1)
+        alone = cloud + (1 - cloud) * vendor
+        wallet = chokepoint.year(MARKET).query("capability == 'send-tokens'").set_index("variant")
+        for variant, share in {"base": alone, "same-cloud": cloud + (1 - cloud) * vendor**2, "other-cloud": alone**2}.items():
+            self.assertAlmostEqual(wallet["lost_s"][variant] / (share * year_h * 3600), 1, delta=0.02, msg=variant)
+        self.assertTrue(wallet["budget_s"].isna().all())
+        self.assertIn("cdn", wallet["not_counted"]["base"])
+
+    def test_the_causes_of_a_year_follow_a_change(self):
+        causes = chokepoint.year_causes("first", "base", {"faults.payment-down.every": "30d"}).query("capability == 'buy'")
+        self.assertEqual(causes["faults"].iloc[0], ("payment-down",))
+        self.assertAlmostEqual(causes["times"].iloc[0], 365.25 / 30, delta=0.1)
+
+    def test_each_count_of_concentration_has_effects_that_can_be_played(self):
+        counts = chokepoint.concentration(MARKET, variant="same-cloud")
+        effects = chokepoint.concentration_effects(MARKET, variant="same-cloud")
+        self.assertEqual(counts.iloc[0][["provider", "stops", "systems"]].tolist(), ["cloud-a", 5, 6])
+        self.assertIn("cloud-a", counts.attrs["headline"])
+        self.assertEqual((effects["effect"] == "stopped").groupby(effects["provider"]).sum().to_dict(),
+                         dict(zip(counts["provider"], counts["stops"])))
+        cloud = effects.query("provider == 'cloud-a'").set_index("system")
+        self.assertEqual(cloud["effect"]["pay"], "not_stated")
+        wallet = cloud.loc["send-tokens"]
+        self.assertEqual(wallet["through"], ("rpc-one", "rpc-two"))
+        run = chokepoint.simulate(MARKET, "same-cloud", failure=wallet["failures"])
+        self.assertAlmostEqual(run.measure("outage", "send-tokens"), wallet["outage_s"], delta=1)
+
+    def test_concentration_takes_several_texts(self):
+        counts = chokepoint.concentration(shop("one", "cloud-a"), shop("two", "cloud-a"), shop("three", "cloud-b"))
+        self.assertEqual(counts[["provider", "stops", "systems"]].values.tolist(), [["cloud-a", 2, 3], ["cloud-b", 1, 3]])
+
+
+class ManualTest(unittest.TestCase):
+    def test_the_examples_print_what_the_page_shows(self):
+        page = (ROOT / "notebooks/README.md").read_text(encoding="utf-8").replace("```", "\n")
+        with contextlib.chdir(ROOT), self.assertWarns(chokepoint.NoFaultWarning):
+            result = doctest.DocTestRunner().run(doctest.DocTestParser().get_doctest(page, {}, "README.md", None, 0))
+        self.assertEqual(result.failed, 0)
+
+
+class ArgumentTest(unittest.TestCase):
+    def test_a_file_may_look_like_a_flag_or_a_command(self):
+        with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
+            for name in ("--help", "a b; $(touch made).yaml"):
+                Path(name).write_text(shop("shop", "cloud"), encoding="utf-8")
+                self.assertEqual(list(chokepoint.concentration(name)["provider"]), ["cloud"])
+                self.assertIn(("place cloud",), list(chokepoint.search(name, max_failures=1)["failures"]))
+            self.assertEqual(len(os.listdir()), 2)
+
+    def test_wrong_arguments_raise_the_reason(self):
+        for reason, call in [("no fault '--help'", lambda: chokepoint.simulate("first", fault="--help")),
+                             ("'--help'", lambda: chokepoint.year("first", "--help")),
+                             ("fault is empty", lambda: chokepoint.compare("first", fault="")),
+                             ("--finding", lambda: chokepoint.simulate("first", fault="payment-down", finding=1)),
+                             ("--max-failures", lambda: chokepoint.findings("first", max_failures=0)),
+                             ("no table", lambda: chokepoint.compare("first", story=True)),
+                             ("no such file", lambda: chokepoint.sweep("--help")),
+                             ("FILE", chokepoint.concentration),
+                             ("how often", lambda: chokepoint.year(shop("shop", "cloud")))]:
+            with self.subTest(reason), self.assertRaisesRegex(chokepoint.ChokepointError, reason):
+                call()
+
+    def test_a_program_that_is_missing_or_dies_raises_the_reason(self):
+        with tempfile.TemporaryDirectory() as folder, mock.patch.dict(os.environ, CHOKEPOINT=f"{folder}/program"):
+            with self.assertRaisesRegex(chokepoint.ChokepointError, "cannot start .*/program: .* Set CHOKEPOINT"):
+                chokepoint.year("first")
+            program = Path(folder, "program")
+            program.write_text("#!/bin/sh\nkill -KILL $$\n", encoding="utf-8")
+            program.chmod(0o755)
+            with self.assertRaisesRegex(chokepoint.ChokepointError, "chokepoint year was ended by signal 9"):
+                chokepoint.year("first")
+
+
+if __name__ == "__main__":
+    unittest.main()
