@@ -1,6 +1,7 @@
 #include "analysis/concentration/systems.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "analysis/chains/relations.h"
@@ -115,13 +116,26 @@ bool DesignSystems::is_hit(const std::string& name, const Failures& failures) co
 
 void DesignSystems::add_way(const System& system, const Outcome& outcome, const Parts& down,
                             Effect& effect) const {
-  const auto is_lost_directly = [&](const std::string& name) {
-    return down.contains(name) && !system.partners.contains(name) && is_hit(name, outcome.failures);
-  };
-  if (std::ranges::any_of(system.own, is_lost_directly)) return;
-  for (const std::string& partner : system.partners) {
-    if (down.contains(partner) && !system.own.contains(partner)) effect.add_through(partner);
+  // Only what is down passes the failure on; a group that has another choice does not.
+  std::vector<std::string> open;
+  for (const std::string& capability : system.capabilities) {
+    for (const v1::Need& need : design_.capabilities().at(capability).needs())
+      open.push_back(need.name());
   }
+  Parts seen;
+  Parts through;
+  while (!open.empty()) {
+    const std::string name = std::move(open.back());
+    open.pop_back();
+    if (!down.contains(name) || !system.needs.contains(name) || !seen.insert(name).second) continue;
+    const bool is_own = system.own.contains(name);
+    const bool is_lost = is_hit(name, outcome.failures);
+    if (is_lost && !system.partners.contains(name)) return;
+    if (is_lost || !is_own) through.insert(name);
+    if (is_own)
+      std::ranges::copy(needed_by(design_.components().at(name)), std::back_inserter(open));
+  }
+  effect.mutable_through()->Assign(through.begin(), through.end());
 }
 
 void DesignSystems::add_alternatives(const System& system, const Outcome& outcome,

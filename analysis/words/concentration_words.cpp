@@ -71,7 +71,10 @@ std::string reach_text(const v1::ProviderReach& reach) {
   };
   if (indirect > 0) {
     const std::string some = indirect < reach.stops() ? fmt::format("{} of them ", indirect) : "";
-    parts.push_back(some + "only through " + names_of(partners));
+    std::string ways = names_of(partners);
+    if (const std::size_t last = ways.rfind(" and "); last != std::string::npos)
+      ways.replace(last, 5, " or ");
+    parts.push_back(some + "only through " + ways);
   } else if (reach.stops() > 0) {
     parts.emplace_back("directly");
   }
