@@ -2,6 +2,7 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <poll.h>
 #include <unistd.h>
 
 #include <atomic>
@@ -45,9 +46,35 @@ void remove_tree(int parent, const char* name) {
   unlinkat(parent, name, AT_REMOVEDIR);
 }
 
+struct Helper {
+  pthread_t thread = {};
+  pid_t process = 0;  // a forked child lacks the thread
+};
+
+thread_local Helper g_helper;
+std::atomic<bool> g_is_removed = false;
+
+extern "C" void on_removal_request(int) {
+  remove_unfinished();
+  g_is_removed = true;
+}
+
+// Waits at most ten seconds.
+void ask_helper() {
+  g_is_removed = false;
+  if (pthread_kill(g_helper.thread, SIGRTMIN) != 0) return;
+  for (int round = 0; round < 1000 && !g_is_removed; ++round) poll(nullptr, 0, 10);
+}
+
 }  // namespace
 
+void delegate_removal(pthread_t helper) {
+  std::signal(SIGRTMIN, on_removal_request);
+  g_helper = {helper, getpid()};
+}
+
 void remove_unfinished() {
+  if (g_helper.process == getpid()) ask_helper();
   for (std::size_t slot = kMostPaths; slot-- > 0;) {
     const char* unfinished = g_unfinished[slot].load();
     if (unfinished == nullptr) continue;

@@ -32,6 +32,10 @@ class RemovedOnInterrupt {
   std::size_t slot_;
 };
 
+// From now on, `remove_unfinished` lets `helper` do its work for this thread, which may not open
+// the folders of a tree. The helper must outlive this thread.
+void delegate_removal(pthread_t helper);
+
 // While this lives, interruptions wait: what stands between is done as a whole or not at all.
 class InterruptsHeld {
  public:

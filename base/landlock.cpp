@@ -100,7 +100,9 @@ void run_limited(const ReadLimit& limit, const std::function<void()>& work) {
   std::packaged_task<void()> task(work);
   std::future<void> done = task.get_future();
   Handover handover;
+  const pthread_t waiting = pthread_self();
   std::function<void()> body = [&] {
+    delegate_removal(waiting);
     pthread_sigmask(SIG_SETMASK, &mask, nullptr);
     g_handover = &handover;
     limit.enforce();  // a failure counts as a kernel without Landlock

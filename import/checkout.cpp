@@ -130,7 +130,10 @@ bool Checkout::ignores(const fs::path& entry) const {
     return false;
   const std::string name = entry.filename();
   const auto is_named = [&](const std::string& pattern) { return cloud::matches(pattern, name); };
-  return std::ranges::none_of(kVariableFiles, is_named) && !is_named("charts|*.tgz|.terraform");
+  const bool has_subcharts =
+      name == "charts" && files_.contains(entry.parent_path() / "Chart.yaml");
+  return std::ranges::none_of(kVariableFiles, is_named) && !has_subcharts &&
+         !is_named("*.tgz|.terraform");
 }
 
 }  // namespace chokepoint::import

@@ -155,10 +155,13 @@ class PathReader {
     changes::list_inputs(revision);
     changes::list_gaps(gaps_, revision);
     for (const auto& [what, group] : unconverted_) {
-      if (!group.deploying.empty())
-        changes::list_unread(what, group.paths, "the import cannot read it", revision);
+      if (group.deploying.empty()) continue;
+      changes::list_unread(what, group.paths, "the import cannot read it", revision);
+      revision.declarations.back().label =
+          std::filesystem::path(group.paths.front()).lexically_proximate(revision.folder);
     }
     revision.files.insert(result_.read.begin(), result_.read.end());
+    changes::drop_read_values(revision);
     changes::list_acceptances(revision);
     revision.is_complete = true;
   }

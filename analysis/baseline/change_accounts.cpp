@@ -189,9 +189,11 @@ void account_for_changes(const v1::Scenario& design, const FileChanges& files,
   count_regressions(report);
   std::string verdict = verdict_on_changes(report);
   if (verdict.empty()) {
-    verdict = std::ranges::any_of(report.findings(), is_regression)
-                  ? verdict_on_findings(report)
-                  : fmt::format("Nothing relevant has changed since {}.", files.baseline);
+    verdict =
+        std::ranges::any_of(report.findings(), is_regression)
+            ? verdict_on_findings(report)
+            : fmt::format("Nothing relevant has changed since {} in the files that were read.",
+                          files.baseline);
   }
   result.set_headline(verdict + unjudged_remark(report));
 }

@@ -47,6 +47,11 @@ class Gate {
       found = compare_findings(true);
     } else {
       if (wants_review && source_.is_imported()) found = review(old_errors.empty());
+      // The form of the output must not decide the verdict.
+      if (!found && !names_parts()) {
+        review_error_ = found.errors.front().message;
+        found = std::vector<v1::SearchReport>(1);
+      }
       if (!found || is_cancelled()) return found;
       found = compare_files({std::move(before), std::move(after), arguments_.is_cancelled},
                             std::move(found.value), patches);
@@ -59,11 +64,14 @@ class Gate {
   const import::changes::Revision& files() const { return *input_.design_options().listing; }
   bool is_cancelled() const { return arguments_.is_cancelled && arguments_.is_cancelled(); }
 
-  // The verdict on files does not need it, but these outputs list all findings, and these flags
-  // name parts of the design.
+  // The verdict on files does not need it, but these outputs list all findings.
   bool needs_review() const {
     return arguments_.output == Output::json || arguments_.shows_all || !arguments_.sarif.empty() ||
-           !arguments_.game_days.empty() || !arguments_.variants.empty() ||
+           names_parts();
+  }
+
+  bool names_parts() const {
+    return !arguments_.game_days.empty() || !arguments_.variants.empty() ||
            !arguments_.overrides.empty() || !arguments_.capabilities.empty() ||
            !arguments_.without.empty();
   }
@@ -201,6 +209,8 @@ class Gate {
     if (!report.has_baseline()) return;
     v1::BaselineComparison& result = *report.mutable_baseline();
     for (const std::string& caveat : input_.caveats()) result.add_caveats(caveat);
+    if (!review_error_.empty())
+      result.add_caveats("The findings of the whole system are missing: " + review_error_ + ".");
     std::vector<std::string> invalid;
     for (const auto& [file, error] : files().invalid) invalid.push_back(file);
     const auto add = [&](const std::vector<std::string>& names, const char* reason) {
@@ -217,6 +227,7 @@ class Gate {
   SearchArguments arguments_;
   const Io& io_;
   sim::SearchOptions options_;
+  std::string review_error_;
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <list>
 #include <string>
 #include <utility>
 
@@ -145,13 +146,17 @@ Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
   std::error_code ignored;
   const SarifContext context{CHOKEPOINT_VERSION, arguments.file,
                              std::filesystem::current_path(ignored)};
-  std::vector<std::pair<std::string, std::string>> outputs;
+  std::list<std::pair<std::string, std::string>> outputs;
   if (!arguments.markdown.empty())
     outputs.emplace_back(arguments.markdown, findings_markdown(reports, import_command, patches));
   if (!arguments.sarif.empty())
     outputs.emplace_back(arguments.sarif, findings_sarif(reports, context));
-  if (!arguments.annotations.empty())
-    outputs.emplace_back(arguments.annotations, gate_annotations(reports, context.root));
+  const std::string* annotations = nullptr;
+  if (!arguments.annotations.empty()) {
+    annotations =
+        &outputs.emplace_back(arguments.annotations, gate_annotations(reports, context.root))
+             .second;
+  }
   if (!arguments.patch.empty()) {
     outputs.emplace_back(arguments.patch, diff);
     if (diff.empty())
@@ -167,7 +172,8 @@ Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
   Status all = Ok{};  // one output that fails does not cost the others
   for (const auto& [path, text] : outputs) {
     std::FILE* const stream = standard_stream_at(path, io);
-    Status done = stream != nullptr ? print(stream, text) : write_file(path, text);
+    const auto write = &text == annotations ? print_log_commands : print;
+    Status done = stream != nullptr ? write(stream, text) : write_file(path, text);
     if (all) all = std::move(done);
   }
   if (all && !diff.empty() && !arguments.patch.empty() &&

@@ -67,7 +67,7 @@ struct CopyName {
 
 import::changes::Side side_of(const std::string& path, const RepositoryOptions& options,
                               const ScenarioSource* source){
-    import::changes::Side side{{path}, options};
+    import::changes::Side side = {.paths = {path}, .options = options};
 if (source != nullptr && source->files() != nullptr) side.facts = source->files()->facts;
 return side;
 }  // namespace

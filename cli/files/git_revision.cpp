@@ -313,8 +313,11 @@ Result<std::optional<std::string>> GitRevision::copy(const import::Checkout& wor
   add_downloads(checkout, top_);
   fs::create_symlink(checkout / ".git", top_ / ".git", error);  // its remotes name the repository
   const fs::path path = real == checkout ? top_ : top_ / real.lexically_relative(checkout);
-  // The change may add the first files of a system.
-  if (fs::is_directory(real, error) && import::real_path(path) == path)
+  // The change may add the first files of a system. No commit ever has those that Git ignores.
+  bool is_ignored = false;
+  for (fs::path part = real; part != checkout; part = part.parent_path())
+    is_ignored |= work_tree.ignores(part);
+  if (!is_ignored && fs::is_directory(real, error) && import::real_path(path) == path)
     fs::create_directories(path, error);
   if (!fs::exists(path, error)) {
     return Error{.code = Code::not_found,

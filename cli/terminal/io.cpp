@@ -36,7 +36,11 @@ Colour colour_for(std::FILE* stream) {
 }
 
 Status print(std::FILE* stream, std::string_view text) {
-  const std::string safe = escape_log_commands(escape_unpainted(text, colour_for(stream)));
+  return print_log_commands(stream,
+                            escape_log_commands(escape_unpainted(text, colour_for(stream))));
+}
+
+Status print_log_commands(std::FILE* stream, std::string_view safe) {
   const bool is_written = std::fwrite(safe.data(), 1, safe.size(), stream) == safe.size();
   if (is_written && std::fflush(stream) == 0) return Ok{};
   return Error{.code = Code::unavailable,

@@ -37,6 +37,8 @@ Colour colour_for(std::FILE* stream);
 // Writes all of `text`, with its control characters and commands for CI logs escaped, and flushes.
 // Error (Code::unavailable): the stream is full, closed or broken.
 Status print(std::FILE* stream, std::string_view text);
+// The same without escaping, for commands to a CI log whose arguments are already encoded.
+Status print_log_commands(std::FILE* stream, std::string_view safe);
 
 // The stream that the path of an output stands for, such as "-" or /dev/stderr. Null for a file.
 std::FILE* standard_stream_at(const std::string& path, const Io& io);

@@ -72,9 +72,9 @@ std::vector<v1::SourceChange> broken_files(const Revision& before, const Revisio
   namespace fs = std::filesystem;
   std::vector<v1::SourceChange> changes;
   for (const auto& [file, error] : only_invalid_in(after, before, after)) {
-    changes.push_back(broken_change(
-        origin_of_file(file, error->where ? error->where->line : 0), fs::path(file).filename(),
-        "it is no longer valid, so no other change is listed (" + error->message + ")"));
+    changes.push_back(broken_change(origin_of_file(file, error->where ? error->where->line : 0),
+                                    fs::path(file).filename(),
+                                    "it is no longer valid (" + error->message + ")"));
   }
   if (!changes.empty()) return changes;
   for (const Declaration& one : after.declarations) {
@@ -97,7 +97,7 @@ std::vector<v1::SourceChange> broken_files(const Revision& before, const Revisio
     if (fs::exists(before.folder / unit, ignored) &&
         std::ranges::none_of(before.declarations, was_unread))
       changes.push_back(broken_change(one.origin, one.label == "." ? "the folder" : one.label,
-                                      "it no longer renders, so no other change is listed"));
+                                      "it no longer renders"));
   }
   return changes;
 }

@@ -3,6 +3,9 @@
 #include <algorithm>
 
 #include "import/changes/breakage.h"
+#include "import/changes/listing.h"
+#include "import/changes/settings.h"
+#include "import/cloud/pattern.h"
 
 namespace chokepoint::import::changes {
 
@@ -10,12 +13,25 @@ RevisionPair::RevisionPair(const Revision& old_revision, const Revision& new_rev
     : before(old_revision), after(new_revision), matching(before, after) {
   for (const Declaration& one : after.declarations) {
     if ((one.is_opaque || one.form == Form::unread) && matching.is_added(one))
-      folders_with_gaps_.insert(folder_of(one.origin.file, false));
+      new_gaps_.emplace(folder_of(one.origin.file, false), &one);
   }
 }
 
-bool RevisionPair::may_have_moved(const std::string& old_file) const {
-  return folders_with_gaps_.contains(folder_of(old_file, true));
+bool RevisionPair::may_have_moved(const Declaration& old) const {
+  const auto [first, last] = new_gaps_.equal_range(folder_of(old.origin.file, true));
+  if (first == last) return false;
+  std::set<std::string> names = identities_of(old);
+  const std::string label = cloud::without_keys(old.label);
+  names.insert(label.substr(label.find_last_of("./") + 1));
+  return std::any_of(first, last, [&](const auto& entry) {
+    const Declaration& gap = *entry.second;
+    const std::string written = gap.label + dumped(gap.value);
+    const auto is_written = [&](const std::string& name) {
+      return written.find(name) != std::string::npos;
+    };
+    return gap.form == Form::unread || gap.type == kRemoteType ||
+           std::ranges::any_of(names, is_written);
+  });
 }
 
 std::string RevisionPair::folder_of(const std::string& file, bool is_old) const {
@@ -23,6 +39,29 @@ std::string RevisionPair::folder_of(const std::string& file, bool is_old) const 
       .lexically_normal()
       .lexically_proximate(is_old ? before.folder : after.folder)
       .parent_path();
+}
+
+std::set<std::string> identities_of(const Declaration& declaration) {
+  std::set<std::string> names;
+  any_field(declaration.value, "", [&](const std::string& field, const Json& value) {
+    if (value.is_string() && !is_unknown_value(value) && !text(value).empty() &&
+        cloud::matches(text(settings_table("identities")), field))
+      names.insert(text(value).substr(0, text(value).find_last_of(":@")));
+    return false;
+  });
+  return names;
+}
+
+std::vector<Change*> in_trial_order(std::vector<Change>& changes) {
+  std::map<const Declaration*, std::size_t> counts;
+  std::vector<Change*> order;
+  for (Change& change : changes) {
+    ++counts[&change.edits.front().owner()];
+    order.push_back(&change);
+  }
+  std::ranges::stable_sort(order, {},
+                           [&](Change* one) { return counts[&one->edits.front().owner()]; });
+  return order;
 }
 
 void add_protection(const std::string& component, const Origin& origin, const std::string& name,

@@ -2,6 +2,7 @@
 // What the steps that judge two revisions share.
 
 #include <filesystem>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -18,20 +19,26 @@ struct Change {
   v1::SourceChange result = {};
   Effect effect = {};
   bool is_irrelevant = false;
-  bool is_absorbed = false;  // by the argument of a module that causes it
+  bool is_absorbed = false;   // by the argument of a module that causes it
+  bool is_companion = false;  // another change has its line too, as a minimum has its maximum
   bool adds_single_copy = false;
+  bool removes_part = false;
   // That decide its protections, in the new and the old revision.
   Lines new_lines = {};
   Lines old_lines = {};
 };
 
+// The changes of small declarations come first, so that one with many keys cannot use up the
+// trials.
+std::vector<Change*> in_trial_order(std::vector<Change>& changes);
+
 // Keeps references to the revisions.
 struct RevisionPair {
   RevisionPair(const Revision& old_revision, const Revision& new_revision);
 
-  // Whether the folder of this old file has a new chart, module or other source that was not read.
-  // What the file has lost may be in there now.
-  bool may_have_moved(const std::string& old_file) const;
+  // Whether the folder of this old declaration has a new source that was not read, or a new chart
+  // or module whose arguments have one of its names.
+  bool may_have_moved(const Declaration& old) const;
   // The folder of a file of the old or the new revision, from the top of that revision.
   std::string folder_of(const std::string& file, bool is_old) const;
 
@@ -40,8 +47,11 @@ struct RevisionPair {
   const Matching matching;
 
  private:
-  std::set<std::string> folders_with_gaps_;
+  std::multimap<std::string, const Declaration*> new_gaps_;  // by folder
 };
+
+// What tells this thing from others of its type: its names, hosts, backends and untagged images.
+std::set<std::string> identities_of(const Declaration& declaration);
 
 // Adds a protection of the component with this name and origin. A worse one fails the change.
 void add_protection(const std::string& component, const Origin& origin, const std::string& name,
@@ -51,7 +61,7 @@ void add_protection(const std::string& component, const Origin& origin, const st
 // `settings` and `removals` in settings.yaml. The last two skip a change that already has one.
 void add_part_changes(const RevisionPair& pair, const Parts& old_parts, const Parts& new_parts,
                       const ModelTrials& trials, std::vector<Change>& changes);
-void add_named_settings(const Parts& new_parts, Change& change);
+void add_named_settings(const Parts& new_parts, std::vector<Change>& changes);
 void add_removals(const RevisionPair& pair, const Parts& old_parts, std::vector<Change>& changes);
 
 }  // namespace chokepoint::import::changes

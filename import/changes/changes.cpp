@@ -37,7 +37,12 @@ std::string attribute_of(const Edit& edit) {
                                                        : is_element ? "[*]"
                                                                     : "*");
   }
-  return path;
+  // The list itself remains.
+  const Difference& one = edit.difference;
+  const bool is_element = !one.place.empty() && (one.before == nullptr || one.after == nullptr) &&
+                          (one.place.back() == "-" || cloud::is_digits(one.place.back()));
+  return is_element && !path.ends_with(']') && edit.owner().form != Form::terraform ? path + "[*]"
+                                                                                    : path;
 }
 
 v1::ChangeAction action_of(const Edit& edit) {
@@ -79,16 +84,16 @@ class Classifier {
     const Parts new_parts(after_.inputs);
     add_protections(new_parts, trials);
     for (const bool are_irrelevant : {false, true}) {
-      for (Change& change : changes_) {
-        if (change.is_irrelevant == are_irrelevant) judge(change, trials);
+      for (Change* change : in_trial_order(changes_)) {
+        if (change->is_irrelevant == are_irrelevant) judge(*change, trials);
       }
     }
     absorb_into_arguments();
+    add_named_settings(new_parts, changes_);
     for (Change& change : changes_) {
-      if (change.is_absorbed) continue;
-      add_named_settings(new_parts, change);
-      settle_class(change);
+      if (!change.is_absorbed) settle_class(change);
     }
+    absorb_companions();
     absorb_templates();
     const std::size_t broken = all.size();
     for (Change& change : changes_) {
@@ -251,6 +256,7 @@ class Classifier {
       result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
       result.set_text("the new part has one copy");
     }
+    if (change.removes_part) result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
     const bool is_worse =
         std::ranges::any_of(result.protections(), &v1::ProtectionChange::is_worse);
     if (!is_worse && (result.protections().empty() || result.removes() || result.takes_away()))
@@ -296,6 +302,21 @@ class Classifier {
     argument.effect.components.merge(made.effect.components);
     argument.effect.fields.merge(made.effect.fields);
     made.is_absorbed = true;
+  }
+
+  // An entry that fails stands for all its lines, and for the variable that is set at its own.
+  void absorb_companions() {
+    std::set<std::pair<std::string, std::uint32_t>> failing;
+    for (const Change& change : changes_) {
+      if (change.result.is_worse() && !change.is_absorbed)
+        failing.emplace(change.result.location().file(), change.result.location().line());
+    }
+    for (Change& change : changes_) {
+      const v1::Origin& place = change.result.location();
+      const bool is_variable = change.edits.front().owner().form == Form::setting &&
+                               failing.contains({place.file(), place.line()});
+      change.is_absorbed |= !change.result.is_worse() && (change.is_companion || is_variable);
+    }
   }
 
   // The objects that a template renders show its edits. Only the others are listed themselves.
@@ -358,12 +379,27 @@ class Classifier {
 
 std::vector<v1::SourceChange> changes_between(const Revision& before, const Revision& after,
                                               Extent extent) {
-  std::vector<v1::SourceChange> changes = broken_files(before, after);
-  // What such files made is missing, so all other differences would be false.
-  if (!changes.empty()) return changes;
+  std::vector<v1::SourceChange> broken = broken_files(before, after);
+  // What such files made is missing, so the other differences would be false. But an accepted file
+  // must not let them pass unseen.
+  const auto is_accepted = [&](const v1::SourceChange& change) {
+    return std::ranges::any_of(after.accepted, [&](const v1::Acceptance& one) {
+      return one.location().file() == change.location().file();
+    });
+  };
+  if (!std::ranges::all_of(broken, is_accepted)) {
+    for (v1::SourceChange& one : broken) *one.mutable_text() += kListsNoMore;
+    return broken;
+  }
+  std::vector<v1::SourceChange> changes;
   // The lines of manifests are read only now.
   within_border(after, [&] { changes = Classifier(before, after, extent).classify(); });
   add_repairs(before, after, changes);
+  for (const v1::SourceChange& file : broken) {
+    std::erase_if(changes,
+                  [&](const auto& one) { return one.location().file() == file.location().file(); });
+  }
+  changes.insert(changes.begin(), broken.begin(), broken.end());
   return changes;
 }
 

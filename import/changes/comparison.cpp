@@ -37,8 +37,9 @@ Side with_choice(Side side, repository::FixedChoice choice) {
 }
 
 bool declares_anything(const Revision& revision) {
-  return std::ranges::any_of(revision.declarations,
-                             [](const Declaration& one) { return one.form != Form::unread; });
+  return std::ranges::any_of(revision.declarations, [](const Declaration& one) {
+    return one.form != Form::unread && one.type != kValuesType;
+  });
 }
 
 // Of the units that a gate judges although they were not chosen.
@@ -62,6 +63,10 @@ auto identity_of(const v1::SourceChange& change) {
 bool is_of_unit(const v1::SourceChange& change, const Units& units) {
   return change.location().type() == "unread" && !change.is_worse() &&
          units.contains(change.location().resource());
+}
+
+bool is_broken_file(const v1::SourceChange& change) {
+  return change.change_class() == v1::CHANGE_CLASS_BROKEN && change.text().ends_with(kListsNoMore);
 }
 
 bool is_same_change(const v1::SourceChange& one, const v1::SourceChange& other) {
@@ -98,8 +103,7 @@ Comparison::Comparison(Side before, Side after, const std::function<bool()>& is_
   }
   Round& review = rounds_.emplace_back(Round{std::move(before), std::move(after)});
   review.changes = changes_between(review.before.files(), review.after.files());
-  if (broken_files(review.before.files(), review.after.files()).empty())
-    add_other_units(is_cancelled);
+  if (std::ranges::none_of(review.changes, is_broken_file)) add_other_units(is_cancelled);
   collect_changes();
 }
 
@@ -148,10 +152,14 @@ void Comparison::add_other_units(const std::function<bool()>& is_cancelled) {
 
 void Comparison::collect_changes() {
   std::set<decltype(identity_of({}))> earlier;
+  const bool has_broken_file = std::ranges::any_of(
+      rounds_, [](const Round& one) { return std::ranges::any_of(one.changes, is_broken_file); });
   for (Round& round : rounds_) {
     for (std::size_t index = 0; index < round.changes.size(); ++index) {
       const v1::SourceChange& change = round.changes[index];
-      if (is_of_unit(change, judged_units_) || earlier.contains(identity_of(change))) continue;
+      if (is_of_unit(change, judged_units_) || earlier.contains(identity_of(change)) ||
+          (has_broken_file && !is_broken_file(change)))
+        continue;
       round.positions[index] = changes_.size();
       changes_.push_back(change);
     }

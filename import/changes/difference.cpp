@@ -39,7 +39,7 @@ std::string canonical(const Json& value, const std::string& key) {
 }
 
 std::string element_name(const Json& element) {
-  for (const char* key : {"name", "Name", "Sid", "sid", "topologyKey"}) {
+  for (const char* key : {"name", "Name", "Key", "Sid", "sid", "topologyKey"}) {
     if (at(element, key).is_string()) return text(at(element, key));
   }
   return {};

@@ -167,16 +167,16 @@ class DocumentLister {
 
   Declaration& add(const std::string& name, const std::string& type, const std::string& format,
                    const Pointer& place) {
-    return revision_.declarations.emplace_back(
-        Declaration{.form = Form::document,
-                    .key = name,
-                    .scope = std::filesystem::path(record_.file).filename().string(),
-                    .type = type,
-                    .label = name,
-                    .origin = {record_.file, 0, name, format + "/" + type},
-                    .value = value_at(place),
-                    .index = index_,
-                    .place = place});
+    return revision_.declarations.emplace_back(Declaration{
+        .form = Form::document,
+        .key = name,
+        .scope = std::filesystem::path(record_.file).lexically_proximate(revision_.folder),
+        .type = type,
+        .label = name,
+        .origin = {record_.file, 0, name, format + "/" + type},
+        .value = value_at(place),
+        .index = index_,
+        .place = place});
   }
 
   void list_template(const Pointer& top) {

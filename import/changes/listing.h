@@ -21,6 +21,8 @@ namespace chokepoint::import::changes {
 inline constexpr const char* kTemplatesType = "templates";
 // The type of the declaration that has the digest of a unit that was not chosen.
 inline constexpr const char* kOtherUnitType = "unit";
+// The type of the declaration that has a file of values which no unit uses.
+inline constexpr const char* kValuesType = "values";
 // The type of the declaration that has the address of files that are not on disk.
 inline constexpr const char* kRemoteType = "remote";
 
@@ -64,6 +66,17 @@ void list_invalid(const std::map<std::string, Error>& files, Revision& revision)
 // The same for a unit that was not chosen.
 void list_other_unit(const std::string& name, const std::vector<std::string>& paths,
                      Revision& revision);
+
+struct ValuesFile {
+  std::string name;  // the same in each revision
+  std::string path;
+};
+
+// These list a file of values that no unit uses. With null `values`, only its digest is compared.
+void list_values(const ValuesFile& file, const Json& values, Revision& revision);
+void list_variable_file(const ValuesFile& file, Revision& revision);
+// Takes back those that turned out to be among the revision's `files`.
+void drop_read_values(Revision& revision);
 
 // Lists the comments `chokepoint:accept` in the files of the revision and of its declarations.
 void list_acceptances(Revision& revision);

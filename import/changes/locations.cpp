@@ -13,6 +13,7 @@
 #include "base/landlock.h"
 #include "import/border.h"
 #include "import/changes/breakage.h"
+#include "import/cloud/pattern.h"
 #include "import/lines/locator.h"
 #include "import/patch/diff.h"
 
@@ -29,7 +30,7 @@ std::string content_within(const Revision& revision, const std::filesystem::path
 // Where the value of a Terraform attribute is written, such as in a variable file; may be null.
 const Line* deciding_line(const cloud::Resource& resource, const Difference& difference,
                           AttributeIndex& index) {
-  const auto [entry, is_new] = index.try_emplace(&resource);
+  const auto [entry, is_new] = index.resources.try_emplace(&resource);
   auto& fields = entry->second;
   if (is_new) {
     for (const cloud::Attribute& one : resource.attributes) fields.emplace(one.field, &one);
@@ -49,6 +50,25 @@ Lines lines_in_manifest(const Declaration& owner, Json::json_pointer place,
   if (owner.form != Form::compose) return {};
   return manifests::service_lines(
       revision.inputs.compose[owner.index].services.at(owner.place.back()), keys);
+}
+
+// For the YAML and JSON that no other locator knows; 0 if the declaration's file lacks the key.
+std::uint32_t line_of_key(const Declaration& owner, std::vector<std::string> steps,
+                          AttributeIndex& index) {
+  const bool is_template = owner.origin.type.starts_with("cloudformation/");
+  const bool is_yaml = cloud::matches("*.yaml|*.yml", owner.origin.file);
+  if (steps.empty() ||
+      !(is_template || (is_yaml && (owner.is_opaque || owner.form == Form::setting))))
+    return 0;
+  // Each deployer has the values of its chart under another key.
+  if (owner.type == "chart" && steps.size() > 1) steps.erase(steps.begin());
+  if (is_template) steps.insert(steps.begin(), owner.key.substr(owner.key.find('.') + 1));
+  const KeyLines& lines =
+      index.files.try_emplace(owner.origin.file, owner.origin.file).first->second;
+  for (; !steps.empty(); steps.pop_back()) {
+    if (const std::uint32_t line = lines.find(steps, owner.origin.line)) return line;
+  }
+  return 0;
 }
 
 Origin origin_of_attribute(const Declaration& owner, const Edit& edit, const Revision& revision,
@@ -82,6 +102,7 @@ Origin origin_of_attribute(const Declaration& owner, const Edit& edit, const Rev
       return origin;
     }
   }
+  if (const std::uint32_t line = line_of_key(owner, difference.steps, index)) origin.line = line;
   return origin;
 }
 
@@ -172,7 +193,8 @@ v1::Origin EditLocator::locate_edit(const Edit& edit, const Declaration& whole) 
   Origin origin = origin_of_attribute(whole, edit, after_, attributes_);
   const bool replaces_value = edit.before != nullptr && edit.difference.before != nullptr &&
                               edit.difference.after != nullptr;
-  if (replaces_value && compared(origin.file).is_same) {
+  const bool removes_setting = whole.form == Form::setting && edit.difference.after == nullptr;
+  if (removes_setting || (replaces_value && compared(origin.file).is_same)) {
     if (const std::optional<Origin> removed = origin_of_override(edit)) {
       origin.file = removed->file;
       origin.line = removed->line;
@@ -206,7 +228,7 @@ bool EditLocator::is_changed(const std::string& file, std::uint32_t line) {
 
 bool EditLocator::accepts_another_risk(const std::string& file, std::uint32_t line) {
   return std::ranges::any_of(after_.accepted, [&](const v1::Acceptance& one) {
-    return one.location().line() == line &&
+    return one.location().line() == line && one.location().file() == file &&
            (std::ranges::count(before_.accepted, one.reason(), &v1::Acceptance::reason) > 0 ||
             is_changed(file, line));
   });
@@ -239,10 +261,9 @@ std::optional<Origin> EditLocator::changed_origin(const Change& change) {
     if (!line.setting.empty() && is_changed(line.file, line.line)) return {{line.file, line.line}};
   }
   if (edit.after == nullptr) {
-    // The neighbour of a declaration whose text is gone stands beside the change.
     const std::string file = name_in(after_, edit.before->origin.file, before_);
-    if (compared(file).versions.now.empty() || origin_of_gone(edit.before->origin))
-      return std::nullopt;
+    if (compared(file).versions.now.empty()) return std::nullopt;
+    if (std::optional<Origin> gone = origin_of_gone(edit.before->origin)) return gone;
   } else if (edit.before != nullptr && edit.difference.before != nullptr) {
     if (std::optional<Origin> gone = origin_of_override(edit)) return gone;
   }

@@ -11,6 +11,7 @@
 #include "chokepoint/v1/provenance.pb.h"
 #include "chokepoint/v1/source_review.pb.h"
 #include "import/changes/change.h"
+#include "import/changes/key_lines.h"
 #include "import/changes/neighbours.h"
 
 namespace chokepoint::import::changes {
@@ -34,8 +35,11 @@ FileVersions versions_of_file(const std::string& file, const Revision& before,
 // False for a blank line, a comment, or a separator of documents.
 bool has_code(const std::string& line);
 
-using AttributeIndex =
-    std::map<const cloud::Resource*, std::multimap<std::string, const cloud::Attribute*>>;
+// Filled at the first use of a resource or file.
+struct AttributeIndex {
+  std::map<const cloud::Resource*, std::multimap<std::string, const cloud::Attribute*>> resources;
+  std::map<std::string, KeyLines> files;
+};
 
 // Reads each file once. Keeps references to its arguments.
 class EditLocator {

@@ -43,9 +43,13 @@ class PartJudge {
   PartJudge(const RevisionPair& pair, const Parts& old_parts, const Parts& new_parts,
             const ModelTrials& trials, std::vector<Change>& changes)
       : pair_(pair), old_parts_(old_parts), new_parts_(new_parts), trials_(trials) {
-    for (const Declaration& one : pair.before.declarations)
+    for (const Declaration& one : pair.before.declarations) {
       old_declarations_.try_emplace(origin_key(one.origin), &one);
-    for (Change& change : changes) index(change);
+      old_lines_.try_emplace({one.origin.file, one.origin.line}, &one);
+    }
+    for (const Declaration& one : pair.after.declarations)
+      new_declarations_.try_emplace(origin_key(one.origin), &one);
+    for (Change* change : in_trial_order(changes)) index(*change);
   }
 
   void judge() {
@@ -110,6 +114,18 @@ class PartJudge {
     });
   }
 
+  // Both have names or images, and share none.
+  bool are_strangers(const Part& old, const Part& now) const {
+    const auto identities = [](const auto& declarations, const Part& part) {
+      const auto found = declarations.find(origin_key(part.origin));
+      return found == declarations.end() ? std::set<std::string>() : identities_of(*found->second);
+    };
+    const std::set<std::string> before = identities(old_declarations_, old);
+    const std::set<std::string> after = identities(new_declarations_, now);
+    return !before.empty() && !after.empty() &&
+           std::ranges::find_first_of(before, after) == before.end();
+  }
+
   // Joins a removed and an added part if no other of their folder has their key.
   void join_by(std::string (*key_of_part)(const Part&)) {
     using Key = std::tuple<std::string, std::string, std::string, bool>;
@@ -122,7 +138,9 @@ class PartJudge {
     for (const Part* now : added_) group_of(*now, false).second.push_back(now);
     std::set<const Part*> joined;
     for (const auto& [key, sides] : groups) {
-      if (sides.first.size() != 1 || sides.second.size() != 1) continue;
+      if (sides.first.size() != 1 || sides.second.size() != 1 ||
+          are_strangers(*sides.first[0], *sides.second[0]))
+        continue;
       matched_.emplace_back(sides.first[0], sides.second[0]);
       joined.insert({sides.first[0], sides.second[0]});
       replacements_.insert(sides.second[0]);
@@ -185,14 +203,28 @@ class PartJudge {
     return false;
   }
 
+  // The removal of what had a deciding line, such as an autoscaler; may be null.
+  Change* removal_at_old_lines(const PartDifference& one) const {
+    for (const Line& line : one.old.lines) {
+      auto found = old_lines_.upper_bound({line.file, line.line});
+      if (found == old_lines_.begin() || (--found)->first.first != line.file) continue;
+      const auto removal = removals_.find(origin_key(found->second->origin));
+      if (removal != removals_.end()) return removal->second.front();
+    }
+    return nullptr;
+  }
+
   // The nearest changes get a trial first. If none explains it alone, its own ones do together.
   Change* cause_by_trial(const PartDifference& one, const Changes& own) {
+    if (Change* removal = removal_at_old_lines(one); removal && causes(*removal, one) != false)
+      return removal;
     const Changes& near = by_folder_[pair_.folder_of(one.after.origin.file, false)];
     for (const Changes* candidates : std::initializer_list<const Changes*>{&own, &near, &all_}) {
       for (Change* change : *candidates) {
         const std::optional<bool> is_cause = causes(*change, one);
         if (is_cause == true) return change;
-        if (!is_cause) break;
+        // What fails must not pass for lack of trials.
+        if (!is_cause) return own.empty() ? change : own.front();
       }
     }
     return own.empty() ? nullptr : own.front();
@@ -229,7 +261,8 @@ class PartJudge {
     lead.effect.components.insert(trials_.component_of(one.after.origin));
     if (!is_worse || replacements_.contains(&one.after)) return;
     if (one.name == kReplicas) add_maxima(deciding);
-    for (const Change* other : deciding | std::views::drop(1)) {
+    for (Change* other : deciding | std::views::drop(1)) {
+      other->is_companion = true;
       v1::SourceLine& line = *lead.result.mutable_location()->add_lines();
       line.set_of(one.name);
       line.set_file(other->result.location().file());
@@ -242,8 +275,11 @@ class PartJudge {
   void add_removed(const Part& old) {
     Changes own;
     append(removals_, old, own);
-    if (own.empty() || !old.is_store || old.copies() < 2 || pair_.may_have_moved(old.origin.file) ||
-        is_released(*old_declarations_.at(old.members.front()), pair_.after))
+    if (own.empty()) return;
+    own.front()->removes_part = true;
+    const Declaration& declaration = *own.front()->edits.front().before;
+    if (!old.is_store || old.copies() < 2 || pair_.may_have_moved(declaration) ||
+        is_released(declaration, pair_.after))
       return;
     Origin origin = old.origin;
     origin.file = own.front()->result.location().file();
@@ -264,6 +300,8 @@ class PartJudge {
   const Parts& new_parts_;
   const ModelTrials& trials_;
   std::map<std::string, const Declaration*> old_declarations_;  // by `origin_key`
+  std::map<std::string, const Declaration*> new_declarations_;
+  std::map<std::pair<std::string, std::uint32_t>, const Declaration*> old_lines_;
   Changes all_;
   std::map<std::pair<std::string, std::uint32_t>, Changes> by_line_;
   std::map<std::string, Changes> by_folder_;

@@ -47,9 +47,10 @@ class RemovalJudge {
     for (const Declaration& one : pair.after.declarations) {
       for (const auto& [name, items] : protections_of(one)) {
         new_[name].merge(Items(items));
-        gained_[{name, pair.folder_of(one.origin.file, false)}] +=
-            static_cast<int>(std::ranges::count_if(
-                items, [&](const auto& item) { return !old_[name].contains(item); }));
+        const auto count = std::ranges::count_if(
+            items, [&](const auto& item) { return !old_[name].contains(item); });
+        gained_[{name, pair.folder_of(one.origin.file, false)}] += static_cast<int>(count);
+        if (count > 0) newcomers_.merge(identities_of(one));
       }
     }
   }
@@ -89,7 +90,7 @@ class RemovalJudge {
 
   bool is_excused(const Json& row, const Declaration& old, const std::string& folder) const {
     const Part* part = old_parts_.defined_by(old);
-    return (part != nullptr && part->is_store) || pair_.may_have_moved(old.origin.file) ||
+    return (part != nullptr && part->is_store) || pair_.may_have_moved(old) ||
            is_released(old, pair_.after) ||
            (row.contains("guards") &&
             (shrunk_.contains(folder) || shrunk_.contains(space_of(old))));
@@ -107,8 +108,12 @@ class RemovalJudge {
     if (after.size() >= before.size() || is_excused(row, old, folder)) return;
     // Another one may have taken its place, under another name or of another type.
     int& gained = gained_[{name, folder}];
+    // That of a host name must have the same name or backend.
+    const std::set<std::string> names = identities_of(old);
+    const bool has_heir =
+        !row.contains("hosts") || std::ranges::find_first_of(names, newcomers_) != names.end();
     const auto is_lost = [&](const std::string& item) {
-      return !new_[name].contains(item) && gained-- <= 0;
+      return !new_[name].contains(item) && (!has_heir || gained-- <= 0);
     };
     if (std::ranges::count_if(before, is_lost) == 0) return;
     Origin origin = edit.owner().origin;
@@ -124,7 +129,8 @@ class RemovalJudge {
   std::map<std::string, Items> old_;  // by the name of a row
   std::map<std::string, Items> new_;
   std::map<std::pair<std::string, std::string>, int> gained_;  // by that name and a folder
-  std::set<std::string> shrunk_;  // folders and namespaces that have lost something that runs
+  std::set<std::string> newcomers_;  // the identities of what has gained an item
+  std::set<std::string> shrunk_;     // folders and namespaces that have lost something that runs
   std::set<std::pair<const Declaration*, const Json*>> judged_;
 };
 

@@ -35,7 +35,12 @@ std::string own_field(const Declaration& owner, const std::string& field) {
 bool is_open(const Json& value) { return value.is_object() || is_unknown_value(value); }
 
 std::optional<Level> list_level(const Json& row, const Json& list) {
-  if (text(at(row, "count")) != "list") return std::nullopt;
+  // The zones of a DNS provider are domains.
+  const auto is_domain = [](const Json& one) {
+    return one.is_structured() ||
+           (!is_unknown_value(one) && text(one).find('.') != std::string::npos);
+  };
+  if (text(at(row, "count")) != "list" || std::ranges::any_of(list, is_domain)) return std::nullopt;
   return Level{static_cast<double>(list.size()), std::to_string(list.size())};
 }
 

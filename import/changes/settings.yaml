@@ -41,6 +41,10 @@ replaced_by:
 keywords: "RollingUpdate|Recreate|OnDelete|DoNotSchedule|ScheduleAnyway|Enabled|Disabled|Suspended|ELB|EC2|REGIONAL|ZONAL|BASIC|STANDARD_HA|\
   ZoneRedundant|SameZone|LRS|ZRS|GRS|GZRS|RAGRS|RAGZRS|MIGRATE|TERMINATE|SINGLE_INSTANCE|ACTIVE_STANDBY_MULTI_AZ|always|unless-stopped|no"
 
+# The fields that tell a thing from others of its type.
+identities: "name|identifier|clusteridentifier|replicationgroupid|metadata.name|spec.*host|spec.*hosts|spec.hostnames|image|*containers.image|\
+  *backend.service.name|*backend.servicename|*backendrefs.name|*routes.services.name|spec.to.name"
+
 # Settings that protect a component, but that no simulation shows. A component has the highest level of all rows of one name.
 #   field    has a number, true or false, or one of `levels`, which go from worse to better
 #   present  any value below the field is the better level; without a field, the resource itself is
@@ -73,7 +77,8 @@ protections:
   - {name: copy in another region, type: azurerm_*_server, field: georedundantbackupenabled, default: false}
   - {name: copy in another region, type: azurerm_storage_account, field: accountreplicationtype, levels: [lrs|zrs, '*grs|*gzrs']}
   - {name: copy in another region, type: aws_dynamodb_table, field: replica|replicas, present: true}
-  - {name: deletion protection, type: google_sql_database_instance|google_container_cluster|google_spanner_database|google_bigtable_instance,
+  - {name: deletion protection, type: "google_sql_database_instance|google_container_cluster|google_spanner_database|google_bigtable_instance|\
+      google_bigquery_table",
      field: deletionprotection, default: true}
   - {name: dead-letter queue, type: aws_lambda_function, field: deadletterconfig, present: true}
   - {name: dead-letter queue, type: aws_sqs_queue, field: redrivepolicy, present: true}
@@ -103,6 +108,8 @@ protections:
 # Settings that are known by their name, in any resource and in the values of any chart or module. `field` begins with a dot.
 #   count     it fails only if it falls to one or none; with `list`, the length of a list counts too
 #   inverted  false is the better value
+#   absent    it is better if the field is not there; with `present`, if it is
+#   with_copies  it passes beside a replica count of 1
 #   except    TYPE.FIELD to which it does not apply
 #   unread    it does not apply to a component, or to a type of `modelled`: the model judges those
 #   unless    a field that takes its place if the same change sets it
@@ -110,7 +117,8 @@ protections:
 modelled: "*autoscal*|*Autoscal*|ScaledObject|ConfigMap|Secret|Job|CronJob|Deployment|StatefulSet|Parameters|Mappings|compose"
 settings:
   - {name: deletion protection, field: "*deletionprotection|*deletionprotectionenabled|*.deleteprotection|*terminationprotection|*.disableapitermination|\
-      *.preventdestroy|*.purgeprotectionenabled", default: false, except: google_sql_database_instance.deletionprotection}
+      *deletionprotection.enabled|*.preventdestroy|*.purgeprotectionenabled", default: false, except: 'google_*.deletionprotection'}
+  - {name: deletion protection, field: .deletionprotection, keeps_default: true}
   - {name: deletion protection, field: '*.deletionprotection', levels: [inactive, active]}
   - {name: deletion protection, field: '*.forcedestroy', inverted: true, default: false, except: 'aws_iam_*'}
   - {name: deletion protection, field: '*.deletionpolicy|*.reclaimpolicy|*.persistentvolumereclaimpolicy', levels: [delete, snapshot|retain*|orphan]}
@@ -119,19 +127,27 @@ settings:
       *.lifecycle.deleteafterdays|*.backup.retentionpolicy|*.backups.retentionpolicy"}
   - {name: backup retention, field: .spec.template.ttl|.spec.retentionpolicy|*.schedules.*.template.ttl, keeps_default: true}
   - {name: backup, field: '*.backup.enabled|*.backups.enabled|*.backupenabled|*.enablebackup|*.enablebackups|*.backup|*.backups', unread: true}
+  - {name: backup schedules, field: '*backup.schedule|*backups.schedule|*backup.schedules|*backup.tasks|*.backupschedule|*backup.jobs', present: true,
+     unread: true}
+  - {name: point-in-time recovery, field: '*.pitr.enabled', unread: true}
+  - {name: read replica, field: '*readreplica|*readreplicaenabled|*readreplicas.enabled', unread: true}
   - {name: point-in-time recovery, field: '*pointintimerecovery*enabled|*.enablepointintimerecovery', unread: true}
   - {name: versioning, field: '*.versioning.enabled|*.versioningenabled|*.versioning|*.enableversioning', unread: true}
   - {name: replicas, count: true, unread: true, field: "*.replicas|*.replicacount|*.minreplicas|*.minreplicacount|*.numberofreplicas|\
       *.default*replicacount|*.replicationfactor|*.replicated.size|*.instances|*.instancecount|*.desiredcount|*.clustersize|*.nodecount|\
-      *.minsize|*.mincount|*.minnodes|*.minnodecount|*.numcacheclusters|*.numbercacheclusters|*.numcachenodes"}
+      *.minsize|*.mincount|*.minnodes|*.minnodecount|*.numcacheclusters|*.numbercacheclusters|*.numcachenodes|\
+      *.desiredsize|*.desiredcapacity|*.mininstances|*.mininstancecount|*.dedicatedmastercount"}
+  - {name: replicas, count: true, unread: true, keeps_default: true,
+     field: '*.replsets.size|*.pxc.size|*.haproxy.size|*.proxysql.size|*.mongos.size|*.configrs.size|*.cluster.size|*.members'}
+  - {name: choice of zones, field: '*.nodeselector.topologykubernetesiozone', absent: true, unread: true}
   - {name: zones, count: list, unread: true, keeps_default: true,
      field: '*.zones|*.azs|*.azcount|*.availabilityzones|*.nodelocations|*.subnetids'}
   - {name: standby, field: "*.multiaz|*.multiazenabled|*.automaticfailoverenabled|*.zoneredundant|*.highavailability|*.highavailability.enabled|\
-      *.ha.enabled|*.sentinel.enabled", unread: true}
+      *.ha.enabled|*.sentinel.enabled|*.redisha.enabled|*.zoneawarenessenabled", unread: true}
   - {name: standby, field: '*.availabilitytype|*.architecture', levels: [zonal|standalone, regional|replication|replicaset], unread: true}
   - {name: NAT gateway in each zone, field: '*.singlenatgateway', inverted: true, default: false, unread: true}
-  - {name: disruption budget, field: '*.poddisruptionbudget.enabled|*.pdb.enabled|*.pdb.create', unread: true}
-  - {name: spread over nodes, field: '*.podantiaffinity|*.topologyspreadconstraints', present: true, unread: true}
+  - {name: disruption budget, field: '*.poddisruptionbudget.enabled|*.pdb.enabled|*.pdb.create', unread: true, with_copies: true}
+  - {name: spread over nodes, field: '*.podantiaffinity|*.topologyspreadconstraints', present: true, unread: true, with_copies: true}
   - {name: readiness probe, field: '*.readinessprobe.enabled|*.probes.readiness.enabled', unread: true, keeps_default: true}
   - {name: automatic repair, field: '*.livenessprobe.enabled|*.probes.liveness.enabled', unread: true, keeps_default: true}
   - {name: volume, field: '*.persistence.enabled|*.persistentvolume.enabled', unread: true, keeps_default: true}
@@ -165,6 +181,7 @@ failures:
   backup plan: No plan in these files saves its data.
   backup retention: Its older data cannot be restored.
   backup schedules: What it saved is no longer backed up.
+  choice of zones: The loss of one zone stops it.
   clusters: All that runs in it stops.
   copy in another region: The loss of its region can take its data along.
   dead-letter queue: A message that fails is lost.
@@ -175,6 +192,7 @@ failures:
   live migration: Maintenance of its host stops it.
   message retention: A shorter outage of its readers loses messages.
   point-in-time recovery: A wrong write cannot be undone.
+  read replica: Its primary is its only readable copy.
   readiness probe: A pod gets requests before it is ready.
   reserved machine: The provider can stop it at any time.
   second instance: The loss of one instance stops it.

@@ -217,8 +217,8 @@ std::string Parser::label() {
   return text.value.is_primitive() ? text.value.as_text() : "";
 }
 
-// Also accepts what only Terraform 0.11 did: quoted names, commas between arguments, and repeated
-// arguments. The last is refused where it matters which value counts.
+// Also accepts what only Terraform 0.11 did: quoted and dotted names, commas between arguments,
+// and repeated arguments. The last is refused where it matters which value counts.
 void Parser::body(Block& block, bool is_file) {
   const Nested nested(*this, false);
   std::map<std::string, std::string_view> written;
@@ -226,6 +226,7 @@ void Parser::body(Block& block, bool is_file) {
     if (is_at_end()) throw SyntaxError{block.where, "this block has no end", "close it with }"};
     const Position where = here();
     std::string word = peek() == '"' ? label() : name("an argument or a block");
+    while (!is_file && peek() == '.' && take(".")) word += "." + name("an argument");
     skip_blanks();
     if (!sees("==") && take("=")) {
       skip_blanks();

@@ -333,6 +333,10 @@ void add_roots(Tree& tree, const Options& options, std::vector<Unit>& units) {
   const bool is_one_module =
       std::ranges::count(roots, tree.folder(), &terraform::Root::folder) == 0 && !has_configured;
   const bool has_examples = std::ranges::any_of(roots, is_example);
+  // A root that has lost all its resources is still applied, and then deletes them.
+  const auto may_delete = [&](const terraform::Root& one) {
+    return options.compares_files && one.is_configured;
+  };
   const std::string production = chosen_production(tree, roots);
   for (const terraform::Root& root : roots) {
     Unit unit{
@@ -340,7 +344,7 @@ void add_roots(Tree& tree, const Options& options, std::vector<Unit>& units) {
         .source = {.format = Format::terraform, .folder = root.folder, .upstream = root.upstream},
         .environment = environment_of(tree.relative(root.folder)),
         .variant_of = root.folder.string(),
-        .is_part = has_deployed && (is_empty(root) || is_library(root) ||
+        .is_part = has_deployed && ((is_empty(root) && !may_delete(root)) || is_library(root) ||
                                     (has_samples && !root.is_sample && is_in_modules(root)))};
     if (root.is_sample) unit.environment = {.stage = Stage::example, .is_clear = true};
     const Scan scan = scan_root(root, unit);

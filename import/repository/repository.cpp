@@ -21,6 +21,7 @@
 #include "import/repository/gitops.h"
 #include "import/repository/helmfile.h"
 #include "import/repository/laptop.h"
+#include "import/repository/loose_values.h"
 #include "import/repository/unit_listing.h"
 #include "import/resolver.h"
 
@@ -52,6 +53,7 @@ class SystemReader {
     if (const Status valid = check_values(); !valid) return valid.error();
     const FolderListing listing = list_folder(tree_.folder());
     SortedFiles files = sort_files(tree_, listing.files);
+    const SortedFiles found = files;
     units_ = kubernetes_units(renderer_, files, options_);
     std::ranges::move(compose_units(tree_, files), std::back_inserter(units_));
     std::ranges::move(cloud_units(tree_, files, options_), std::back_inserter(units_));
@@ -73,7 +75,12 @@ class SystemReader {
     add_rest(listing, files.others, choice->chosen);
     add_templates(files.templates);
     summarize(*choice);
-    if (options_.listing) list_units(renderer_, *choice, *options_.listing);
+    if (options_.listing) {
+      const std::set<Path> used = list_units(renderer_, *choice, *options_.listing);
+      if (options_.compares_files &&
+          (!options_.fixed_choice || options_.fixed_choice->takes_others))
+        list_loose_values(tree_, listing.files, found, used, *options_.listing);
+    }
     return std::move(system_);
   }
 

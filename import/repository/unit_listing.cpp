@@ -66,9 +66,16 @@ std::set<Path> used_paths(Renderer& renderer, const Unit& unit) {
 
 }  // namespace
 
-void list_units(Renderer& renderer, const Choice& choice, changes::Revision& revision) {
+std::set<Path> list_units(Renderer& renderer, const Choice& choice, changes::Revision& revision) {
   std::set<Path> read;
+  std::set<Path> used;
+  const auto add_used = [&](const Unit& unit) {
+    used.insert(unit.source.files.begin(), unit.source.files.end());
+    if (unit.source.format == Format::chart && !unit.source.absent) used.insert(unit.source.folder);
+    for (const Values& values : unit.source.values) used.insert(real_path(values.file));
+  };
   for (const Unit* unit : choice.chosen) {
+    add_used(*unit);
     revision.units.insert(unit->name);
     read.insert(unit->source.folder);
     read.insert(unit->source.files.begin(), unit->source.files.end());
@@ -80,13 +87,17 @@ void list_units(Renderer& renderer, const Choice& choice, changes::Revision& rev
     if (is_deployed) revision.other_units.insert(unit->name);
     if (is_deployed && !is_judged) revision.rehearsals.insert(unit->name);
     std::vector<std::string> paths;
-    for (const Path& path : is_judged ? used_paths(renderer, *unit) : own_paths(*unit, read))
+    for (const Path& path : is_judged ? used_paths(renderer, *unit) : own_paths(*unit, read)) {
       paths.push_back(renderer.tree().shown(path));
+      used.insert(path);
+    }
+    add_used(*unit);
     for (const Values& values : unit->source.values) {
       if (is_judged || values.line == 0) paths.push_back(values.file);
     }
     changes::list_other_unit(unit->name, paths, revision);
   }
+  return used;
 }
 
 }  // namespace chokepoint::import::repository

@@ -56,6 +56,17 @@ spec:
 """
 COMPOSE = "services:\n  web:\n    image: shop\n    ports: ['80:80']\n    deploy:\n      replicas: 3\n"
 RATES = "---\n" + CLUSTER[:CLUSTER.index("---\napiVersion: networking")].replace("web", "rates").replace("replicas: 3", "replicas: 1")
+TEXTS = "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: texts}\ndata:\n" + "".join(f"  k{n}: old\n" for n in range(70))
+SECTIONS = RELEASE + "    webhook:\n      replicas: 2\n    backup:\n      schedule: [daily]\n    zones: [a.org, b.org]\n"
+BALANCER = """Resources:
+  Door:
+    Type: AWS::ElasticLoadBalancingV2::LoadBalancer
+    Properties:
+      LoadBalancerAttributes:
+        - {Key: idle_timeout.timeout_seconds, Value: 30}
+        - {Key: deletion_protection.enabled, Value: true}
+"""
+DOOR = 'resource "aws_lb" "door" {\n  name = "entrance"\n}\n'
 
 # The file, its old and new text, the exit code, and what the summary must say.
 CASES = {
@@ -86,6 +97,14 @@ CASES = {
                          "module.db: standby yes → no; backup retention 14 → 7"),
     "an absent chart": ("app.yaml", RELEASE, RELEASE.replace("Count: 2", "Count: 1"), 1, "app.yaml:7`: chart certificates: replicas 2 → 1"),
     "a moved value": ("app.yaml", RELEASE, RELEASE.replace("replicaCount: 2", "controller: {replicas: 2}"), 0, "Not judged"),
+    "a budget among many keys": ("app.yaml", CLUSTER + BUDGET + TEXTS, CLUSTER + TEXTS.replace("old", "new"), 1, "disruption budget"),
+    "a lost section": ("app.yaml", SECTIONS, SECTIONS.replace("    webhook:\n      replicas: 2\n", ""), 1,
+                       "app.yaml:10`: chart certificates: replicas 2 → the default"),
+    "a schedule": ("app.yaml", SECTIONS, SECTIONS.replace("[daily]", "[]"), 1, "app.yaml:13`: chart certificates: backup schedules"),
+    "domains": ("app.yaml", SECTIONS, SECTIONS.replace(", b.org", ""), 0, "zones of chart certificates changed"),
+    "a pair": ("stack.yaml", BALANCER, BALANCER.replace("true", "false"), 1, "stack.yaml:7`: door-lb: deletion protection yes → no"),
+    "an unrelated module": ("main.tf", TASKS + DOOR, TASKS + MODULE, 1, "aws_lb.door: entries for users 1 → 0"),
+    "a balancer that moves": ("main.tf", TASKS + DOOR, TASKS + MODULE.replace("size = 4", 'name = "entrance"'), 0, "aws_lb.door removed"),
     "Compose": ("compose.yaml", COMPOSE, COMPOSE.replace("replicas: 3", "replicas: 1"), 1, "compose.yaml:6`: web: replicas 3 → 1"),
 }
 
@@ -171,6 +190,38 @@ class Entries(Checkout):
             self.assertEqual(actual, code, summary)
             self.assertIn(folder, summary)
 
+    def test_values_that_no_unit_uses_are_judged_by_their_names(self):
+        files = {"vars/production/db.tfvars": "databases = {\n  shop = {\n    multi_az = true\n  }\n}\n",
+                 "vars/staging/db.tfvars": "multi_az = true\n", "config/values-eu.yaml": "web:\n  port: 80\n  multiAz: true\n"}
+        said = ("db.tfvars:3`: databases.shop: standby yes → no", "no reviewed unit uses it", "values-eu.yaml:3`: web: standby yes → no")
+        for (file, text), code, words in zip(files.items(), (1, 0, 1), said, strict=True):
+            self.begin({"app/app.yaml": CLUSTER} | files)
+            self.save({file: text.replace("true", "false")})
+            actual, summary = self.gate()
+            self.assertEqual(actual, code, summary)
+            self.assertIn(words, summary)
+
+    def test_a_root_that_loses_all_its_resources_deletes_its_store(self):
+        provider = 'provider "aws" {\n  region = "eu-west-1"\n}\n'
+        self.begin({"app/main.tf": TASKS, "data/main.tf": provider + 'resource "aws_s3_bucket" "files" {\n  bucket = "files"\n}\n'})
+        self.save({"data/main.tf": provider})
+        code, summary = self.gate()
+        self.assertEqual(code, 1, summary)
+        self.assertNotIn("provider.aws", summary)
+
+    def test_an_accepted_broken_file_hides_no_other_change(self):
+        self.begin({"app.yaml": CLUSTER, "rates.yaml": RATES})
+        self.save({"app.yaml": CASES["replicas"][2], "rates.yaml": RATES + "a: [ # chokepoint:accept It is a template\n"})
+        self.assertIn("web: replicas 3 → 1", self.gate()[1])
+
+    def test_the_form_of_the_output_does_not_decide_the_verdict(self):
+        huge = RATES.replace("replicas: 1", "replicas: 15000")
+        self.begin({"app.yaml": CLUSTER + huge})
+        self.save({"app.yaml": CASES["replicas"][2] + huge})
+        done = self.chokepoint("search", ".", "--baseline", "main", "--sarif", "out.sarif", "--annotations", "-")
+        self.assertEqual(done.returncode, 1, done.stderr)
+        self.assertRegex(done.stdout, r"\A::error file=app.yaml,line=5,")
+
 
 def surroundings(draw, file, old):
     """Files of the old revision, and files that only the work tree has."""
@@ -238,6 +289,11 @@ class Git(Checkout):
         self.assertIn("dist/all.yaml", self.chokepoint("import", "dist").stdout)
         shutil.rmtree(self.folder / "infra")
         self.assertIn("dist/all.yaml", self.chokepoint("import", ".").stdout)
+
+    def test_an_ignored_folder_has_no_baseline(self):
+        self.begin({"infra/app.yaml": CLUSTER})
+        self.save({"dist/all.yaml": CLUSTER})
+        self.assertIn("the revision main has no dist", self.chokepoint("search", "dist", "--baseline", "main").stderr)
 
     def test_a_signal_leaves_no_copy_behind(self):
         self.begin({"shop.yaml": "a scenario", "deep/er/app.yaml": CLUSTER})
