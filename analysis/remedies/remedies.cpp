@@ -38,7 +38,7 @@
 // - canary: a bad version goes everywhere. 1 % first, for up to five minutes.
 // - verify: members trust a source that can lie. `verified: true`.
 // - quorum: too few members can deceive or stop it. A larger quorum that does not shrink, with
-//   independent new members.
+//   independent new members. Against a theft, one more vote.
 // - timelock: a theft gives no notice. 24 hours more than owners need to leave, and a team that
 //   cancels.
 // - backup: a restore loses more writes than the `rpo` allows. A backup no older than that.

@@ -12,7 +12,6 @@
 #include "analysis/trust/counts.h"
 #include "analysis/trust/theft_words.h"
 #include "analysis/trust/thefts.h"
-#include "scenarios/model/signers.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -77,24 +76,13 @@ class CountRaiser {
     return found == now_.counts.attacks.end() ? nullptr : &*found;
   }
 
-  // Half of the members or fewer can decide, and they hold keys of their own.
-  bool has_minority_quorum(const Attack& attack) const {
-    return std::ranges::any_of(attack.lying_members, [this](const auto& entry) {
-      const v1::Component& spec = now_.design.components().at(entry.first);
-      return votes_needed(spec) > 1 && 2 * votes_needed(spec) <= all_votes(spec);
-    });
-  }
-
   // A move may only make another set the smallest, so steps are kept when the count has risen.
   void raise_vault(const std::string& vault, unsigned goal) {
     constexpr int kMostSteps = 24;
     State kept = now_;
     for (int step = 0; step < kMostSteps; ++step) {
       const Attack* attack = smallest_attack(vault);
-      if (attack == nullptr ||
-          (attack->theft.compromises() >= goal &&
-           (demanded_compromises(now_.design, attack->theft) > 0 || !has_minority_quorum(*attack))))
-        break;
+      if (attack == nullptr || attack->theft.compromises() >= goal) break;
       std::optional<State> next = best_step(*attack, vault, false);
       if (!next) break;
       now_ = *std::move(next);

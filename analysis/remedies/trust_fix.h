@@ -18,9 +18,8 @@ struct TrustFix {
   unsigned moves_tried = 0;
 };
 
-// Raises each count to the vault's objective, or else by at least one and until each quorum on its
-// path is a majority. Then it adds timelocks to the thefts that give too little notice. It makes no
-// run.
+// Raises each count to the vault's objective, or else by at least one. Then it adds timelocks to
+// the thefts that give too little notice. It makes no run.
 TrustFix raise_counts(const v1::Scenario& design, const DesignLoader& load,
                       const std::vector<std::string>& without);
 

@@ -113,7 +113,9 @@ std::optional<Proposal> raise_quorum(const MoveSite& site) {
   const unsigned deceived = deceived_members(site);
   if (deceived == 0 || !has_equal_votes(site.spec) || only_relays(site)) return std::nullopt;
   const unsigned voters = voter_count(site.spec);
-  const unsigned needed = std::max(deceived + 1, voters / 2 + 1);
+  // Against a theft, the smallest step: with each further vote, fewer lost keys freeze the funds.
+  const unsigned needed =
+      site.symptoms.theft != nullptr ? deceived + 1 : std::max(deceived + 1, voters / 2 + 1);
   if (needed <= quorum_size(site.spec.quorum(), voters)) return std::nullopt;
   return require_votes(site, needed);
 }

@@ -126,8 +126,8 @@ class Fix(Workspace):
     def test_raises_the_count_of_compromises_first(self):
         trusting = [{name: {"needs": "page"}} for name in "abcdef"]
         hosted = [{name: {"in": "a"}} for name in "abcde"] + ["f", "g"]
-        for keys, objective, count in (({"members": list("abcdefghijk"), "quorum": 3}, {}, 6),
-                                       ({"members": trusting, "quorum": 3}, {}, 4),
+        for keys, objective, count in (({"members": list("abcdefghijk"), "quorum": 3}, {}, 4),
+                                       ({"members": trusting, "quorum": 3}, {}, 3),
                                        ({"members": hosted, "quorum": 5}, {}, 2),
                                        ({"members": list("abc"), "quorum": 2}, {"min_compromises": 5}, 5)):
             with self.subTest(keys=keys):
