@@ -50,12 +50,13 @@ TEST(SearchCommand, CanBeAskedOfEveryScenarioOfTheLibrary) {
 TEST(SearchCommand, ListsThreeFindingsAndExplainsOne) {
   const Outcome outcome =
       chokepoint({"search", source("scenarios/library/examples/shop.yaml"), "--max-failures", "1"});
-  EXPECT_THAT(outcome.out,
-              AllOf(HasSubstr("1. If certificate is down, browse stops for 30 min; buy stops too."),
-                    HasSubstr("2. If web gets a bad version, browse stops for 29 min")));
+  EXPECT_THAT(
+      outcome.out,
+      AllOf(HasSubstr("1. If certificate is down, browsing stops for 30 min; buying stops too."),
+            HasSubstr("2. If web gets a bad version, browsing stops for 29 min")));
   EXPECT_THAT(part(outcome.out, "Why 2: ", "\n\n"),
               AllOf(HasSubstr("shop.yaml:11  a new version of web is not tried"),
-                    HasSubstr("(rollout: 3min)"), HasSubstr("Tested: browse stays within")));
+                    HasSubstr("(rollout: 3min)"), HasSubstr("Tested: browsing stays within")));
   EXPECT_THAT(outcome.out,
               AllOf(Not(HasSubstr("\n4. ")), HasSubstr("add --all"), HasSubstr("Not counted")));
 }

@@ -12,7 +12,7 @@ components:
   acquirer-b: {type: external, takes: 500ms, price: 30kEUR}
   fraud-check: {type: external, takes: 50ms}
 capabilities:
-  pay: {needs: gateway, slo: {target: 99.95%, rto: 2min}, value: 2EUR}
+  pay: {needs: gateway, slo: {target: 99.95%, rto: 2min}, value: 2EUR, title: paying}
 users:
   customers: {rate: 150/s, uses: pay}
 faults:

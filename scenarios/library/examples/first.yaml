@@ -5,8 +5,8 @@ components:
   database: {type: database, in: zone-a}
   payment: {type: external, takes: 400ms}
 capabilities:
-  browse: {needs: web, slo: 99.99%}
-  buy: {needs: web, slo: 99.9%, value: 50EUR}
+  browse: {needs: web, slo: 99.99%, title: browsing}
+  buy: {needs: web, slo: 99.9%, value: 50EUR, title: buying}
 users:
   shoppers: {rate: 100/s, uses: {browse: 95%, buy: 5%}}
 faults:

@@ -14,7 +14,7 @@ components:
     in: eu/zone-a
     standby: {in: eu/zone-b, sync: true} # without it, nothing is written
 capabilities:
-  edit: {needs: ingress, slo: {target: 99.9%, p95: 500ms, rto: 30min}}
+  edit: {needs: ingress, slo: {target: 99.9%, p95: 500ms, rto: 30min}, title: editing invoices}
 users:
   bookkeepers: {rate: 80/s, uses: edit}
 faults:

@@ -17,7 +17,7 @@ components:
     backup: 24h
     startup: 2min
 capabilities:
-  order: {needs: web, slo: {target: 99.9%, rto: 1h, rpo: 5min}}
+  order: {needs: web, slo: {target: 99.9%, rto: 1h, rpo: 5min}, title: ordering}
 users:
   customers: {rate: 300/s, uses: order}
 faults:

@@ -4,7 +4,7 @@ horizon: 1h
 components:
   shop: {replicas: 1, capacity: 100/s, takes: 10ms}
 capabilities:
-  buy: {needs: shop}
+  buy: {needs: shop, title: buying}
 users:
   shoppers: {rate: 40/s, uses: buy, patience: 1s, retries: 3}
 faults:

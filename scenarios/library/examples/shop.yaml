@@ -24,8 +24,8 @@ components:
   certificate: {type: certificate}
   image-registry: {type: external}
 capabilities:
-  browse: {needs: web, slo: 99.95%}
-  buy: {needs: web, slo: 99.9%, value: 80EUR}
+  browse: {needs: web, slo: 99.95%, title: browsing}
+  buy: {needs: web, slo: 99.9%, value: 80EUR, title: buying}
 users:
   shoppers: {rate: 300/s, uses: {browse: 99%, buy: 1%}, retries: 2}
 faults: # how often, for how long, and what is wrong

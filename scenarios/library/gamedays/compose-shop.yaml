@@ -26,8 +26,8 @@ components:
   cache: {type: cache, hits: 100%, warm_up: 0s, in: host-1, replicas: 1, takes: 1ms, startup: 500ms, needs: db} # one entry
   db: {in: host-1, replicas: 1, takes: 1ms, startup: 1s} # G; an order is one round trip on a pooled connection
 capabilities:
-  browse: front
-  order: front
+  browse: {needs: front, title: browsing}
+  order: {needs: front, title: ordering}
 users:
   customers: {rate: 20/s, uses: {browse: 80%, order: 20%}}
 faults:

@@ -36,8 +36,8 @@ components:
     needs: [book: {only_for: trade, timeout: 2s}]
   book: {in: [zone-a, zone-b, zone-c], replicas: 5, quorum: {election: 1s..2s}}
 capabilities:
-  trade: edge
-  view: edge
+  trade: {needs: edge, title: trading}
+  view: {needs: edge, title: viewing}
 users:
   traders: {rate: 20/s, uses: {trade: 50%, view: 50%}} # G
 faults:

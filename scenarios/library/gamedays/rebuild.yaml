@@ -55,8 +55,8 @@ components:
     restarts: false
     startup: 5s # G
 capabilities:
-  trade: [edge, market]
-  view: edge
+  trade: {needs: [edge, market], title: trading}
+  view: {needs: edge, title: viewing}
 users:
   traders: {rate: 20/s, uses: {trade: 50%, view: 50%}} # G
 faults:

@@ -24,8 +24,8 @@ components:
   payment: {type: external, takes: 1ms} # G
   features: {type: config, rollout: 0s} # each application watches the file
 capabilities:
-  cart: {needs: front, slo: {target: 99.9%, rto: 10s}}
-  order: {needs: front, slo: {target: 99.9%, rto: 30s}}
+  cart: {needs: front, slo: {target: 99.9%, rto: 10s}, title: the cart}
+  order: {needs: front, slo: {target: 99.9%, rto: 30s}, title: ordering}
 users:
   customers: {rate: 20/s, patience: 1s, uses: [cart, order]}
 faults:

@@ -75,8 +75,8 @@ components:
     takes: 0s # in addition to the commit
     quorum: {election: 1s..2s, pre_vote: false}
 capabilities:
-  trade: edge
-  view: edge # any member answers, majority or not
+  trade: {needs: edge, title: trading}
+  view: {needs: edge, title: viewing} # any member answers, majority or not
 users:
   traders: {rate: 20/s, uses: {trade: 50%, view: 50%}, patience: 1s} # G
 faults:

@@ -48,8 +48,8 @@ components:
     # connects again after 1 s plus the election timeout (peerDialTimeout). Meanwhile, isolated members start elections.
     startup: 0s..4s
 capabilities:
-  trade: edge
-  view: edge # any member answers, majority or not
+  trade: {needs: edge, title: trading}
+  view: {needs: edge, title: viewing} # any member answers, majority or not
 users:
   traders: {rate: 20/s, uses: {trade: 50%, view: 50%}} # G
 faults:

@@ -44,13 +44,13 @@ components:
 capabilities:
   use-exchange: {title: an exchange's site, needs: exchange-front-end}
   look-up: {title: a block explorer, needs: explorer}
-  analyse: analytics
-  read-forum: forum
-  recognise-bots: [old-proxy, bot-features]
+  analyse: {needs: analytics, title: an analytics site}
+  read-forum: {needs: forum, title: a forum}
+  recognise-bots: {needs: [old-proxy, bot-features], title: recognising bots}
   log-in: {title: Cloudflare's dashboard, needs: dashboard}
-  store-values: key-value-store
-  use-all-services: [new-proxy, remaining-services: {share: 100%}] # as the operator's status page counts them
-  produce-blocks: blockchain
+  store-values: {needs: key-value-store, title: the key-value store}
+  use-all-services: {needs: [new-proxy, remaining-services: {share: 100%}], title: Cloudflare's full service} # as the operator's status page counts them
+  produce-blocks: {needs: blockchain, title: the blockchain}
 
 users: # G
   traders: {rate: 500/s, uses: {use-exchange: 60%, look-up: 30%, analyse: 10%}, retries: {attempts: 1, backoff: 5s}}

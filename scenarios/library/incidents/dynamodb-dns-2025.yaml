@@ -60,9 +60,9 @@ components:
   exchange: {replicas: 6, capacity: 500/s, needs: dynamodb} # a customer with a table in that region (C [AI])
 
 capabilities:
-  use-tables: dynamodb
+  use-tables: {needs: dynamodb, title: the database service}
   launch: {title: launching servers, needs: [host-leases: {share: 99%}, dynamodb: {share: 90%}]}
-  launch-freely: unlimited-launches
+  launch-freely: {needs: unlimited-launches, title: launching without limits}
   connect: {title: load balancing, needs: nlb}
   trade: {title: trading at an exchange, needs: exchange}
 
