@@ -58,8 +58,10 @@ SECTIONS = [
     Section("dynamodb", capability="trade", remedies={
         "second-region": "A second region",
     }),
-    Section("many-venues", capability="use-market", remedies={
-        "second-node-provider": "A second node provider",
+    Section("many-venues", capability="use-market",
+            note="The market works while 14 of its 20 venues do. Its report counts those that stop.", remedies={
+        "second-node-provider": "A second RPC provider",
+        "second-cloud": "A second cloud",
         "second-region": "A second region",
     }),
     Section("bybit", losses=THEFT, remedies={
@@ -80,8 +82,8 @@ SECTIONS = [
     }),
     Section("exchange", capability="trade", losses=("funds_lost", "value_lost"),
             note="That loss is the stolen money plus the value of failed requests. On seven days, a hall, a DNS name, a proxy "
-                 "network, a data provider, two signers, a zone's network and a whole cloud fail. The scenario states prices "
-                 "where a source exists, and `compare` also shows lost writes and split brains.",
+                 "network, a data provider, two signers, a zone's network and a whole cloud fail. `chokepoint report exchange` "
+                 "shows which remedy helps on which day, and its price. `compare` also shows lost writes and split brains.",
             remedies={
                 "three-zones": "An engine in three zones",
                 "standby": "A standby in another cloud",

@@ -53,6 +53,7 @@ std::string why_not_comparable(const Run& run, const Run& first) {
   const v1::RunRecord& record = *run.record;
   if (findings::has_no_fault(record) && !findings::has_no_fault(*first.record))
     return "no fault happens in it";
+  if (!sim::has_same_faults(run, first)) return "its faults differ";
   const auto is_cut_short = [&](const v1::Outage& one) { return one.to_s() >= record.horizon_s(); };
   const bool ends_sooner = record.design().horizon() != first.record->design().horizon() &&
                            record.horizon_s() < first.record->horizon_s();
@@ -65,8 +66,7 @@ std::string least_harm(const std::vector<Run>& runs) {
   Runs ranked;
   for (const v1::RankedDesign& design : compared.ranking()) {
     const Run& run = runs[design.run()];
-    if (design.has_same_faults() && why_not_comparable(run, runs.front()).empty())
-      ranked.push_back(&run);
+    if (why_not_comparable(run, runs.front()).empty()) ranked.push_back(&run);
   }
   const Run& best = *ranked.front();
   const Run& other = &best == &runs.front() ? *ranked.back() : runs.front();

@@ -1,6 +1,7 @@
 #include "analysis/compare/course.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstddef>
@@ -10,7 +11,10 @@
 #include <string_view>
 #include <utility>
 
+#include "analysis/chains/recorded.h"
 #include "analysis/compare/plain_words.h"
+#include "analysis/findings/census.h"
+#include "analysis/findings/reading.h"
 #include "base/sorted.h"
 
 namespace chokepoint::stories {
@@ -18,6 +22,7 @@ namespace {
 
 constexpr std::size_t kMostFaults = 8;
 constexpr std::size_t kMostLanesOfKind = 4;
+constexpr std::size_t kMostMembersShown = 8;
 // A lane shows no shorter gap than this share of its width, which bounds the size of a page.
 constexpr double kFinestGap = 1.0 / 400;
 
@@ -144,6 +149,37 @@ std::vector<std::string> followed_capabilities(const Runs& runs, const std::stri
   return names;
 }
 
+// The census of this capability, if any of its members stops.
+std::optional<findings::Census> census_for(const Run& run, const std::string& capability) {
+  std::optional<findings::Census> census = findings::Census::of(run.record->design());
+  if (!census || census->whole != capability || census->stopped(run.found).empty()) return {};
+  return census;
+}
+
+// The first member stops, and the last is back.
+void add_census_moments(const Run& run, const findings::Census& census, v1::Story& story) {
+  std::vector<std::string> titles;
+  std::vector<const v1::Outage*> outages;
+  for (const v1::CapabilityImpact* impact : census.stopped(run.found)) {
+    titles.push_back(title_in(run.record->design().capabilities(), impact->capability()));
+    if (const v1::Outage* outage = longest_outage_of(run, impact->capability()))
+      outages.push_back(outage);
+  }
+  if (outages.empty()) return;
+  if (titles.size() > kMostMembersShown) {
+    titles[kMostMembersShown - 1] = fmt::format("{} more", titles.size() - kMostMembersShown + 1);
+    titles.resize(kMostMembersShown);
+  }
+  add_moment(std::ranges::min(outages, {}, &v1::Outage::from_s)->from_s(),
+             fmt::format("{}: {}.", census.clause(run.found), findings::listed(titles)),
+             v1::SEVERITY_CRITICAL, story);
+  const v1::Outage& last = *std::ranges::max(outages, {}, &v1::Outage::to_s);
+  add_moment(last.to_s(),
+             last.is_lasting() ? "Not all are back when the run ends." : "The last one is back.",
+             last.is_lasting() ? v1::SEVERITY_CRITICAL : v1::SEVERITY_NONE, story);
+  std::ranges::stable_sort(*story.mutable_moments(), {}, &v1::StoryMoment::at_s);
+}
+
 // From the first fault until a little after the last outage of these capabilities.
 void set_covered_time(const Runs& runs, const std::vector<std::string>& capabilities,
                       v1::Story& story) {
@@ -187,6 +223,27 @@ std::vector<std::string> causes_of(const Run& run, const std::string& capability
   return names;
 }
 
+std::string ways_to_members(const Run& run) {
+  const v1::Scenario& design = run.record->design();
+  const std::optional<findings::Census> census = findings::Census::of(design);
+  if (!census) return "";
+  std::map<std::string, int> counts;
+  for (const v1::CapabilityImpact* impact : census->stopped(run.found)) {
+    const v1::Outage* outage = longest_outage_of(run, impact->capability());
+    if (outage == nullptr || !sim::has_causes(*outage)) return "";
+    const sim::RecordedWay way = sim::way_to(*outage->links().rbegin(), *outage);
+    const auto first = std::ranges::find(way, "component", &v1::Link::scope);
+    if (first == way.end()) return "";
+    const std::string& member = design.capabilities().at(impact->capability()).needs(0).name();
+    const std::string& entry = (*first)->subject();
+    ++counts[entry == member ? "directly" : "through " + title_in(design.components(), entry)];
+  }
+  std::vector<std::string> ways;
+  ways.reserve(counts.size());
+  for (const auto& [way, count] : counts) ways.push_back(fmt::format("{} {}", count, way));
+  return fmt::format("{}", fmt::join(ways, ", "));
+}
+
 bool are_broken_together(const Run& run, const std::string& one, const std::string& other) {
   const Spans spans = broken_spans(run, "component", one);
   return std::ranges::any_of(broken_spans(run, "component", other), [&](const v1::StorySpan& span) {
@@ -203,6 +260,10 @@ std::optional<double> first_stop(const Run& run, const std::string& capability) 
 void add_moments(const Run& run, const std::string& capability, bool is_stop_guessed,
                  v1::Story& story) {
   add_fault_moments(run, story);
+  if (const std::optional<findings::Census> census = census_for(run, capability)) {
+    add_census_moments(run, *census, story);
+    return;
+  }
   std::vector<const v1::Outage*> outages;
   for (const v1::Outage& outage : run.record->outages()) {
     if (outage.capability() == capability) outages.push_back(&outage);
@@ -227,7 +288,14 @@ void add_lanes(const Runs& runs, const std::string& capability, v1::Story& story
   std::vector<std::string> components = titled_names(design.components());
   if (components.empty()) components = causes_of(*runs.front(), capability);
   components.resize(std::min(components.size(), kMostLanesOfKind));
-  const std::vector<std::string> capabilities = followed_capabilities(runs, capability);
+  std::vector<std::string> capabilities = followed_capabilities(runs, capability);
+  if (const std::optional<findings::Census> census = census_for(*runs.front(), capability)) {
+    components.clear();
+    capabilities.clear();
+    for (const v1::CapabilityImpact* impact : census->stopped(runs.front()->found))
+      capabilities.push_back(impact->capability());
+    capabilities.resize(std::min(capabilities.size(), kMostMembersShown));
+  }
   set_covered_time(runs, capabilities, story);
   const double gap_s = kFinestGap * (story.to_s() - story.from_s());
   for (std::size_t i = 0; i < runs.size(); ++i) {

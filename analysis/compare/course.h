@@ -17,6 +17,10 @@ namespace chokepoint::stories {
 // for most of that time comes first.
 std::vector<std::string> causes_of(const Run& run, const std::string& capability);
 
+// How the faults reach the members of a census that stop: "4 directly, 2 through the stablecoin".
+// Empty without a census.
+std::string ways_to_members(const Run& run);
+
 // Whether both components are broken at some time.
 bool are_broken_together(const Run& run, const std::string& one, const std::string& other);
 

@@ -131,15 +131,41 @@ bool are_same_numbers(const Numbers& one, const Numbers& other) {
       one, other, [](double a, double b) { return std::abs(a - b) <= 1e-7 * std::max(a, b); });
 }
 
-bool has_same_faults(const AssessedRun& run, const AssessedRun& baseline) {
-  const auto& known = baseline.record->design().faults();
-  return std::ranges::all_of(run.record->design().faults(), [&](const auto& fault) {
-    return known.contains(fault.first) &&
-           google::protobuf::util::MessageDifferencer::Equals(fault.second, known.at(fault.first));
+bool happens_in(const v1::RunRecord& record, const std::string& fault) {
+  return std::ranges::any_of(record.intervals(), [&](const v1::Interval& interval) {
+    return interval.scope() == "fault" && interval.subject() == fault;
   });
 }
 
+// `--fault` gives each design a start of its own, and the worst target that it has.
+void clear_overridden_fields(const v1::RunRecord& record, const std::string& name,
+                             v1::Fault& fault) {
+  const std::string prefix = "faults." + name + ".";
+  for (const std::string& change : record.overrides()) {
+    if (!change.starts_with(prefix)) continue;
+    const std::string key = change.substr(prefix.size(), change.find('=') - prefix.size());
+    if (const auto* field = v1::Fault::descriptor()->FindFieldByName(key))
+      v1::Fault::GetReflection()->ClearField(&fault, field);
+  }
+}
+
 }  // namespace
+
+bool has_same_faults(const AssessedRun& run, const AssessedRun& baseline) {
+  const auto& known = baseline.record->design().faults();
+  return std::ranges::all_of(run.record->design().faults(), [&](const auto& entry) {
+    const std::string& name = entry.first;
+    const bool happens = happens_in(*run.record, name) || happens_in(*baseline.record, name);
+    if (entry.second.has_every() && !happens) return true;
+    if (!known.contains(name)) return false;
+    std::array faults = {entry.second, known.at(name)};
+    for (v1::Fault& fault : faults) {
+      clear_overridden_fields(*run.record, name, fault);
+      clear_overridden_fields(*baseline.record, name, fault);
+    }
+    return google::protobuf::util::MessageDifferencer::Equals(faults[0], faults[1]);
+  });
+}
 
 v1::DesignComparison compare_designs(const std::vector<AssessedRun>& runs) {
   v1::DesignComparison result;

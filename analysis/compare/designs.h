@@ -14,6 +14,10 @@ struct AssessedRun {
   v1::RunFindings found;
 };
 
+// Whether it adds no fault to those of the baseline, and alters none. A recurring fault counts only
+// if it happens.
+bool has_same_faults(const AssessedRun& run, const AssessedRun& baseline);
+
 // `runs` is not empty, and begins with the baseline.
 v1::DesignComparison compare_designs(const std::vector<AssessedRun>& runs);
 

@@ -12,6 +12,7 @@
 
 #include "analysis/compare/course.h"
 #include "analysis/compare/plain_words.h"
+#include "analysis/compare/remarks.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/model/wording.h"
 
@@ -58,14 +59,7 @@ void add_settings(const Message& message, const std::string& path, Settings& set
 // Only what decides the course of a run.
 Settings settings_of(v1::Scenario design) {
   clear_wording(design);
-  design.clear_about();
-  design.clear_horizon();
-  design.clear_expect();
-  design.clear_assumptions();
-  design.clear_origins();
-  design.clear_accepted();
-  design.clear_defaults_used();
-  design.clear_other_software();
+  clear_remarks(design);
   Settings settings;
   add_settings(design, "", settings);
   return settings;

@@ -14,7 +14,6 @@
 #include "analysis/compare/lesson.h"
 #include "analysis/compare/plain_words.h"
 #include "analysis/compare/yardstick.h"
-#include "analysis/findings/findings.h"
 #include "analysis/findings/reading.h"
 #include "base/sorted.h"
 #include "scenarios/model/design_name.h"
@@ -29,19 +28,6 @@ constexpr int kMostClauses = 2;
 constexpr double kOtherHarmFactor = 1.1;
 // While this share of the harm remains, a design names its cause.
 constexpr double kLargeRemainder = 0.5;
-
-std::vector<Run> assessed(const std::vector<v1::RunRecord>& records) {
-  std::vector<Run> runs;
-  runs.reserve(records.size());
-  for (const v1::RunRecord& record : records) runs.push_back({&record, findings::assess(record)});
-  return runs;
-}
-
-Runs pointers_to(const std::vector<Run>& runs) {
-  Runs pointers(runs.size());
-  std::ranges::transform(runs, pointers.begin(), [](const Run& run) { return &run; });
-  return pointers;
-}
 
 // The variant and the switches, in any order.
 std::pair<std::string, std::set<std::string>> identity_of(const Run& run) {
@@ -78,6 +64,12 @@ std::vector<v1::StoryMiss> misses_of(const Run& run, const Run& written) {
   return misses;
 }
 
+Runs with_same_faults(Runs runs) {
+  const Run& first = *runs.front();
+  std::erase_if(runs, [&](const Run* run) { return !sim::has_same_faults(*run, first); });
+  return runs;
+}
+
 class Narrator {
  public:
   // `designs` are compared with the first of them. `others` are these without a guess.
@@ -87,7 +79,7 @@ class Narrator {
         first_(*designs_.front()),
         design_(first_.record->design()),
         yardsticks_(Yardstick::all_for(designs_)),
-        lead_(Yardstick::lead_for(designs_)) {}
+        lead_(Yardstick::lead_for(with_same_faults(designs_))) {}
 
   std::string capability() const { return lead_ ? lead_->capability() : ""; }
 
@@ -97,6 +89,8 @@ class Narrator {
     story.set_scenario(first_.record->scenario());
     story.set_title(title_or(design_.title(), ""));
     story.set_is_incident(is_incident(design_));
+    story.set_replaces_review(is_incident(design_) ||
+                              design_.switches_size() > kMaxCombinedSwitches);
     story.set_start(first_.record->start());
     story.set_currency(first_.record->currency());
     if (lead_) {
@@ -119,9 +113,12 @@ class Narrator {
     design.set_title(design_title(*run.record));
     design.set_reproduce(run.record->reproduce());
     *design.mutable_result() = lead_ ? lead_->result(run) : run.found.headline();
+    design.set_has_other_faults(!sim::has_same_faults(run, reference));
     if (!lead_) return design;
     design.set_amount_text(lead_->amount_text(run));
     if (const std::optional<double> amount = lead_->amount(run)) design.set_amount(*amount);
+    if (const std::string ways = is_counted() ? ways_to_members(run) : ""; !ways.empty())
+      design.set_cause(fmt::format("The fault reaches {}.", ways));
     if (&run == &reference) return design;
     if (std::string why = why_not_comparable(run, reference); !why.empty()) {
       design.add_drawbacks(std::move(why));
@@ -139,18 +136,21 @@ class Narrator {
   }
 
  private:
+  bool is_counted() const { return lead_ && lead_->kind() == Yardstick::Kind::stopped_members; }
+
   void add_gain(const Yardstick& lead, const Run& run, const Run& reference,
                 v1::StoryDesign& design) const {
     const double before = lead.amount(reference).value_or(0);
     const std::string difference =
         findings::reading(std::abs(before - design.amount()), lead.unit(), run.record->currency());
     if (lead.is_less(run, reference)) {
-      design.set_gain(difference + " less");
+      design.set_gain(difference + (is_counted() ? " fewer" : " less"));
     } else if (lead.is_less(reference, run)) {
       design.set_gain(difference + " more");
     } else if (design.has_amount()) {
       design.set_gain("no gain");
     }
+    if (is_counted()) return;
     const std::vector<std::string> causes = causes_of(run, capability());
     if (causes.empty() || before <= 0 || design.amount() < kLargeRemainder * before) return;
     design.set_cause(fmt::format("{} still waits for {}.",
@@ -164,6 +164,8 @@ class Narrator {
     const bool has_loss = lead.is_less(reference, run);
     for (const Yardstick& other : yardsticks_) {
       if (other.kind() == lead.kind() && other.capability() == capability()) continue;
+      // The count stands for the outages of all members.
+      if (is_counted() && other.kind() == Yardstick::Kind::outage) continue;
       // More requests fail whenever an outage is longer.
       if (other.kind() == Yardstick::Kind::failed_requests &&
           (has_loss || design.drawbacks_size() + design.benefits_size() > 0))
@@ -305,6 +307,7 @@ v1::Story story_of_switches(const std::vector<v1::RunRecord>& combinations) {
     one.set_about(title_or(declared.about(), ""));
     if (declared.has_guess()) one.set_guess(as_sentence(narrator.guess_text(declared.guess())));
   }
+  if (story.switches_size() > kMaxCombinedSwitches) return story;
   for (std::size_t i = 0; i < runs.size(); ++i) {
     v1::StoryDesign& design = *story.add_combinations() =
         narrator.describe(runs[i], runs[i & guess_bits]);

@@ -6,6 +6,7 @@
 #include <cstddef>
 
 #include "analysis/compare/plain_words.h"
+#include "analysis/findings/findings.h"
 #include "analysis/findings/impact.h"
 #include "analysis/findings/reading.h"
 #include "analysis/findings/sentence.h"
@@ -25,11 +26,13 @@ struct KindWords {
   const char* zero;      // instead of the amount
 };
 
-// In the order of Yardstick::Kind. The words for an outage follow the capability's title.
-constexpr std::array<KindWords, 8> kKindWords = {{
+// In the order of Yardstick::Kind. The words for an outage follow the capability's title,
+// and those for a census its noun.
+constexpr std::array<KindWords, 9> kKindWords = {{
     {v1::Statement::KIND_LOST_MONEY, v1::UNIT_MONEY, "the loss is", "no funds are lost", "nothing"},
     {v1::Statement::KIND_LOST_WRITES, v1::UNIT_NONE, "all data is lost in", "no store is lost",
      "no store"},
+    {v1::Statement::KIND_OUTAGE, v1::UNIT_NONE, " that stop", "", ""},
     {v1::Statement::KIND_OUTAGE, v1::UNIT_DURATION, " is down for", " stays up", "no outage"},
     {v1::Statement::KIND_LOST_WRITES, v1::UNIT_DURATION, "the lost writes cover",
      "no writes are lost", "nothing"},
@@ -49,6 +52,19 @@ const KindWords& words_of(Yardstick::Kind kind) {
 
 }  // namespace
 
+std::vector<Run> assessed(const std::vector<v1::RunRecord>& records) {
+  std::vector<Run> runs;
+  runs.reserve(records.size());
+  for (const v1::RunRecord& record : records) runs.push_back({&record, findings::assess(record)});
+  return runs;
+}
+
+Runs pointers_to(const std::vector<Run>& runs) {
+  Runs pointers(runs.size());
+  std::ranges::transform(runs, pointers.begin(), [](const Run& run) { return &run; });
+  return pointers;
+}
+
 std::vector<Yardstick> Yardstick::all_for(const Runs& runs) {
   std::vector<std::string> capabilities;
   for (const Run* run : runs) {
@@ -61,6 +77,11 @@ std::vector<Yardstick> Yardstick::all_for(const Runs& runs) {
     return has_title(runs.front()->record->design().capabilities(), name);
   });
   std::vector<Yardstick> all = {Yardstick(Kind::lost_funds), Yardstick(Kind::lost_data)};
+  if (std::optional<findings::Census> census =
+          findings::Census::of(runs.front()->record->design())) {
+    all.push_back(Yardstick(Kind::stopped_members, census->whole));
+    all.back().census_ = *std::move(census);
+  }
   for (const std::string& name : capabilities) all.push_back(Yardstick(Kind::outage, name));
   for (const Kind kind : {Kind::lost_writes, Kind::split_brain, Kind::failed_requests,
                           Kind::late_messages, Kind::slow_answers})
@@ -98,6 +119,8 @@ std::optional<double> Yardstick::amount(const Run& run) const {
       return found.lost_funds();
     case Kind::lost_data:
       return found.without_data_size();
+    case Kind::stopped_members:
+      return census_.stopped(found).size();
     case Kind::outage:
       if (const auto* impact = impact_in(run)) return impact->outage_s() * users_hit(*impact);
       return std::nullopt;
@@ -130,10 +153,12 @@ bool Yardstick::is_less(const Run& run, const Run& other) const {
 }
 
 std::string Yardstick::heading(const Run& run) const {
+  if (kind_ == Kind::stopped_members) return census_.noun + words_of(kind_).heading;
   return title_in(run.record->design().capabilities(), capability_) + words_of(kind_).heading;
 }
 
 std::string Yardstick::amount_text(const Run& run) const {
+  if (kind_ == Kind::stopped_members) return census_.count(run.found);
   const std::optional<double> harm = amount(run);
   if (!harm) return "-";
   if (*harm <= 0) return words_of(kind_).zero;
@@ -159,6 +184,13 @@ v1::Statement Yardstick::statement(const Run& run, bool is_sentence) const {
   const char* const end = is_sentence ? "." : "";
   const KindWords& words = words_of(kind_);
   const std::optional<double> harm = amount(run);
+  if (kind_ == Kind::stopped_members) {
+    const bool stops = harm.value_or(0) > 0;
+    return findings::Sentence(stops ? words.kind : v1::Statement::KIND_UNHARMED,
+                              stops ? v1::SEVERITY_CRITICAL : v1::SEVERITY_NONE)
+        .words(census_.clause(run.found) + end)
+        .build();
+  }
   if (harm.value_or(0) <= 0) {
     return findings::Sentence(v1::Statement::KIND_UNHARMED, v1::SEVERITY_NONE)
         .words(opening(harm ? words.unharmed : " is not part of this design") + end)

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "analysis/compare/designs.h"
+#include "analysis/findings/census.h"
 #include "chokepoint/v1/findings.pb.h"
 #include "chokepoint/v1/rule.pb.h"
 
@@ -16,12 +17,17 @@ namespace chokepoint::stories {
 using Run = sim::AssessedRun;
 using Runs = std::vector<const Run*>;
 
+// The records must outlive the runs, and the runs the pointers.
+std::vector<Run> assessed(const std::vector<v1::RunRecord>& records);
+Runs pointers_to(const std::vector<Run>& runs);
+
 class Yardstick {
  public:
   // The most telling first.
   enum class Kind : std::uint8_t {
     lost_funds,
     lost_data,
+    stopped_members,  // of a census
     outage,
     lost_writes,
     split_brain,
@@ -38,7 +44,7 @@ class Yardstick {
   static std::optional<Yardstick> lead_for(const Runs& runs);
 
   Kind kind() const { return kind_; }
-  // Empty unless it measures an outage.
+  // Empty unless it measures an outage, or counts the members of what this capability needs.
   const std::string& capability() const { return capability_; }
   v1::Unit unit() const;
 
@@ -67,6 +73,7 @@ class Yardstick {
 
   Kind kind_;
   std::string capability_;
+  findings::Census census_;  // only for stopped_members
 };
 
 }  // namespace chokepoint::stories

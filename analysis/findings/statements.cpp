@@ -4,12 +4,14 @@
 
 #include <algorithm>
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <tuple>
 #include <utility>
 #include <vector>
 
+#include "analysis/findings/census.h"
 #include "analysis/findings/impact.h"
 #include "analysis/findings/no_fault.h"
 #include "analysis/findings/reading.h"
@@ -95,15 +97,30 @@ Statement worst_outage(const Impacts& worst, std::size_t capabilities) {
   return sentence.words(is_counted ? ": " + first_names(worst) + "." : ".").build();
 }
 
-void state_outages(const v1::RunFindings& found, Statements& all) {
+// "7 of 20 venues stop, for up to 1 h 4 min."
+Statement counted_outages(const Census& census, const v1::RunFindings& found) {
+  const Impact& longest = *std::ranges::max(census.stopped(found), {}, &Impact::outage_s);
+  Sentence sentence(Statement::KIND_OUTAGE, v1::SEVERITY_CRITICAL);
+  sentence.words(census.clause(found))
+      .words(longest.is_lasting() ? ", the longest for at least " : ", for up to ");
+  return sentence.duration(longest.outage_s()).words(".").build();
+}
+
+void state_outages(const v1::Scenario& design, const v1::RunFindings& found, Statements& all) {
   const std::vector<Impacts> groups = group_by_outage(impacts_where(found, &Impact::is_down));
   if (groups.empty()) return;
-  all.push_back(worst_outage(groups[0], static_cast<std::size_t>(found.capabilities_size())));
-  if (groups.size() == 1) return;
+  const std::optional<Census> census = Census::of(design);
+  const bool is_counted = census && census->stopped(found).size() > 1;
+  all.push_back(is_counted
+                    ? counted_outages(*census, found)
+                    : worst_outage(groups[0], static_cast<std::size_t>(found.capabilities_size())));
+  const std::size_t first = is_counted ? 0 : 1;
+  if (groups.size() == first) return;
   Sentence others(Statement::KIND_OUTAGE, v1::SEVERITY_CRITICAL);
   const std::size_t named = groups.size() > kMostNames + 2 ? kMostNames + 1 : groups.size();
-  for (std::size_t i = 1; i < named; ++i) {
-    others.words(i == 1 ? "Also down: " : "; ")
+  const char* const opening = is_counted ? "Down: " : "Also down: ";
+  for (std::size_t i = first; i < named; ++i) {
+    others.words(i == first ? opening : "; ")
         .words(groups[i].size() > kMostNames ? first_names(groups[i]) : names_or_count(groups[i]));
     append_outage(others, *groups[i][0]);
   }
@@ -306,7 +323,7 @@ bool is_lost_funds(const v1::Cost& cost) {
 
 void add_statements(const v1::RunRecord& record, v1::RunFindings& found) {
   Statements all;
-  state_outages(found, all);
+  state_outages(record.design(), found, all);
   state_outages_for_all(record, found, all);
   state_lost_funds(record, all);
   state_partial_failures(found, all);

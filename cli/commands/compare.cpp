@@ -6,7 +6,9 @@
 #include <thread>
 #include <utility>
 
+#include "analysis/compare/bad_days.h"
 #include "analysis/compare/played_faults.h"
+#include "analysis/compare/remedy_table.h"
 #include "analysis/compare/story.h"
 #include "analysis/findings/no_fault.h"
 #include "analysis/outcomes/judged_runs.h"
@@ -262,6 +264,28 @@ Finding<Records> play_designs(const ScenarioSource& source, const CompareArgumen
   return records;
 }
 
+// Only those that can be played with all switches: a team may name the fault of another day.
+std::vector<stories::BadDay> playable_days(const ScenarioSource& source,
+                                           const CompareArguments& arguments,
+                                           const v1::Scenario& base) {
+  if (!arguments.faults.empty()) return {stories::whole_run(base)};
+  stories::NamedDesigns variants;
+  for (const std::string& name : source.load({}).variants)
+    variants.emplace_back(name, source.load({name, arguments.overrides}).scenario);
+  const auto is_unplayable = [&](const stories::BadDay& day) {
+    Selection all{stories::designs_on(day, base).back().text(), arguments.overrides};
+    all.overrides.insert(all.overrides.end(), day.overrides.begin(), day.overrides.end());
+    return !source.load(all).errors.empty();
+  };
+  std::vector<stories::BadDay> days = stories::bad_days_of(base, variants);
+  const auto is_unplayable_date = [&](const stories::BadDay& day) {
+    return day.variant.empty() && is_unplayable(day);
+  };
+  if (std::ranges::any_of(days, is_unplayable_date)) return {stories::whole_run(base)};
+  std::erase_if(days, is_unplayable);
+  return days;
+}
+
 // Where no fault is scheduled, the story is that of the first design's worst fault.
 Exit tell_story(const ScenarioSource& source, CompareArguments arguments, const Io& io) {
   const auto play = [&](const char* label) {
@@ -279,6 +303,7 @@ Exit tell_story(const ScenarioSource& source, CompareArguments arguments, const 
     designs = play("designs");
   }
   if (!designs) return fail(io, designs);
+  const bool has_all_designs = arguments.variants.empty();
   // A variant that contradicts a switch has no result without that guess.
   arguments.variants = stories::designs_without_guesses(designs.value);
   std::erase_if(arguments.variants, [&](const std::string& name) {
@@ -287,7 +312,11 @@ Exit tell_story(const ScenarioSource& source, CompareArguments arguments, const 
   const Finding<Records> others =
       arguments.variants.empty() ? Finding<Records>(Records()) : play("designs without a guess");
   if (!others) return fail(io, others);
-  const v1::Story story = stories::story_of_designs(designs.value, others.value);
+  v1::Story story = stories::story_of_designs(designs.value, others.value);
+  if (has_all_designs) {
+    if (const Errors errors = add_bad_days(source, arguments, story, io); !errors.empty())
+      return fail(io, errors);
+  }
   const Colour colour = colour_for(io.out);
   const std::string text = arguments.output == Output::json
                                ? message_json(story)
@@ -314,6 +343,26 @@ Finding<Records> simulate_switches(const ScenarioSource& source, CompareArgument
     arguments.variants.push_back(name.text());
   Progress progress(io.err, "combinations of switches");
   return play_designs(source, arguments, progress);
+}
+
+Errors add_bad_days(const ScenarioSource& source, const CompareArguments& arguments,
+                    v1::Story& story, const Io& io) {
+  const v1::Scenario base = source.load({"", arguments.overrides}).scenario;
+  if (std::ranges::all_of(base.switches(), &v1::Switch::has_guess)) return {};
+  const std::vector<stories::BadDay> days = playable_days(source, arguments, base);
+  if (days.size() < 2 && base.switches_size() <= kMaxCombinedSwitches) return {};
+  for (const stories::BadDay& day : days) {
+    CompareArguments of_day = arguments;
+    of_day.overrides.insert(of_day.overrides.end(), day.overrides.begin(), day.overrides.end());
+    of_day.variants.clear();
+    for (const DesignName& name : stories::designs_on(day, base))
+      of_day.variants.push_back(name.text());
+    Progress progress(io.err, fmt::format("bad day {} of {}", story.days_size() + 1, days.size()));
+    const Finding<Records> runs = play_designs(source, of_day, progress);
+    if (!runs) return runs.errors;
+    stories::add_bad_day(day.title, runs.value, story);
+  }
+  return {};
 }
 
 Exit compare(const CompareArguments& arguments, const Io& io) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "chokepoint/v1/record.pb.h"
+#include "chokepoint/v1/story.pb.h"
 #include "cli/commands/run.h"
 #include "cli/files/scenario_source.h"
 #include "cli/terminal/exit.h"
@@ -35,6 +36,11 @@ Finding<std::vector<v1::RunRecord>> simulate_designs(const ScenarioSource& sourc
 // The same for all combinations of the scenario's switches, without judgements.
 Finding<std::vector<v1::RunRecord>> simulate_switches(const ScenarioSource& source,
                                                       CompareArguments arguments, const Io& io);
+
+// Adds the table of remedies and bad days, if the scenario has several days or too many switches
+// to combine.
+Errors add_bad_days(const ScenarioSource& source, const CompareArguments& arguments,
+                    v1::Story& story, const Io& io);
 
 // Where no fault is named or scheduled, it plays each recurring fault once in each design.
 // Exit::met when every design meets its expectations, else Exit::missed; as fail() says when a

@@ -182,20 +182,22 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
     hide_removed_examples(loaded.scenario, shown);
   }
   add_seed_warning(runs.value.front(), report, io);
+  bool has_review = !is_incident(loaded.scenario);
   if (!loaded.scenario.switches().empty()) {
     const auto combinations = simulate_switches(source, designs, io);
     if (!combinations) return fail(io, combinations);
-    *report.add_stories() = stories::story_of_switches(combinations.value);
+    v1::Story& story = *report.add_stories() = stories::story_of_switches(combinations.value);
+    if (const Errors errors = add_bad_days(source, designs, story, io); !errors.empty())
+      return fail(io, errors);
+    has_review = !story.replaces_review();
   } else if (is_incident(loaded.scenario)) {
     *report.add_stories() = stories::story_of_designs(runs.value, {});
   }
   const bool has_capabilities = !loaded.scenario.capabilities().empty();
   if (arguments.has_outages && has_capabilities)
     add_replays(source, runs.value.front(), report, io);
-  if (is_incident(loaded.scenario)) {
-    add_concentration_of_market(source, arguments, report, io);
-    return Exit::met;
-  }
+  if (is_incident(loaded.scenario)) add_concentration_of_market(source, arguments, report, io);
+  if (!has_review) return Exit::met;
   if (has_capabilities || !sim::guarded_vaults(loaded.scenario).empty())
     add_searches(source, arguments, runs.value, report, io);
   return Exit::met;

@@ -78,7 +78,9 @@ std::string story_bar(double amount, double largest) {
 
 std::string story_bars(const v1::Story& story, Colour colour) {
   std::vector<const v1::StoryDesign*> designs;
-  for (const v1::StoryDesign& design : story.designs()) designs.push_back(&design);
+  for (const v1::StoryDesign& design : story.designs()) {
+    if (!design.has_other_faults()) designs.push_back(&design);
+  }
   std::stable_sort(designs.begin() + 1, designs.end(), [](const auto* one, const auto* other) {
     return one->amount() > other->amount();
   });
@@ -97,18 +99,58 @@ std::string story_bars(const v1::Story& story, Colour colour) {
   return table.text(colour);
 }
 
+std::string story_other_faults(const v1::Story& story, Colour colour) {
+  Table table({Align::left, Align::left});
+  for (const v1::StoryDesign& design : story.designs()) {
+    if (design.has_other_faults()) table.add({{design.title()}, {design.result().text()}});
+  }
+  if (table.is_empty()) return "";
+  return fmt::format("\n{}\n{}", paint("With other faults:", Tone::strong, colour),
+                     table.text(colour));
+}
+
+// For each day, its harm and the remedies that change it. Then their prices.
+std::string story_days(const v1::Story& story, Colour colour) {
+  if (story.days().empty()) return "";
+  std::string text =
+      fmt::format("\n{} Those that are not named make no difference.\n",
+                  paint("Which switch helps on which bad day?", Tone::strong, colour));
+  for (const v1::StoryDay& day : story.days()) {
+    text += story_paragraph(fmt::format("{}: {}.", day.title(), day.cells(0).clause()), "  ",
+                            Tone::plain, colour);
+    for (int row = 1; row < day.cells_size(); ++row) {
+      const v1::StoryCell& cell = day.cells(row);
+      if (cell.effect() == v1::StoryCell::EFFECT_NONE || day.measure().empty()) continue;
+      const std::string note = cell.note().empty() ? "" : " (" + cell.note() + ")";
+      text += story_paragraph(
+          fmt::format("With {}, {}{}.", story.rows(row).title(), cell.clause(), note), "    ",
+          Tone::dim, colour);
+    }
+  }
+  Table prices({Align::left, Align::left});
+  for (const v1::StoryRow& row : story.rows()) {
+    if (!row.price_text().empty()) prices.add({{row.title()}, {row.price_text()}});
+  }
+  if (prices.is_empty()) return text;
+  return fmt::format("{}\n{}\n{}", text, paint("What they cost:", Tone::strong, colour),
+                     prices.text(colour));
+}
+
 }  // namespace
 
 std::string told_story(const v1::Story& story, const v1::RunRecord& first, Colour colour) {
   const Clock clock(first);
   std::string text = story_headline(story, clock, colour) + story_moments(story, clock, colour);
-  if (story.designs_size() > 1 && story.measure().empty()) {
+  const bool has_remedies =
+      std::ranges::count(story.designs(), false, &v1::StoryDesign::has_other_faults) > 1;
+  if (has_remedies && story.measure().empty()) {
     text += "\nNo design suffers any harm.\n";
-  } else if (story.designs_size() > 1) {
+  } else if (has_remedies) {
     const char* question = story.is_incident() ? "What would have helped?" : "What would help?";
     text += fmt::format("\n{} Chokepoint simulates it with each of these changes:\n{}",
                         paint(question, Tone::strong, colour), story_bars(story, colour));
   }
+  text += story_other_faults(story, colour) + story_days(story, colour);
   std::istringstream lesson(story.lesson());
   bool is_first = true;
   for (std::string line; std::getline(lesson, line); is_first = false) {

@@ -2,6 +2,7 @@
 import type { Story } from '../generated/schema.ts';
 import { clock, date_and_time, day, has_date } from '../text/clock.ts';
 import { Sentence } from '../view/Sentence.tsx';
+import { RemedyTable } from './RemedyTable.tsx';
 import { Switchboard } from './Switchboard.tsx';
 
 const DAY_S = 86400;
@@ -52,6 +53,7 @@ export function Account({ story, leads, prefix }: { story: Story; leads: boolean
         <Moments story={story} />
       </section>
       {story.switches.length > 0 && <Switchboard story={story} prefix={prefix} />}
+      <RemedyTable story={story} />
       <Notes story={story} />
     </div>
   );

@@ -86,7 +86,8 @@ function ScenarioPart({ report, records }: { report: AssessedReport; records: As
   const { scenario, verdicts, design } = records[0]!;
   const told = report.stories.find((one) => one.scenario === scenario);
   const prefix = told === report.stories[0] ? '' : `${scenario}/`;
-  const account = told && <Account story={told} leads={told.is_incident} prefix={prefix} />;
+  const story_leads = told !== undefined && (told.is_incident || told.replaces_review);
+  const account = told && <Account story={told} leads={story_leads} prefix={prefix} />;
   const comparison = report.comparisons.find((one) => one.scenario === scenario)!;
   const sections = sections_of(report.searches.filter((search) => search.scenario === scenario), records);
   const year = opening_year(report, scenario);
@@ -94,11 +95,11 @@ function ScenarioPart({ report, records }: { report: AssessedReport; records: As
   const is_quiet = are_quiet(records);
   const is_incident = !is_quiet && (design?.incident ?? verdicts.some(({ basis }) => basis === 'BASIS_GIVEN'));
   const leads = has_table(sections) ? !is_incident : !year && is_quiet && sections.length > 0 && has_review(sections[0][0].search);
-  const reviews = <Reviews sections={sections} records={records} leads={leads && !told?.is_incident} />;
-  if (told?.is_incident) {
+  const reviews = <Reviews sections={sections} records={records} leads={leads && !story_leads} />;
+  if (story_leads) {
     const detail = year
       ? <Register {...year} records={records} comparison={comparison} is_first={false}>{null}</Register>
-      : <Story records={records} comparison={comparison} title="The replay in detail" />;
+      : <Story records={records} comparison={comparison} title={told.is_incident ? 'The replay in detail' : 'The run in detail'} />;
     const concentration = report.concentrations.find(({ title }) => title === scenario);
     return <>{account}{concentration && <Concentration result={concentration} leads={false} />}{detail}{reviews}</>;
   }

@@ -1,17 +1,16 @@
-// The switches of a scenario, and the result of the chosen combination. The program has simulated all of them.
+// The switches of a scenario, and what the chosen ones achieve. Each figure is from a run.
 import type { Story, StoryDesign, StoryLane, StoryMiss, StorySwitch } from '../generated/schema.ts';
 import { ticks } from '../text/clock.ts';
 import { duration } from '../text/durations.ts';
-import { plural } from '../text/names.ts';
+import { capital, plural } from '../text/names.ts';
 import { placed } from '../view/Lane.tsx';
 import { Sentence } from '../view/Sentence.tsx';
 import { useSwitches } from './address.ts';
+import { ChosenDays } from './RemedyTable.tsx';
 
 const MOST_TICKS = 5;
 
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
-function Toggle({ one, is_on, toggle }: { one: StorySwitch; is_on: boolean; toggle: () => void }) {
+function Toggle({ one, price, is_on, toggle }: { one: StorySwitch; price: string; is_on: boolean; toggle: () => void }) {
   const title = one.title === one.name ? one.name : capital(one.title);
   return (
     <label class="toggle">
@@ -19,6 +18,7 @@ function Toggle({ one, is_on, toggle }: { one: StorySwitch; is_on: boolean; togg
       <span>
         <b>{one.guess ? `Drop the guess, and suppose that ${one.title}` : title}</b>
         {one.about && <small>{one.about}</small>}
+        {price && <small>{capital(price)}</small>}
       </span>
     </label>
   );
@@ -87,17 +87,41 @@ function Misfit({ story, misses }: { story: Story; misses: StoryMiss[] }) {
   );
 }
 
+/** The result of the chosen combination. Bit i of `on` is set if switch i is on. */
+function Combination({ story, on, guess_bits }: { story: Story; on: number; guess_bits: number }) {
+  const now = story.combinations[on];
+  const without_remedies = story.combinations[on & guess_bits];
+  const others = [...now.benefits, ...now.drawbacks];
+  return (
+    <>
+      <div role="status">
+        <p class="result"><Sentence statement={now.result} currency={story.currency} /></p>
+        <p class="gain">
+          {now === without_remedies ? 'No remedy is on.' : now.gain && `${capital(now.gain)}; without remedies it is ${without_remedies.amount_text}.`}
+          {now.cause && ` ${now.cause}`}
+          {others.length > 0 && ` But ${others.join('; ')}.`}
+        </p>
+        <Misfit story={story} misses={without_remedies.misses} />
+      </div>
+      <Lanes story={story} now={now} before={story.combinations[0]} />
+      <p class="again"><small>Run it: <code>{now.reproduce}</code></small></p>
+    </>
+  );
+}
+
 /** `prefix` keeps the switches of several scenarios apart in the address. */
 export function Switchboard({ story, prefix }: { story: Story; prefix: string }) {
   const [on, toggle] = useSwitches(story.switches.map(({ name }) => prefix + name));
   const guess_bits = story.switches.reduce((bits, { guess }, i) => (guess ? bits | (1 << i) : bits), 0);
-  const now = story.combinations[on];
-  const without_remedies = story.combinations[on & guess_bits];
+  const is_on = (i: number) => (on & (1 << i)) !== 0;
+  const names_on = story.switches.filter((_, i) => is_on(i)).map(({ name }) => name);
+  const price_of = ({ name }: StorySwitch) => story.rows.find(({ switches }) => switches[0] === name)?.price_text ?? '';
   const toggles = (are_guesses: boolean) =>
     story.switches.map((one, i) => Boolean(one.guess) === are_guesses && (
-      <Toggle key={one.name} one={one} is_on={(on & (1 << i)) !== 0} toggle={() => toggle(i)} />
+      <Toggle key={one.name} one={one} price={price_of(one)} is_on={is_on(i)} toggle={() => toggle(i)} />
     ));
-  const others = [...now.benefits, ...now.drawbacks];
+  const has_combinations = story.combinations.length > 0;
+  const shows_first_day = has_combinations && story.days[0]?.cells[0].reproduce === story.designs[0].reproduce;
   return (
     <section class="switchboard">
       <h2>{story.is_incident ? 'What would have helped?' : 'What would help?'} Try it.</h2>
@@ -105,18 +129,12 @@ export function Switchboard({ story, prefix }: { story: Story; prefix: string })
         {toggles(false)}
         {guess_bits !== 0 && <div class="guess-toggles">{toggles(true)}</div>}
       </div>
-      <div class="outcome">
-        <div role="status">
-          <p class="result"><Sentence statement={now.result} currency={story.currency} /></p>
-          <p class="gain">
-            {now === without_remedies ? 'No remedy is on.' : now.gain && `${capital(now.gain)}; without remedies it is ${without_remedies.amount_text}.`}
-            {now.cause && ` ${now.cause}`}
-            {others.length > 0 && ` But ${others.join('; ')}.`}
-          </p>
-          <Misfit story={story} misses={without_remedies.misses} />
-        </div>
-        <Lanes story={story} now={now} before={story.combinations[0]} />
-        <p class="again"><small>Run it: <code>{now.reproduce}</code></small></p>
+      <div class="outcome" role={has_combinations ? undefined : 'status'}>
+        {has_combinations && <Combination story={story} on={on} guess_bits={guess_bits} />}
+        {(on & guess_bits) === 0 && <ChosenDays story={story} on={names_on} first={shows_first_day ? 1 : 0} />}
+        {!has_combinations && on > 0 && (
+          <p class="again"><small>Run this combination: <code>{story.designs[0].reproduce} --variant {['base', ...names_on].join('+')}</code></small></p>
+        )}
       </div>
     </section>
   );

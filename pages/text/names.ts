@@ -53,3 +53,5 @@ export function short_places(paths: string[]): Map<string, string> {
   };
   return new Map(paths.map((path) => [path, short(path)]));
 }
+
+export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -7,7 +7,7 @@ import { history_of } from '../records/history.ts';
 import type { DesignComparison } from '../generated/schema.ts';
 import { type AssessedRun, down_in } from '../records/read.ts';
 import { duration } from '../text/durations.ts';
-import { list_of } from '../text/names.ts';
+import { list_of, plural } from '../text/names.ts';
 import { compared_price, count, for_users_hit, money, yearly_price } from '../text/numbers.ts';
 import { Caveats } from './Caveats.tsx';
 import { AnswerWord } from './Judgement.tsx';
@@ -49,10 +49,12 @@ function Unchanged({ designs, records }: { designs: Design[]; records: AssessedR
 
 export function Designs({ records, comparison, chosen, hovered }: DesignsProps) {
   const ranked = useMemo(() => designs_of(records, comparison), [records, comparison]);
-  const designs = ranked.filter((design) => !design.is_unchanged);
-  const unchanged = ranked.filter((design) => design.is_unchanged);
+  const same_day = ranked.filter((design) => design.has_same_faults && !design.is_unchanged);
+  const other_days = ranked.filter((design) => !design.has_same_faults);
+  const designs = [...same_day, ...other_days];
+  const unchanged = ranked.filter((design) => design.has_same_faults && design.is_unchanged);
   const names = useMemo(() => {
-    const hit = new Set(designs.flatMap((design) => down_in(design.record)));
+    const hit = new Set(same_day.flatMap((design) => down_in(design.record)));
     const all = [...new Set(designs.flatMap((d) => history_of(d.record).capabilities.map((row) => row.name)))];
     return [...all.filter((name) => hit.has(name)), ...all.filter((name) => !hit.has(name))].slice(0, MOST_STRIPS);
   }, [ranked]);
@@ -72,7 +74,7 @@ export function Designs({ records, comparison, chosen, hovered }: DesignsProps) 
   return (
     <section class="designs">
       <header>
-        <h2>The same day, {designs.length} designs</h2>
+        <h2>The same day, {plural(same_day.length, 'design')}</h2>
         <p class="hint">{records[0].findings.has_no_verdict ? 'The smallest loss comes first.' : 'Those that hold come first, then the smallest loss.'} Choose one to see its timeline above.</p>
       </header>
       <div class="table" onPointerLeave={() => (hovered.value = null)}>
@@ -83,7 +85,8 @@ export function Designs({ records, comparison, chosen, hovered }: DesignsProps) 
           <span>requests lost</span>
           {has_money && <span class="money">{money_title}</span>}
         </div>
-        {designs.map(({ run: index, record, record: { findings }, changes, price }) => (
+        {designs.map(({ run: index, record, record: { findings }, changes, price }) => [
+          index === other_days[0]?.run && <h3 key="other-faults" class="other-faults">With other faults, so no remedies for this day</h3>,
           <button
             type="button"
             key={index}
@@ -121,8 +124,8 @@ export function Designs({ records, comparison, chosen, hovered }: DesignsProps) 
               <i class="amount" style={{ width: `${(findings.failed / most_failed) * 100}%` }} />
             </span>
             {has_money && <span class="number">{findings.cost > 0 ? money(findings.cost, record.currency) : 'nothing'}</span>}
-          </button>
-        ))}
+          </button>,
+        ])}
         {lengths.size > 1 && <small>The runs differ in length: each strip shows its own.</small>}
       </div>
       <Unchanged designs={unchanged} records={records} />

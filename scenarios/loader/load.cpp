@@ -238,7 +238,10 @@ class ScenarioFile::Parts {
 
   // Stops at the first that has a mistake. Its parts come before it, so they have none.
   void check_combinations() {
-    for (const DesignName& name : switch_combinations(switches_.names())) {
+    const std::vector<std::string> names = switches_.names();
+    for (const DesignName& name : names.size() > kMaxCombinedSwitches
+                                      ? switches_alone_and_together(names)
+                                      : switch_combinations(names)) {
       if (!problems_.empty()) return;
       if (name.switches.empty()) continue;
       const NodePtr tree = tree_of(name, problems_);
@@ -273,7 +276,7 @@ class ScenarioFile::Parts {
       const Entry* entry = root.find(key);
       return entry == nullptr ? 0 : entry->value->entries.size();
     };
-    const std::size_t switches = std::min<std::size_t>(size_of("switches"), kMaxSwitches);
+    const std::size_t switches = std::min<std::size_t>(size_of("switches"), kMaxCombinedSwitches);
     const std::size_t designs = size_of("variants") + (std::size_t{1} << switches) - 1;
     const auto count = static_cast<double>(designs * size_of("components"));
     if (count <= kMaxComponentsOfAllVariants) return true;

@@ -113,10 +113,16 @@ void Switches::read(const Node& root, const Node& base,
     problems.add(
         {all.entries[kMaxSwitches].at,
          fmt::format("there are {} switches; the limit is {}", all.entries.size(), kMaxSwitches),
-         "a report simulates every combination; keep the others as variants only"});
+         "a report simulates each of them; keep the others as variants only"});
     return;
   }
   for (const Entry& entry : all.entries) read_one(entry, base, variants, problems);
+  if (all_.size() > kMaxCombinedSwitches && std::ranges::any_of(all_, &v1::Switch::has_guess)) {
+    problems.add({all.entries[kMaxCombinedSwitches].at,
+                  fmt::format("there are {} switches; with a guess, the limit is {}", all_.size(),
+                              kMaxCombinedSwitches),
+                  "a report then simulates every combination; keep the others as variants only"});
+  }
 }
 
 void Switches::read_one(const Entry& entry, const Node& base,

@@ -23,8 +23,16 @@ std::string DesignName::text() const {
   return text;
 }
 
+std::vector<DesignName> switches_alone_and_together(const std::vector<std::string>& switches) {
+  std::vector<DesignName> all(1);
+  for (const std::string& name : switches) all.push_back({.switches = {name}});
+  if (switches.size() > 1) all.push_back({.switches = switches});
+  return all;
+}
+
 std::vector<DesignName> switch_combinations(const std::vector<std::string>& switches) {
   std::vector<DesignName> all(1);
+  if (switches.size() > kMaxCombinedSwitches) return all;
   for (const std::string& name : switches) {
     const std::size_t count = all.size();
     for (std::size_t i = 0; i < count; ++i) {

@@ -9,8 +9,9 @@
 
 namespace chokepoint {
 
-// A report simulates every combination.
-inline constexpr int kMaxSwitches = 6;
+inline constexpr int kMaxSwitches = 10;
+// A report simulates every combination of up to this many.
+inline constexpr int kMaxCombinedSwitches = 6;
 
 struct DesignName {
   std::string variant = {};  // "" is the base
@@ -21,7 +22,11 @@ struct DesignName {
   std::string text() const;
 };
 
+// The base, each switch alone, and all together if there are several.
+std::vector<DesignName> switches_alone_and_together(const std::vector<std::string>& switches);
+
 // All combinations of the switches on the base. Switch i is on where bit i of the position is set.
+// Only the base if they are more than kMaxCombinedSwitches.
 std::vector<DesignName> switch_combinations(const std::vector<std::string>& switches);
 std::vector<DesignName> switch_combinations(const v1::Scenario& scenario);
 

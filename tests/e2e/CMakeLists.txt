@@ -68,6 +68,9 @@ endforeach()
 
 add_test(NAME Stories.ComeFromTheRuns COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py)
 set_tests_properties(Stories.ComeFromTheRuns PROPERTIES LABELS e2e TIMEOUT 600 ENVIRONMENT "${lesson_environment}")
+add_test(NAME Stories.CountVenuesAndTryEachRemedyOnEachDay COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/bad_days_test.py)
+set_tests_properties(Stories.CountVenuesAndTryEachRemedyOnEachDay PROPERTIES
+  LABELS e2e TIMEOUT 600 ENVIRONMENT "${lesson_environment}")
 
 add_test(NAME UserFiles.AreSavedSafely COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/saves_test.py)
 set_tests_properties(UserFiles.AreSavedSafely PROPERTIES LABELS "e2e;root" TIMEOUT 240 ENVIRONMENT "${lesson_environment}")

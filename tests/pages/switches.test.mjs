@@ -80,6 +80,46 @@ test('without the guess, three zones give no outage, and the replay misses the h
   }
 });
 
+test('the page of many venues counts them on each bad day, and offers no other fault as a help', options, async () => {
+  const url = report('venues', 'many-venues');
+  for (const [width, theme] of [[1280, 'light'], [390, 'dark']]) {
+    const { page, complaints } = await open(browser, url.href, { width, theme });
+    assert.match(await page.locator('h1').innerText(), /7 of 20 venues stop\./);
+    await toggle(page, 'A second RPC provider').check();
+    await shows(page, '6 of 20 venues stop.');
+    assert.match(await page.locator('.gain').innerText(), /4 directly, 2 through the stablecoin/);
+    await toggle(page, 'A second CDN').check();
+    await page.locator('.chosen-days li', { hasText: /largest CDN fails\s*0 of 20 venues stop\s*with a second CDN/ }).waitFor();
+    await page.locator('.remedy-table td.helps button').first().click();
+    assert.match(await page.locator('.remedy-table .again').innerText(), /run many-venues --variant front-end-hour\+cdn/);
+    const [remedies, others] = (await page.locator('.designs').innerText()).split('With other faults');
+    assert.doesNotMatch(remedies, /-hour|second-front-end/);
+    assert.match(others, /front-end-hour/);
+    await has_no_sideways_scrolling(page);
+    await is_accessible(page);
+    assert.deepEqual(complaints, []);
+    await page.close();
+  }
+});
+
+test('more than six switches open the page, and show the best chosen one for each day', options, async () => {
+  const file = join(folder, 'seven.yaml');
+  const parts = [...'abcdefg'];
+  const each = (value) => Object.fromEntries(parts.map((name, i) => [name, value(name, i)]));
+  writeFileSync(file, JSON.stringify({
+    scenario: 'seven',
+    components: { web: { needs: parts }, ...each(() => ({ startup: '0s' })) },
+    capabilities: { buy: 'web' },
+    faults: { first: { title: 'a fails', at: '1h', for: '1h', down: 'a' }, second: { title: 'b fails', at: '25h', for: '1h', down: 'b' } },
+    switches: each((name) => ({ title: `no need for ${name}`, change: { components: { web: { needs: { [name]: { optional: true } } } } } })),
+  }));
+  const { page, complaints } = await open(browser, `${report('seven', file).href}#b+c`);
+  assert.match(await page.locator('h1').innerText(), /buy is down for 2 h/);
+  assert.match(await page.locator('.outcome').innerText(), /A fails\s+buy is down for 1 h\s+B fails\s+buy stays up\s+with no need for b.*--variant base\+b\+c/s);
+  assert.deepEqual(complaints, []);
+  await page.close();
+});
+
 test('any scenario can have switches beside its review, and its titles stay text', options, async () => {
   const title = '<img src=x> </script>';
   const files = ['one', 'two'].map((scenario) => {

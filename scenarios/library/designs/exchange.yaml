@@ -8,8 +8,9 @@
 # signers phished (A). A zone that is cut off and the loss of a whole cloud are ours (G).
 #
 # Prices are for one modest workload, from the middle of one practitioner's monthly prices (teamaws.com, C): warm
-# standby 800-1,500 USD, active in two places 2,000-5,000 USD. Without a source there is no price.
+# standby 800-1,500 USD, active in two places 2,000-5,000 USD. Prices of grade G are guesses.
 scenario: exchange-designs
+title: One exchange has a bad week
 about: >-
   An exchange has its matching engine in one zone, its front end behind one proxy network, a bridge that asks one
   provider, and a treasury that two of five signers can open. On each of seven days something else breaks.
@@ -51,28 +52,28 @@ components:
 
 capabilities:
   # 4.9 USD: 7bnUSD of activity in 481 min (C) at a fee of 0.2 % (G) is 29 kUSD a minute, over 6,000 requests (G).
-  trade: {needs: www, value: 4.9USD}
-  withdraw: treasury
-  bridge-out: [bridge, nodes]
-  use-own-wallet: blockchain
+  trade: {needs: www, value: 4.9USD, title: trading}
+  withdraw: {needs: treasury, title: withdrawing}
+  bridge-out: {needs: [bridge, nodes], title: the bridge}
+  use-own-wallet: {needs: blockchain, title: a user's own wallet}
 
 users:
   traders: {rate: 100/s, uses: trade, retries: {attempts: 1, backoff: 5s}} # G
   movers: {rate: 2/min, uses: [withdraw, bridge-out]} # G
 
 faults:
-  hall-dark: {at: 1d, for: 481min, down: cloud-a/zone-1}
-  name-empty: {at: 2d, for: 157min, down: table}
-  file-too-large: {at: 3d, for: 190min, bad_version: rules-1}
-  provider-lies: {at: 4d, for: 80min, lying: nodes/main, towards: verifiers}
+  hall-dark: {title: The engine's zone goes dark, at: 1d, for: 481min, down: cloud-a/zone-1}
+  name-empty: {title: A database loses its DNS name, at: 2d, for: 157min, down: table}
+  file-too-large: {title: A bad file stops the proxy network, at: 3d, for: 190min, bad_version: rules-1}
+  provider-lies: {title: An RPC provider lies to the bridge, at: 4d, for: 80min, lying: nodes/main, towards: verifiers}
   forged-message:
     at: 97h
     robbed: bridge
     how: {withdrawals: [{amount: 292MUSD}, {after: 51min, amount: 100MUSD}]}
-  phished: {at: 5d, lying: [signers/one, signers/two]}
+  phished: {title: Two signers are phished, at: 5d, lying: [signers/one, signers/two]}
   drained: {at: 121h, robbed: treasury, how: {withdrawals: [{parts: 31, over: 11min}]}}
-  cut-off: {at: 6d, for: 2h, cut_off: cloud-a/zone-1}
-  cloud-dark: {at: 7d, for: 3h, down: cloud-a}
+  cut-off: {title: The engine's zone is cut off, at: 6d, for: 2h, cut_off: cloud-a/zone-1}
+  cloud-dark: {title: The whole cloud fails, at: 7d, for: 3h, down: cloud-a}
 
 teams:
   bridge-team: # 46 min from the release to the pause (A)
@@ -106,10 +107,12 @@ expect:
 
 variants:
   three-zones: # five engine nodes in three zones of one cloud
+    title: an engine in three zones
     components: {engine: {in: cloud-a}}
     expect: {trade: {is: 8h..9h30min, falsified_by: [faults.cloud-dark=null]}}
 
   multi-cloud: # engine nodes in three clouds, and a second front end with a table of its own
+    title: several clouds
     components:
       engine:
         in: &three-clouds [cloud-a/zone-1, cloud-b/zone-1, cloud-c/zone-1, cloud-a/zone-2, cloud-b/zone-2]
@@ -121,6 +124,7 @@ variants:
       trade: {is: 3h..4h, falsified_by: [faults.file-too-large=null, components.api.one_of=front]}
 
   standby: # a copy in another cloud, five seconds behind, takes over by itself; people fail back after an hour
+    title: a standby in another cloud
     components:
       engine:
         standby: {in: cloud-b/zone-1, behind: 5s}
@@ -139,6 +143,7 @@ variants:
         falsified_by: [components.engine.standby.fenced=false]
 
   standby-unfenced: # the same, but nobody switches the old engine off when it is only cut off
+    title: a standby without fencing
     components: {engine: {standby: {in: cloud-b/zone-1, behind: 5s, fenced: false}, price: *warm}}
     teams: *fail-back
     expect:
@@ -151,11 +156,13 @@ variants:
         falsified_by: [components.engine.standby.fenced=true, faults.cut-off=null]
 
   standby-never-tried: # it is there and paid for, but its copy does not start
+    title: a standby that does not start
     components: {engine: {standby: {in: cloud-b/zone-1, behind: 5s}, price: *warm}}
     faults: {copy-damaged: {at: 12h, down: engine/standby}}
     expect: {trade: {falsified_by: [faults.copy-damaged=null]}}
 
   two-clouds: # three engine nodes in one cloud, two in the other: one too many in the first
+    title: two clouds
     components:
       engine: {in: [cloud-a/zone-1, cloud-b/zone-1, cloud-a/zone-2, cloud-b/zone-2, cloud-a/zone-3]}
       table-b: {in: cloud-b, replicas: 6}
@@ -164,12 +171,14 @@ variants:
     expect: {trade: {is: 6h..7h, falsified_by: [faults.cloud-dark=null]}}
 
   core-on-premises: # engine and data in three halls of our own; the front end stays in the cloud
+    title: the engine in three own halls
     components:
       engine: {in: own}
       front: {needs: engine}
     expect: {trade: {is: 6h..7h, falsified_by: [faults.cloud-dark=null]}}
 
   several-proxy-networks: # health checks move the name to the other one
+    title: a second proxy network
     components:
       proxy-2: {type: external, replicas: 10, capacity: 200/s, takes: 1ms, timeout: 5s, needs: [rules-2, api]}
       rules-2: {type: config}
@@ -177,36 +186,54 @@ variants:
     expect: {trade: {is: 15h..17h, falsified_by: [components.www.one_of=proxy-1]}}
 
   distributed-front-end: # pages from thirty slower hosts in four clouds and halls; what they call stays where it was
+    title: a distributed front end
     components:
-      hosts:
+      hosts: &hosts
         in: [cloud-a, cloud-b, cloud-c, own]
         replicas: 30
         capacity: 50/s
         takes: 100ms
         timeout: 5s
         needs: api
+        price: *active
       www: {one_of: hosts}
     expect: {trade: {is: 15h..17h, falsified_by: ["components.hosts.needs=[rules-1, api]"]}}
 
   many-providers: # two of three providers must agree
-    components: {nodes: {members: [main, second, third], quorum: 2}}
+    title: three RPC providers
+    components:
+      nodes: &three-providers
+        members: [main, second, third]
+        quorum: 2
+        price: {per_year: 24kUSD, grade: G, source: "two more providers at 1,000 USD a month"}
     expect: {bridge: {is: 0USD, falsified_by: ["faults.provider-lies.lying=[nodes/main, nodes/second]"]}}
 
   verified-bridge: # a second verifier that asks others
+    title: several verifiers
     components:
-      other-nodes: {members: [elsewhere], quorum: 1}
+      other-nodes:
+        members: [elsewhere]
+        quorum: 1
+        price: {per_year: 54kUSD, grade: G, source: "one more active workload, and its provider"}
       verifiers: {members: {second: {needs: other-nodes}}, quorum: 2}
     expect: {bridge: {is: 0USD, falsified_by: [components.verifiers.quorum=1]}}
 
   strict-multisig: # four of seven
-    components: {signers: {members: [one, two, three, four, five, six, seven], quorum: 4}}
+    title: a stricter multisig
+    components:
+      signers:
+        members: [one, two, three, four, five, six, seven]
+        quorum: 4
+        price: {per_year: 20kUSD, grade: G, source: "the time and devices of two more signers"}
     expect: {treasury: {is: 0USD, falsified_by: [components.signers.quorum=2]}}
 
   timelock-and-guardian: # still two of five, but a day to see and cancel proposals; honest ones wait as long
+    title: a timelock
     components: {signers: {timelock: 24h}}
     expect: {treasury: {is: 0USD, falsified_by: [teams.treasury-team=null, components.signers.timelock=1h]}}
 
   withdrawal-limits: # a fifth of the treasury a day, for everybody, and nobody can lift it
+    title: withdrawal limits
     components: {treasury: {funds: {limits: {per_window: {amount: 62MUSD, window: 24h}}}}}
     expect:
       treasury: {is: ..62MUSD, falsified_by: [components.treasury.funds.limits.lifted_in=20s]}
@@ -218,6 +245,7 @@ variants:
         falsified_by: [components.treasury.funds.honest.large=null]
 
   outflow-breaker: # pauses when 5 % leaves within a minute; people look for an hour and open it again
+    title: a pause after large withdrawals
     components: {treasury: {funds: {breaker: {share: 5%, window: 1min}}}}
     teams:
       breaker-team:
@@ -234,12 +262,16 @@ variants:
         falsified_by: [components.treasury.funds.honest=null]
 
   own-wallets: # 14 % keep their own keys (B: 11 to 15 % of the supply is not on exchanges), and use them
+    title: users' own wallets
+    components: {blockchain: {price: {per_year: 0USD, grade: D, source: "users keep the keys themselves"}}}
     users: {traders: {elsewhere: {capability: use-own-wallet, share: 14%}}}
 
   own-wallets-taught: # twice as many (G)
+    title: twice as many own wallets
     users: {traders: {elsewhere: {capability: use-own-wallet, share: 28%}}}
 
   all-of-them:
+    title: the strongest remedies together
     components:
       engine: {in: *three-clouds}
       table-b: {in: cloud-b, replicas: 6}
@@ -258,3 +290,49 @@ variants:
       # Two remedies protect each of these, so no single change undoes them.
       bridge: {is: 0USD, basis: calibrated, falsified_by: null}
       treasury: {is: 0USD, basis: calibrated, falsified_by: null}
+
+  flaw-in-the-code: # an eighth bad day, in a week without the others
+    title: a flaw in the bridge's code
+    faults:
+      hall-dark: null
+      name-empty: null
+      file-too-large: null
+      provider-lies: null
+      forged-message: null
+      phished: null
+      drained: null
+      cut-off: null
+      cloud-dark: null
+      flaw: {title: Attackers find a flaw in the code, at: 0s, robbed: bridge, by: 100MUSD, how: {found_in: 7d}} # G
+    expect:
+      trade: null
+      treasury: null
+      bridge: {is: 100MUSD, basis: given, grade: G, source: "what the flaw puts at risk", falsified_by: null}
+
+switches:
+  clouds: {variant: multi-cloud, about: "The engine runs in three clouds, and the front end in two."}
+  hall:
+    title: an own hall
+    about: It holds a standby of the engine and a part of the front end. The price omits the building.
+    change:
+      components:
+        engine: {standby: {in: own/hall-1, behind: 5s}}
+        front: {in: [cloud-a, own/hall-1], replicas: 12}
+        table-own: {in: own/hall-1, replicas: 3, price: *active}
+        table: {one_of: [table-a, table-own]}
+      teams: *fail-back
+  distributed:
+    title: distributed front ends and RPC
+    about: Thirty slower hosts serve the pages, and two of three RPC providers must agree.
+    change: {components: {hosts: *hosts, www: {one_of: hosts}, nodes: *three-providers}}
+  multisig: {variant: strict-multisig, about: "Four of seven must sign, instead of two of five."}
+  verifiers: {variant: verified-bridge, about: "A second verifier must agree, and asks another provider."}
+  bounty:
+    title: a bug bounty
+    about: It pays a tenth of the funds at risk for each report. White hats are not always first.
+    change:
+      components:
+        bridge: # as in the scenario `bounty`, white hats are three times as fast as attackers (G)
+          funds: {bounty: {share: 10%, found_in: 56h, fixed_in: 1d}}
+          price: {per_year: 30kUSD, grade: G, source: "running the programme, without its payouts"}
+  wallets: {variant: own-wallets, about: "14 % of the users keep their own keys, and trade without the exchange."}

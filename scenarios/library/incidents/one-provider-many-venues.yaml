@@ -21,16 +21,17 @@ horizon: 3h
 places: [cloud-a/east, cloud-a/west, cloud-b, own-halls]
 
 types:
-  service: {replicas: 4, capacity: 100/s, startup: 2min} # G: a venue
+  service: &servers {replicas: 4, capacity: 100/s, startup: 2min} # G
+  venue: *servers
 
 components:
-  cdn-one: {type: external}
+  cdn-one: {type: external, title: the largest CDN}
   cdn-two: {type: external}
   cdn-three: {type: external}
-  dns-one: {type: external}
+  dns-one: {type: external, title: the larger DNS provider}
   dns-two: {type: external}
-  rpc-one: {in: cloud-a/east, software: geth}
-  rpc-two: {in: cloud-b, software: geth}
+  rpc-one: {type: external, in: cloud-a/east, software: geth, startup: 2min, title: the first RPC provider}
+  rpc-two: {type: external, in: cloud-b, software: geth, startup: 2min, title: the second RPC provider}
   # Where venues could add a second provider.
   web-one: {one_of: cdn-one}
   names-one: {one_of: dns-one}
@@ -38,26 +39,26 @@ components:
   nodes-two: {members: [rpc-two], quorum: 1}
   nodes-rest: {members: [own: {software: reth}, friend: {software: geth}], quorum: 1}
 
-  stock-broker: {in: cloud-a/east, needs: [web-one, names-one]}
-  currency-desk: {in: own-halls, needs: [cdn-two, dns-two]}
-  futures-exchange: {in: own-halls, needs: [cdn-three, dns-two]}
-  bond-platform: {in: cloud-b, needs: [web-one, names-one]}
-  crypto-exchange: {in: cloud-a/east, needs: [web-one, names-one]}
-  crypto-broker: {in: cloud-a/west, needs: [web-one, names-one]}
-  fund-shares: {in: cloud-b, needs: [web-one, dns-two]}
-  card-payments: {in: own-halls, needs: [cdn-two, names-one]}
-  bank-transfers: {in: own-halls, needs: [cdn-three, dns-two]}
-  stablecoin: {in: cloud-a/east, needs: [web-one, names-one, nodes-two]}
-  lending-pool: {in: cloud-a/west, needs: [web-one, names-one, nodes-one, stablecoin]}
-  token-swap: {in: cloud-b, needs: [web-one, names-one, nodes-one]}
-  prediction-market: {in: cloud-a/west, needs: [web-one, names-one, nodes-two, stablecoin]}
-  tokenised-bonds: {in: cloud-b, needs: [web-one, dns-two, nodes-two]}
-  tokenised-gold: {in: cloud-a/west, needs: [web-one, dns-two, nodes-rest]}
-  collectibles: {in: cloud-a/east, needs: [web-one, names-one, nodes-one]}
-  bridge: {in: cloud-b, needs: [web-one, dns-two, nodes-rest]}
-  custody: {in: cloud-a/west, needs: [web-one, names-one, nodes-rest]}
-  wallet: {in: cloud-a/west, needs: [web-one, names-one, nodes-two]}
-  tax-reports: {in: cloud-b, needs: [web-one, dns-two, nodes-rest]}
+  stock-broker: {type: venue, in: cloud-a/east, needs: [web-one, names-one]}
+  currency-desk: {type: venue, in: own-halls, needs: [cdn-two, dns-two]}
+  futures-exchange: {type: venue, in: own-halls, needs: [cdn-three, dns-two]}
+  bond-platform: {type: venue, in: cloud-b, needs: [web-one, names-one]}
+  crypto-exchange: {type: venue, in: cloud-a/east, needs: [web-one, names-one]}
+  crypto-broker: {type: venue, in: cloud-a/west, needs: [web-one, names-one]}
+  fund-shares: {type: venue, in: cloud-b, needs: [web-one, dns-two]}
+  card-payments: {type: venue, in: own-halls, needs: [cdn-two, names-one]}
+  bank-transfers: {type: venue, in: own-halls, needs: [cdn-three, dns-two]}
+  stablecoin: {type: venue, in: cloud-a/east, needs: [web-one, names-one, nodes-two], title: the stablecoin}
+  lending-pool: {type: venue, in: cloud-a/west, needs: [web-one, names-one, nodes-one, stablecoin]}
+  token-swap: {type: venue, in: cloud-b, needs: [web-one, names-one, nodes-one]}
+  prediction-market: {type: venue, in: cloud-a/west, needs: [web-one, names-one, nodes-two, stablecoin]}
+  tokenised-bonds: {type: venue, in: cloud-b, needs: [web-one, dns-two, nodes-two]}
+  tokenised-gold: {type: venue, in: cloud-a/west, needs: [web-one, dns-two, nodes-rest]}
+  collectibles: {type: venue, in: cloud-a/east, needs: [web-one, names-one, nodes-one]}
+  bridge: {type: venue, in: cloud-b, needs: [web-one, dns-two, nodes-rest]}
+  custody: {type: venue, in: cloud-a/west, needs: [web-one, names-one, nodes-rest]}
+  wallet: {type: venue, in: cloud-a/west, needs: [web-one, names-one, nodes-two]}
+  tax-reports: {type: venue, in: cloud-b, needs: [web-one, dns-two, nodes-rest]}
 
   market: # works while two in three venues do
     members:
@@ -69,12 +70,30 @@ components:
 
 capabilities:
   use-market: {title: the market, needs: market}
+  use-stock-broker: {title: the stock broker, needs: stock-broker}
+  use-currency-desk: {title: the currency desk, needs: currency-desk}
+  use-futures-exchange: {title: the futures exchange, needs: futures-exchange}
+  use-bond-platform: {title: the bond platform, needs: bond-platform}
   use-crypto-exchange: {title: the crypto exchange, needs: crypto-exchange}
+  use-crypto-broker: {title: the crypto broker, needs: crypto-broker}
+  use-fund-shares: {title: the fund platform, needs: fund-shares}
+  use-card-payments: {title: the card processor, needs: card-payments}
+  use-bank-transfers: {title: the transfer service, needs: bank-transfers}
+  use-stablecoin: {title: the stablecoin, needs: stablecoin}
+  use-lending-pool: {title: the lending pool, needs: lending-pool}
   use-token-swap: {title: the token swap, needs: token-swap}
+  use-prediction-market: {title: the prediction market, needs: prediction-market}
+  use-tokenised-bonds: {title: the bond token, needs: tokenised-bonds}
+  use-tokenised-gold: {title: the gold token, needs: tokenised-gold}
+  use-collectibles: {title: the collectibles market, needs: collectibles}
+  use-bridge: {title: the bridge, needs: bridge}
+  use-custody: {title: the custodian, needs: custody}
+  use-wallet: {title: the wallet, needs: wallet}
+  use-tax-reports: {title: the tax service, needs: tax-reports}
 
 faults:
   bad-hour:
-    title: A provider that many venues share fails
+    title: One cloud region fails
     at: 1h
     for: 1h
     down: cloud-a/east
@@ -110,17 +129,26 @@ expect:
 
 variants:
   front-end-hour: # the network that most front ends use fails
-    title: a failure of the network of front ends
-    faults: {bad-hour: {down: cdn-one}}
+    title: a failure of the largest CDN
+    faults: &cdn-fails {bad-hour: {title: The largest CDN fails, down: cdn-one}}
     expect:
       an-hour-for-those-who-run-there: null
       and-for-those-who-do-not: null
       market-at-large: {falsified_by: &other-cdn [components.web-one.one_of=cdn-two]}
       venues-left: {is: 20%, falsified_by: *other-cdn}
 
+  cloud-hour: # both regions fail
+    title: a failure of the whole cloud
+    faults: {bad-hour: {title: The whole cloud fails, down: cloud-a}}
+    expect:
+      an-hour-for-those-who-run-there: null
+      and-for-those-who-do-not: null
+      market-at-large: null
+      venues-left: {is: 45%, source: "ten run there, and one has its nodes there", falsified_by: [components.rpc-one.in=cloud-b]}
+
   names-hour: # the larger DNS provider fails
     title: a failure of the DNS provider
-    faults: {bad-hour: {down: dns-one}}
+    faults: {bad-hour: {title: The larger DNS provider fails, down: dns-one}}
     expect:
       an-hour-for-those-who-run-there: null
       and-for-those-who-do-not: null
@@ -129,7 +157,7 @@ variants:
 
   node-software-hour: # a bug in the software that most providers of nodes run
     title: a bug in the software of nodes
-    faults: {bad-hour: {down: geth}}
+    faults: {bad-hour: {title: A bug stops the usual node software, down: geth}}
     expect:
       an-hour-for-those-who-run-there: null
       and-for-those-who-do-not: {source: "its nodes run the software", falsified_by: [components.rpc-one.software=besu]}
@@ -139,9 +167,9 @@ variants:
         falsified_by: [components.nodes-rest.quorum=2, components.rpc-two.software=besu]
 
   second-front-end: # in the hour of the front ends: the cheapest remedy
-    title: a second network of front ends, when the first fails
-    faults: {bad-hour: {down: cdn-one}}
-    components: {web-one: {one_of: [cdn-one, cdn-two]}}
+    title: a second CDN, when the first fails
+    faults: *cdn-fails
+    components: &two-cdns {web-one: {one_of: [cdn-one, cdn-two]}}
     expect:
       an-hour-for-those-who-run-there: null
       and-for-those-who-do-not: null
@@ -149,12 +177,48 @@ variants:
       market-at-large: {is: ..1min, falsified_by: [components.web-one.one_of=cdn-one]} # until health checks notice
 
   second-node-provider: # in the region's hour: the token swap is safe, but not those who settle in the stablecoin
-    title: a second provider of nodes
-    components: {nodes-one: {members: [rpc-one, rpc-two]}}
+    title: a second RPC provider
+    components: {nodes-one: {members: {rpc-two: {}}}}
     expect:
       and-for-those-who-do-not: null
       market-at-large: null
       venues-left: {is: 70%, falsified_by: [components.nodes-one.quorum=2]}
+
+  independent-nodes: # in the region's hour it gains no more; it helps when the software of nodes fails
+    title: independent RPC providers
+    components:
+      rpc-three: {type: external, in: own-halls, software: reth, startup: 2min}
+      nodes-one: {members: {rpc-three: {}}}
+      nodes-two: {members: {rpc-three: {}}}
+    expect:
+      and-for-those-who-do-not: null
+      market-at-large: null
+      venues-left: {is: 70%, falsified_by: [components.rpc-three.in=cloud-a/east]}
+
+  second-cloud: # each venue of cloud-a keeps a copy in cloud-b, which takes over by itself
+    title: a second cloud
+    components:
+      stock-broker: &copy {standby: {in: cloud-b, takes: 10s}} # G
+      crypto-exchange: *copy
+      crypto-broker: *copy
+      stablecoin: *copy
+      lending-pool: *copy
+      prediction-market: *copy
+      tokenised-gold: *copy
+      collectibles: *copy
+      custody: *copy
+      wallet: *copy
+    expect:
+      an-hour-for-those-who-run-there: null
+      and-for-those-who-do-not: null
+      market-at-large: null
+      venues-left: null
+      saved-by-the-copy:
+        outage: use-crypto-exchange
+        is: ..1min
+        grade: D
+        source: "the time to take over"
+        falsified_by: [components.crypto-exchange.standby.automatic=false]
 
   second-region: # in the region's hour: those who run there run in the next one, too
     title: a second region
@@ -172,5 +236,12 @@ variants:
         falsified_by: [components.rpc-one.in=cloud-b]
 
 switches:
-  nodes: {variant: second-node-provider, about: It does not help those who settle in the stablecoin.}
+  cdn: {title: a second CDN, about: For the venues behind the largest one., change: {components: *two-cdns}}
+  cloud: {variant: second-cloud, about: Each venue in the failed cloud has a standby in another.}
   region: {variant: second-region, about: For the venues that run in the failed one.}
+  nodes:
+    variant: second-node-provider
+    about: >-
+      It runs the same software as the first. And most venues that stop run in the failed region themselves, or settle
+      in a stablecoin that does.
+  independent: {variant: independent-nodes, about: "One more, with other software and in no cloud."}

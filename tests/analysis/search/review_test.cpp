@@ -152,7 +152,7 @@ TEST(Review, RanksTheCauseOfEachIncidentAmongTheFirstThree) {
       {"drift-multisig-2026", "theft:council"},
       {"dynamodb-dns-2025", "component:dynamodb"},
       {"kelp-bridge-2026", "theft:verifiers"},
-      {"one-provider-many-venues", "place:cloud-a/east"}};
+      {"one-provider-many-venues", "component:cdn-one"}};
   for (const auto& [incident, cause] : causes) {
     v1::Scenario design =
         load_scenario(source_path("scenarios/library/incidents/") + incident + ".yaml").scenario;
