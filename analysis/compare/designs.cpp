@@ -149,6 +149,28 @@ void clear_overridden_fields(const v1::RunRecord& record, const std::string& nam
   }
 }
 
+// A design that adds a provider or a copy may aim the same fault at it. Then this gives `fault` the
+// targets that it had before.
+void undo_new_targets(const v1::Scenario& design, const v1::Scenario& baseline,
+                      const v1::Fault& before, v1::Fault& fault) {
+  if (fault.state_case() != before.state_case() || fault.state_case() == v1::Fault::STATE_NOT_SET)
+    return;
+  const auto* state = v1::Fault::descriptor()->FindFieldByNumber(fault.state_case());
+  v1::Names old;
+  v1::Names now;
+  old.CopyFrom(v1::Fault::GetReflection()->GetMessage(before, state));
+  now.CopyFrom(v1::Fault::GetReflection()->GetMessage(fault, state));
+  const auto is_new = [&](const std::string& target) {
+    const std::string component = target.substr(0, target.find('/'));
+    return design.components().contains(component) && !baseline.components().contains(component);
+  };
+  const auto is_new_or_kept = [&](const std::string& target) {
+    return is_new(target) || std::ranges::count(old.of(), target) > 0;
+  };
+  if (std::ranges::any_of(now.of(), is_new) && std::ranges::all_of(now.of(), is_new_or_kept))
+    v1::Fault::GetReflection()->MutableMessage(&fault, state)->CopyFrom(old);
+}
+
 }  // namespace
 
 bool has_same_faults(const AssessedRun& run, const AssessedRun& baseline) {
@@ -159,6 +181,7 @@ bool has_same_faults(const AssessedRun& run, const AssessedRun& baseline) {
     if (entry.second.has_every() && !happens) return true;
     if (!known.contains(name)) return false;
     std::array faults = {entry.second, known.at(name)};
+    undo_new_targets(run.record->design(), baseline.record->design(), faults[1], faults[0]);
     for (v1::Fault& fault : faults) {
       clear_overridden_fields(*run.record, name, fault);
       clear_overridden_fields(*baseline.record, name, fault);

@@ -15,7 +15,7 @@ struct AssessedRun {
 };
 
 // Whether it adds no fault to those of the baseline, and alters none. A recurring fault counts only
-// if it happens.
+// if it happens. Aiming a fault at a component that the design adds does not alter it.
 bool has_same_faults(const AssessedRun& run, const AssessedRun& baseline);
 
 // `runs` is not empty, and begins with the baseline.

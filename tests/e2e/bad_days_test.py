@@ -48,7 +48,8 @@ def best_on(report: Any) -> str:
 
 class OtherFaults(Pages):
     def test_are_not_offered_as_a_help(self) -> None:
-        self.scenario(**NEWS, variants={"two": TWO_NETWORKS, "names": NAMES_FAIL, "both": TWO_NETWORKS | NAMES_FAIL | {"title": "both"}})
+        self.scenario(**NEWS, variants={"two": TWO_NETWORKS, "names": NAMES_FAIL,
+                                        "both": TWO_NETWORKS | NAMES_FAIL | {"title": "both"}})
         helps, others = self.prose("compare", "shop.yaml", "--story").split("With other faults:")
         self.assertRegex(helps, "What would help.* a second network")
         self.assertNotRegex(helps, "DNS|both")
@@ -57,6 +58,11 @@ class OtherFaults(Pages):
     def test_alone_they_raise_no_question(self) -> None:
         self.scenario(**NEWS, variants={"names": NAMES_FAIL})
         self.assertNotIn("help", self.output("compare", "shop.yaml", "--story"))
+
+    def test_a_fault_may_follow_a_provider_that_the_design_adds(self) -> None:
+        providers = {"cdn": {"one_of": ["one", "two"]}, "one": {"type": "external"}, "two": {"type": "external"}}
+        self.scenario(**NEWS, variants={"split": {"components": providers, "faults": {"bad-hour": {"down": "one"}}}})
+        self.assertFalse(self.data("compare", "shop.yaml", "--story")["designs"][1]["has_other_faults"])
 
     def test_a_switch_gains_nothing_by_a_shorter_fault(self) -> None:
         self.scenario(**NEWS, incident=True, switches={"short": {"change": {"faults": {"bad-hour": {"for": "5min"}}}}})
@@ -77,15 +83,19 @@ class Days(Pages):
             "two": {"change": TWO_NETWORKS}, "slow": {"change": {"components": {"dns": {"startup": "1h", "price": "5kUSD"}}}}})
         report = self.page("shop.yaml")
         story, = report["stories"]
-        self.assertEqual({day: cell["effect"] for day, cell in cells_of(story, "two").items()}, {"The CDN fails": HELPS, "DNS fails": NONE})
+        self.assertEqual({day: cell["effect"] for day, cell in cells_of(story, "two").items()},
+                         {"The CDN fails": HELPS, "DNS fails": NONE})
         self.assertEqual([cell["effect"] for cell in cells_of(story, "slow").values()], [NONE, HARMS])
-        self.assertEqual([row["price_text"] for row in story["rows"]], ["", "no price stated", "5,000 USD a year", "5,000 USD a year"])
+        self.assertEqual([row["price_text"] for row in story["rows"]],
+                         ["", "no price stated", "5,000 USD a year", "5,000 USD a year"])
         self.assertTrue(report["searches"], "a few switches do not replace the review")
-        self.assertIn("DNS fails: reading is down for 2 h. With slow, reading is down for 3 h.", self.prose("compare", "shop.yaml", "--story"))
+        self.assertIn("DNS fails: reading is down for 2 h. With slow, reading is down for 3 h.",
+                      self.prose("compare", "shop.yaml", "--story"))
 
     def test_days_that_a_team_ties_together_stay_one(self) -> None:
         team = {"watches": {"down": "read"}, "runbook": {"fix": {"takes": "10min", "repair": "no-names"}}}
-        self.scenario(**NEWS | {"faults": TWO_DAYS}, teams={"ops": team}, switches={name: {"change": TWO_NETWORKS} for name in "abcdefg"})
+        self.scenario(**NEWS | {"faults": TWO_DAYS}, teams={"ops": team},
+                      switches={name: {"change": TWO_NETWORKS} for name in "abcdefg"})
         story, = self.page("shop.yaml")["stories"]
         self.assertEqual(([day["title"] for day in story["days"]], story["combinations"]), (["As written"], []))
 
@@ -116,7 +126,8 @@ class Library(Pages):
         ranked = [report["runs"][one["run"]]["variant"] for one in report["comparisons"][0]["ranking"]]
         self.assertLess(ranked.index(""), ranked.index("front-end-hour"), "the CDN does more harm than the region")
         self.assertIn(f"Least harm: {best_on(report)}.", self.output("compare", "many-venues"))
-        told = {one["variant"]: one["amount"] for one in self.data("compare", "many-venues", "--story")["designs"] if not one["has_other_faults"]}
+        designs = self.data("compare", "many-venues", "--story")["designs"]
+        told = {one["variant"]: one["amount"] for one in designs if not one["has_other_faults"]}
         self.assertEqual(told[best_on(report)], min(told.values()))
 
     def test_exchange_shows_which_remedy_helps_on_which_day(self) -> None:
