@@ -5,12 +5,14 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <optional>
 #include <set>
 #include <tuple>
 #include <utility>
 
 #include "analysis/concentration/providers.h"
 #include "analysis/concentration/systems.h"
+#include "analysis/findings/census.h"
 #include "analysis/outcomes/outcome_judge.h"
 #include "analysis/repeat/named_failures.h"
 #include "analysis/search/trials.h"
@@ -29,9 +31,10 @@ using NameSet = std::set<std::string>;
 std::vector<std::vector<std::string>> systems_in(const v1::Scenario& design, SystemUnit unit) {
   const std::vector<std::string> all = sorted_names(design.capabilities());
   if (unit == SystemUnit::design) return {all};
+  const std::optional<findings::Census> census = findings::Census::of(design);
   std::vector<std::vector<std::string>> systems;
   for (const std::string& name : all) {
-    if (!only_counts_others(design, name)) systems.push_back({name});
+    if (!census || census->whole != name) systems.push_back({name});
   }
   return systems;
 }
@@ -174,6 +177,9 @@ void add_providers(const std::deque<Subject>& subjects, v1::Concentration& resul
     reach.set_name(key.name);
     reach.set_kind(kind);
     for (const Subject& subject : subjects) {
+      if (kind == provider_kinds::kVendor && reach.title().empty() &&
+          subject.vendors.contains(key.name))
+        reach.set_title(subject.input.design.components().at(key.name).title());
       for (std::size_t system = 0; system < subject.capabilities.size(); ++system) {
         Effect& effect = *reach.add_effects() = effect_on(subject, system, key);
         effect.set_system(result.systems(reach.effects_size() - 1).name());
@@ -212,9 +218,8 @@ ConcentrationGaps gaps_of(const std::deque<Subject>& subjects, SystemUnit unit) 
       });
       if (is_needed) (is_bare(spec) ? gaps.bare_vendors : placed).insert(vendor);
     }
-    for (const auto& [name, capability] : design.capabilities()) {
-      if (gaps.counts_capabilities && only_counts_others(design, name)) gaps.summaries.insert(name);
-    }
+    if (const auto census = findings::Census::of(design); census && gaps.counts_capabilities)
+      gaps.summaries.insert(census->whole);
     const auto is_unread = [](const auto& one) { return one.second.topic() == v1::TOPIC_UNREAD; };
     if (std::ranges::any_of(design.assumptions(), is_unread))
       gaps.partly_read.insert(subject.input.source);
@@ -229,12 +234,6 @@ ConcentrationGaps gaps_of(const std::deque<Subject>& subjects, SystemUnit unit) 
 }
 
 }  // namespace
-
-bool is_market(const v1::Scenario& design) {
-  return std::ranges::any_of(design.capabilities(), [&](const auto& one) {
-    return only_counts_others(design, one.first);
-  });
-}
 
 Result<v1::Concentration> concentration_of(const std::vector<SourcedDesign>& designs,
                                            SystemUnit unit, const SearchOptions& options,

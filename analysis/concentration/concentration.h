@@ -22,9 +22,6 @@ struct SourcedDesign {
 
 enum class SystemUnit : std::uint8_t { capability, design };
 
-// One of its capabilities counts the others, so each of those is a system of its own.
-bool is_market(const v1::Scenario& design);
-
 // `on_design` gets the number of designs that are done. Errors, with the source: a design has no
 // capabilities, or those of a search. Not thread-safe.
 Result<v1::Concentration> concentration_of(const std::vector<SourcedDesign>& designs,

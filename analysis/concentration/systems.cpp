@@ -56,18 +56,6 @@ std::set<std::string> down_in(const v1::SearchRun& run) {
   return down;
 }
 
-bool only_counts_others(const v1::Scenario& design, const std::string& capability) {
-  const auto is_entry = [&](const v1::Party& member) {
-    return std::ranges::any_of(design.capabilities(), [&](const auto& other) {
-      return std::ranges::count(other.second.needs(), member.name(), &v1::Need::name) > 0;
-    });
-  };
-  return std::ranges::all_of(design.capabilities().at(capability).needs(), [&](const auto& need) {
-    const auto& members = design.components().at(need.name()).members();
-    return members.size() > 1 && std::ranges::all_of(members, is_entry);
-  });
-}
-
 DesignSystems::DesignSystems(const v1::Scenario& design,
                              const std::vector<std::vector<std::string>>& systems)
     : design_(design), vendors_(vendors_of(design)) {

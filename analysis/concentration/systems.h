@@ -12,10 +12,6 @@
 
 namespace chokepoint::sim {
 
-// It needs only a group whose members are what other capabilities need, as a market needs its
-// venues. To count it would count them twice.
-bool only_counts_others(const v1::Scenario& design, const std::string& capability);
-
 // Keeps a reference to the design.
 class DesignSystems {
  public:

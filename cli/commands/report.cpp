@@ -10,6 +10,7 @@
 
 #include "analysis/bands/run_bands.h"
 #include "analysis/compare/story.h"
+#include "analysis/findings/census.h"
 #include "analysis/luck/draws.h"
 #include "analysis/luck/luck.h"
 #include "analysis/outages/replay.h"
@@ -100,7 +101,7 @@ void add_replays(const ScenarioSource& source, const v1::RunRecord& run, v1::Rep
 void add_concentration_of_market(const ScenarioSource& source, const ReportArguments& arguments,
                                  v1::Report& report, const Io& io) {
   const v1::Scenario design = source.load({}).scenario;
-  if (!sim::is_market(design)) return;
+  if (!findings::Census::of(design)) return;
   if (auto result = concentration_of_design(design, source.name(), arguments.seed, io)) {
     *report.add_concentrations() = *std::move(result);
   } else {

@@ -24,12 +24,21 @@ function mark_of({ effect, through }: ProviderEffect): Mark {
   return effect === 'EFFECT_UNKNOWN' ? MARKS.unknown : MARKS.silent;
 }
 
+function Legend({ providers }: { providers: ProviderReach[] }) {
+  const used = Object.values(MARKS).filter((mark) => providers.some(({ effects }) => effects.some((one) => mark_of(one) === mark)));
+  return (
+    <p class="concentration-legend">
+      {used.map(([style, sign, meaning]) => <span key={style}><i class={style} aria-hidden="true">{sign}</i> {meaning}</span>)}
+    </p>
+  );
+}
+
 function Ranking({ providers, systems }: { providers: ProviderReach[]; systems: number }) {
   return (
     <ol class="concentration-ranking">
-      {providers.map(({ name, kind, stops, how, effects }) => (
+      {providers.map(({ name, kind, title, stops, how, effects }) => (
         <li key={`${kind} ${name}`}>
-          <span><b>{name}</b> <small class="soft">{kind}</small></span>
+          <span><b>{name}</b> <small class="soft">{title || kind}</small></span>
           <span class="concentration-bar" aria-hidden="true">
             {Object.values(MARKS).flatMap((mark) => effects.filter((one) => mark_of(one) === mark).map((one) => <i key={one.system} class={mark[0]} />))}
           </span>
@@ -44,13 +53,10 @@ function Ranking({ providers, systems }: { providers: ProviderReach[]; systems: 
 function Matrix({ result, providers }: { result: Result; providers: ProviderReach[] }) {
   const [chosen, choose] = useState<[ProviderReach, number]>();
   const effect = chosen && chosen[0].effects[chosen[1]];
-  const used = Object.values(MARKS).filter((mark) => providers.some(({ effects }) => effects.some((one) => mark_of(one) === mark)));
   return (
-    <>
+    <div>
       <h3>Which provider stops which system</h3>
-      <p class="concentration-legend">
-        {used.map(([style, sign, meaning]) => <span key={style}><i class={style} aria-hidden="true">{sign}</i> {meaning}</span>)}
-      </p>
+      <p class="soft">Choose a cell to see what happens, and the command that repeats it.</p>
       <div class="concentration-matrix" role="region" aria-label="Systems and providers" tabIndex={0}>
         <table>
           <thead>
@@ -79,14 +85,14 @@ function Matrix({ result, providers }: { result: Result; providers: ProviderReac
         </table>
       </div>
       <p class="concentration-cell" aria-live="polite">
-        {chosen && effect ? (
+        {chosen && effect && (
           <>
             <b>{result.systems[chosen[1]].title}, if {chosen[0].name} fails:</b> {effect.text}
             {effect.command && <> To repeat it: <code>{effect.command}</code></>}
           </>
-        ) : 'Choose a cell to see what happens, and the command that repeats it.'}
+        )}
       </p>
-    </>
+    </div>
   );
 }
 
@@ -98,8 +104,9 @@ export function Concentration({ result, leads }: { result: Result; leads: boolea
   return (
     <section class="concentration">
       {leads && <p class="soft">Concentration of {result.title}, found by simulation</p>}
-      {leads ? <h1>{result.headline}</h1> : <h2>Which provider matters most? {result.headline}</h2>}
+      {leads ? <h1 class="title">{result.headline}</h1> : <h2>Which provider matters most? {result.headline}</h2>}
       {leads && <h2>How many systems stop if one provider fails</h2>}
+      <Legend providers={providers} />
       <Ranking providers={providers} systems={result.systems.length} />
       {hidden > 0 && <button type="button" class="fold" onClick={() => show_all(true)}>Show {hidden} more</button>}
       {providers.length > 0 && <Matrix result={result} providers={providers} />}
