@@ -30,14 +30,14 @@ endforeach()
 set_tests_properties(${lesson_tests} PROPERTIES LABELS "e2e;apt-python" TIMEOUT 300 ENVIRONMENT "${lesson_environment}")
 
 # The commands of these pages work, and print what the pages show.
-foreach(page IN ITEMS README.md docs/first-design.md docs/first-game-day.md docs/outages.md docs/search.md
+foreach(page IN ITEMS README.md docs/first-design.md docs/first-game-day.md docs/concentration.md docs/outages.md docs/search.md
                       agents/README.md docs/security.md
                       docs/import.md docs/cloud.md docs/trust.md)
   add_test(NAME Docs.ShowWhatTheirCommandsPrint.${page}
     COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/page_test.py ${PROJECT_BINARY_DIR}/bin ${page})
   set_tests_properties(Docs.ShowWhatTheirCommandsPrint.${page} PROPERTIES
     LABELS "e2e;root" TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
-  if(page MATCHES "^docs/(first-design|outages|search|import|cloud|trust).md")  # these start no agent
+  if(page MATCHES "^docs/(first-design|concentration|outages|search|import|cloud|trust).md")  # these start no agent
     set_tests_properties(Docs.ShowWhatTheirCommandsPrint.${page} PROPERTIES LABELS e2e)
     chokepoint_share_runs(Docs.ShowWhatTheirCommandsPrint.${page})
   endif()
