@@ -214,16 +214,9 @@ class Classifier {
     if (result.change_class() == v1::CHANGE_CLASS_IRRELEVANT) return result.clear_takes_away();
     result.set_text(is_cut_off ? "there are too many changes to try each alone"
                                : change.edits.front().owner().reason);
-    result.set_removes(!effect.removed.empty() || change.edits.front().after == nullptr);
-    if (!effect.removed.empty()) {
-      result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
-      // A part of fewer instances can get another name in the model, and is still there.
-      if (result.attribute() != "instances")
-        result.set_text("it removes " + abridged({effect.removed.begin(), effect.removed.end()}));
-    } else if (result.takes_away()) {
-      // The model does not know all that a rule or a route lets pass.
-      result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
-    }
+    result.set_removes(effect.removes || change.edits.front().after == nullptr);
+    // The model does not know all that a rule or a route lets pass.
+    if (effect.removes || result.takes_away()) result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
     for (const Edit& edit : change.edits) {
       if (edit.after != nullptr && replaces_store(*edit.after, edit.difference)) {
         result.set_change_class(v1::CHANGE_CLASS_BROKEN);
@@ -259,8 +252,9 @@ class Classifier {
     if (change.removes_part) result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
     const bool is_worse =
         std::ranges::any_of(result.protections(), &v1::ProtectionChange::is_worse);
-    if (!is_worse && (result.protections().empty() || result.removes() || result.takes_away()))
-      return;
+    if (result.protections().empty()) return;
+    if (!is_worse && (result.removes() || result.takes_away()))
+      return result.set_change_class(v1::CHANGE_CLASS_NOT_JUDGED);
     result.set_change_class(v1::CHANGE_CLASS_JUDGED);
     result.set_is_worse(is_worse);
     result.set_text(protections_text(result));

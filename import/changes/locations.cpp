@@ -134,11 +134,14 @@ std::optional<std::uint32_t> line_after_removed(std::uint32_t old_line, const Fi
 // The lines of code that the old file has less often, apart from a comment that accepts a risk.
 std::set<std::uint32_t> changed_lines(const FileVersions& file) {
   static const RE2 kEnd(R"(\s*(?:(?:#|//)\s*chokepoint:.*)?$)", RE2::Latin1);
+  static const RE2 kAlignment(R"((\S) +)", RE2::Latin1);
   const auto lines_of = [](const std::string& text) {
     std::vector<std::string> lines;
     std::istringstream stream(text);
-    for (std::string line; std::getline(stream, line); lines.push_back(line))
+    for (std::string line; std::getline(stream, line); lines.push_back(line)) {
       RE2::Replace(&line, kEnd, "");
+      RE2::GlobalReplace(&line, kAlignment, "\\1 ");
+    }
     return lines;
   };
   const std::vector<std::string> now = lines_of(file.now);
@@ -259,6 +262,11 @@ std::optional<Origin> EditLocator::changed_origin(const Change& change) {
   const Edit& edit = change.edits.front();
   for (const Line& line : change.new_lines) {
     if (!line.setting.empty() && is_changed(line.file, line.line)) return {{line.file, line.line}};
+  }
+  if (edit.after != nullptr) {
+    const auto own = edit.after->lines.find(edit.difference.place.to_string());
+    if (own != edit.after->lines.end() && is_changed(edit.after->origin.file, own->second))
+      return {{edit.after->origin.file, own->second}};
   }
   if (edit.after == nullptr) {
     const std::string file = name_in(after_, edit.before->origin.file, before_);

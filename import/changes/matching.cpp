@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "import/changes/listing.h"
 #include "import/changes/settings.h"
 #include "import/cloud/pattern.h"
 
@@ -29,12 +30,12 @@ void rename_addresses(Json& value, const std::map<std::string, std::string>& mov
   }
 }
 
-// Files that were not read have gone; otherwise they are read now.
-bool is_deleted(const Declaration& unread, const Revision& before, const Revision& after) {
+// Whether the other revision lacks these unread files. If not, it reads them.
+bool is_missing(const Declaration& unread, const Revision& own, const Revision& other) {
   if (unread.origin.file.empty()) return false;
-  const auto name = std::filesystem::path(unread.origin.file).lexically_proximate(before.folder);
+  const auto name = std::filesystem::path(unread.origin.file).lexically_proximate(own.folder);
   std::error_code ignored;
-  return !std::filesystem::exists(after.folder / name, ignored);
+  return !std::filesystem::exists(other.folder / name, ignored);
 }
 
 template <class Index>
@@ -84,14 +85,15 @@ Matching::Matching(const Revision& before, const Revision& after) {
     for (const Declaration* old : olds) {
       if (const Declaration* now = successor(*old)) {
         add_edits(*old, *now);
-      } else if (old->form != Form::unread || is_deleted(*old, before, after)) {
+      } else if (old->form != Form::unread || is_missing(*old, before, after)) {
         edits_.push_back({.before = old, .difference = {.before = &old->value}});
       }
     }
   }
   for (const auto& [key, news] : new_) {
     for (const Declaration* now : news) {
-      if (is_added(*now)) edits_.push_back({.after = now, .difference = {.after = &now->value}});
+      if (is_added(*now) && (now->type != kOtherUnitType || is_missing(*now, after, before)))
+        edits_.push_back({.after = now, .difference = {.after = &now->value}});
     }
   }
 }

@@ -13,8 +13,10 @@ namespace chokepoint::import::changes {
 
 Neighbours::Neighbours(const Revision& before, const Revision& after, const Matching& matching)
     : before_(before), after_(after), matching_(matching) {
-  for (const Declaration& one : after.declarations)
-    instances_.try_emplace({one.form, one.scope, cloud::without_keys(one.label)}, &one);
+  for (const Declaration& one : after.declarations) {
+    if (one.form != Form::kubernetes)
+      instances_.try_emplace({one.form, one.scope, cloud::without_keys(one.label)}, &one);
+  }
   for (const Declaration& one : before.declarations) {
     const Declaration* now = matching.successor(one);
     const bool is_project = one.form == Form::setting && one.type == "compose";

@@ -124,7 +124,7 @@ settings:
   - {name: deletion protection, field: '*.deletionpolicy|*.reclaimpolicy|*.persistentvolumereclaimpolicy', levels: [delete, snapshot|retain*|orphan]}
   - {name: final snapshot, field: '*.skipfinalsnapshot', inverted: true, default: false}
   - {name: backup retention, field: "*backupretentionperiod|*backupretentiondays|*.snapshotretentionlimit|*.retainedbackups|*.lifecycle.deleteafter|\
-      *.lifecycle.deleteafterdays|*.backup.retentionpolicy|*.backups.retentionpolicy"}
+      *.lifecycle.deleteafterdays|*.backup.retentionpolicy|*.backups.retentionpolicy|*retentionfull"}
   - {name: backup retention, field: .spec.template.ttl|.spec.retentionpolicy|*.schedules.*.template.ttl, keeps_default: true}
   - {name: backup, field: '*.backup.enabled|*.backups.enabled|*.backupenabled|*.enablebackup|*.enablebackups|*.backup|*.backups', unread: true}
   - {name: backup schedules, field: '*backup.schedule|*backups.schedule|*backup.schedules|*backup.tasks|*.backupschedule|*backup.jobs', present: true,
@@ -171,6 +171,7 @@ removals:
       hcloud_load_balancer|digitalocean_loadbalancer|cloudflare_load_balancer|kubernetes_ingress*"}
   - {name: clusters, type: aws_eks_cluster|google_container_cluster|azurerm_kubernetes_cluster|digitalocean_kubernetes_cluster}
   - {name: backup schedules, type: Schedule|ScheduledBackup|ReplicationSource|aws_backup_plan|aws_dlm_lifecycle_policy, guards: true}
+  - {name: backup schedules, type: Policy, when: spec.actions.action=backup, whole: true, guards: true}
 
 # What can happen to a component without each protection.
 failures:

@@ -122,12 +122,9 @@ Effect ModelTrials::effect_between(const Model& before, const Model& after) cons
       const auto remains = [&](const std::string& name) {
         return after_.values.contains({"components", name});
       };
-      if (path.size() == 2) {
-        effect.removed.insert(is_of_component ? path[1] : "the capability " + path[1]);
-      } else if (is_of_component && path.size() == 4 && remains(path[1]) && remains(path[3]) &&
-                 !before_.guesses.contains(path)) {
-        effect.removed.insert(fmt::format("the need of {} for {}", path[1], path[3]));
-      }
+      effect.removes |=
+          path.size() == 2 || (is_of_component && path.size() == 4 && remains(path[1]) &&
+                               remains(path[3]) && !before_.guesses.contains(path));
     }
   }
   return effect;

@@ -25,8 +25,8 @@ struct Edit {
 
 struct Effect {
   std::set<std::string> components = {};
-  std::set<std::string> fields = {};   // as for --set
-  std::set<std::string> removed = {};  // components and needs, for readers
+  std::set<std::string> fields = {};  // as for --set
+  bool removes = false;               // a component, a capability or a stated need
 };
 
 // Keeps references to the revisions.

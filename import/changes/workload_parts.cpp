@@ -1,6 +1,7 @@
 // The protections of Kubernetes workloads and Compose services.
 #include <algorithm>
 #include <charconv>
+#include <limits>
 #include <set>
 #include <utility>
 
@@ -19,7 +20,9 @@ void add_replicas(const Component& component, Part& part) {
   const auto field = component.fields.find("replicas");
   const Fact count = field == component.fields.end() ? Fact() : field->second;
   const bool may_be_zero = !count.lines.empty() && count.lines.front().value == "0";
-  if (component.runtime.absence == kNoReplicas || may_be_zero) {
+  if (component.origin.type == "kubernetes/DaemonSet") {
+    part.protections[kReplicas] = {std::numeric_limits<double>::max(), "one on each node"};
+  } else if (component.runtime.absence == kNoReplicas || may_be_zero) {
     part.protections[kReplicas] = replica_level(0, count.lines);
   } else if (count.witness != Witness::assumed || count.is_from_table) {
     part.protections[kReplicas] =

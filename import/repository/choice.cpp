@@ -55,7 +55,7 @@ class Chooser {
   // Nothing if the usual rules decide.
   std::optional<bool> fixed(const Candidate& one) const {
     if (!options_.fixed_choice || !is_eligible(one)) return std::nullopt;
-    return options_.fixed_choice->takes(one.unit->name);
+    return options_.fixed_choice->takes(one.unit->id());
   }
 
   static Wish wish_for(const Unit& unit, const std::string& wanted) {
@@ -105,8 +105,9 @@ class Chooser {
           environment.stage != Stage::production) {
         wish = Wish::shared;
       }
-      Candidate& one =
-          candidates_.emplace_back(Candidate{&unit, wish, options_.preferred.contains(unit.name)});
+      Candidate& one = candidates_.emplace_back(Candidate{
+          &unit, wish,
+          options_.preferred.contains(unit.name) || options_.preferred.contains(unit.id())});
       for (const Workload& workload : unit.workloads) {
         const std::string chart = unit.source.folder.filename().string() + "-";
         const bool is_of_chart = unit.source.format == Format::chart && !unit.is_managed &&

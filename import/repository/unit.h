@@ -141,6 +141,12 @@ struct Unit {
   std::string letters = {};        // of its files, in lower case
   bool has_backends = false;  // functions, groups of machines or databases, also in absent modules
 
+  // Each cluster may have an application of the same name.
+  std::string id() const {
+    const std::string& place =
+        environment.cluster.empty() ? environment.label : environment.cluster;
+    return is_managed && !place.empty() && place != name ? name + " (" + place + ")" : name;
+  }
   bool is_kubernetes() const { return source.format >= Format::manifests; }
   bool is_compose() const { return source.format == Format::compose; }
   bool is_cloud() const { return !is_kubernetes() && !is_compose(); }

@@ -76,7 +76,7 @@ std::set<Path> list_units(Renderer& renderer, const Choice& choice, changes::Rev
   };
   for (const Unit* unit : choice.chosen) {
     add_used(*unit);
-    revision.units.insert(unit->name);
+    revision.units.insert(unit->id());
     read.insert(unit->source.folder);
     read.insert(unit->source.files.begin(), unit->source.files.end());
   }
@@ -84,8 +84,8 @@ std::set<Path> list_units(Renderer& renderer, const Choice& choice, changes::Rev
   for (const Unit* unit : choice.others) {
     const bool is_deployed = deployed.contains(unit);
     const bool is_judged = is_deployed && !is_rehearsal(*unit, choice);
-    if (is_deployed) revision.other_units.insert(unit->name);
-    if (is_deployed && !is_judged) revision.rehearsals.insert(unit->name);
+    if (is_deployed) revision.other_units.insert(unit->id());
+    if (is_deployed && !is_judged) revision.rehearsals.insert(unit->id());
     std::vector<std::string> paths;
     for (const Path& path : is_judged ? used_paths(renderer, *unit) : own_paths(*unit, read)) {
       paths.push_back(renderer.tree().shown(path));
@@ -95,7 +95,7 @@ std::set<Path> list_units(Renderer& renderer, const Choice& choice, changes::Rev
     for (const Values& values : unit->source.values) {
       if (is_judged || values.line == 0) paths.push_back(values.file);
     }
-    changes::list_other_unit(unit->name, paths, revision);
+    changes::list_other_unit(unit->id(), paths, revision);
   }
   return used;
 }
