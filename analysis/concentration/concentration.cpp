@@ -43,11 +43,11 @@ std::vector<std::vector<std::string>> systems_in(const v1::Scenario& design, Sys
 class Subject {
  public:
   Subject(const SourcedDesign& input, SystemUnit unit, const SearchOptions& options,
-          bool has_others)
+          const ZonePaths& zones)
       : input(input),
         capabilities(systems_in(input.design, unit)),
         systems(input.design, capabilities),
-        providers(providers_of(input.design, has_others)),
+        providers(providers_of(input.design, zones)),
         vendors(independent_vendors(input.design)),
         judge_(input.design, options.judge_options()),
         runner_(input.design, judge_.view().dependencies, options) {}
@@ -58,19 +58,21 @@ class Subject {
   }
 
   // Another design shows that these vendors fail with the provider. This one says nothing of them.
-  Status play_hidden_providers(const std::map<ProviderKey, NameSet>& lost_with) {
+  // Returns whether there were any.
+  Result<bool> play_hidden_providers(const std::map<ProviderKey, NameSet>& lost_with) {
     Providers hidden;
     for (const auto& [key, lost] : lost_with) {
       for (const std::string& vendor : lost) {
         if (!vendors.contains(vendor) || !is_bare(input.design.components().at(vendor)) ||
-            lost_vendors(key).contains(vendor))
+            lost_vendors(key).contains(vendor) || !told_.emplace(key, vendor).second)
           continue;
-        const auto own = providers.find(key);
-        hidden.try_emplace(key, own == providers.end() ? Provider() : own->second)
-            .first->second.failures.push_back(candidate(kinds::kComponent, vendor));
+        const auto [entry, is_new] = hidden.try_emplace(key);
+        if (is_new && outcomes.contains(key)) entry->second.failures = outcomes.at(key).failures;
+        entry->second.failures.push_back(candidate(kinds::kComponent, vendor));
       }
     }
-    return play(hidden);
+    if (const Status done = play(hidden); !done) return done.error();
+    return !hidden.empty();
   }
 
   NameSet lost_vendors(const ProviderKey& key) const {
@@ -101,12 +103,14 @@ class Subject {
     return Ok{};
   }
 
+  std::set<std::pair<ProviderKey, std::string>> told_;  // hidden providers, with their vendors
   OutcomeJudge judge_;
   TrialRunner runner_;
   std::deque<v1::SearchRun> runs_;  // the outcomes point to them
 };
 
 Error in_source(Error error, const std::string& source) {
+  if (error.code == Code::conflict) error.hint = "correct the scenario, or leave it out";
   if (!error.where) error.where = chokepoint::Span{.file = source};
   return error;
 }
@@ -117,7 +121,10 @@ std::string larger_place(const Subject& subject, std::size_t system, const Provi
   for (const std::string& name : subject.systems.needs_of(system)) {
     for (const std::string& place : subject.input.design.components().at(name).in()) {
       const bool is_whole = places_with_racks(subject.input.design, place) == std::vector{place};
-      if (is_whole && is_within(key.name, place)) return place;
+      std::string stated = stated_part(subject.input.design, place);
+      if ((is_whole || stated != place) && !stated.empty() && stated != key.name &&
+          is_within(key.name, stated))
+        return stated;
     }
   }
   return {};
@@ -239,7 +246,10 @@ Result<v1::Concentration> concentration_of(const std::vector<SourcedDesign>& des
                                            SystemUnit unit, const SearchOptions& options,
                                            const std::function<void(std::size_t)>& on_design) {
   std::deque<Subject> subjects;
-  std::map<ProviderKey, NameSet> lost_with;  // vendors
+  ZonePaths zones;
+  for (const SourcedDesign& input : designs) {
+    if (designs.size() > 1) add_zone_paths(input.design, zones);
+  }
   for (const SourcedDesign& input : designs) {
     if (input.design.capabilities().empty()) {
       return in_source({.code = Code::not_found,
@@ -247,16 +257,23 @@ Result<v1::Concentration> concentration_of(const std::vector<SourcedDesign>& des
                         .hint = "add 'capabilities', or leave this file out"},
                        input.source);
     }
-    Subject& subject = subjects.emplace_back(input, unit, options, designs.size() > 1);
+    Subject& subject = subjects.emplace_back(input, unit, options, zones);
     if (const Status done = subject.play_own_providers(); !done)
       return in_source(done.error(), input.source);
-    for (const auto& [key, provider] : subject.providers)
-      lost_with[key].merge(subject.lost_vendors(key));
     if (on_design) on_design(subjects.size());
   }
-  for (Subject& subject : subjects) {
-    if (const Status done = subject.play_hidden_providers(lost_with); !done)
-      return in_source(done.error(), subject.input.source);
+  // Each round follows one more step of vendors behind vendors.
+  for (bool has_news = true; std::exchange(has_news, false);) {
+    std::map<ProviderKey, NameSet> lost_with;  // vendors
+    for (const Subject& subject : subjects) {
+      for (const auto& [key, outcome] : subject.outcomes)
+        lost_with[key].merge(subject.lost_vendors(key));
+    }
+    for (Subject& subject : subjects) {
+      const Result<bool> played = subject.play_hidden_providers(lost_with);
+      if (!played) return in_source(played.error(), subject.input.source);
+      has_news |= *played;
+    }
   }
   v1::Concentration result;
   result.set_seed(options.seed);

@@ -34,9 +34,15 @@ struct Provider {
 
 using Providers = std::map<ProviderKey, Provider>;
 
-// Its places at each level, its vendors, the services of its clouds, and its software. A place that
-// an import has made up is none. With `uses_zone_ids`, a zone that has an id goes by that.
-Providers providers_of(const v1::Scenario& design, bool uses_zone_ids);
+// For the path of a zone, the same with its id. Empty if the designs give it several ids.
+using ZonePaths = std::map<std::string, std::string>;
+void add_zone_paths(const v1::Scenario& design, ZonePaths& zones);
+
+// The start of the path, without what an import has made up; may be empty.
+std::string stated_part(const v1::Scenario& design, const std::string& place);
+
+// Its stated places at each level, its vendors, the services of its clouds, and its software.
+Providers providers_of(const v1::Scenario& design, const ZonePaths& zones);
 
 // The vendors that need nothing of the design's own, so that they fail alike for all their
 // customers.

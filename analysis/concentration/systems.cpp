@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "analysis/chains/relations.h"
+#include "analysis/concentration/providers.h"
 #include "analysis/failures/vendors.h"
 #include "analysis/judge/thresholds.h"
 #include "scenarios/model/needs.h"
@@ -24,9 +25,13 @@ std::vector<std::string> choices_of(const v1::Component& spec) {
 }
 
 // The places of its copies that no failure takes away.
-std::vector<std::string> spared_places(const v1::Component& spec, const Failures& failures) {
-  std::vector<std::string> places(spec.in().begin(), spec.in().end());
-  places.insert(places.end(), spec.standby().in().begin(), spec.standby().in().end());
+std::vector<std::string> spared_places(const v1::Scenario& design, const v1::Component& spec,
+                                       const Failures& failures) {
+  std::vector<std::string> places;
+  for (const auto* written : {&spec.in(), &spec.standby().in()}) {
+    for (const std::string& place : *written)
+      std::ranges::copy(places_with_racks(design, place), std::back_inserter(places));
+  }
   std::erase_if(places, [&](const std::string& place) {
     return std::ranges::any_of(failures, [&](const v1::Candidate& failure) {
       return failure.kind() == kinds::kPlace && is_within(place, failure.name());
@@ -58,7 +63,7 @@ std::set<std::string> down_in(const v1::SearchRun& run) {
 
 DesignSystems::DesignSystems(const v1::Scenario& design,
                              const std::vector<std::vector<std::string>>& systems)
-    : design_(design), vendors_(vendors_of(design)) {
+    : design_(design), vendors_(vendors_of(design)), independent_(independent_vendors(design)) {
   for (const std::vector<std::string>& capabilities : systems) {
     System& system = systems_.emplace_back(System{capabilities});
     for (const std::string& name : capabilities) system.needs.merge(needed_for(name, design));
@@ -83,11 +88,12 @@ void DesignSystems::find_partners(System& system) const {
     const v1::Component& spec = design_.components().at(name);
     const bool is_partner =
         choices_of(spec).empty() && (vendors_.contains(name) || (!is_entry && users_.at(name) > 1));
-    // A CDN that users call first stands in front of the system's own parts.
+    // A vendor such as a CDN stands in front of the system's own parts.
+    const bool is_front = vendors_.contains(name) && !independent_.contains(name);
     if (is_partner) system.partners.insert(name);
-    if ((is_partner && !(is_entry && vendors_.contains(name))) || !system.own.insert(name).second)
-      continue;
-    for (const std::string& callee : needed_by(spec)) open.emplace_back(callee, false);
+    if ((is_partner && !is_front) || !system.own.insert(name).second) continue;
+    for (const std::string& callee : needed_by(spec))
+      open.emplace_back(callee, is_entry && (is_front || !choices_of(spec).empty()));
   }
 }
 
@@ -117,7 +123,10 @@ void DesignSystems::add_way(const System& system, const Outcome& outcome, const 
     open.pop_back();
     if (!down.contains(name) || !system.needs.contains(name) || !seen.insert(name).second) continue;
     const bool is_own = system.own.contains(name);
-    const bool is_lost = is_hit(name, outcome.failures);
+    const bool has_spared_copy =
+        outcome.failures.front().kind() == kinds::kPlace &&
+        !spared_places(design_, design_.components().at(name), outcome.failures).empty();
+    const bool is_lost = is_hit(name, outcome.failures) && !has_spared_copy;
     if (is_lost && !system.partners.contains(name)) return;
     if (is_lost || !is_own) through.insert(name);
     if (is_own)
@@ -147,7 +156,7 @@ void DesignSystems::add_alternatives(const System& system, const Outcome& outcom
     } else if (lost > 0) {
       alternatives.insert(choices.begin(), choices.end());
     } else if (is_hit(name, outcome.failures)) {
-      for (const std::string& place : spared_places(spec, outcome.failures))
+      for (const std::string& place : spared_places(design_, spec, outcome.failures))
         alternatives.insert(place);
     }
   }
@@ -167,8 +176,10 @@ Effect DesignSystems::effect_on(std::size_t position, const Outcome& outcome) co
     if (effect.effect() != Effect::EFFECT_STOPPED)
       effect.set_effect(is_outage ? Effect::EFFECT_STOPPED : Effect::EFFECT_IMPAIRED);
     effect.set_outage_s(std::max(effect.outage_s(), harm.outage_s()));
-    effect.set_until_repaired(effect.until_repaired() || harm.until_repaired() ||
-                              harm.only_for_good());
+    // The errors may last longer than the outage.
+    const bool lasts = harm.until_repaired() &&
+                       (!is_outage || 2 * harm.outage_s() >= kFailureLasts - harm.onset_s());
+    effect.set_until_repaired(effect.until_repaired() || lasts || harm.only_for_good());
     is_sure |= !harm.is_assumed();
   }
   if (effect.effect() == Effect::EFFECT_NOT_STATED) return effect;

@@ -44,6 +44,7 @@ class DesignSystems {
 
   const v1::Scenario& design_;
   Parts vendors_;
+  Parts independent_;                         // of those
   std::map<std::string, std::size_t> users_;  // how many systems need each component
   std::vector<System> systems_;
 };

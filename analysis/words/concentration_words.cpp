@@ -82,7 +82,7 @@ std::string reach_text(const v1::ProviderReach& reach) {
   add(unsure, "rests on a guess", "rest on a guess");
   add(reach.impairs(), "has errors or delays", "have errors or delays");
   add(reach.saved(), "has an alternative that worked", "have an alternative that worked");
-  add(survivors - reach.saved(), "can do without it", "can do without it");
+  add(survivors - reach.saved(), "meets its objectives", "meet their objectives");
   add(unknown, "names only a larger place", "name only a larger place");
   return fmt::format("{}", fmt::join(parts, "; "));
 }
