@@ -130,7 +130,8 @@ void Dependencies::add_with_needs(const v1::Scenario& scenario, const std::strin
 void Dependencies::pass_down(const v1::Scenario& scenario, const std::string& name) {
   const v1::Component& spec = scenario.components().at(name);
   const Node& caller = nodes_.at(name);
-  const double grace = caller.grace + seconds_until_full(scenario, name) + spec.stale_if_error() +
+  const double grace = caller.grace + seconds_until_full(scenario, name) +
+                       std::max(spec.stale_if_error(), spec.stale_while_revalidate()) +
                        (spec.hits() > 0 ? spec.ttl() : 0);
   for (const std::string& needed : needed_by(spec)) {
     if (!matters(needed)) continue;  // a member that is no component

@@ -88,11 +88,6 @@ std::vector<v1::Doubt> assumed_points(const v1::Scenario& design, v1::IfWrong di
   return points;
 }
 
-bool uses_default(const v1::Scenario& design, const std::string& component,
-                  std::string_view field) {
-  return std::ranges::binary_search(design.defaults_used(), fmt::format("{}.{}", component, field));
-}
-
 bool states_message_delay(const v1::Scenario& design, const std::string& queue) {
   const auto limits_delay = [&](const auto& entry) {
     return std::ranges::any_of(entry.second.needs(), [&](const v1::Need& need) {

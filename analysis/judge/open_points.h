@@ -7,6 +7,7 @@
 
 #include "chokepoint/v1/cause.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
+#include "scenarios/model/defaults.h"
 
 namespace chokepoint::sim {
 
@@ -26,9 +27,6 @@ std::vector<v1::Doubt> assumed_points(const v1::Scenario& design, v1::IfWrong di
 
 // Whether it is about the capacity of needs (caller/callee): how many requests can wait for them.
 bool is_about_waiting(const v1::Scenario& design, const v1::Doubt& point);
-
-// Whether the design leaves this field of the component to its default; see `defaults_used`.
-bool uses_default(const v1::Scenario& design, const std::string& component, std::string_view field);
 
 // Whether a need says with `within` how late the queue's messages may be.
 bool states_message_delay(const v1::Scenario& design, const std::string& queue);

@@ -236,6 +236,9 @@ void Guesses::add_default(const Message& holder, const FieldDescriptor* field, G
   guess.range.set_path(path);
   guess.ends = ends_of(guess.range);
   guess.is_usual = plausible.is_usual();
+  // The more often entries are asked for, the fewer misses have a stale copy.
+  const v1::Component& spec = view_.spec(guess.component);
+  guess.is_two_sided = field->name() == "warm_up" && spec.ttl() > 0 && spec.stale_if_error() > 0;
   std::optional<double> plain = number_at(view_.design, path);
   if (!plain && !guess.callee.empty())
     plain =
@@ -305,6 +308,11 @@ std::vector<std::size_t> Guesses::on_paths(const Outcome& outcome) const {
     for (const std::string& name : upstream) {
       add(of_calls_to_, name);
       if (!view_.spec(name).one_of().empty()) add(of_component_, name);  // its checks switch
+      for (auto [at, end] = of_component_.equal_range(name); at != end; ++at) {
+        const Guess& guess = all_[at->second];
+        if (guess.field->name() == "warm_up" && view_.spec(name).ttl() > 0 && acts_in(guess, event))
+          found.insert(at->second);
+      }
     }
     std::erase_if(found, [&](std::size_t index) {
       const Guess& guess = all_[index];

@@ -24,7 +24,8 @@ struct Guess {
   RangeEnds ends = {};
   double plain = 0;  // what a run without changes amounts to
   bool is_stated = false;
-  bool is_usual = false;  // see Plausible
+  bool is_usual = false;      // see Plausible
+  bool is_two_sided = false;  // here, whatever its rule says
 
   const v1::FieldRule& rule() const;
   // The component, or the need (caller/callee).
@@ -32,7 +33,9 @@ struct Guess {
   // The end that hurts, or the one that helps. Where both ends may hurt, the upper one and `plain`.
   double worse() const;
   double better() const;
-  bool hurts_at_both_ends() const { return rule().hurts() == v1::HURTS_UNSPECIFIED; }
+  bool hurts_at_both_ends() const {
+    return is_two_sided || rule().hurts() == v1::HURTS_UNSPECIFIED;
+  }
 };
 
 // Values in place of the plain ones, by the position of their guesses.

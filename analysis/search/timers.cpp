@@ -26,6 +26,8 @@ double shorten_timers(v1::Scenario& design) {
       spec.mutable_queue()->set_full_after(kLongestTimer);
     }
     if (spec.stale_if_error() > kLongestTimer) spec.set_stale_if_error(kLongestTimer);
+    if (spec.stale_while_revalidate() > kLongestTimer)
+      spec.set_stale_while_revalidate(kLongestTimer);
     if (spec.ttl() <= kLongestTimer || spec.has_leases()) continue;
     if (spec.has_renew()) spec.set_renew(spec.renew() * kLongestTimer / spec.ttl());
     spec.set_ttl(kLongestTimer);

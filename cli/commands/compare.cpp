@@ -368,6 +368,7 @@ Errors add_bad_days(const ScenarioSource& source, const CompareArguments& argume
 Exit compare(const CompareArguments& arguments, const Io& io) {
   if (!arguments.game_day.empty()) return compare_game_day(arguments, io);
   const ScenarioSource source(arguments.file, io);
+  source.warn_of_ignored_fields(source.variants_or_all(arguments.variants), arguments.overrides);
   if (arguments.tells_story) return tell_story(source, arguments, io);
   const Finding<Records> runs = simulate_designs(source, arguments, io);
   if (!runs) return fail(io, runs);

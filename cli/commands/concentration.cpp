@@ -36,8 +36,12 @@ std::string design_flags(const ConcentrationArguments& arguments, const std::str
   return flags;
 }
 
+std::string as_argument(const std::string& input) {
+  return shell_quoted(input.starts_with('-') && input != "-" ? "./" + input : input);
+}
+
 std::string run_command(const std::string& source, const std::string& flags) {
-  return source == "-" ? "" : "chokepoint run " + shell_quoted(source) + flags;
+  return source == "-" ? "" : "chokepoint run " + as_argument(source) + flags;
 }
 
 // Of several inputs, each one that lacks the variant counts with its base.
@@ -45,19 +49,24 @@ Finding<std::vector<sim::SourcedDesign>> load_designs(const ConcentrationArgumen
                                                       const Io& io) {
   std::vector<sim::SourcedDesign> designs;
   std::set<std::filesystem::path> seen;
-  bool has_variant = arguments.variant.empty() || arguments.variant == "base";
+  bool has_variant = false;
+  Errors unknown;
   for (const std::string& input : arguments.inputs) {
     if (!seen.insert(import::real_path(input)).second) continue;
     const ScenarioSource source(input, io, ScenarioSource::Import::quiet);
-    const bool is_last_chance = &input == &arguments.inputs.back() && !has_variant;
-    const bool has_it = std::ranges::count(source.load({}).variants, arguments.variant) > 0;
-    const std::string variant = has_it || is_last_chance ? arguments.variant : "";
-    has_variant |= has_it;
-    LoadResult loaded = source.load({.variant = variant, .overrides = arguments.overrides});
+    const Errors lack = source.load({.variant = arguments.variant}).errors;
+    if (!lack.empty()) unknown = lack;
+    has_variant |= lack.empty();
+    const Selection selection{.variant = lack.empty() ? arguments.variant : "",
+                              .overrides = arguments.overrides};
+    const std::string& variant = selection.variant;
+    LoadResult loaded = source.load(selection);
+    source.warn_of_ignored_fields({variant}, arguments.overrides);
     if (!loaded.errors.empty()) return loaded.errors;
     designs.push_back({input, std::move(loaded.scenario),
                        run_command(input, design_flags(arguments, variant, io))});
   }
+  if (!has_variant) return unknown;
   return designs;
 }
 
@@ -91,7 +100,7 @@ Result<std::string> screen_of(const v1::Concentration& result,
   if (arguments.provider.empty()) {
     constexpr std::size_t kMostShownInputs = 3;
     std::string command = "chokepoint concentration";
-    for (const std::string& input : arguments.inputs) command += " " + shell_quoted(input);
+    for (const std::string& input : arguments.inputs) command += " " + as_argument(input);
     if (!arguments.by.empty()) command += " --by " + arguments.by;
     command += design_flags(arguments, arguments.variant, io);
     if (arguments.inputs.size() > kMostShownInputs) command = "the same command with";

@@ -105,6 +105,7 @@ FilePlanner::FilePlanner(const GameDayPlanArguments& arguments, const Io& io)
 
 Errors FilePlanner::load() {
   if (Errors errors = planner_.load(); !errors.empty()) return errors;
+  source_.warn_of_ignored_fields({arguments_.request.variant}, arguments_.request.overrides);
   if (arguments_.deployment.empty()) return planner_.use_deployment({});
   const Result<std::string> text = read_text_file(arguments_.deployment);
   if (!text) return {text.error()};

@@ -168,6 +168,7 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
     const std::string worst = worst_fault(year.value);
     if (faults.empty() && is_quiet && !worst.empty()) faults.push_back(worst);
   }
+  source.warn_of_ignored_fields(source.variants_or_all(arguments.variants));
   const CompareArguments designs{.file = source.name(),
                                  .variants = arguments.variants,
                                  .faults = faults,

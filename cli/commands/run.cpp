@@ -317,6 +317,7 @@ Exit run(const RunArguments& given, const Io& io) {
       repeats ? source.load(selection)
               : source.load_with_faults(selection, arguments.faults, arguments.seed);
   if (!loaded.errors.empty()) return fail(io, loaded.errors);
+  source.warn_of_ignored_fields({arguments.variant}, arguments.overrides);
   if (!repeats && !DesignName::parse(arguments.variant).switches.empty() &&
       loaded.scenario.expect().empty() && !source.load({}).scenario.expect().empty())
     spdlog::warn("'expect' is not checked with a switch; a variant keeps its expectations");

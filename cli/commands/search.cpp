@@ -253,6 +253,7 @@ Exit search(const SearchArguments& arguments, const Io& io) {
   Io reading = io;
   reading.repository = &options;
   const ScenarioSource source(arguments.file, reading, ScenarioSource::Import::quiet);
+  source.warn_of_ignored_fields(arguments.variants, arguments.overrides);
   const bool has_sources = reviews_files_as_they_are(source, arguments) &&
                            sim::is_judged_by_files(source.load({}).scenario);
   const bool shows_sources = has_sources && wants_first_screen(arguments);

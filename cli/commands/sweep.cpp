@@ -12,6 +12,7 @@
 #include "analysis/sweep/run_shard.h"
 #include "analysis/sweep/summary.h"
 #include "base/shell.h"
+#include "cli/files/scenario_source.h"
 #include "cli/files/sweep_folder.h"
 #include "cli/render/csv.h"
 #include "cli/render/json.h"
@@ -163,6 +164,8 @@ Exit sweep_run(const SweepArguments& arguments, const Io& io) {
   }
   LoadedSweep loaded = load_sweep_or_folder(arguments.file);
   if (!loaded.errors.empty()) return fail(io, loaded.errors);
+  const auto& variants = loaded.sweep.variants();
+  warn_of_ignored_fields(*loaded.scenario, {variants.begin(), variants.end()});
   return Shards(loaded, arguments, io).go();
 }
 

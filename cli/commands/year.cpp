@@ -45,8 +45,9 @@ Finding<v1::YearReport> year_of_designs(const ScenarioSource& source,
 }
 
 Exit year(const YearArguments& arguments, const Io& io) {
-  const Finding<v1::YearReport> found =
-      year_of_designs(ScenarioSource(arguments.file, io), arguments, io);
+  const ScenarioSource source(arguments.file, io);
+  source.warn_of_ignored_fields(source.variants_or_all(arguments.variants), arguments.overrides);
+  const Finding<v1::YearReport> found = year_of_designs(source, arguments, io);
   if (!found) return fail(io, found);
   const v1::YearReport& report = found.value;
   const std::string text = arguments.output == Output::json ? message_json(report)

@@ -151,6 +151,25 @@ LoadResult ScenarioSource::load(Selection selection) const {
   return file_ ? file_->load(selection) : LoadResult{.errors = unreadable_};
 }
 
+void warn_of_ignored_fields(ScenarioFile& file, const std::vector<std::string>& variants,
+                            const std::vector<std::string>& overrides) {
+  std::set<std::string> told;
+  for (const std::string& variant : variants.empty() ? std::vector<std::string>(1) : variants) {
+    for (const Error& one :
+         file.load({variant == "base" ? "" : variant, overrides, true}).ignored) {
+      const std::string place =
+          one.where ? fmt::format("{}:{}: ", one.where->file, one.where->line) : "";
+      if (told.insert(place + one.message).second)
+        spdlog::warn("{}{}; {}", place, one.message, one.hint);
+    }
+  }
+}
+
+void ScenarioSource::warn_of_ignored_fields(const std::vector<std::string>& variants,
+                                            const std::vector<std::string>& overrides) const {
+  if (file_ && !is_imported()) cli::warn_of_ignored_fields(*file_, variants, overrides);
+}
+
 StatedValues ScenarioSource::stated_values(Selection selection) const {
   if (selection.variant == "base") selection.variant.clear();
   StatedValues stated = file_->stated_values(selection);

@@ -30,6 +30,10 @@ struct ImportedFiles {
   std::vector<std::string> unused = {};  // as in import::Imported
 };
 
+// Warns of the fields that these designs write and the simulator ignores, once for each.
+void warn_of_ignored_fields(ScenarioFile& file, const std::vector<std::string>& variants,
+                            const std::vector<std::string>& overrides = {});
+
 class ScenarioSource {
  public:
   enum class Import { allowed, quiet, never };  // quiet: allowed, and log_import() is not called
@@ -49,7 +53,11 @@ class ScenarioSource {
   // As load_scenario. The variant "base" is the base.
   LoadResult load(Selection selection) const;
 
-  // The same, where these faults happen once, as soon as all is steady: also those that only say
+  // As the function above. Nobody has written the fields of a draft, so it gets no warnings.
+  void warn_of_ignored_fields(const std::vector<std::string>& variants,
+                              const std::vector<std::string>& overrides = {}) const;
+
+  // As `load`, where these faults happen once, as soon as all is steady: also those that only say
   // how often they happen. What that takes is added to the overrides of `selection`. Further error:
   // a fault that does not exist (Code::not_found).
   // A fault of `any zone` or `any machine` that happens once hits the worst one with this seed.

@@ -44,7 +44,10 @@ void add_defaults_used(const Node& tree, v1::Scenario& scenario) {
       asked.clear_health_check();
     // Several places say that there are several replicas.
     if (spec.in_size() > 1 || spec.replicas().most() < 2) asked.clear_replicas();
-    add_unwritten(tree, asked, path, name + ".", names);
+    std::vector<std::string> own;
+    add_unwritten(tree, asked, path, name + ".", own);
+    if (spec.hits() <= 0 || spec.needs().empty()) std::erase(own, name + ".warm_up");
+    names.insert(names.end(), own.begin(), own.end());
   }
   std::ranges::sort(names);
   scenario.mutable_defaults_used()->Assign(names.begin(), names.end());

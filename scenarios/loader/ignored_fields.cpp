@@ -18,6 +18,7 @@
 #include "scenarios/model/deliveries.h"
 #include "scenarios/model/health_checks.h"
 #include "scenarios/model/lost_replicas.h"
+#include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/model/shards.h"
@@ -76,7 +77,8 @@ constexpr std::string_view kRemoveField = "leave it out";
 // The first rule that holds for a field counts.
 constexpr IgnoredWhen kIgnoredInComponents[] = {
     {"replicas one_place spread load data backup rollout balance health_check hits warm_up "
-     "singleton coalesce stale_if_error quorum.election quorum.write quorum.pre_vote "
+     "singleton coalesce stale_if_error stale_while_revalidate cancel_on_abort quorum.election "
+     "quorum.write quorum.pre_vote "
      "quorum.first_leader scheduling no_backup restore",
      [](const FieldOwner& c) { return c.has_members(); }, "changes nothing beside 'members'",
      kMakeMembersComponents},
@@ -195,10 +197,10 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
      "write 'replicas: 2', or leave it out"},
     {"health_check",
      [](const FieldOwner& c) {
-       const bool is_balanced = c.gets_requests && !c.spec.has_quorum() && !c.spec.has_leases();
+       const bool is_balanced = c.gets_requests && !c.spec.has_leases();
        return !is_balanced && !c.acts_on_checks() && c.spec.writes() <= 0 && c.has_checks();
      },
-     "has no calls to steer beside 'quorum', 'leases' or 'called: false'",
+     "has no calls to steer beside 'leases' or 'called: false'",
      "if it restarts replicas that hang, write 'restarts: true' in it"},
     {"timeout", [](const FieldOwner& c) { return c.spec.needs().empty() && !c.has_members(); },
      "changes nothing without 'needs'",
@@ -212,11 +214,12 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
      "has no calls to act on", "it is for the calls to its 'needs'; write it at the caller"},
     {"restore", [](const FieldOwner& c) { return c.spec.has_queue(); },
      "does not apply to a queue, whose data no fault destroys", kRemoveField},
-    {"warm_up coalesce stale_if_error", [](const FieldOwner& c) { return c.spec.has_queue(); },
-     "does not apply to a queue", "write the cache and the queue as two components"},
+    {"warm_up coalesce stale_if_error stale_while_revalidate cancel_on_abort",
+     [](const FieldOwner& c) { return c.spec.has_queue(); }, "does not apply to a queue",
+     "write the cache and the queue as two components"},
     {"warm_up", [](const FieldOwner& c) { return c.spec.hits() <= 0; },
      "changes nothing without 'hits'", "write its share of hits: 'hits: 90%'"},
-    {"hits warm_up coalesce stale_if_error",
+    {"hits warm_up coalesce stale_if_error stale_while_revalidate cancel_on_abort",
      [](const FieldOwner& c) { return c.spec.needs().empty() && c.spec.one_of().empty(); },
      "saves no calls without 'needs'", "write what it calls after a miss: 'needs: db'"},
     {"ttl",
@@ -235,9 +238,10 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
     {"negative_ttl",
      [](const FieldOwner& c) {
        const bool is_kept = !c.spec.called() && !c.spec.has_standby() && c.spec.hits() <= 0;
+       if (c.spec.hits() > 0) return !c.calls_any() && c.spec.one_of().empty();
        return c.spec.ttl() <= 0 || (!is_kept && !is_resolver(c.spec));
      },
-     "applies only to an answer that callers keep for its 'ttl', such as an address",
+     "applies only to a cache with calls, or to an answer that callers keep for its 'ttl'",
      "write 'type: dns', or leave it out"},
 };
 

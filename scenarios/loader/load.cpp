@@ -184,8 +184,9 @@ class ScenarioFile::Parts {
     if (selection.overrides.empty() && name.switches.empty()) {
       result.scenario = designs_.at(name.variant).scenario;
       result.remarks = designs_.at(name.variant).remarks;
+      result.ignored = designs_.at(name.variant).ignored;
     } else {
-      change(name, selection.overrides, result);
+      change(name, selection, result);
     }
     if (result.errors.empty()) add_wording(name, result.scenario);
     if (result.errors.empty()) result.digest = digest_of(result.scenario);
@@ -197,6 +198,7 @@ class ScenarioFile::Parts {
     NodePtr tree;
     v1::Scenario scenario;
     Errors remarks;
+    Errors ignored;
   };
 
   void read() {
@@ -309,6 +311,8 @@ class ScenarioFile::Parts {
     Design& design = designs_[variant];
     design.tree = tree;
     design.scenario = read_and_check(tree, problems_, &design.remarks);
+    if (problems_.empty()) design.ignored = ignored_fields(*tree, design.scenario);
+    design.remarks.insert(design.remarks.end(), design.ignored.begin(), design.ignored.end());
   }
 
   // With `remarks` the tree is as it was written down.
@@ -327,10 +331,7 @@ class ScenarioFile::Parts {
       check_workload(validation);
     }
     if (problems.empty()) check_range_ends(validation);
-    if (problems.empty() && remarks != nullptr) {
-      *remarks = remarks_on(read, scenario);
-      std::ranges::move(ignored_fields(*tree, scenario), std::back_inserter(*remarks));
-    }
+    if (problems.empty() && remarks != nullptr) *remarks = remarks_on(read, scenario);
     return scenario;
   }
 
@@ -355,12 +356,13 @@ class ScenarioFile::Parts {
     return changed;
   }
 
-  void change(const DesignName& name, const std::vector<std::string>& overrides,
-              LoadResult& result) {
+  void change(const DesignName& name, const Selection& selection, LoadResult& result) {
     Problems problems;
     std::deque<Source> texts;
-    const NodePtr changed = changed_tree(name, overrides, texts, problems);
+    const NodePtr changed = changed_tree(name, selection.overrides, texts, problems);
     if (problems.empty()) result.scenario = read_and_check(changed, problems);
+    if (problems.empty() && selection.lists_ignored)
+      result.ignored = ignored_fields(*changed, result.scenario);
     result.errors = problems.take();
     if (!result.errors.empty()) result.scenario.Clear();
   }

@@ -28,6 +28,7 @@ struct Selection {
   std::string variant = {};
   // path=value, as for --set: faults.a.at=3min. overrides.h says how paths and values are written.
   std::vector<std::string> overrides = {};
+  bool lists_ignored = false;  // also with overrides or switches
 };
 
 struct LoadResult {
@@ -37,6 +38,8 @@ struct LoadResult {
   Errors errors = {};
   // What the design leaves to optimistic defaults (remarks.h); not looked for after overrides.
   Errors remarks = {};
+  // The written fields that do nothing (ignored_fields.h). They are among the remarks too.
+  Errors ignored = {};
 };
 
 // Reads, merges and checks. Errors: unreadable file (Code::unavailable or not_found), anything

@@ -410,10 +410,6 @@ std::string names_in_remark(const std::vector<std::string>& names) {
   return fmt::format("{} and {} more", fmt::join(some, ", "), names.size() - kMostNames);
 }
 
-bool is_called(const v1::Component& callee, const v1::Need& need) {
-  return callee.called() && !need.has_share() && !need.has_within() && !is_only_for_startup(need);
-}
-
 Errors remarks_on(const Reading& read, const v1::Scenario& scenario) {
   return Remarks(read, scenario).all();
 }

@@ -16,7 +16,4 @@ Errors remarks_on(const Reading& read, const v1::Scenario& scenario);
 // The first few, and how many more there are.
 std::string names_in_remark(const std::vector<std::string>& names);
 
-// Whether requests wait for it. Otherwise it only has to be there.
-bool is_called(const v1::Component& callee, const v1::Need& need);
-
 }  // namespace chokepoint

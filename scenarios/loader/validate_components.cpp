@@ -35,6 +35,11 @@ class ComponentCheck {
              {"'coalesce' and 'stale_if_error' are settings of a cache",
               "add its share of hits: 'hits: 90%'"});
     }
+    if (c_.hits() <= 0 && (c_.cancel_on_abort() || c_.stale_while_revalidate() > 0)) {
+      refuse({"stale_while_revalidate", "cancel_on_abort", "hits"},
+             {"'stale_while_revalidate' and 'cancel_on_abort' are settings of a cache",
+              "add its share of hits: 'hits: 90%'"});
+    }
     if (c_.one_place() && c_.in().empty()) {
       refuse({"one_place", "in"},
              {"'one_place' needs the places to choose from", "write 'in: [zone-a, zone-b]'"});

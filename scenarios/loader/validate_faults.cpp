@@ -251,6 +251,47 @@ class FaultCheck {
   const Path& path_;
 };
 
+void check_settings(const Validation& v, const v1::Step& step, const Path& path) {
+  if (step.set().empty()) {
+    if (step.has_to()) refuse_alone(v, path, "to", "'set'");
+    return;
+  }
+  const auto refuse = [&](const std::string& message, const char* hint) {
+    v.read.refuse(path, {"to", "set"}, {message, hint});
+  };
+  const v1::Settings& to = step.to();
+  const std::optional<Named> named = v.names.find(step.set());
+  const v1::Component* const component = v.component(step.set());
+  const bool has_limits = to.has_capacity() || to.has_threads();
+  if (step.action_case() != v1::Step::ACTION_NOT_SET) {
+    refuse("a step has one action", "give 'set' a step of its own");
+  } else if (!has_limits && !to.has_timeout() && !to.has_retries()) {
+    refuse("'set' needs the new settings", "write 'to: {retries: 0}'");
+  } else if (!named) {
+    return;
+  } else if (named->kind == Kind::users) {
+    if (has_limits || to.has_timeout())
+      refuse("a step can change only the 'retries' of users", "name a component");
+  } else if (named->kind == Kind::need) {
+    if (has_limits) refuse("a need has no 'capacity' or 'threads'", "name the component");
+  } else if (named->kind != Kind::component) {
+    refuse(fmt::format("'{}' has no settings", step.set()),
+           "name a component, COMPONENT/NEED, or users");
+  } else if (component == nullptr) {
+    return;
+  } else if (component->has_queue() || component->has_leases() || !component->members().empty()) {
+    refuse("a step cannot change the settings of a queue, of leases or of members",
+           "use 'throttle' or 'scale'");
+  } else if ((to.has_capacity() && !component->has_capacity()) ||
+             (to.has_threads() && !component->has_threads())) {
+    refuse(fmt::format("'{}' states no such limit to change", step.set()),
+           "write its 'capacity' or 'threads' before the step");
+  } else if ((to.has_timeout() || to.has_retries()) && component->needs().empty()) {
+    refuse(fmt::format("'{}' makes no calls", step.set()),
+           "'timeout' and 'retries' are settings of the caller");
+  }
+}
+
 void check_step(const Validation& v, const v1::Step& step, const std::string& full_name,
                 const Path& path) {
   check_states(v, step, path);
@@ -278,6 +319,15 @@ void check_step(const Validation& v, const v1::Step& step, const std::string& fu
   if (!step.in().empty() && !rebuilds && !counts) {
     refuse_alone(v, path, "in", "'rebuild' and 'scale'");
   }
+  const v1::Component* const ramped = step.has_ramp() ? v.component(step.throttle()) : nullptr;
+  if (step.has_ramp() && !lets_in) {
+    refuse_alone(v, path, "ramp", "'throttle'");
+  } else if (ramped != nullptr && ramped->has_leases() && !step.ramp().has_to()) {
+    v.read.refuse(
+        path, {"ramp"},
+        {"the ramp of leases needs its last limit", "write 'ramp: {over: 10min, to: 500/s}'"});
+  }
+  check_settings(v, step, path);
   if (step.share() < 1 && !rebuilds) refuse_alone(v, path, "share", "'rebuild'");
 }
 

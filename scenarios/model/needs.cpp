@@ -78,4 +78,8 @@ std::set<std::string> needed_for(const std::string& capability, const v1::Scenar
   return {found.begin(), found.end()};
 }
 
+bool is_called(const v1::Component& callee, const v1::Need& need) {
+  return callee.called() && !need.has_share() && !need.has_within() && !is_only_for_startup(need);
+}
+
 }  // namespace chokepoint

@@ -36,4 +36,7 @@ std::vector<std::string> observed_by(const v1::Component& component);
 // need to start is among them.
 std::set<std::string> needed_for(const std::string& capability, const v1::Scenario& scenario);
 
+// Whether requests wait for it. Otherwise it only has to be there.
+bool is_called(const v1::Component& callee, const v1::Need& need);
+
 }  // namespace chokepoint

@@ -1,6 +1,7 @@
 #include "sim/actors/team.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "base/sorted.h"
 #include "sim/components/component.h"
@@ -92,10 +93,29 @@ void Team::work_on(Work& work) {
   world_.touch(*this);
 }
 
+// Opens the component, raises its limit in equal steps, and then lifts the limit.
+void Team::ramp_up(const Work& work, Component& component) {
+  constexpr int kSteps = 10;
+  const v1::Ramp& ramp = work.spec->ramp();
+  const std::string& by = work.progress->name();
+  const double first = work.spec->by().value();
+  const double last = ramp.has_to() ? ramp.to() : std::max(first, component.usual_rate());
+  world_.repair(component, v1::STATE_PAUSED);
+  for (int step = 0; step < kSteps; ++step) {
+    world_.repair(component, v1::STATE_THROTTLED);
+    world_.apply(component, {.by = by,
+                             .state = v1::STATE_THROTTLED,
+                             .amount = std::lerp(first, last, step / (kSteps - 1.))});
+    world_.kernel.sleep_until(now() + ramp.over() / kSteps);
+  }
+  world_.revert(by);
+}
+
 // Applies what is asked for, and waits until it has worked. What stays in force, like a pause, is
 // an effect that is never reverted.
 bool Team::act(const Work& work) {
   const auto [state, target] = state_of(*work.spec);
+  if (!work.spec->set().empty()) world_.reconfigure(*work.spec);
   if (state == v1::STATE_UNSPECIFIED) return true;
   Entity& entity = world_.entity(target);
   const std::string& by = work.progress->name();
@@ -110,6 +130,10 @@ bool Team::act(const Work& work) {
   if (state == v1::STATE_REBUILT && entity.is(v1::STATE_REBUILT, 1)) return false;
   if (state == v1::STATE_FAILED_BACK && component == nullptr) {  // of a place
     world_.repair(entity, v1::STATE_DRAINED);
+    return true;
+  }
+  if (work.spec->has_ramp()) {
+    ramp_up(work, *component);
     return true;
   }
   if (state == v1::STATE_DRAINED && entity.has_own(state)) return false;

@@ -14,6 +14,8 @@
 
 namespace chokepoint::sim {
 
+class Component;
+
 class Team : public Entity {
  public:
   Team(World& world, const std::string& name, const v1::Team& spec);
@@ -46,6 +48,7 @@ class Team : public Entity {
   void work_on(Work& work);
   bool may_start(const Work& work) const;
   bool act(const Work& work);  // false if it had nothing to do
+  void ramp_up(const Work& work, Component& component);
   // In team_obstacles.cpp.
   std::vector<std::string> helped_by(const Work& work) const;
   void note_obstacles();

@@ -47,7 +47,7 @@ bool would_help(const World& world, const v1::Step& step) {
 std::vector<std::string> Team::helped_by(const Work& work) const {
   const v1::Scenario& scenario = world_.scenario;
   std::vector<std::string> subjects;
-  if (const std::string target = state_of(*work.spec).of; !target.empty()) {
+  if (const std::string target = state_of(*work.spec).of + work.spec->set(); !target.empty()) {
     const std::string whole = target.substr(0, target.find('/'));
     subjects.push_back(scenario.components().contains(whole) ? whole : target);
   }

@@ -75,11 +75,12 @@ Component::Component(World& world, Components& all, const std::string& name,
                      const v1::Component& spec)
     : Entity(world, name, all.software(spec.software())),
       all_(all),
-      spec_(spec),
+      changeable_(world.is_reconfigured(name) ? std::make_unique<v1::Component>(spec) : nullptr),
+      spec_(changeable_ ? *changeable_ : spec),
       draws_(world.streams.stream(name, "component")),
       has_single_replicas_(all.has_single_replicas(name)) {
   for (Entity* software : all.software(spec.software())) observe(*software);
-  for (const v1::Need& need : spec.needs()) {
+  for (const v1::Need& need : spec_.needs()) {
     if (is_only_for_startup(need)) continue;  // see start
     needs_.push_back(std::make_unique<Need>(*this, all.find(need.name()), need));
   }
@@ -89,6 +90,20 @@ Component::Component(World& world, Components& all, const std::string& name,
   if (has_replicas(spec)) place_replicas();
   features_ = make_features(*this);
   refresh();
+}
+
+void Component::reconfigure(const std::string& need, const v1::Settings& settings) {
+  const auto set_calls = [&](auto& owner) {
+    if (settings.has_timeout()) owner.set_timeout(settings.timeout());
+    if (settings.has_retries()) *owner.mutable_retries() = settings.retries();
+  };
+  if (need.empty()) set_calls(*changeable_);
+  for (v1::Need& one : *changeable_->mutable_needs()) {
+    if (one.name() == need) set_calls(one);
+  }
+  if (settings.has_capacity()) changeable_->set_capacity(settings.capacity());
+  if (settings.has_threads()) changeable_->set_threads(settings.threads());
+  world_.touch(*this);
 }
 
 Places& Component::places() const { return all_.places(); }
@@ -410,6 +425,7 @@ void set_limits(traffic::Station& station, const v1::Component& spec, double rep
   if (!spec.has_rate_limit()) return;
   const v1::RateLimit& limit = spec.rate_limit();
   station.rate_limit = replicas * limit.rate();
+  station.counts_refused = limit.counts_refused();
   // A bucket holds one token more than its burst.
   station.burst = replicas * (1 + (limit.has_burst() ? limit.burst() : limit.rate())) - 1;
 }

@@ -134,7 +134,8 @@ class Component : public Entity {
   void set_offered(double per_second);
   // The same, before the start: as many replicas are there as it takes.
   void expect_load(double per_second);
-  // Requests per second that users usually make callers send to a cache.
+  // Requests per second that users usually make callers send to a cache, a queue or the target of a
+  // ramp.
   double usual_rate() const { return usual_rate_; }
   void set_usual_rate(double per_second) { usual_rate_ = per_second; }
   // How many times as many requests as usual are sent to a queue now.
@@ -157,6 +158,8 @@ class Component : public Entity {
   void obstruct(std::string_view way, const Causes& causes, double recovery_s = 0) {
     world_.recorder.obstruct(name(), way, causes, recovery_s);
   }
+  // Changes its settings, or those of its need of this name. A step of a runbook must name it.
+  void reconfigure(const std::string& need, const v1::Settings& settings);
   // Writes an event into the record.
   void note(const std::string& what, const std::string& cause = "");
 
@@ -174,6 +177,7 @@ class Component : public Entity {
   void note_obstacles_to_start(bool is_halted);
 
   Components& all_;
+  const std::unique_ptr<v1::Component> changeable_;  // its own copy, if a step changes a setting
   const v1::Component& spec_;
   Stream draws_;
   bool has_single_replicas_;

@@ -53,9 +53,7 @@ Need::Need(Component& owner, Component& to, const v1::Need& spec)
   works_ = look();
 }
 
-bool Need::is_called() const {
-  return to_.spec().called() && !spec_.has_share() && !spec_.has_within() && !is_for_startup();
-}
+bool Need::is_called() const { return chokepoint::is_called(to_.spec(), spec_); }
 
 bool Need::is_for_startup() const { return is_only_for_startup(spec_); }
 

@@ -36,9 +36,12 @@ bool Engine::State::shed(std::uint32_t visit, double admitted) {
 // Refuses those that get no token. Returns whether that is all of `visit`.
 bool Engine::State::limit_rate(std::uint32_t visit) {
   StationState& station = station_of(visits[visit]);
-  const std::uint32_t over =
-      take(visit, 1 - admitted_by_bucket(station, visits[visit].count), *station.draws);
-  if (over != visit && !flows[visits[visit].flow].is_test)
+  const bool has_window = station.spec.counts_refused && station.rate_limit > 0 &&
+                          station.rate_limit != station.status.throttle;
+  const double admitted = has_window ? admitted_by_window(station, visits[visit])
+                                     : admitted_by_bucket(station, visits[visit].count);
+  const std::uint32_t over = take(visit, 1 - admitted, *station.draws);
+  if (over != visit && !has_window && !flows[visits[visit].flow].is_test)
     station.tokens_used += visits[visit].count;
   if (over == kNone) return false;
   count(visits[over], &Counts::refused);
@@ -52,6 +55,13 @@ double Engine::State::fair_share(Recent& came, double count, double room, double
   const double fades_in = kLookBack * grain;
   came.add(count, now, fades_in);
   return std::clamp((room + rate * (grain / 2 + fades_in)) / came.value, 0.0, 1.0);
+}
+
+// All or none, by a count of all requests that fades over the window.
+double Engine::State::admitted_by_window(StationState& station, const Visit& visit) {
+  const double count = flows[visit.flow].is_test ? 0 : visit.count;
+  station.came_to_window.add(count, now, station.window_of_limit());
+  return station.came_to_window.value - count / 2 <= station.burst + 1 ? 1 : 0;
 }
 
 double Engine::State::admitted_by_bucket(StationState& station, double count) {

@@ -28,6 +28,9 @@ class AnalyticModel {
   void classify(double now, bool may_grow, const IsQueueing& is_queueing);
   // Its status has changed; some network delays have.
   void touch(StationId station) { models_[station].is_touched = true; }
+  void touch_service(StationId station) {
+    models_[station].service = moments_of(stations_[station].spec.service_time);
+  }
   void touch_paths() { has_new_paths_ = true; }
   // Stations that were congested may become analytic again soon.
   void reset_backoff();

@@ -7,58 +7,134 @@ namespace chokepoint::sim::traffic {
 namespace {
 
 constexpr double kFullCache = .99;
-constexpr double kLargestFillStep = .02;  // of the filled share
-constexpr double kLargestMissStep = .05;  // relative to the miss ratio
 
-// Solves df/dt = fills (1 - f) - expires.
-double filled_after(double from, double fills, double expires, double seconds) {
-  if (fills <= kRounding) return std::max(0.0, from - expires * seconds);
-  const double balance = 1 - expires / fills;
-  return std::max(0.0, from - (balance - from) * std::expm1(-fills * seconds));
+// The fraction of so many entries that `count` random requests ask for.
+double fraction_asked(double count, double entries) {
+  return 1 - std::pow(1 - 1 / std::max(1.0, entries), count);
 }
 
 }  // namespace
+
+CacheState::CacheState(const CacheSpec& spec)
+    : spec_(spec),
+      fresh_(std::min(spec.ttl, kLongestLife)),
+      revalidating_(spec.stale_while_revalidate),
+      stale_(std::max(0.0, spec.stale_if_error - spec.stale_while_revalidate)),
+      failed_(spec.negative_ttl) {
+  const double entries = spec.life ? spec.life->entries : spec.entries;
+  entry_ = entries > 0 ? 1 / entries : 0;
+  if (!spec.life) {
+    fresh_.spread(0, 1);
+    return;
+  }
+  settle(balance_in({.per_second = spec.life->usual_rate, .takes = spec.life->usual_fetch}));
+  held_.reset();
+  usual_ = served();
+}
 
 double CacheState::renewed_share() const {
   return std::min(renews_, success_ > kFullCache ? 1 : success_);
 }
 
-double CacheState::fill_rate() const {
-  constexpr double kInstant = 1e-6;  // seconds
-  if (spec_.entries <= 0) return renewed_share() / std::max(spec_.warm_up, kInstant);
-  return lookup_rate_ * hits_ * success_ / spec_.entries;
-}
-
-// A failed renewal is repeated by the next request for the entry. The hit ratio bounds the time
-// between such requests, also when `warm_up` is longer.
-double CacheState::expiry_rate() const {
+// Of the entries that reach their ttl. One that is renewed ahead gets further tries by the next
+// requests. The hit ratio bounds the time between those, also when `warm_up` is longer.
+double CacheState::lost_share() const {
+  if (spec_.life) return 1;
   const double renewed = renewed_share();
   const double between_requests = spec_.ttl * std::max(1 - hits_, 1 - kFullCache);
   const double further_tries = std::max(0.0, spec_.warm_up / between_requests - 1);
-  return (1 - renewed) / spec_.ttl / (1 + renewed * further_tries);
+  return (1 - renewed) / (1 + renewed * further_tries);
+}
+
+// The calls that revalidate entries have no place in the call graph.
+bool CacheState::keeps_entries() const {
+  return renewed_share() >= 1 && (!spec_.life || revalidating_.lasts() <= 0);
+}
+
+bool CacheState::is_settled() const {
+  return renewed_share() >= 1 && (spec_.life ? held_.has_value() : fresh_.share() >= 1);
+}
+
+double CacheState::wanted_entries() const {
+  if (entry_ <= 0) return 1;
+  const double cold_entries = spec_.life ? std::max(spec_.entries, 1 / entry_) : spec_.entries;
+  return std::max(1.0, (revalidating() + missing() - cold_) / entry_ + cold_ * cold_entries);
+}
+
+double CacheState::stale_share() const { return missing() > 0 ? stale_.share() / missing() : 0; }
+
+// A difference from this share that is no more than chance, or too small to matter.
+double CacheState::margin(double served) const {
+  constexpr double kOfTheMisses = .05;
+  if (!spec_.life) return 1 - kFullCache;
+  const double misses = 1 - spec_.life->cacheable * served;
+  return kOfTheMisses * misses + 3 * std::sqrt(entry_ * served * (1 - served)) + entry_;
+}
+
+double CacheState::relative(double share) const {
+  if (!spec_.life) return std::min(1.0, share);
+  const bool is_usual =
+      renewed_share() >= 1 && cold_ + failed() <= 0 && std::abs(share - usual_) <= margin(usual_);
+  return is_usual ? 1 : share / usual_;
+}
+
+double CacheState::fresh() const { return relative(served()); }
+
+double CacheState::cycle(double takes) const {
+  constexpr double kShortCall = .1;  // of the ttl
+  return spec_.life && takes > kShortCall * spec_.ttl ? spec_.ttl + 2 * takes : 0;
+}
+
+// A few entries expire together in waves, and many do not.
+WholeEntries CacheState::whole(double draw) const {
+  return spec_.life ? WholeEntries(entry_, draw) : WholeEntries();
+}
+
+void CacheState::expire(double time, bool is_flowing) {
+  const double entry = spec_.life && !is_flowing ? entry_ : 0;
+  const double lost = lost_share();
+  for (Cohort one = {}; (one = fresh_.leave(time, entry)).share > 0;) {
+    fresh_.enter(one.from, one.to, one.share * (1 - lost));
+    revalidating_.enter(one.from, one.to, one.share * lost);
+  }
+  for (Cohort one = {}; (one = revalidating_.leave(time, entry)).share > 0;)
+    stale_.enter(one.from, one.to, one.share);
+  for (CacheStage* stage : {&stale_, &failed_}) {
+    for (Cohort one = {}; (one = stage->leave(time, entry)).share > 0;) absent_ += one.share;
+  }
+  time_ = time;
 }
 
 void CacheState::advance(double time) {
-  const double from = time_;
-  if (time <= from) return;
+  if (time <= time_) return;
+  if (held_) {
+    time_ = time;
+    return;
+  }
+  if (!is_settled()) {
+    const std::optional<LookupFlow> steady = flow();
+    steady ? flow_until(time, *steady) : expire(time, false);
+  }
   time_ = time;
-  if (renewed_share() >= 1) stale_until_ = kNever;
-  if (is_settled()) return;
-  const double fills = fill_rate();
-  const double expires = expiry_rate();
-  if (expires > 0) stale_until_ = std::min(stale_until_, from + spec_.stale_if_error);
-  const double drops_from = std::clamp(stale_until_, from, time);
-  fresh_ = filled_after(fresh_, fills, expires, time - from);
-  usable_ = filled_after(usable_, fills, 0, drops_from - from);
-  usable_ = filled_after(usable_, fills, expires, time - drops_from);
-  if (expires <= 0 && fresh_ > kFullCache) fresh_ = 1;
-  usable_ = spec_.stale_if_error > 0 ? std::max(usable_, fresh_) : fresh_;
+  if (cold_ < 1 - kFullCache && renewed_share() >= 1) {
+    fresh_.enter(time, time, cold_);
+    cold_ = 0;
+  }
+  if (spec_.life || lost_share() > 0 || fresh_.share() <= kFullCache) return;
+  settle({.fresh = 1});
+  held_.reset();
 }
 
 void CacheState::set_status(const Status& status) {
-  const double kept = std::exp(std::min(0.0, evicted_ - status.evicted));
-  fresh_ *= kept;
-  usable_ *= kept;
+  const double lost = -std::expm1(std::min(0.0, evicted_ - status.evicted));
+  if (lost > 0 || status.renews != renews_) release();
+  if (lost > 0) {
+    WholeEntries exact;
+    for (CacheStage* stage : {&fresh_, &revalidating_, &stale_, &failed_})
+      cold_ += stage->take(lost, exact);
+    cold_ += absent_ * lost;
+    absent_ *= 1 - lost;
+  }
   if (status.renews != renews_) success_ = status.renews;
   evicted_ = status.evicted;
   renews_ = status.renews;
@@ -70,40 +146,61 @@ void CacheState::on_calls_ended(double count, bool is_ok) {
   success_ += ((is_ok ? 1 : 0) - success_) * count / averaged_calls_;
 }
 
-// Without coalescing, several misses may have fetched the same entry.
-void CacheState::fill(double count, double missing) {
-  if (spec_.entries <= 0 || fresh_ >= 1) return;
-  const double still_missing = spec_.coalesces ? std::max(0.0, 1 - count / missing_entries())
-                                               : std::pow(std::max(0.0, 1 - 1 / missing), count);
-  fresh_ = 1 - (1 - fresh_) * still_missing;
-  usable_ = 1 - (1 - usable_) * still_missing;
+// Makes these fractions of the wanted entries fresh, in the time since `from`.
+double CacheState::renew(double fraction, double cold_fraction, WholeEntries whole, double from) {
+  const double absent = whole.part_of(absent_, fraction);
+  const double cold = cold_ * cold_fraction;
+  const double share =
+      absent + cold + revalidating_.take(fraction, whole) + stale_.take(fraction, whole);
+  absent_ -= absent;
+  cold_ -= cold;
+  fresh_.enter(from, time_, share);
+  return share;
 }
 
-void CacheState::begin_skip(double lookups_per_second, std::optional<double> success) {
-  lookup_rate_ = lookups_per_second;
-  success_ = success.value_or(renews_);
-}
-
-double CacheState::changes_in() const {
-  if (is_settled()) return kNever;
-  const double fills = fill_rate();
-  const double expires = expiry_rate();
-  const double misses = std::max(1 - hits_ * fresh_, 1 - kFullCache);
-  const double step = std::min(kLargestFillStep, kLargestMissStep * misses);
-  const auto time_for_step = [&](double share) {
-    const double speed = fills * (1 - share) - expires;
-    if (speed == 0 || (speed < 0 && share <= kRounding)) return kNever;
-    return step / std::abs(speed);
+// Unless the calls are distinct, several of them may be for one entry. The later answers then start
+// its ttl again.
+void CacheState::fill(double count, double stored_before, double takes, bool are_distinct,
+                      double draw) {
+  if (entry_ <= 0 || is_settled()) return;
+  const double wanted = revalidating() + missing();
+  const double refilled = are_distinct ? 0 : std::min(stored_ - stored_before, fresh_.share());
+  if (wanted + refilled <= 0) return;
+  const auto fraction_of = [&](double entries) {
+    const double candidates = (wanted + refilled) * entries;
+    return are_distinct ? std::min(1.0, count / candidates) : fraction_asked(count, candidates);
   };
-  if (spec_.stale_if_error <= 0 || expires <= 0) return time_for_step(fresh_);
-  const double kept_for = std::clamp(stale_until_ - time_, 0.0, spec_.stale_if_error);
-  return std::min(time_for_step(fresh_), kept_for + time_for_step(usable_));
+  const double fraction = fraction_of(1 / entry_);
+  WholeEntries rounding = whole(draw);
+  const double again =
+      refilled > 0 && spec_.life ? fresh_.take(fraction, rounding, time_ - takes) : 0;
+  stored_ += renew(fraction, fraction_of(std::max(spec_.entries, 1 / entry_)), rounding, time_);
+  fresh_.enter(time_, time_, again);
+}
+
+void CacheState::store_errors(double count, double draw) {
+  if (entry_ <= 0 || failed_.lasts() <= 0) return;
+  const double fraction = fraction_asked(count, (absent_ + cold_) / entry_);
+  const double absent = whole(draw).part_of(absent_, fraction);
+  failed_.enter(time_, time_, absent + cold_ * fraction);
+  absent_ -= absent;
+  cold_ *= 1 - fraction;
+}
+
+void CacheState::fill_by(double lookups) {
+  if (!spec_.life) fill(lookups * hits_ * (revalidating() + missing()), stored_, 0, false, 0);
 }
 
 CacheLevel CacheState::level_at(double time) const {
+  const auto level_of = [](const CacheState& state) {
+    return CacheLevel{.fresh = state.fresh(),
+                      .usable = state.relative(state.usable()),
+                      .changes_in = state.changes_in()};
+  };
+  if (is_settled()) return level_of(*this);
   CacheState later = *this;
   later.advance(time);
-  return {.fresh = later.fresh_, .usable = later.usable_, .changes_in = later.changes_in()};
+  return level_of(later);
 }
 
 }  // namespace chokepoint::sim::traffic

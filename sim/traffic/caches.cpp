@@ -1,15 +1,22 @@
-// Requests at a cache. `Status::hits` of them ask for one of its entries, which may be missing. The
-// others always need its calls.
-//
-// A cache has `warm_up` x usual rate x `hits` equally popular entries. While its calls fail, they
-// expire evenly over the `ttl`. Without copies, the keys of a lost replica miss at the others, and
-// once more when it returns.
+// Requests at a cache. Some ask for one of its entries (cache_state.h), and the others always need
+// its calls. Without copies, the keys of a lost replica miss at the others, and once more when it
+// returns.
 #include <algorithm>
 #include <cmath>
 
 #include "sim/traffic/state.h"
 
 namespace chokepoint::sim::traffic {
+namespace {
+
+// Of so many requests for wanted entries, the number that are the first for one without a call.
+double first_requests(const StationState& station, double count) {
+  const double wanted = station.cache->wanted_entries();
+  const double asked = count < 1 ? count / wanted : 1 - std::pow(1 - 1 / wanted, count);
+  return std::max(0.0, wanted - station.fetching) * asked;
+}
+
+}  // namespace
 
 // After its own work: answers from the cache, or makes the calls.
 void Engine::State::go_on(std::uint32_t visit) {
@@ -19,7 +26,9 @@ void Engine::State::go_on(std::uint32_t visit) {
     judge_replica(visit, CallResult::answered);
   if (station.status.hits <= 0) return make_calls(visit);
   if (station.cache) station.cache->advance(now + skipped);
-  const double absent = station.cache ? 1 - station.cache->fresh() : 0;
+  const CacheState* const cache = station.cache.get();
+  const double absent = cache != nullptr ? cache->missing() + cache->failed() : 0;
+  const double cacheable = cache != nullptr ? cache->cacheable() : station.status.hits;
   const double lookups = flows[visits[visit].flow].is_test ? 0 : visits[visit].count;
   if (absent <= 0 && calls_of(visits[visit]).empty()) {
     station.cache_counts.lookups += lookups;
@@ -28,47 +37,86 @@ void Engine::State::go_on(std::uint32_t visit) {
   const Fact before = recall(visit, Fact::uncacheable, Fact::missing);
   if (before == Fact::uncacheable) return miss(visit, before);
   if (before == Fact::missing && absent > 0) {
-    station.cache_counts.lookups += lookups / (station.status.hits * absent);
-    return miss(visit, before);
+    station.cache_counts.lookups += lookups / (cacheable * absent);
+    return look_up(visit, absent);
   }
   station.cache_counts.lookups += lookups;
 
-  const std::uint32_t uncacheable =
-      absent > 0 ? take_coarsely(visit, 1 - station.status.hits, *station.draws)
-                 : take(visit, 1 - station.status.hits, *station.draws);
+  const std::uint32_t uncacheable = absent > 0 ? take_coarsely(visit, 1 - cacheable, *station.draws)
+                                               : take(visit, 1 - cacheable, *station.draws);
   if (uncacheable != kNone) miss(uncacheable, Fact::uncacheable);
   if (uncacheable == visit) return;
   const std::uint32_t missing = take_coarsely(visit, absent, *station.draws);
-  if (missing != kNone) miss(missing, Fact::missing);
-  if (missing != visit) finish(visit, true);
+  if (missing != kNone) look_up(missing, absent);
+  if (missing == visit) return;
+  if (cache != nullptr && cache->revalidating() > 0 && lookups > 0) revalidate(visit);
+  finish(visit, true);
+}
+
+// The entry is among this share that has no answer: it holds an error, or is missing.
+void Engine::State::look_up(std::uint32_t visit, double absent) {
+  StationState& station = station_of(visits[visit]);
+  const std::uint32_t failed = take(visit, station.cache->failed() / absent, *station.draws);
+  if (failed != kNone) {
+    remember(failed, Fact::missing);
+    finish(failed, false);
+  }
+  if (failed != visit) miss(visit, Fact::missing);
 }
 
 void Engine::State::miss(std::uint32_t visit, Fact kind) {
-  const StationState& station = station_of(visits[visit]);
+  StationState& station = station_of(visits[visit]);
   remember(visit, kind);
   if (!station.cache) return make_calls(visit);
   const bool is_entry = kind == Fact::missing && station.cache->spec().entries > 0;
   visits[visit].has_missed = true;
-  visits[visit].missing = kind == Fact::missing
-                              ? static_cast<float>(std::max(1.0, station.cache->missing_entries()))
-                              : 0;
+  visits[visit].stored = kind == Fact::missing ? station.cache->stored() : -1;
+  station.cache_counts.begun += visits[visit].count;
   if (is_entry && station.cache->spec().coalesces) return coalesce(visit);
   make_calls(visit);
+}
+
+void Engine::State::begin_fetch(std::uint32_t visit) {
+  StationState& station = station_of(visits[visit]);
+  visits[visit].fetch = station.next_fetch++;
+  station.fetches[visits[visit].fetch].open = visits[visit].count;
+  station.fetching += visits[visit].count;
+}
+
+// These requests get an answer at once. For each expired entry that they are the first to ask for,
+// the cache makes one call of its own.
+void Engine::State::revalidate(std::uint32_t visit) {
+  StationState& station = station_of(visits[visit]);
+  const CacheState& cache = *station.cache;
+  const double expired =
+      std::min(1.0, cache.revalidating() / (1 - cache.missing() - cache.failed()));
+  const double firsts = first_requests(station, visits[visit].count * expired);
+  const double count = std::floor(firsts + station.draws->uniform());
+  if (count <= 0) return;
+  const std::uint32_t own = make_visit();
+  visits[own] = {.count = count,
+                 .asked = now,
+                 .arrived = now,
+                 .stored = cache.stored(),
+                 .site = visits[visit].site,
+                 .flow = visits[visit].flow,
+                 .use = visits[own].use,
+                 .segment = visits[visit].segment,
+                 .is_abandoned = true,
+                 .has_missed = true,
+                 .is_background = true};
+  station.cache_counts.begun += count;
+  begin_fetch(own);
+  make_calls(own);
 }
 
 // The first request for an entry makes the call. The others follow a call that is under way.
 void Engine::State::coalesce(std::uint32_t visit) {
   StationState& station = station_of(visits[visit]);
-  const double missing = visits[visit].missing;
   const double count = visits[visit].count;
-  const double firsts = (missing - station.fetching) * (1 - std::pow(1 - 1 / missing, count));
-  std::uint32_t leader = take(visit, firsts / count, *station.draws);
+  std::uint32_t leader = take(visit, first_requests(station, count) / count, *station.draws);
   if (leader == kNone && station.fetches.empty()) leader = count > 1 ? divide(visit, 1) : visit;
-  if (leader != kNone) {
-    visits[leader].fetch = station.next_fetch++;
-    station.fetches[visits[leader].fetch].open = visits[leader].count;
-    station.fetching += visits[leader].count;
-  }
+  if (leader != kNone) begin_fetch(leader);
   if (leader != visit) {
     double entry = station.draws->uniform() * station.fetching;
     auto fetch = station.fetches.begin();
@@ -84,22 +132,28 @@ void Engine::State::coalesce(std::uint32_t visit) {
 bool Engine::State::end_miss(std::uint32_t visit, bool is_ok) {
   StationState& station = station_of(visits[visit]);
   CacheState& cache = *station.cache;
-  const double count = visits[visit].count;
-  const double missing = visits[visit].missing;
+  const Visit ended = visits[visit];
+  const double takes =
+      std::max(0.0, now - ended.arrived - (ended.is_background ? 0 : station.mean_service));
   visits[visit].has_missed = false;
   cache.advance(now + skipped);
-  cache.on_calls_ended(count, is_ok);
-  station.cache_counts.calls += count;
-  if (is_ok) {
-    station.cache_counts.answered += count;
-    if (missing > 0 && !flows[visits[visit].flow].is_test) cache.fill(count, missing);
-  } else if (missing > 0) {
+  cache.on_calls_ended(ended.count, is_ok);
+  station.cache_counts.calls += ended.count;
+  station.cache_counts.seconds += ended.count * takes;
+  if (is_ok) station.cache_counts.answered += ended.count;
+  const bool is_cancelled =
+      cache.spec().cancels_on_abort && ended.is_abandoned && !ended.is_background;
+  const bool stores = ended.stored >= 0 && !flows[ended.flow].is_test && !is_cancelled;
+  const auto draw = [&] { return cache.spec().life ? station.draws->uniform() : 0; };
+  if (is_ok && stores) cache.fill(ended.count, ended.stored, takes, ended.fetch != kNone, draw());
+  if (!is_ok && ended.stored >= 0) {
     const std::uint32_t stale = take(visit, cache.stale_share(), *station.draws);
     is_ok = stale == visit;
     if (stale != kNone && stale != visit) {
       end_fetch(visits[stale], true);
       finish(stale, true);
     }
+    if (!is_ok && stores && !ended.is_background) cache.store_errors(visits[visit].count, draw());
   }
   end_fetch(visits[visit], is_ok);
   return is_ok;

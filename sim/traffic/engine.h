@@ -90,9 +90,9 @@ struct Feedback {
   bool is_lopsided = false;           // kept connections give one replica far more than others
 };
 
-// Shares of the entries of a cache.
+// What a cache answers, as multiples of its stated hits.
 struct CacheLevel {
-  double fresh = 1;
+  double fresh = 1;            // at once
   double usable = 1;           // fresh, or stale but good enough after an error
   double changes_in = kNever;  // seconds until they differ noticeably
 };
@@ -142,6 +142,13 @@ class Engine {
   void set_call_delays(StationId station, std::uint32_t call, const std::vector<PathDelay>& delays);
   void set_entry_delays(FlowId flow, const std::vector<PathDelay>& delays);
   void set_stranded(StationId station, std::uint32_t call, const Stranded& stranded);
+
+  // Changes of the settings. They apply to the attempts that begin from now on.
+  void set_call(StationId station, std::uint32_t call, double timeout, const Retry& retry);
+  void set_retry(FlowId flow, const Retry& retry);
+  // Each replica gets so many times its servers and threads, and the service time of `like`. The
+  // next status must count the new servers.
+  void resize(StationId station, double servers, double threads, const Station& like);
 
   // For a station with single replicas: the network segment of each pool. `are_uneven`: they differ
   // while a fault slows or cuts a path.

@@ -70,6 +70,8 @@ void Totals::add(const Totals& other, double times) {
     const StationWindow& more = other.stations[index];
     sum.totals.add(more.totals, times);
     sum.cache.calls += times * more.cache.calls;
+    sum.cache.seconds += times * more.cache.seconds;
+    sum.cache.begun += times * more.cache.begun;
     sum.cache.lookups += times * more.cache.lookups;
     sum.cache.answered += times * more.cache.answered;
     for (std::size_t pool = 0; pool < sum.pools.size(); ++pool)
@@ -298,7 +300,9 @@ double Engine::State::plan_caches(Leap& planned) {
     if (seen.cache.calls > 0) success = seen.cache.answered / seen.cache.calls;
     if (success) fewest_misses = std::min(fewest_misses, seen.cache.calls);
     cache->advance(planned.from);
-    cache->begin_skip(seen.cache.lookups / planned.like.time, success);
+    const auto takes =
+        success ? std::optional(seen.cache.seconds / seen.cache.calls) : std::nullopt;
+    cache->begin_skip(seen.cache.lookups / planned.like.time, success, takes, planned.like.time);
     lasts = std::min(lasts, cache->level_at(planned.from).changes_in);
   }
   // A computed cache changes only counts and response times.

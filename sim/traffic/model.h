@@ -12,6 +12,7 @@
 
 #include "chokepoint/v1/values.pb.h"
 #include "sim/limits.h"
+#include "sim/traffic/cache_life.h"
 
 namespace chokepoint::sim::traffic {
 
@@ -170,15 +171,6 @@ struct Status {
   }
 };
 
-// A cache of equally popular entries.
-struct CacheSpec {
-  double entries = 0;  // 0: no requests come, so it fills with time alone
-  double warm_up = 0;
-  double ttl = kNever;
-  double stale_if_error = 0;
-  bool coalesces = false;
-};
-
 // When callers stop using a replica.
 struct Ejection {
   std::uint32_t after = 1;  // failures
@@ -200,6 +192,8 @@ struct Station {
   double backlog = 0;                   // that wait at that limit; infinity: as `queue_limit`
   double rate_limit = kNever;           // of a token bucket
   double burst = 0;
+  bool counts_refused =
+      false;  // the limit is on all that came in the last `burst` / `rate_limit` seconds
   bool least_connections = false;  // false: round robin
   std::optional<CacheSpec> cache = {};
   double monitored_wait = 0;     // the longest wait that a health check compares with

@@ -31,6 +31,18 @@ bool has_headroom(const StationState& station) {
          });
 }
 
+// Packets must be short next to the time in which a missing entry is filled.
+double grain_for_cache(const CacheState& cache) {
+  constexpr double kPacketsPerWarmUp = 32;
+  constexpr double kPacketsPerExpiry = 16;
+  const CacheSpec& spec = cache.spec();
+  const bool fills = spec.life ? cache.fresh() < 1 : !cache.is_settled();
+  const double grain = fills && spec.entries > 0 ? spec.warm_up / kPacketsPerWarmUp : kNever;
+  if (!spec.life) return grain;
+  const double expired = spec.life->entries / spec.life->usual_rate + spec.life->usual_fetch;
+  return std::min(grain, expired / kPacketsPerExpiry);
+}
+
 }  // namespace
 
 // Returns whether the set of simulated stations has changed.
@@ -53,6 +65,11 @@ bool Engine::State::classify() {
     has_changed = next != simulated;
     if (has_changed) look_again();
     simulated = std::move(next);
+  }
+  for (const StationId id : graph->caches()) {
+    if (!stations[id].spec.cache->life) continue;
+    stations[id].cache->advance(now + skipped);
+    stations[id].cache->set_demand(graph->rate(id), stations[id].is_analytic);
   }
   choose_grain();
   return has_changed;
@@ -104,9 +121,7 @@ void Engine::State::choose_grain() {
     if (station.spec.least_connections && is_uneven) {
       finest = std::min(finest, std::max(station.mean_service / 8, 1 / rate));
     }
-    if (station.cache && !station.cache->is_settled() && station.cache->spec().entries > 0) {
-      finest = std::min(finest, station.cache->spec().warm_up / (2 * kPacketsAtOnce));
-    }
+    if (station.cache) finest = std::min(finest, grain_for_cache(*station.cache));
   }
   const double before = grain;
   const auto bounded = [&](double one) {

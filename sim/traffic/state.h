@@ -59,6 +59,7 @@ struct Visit {
   double next_at = 0;        // when the next step comes
   double deadline = kNever;  // when the caller stops waiting
   double return_delay = 0;   // network delay of the answer
+  double stored = -1;        // CacheState::stored when it missed an entry; negative: it did not
   double server = kAnyServer;  // which one it is connected to, as a position between 0 and 1
   CallSite* site = nullptr;    // the call that this is an attempt at
   std::uint32_t flow = 0;
@@ -72,7 +73,6 @@ struct Visit {
   std::uint32_t use = 0;        // counts the uses of this slot
   std::uint32_t fetch = kNone;  // the shared call of a cache that it makes or follows
   std::uint32_t tried = 0;      // single replicas that earlier attempts have met, one bit each
-  float missing = 0;            // entries that the cache lacked when it missed one of them
   float backlog_wait = 0;       // seconds
   std::uint16_t pool = 0;
   std::uint16_t segment = kAnySegment;  // of the network, where it is served
@@ -89,9 +89,10 @@ struct Visit {
   bool is_blocked = false;   // by a breaker
   bool has_replica = false;  // its caller has chosen `pool`, a single replica
   bool holds_thread = false;
-  bool is_admitted = false;  // to the threads: the others of its packet have been shed
-  bool has_missed = false;   // the cache of its station
-  bool is_inside = false;    // the station: counts for its limits
+  bool is_admitted = false;    // to the threads: the others of its packet have been shed
+  bool has_missed = false;     // the cache of its station
+  bool is_background = false;  // nobody has asked for it: it revalidates an entry
+  bool is_inside = false;      // the station: counts for its limits
   bool is_early = false;  // came before its time, to be seen: counts for windows only (leaps.cpp)
 
   // Nothing is done for it any more: only its deadline can end it.
@@ -331,6 +332,7 @@ struct Engine::State {
   // Refuses all but this share. Returns whether that is all of `visit`.
   bool shed(std::uint32_t visit, double admitted);
   bool limit_rate(std::uint32_t visit);
+  double admitted_by_window(StationState& station, const Visit& visit);
   double admitted_by_bucket(StationState& station, double count);
   double shedding_margin() const;
   double admitted_to_threads(const Visit& front);
@@ -359,7 +361,10 @@ struct Engine::State {
   // caches.cpp
   void go_on(std::uint32_t visit);
   void miss(std::uint32_t visit, Fact kind);
+  void look_up(std::uint32_t visit, double absent);
   void coalesce(std::uint32_t visit);
+  void begin_fetch(std::uint32_t visit);
+  void revalidate(std::uint32_t visit);
   bool end_miss(std::uint32_t visit, bool is_ok);
   void end_fetch(Visit& visit, bool is_ok);
   void release_followers(StationState& station);
@@ -385,6 +390,7 @@ struct Engine::State {
   std::optional<double> rate_of_waves(const PoolState& pool, double seconds) const;
   bool is_rate_known(const PoolState& pool, const PoolCounts& seen, double seconds) const;
   bool has_hanging_calls(double since);
+  static bool is_cache_steady(const StationState& station, const CacheCounts& seen, double seconds);
   bool is_hopeless(const StationState& station, const PoolState& pool, const PoolCounts& seen,
                    double seconds) const;
   struct PoolWindows {

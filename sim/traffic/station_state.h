@@ -168,6 +168,8 @@ struct EndedFetch {
 struct CacheCounts {
   double calls = 0;
   double answered = 0;
+  double seconds = 0;  // of those calls
+  double begun = 0;    // calls
   // A retry of a miss misses again. It counts for as many lookups as lead to one miss by chance.
   double lookups = 0;
 };
@@ -196,6 +198,7 @@ struct StationState {
   double tokens_as_of = 0;
   double rate_limited = 0;  // simulated requests since the start
   Recent came_to_bucket = {};
+  Recent came_to_window = {};  // where refused requests count
 
   std::unique_ptr<ReplicaSet> replicas = {};  // only single ones
   std::vector<ReplicaSet> other_views = {};   // of further callers that eject for themselves
@@ -222,6 +225,7 @@ struct StationState {
   double busiest_share() const { return replicas->busiest_share(other_views); }
   double hits_when(double fresh) const { return status.hits * fresh * (1 - status.bypassed); }
   double hits() const { return hits_when(cache ? cache->fresh() : 1); }
+  double window_of_limit() const { return (burst + 1) / rate_limit; }  // seconds
   bool has_shards() const { return spec.shard_size > 0 && !status.shards.empty(); }
   bool has_replica_shards() const { return has_shards() && !spec.picks_one; }
   // Seconds until the answer of one request, for each second that it keeps a server busy.

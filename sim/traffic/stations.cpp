@@ -146,6 +146,7 @@ void Engine::State::complete(std::uint32_t visit) {
 
 void Engine::State::finish(std::uint32_t visit, bool is_ok) {
   if (visits[visit].has_missed) is_ok = end_miss(visit, is_ok);
+  if (visits[visit].is_background) return free_visit(visit);
   StationState& station = station_of(visits[visit]);
   if (is_ok) {
     station.totals.response_times.add(now - visits[visit].arrived, visits[visit].count);

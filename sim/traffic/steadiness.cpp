@@ -34,6 +34,12 @@ double utilization(const PoolState& pool, const PoolCounts& seen, double seconds
 bool is_bucket_steady(const StationState& station, const StationTotals& seen, double seconds,
                       double grain) {
   constexpr double kFewTokens = 20;
+  constexpr double kSameLevel = .2;
+  if (station.spec.counts_refused && station.rate_limit < kNever && station.rate_limit > 0) {
+    const double level = seen.of_users.arrived / seconds * station.window_of_limit();
+    return std::abs(station.came_to_window.value - level) <=
+           kSameLevel * level + 3 * std::sqrt(level);
+  }
   if (station.rate_limit == kNever || seen.refused > 0 || seen.of_users.arrived <= 0) return true;
   return seen.of_users.arrived * station.status.answers() <= station.rate_limit * seconds &&
          station.tokens_used <= kFewTokens + 3 * station.rate_limit * grain;
@@ -119,6 +125,14 @@ bool Engine::State::has_hanging_calls(double since) {
   return false;
 }
 
+// Slow calls make hits and misses come in waves, and the first of them must have ended.
+bool Engine::State::is_cache_steady(const StationState& station, const CacheCounts& seen,
+                                    double seconds) {
+  if (!station.cache || !station.cache->spec().life) return true;
+  if (seen.calls > 0) return seconds >= 2 * station.cache->cycle(seen.seconds / seen.calls);
+  return station.status.renews <= 0 || seen.begun + station.fetching <= 0;
+}
+
 bool Engine::State::is_steady(const StationState& station, const PoolState& pool,
                               const PoolWindows& seen) const {
   const PoolCounts& a = seen.before;
@@ -194,6 +208,8 @@ bool Engine::State::look_alike(const Totals& before, const Totals& after) const 
                                  is_same(a.served * longer, b.served, requests) &&
                                  is_same(a.wasted * longer, b.wasted, requests);
     if (!has_same_counts && !is_relaxed && !station.is_uncongested) return false;
+    if (!is_cache_steady(station, after.stations[index].cache, std::min(before.time, after.time)))
+      return false;
     if (!is_bucket_steady(station, b, after.time, grain)) return false;
     for (std::size_t number = 0; number < station.pools.size(); ++number) {
       const PoolState& pool = station.pools[number];

@@ -93,6 +93,14 @@ double longest_wait_for(const v1::Scenario& scenario, const std::string& name, d
   return longest > 0 ? longest : otherwise;
 }
 
+bool has_ramp(const v1::Scenario& scenario, const std::string& name) {
+  return std::ranges::any_of(scenario.teams(), [&](const auto& team) {
+    return std::ranges::any_of(team.second.runbook(), [&](const auto& step) {
+      return step.second.has_ramp() && step.second.throttle() == name;
+    });
+  });
+}
+
 }  // namespace
 
 traffic::Model Requests::build() {
@@ -115,6 +123,36 @@ traffic::Model Requests::build() {
   }
   add_entries(model);
   return model;
+}
+
+void Requests::reconfigure(const v1::Step& step) {
+  advance();
+  const std::string name = step.set().substr(0, step.set().find('/'));
+  if (world_.scenario.users().contains(name)) {
+    for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
+      if (flows_[id].users == name)
+        engine_->set_retry(id, to_retry(step.to().retries(), kStickyUsers));
+    }
+    return;
+  }
+  Component& component = components_.find(name);
+  const v1::Component old = component.spec();
+  component.reconfigure(step.set().substr(std::min(step.set().size(), name.size() + 1)), step.to());
+  const v1::Component& spec = component.spec();
+  const traffic::StationId station = stations_.at(&component);
+  if (step.to().has_capacity() || step.to().has_threads()) {
+    engine_->resize(station, workers_of(spec) / workers_of(old),
+                    spec.has_threads() ? 1. * spec.threads() / old.threads() : 1,
+                    component.station());
+  }
+  for (const CallSite& site : call_sites_) {
+    const auto need = std::ranges::find(spec.needs(), site.to->name(), &v1::Need::name);
+    if (site.from != &component || need == spec.needs().end()) continue;
+    // The station of a need only passes each attempt on.
+    const traffic::Call call = to_call(spec, *need);
+    engine_->set_call(site.station, site.number, call.timeout,
+                      site.station == station ? call.retry : traffic::Retry());
+  }
 }
 
 void Requests::add_flows(traffic::Model& model) {
@@ -340,7 +378,8 @@ void Requests::tell_first_load(traffic::Model& model) {
   const std::vector<traffic::StationId> order = traffic::in_call_order(model);
   for (const auto& [name, component] : components_.all()) {
     const v1::Component& spec = component->spec();
-    if (spec.has_queue() || spec.hits() > 0) sent_.push_back({.component = component.get()});
+    if (spec.has_queue() || spec.hits() > 0 || has_ramp(world_.scenario, name))
+      sent_.push_back({.component = component.get()});
   }
   // How often each station is called, if these are called so often.
   const auto follow = [&](std::vector<double> calls, traffic::FlowId flow) {

@@ -21,7 +21,9 @@ double rounded_share(double share) {
 // To eight steps for each doubling.
 double rounded_size(double value) { return std::exp2(std::round(8 * std::log2(value)) / 8); }
 
-double rounded_level(double share) { return share >= 1 ? 1 : std::min(rounded_share(share), .99); }
+double rounded_level(double share) {
+  return share >= 1 ? std::floor(100 * share) / 100 : std::min(rounded_share(share), .99);
+}
 
 }  // namespace
 

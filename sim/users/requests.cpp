@@ -41,6 +41,7 @@ Requests::Requests(World& world, Components& components, bool exact, double dema
   model.exact = exact;
   tell_first_load(model);
   engine_ = std::make_unique<traffic::Engine>(std::move(model), world.streams);
+  world.reconfigure = [this](const v1::Step& step) { reconfigure(step); };
   world.before_updates([this] { advance(); });
   world.after_updates([this] { push(); });
 }

@@ -54,6 +54,7 @@ class Requests {
 
  private:
   bool is_behind() const;
+  void reconfigure(const v1::Step& step);
   double take_expected_failures(const std::string& capability);
   struct Flow {
     std::string users;  // empty: made besides, to see

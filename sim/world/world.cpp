@@ -39,6 +39,7 @@ World::World(const v1::Scenario& the_scenario, const Streams& the_streams, Sampl
   for (const auto& [team, people] : scenario.teams()) {
     for (const auto& [name, step] : people.runbook()) {
       targets_.insert(step.bypass());
+      reconfigured_.insert(step.set().substr(0, step.set().find('/')));
       has_drains_ |= step.has_drain();
     }
   }

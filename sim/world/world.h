@@ -32,6 +32,8 @@ class World {
   std::uint64_t incidents = 0;    // occurrences of faults without `when`, so far
   std::uint64_t recurrences = 0;  // those of them that were not the first of their fault
 
+  std::function<void(const v1::Step&)> reconfigure = {};  // does what its `set` says
+
   double now() const { return kernel.now(); }
 
   // The length of a fault, a repair or a start: from the sampler, or else from the stream.
@@ -44,6 +46,8 @@ class World {
 
   // Whether a fault or a step of a runbook names it.
   bool is_target(const std::string& name) const { return targets_.contains(name); }
+  // Whether a step changes a setting of this component, or of one of its needs.
+  bool is_reconfigured(const std::string& name) const { return reconfigured_.contains(name); }
   // Whether any runbook drains a place.
   bool has_drains() const { return has_drains_; }
 
@@ -83,6 +87,7 @@ class World {
   void drop(Entity& entity, const std::function<bool(const Effect&)>& is_dropped);
 
   std::unordered_set<std::string> targets_;
+  std::set<std::string> reconfigured_;
   bool has_drains_ = false;
   std::uint64_t changes_ = 0;
   std::unordered_map<std::string, Entity*> by_name_;

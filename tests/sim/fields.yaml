@@ -62,6 +62,7 @@ troubles:
       wrong: {at: 20s, for: 30s, failing: store, share: 60%}
       late: {at: 1min, for: 30s, slow: store, by: 500ms}
       lost: {at: 2min, for: 1min, down: store}
+  slow-store: {faults: {slow-store: {at: 30s, for: 3min, slow: store, by: 1500ms}}}
   late-store: {faults: {late-store: {at: 4min, for: 2min, down: store}}}
   flaky-store: {faults: {flaky-store: {at: 3min, for: 3min, failing: store, share: 80%}}}
   small-store: {components: {store: {capacity: 1/s}}}
@@ -133,6 +134,8 @@ component:
   bypass_after: {value: 2s, in: cut, with: {fail_open: true}}
   coalesce: {value: true, in: [rush, store], with: {hits: 80%, ttl: 1s, warm_up: 1s, needs: {store: {}}}}
   stale_if_error: {value: 5min, in: store, with: *cache}
+  stale_while_revalidate: {value: 5min, in: store, with: *cache}
+  cancel_on_abort: {value: true, in: slow-store, with: {hits: 80%, ttl: 30s, timeout: 5s, needs: {store: {}}}}
   queue: {value: {full_after: 10s}, in: [store, receiver]}
   funds: {value: 2MUSD, in: theft}
   lending: {value: {supplied: 2MUSD}, in: theft}

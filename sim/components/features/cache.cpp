@@ -4,7 +4,11 @@
 // entries with it, unless the others have copies.
 #include <algorithm>
 #include <cmath>
+#include <map>
+#include <string>
 
+#include "scenarios/model/defaults.h"
+#include "scenarios/model/needs.h"
 #include "scenarios/model/replicas.h"
 #include "sim/components/component.h"
 #include "sim/components/features.h"
@@ -17,6 +21,25 @@ namespace chokepoint::sim {
 namespace {
 
 constexpr double kUsualLife = 3600;  // of an entry, seconds
+
+// Mean seconds of the calls for one request, without waits and the network. `known` has the
+// response times of components.
+double usual_calls(const v1::Scenario& design, const v1::Component& spec,
+                   std::map<std::string, double>& known) {
+  const auto response_of = [&](const std::string& name) {
+    if (const auto found = known.find(name); found != known.end()) return found->second;
+    const v1::Component& callee = design.components().at(name);
+    const double calls =
+        callee.has_queue() ? 0 : (1 - callee.hits()) * usual_calls(design, callee, known);
+    return known[name] = mean_of(callee.takes()) + calls;
+  };
+  double seconds = spec.one_of().empty() ? 0 : response_of(spec.one_of(0).name());
+  for (const v1::Need& need : spec.needs()) {
+    if (is_called(design.components().at(need.name()), need))
+      seconds += need.calls() * response_of(need.name());
+  }
+  return seconds;
+}
 
 class Cache : public Feature {
  public:
@@ -53,11 +76,26 @@ class Cache : public Feature {
     if (station.fails_open && spec.has_bypass_after()) station.bypass_after = spec.bypass_after();
     if (spec.hits() <= 0) return;
     const double entries = spec.warm_up() * component_.usual_rate() * spec.hits();
-    station.cache = {.entries = entries > 0 ? std::max(1.0, entries) : 0,
-                     .warm_up = spec.warm_up(),
-                     .ttl = life(),
-                     .stale_if_error = spec.stale_if_error(),
-                     .coalesces = spec.coalesce()};
+    traffic::CacheSpec cache{.entries = entries > 0 ? std::max(1.0, entries) : 0,
+                             .warm_up = spec.warm_up(),
+                             .ttl = life(),
+                             .stale_if_error = spec.stale_if_error(),
+                             .coalesces = spec.coalesce(),
+                             .stale_while_revalidate = spec.stale_while_revalidate(),
+                             .negative_ttl = spec.negative_ttl(),
+                             .cancels_on_abort = spec.cancel_on_abort()};
+    // Only a stated ttl says that entries expire while all is well.
+    if (spec.ttl() > 0 && component_.usual_rate() > 0) {
+      const v1::Scenario& design = component_.world().scenario;
+      std::map<std::string, double> known;
+      cache.life = traffic::life_for(cache, spec.hits(), component_.usual_rate(),
+                                     usual_calls(design, spec, known));
+      // A stated `warm_up` holds even if entries must be asked for more often.
+      if (cache.life && (cache.entries < 2 * cache.life->entries ||
+                         uses_default(design, component_.name(), "warm_up")))
+        cache.entries = cache.life->entries;
+    }
+    station.cache = cache;
   }
 
  private:
@@ -99,7 +137,7 @@ class Cache : public Feature {
     now.status.renews = can_renew ? answered_share_of_needs(component_, queues_) : 0;
     now.status.evicted = evicted_;
     now.status.hits = is_running ? spec.hits() : 0;
-    now.hits = now.status.hits * level.usable * (1 - now.status.bypassed);
+    now.hits = std::min(1.0, now.status.hits * level.usable) * (1 - now.status.bypassed);
     now.works = std::max(now.works, now.hits);
     if (level.fresh >= 1) why_empty_ = {};
     if (is_running && !why_empty_.empty()) {

@@ -28,8 +28,7 @@ void refine_without_replicas(const Component& component, Ability& now) {
 // its turn until health checks have left it out.
 class Replicas : public Feature {
  public:
-  explicit Replicas(Component& component)
-      : Feature(component), workers_(workers_of(component.spec())), pools_(component) {}
+  explicit Replicas(Component& component) : Feature(component), pools_(component) {}
 
   void refine(Ability& now) override {
     double serving = 0;
@@ -59,7 +58,7 @@ class Replicas : public Feature {
       now.causes.add(replica->causes_of(v1::STATE_SLOW));
     }
     const double asked = answering + refusing + silent;
-    now.status.servers = answering * workers_;
+    now.status.servers = answering * workers_of(component_.spec());
     if (!component_.spec().has_quorum()) now.status.pools = pools_.update();
     now.status.errors = asked > 0 ? refusing / asked : 1;
     now.status.silence = asked > 0 ? silent / asked : 0;
@@ -93,7 +92,6 @@ class Replicas : public Feature {
   }
 
  private:
-  double workers_;  // of one
   ReplicaPools pools_;
 };
 
