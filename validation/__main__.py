@@ -17,6 +17,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--runs", type=int, default=1, help="real runs of each experiment (%(default)s)")
     parser.add_argument("--jobs", type=int, default=8, help="experiments at the same time (%(default)s)")
     parser.add_argument("--first-port", type=int, default=21000, help="lowest port of the servers (%(default)s)")
+    parser.add_argument("--shaped", action="store_true", help="these new experiments shaped the simulator: no first prediction")
     output = parser.add_mutually_exclusive_group()
     output.add_argument("--table", action="store_true", help="print Markdown tables")
     output.add_argument("--csv", action="store_true", help="print CSV, as in validation/results.csv; totals go to standard error")
@@ -31,6 +32,8 @@ def parse_arguments() -> argparse.Namespace:
     cases = all_cases()
     if unknown := [name for name in arguments.names if name not in cases]:
         parser.error(f"no experiment is named {unknown[0]}. Choose from: {', '.join(cases)}")
+    if arguments.shaped and not (arguments.record and arguments.names):
+        parser.error("--shaped needs --record and the names of the experiments")
     if min(arguments.runs, arguments.jobs) < 1:
         parser.error("--runs and --jobs must be at least 1")
     if not 1024 <= arguments.first_port <= 60000:
@@ -42,7 +45,7 @@ def parse_arguments() -> argparse.Namespace:
         is_new = not case.measured() and not case.first_prediction()
         if arguments.predict and not is_new:
             parser.error(f"{case.name} was already predicted or measured. Name only new experiments")
-        if is_new and not (arguments.predict or arguments.smoke):
+        if is_new and not (arguments.predict or arguments.smoke or arguments.shaped):
             parser.error(f"{case.name} has no first prediction. Save it with --predict, and commit it")
     return arguments
 

@@ -67,7 +67,7 @@ def figure_text(predicted: Prediction, name: str) -> str:
 
 def details(case: Case, predicted: Prediction, measured: Measurements, proof: Measurements) -> str:
     wrong = figures.misses(predicted, measured)
-    lines = [f"{case.name + ': ' + verdict(predicted, measured):<36}predicted   measured"]
+    lines = [f"{case.name + ': ' + verdict(predicted, measured):<35} predicted   measured"]
     for name, values in measured.items():
         runs = ", ".join(f"{value:.0f}" for value in values)
         lines.append(f"  {name:<34}{figure_text(predicted, name):>9}   {runs}{'   MISS' if name in wrong else ''}")

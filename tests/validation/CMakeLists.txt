@@ -7,6 +7,7 @@ endfunction()
 
 validation_test(ComputesFigures figures_test.py unit)
 validation_test(CountsOnlyProvedRuns proof_test.py unit)
+validation_test(SendsTheStatedTraffic load_test.py unit)
 validation_test(PredictsRecordedMeasurements recorded_test.py "e2e;long" Predictions)
 validation_test(EvidenceHasTheRightVerdicts recorded_test.py e2e Evidence)
 validation_test(AgreesWithExactAt100TimesTheSize scaled_test.py "e2e;long")

@@ -16,6 +16,7 @@ KNOWN_MISSES = {
     "backup-too-small": ["read during %"],
     "cluster-failover": ["order during %"],
     "frozen-cache-node": ["read during p50 ms", "read during p95 ms"],
+    "haproxy-limit-control": ["read during %"],
     "nats-frozen-subscriber": ["read during %"],
     "pgpool-loses-standby": ["read during %"],
     "pinned-after-crash": ["read during %"],

@@ -12,6 +12,8 @@ from validation.prediction import SEEDS, simulate
 SIZES = re.compile(r"\d+(?=/s\b)|\b(?:threads|backlog|queue_limit|burst|clients|crashes_above|at_least): \d+")
 # The timing of health checks decides these runs, so single seeds differ widely at any size.
 SEED_DEPENDENT = {"checks-overload", "removal-loop", "restart-loop", "traefik-survivors-overloaded"}
+# About 5 % of its successes during the fault are misses, so the p95 of a seed is that of a hit or that of a miss.
+SEED_DEPENDENT.add("nginx-caches-errors")
 # Near saturation, the default run is too pessimistic here. A miss that disappears fails the test too.
 KNOWN_MISSES = {"sessions-outlast-checks"}
 

@@ -19,9 +19,9 @@ def freeze(lab: Lab, name: str) -> None:
     lab.at(FAULT_END, lambda: lab.send_signal(name, signal.SIGCONT))
 
 
-def kill(lab: Lab, name: str) -> None:
+def kill(lab: Lab, name: str, until: int = FAULT_END) -> None:
     lab.at(FAULT_START, lambda: lab.send_signal(name, signal.SIGKILL))
-    lab.at(FAULT_END, lambda: lab.respawn(name))
+    lab.at(until, lambda: lab.respawn(name))
 
 
 def drop_packets(lab: Lab, port: int, until: int = FAULT_END) -> None:

@@ -17,11 +17,14 @@ class Traffic:
     rates: dict[str, float]  # requests per second, by capability
     patience: float
     retries: int = 0
+    backoff: float = 0  # seconds before the first retry; each further one waits twice as long
     surge: float = 1  # factor of the rates during the fault
     surge_of: str = ""  # the only capability that surges
     surge_ends: int = FAULT_END
     clients: int = 0  # if set, each client waits for its answer, and then for clients / rate seconds on average
-    keys: int = 0  # 90 % of the requests ask for one of these keys, the others for a new one
+    keys: int = 0
+    repeated: float = 0.9  # the share of the requests that ask for one of the keys; the others ask for a new one
+    stagger: float = 0  # each key is asked once in these seconds before the run, so that entries do not expire together
     warm_up: int = 1  # requests before the run, sent at once, for the keys from 0; they fill caches and open connections
     other_ports: dict[str, int] = field(default_factory=dict)  # by capability
 
@@ -62,23 +65,28 @@ def arrivals(traffic: Traffic, generator: random.Random) -> list[tuple[float, st
         second = generator.expovariate(rate)
         surge = traffic.surge if traffic.surge_of in ("", capability) else 1
         while second < RUN_END:
-            key = str(generator.randrange(traffic.keys)) if traffic.keys and generator.random() < 0.9 else f"new{len(plan)}"
+            is_repeated = traffic.keys and generator.random() < traffic.repeated
+            key = str(generator.randrange(traffic.keys)) if is_repeated else f"new{len(plan)}"
             plan.append((second, capability, key))
             second += generator.expovariate(rate * (surge if FAULT_START <= second < traffic.surge_ends else 1))
+        if traffic.stagger:
+            plan += [(traffic.stagger * (number / traffic.keys - 1), capability, str(number)) for number in range(traffic.keys)]
     return sorted(plan)
 
 
 async def generate(traffic: Traffic, schedule: Schedule, generator: random.Random) -> Run:
     """Sends the traffic and runs the scheduled actions. An action that fails ends the run."""
     requests, lags = [], []
-    origin = time.monotonic() + 1 + random.uniform(0, 10)  # the fault falls anywhere between two health checks
+    origin = time.monotonic() + traffic.stagger + 1 + random.uniform(0, 10)  # the fault falls anywhere between two health checks
 
     def now() -> float:
         return time.monotonic() - origin
 
     async def request(capability: str, key: str) -> None:
         start = now()
-        for _ in range(1 + traffic.retries):
+        for attempt in range(1 + traffic.retries):
+            if attempt and traffic.backoff:
+                await asyncio.sleep(traffic.backoff * 2 ** (attempt - 1))
             if succeeded := await get(traffic, capability, key, traffic.patience):
                 break
         requests.append(Request(capability, start, now(), succeeded))

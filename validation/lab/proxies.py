@@ -40,12 +40,12 @@ def haproxy(lab: Lab, backends: Sequence[int], *lines: str, backend: str = "") -
     return lab.start("haproxy", port, "/usr/sbin/haproxy -db -f haproxy.cfg".split())
 
 
-def tell_haproxy(command: str) -> None:
-    """Sends a command of HAProxy's runtime API, and waits until it is done."""
+def tell_haproxy(command: str) -> str:
+    """Sends a command of HAProxy's runtime API, and returns its answer when it is done."""
     with socket.socket(socket.AF_UNIX) as admin:
         admin.connect("haproxy.socket")
         admin.sendall(f"{command}\n".encode())
-        admin.makefile().read()
+        return admin.makefile().read()
 
 
 def varnish(lab: Lab, origin: int) -> int:
