@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstddef>
+#include <utility>
 
 #include "analysis/compare/plain_words.h"
 #include "analysis/compare/remarks.h"
@@ -20,12 +21,13 @@ using google::protobuf::util::MessageDifferencer;
 // Each costs a run for each switch, and a column.
 constexpr std::size_t kMostBadDays = 10;
 
-// The faults that have a start, in its order.
+// The faults that have a start, in its order. Of those that start together, one with a title leads.
 std::vector<std::string> timed_faults(const v1::Scenario& design) {
   std::vector<std::string> names = sorted_names(design.faults());
   std::erase_if(names, [&](const std::string& name) { return !design.faults().at(name).has_at(); });
-  std::ranges::stable_sort(names, {},
-                           [&](const std::string& name) { return design.faults().at(name).at(); });
+  std::ranges::stable_sort(names, {}, [&](const std::string& name) {
+    return std::pair(design.faults().at(name).at(), !has_title(design.faults(), name));
+  });
   return names;
 }
 
@@ -64,19 +66,19 @@ std::vector<BadDay> dates_of(const v1::Scenario& base) {
   return days;
 }
 
-bool is_other_day(const v1::Scenario& variant, const v1::Scenario& base) {
+bool is_other_day(v1::Scenario variant, v1::Scenario base) {
+  for (v1::Scenario* design : {&variant, &base}) {
+    clear_wording(*design);
+    clear_remarks(*design);
+  }
   const auto is_known = [&](const auto& fault) {
     const auto known = base.faults().find(fault.first);
     return known != base.faults().end() && MessageDifferencer::Equals(fault.second, known->second);
   };
-  const auto without_faults = [](v1::Scenario design) {
-    clear_wording(design);
-    clear_remarks(design);
-    design.clear_faults();
-    return design;
-  };
-  return !std::ranges::all_of(variant.faults(), is_known) &&
-         MessageDifferencer::Equals(without_faults(variant), without_faults(base));
+  if (std::ranges::all_of(variant.faults(), is_known)) return false;
+  variant.clear_faults();
+  base.clear_faults();
+  return MessageDifferencer::Equals(variant, base);
 }
 
 }  // namespace

@@ -149,6 +149,39 @@ void clear_overridden_fields(const v1::RunRecord& record, const std::string& nam
   }
 }
 
+v1::Names targets_of(const v1::Fault& fault) {
+  v1::Names targets;
+  if (const auto* state = v1::Fault::descriptor()->FindFieldByNumber(fault.state_case()))
+    targets.CopyFrom(v1::Fault::GetReflection()->GetMessage(fault, state));
+  return targets;
+}
+
+// Whether `design` has the component of this target, and `other` has not.
+bool is_only_in(const v1::Scenario& design, const v1::Scenario& other, const std::string& target) {
+  const std::string component = target.substr(0, target.find('/'));
+  return design.components().contains(component) && !other.components().contains(component);
+}
+
+// A design can repair a defect, but cannot choose that an event does not happen. A defect is set
+// off by something else, or is there all the time.
+bool is_defect(const v1::Fault& fault) {
+  return fault.has_when() || (fault.has_at() && fault.at() == 0 && !fault.has_every() &&
+                              !fault.has_for_() && !fault.has_until());
+}
+
+// Whether it lacks an event of the baseline, although it still has something that the event hits.
+bool omits_an_event(const v1::Scenario& design, const v1::RunRecord& baseline) {
+  return std::ranges::any_of(baseline.design().faults(), [&](const auto& entry) {
+    const auto& [name, fault] = entry;
+    if (design.faults().contains(name) || is_defect(fault) || !happens_in(baseline, name))
+      return false;
+    const v1::Names targets = targets_of(fault);
+    return !std::ranges::all_of(targets.of(), [&](const std::string& target) {
+      return is_only_in(baseline.design(), design, target);
+    });
+  });
+}
+
 // A design that adds a provider or a copy may aim the same fault at it. Then this gives `fault` the
 // targets that it had before.
 void undo_new_targets(const v1::Scenario& design, const v1::Scenario& baseline,
@@ -156,13 +189,10 @@ void undo_new_targets(const v1::Scenario& design, const v1::Scenario& baseline,
   if (fault.state_case() != before.state_case() || fault.state_case() == v1::Fault::STATE_NOT_SET)
     return;
   const auto* state = v1::Fault::descriptor()->FindFieldByNumber(fault.state_case());
-  v1::Names old;
-  v1::Names now;
-  old.CopyFrom(v1::Fault::GetReflection()->GetMessage(before, state));
-  now.CopyFrom(v1::Fault::GetReflection()->GetMessage(fault, state));
+  const v1::Names old = targets_of(before);
+  const v1::Names now = targets_of(fault);
   const auto is_new = [&](const std::string& target) {
-    const std::string component = target.substr(0, target.find('/'));
-    return design.components().contains(component) && !baseline.components().contains(component);
+    return is_only_in(design, baseline, target);
   };
   const auto is_new_or_kept = [&](const std::string& target) {
     return is_new(target) || std::ranges::count(old.of(), target) > 0;
@@ -174,6 +204,7 @@ void undo_new_targets(const v1::Scenario& design, const v1::Scenario& baseline,
 }  // namespace
 
 bool has_same_faults(const AssessedRun& run, const AssessedRun& baseline) {
+  if (omits_an_event(run.record->design(), *baseline.record)) return false;
   const auto& known = baseline.record->design().faults();
   return std::ranges::all_of(run.record->design().faults(), [&](const auto& entry) {
     const std::string& name = entry.first;
@@ -183,6 +214,7 @@ bool has_same_faults(const AssessedRun& run, const AssessedRun& baseline) {
     std::array faults = {entry.second, known.at(name)};
     undo_new_targets(run.record->design(), baseline.record->design(), faults[1], faults[0]);
     for (v1::Fault& fault : faults) {
+      fault.clear_title();
       clear_overridden_fields(*run.record, name, fault);
       clear_overridden_fields(*baseline.record, name, fault);
     }

@@ -14,8 +14,9 @@ struct AssessedRun {
   v1::RunFindings found;
 };
 
-// Whether it adds no fault to those of the baseline, and alters none. A recurring fault counts only
-// if it happens. Aiming a fault at a component that the design adds does not alter it.
+// Whether it adds no fault to those of the baseline, alters none, and omits no event. A recurring
+// fault counts only if it happens. Aiming a fault at a component that the design adds does not
+// alter it, nor does a new title.
 bool has_same_faults(const AssessedRun& run, const AssessedRun& baseline);
 
 // `runs` is not empty, and begins with the baseline.

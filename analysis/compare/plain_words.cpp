@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "analysis/findings/reading.h"
+#include "scenarios/loader/rules.h"
 #include "scenarios/model/design_name.h"
 #include "scenarios/model/incident.h"
 
@@ -40,7 +41,10 @@ std::string design_title(const v1::RunRecord& record) {
       parts.push_back(title_or(one.title(), one.name()));
   }
   if (!parts.empty()) return findings::listed(parts);
-  return is_incident(design) ? "as it was" : "as it is";
+  // An incident without a date is made up.
+  const bool has_date =
+      record.start() != rule_of(v1::Scenario::descriptor()->FindFieldByName("start")).default_();
+  return is_incident(design) && has_date ? "as it was" : "as it is";
 }
 
 }  // namespace chokepoint::stories

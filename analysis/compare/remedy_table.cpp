@@ -1,6 +1,7 @@
 #include "analysis/compare/remedy_table.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>
@@ -22,8 +23,9 @@ namespace {
 
 // A remedy helps if at most this share of the harm remains.
 constexpr double kSmallRemainder = 0.1;
-// A smaller change of an outage, or of the failed requests, is no effect of a remedy.
+// A smaller change of the day's measure, or of any other harm, is no effect of a remedy.
 constexpr double kSmallestEffect = 0.05;
+constexpr double kSmallestSideEffect = 0.1;
 
 bool is_guessed_price(const v1::Scenario& design, const v1::Scenario& base) {
   return std::ranges::any_of(design.components(), [&](const auto& entry) {
@@ -74,12 +76,46 @@ std::string payout_of(const v1::RunRecord& record) {
   return findings::reading(paid, v1::UNIT_MONEY, record.currency()) + " paid as a bounty";
 }
 
+// The most telling harm of which `less` has clearly less than `more`.
+std::optional<Yardstick> smaller_harm(const std::vector<Yardstick>& all, const Run& less,
+                                      const Run& more) {
+  const auto found = std::ranges::find_if(all, [&](const Yardstick& one) {
+    return one.is_less(less, more) &&
+           one.amount(less).value_or(0) < (1 - kSmallestSideEffect) * one.amount(more).value_or(0);
+  });
+  return found == all.end() ? std::nullopt : std::optional(*found);
+}
+
+std::string change_of(const Yardstick& harm, const Run& run, const Run& reference) {
+  const double now = harm.amount(run).value_or(0);
+  const double before = harm.amount(reference).value_or(0);
+  if (now <= 0 || before <= 0) return harm.clause(run);
+  if (harm.kind() == Yardstick::Kind::failed_requests && now < before)
+    return fmt::format("{:.0f}% fewer requests fail", std::min(99.0, 100 * (1 - now / before)));
+  return fmt::format("{} instead of {}", harm.clause(run), harm.amount_text(reference));
+}
+
+// The day's measure stays the same, but it may hide other harm.
+void add_side_effects(const Run& run, const Run& reference, v1::StoryCell& cell) {
+  const std::vector<Yardstick> all = Yardstick::all_for({&reference, &run});
+  const std::optional<Yardstick> gain = smaller_harm(all, run, reference);
+  const std::optional<Yardstick> loss = smaller_harm(all, reference, run);
+  std::vector<std::string> changes;
+  if (gain) changes.push_back(change_of(*gain, run, reference));
+  if (loss) changes.push_back(change_of(*loss, run, reference));
+  cell.set_note(fmt::format("{}", fmt::join(changes, ", but ")));
+  if (gain) {
+    cell.set_effect(v1::StoryCell::EFFECT_HELPS_IN_PART);
+  } else {
+    cell.set_effect(loss ? v1::StoryCell::EFFECT_HARMS : v1::StoryCell::EFFECT_NONE);
+  }
+}
+
 void add_effect(const Yardstick& lead, const Run& run, const Run& reference, v1::StoryCell& cell) {
   if (std::string why = why_not_comparable(run, reference); !why.empty()) {
     cell.set_note(std::move(why));
     return;
   }
-  const double fewer_failed = 1 - run.found.failed() / std::max(1.0, reference.found.failed());
   if (is_clearly_less(lead, run, reference)) {
     const bool is_cured = cell.amount() <= kSmallRemainder * lead.amount(reference).value_or(0);
     cell.set_effect(is_cured ? v1::StoryCell::EFFECT_HELPS : v1::StoryCell::EFFECT_HELPS_IN_PART);
@@ -87,11 +123,8 @@ void add_effect(const Yardstick& lead, const Run& run, const Run& reference, v1:
                                                                   : payout_of(*run.record));
   } else if (is_clearly_less(lead, reference, run)) {
     cell.set_effect(v1::StoryCell::EFFECT_HARMS);
-  } else if (lead.kind() == Yardstick::Kind::outage && fewer_failed > 2 * kSmallestEffect) {
-    cell.set_effect(v1::StoryCell::EFFECT_HELPS_IN_PART);
-    cell.set_note(fmt::format("{:.0f}% fewer requests fail", 100 * fewer_failed));
   } else {
-    cell.set_effect(v1::StoryCell::EFFECT_NONE);
+    add_side_effects(run, reference, cell);
   }
 }
 
@@ -126,7 +159,7 @@ void add_bad_day(const std::string& title, const std::vector<v1::RunRecord>& rec
     if (!lead) continue;
     cell.set_amount(lead->amount(run).value_or(0));
     if (lead->kind() == Yardstick::Kind::lost_funds && cell.amount() <= 0)
-      cell.set_amount_text("no loss");
+      cell.set_amount_text("nothing stolen");
     if (&run == &runs.front()) {
       cell.set_note(ways_to_members(run));
     } else {

@@ -70,6 +70,18 @@ Runs with_same_faults(Runs runs) {
   return runs;
 }
 
+// How the fault reaches those that stop, and why those with a short outage are not among them.
+std::string explanation_of_count(const Run& run) {
+  const std::string ways = ways_to_members(run);
+  std::string text = ways.empty() ? "" : fmt::format("The fault reaches {}.", ways);
+  const auto is_brief = [](const v1::CapabilityImpact& one) {
+    return one.outage_s() > 0 && !one.is_down();
+  };
+  if (std::ranges::none_of(run.found.capabilities(), is_brief)) return text;
+  return fmt::format("{}{}Those that are down for less than {} are not counted.", text,
+                     text.empty() ? "" : " ", findings::length_of(run.found.min_outage_s()));
+}
+
 class Narrator {
  public:
   // `designs` are compared with the first of them. `others` are these without a guess.
@@ -117,8 +129,7 @@ class Narrator {
     if (!lead_) return design;
     design.set_amount_text(lead_->amount_text(run));
     if (const std::optional<double> amount = lead_->amount(run)) design.set_amount(*amount);
-    if (const std::string ways = is_counted() ? ways_to_members(run) : ""; !ways.empty())
-      design.set_cause(fmt::format("The fault reaches {}.", ways));
+    if (is_counted()) design.set_cause(explanation_of_count(run));
     if (&run == &reference) return design;
     if (std::string why = why_not_comparable(run, reference); !why.empty()) {
       design.add_drawbacks(std::move(why));

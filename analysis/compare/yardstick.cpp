@@ -29,7 +29,8 @@ struct KindWords {
 // In the order of Yardstick::Kind. The words for an outage follow the capability's title,
 // and those for a census its noun.
 constexpr std::array<KindWords, 9> kKindWords = {{
-    {v1::Statement::KIND_LOST_MONEY, v1::UNIT_MONEY, "the loss is", "no funds are lost", "nothing"},
+    {v1::Statement::KIND_LOST_MONEY, v1::UNIT_MONEY, "the loss of funds is", "no funds are stolen",
+     "nothing"},
     {v1::Statement::KIND_LOST_WRITES, v1::UNIT_NONE, "all data is lost in", "no store is lost",
      "no store"},
     {v1::Statement::KIND_OUTAGE, v1::UNIT_NONE, " that stop", "", ""},

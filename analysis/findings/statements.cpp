@@ -107,10 +107,13 @@ Statement counted_outages(const Census& census, const v1::RunFindings& found) {
 }
 
 void state_outages(const v1::Scenario& design, const v1::RunFindings& found, Statements& all) {
-  const std::vector<Impacts> groups = group_by_outage(impacts_where(found, &Impact::is_down));
-  if (groups.empty()) return;
+  Impacts down = impacts_where(found, &Impact::is_down);
+  if (down.empty()) return;
   const std::optional<Census> census = Census::of(design);
   const bool is_counted = census && census->stopped(found).size() > 1;
+  if (is_counted)
+    std::erase_if(down, [&](const Impact* one) { return one->capability() == census->whole; });
+  const std::vector<Impacts> groups = group_by_outage(down);
   all.push_back(is_counted
                     ? counted_outages(*census, found)
                     : worst_outage(groups[0], static_cast<std::size_t>(found.capabilities_size())));

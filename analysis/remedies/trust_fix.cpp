@@ -78,9 +78,10 @@ class CountRaiser {
 
   // A move may only make another set the smallest, so steps are kept when the count has risen.
   void raise_vault(const std::string& vault, unsigned goal) {
-    constexpr int kMostSteps = 24;
+    constexpr unsigned kSpareSteps = 24;
+    constexpr unsigned kMostVotesAdded = 100;  // a step may add only one
     State kept = now_;
-    for (int step = 0; step < kMostSteps; ++step) {
+    for (unsigned step = 0; step < kSpareSteps + std::min(goal, kMostVotesAdded); ++step) {
       const Attack* attack = smallest_attack(vault);
       if (attack == nullptr || attack->theft.compromises() >= goal) break;
       std::optional<State> next = best_step(*attack, vault, false);

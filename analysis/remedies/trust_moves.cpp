@@ -9,6 +9,7 @@
 #include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
 #include "analysis/remedies/move.h"
+#include "analysis/trust/thefts.h"
 
 namespace chokepoint::sim::move_rules {
 namespace {
@@ -53,6 +54,21 @@ unsigned deceived_members(const MoveSite& site) {
     count = std::max({count, std::size_t{1}, static_cast<std::size_t>(sharing)});
   }
   return static_cast<unsigned>(count);
+}
+
+// The smallest step, because with each further vote, fewer lost keys freeze the funds. A single key
+// adds at most one compromise, so all that the vault's objective still demands are one step.
+unsigned votes_against(const v1::Theft& theft, const MoveSite& site, unsigned deceived) {
+  const unsigned demanded = demanded_compromises(site.scenario, theft);
+  const bool has_groups = std::ranges::any_of(site.spec.members(), [&](const v1::Party& member) {
+    const auto found = site.scenario.components().find(member.name());
+    return found != site.scenario.components().end() && !found->second.members().empty();
+  });
+  if (has_groups || demanded <= theft.compromises() || theft.compromises() < deceived)
+    return deceived + 1;
+  const unsigned enough = deceived + demanded - theft.compromises();
+  // Other moves may be better than many new members.
+  return enough < voter_count(site.spec) ? enough : deceived + 1;
 }
 
 Proposal require_votes(const MoveSite& site, unsigned needed) {
@@ -113,9 +129,9 @@ std::optional<Proposal> raise_quorum(const MoveSite& site) {
   const unsigned deceived = deceived_members(site);
   if (deceived == 0 || !has_equal_votes(site.spec) || only_relays(site)) return std::nullopt;
   const unsigned voters = voter_count(site.spec);
-  // Against a theft, the smallest step: with each further vote, fewer lost keys freeze the funds.
-  const unsigned needed =
-      site.symptoms.theft != nullptr ? deceived + 1 : std::max(deceived + 1, voters / 2 + 1);
+  const unsigned needed = site.symptoms.theft != nullptr
+                              ? votes_against(*site.symptoms.theft, site, deceived)
+                              : std::max(deceived + 1, voters / 2 + 1);
   if (needed <= quorum_size(site.spec.quorum(), voters)) return std::nullopt;
   return require_votes(site, needed);
 }

@@ -8,11 +8,13 @@
 #include <cctype>
 #include <cmath>
 #include <cstddef>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "analysis/compare/plain_words.h"
+#include "analysis/findings/census.h"
 #include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/thresholds.h"
@@ -145,7 +147,9 @@ std::string harm_to_others(const v1::Scenario& design, const v1::Harm& harm,
   constexpr std::size_t kMostNamed = 2;
   std::vector<std::string> names;
   bool do_all_stop = true;
+  const std::optional<findings::Census> census = findings::Census::of(design);
   for (const v1::CapabilityHarm& one : harm.capabilities()) {
+    if (census && one.capability() == census->whole) continue;  // it only sums up the others
     if (one.capability() == leading || one.is_assumed() || one.only_for_good()) continue;
     names.push_back(capability_title(design, one.capability()));
     do_all_stop &= is_stopped(one) && for_users_hit(one).empty();

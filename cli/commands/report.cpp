@@ -97,7 +97,7 @@ void add_replays(const ScenarioSource& source, const v1::RunRecord& run, v1::Rep
   *report.add_outage_reports() = *std::move(replays);
 }
 
-// An incident that hits many systems also shows which other providers could.
+// An incident that hits many systems also shows which other providers could, in the base.
 void add_concentration_of_market(const ScenarioSource& source, const ReportArguments& arguments,
                                  v1::Report& report, const Io& io) {
   const v1::Scenario design = source.load({}).scenario;
@@ -191,6 +191,8 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
     v1::Story& story = *report.add_stories() = stories::story_of_switches(combinations.value);
     if (const Errors errors = add_bad_days(source, designs, story, io); !errors.empty())
       return fail(io, errors);
+    // The story is that of the base, so it cannot stand for the designs that the user has named.
+    if (has_review && !arguments.variants.empty()) story.set_replaces_review(false);
     has_review = !story.replaces_review();
   } else if (is_incident(loaded.scenario)) {
     *report.add_stories() = stories::story_of_designs(runs.value, {});
@@ -198,7 +200,8 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
   const bool has_capabilities = !loaded.scenario.capabilities().empty();
   if (arguments.has_outages && has_capabilities)
     add_replays(source, runs.value.front(), report, io);
-  if (is_incident(loaded.scenario)) add_concentration_of_market(source, arguments, report, io);
+  if (is_incident(loaded.scenario) && runs.value.front().variant().empty())
+    add_concentration_of_market(source, arguments, report, io);
   if (!has_review) return Exit::met;
   if (has_capabilities || !sim::guarded_vaults(loaded.scenario).empty())
     add_searches(source, arguments, runs.value, report, io);

@@ -113,7 +113,7 @@ std::string story_other_faults(const v1::Story& story, Colour colour) {
 std::string story_days(const v1::Story& story, Colour colour) {
   if (story.days().empty()) return "";
   std::string text =
-      fmt::format("\n{} Those that are not named make no difference.\n",
+      fmt::format("\n{} Those that are not named make no clear difference.\n",
                   paint("Which switch helps on which bad day?", Tone::strong, colour));
   for (const v1::StoryDay& day : story.days()) {
     text += story_paragraph(fmt::format("{}: {}.", day.title(), day.cells(0).clause()), "  ",
@@ -146,7 +146,8 @@ std::string told_story(const v1::Story& story, const v1::RunRecord& first, Colou
   if (has_remedies && story.measure().empty()) {
     text += "\nNo design suffers any harm.\n";
   } else if (has_remedies) {
-    const char* question = story.is_incident() ? "What would have helped?" : "What would help?";
+    const bool has_happened = story.is_incident() && has_own_date(story);
+    const char* question = has_happened ? "What would have helped?" : "What would help?";
     text += fmt::format("\n{} Chokepoint simulates it with each of these changes:\n{}",
                         paint(question, Tone::strong, colour), story_bars(story, colour));
   }

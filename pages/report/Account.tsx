@@ -3,7 +3,7 @@ import type { Story } from '../generated/schema.ts';
 import { clock, date_and_time, day, has_date } from '../text/clock.ts';
 import { Sentence } from '../view/Sentence.tsx';
 import { RemedyTable } from './RemedyTable.tsx';
-import { Switchboard } from './Switchboard.tsx';
+import { has_happened, Switchboard } from './Switchboard.tsx';
 
 const DAY_S = 86400;
 const HOUR_S = 3600;
@@ -39,8 +39,8 @@ function Notes({ story: { lesson, guesses } }: { story: Story }) {
   );
 }
 
-/** With `leads`, it opens the page. */
-export function Account({ story, leads, prefix }: { story: Story; leads: boolean; prefix: string }) {
+/** With `leads`, it opens the page. `about` describes the scenario. */
+export function Account({ story, about, leads, prefix }: { story: Story; about?: string; leads: boolean; prefix: string }) {
   const Title = leads ? 'h1' : 'h2';
   return (
     <div class="account">
@@ -50,6 +50,7 @@ export function Account({ story, leads, prefix }: { story: Story; leads: boolean
           {story.title && <span class="account-title">{story.title.replace(/([^.!?])$/, '$1.')} </span>}
           <Sentence statement={story.designs[0].result} currency={story.currency} />
         </Title>
+        {leads && !has_happened(story) && <p class="account-about"><b>This is a simulation.</b> {about}</p>}
         <Moments story={story} />
       </section>
       {story.switches.length > 0 && <Switchboard story={story} prefix={prefix} />}

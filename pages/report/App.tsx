@@ -17,6 +17,7 @@ import { Account } from './Account.tsx';
 import { OwnFaults } from './OwnFaults.tsx';
 import { Register } from './Register.tsx';
 import { Story } from './Story.tsx';
+import { has_happened } from './Switchboard.tsx';
 
 /** Runs of the same scenario are designs to compare. */
 function by_scenario(runs: AssessedRun[]): AssessedRun[][] {
@@ -78,6 +79,10 @@ const are_quiet = (records: AssessedRun[]) => records.every((run) => run.injecti
 
 const has_table = (sections: ReviewedDesign[][]) => sections.length > 0 && sections[0][0].search.events.length > 0;
 
+/** The table of remedies answers the reader's question, so the runs behind it are folded away. */
+const is_folded = (report: AssessedReport, scenario: string) =>
+  report.stories.some((one) => one.scenario === scenario && (one.is_incident || one.replaces_review) && one.days.length > 0);
+
 /**
  * An incident opens with its account. Otherwise the review comes first, except beside stored runs of an incident.
  * Without a table, the year or the run comes first; the review does if nothing happens in the run.
@@ -87,7 +92,7 @@ function ScenarioPart({ report, records }: { report: AssessedReport; records: As
   const told = report.stories.find((one) => one.scenario === scenario);
   const prefix = told === report.stories[0] ? '' : `${scenario}/`;
   const story_leads = told !== undefined && (told.is_incident || told.replaces_review);
-  const account = told && <Account story={told} leads={story_leads} prefix={prefix} />;
+  const account = told && <Account story={told} about={records.find(({ variant }) => !variant)?.design?.about} leads={story_leads} prefix={prefix} />;
   const comparison = report.comparisons.find((one) => one.scenario === scenario)!;
   const sections = sections_of(report.searches.filter((search) => search.scenario === scenario), records);
   const year = opening_year(report, scenario);
@@ -99,9 +104,27 @@ function ScenarioPart({ report, records }: { report: AssessedReport; records: As
   if (story_leads) {
     const detail = year
       ? <Register {...year} records={records} comparison={comparison} is_first={false}>{null}</Register>
-      : <Story records={records} comparison={comparison} title={told.is_incident ? 'The replay in detail' : 'The run in detail'} />;
+      : <Story records={records} comparison={comparison} title={has_happened(told) ? 'The replay in detail' : 'The run in detail'} />;
     const concentration = report.concentrations.find(({ title }) => title === scenario);
-    return <>{account}{concentration && <Concentration result={concentration} leads={false} />}{detail}{reviews}</>;
+    const opening = <>{account}{concentration && <Concentration result={concentration} leads={false} />}</>;
+    if (!is_folded(report, scenario)) return <>{opening}{detail}{reviews}</>;
+    const is_asked_for = year !== undefined || !records.some(({ variant }) => !variant);
+    return (
+      <>
+        {opening}
+        <details class="account-details" open={is_asked_for}>
+          <summary>Details for engineers: the timeline, the variants and the map</summary>
+          <p class="hint">
+            These runs play all faults of a design together. The variants are designs of their own, with their own prices, and not the rows of the table above.
+            A loss here includes the value of failed requests, and a design “fails” if it misses any objective, even narrowly.
+          </p>
+          {detail}
+          {reviews}
+          {!is_settled(report, records) && <Expectations record={records[0]!} />}
+          <Reproduce records={records} />
+        </details>
+      </>
+    );
   }
   if (year) {
     const register = <Register {...year} records={records} comparison={comparison} is_first={!leads}>{!leads && reviews}</Register>;
@@ -145,6 +168,7 @@ export function App({ report }: { report: AssessedReport }) {
   const lone_searches = report.searches.filter((search) => !report.runs.some((run) => run.scenario === search.scenario));
   const lone_reviews = [...new Set(lone_searches.map(({ scenario }) => scenario))].map((scenario) =>
     sections_of(lone_searches.filter((search) => search.scenario === scenario), []));
+  const unfolded = scenarios.filter((records) => !is_folded(report, records[0]!.scenario));
   // A title of the user's own comes first.
   const table_leads = scenarios.length === 0 && has_table(lone_reviews[0] ?? []) && report.title === lone_searches[0].scenario;
   return (
@@ -170,10 +194,10 @@ export function App({ report }: { report: AssessedReport }) {
         <GameDay key={i} day={day} />
       ))}
       <OnRequest report={report} />
-      {scenarios.filter((records) => !is_settled(report, records)).map((records) => (
+      {unfolded.filter((records) => !is_settled(report, records)).map((records) => (
         <Expectations key={records[0]!.scenario} record={records[0]!} />
       ))}
-      {scenarios.map((records) => (
+      {unfolded.map((records) => (
         <Reproduce key={records[0]!.scenario} records={records} />
       ))}
     </main>

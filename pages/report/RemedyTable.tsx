@@ -72,6 +72,7 @@ export function RemedyTable({ story: { days, rows } }: { story: Story }) {
                       <span class="bad-day">{title}</span>
                       {word && <b>{word}</b>}
                       <span class="harm">{cell.amount_text}</span>
+                      <span class="harm-in-words">{cell.clause}</span>
                       {cell.note && <small>{cell.note}</small>}
                     </button>
                   </td>
@@ -81,7 +82,7 @@ export function RemedyTable({ story: { days, rows } }: { story: Story }) {
           ))}
         </tbody>
       </table>
-      <p class="again" aria-live="polite">
+      <p class={chosen ? 'again chosen' : 'again'} aria-live="polite">
         <small>{chosen ? <>Run it: <code>{chosen.reproduce}</code></> : 'Each cell is one run of that day alone. Choose one to see its command.'}</small>
       </p>
     </section>

@@ -1,6 +1,6 @@
 // The switches of a scenario, and what the chosen ones achieve. Each figure is from a run.
 import type { Story, StoryDesign, StoryLane, StoryMiss, StorySwitch } from '../generated/schema.ts';
-import { ticks } from '../text/clock.ts';
+import { has_date, ticks } from '../text/clock.ts';
 import { duration } from '../text/durations.ts';
 import { capital, plural } from '../text/names.ts';
 import { placed } from '../view/Lane.tsx';
@@ -9,6 +9,9 @@ import { useSwitches } from './address.ts';
 import { ChosenDays } from './RemedyTable.tsx';
 
 const MOST_TICKS = 5;
+
+/** An incident without a date is made up. */
+export const has_happened = ({ is_incident, start }: Story): boolean => is_incident && has_date(start);
 
 function Toggle({ one, price, is_on, toggle }: { one: StorySwitch; price: string; is_on: boolean; toggle: () => void }) {
   const title = one.title === one.name ? one.name : capital(one.title);
@@ -124,7 +127,7 @@ export function Switchboard({ story, prefix }: { story: Story; prefix: string })
   const shows_first_day = has_combinations && story.days[0]?.cells[0].reproduce === story.designs[0].reproduce;
   return (
     <section class="switchboard">
-      <h2>{story.is_incident ? 'What would have helped?' : 'What would help?'} Try it.</h2>
+      <h2>{has_happened(story) ? 'What would have helped?' : 'What would help?'} Try it.</h2>
       <div class="toggles">
         {toggles(false)}
         {guess_bits !== 0 && <div class="guess-toggles">{toggles(true)}</div>}

@@ -44,7 +44,7 @@ function Strips({ record, names }: { record: AssessedRun; names: string[] }) {
 function Unchanged({ designs, records }: { designs: Design[]; records: AssessedRun[] }) {
   if (designs.length === 0) return null;
   const names = list_of(designs.map(({ record, price }) => design_name(record, records) + (price === undefined ? '' : ` (${yearly_price(price, record.currency)})`)));
-  return <p class="unchanged">{names} {designs.length === 1 ? 'changes' : 'change'} nothing on this day.</p>;
+  return <p class="unchanged">{names} {designs.length === 1 ? 'changes' : 'change'} nothing with these faults.</p>;
 }
 
 export function Designs({ records, comparison, chosen, hovered }: DesignsProps) {
@@ -63,6 +63,7 @@ export function Designs({ records, comparison, chosen, hovered }: DesignsProps) 
   const has_prices = ranked.some(({ price }) => price !== undefined);
   const kinds = new Set(designs.flatMap((design) => design.record.costs.map((cost) => cost.what)));
   const money_title = [...kinds].join(' and ');
+  const some_hold = !records[0].findings.has_no_verdict && same_day.some(({ record }) => record.judgement?.answer === 'ANSWER_HOLDS');
   const lengths = new Set(records.map((record) => Math.round(record.horizon_s)));
   if (designs.length === 1) {
     return (
@@ -74,8 +75,8 @@ export function Designs({ records, comparison, chosen, hovered }: DesignsProps) 
   return (
     <section class="designs">
       <header>
-        <h2>The same day, {plural(same_day.length, 'design')}</h2>
-        <p class="hint">{records[0].findings.has_no_verdict ? 'The smallest loss comes first.' : 'Those that hold come first, then the smallest loss.'} Choose one to see its timeline above.</p>
+        <h2>The same faults, {plural(same_day.length, 'design')}</h2>
+        <p class="hint">{some_hold ? 'Those that hold come first, then the smallest loss.' : 'The smallest loss comes first.'} Choose one to see its timeline above.</p>
       </header>
       <div class="table" onPointerLeave={() => (hovered.value = null)}>
         <div class="titles" aria-hidden="true">
@@ -86,7 +87,7 @@ export function Designs({ records, comparison, chosen, hovered }: DesignsProps) 
           {has_money && <span class="money">{money_title}</span>}
         </div>
         {designs.map(({ run: index, record, record: { findings }, changes, price }) => [
-          index === other_days[0]?.run && <h3 key="other-faults" class="other-faults">With other faults, so no remedies for this day</h3>,
+          index === other_days[0]?.run && <h3 key="other-faults" class="other-faults">With other faults, so not comparable</h3>,
           <button
             type="button"
             key={index}

@@ -25,8 +25,8 @@ TWO_DAYS = NEWS["faults"] | {"no-names": {"title": "DNS fails", "at": "30h", "fo
 
 
 class Pages(Stories):
-    def page(self, name: str) -> Any:
-        self.output("report", name, "-o", "page.html")
+    def page(self, name: str, *flags: str) -> Any:
+        self.output("report", name, *flags, "-o", "page.html")
         found = re.search('(?s)id="report">(.*?)</script>', (self.folder / "page.html").read_text(encoding="utf-8"))
         assert found
         return json.loads(found[1])
@@ -58,6 +58,17 @@ class OtherFaults(Pages):
     def test_alone_they_raise_no_question(self) -> None:
         self.scenario(**NEWS, variants={"names": NAMES_FAIL})
         self.assertNotIn("help", self.output("compare", "shop.yaml", "--story"))
+
+    def test_a_design_cannot_omit_an_event_but_may_retitle_it_or_repair_a_defect(self) -> None:
+        defect = {"spare-broken": {"at": "0s", "down": "spare"}}
+        self.scenario(**NEWS | {"faults": TWO_DAYS | defect}, variants={
+            "lucky": {"faults": {"no-names": None}},
+            "retitled": {"faults": {"bad-hour": {"title": "The first CDN fails"}}},
+            "repaired": {"faults": {"spare-broken": None}},
+            "without": {"components": {"dns": None, "site": {"needs": ["edge"]}}, "faults": {"no-names": None}}})
+        designs = self.data("compare", "shop.yaml", "--story")["designs"]
+        self.assertEqual([one["variant"] for one in designs if one["has_other_faults"]], ["lucky"])
+        self.assertNotIn("Least harm", self.chokepoint("compare", "shop.yaml", "--variant", "base", "--variant", "lucky").stdout)
 
     def test_a_fault_may_follow_a_provider_that_the_design_adds(self) -> None:
         providers = {"cdn": {"one_of": ["one", "two"]}, "one": {"type": "external"}, "two": {"type": "external"}}
@@ -92,6 +103,37 @@ class Days(Pages):
         self.assertIn("DNS fails: reading is down for 2 h. With slow, reading is down for 3 h.",
                       self.prose("compare", "shop.yaml", "--story"))
 
+    def test_a_theft_hides_no_outage_whatever_its_name(self) -> None:
+        parts = {"signers": {"members": ["a", "b", "c"], "quorum": 2},
+                 "vault": {"funds": {"amount": "1kUSD", "released_by": "signers"}}}
+        for name in ("a-trick", "z-trick"):
+            faults = TWO_DAYS | {name: {"at": "30h", "lying": ["signers/a", "signers/b"]},
+                                 "theft": {"at": "31h", "robbed": "vault"}}
+            self.scenario(**NEWS | {"components": NEWS["components"] | parts, "faults": faults}, switches={
+                "alone": {"change": {"components": {"site": {"needs": ["edge"]}}}},
+                "slow": {"change": {"components": {"dns": {"startup": "1h"}}}}})
+            story = self.data("compare", "shop.yaml", "--story")
+            cells = [cells_of(story, switch)["DNS fails"] for switch in ("alone", "slow")]
+            self.assertEqual([(cell["effect"], cell["note"]) for cell in cells],
+                             [(IN_PART, "reading stays up"), (HARMS, "reading is down for 3 h instead of 2 h")])
+
+    def test_a_count_hides_no_shorter_outage(self) -> None:
+        parts: dict[str, Any] = {name: {} for name in "vwxyz"} | {"all": {"members": list("vwxyz"), "quorum": 3}}
+        self.scenario(horizon="12h", components=parts | {"v": {"startup": "5h"}}, users={},
+                      capabilities={f"use-{name}": name for name in parts},
+                      faults={"lost": {"at": "1h", "for": "10min", "down": "v"}},
+                      variants={"other": {"faults": {"lost": {"down": "w"}}}},
+                      switches={"fast": {"change": {"components": {"v": {"startup": "0s"}}}}})
+        cell = self.data("compare", "shop.yaml", "--story")["days"][0]["cells"][1]
+        self.assertEqual((cell["amount"], cell["effect"], cell["note"]),
+                         (1, IN_PART, "use-v is down for 10 min instead of 5 h 10 min"))
+
+    def test_named_variants_keep_their_review(self) -> None:
+        self.scenario(**NEWS, variants={"two": TWO_NETWORKS}, switches=dict.fromkeys("abcdefg", "two"))
+        report = self.page("shop.yaml", "--variant", "two")
+        self.assertEqual(([one["variant"] for one in report["searches"]], report["stories"][0]["replaces_review"]),
+                         (["two"], False))
+
     def test_days_that_a_team_ties_together_stay_one(self) -> None:
         team = {"watches": {"down": "read"}, "runbook": {"fix": {"takes": "10min", "repair": "no-names"}}}
         self.scenario(**NEWS | {"faults": TWO_DAYS}, teams={"ops": team},
@@ -112,7 +154,9 @@ class Library(Pages):
                 self.assertTrue(isinstance(spec, dict) and spec.get("title"), f"{file.name}: {name}")
 
     def test_a_run_counts_the_venues_that_stop(self) -> None:
-        self.assertIn("7 of 20 venues stop, for up to 1 h 4 min.", self.output("run", "many-venues"))
+        self.assertRegex(self.prose("run", "many-venues"),
+                         r"7 of 20 venues stop, for up to 1 h 4 min\. Down: ((?!use-market)[^.])*\.")
+        self.assertRegex(self.chokepoint("search", "many-venues").stdout, "DNS provider is down, .*; 11 others stop too")
         self.assertIn("16 of 20 venues stop", self.output("run", "many-venues", "--variant", "front-end-hour"))
 
     def test_many_venues_shows_what_each_second_provider_gains(self) -> None:
@@ -130,6 +174,9 @@ class Library(Pages):
         told = {one["variant"]: one["amount"] for one in designs if not one["has_other_faults"]}
         self.assertEqual(told[best_on(report)], min(told.values()))
 
+    def test_a_variant_does_not_get_the_matrix_of_the_base(self) -> None:
+        self.assertEqual(self.page("many-venues", "--variant", "second-cloud")["concentrations"], [])
+
     def test_exchange_shows_which_remedy_helps_on_which_day(self) -> None:
         report = self.page("exchange")
         story, = report["stories"]
@@ -140,6 +187,8 @@ class Library(Pages):
             marks = {HELPS: "+", IN_PART: "~", NONE: ".", HARMS: "-"}
             self.assertEqual("".join(marks[cell["effect"]] for cell in cells_of(story, switch).values()), helped, switch)
         self.assertTrue(all("a year" in row["price_text"] for row in story["rows"][1:]))
+        bounty = list(cells_of(story, "bounty").values())[-1]
+        self.assertEqual((bounty["amount_text"], bounty["note"]), ("nothing stolen", "10 million USD paid as a bounty"))
         cell = cells_of(story, "verifiers")["The whole cloud fails"]
         outages = [one["to_s"] - one["from_s"] for one in self.repeated(cell)["outages"] if one["capability"] == "trade"]
         self.assertAlmostEqual(cell["amount"], sum(outages), delta=1)
@@ -149,6 +198,12 @@ class Thefts(Stories):
     def test_the_cause_is_the_way_in(self) -> None:
         for name, way_in in {"kelp": "nodes", "drift": "council", "bybit": "signers"}.items():
             self.assertEqual(self.data("run", name)["findings"]["chokepoints"], [way_in])
+
+    def test_the_fix_reaches_a_demanded_count(self) -> None:
+        self.write("keys.yaml", {"scenario": "keys", "components": {
+            "signers": {"quorum": 2, "members": [f"s{key}" for key in range(60)]},
+            "vault": {"funds": {"amount": "10MUSD", "released_by": "signers", "min_compromises": 30}}}})
+        self.assertIn("Require 30 of 60 members of signers.", self.chokepoint("search", "keys.yaml", "--fix", "safer").stdout)
 
     def test_the_remedy_is_one_more_multisig(self) -> None:
         draw = random.Random(1)

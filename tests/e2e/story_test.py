@@ -83,7 +83,7 @@ class AnyScenario(Stories):
         self.scenario(**TWO_FAILURES | {"variants": {"short": {"horizon": "30min"},
                                                      "calm": {"faults": {"db-lost": None, "stock-lost": None}}}})
         self.assertRegex(self.prose("compare", "shop.yaml", "--story"),
-                         "short .*, but its run ends sooner calm no outage, but no fault happens in it")
+                         "short .*, but its run ends sooner With other faults: calm Buying stays up")
         self.assertNotIn("Least harm", self.chokepoint("compare", "shop.yaml").stdout)
 
     def test_a_design_that_fails_is_shown_with_its_own_harm(self):

@@ -85,6 +85,11 @@ test('the page of many venues counts them on each bad day, and offers no other f
   for (const [width, theme] of [[1280, 'light'], [390, 'dark']]) {
     const { page, complaints } = await open(browser, url.href, { width, theme });
     assert.match(await page.locator('h1').innerText(), /7 of 20 venues stop\./);
+    assert.match(await page.locator('.account-about').innerText(), /^This is a simulation\. In a made-up market/);
+    assert.doesNotMatch(await page.locator('main').innerText(), /As it was|would have helped/);
+    await toggle(page, 'A second cloud').check();
+    await page.locator('.gain', { hasText: 'down for less than 1 min are not counted' }).waitFor();
+    await toggle(page, 'A second cloud').uncheck();
     await toggle(page, 'A second RPC provider').check();
     await shows(page, '6 of 20 venues stop.');
     assert.match(await page.locator('.gain').innerText(), /4 directly, 2 through the stablecoin/);
@@ -92,6 +97,11 @@ test('the page of many venues counts them on each bad day, and offers no other f
     await page.locator('.chosen-days li', { hasText: /largest CDN fails\s*0 of 20 venues stop\s*with a second CDN/ }).waitFor();
     await page.locator('.remedy-table td.helps button').first().click();
     assert.match(await page.locator('.remedy-table .again').innerText(), /run many-venues --variant front-end-hour\+cdn/);
+    const command = await page.locator('.remedy-table .again').boundingBox();
+    assert.ok(command.y + command.height <= page.viewportSize().height + 1, 'the command is in view');
+    assert.match(await page.locator('.remedy-table td.helps').first().innerText(), width < 760 ? /0 of 20 venues stop/ : /0 of 20\s*$/);
+    assert.equal(await page.locator('.designs').isVisible(), false);
+    await page.locator('.account-details > summary').click();
     const [remedies, others] = (await page.locator('.designs').innerText()).split('With other faults');
     assert.doesNotMatch(remedies, /-hour|second-front-end/);
     assert.match(others, /front-end-hour/);

@@ -12,8 +12,10 @@
 scenario: exchange-designs
 title: One exchange has a bad week
 about: >-
-  An exchange has its matching engine in one zone, its front end behind one proxy network, a bridge that asks one
-  provider, and a treasury that two of five signers can open. On each of seven days something else breaks.
+  A made-up exchange has its matching engine in one zone, its front end behind one proxy network, a bridge that reads
+  the blockchain through one RPC provider, and a treasury that two of five signers can open. On each of seven days
+  something else breaks. The loss of funds counts the week's two thefts, and not the fees of failed trades. An eighth
+  bad day, with a flaw in the code, is not part of that week.
 horizon: 8d
 
 places:
@@ -303,7 +305,7 @@ variants:
       drained: null
       cut-off: null
       cloud-dark: null
-      flaw: {title: Attackers find a flaw in the code, at: 0s, robbed: bridge, by: 100MUSD, how: {found_in: 7d}} # G
+      flaw: {title: "In another week, attackers find a flaw", at: 0s, robbed: bridge, by: 100MUSD, how: {found_in: 7d}} # G
     expect:
       trade: null
       treasury: null

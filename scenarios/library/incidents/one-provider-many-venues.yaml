@@ -14,8 +14,9 @@ scenario: one-provider-many-venues
 title: One cloud region stops many venues at once
 incident: true
 about: >-
-  Stocks, currencies, bonds, cards, coins: twenty venues share only a few providers. When one cloud region fails, nearly
-  twice as many venues stop as run there. When one network of front ends fails, four fifths stop.
+  In a made-up market for stocks, currencies, bonds, cards and coins, twenty venues share only a few providers. A CDN
+  delivers their web pages, and an RPC provider connects them to a blockchain. When one cloud region fails, nearly twice
+  as many venues stop as run there. When the largest CDN fails, four fifths stop.
 horizon: 3h
 
 places: [cloud-a/east, cloud-a/west, cloud-b, own-halls]
@@ -30,8 +31,8 @@ components:
   cdn-three: {type: external}
   dns-one: {type: external, title: the larger DNS provider}
   dns-two: {type: external}
-  rpc-one: {type: external, in: cloud-a/east, software: geth, startup: 2min, title: the first RPC provider}
-  rpc-two: {type: external, in: cloud-b, software: geth, startup: 2min, title: the second RPC provider}
+  rpc-one: {type: external, in: cloud-a/east, software: geth, startup: 2min, title: the RPC provider in cloud-a}
+  rpc-two: {type: external, in: cloud-b, software: geth, startup: 2min, title: the RPC provider in cloud-b}
   # Where venues could add a second provider.
   web-one: {one_of: cdn-one}
   names-one: {one_of: dns-one}
@@ -242,6 +243,6 @@ switches:
   nodes:
     variant: second-node-provider
     about: >-
-      It runs the same software as the first. And most venues that stop run in the failed region themselves, or settle
-      in a stablecoin that does.
+      It gains little: most venues that stop run in the failed region, or need a stablecoin that does. The users of the
+      provider in cloud-a add the one in cloud-b, which runs the same software.
   independent: {variant: independent-nodes, about: "One more, with other software and in no cloud."}
