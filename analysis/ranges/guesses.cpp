@@ -13,6 +13,7 @@
 #include "base/sorted.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/value_paths.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/lost_replicas.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"
@@ -238,7 +239,7 @@ void Guesses::add_default(const Message& holder, const FieldDescriptor* field, G
   guess.is_usual = plausible.is_usual();
   // The more often entries are asked for, the fewer misses have a stale copy.
   const v1::Component& spec = view_.spec(guess.component);
-  guess.is_two_sided = field->name() == "warm_up" && spec.ttl() > 0 && spec.stale_if_error() > 0;
+  guess.is_two_sided = field->name() == "warm_up" && spec.stale_if_error() > 0;
   std::optional<double> plain = number_at(view_.design, path);
   if (!plain && !guess.callee.empty())
     plain =
@@ -310,7 +311,8 @@ std::vector<std::size_t> Guesses::on_paths(const Outcome& outcome) const {
       if (!view_.spec(name).one_of().empty()) add(of_component_, name);  // its checks switch
       for (auto [at, end] = of_component_.equal_range(name); at != end; ++at) {
         const Guess& guess = all_[at->second];
-        if (guess.field->name() == "warm_up" && view_.spec(name).ttl() > 0 && acts_in(guess, event))
+        if (guess.field->name() == "warm_up" && expires_when_healthy(view_.spec(name)) &&
+            acts_in(guess, event))
           found.insert(at->second);
       }
     }

@@ -37,6 +37,7 @@ struct Measured {
   Causes causes = {};                  // of that
   double fresh = 1;                    // share of the entries of a cache
   double usable = 1;                   // the same with the stale ones
+  double failed = 0;                   // share of its requests that get an error which it holds
   double delivery_limit = kNever;      // of a queue, as a multiple of its usual inflow
   bool operator==(const Measured&) const = default;
 };

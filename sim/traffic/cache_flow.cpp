@@ -49,7 +49,7 @@ CacheState::Balance CacheState::balance_in(const LookupFlow& flow) const {
   const double absent = wanted_after(revalidating_.lasts() + stale_.lasts());
   const double failed = absent * rate_per_entry(flow) * (1 - flow.success) * failed_.lasts();
   const double all = fresh + wanted + failed;
-  return {fresh / all, (wanted - unserved) / all, (unserved - absent) / all, failed / all};
+  return {fresh / all, (wanted - unserved) / all, (unserved - absent) / all, failed / all, wanted};
 }
 
 bool CacheState::is_near(const Balance& balance) const {
@@ -62,8 +62,8 @@ bool CacheState::is_near(const Balance& balance) const {
 
 void CacheState::settle(const Balance& balance) {
   fresh_.spread(time_, balance.fresh);
-  revalidating_.spread(time_, balance.revalidating);
-  stale_.spread(time_, balance.stale);
+  revalidating_.spread(time_, balance.revalidating, 2 * balance.wanted_for);
+  stale_.spread(time_, balance.stale, 2 * balance.wanted_for);
   failed_.spread(time_, balance.failed);
   absent_ = std::max(0.0, 1 - usable() - failed());
   cold_ = 0;
@@ -107,7 +107,7 @@ void CacheState::flow_until(double time, const LookupFlow& flow) {
                                                    (1 - earlier) * std::expm1(-exposure) / exposure
                                              : 1;
     renew(1 - kept, -std::expm1(cold_fills * (from - time_)), {},
-          std::max(from, time_ - fresh_.lasts()));
+          std::max(from, time_ - fresh_.lasts()), time_);
     if (errors <= 0) continue;
     const double without_answer = absent_ + failed();
     failed_.spread(time_, without_answer * errors / (1 + errors));
@@ -120,6 +120,7 @@ void CacheState::set_demand(double rate, bool is_computed) {
   if (!spec_.life) return;
   const EntryLife& life = *spec_.life;
   if (rate <= 0) rate = life.usual_rate;
+  demand_ = rate;
   const double before = computed_ ? computed_->per_second : 0;
   if (!skipped_ && (is_computed ? rate : 0) != before) release();
   entry_ = 1 / std::max(1.0, life.entries * std::min(1.0, rate / life.usual_rate));
@@ -172,6 +173,8 @@ double CacheState::changes_in() const {
     const double change =
         std::max(std::abs(later.served() - served()), std::abs(later.usable() - usable()));
     if (change * kGrowth >= step) return change > step * kGrowth ? seconds / kGrowth : seconds;
+    // The last answers end, however few they are.
+    if (later.usable() <= 0 && usable() > 0) return seconds;
     if (later.held_ || later.is_settled() || (seconds > horizon && fills * seconds < kRounding) ||
         seconds > kLongestLife)
       return kNever;

@@ -58,11 +58,11 @@ class CacheStage {
     last->share += share;
   }
 
-  // Replaces all by so many entries, of all ages.
-  void spread(double time, double share) {
+  // Replaces all by so many entries, of all ages up to the `oldest`.
+  void spread(double time, double share, double oldest = kNever) {
     cohorts_.clear();
     share_ = 0;
-    enter(time - lasts_, time, share);
+    enter(time - std::min(lasts_, oldest), time, share);
   }
 
   // Takes the next ones whose time has come; their share is 0 if there are none. With an `entry`
@@ -85,14 +85,12 @@ class CacheStage {
     return left;
   }
 
-  // Takes this fraction of those that have entered since a time, and returns their share.
-  double take(double fraction, WholeEntries& whole, double since = -kNever) {
+  // Takes this fraction of all, and returns their share.
+  double take(double fraction, WholeEntries& whole) {
     double taken = 0;
-    for (auto one = cohorts_.rbegin(); one != cohorts_.rend() && one->to > since + lasts_; ++one) {
-      const double span = one->to - one->from;
-      const double recent = span > 0 ? std::min(1.0, (one->to - lasts_ - since) / span) : 1;
-      const double part = whole.part_of(one->share, fraction * recent);
-      one->share -= part;
+    for (Cohort& one : cohorts_) {
+      const double part = whole.part_of(one.share, fraction);
+      one.share -= part;
       taken += part;
     }
     if (taken <= 0) return 0;

@@ -27,6 +27,7 @@ CacheState::CacheState(const CacheSpec& spec)
     fresh_.spread(0, 1);
     return;
   }
+  demand_ = spec.life->usual_rate;
   settle(balance_in({.per_second = spec.life->usual_rate, .takes = spec.life->usual_fetch}));
   held_.reset();
   usual_ = served();
@@ -72,7 +73,7 @@ double CacheState::margin(double served) const {
 }
 
 double CacheState::relative(double share) const {
-  if (!spec_.life) return std::min(1.0, share);
+  if (!spec_.life) return share > 1 - kRounding ? 1 : share;
   const bool is_usual =
       renewed_share() >= 1 && cold_ + failed() <= 0 && std::abs(share - usual_) <= margin(usual_);
   return is_usual ? 1 : share / usual_;
@@ -146,36 +147,35 @@ void CacheState::on_calls_ended(double count, bool is_ok) {
   success_ += ((is_ok ? 1 : 0) - success_) * count / averaged_calls_;
 }
 
-// Makes these fractions of the wanted entries fresh, in the time since `from`.
-double CacheState::renew(double fraction, double cold_fraction, WholeEntries whole, double from) {
+// Makes these fractions of the wanted entries fresh, with a ttl that starts between two times.
+double CacheState::renew(double fraction, double cold_fraction, WholeEntries whole, double from,
+                         double to) {
   const double absent = whole.part_of(absent_, fraction);
   const double cold = cold_ * cold_fraction;
   const double share =
       absent + cold + revalidating_.take(fraction, whole) + stale_.take(fraction, whole);
   absent_ -= absent;
   cold_ -= cold;
-  fresh_.enter(from, time_, share);
+  fresh_.enter(from, to, share);
   return share;
 }
 
-// Unless the calls are distinct, several of them may be for one entry. The later answers then start
-// its ttl again.
-void CacheState::fill(double count, double stored_before, double takes, bool are_distinct,
+// Unless the calls are distinct, an earlier one may have stored the entry, and later ones will
+// start its ttl again.
+void CacheState::fill(double count, const MissedEntries& then, double takes, bool are_distinct,
                       double draw) {
-  if (entry_ <= 0 || is_settled()) return;
   const double wanted = revalidating() + missing();
-  const double refilled = are_distinct ? 0 : std::min(stored_ - stored_before, fresh_.share());
-  if (wanted + refilled <= 0) return;
+  if (entry_ <= 0 || wanted <= 0 || is_settled()) return;
+  const double left = std::clamp(then.wanted - (stored_ - then.stored), 0.0, wanted);
   const auto fraction_of = [&](double entries) {
-    const double candidates = (wanted + refilled) * entries;
-    return are_distinct ? std::min(1.0, count / candidates) : fraction_asked(count, candidates);
+    return are_distinct ? std::min(1.0, count / (wanted * entries))
+                        : fraction_asked(count, then.wanted * entries) * left / wanted;
   };
-  const double fraction = fraction_of(1 / entry_);
-  WholeEntries rounding = whole(draw);
-  const double again =
-      refilled > 0 && spec_.life ? fresh_.take(fraction, rounding, time_ - takes) : 0;
-  stored_ += renew(fraction, fraction_of(std::max(spec_.entries, 1 / entry_)), rounding, time_);
-  fresh_.enter(time_, time_, again);
+  double begins = time_;
+  if (spec_.life && !are_distinct)
+    begins += fresh_seconds(spec_, 1 / rate_per_entry({.per_second = demand_}), takes) - spec_.ttl;
+  stored_ += renew(fraction_of(1 / entry_), fraction_of(std::max(spec_.entries, 1 / entry_)),
+                   whole(draw), begins, begins);
 }
 
 void CacheState::store_errors(double count, double draw) {
@@ -188,13 +188,14 @@ void CacheState::store_errors(double count, double draw) {
 }
 
 void CacheState::fill_by(double lookups) {
-  if (!spec_.life) fill(lookups * hits_ * (revalidating() + missing()), stored_, 0, false, 0);
+  if (!spec_.life) fill(lookups * hits_ * missed().wanted, missed(), 0, false, 0);
 }
 
 CacheLevel CacheState::level_at(double time) const {
   const auto level_of = [](const CacheState& state) {
     return CacheLevel{.fresh = state.fresh(),
                       .usable = state.relative(state.usable()),
+                      .failed = state.cacheable() * state.failed(),
                       .changes_in = state.changes_in()};
   };
   if (is_settled()) return level_of(*this);

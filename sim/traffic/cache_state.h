@@ -21,6 +21,12 @@ struct LookupFlow {
   double takes = 0;    // seconds of a call
 };
 
+// The state at a miss. Its entry is one of the wanted ones.
+struct MissedEntries {
+  double wanted = 0;  // share of the entries
+  double stored = 0;  // by all earlier answers
+};
+
 class CacheState {
  public:
   explicit CacheState(const CacheSpec& spec);
@@ -51,10 +57,10 @@ class CacheState {
 
   // Calls for `count` misses have ended.
   void on_calls_ended(double count, bool is_ok);
-  // The sum of all that answers have stored. A miss remembers it for `fill`.
-  double stored() const { return stored_; }
+  // What a miss remembers for `fill`.
+  MissedEntries missed() const { return {revalidating() + missing(), stored_}; }
   // Stores the answers of `count` calls that took so long. `draw` is uniform between 0 and 1.
-  void fill(double count, double stored_before, double takes, bool are_distinct, double draw);
+  void fill(double count, const MissedEntries& then, double takes, bool are_distinct, double draw);
   void store_errors(double count, double draw);
   // Fills it for so many lookups that were only counted.
   void fill_by(double lookups);
@@ -73,6 +79,7 @@ class CacheState {
     double revalidating = 0;
     double stale = 0;
     double failed = 0;
+    double wanted_for = 0;  // mean seconds from an expiry to the next answer
   };
 
   double renewed_share() const;
@@ -82,7 +89,7 @@ class CacheState {
   double relative(double share) const;
   double margin(double served) const;
   WholeEntries whole(double draw) const;
-  double renew(double fraction, double cold_fraction, WholeEntries whole, double from);
+  double renew(double fraction, double cold_fraction, WholeEntries whole, double from, double to);
   void expire(double time, bool is_flowing);
 
   // In cache_flow.cpp.
@@ -97,7 +104,8 @@ class CacheState {
   double changes_in() const;
 
   CacheSpec spec_;
-  double entry_ = 0;  // the share of one
+  double entry_ = 0;   // the share of one
+  double demand_ = 0;  // requests per second
   double hits_ = 0;
   double renews_ = 1;
   double evicted_ = 0;

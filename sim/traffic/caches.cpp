@@ -70,7 +70,7 @@ void Engine::State::miss(std::uint32_t visit, Fact kind) {
   if (!station.cache) return make_calls(visit);
   const bool is_entry = kind == Fact::missing && station.cache->spec().entries > 0;
   visits[visit].has_missed = true;
-  visits[visit].stored = kind == Fact::missing ? station.cache->stored() : -1;
+  visits[visit].missed = kind == Fact::missing ? station.cache->missed() : MissedEntries();
   station.cache_counts.begun += visits[visit].count;
   if (is_entry && station.cache->spec().coalesces) return coalesce(visit);
   make_calls(visit);
@@ -97,7 +97,7 @@ void Engine::State::revalidate(std::uint32_t visit) {
   visits[own] = {.count = count,
                  .asked = now,
                  .arrived = now,
-                 .stored = cache.stored(),
+                 .missed = cache.missed(),
                  .site = visits[visit].site,
                  .flow = visits[visit].flow,
                  .use = visits[own].use,
@@ -143,10 +143,10 @@ bool Engine::State::end_miss(std::uint32_t visit, bool is_ok) {
   if (is_ok) station.cache_counts.answered += ended.count;
   const bool is_cancelled =
       cache.spec().cancels_on_abort && ended.is_abandoned && !ended.is_background;
-  const bool stores = ended.stored >= 0 && !flows[ended.flow].is_test && !is_cancelled;
+  const bool stores = ended.missed.wanted > 0 && !flows[ended.flow].is_test && !is_cancelled;
   const auto draw = [&] { return cache.spec().life ? station.draws->uniform() : 0; };
-  if (is_ok && stores) cache.fill(ended.count, ended.stored, takes, ended.fetch != kNone, draw());
-  if (!is_ok && ended.stored >= 0) {
+  if (is_ok && stores) cache.fill(ended.count, ended.missed, takes, ended.fetch != kNone, draw());
+  if (!is_ok && ended.missed.wanted > 0) {
     const std::uint32_t stale = take(visit, cache.stale_share(), *station.draws);
     is_ok = stale == visit;
     if (stale != kNone && stale != visit) {

@@ -94,6 +94,7 @@ struct Feedback {
 struct CacheLevel {
   double fresh = 1;            // at once
   double usable = 1;           // fresh, or stale but good enough after an error
+  double failed = 0;           // share of the requests that get an error which it holds
   double changes_in = kNever;  // seconds until they differ noticeably
 };
 

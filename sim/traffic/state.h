@@ -59,7 +59,7 @@ struct Visit {
   double next_at = 0;        // when the next step comes
   double deadline = kNever;  // when the caller stops waiting
   double return_delay = 0;   // network delay of the answer
-  double stored = -1;        // CacheState::stored when it missed an entry; negative: it did not
+  MissedEntries missed = {};   // none are wanted unless it has missed an entry of a cache
   double server = kAnyServer;  // which one it is connected to, as a position between 0 and 1
   CallSite* site = nullptr;    // the call that this is an attempt at
   std::uint32_t flow = 0;

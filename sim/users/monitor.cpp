@@ -51,8 +51,9 @@ void Requests::monitor() {
     if (node->component->spec().hits() <= 0) continue;
     const traffic::CacheLevel level = engine_->cache(node->station);
     Measured measured = node->component->measured();
-    measured.fresh = rounded_level(level.fresh);
+    measured.fresh = rounded_level(std::min(1.0, level.fresh));
     measured.usable = rounded_level(level.usable);
+    measured.failed = rounded_share(level.failed);
     next = std::min(next, now + level.changes_in);
     node->component->set_measured(measured);
   }

@@ -105,6 +105,28 @@ class Concentration(Workspace):
         self.write("swap.yaml", design("swap", vendors, {"swap": parts}))
         self.assertEqual(self.effects("swap.yaml")["cloud-a", "swap"]["through"], ["cdn"])
 
+    def test_vendors_behind_vendors_are_followed_across_files(self):
+        def write(name, vendors, needed):
+            self.write(name + ".yaml", design(name, vendors, {name: {name: {"in": "own-hall", "needs": needed}}}))
+
+        bare = {"type": "external"}
+        write("one", {"ledger": bare | {"in": "cloud-a/east"}}, "ledger")
+        write("two", {"ledger": bare, "pay": bare | {"needs": "ledger"}}, "pay")
+        write("three", {"pay": bare}, "pay")
+        self.assertLessEqual({("cloud-a", name) for name in ("one", "two", "three")}, self.stopped("one.yaml", "two.yaml", "three.yaml"))
+
+    def test_own_parts_behind_a_cdn_are_hit_directly_and_an_idle_standby_is_no_way(self):
+        self.assertEqual({tuple(effect["through"]) for (name, _), effect in self.effects("exchange").items() if name == "cloud-a"}, {()})
+        self.assertEqual(self.effects("many-venues", "--variant", "second-cloud")["cloud-b", "use-wallet"]["through"], ["rpc-two"])
+
+    def test_a_zone_is_matched_by_its_path_or_its_id(self):
+        region = "aws/us-east-1"
+        for name, place, spec in (("a", "/us-east-1a", {"zone_id": "use1-az4"}), ("b", "/us-east-1a", {}), ("c", "/use1-az4", {}), ("d", "", {})):
+            self.write(name + ".yaml", {"scenario": name, "places": {region + place: spec}, "components": {"web": {"in": region + place}},
+                                        "capabilities": {"use": "web"}})
+        effects = self.effects("a.yaml", "b.yaml", "c.yaml", "d.yaml")
+        self.assertEqual([effects[region + "/use1-az4", name]["effect"] for name in "abcd"], 3 * ["EFFECT_STOPPED"] + ["EFFECT_UNKNOWN"])
+
     def test_repositories_are_matched_by_their_regions(self):
         for name, region in (("shop", "eu-west-1"), ("blog", "eu-west-1"), ("mail", "us-east-1")):
             (self.folder / name).mkdir()

@@ -105,6 +105,8 @@ CASES = {
     "a pair": ("stack.yaml", BALANCER, BALANCER.replace("true", "false"), 1, "stack.yaml:7`: door-lb: deletion protection yes → no"),
     "an unrelated module": ("main.tf", TASKS + DOOR, TASKS + MODULE, 1, "aws_lb.door: entries for users 1 → 0"),
     "a balancer that moves": ("main.tf", TASKS + DOOR, TASKS + MODULE.replace("size = 4", 'name = "entrance"'), 0, "aws_lb.door removed"),
+    "a daemon set": ("app.yaml", CLUSTER.replace("Deployment", "DaemonSet").replace("  replicas: 3\n", ""), CLUSTER.replace("replicas: 3", "replicas: 1"),
+                     1, "web: replicas one on each node → 1"),
     "Compose": ("compose.yaml", COMPOSE, COMPOSE.replace("replicas: 3", "replicas: 1"), 1, "compose.yaml:6`: web: replicas 3 → 1"),
 }
 
@@ -200,6 +202,17 @@ class Entries(Checkout):
             actual, summary = self.gate()
             self.assertEqual(actual, code, summary)
             self.assertIn(words, summary)
+
+    def test_an_application_of_each_cluster_is_judged_by_itself(self):
+        def application(cluster):
+            return ("apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: shop}\nspec:\n"
+                    f"  source: {{repoURL: 'https://example.org/acme/shop.git', path: apps/{cluster}}}\n")
+
+        clusters = ("prod-eu", "prod-in", "prod-us")
+        for changed in clusters:
+            self.begin({f"clusters/{one}/shop.yaml": application(one) for one in clusters} | {f"apps/{one}/app.yaml": CLUSTER for one in clusters})
+            self.save({f"apps/{changed}/app.yaml": CASES["replicas"][2]})
+            self.assertIn(f"apps/{changed}/app.yaml:5`: web: replicas 3 → 1", self.gate()[1])
 
     def test_a_root_that_loses_all_its_resources_deletes_its_store(self):
         provider = 'provider "aws" {\n  region = "eu-west-1"\n}\n'

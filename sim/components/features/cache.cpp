@@ -7,6 +7,7 @@
 #include <map>
 #include <string>
 
+#include "scenarios/model/caches.h"
 #include "scenarios/model/defaults.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/replicas.h"
@@ -19,8 +20,6 @@
 
 namespace chokepoint::sim {
 namespace {
-
-constexpr double kUsualLife = 3600;  // of an entry, seconds
 
 // Mean seconds of the calls for one request, without waits and the network. `known` has the
 // response times of components.
@@ -78,14 +77,13 @@ class Cache : public Feature {
     const double entries = spec.warm_up() * component_.usual_rate() * spec.hits();
     traffic::CacheSpec cache{.entries = entries > 0 ? std::max(1.0, entries) : 0,
                              .warm_up = spec.warm_up(),
-                             .ttl = life(),
+                             .ttl = life_of_entries(spec),
                              .stale_if_error = spec.stale_if_error(),
                              .coalesces = spec.coalesce(),
                              .stale_while_revalidate = spec.stale_while_revalidate(),
                              .negative_ttl = spec.negative_ttl(),
                              .cancels_on_abort = spec.cancel_on_abort()};
-    // Only a stated ttl says that entries expire while all is well.
-    if (spec.ttl() > 0 && component_.usual_rate() > 0) {
+    if (expires_when_healthy(spec) && component_.usual_rate() > 0) {
       const v1::Scenario& design = component_.world().scenario;
       std::map<std::string, double> known;
       cache.life = traffic::life_for(cache, spec.hits(), component_.usual_rate(),
@@ -108,9 +106,6 @@ class Cache : public Feature {
                                                [](const auto& one) { return one->is_serving(); });
   }
 
-  // Of an entry, seconds.
-  double life() const { return component_.spec().ttl() > 0 ? component_.spec().ttl() : kUsualLife; }
-
   void refine_hits(Ability& now, int address, bool is_running) {
     const v1::Component& spec = component_.spec();
     const auto is_only_cut_off = [](const auto& one) { return one->is_on() && one->is_cut_off(); };
@@ -122,7 +117,7 @@ class Cache : public Feature {
       why_empty_ = left < 1 ? component_.causes_of(v1::STATE_EMPTY) : now.causes;
     if (std::exchange(was_kept_, is_kept) && !is_kept) left = 0;
     if (std::exchange(address_, address) != address)
-      left *= 1 - std::min(1.0, spec.standby().behind() / life());
+      left *= 1 - std::min(1.0, spec.standby().behind() / life_of_entries(spec));
     if (left < 1) evict(left);
     const bool has_copies =
         spec.writes() > 0 || spec.has_standby() || spec.has_quorum() || spec.shard_size() > 1;
@@ -139,6 +134,12 @@ class Cache : public Feature {
     now.status.hits = is_running ? spec.hits() : 0;
     now.hits = std::min(1.0, now.status.hits * level.usable) * (1 - now.status.bypassed);
     now.works = std::max(now.works, now.hits);
+    if (now.status.renews < 1 && spec.negative_ttl() > 0)
+      why_failed_ = troubles_of_needs(component_);
+    if (is_running && level.failed > 0 && now.works >= 1) {
+      now.limit(1 - level.failed, why_failed_);
+      now.doing = "holding errors";
+    }
     if (level.fresh >= 1) why_empty_ = {};
     if (is_running && !why_empty_.empty()) {
       now.causes.add(why_empty_);
@@ -159,8 +160,9 @@ class Cache : public Feature {
   bool was_kept_ = true;
   Content content_;
   CacheShards shards_;
-  Causes why_empty_;  // until it is full again
-  int address_ = 0;   // of the copy that answers
+  Causes why_empty_;   // until it is full again
+  Causes why_failed_;  // the errors that it holds
+  int address_ = 0;    // of the copy that answers
 };
 
 }  // namespace

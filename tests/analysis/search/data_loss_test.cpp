@@ -161,7 +161,8 @@ capabilities: {read: {needs: edge, slo: {target: 99%, rto: 1h, rpo: 1h}}}
 teams: {ops: {watches: {down: read}, detection: 15min, runbook: {x: {takes: 4h, rebuild: db}}}}
 )")));
   EXPECT_EQ(row.answer(), v1::ANSWER_FAILS);
-  EXPECT_NEAR(row.recovery_s(), (15 + 240 + 1) * 60, 60);
+  // An outage that begins gradually is noticed up to a minute later.
+  EXPECT_NEAR(row.recovery_s(), (.5 + 15 + 240 + 1) * 60, 60);
 }
 
 TEST(DataLoss, ReachesTheStoresOfOtherAlternatives) {

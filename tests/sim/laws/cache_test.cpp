@@ -1,6 +1,6 @@
 // A cache with a time to live against renewal theory. Requests for one entry are a Poisson process
-// with the mean gap `warm_up`, so the share of the requests that meet a state is its share of the time
-// (Jung, Berger and Balakrishnan, "Modeling TTL-based Internet caches", 2003).
+// with the mean gap `warm_up`, so the share of the requests that meet a state is its share of the
+// time (Jung, Berger and Balakrishnan, "Modeling TTL-based Internet caches", 2003).
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
@@ -34,15 +34,16 @@ components:
 capabilities: {{read: cdn}}
 users: {{readers: {{rate: {}/s, uses: read, patience: 3s}}}}
 faults: {{{}}}
-)", kHorizon, 100 * hits, cache, rate, fault);
+)",
+                                         kHorizon, 100 * hits, cache, rate, fault);
     jobs.push_back({.scenario = load(text), .options = {.exact = is_exact}});
   }
   std::vector<Outcome> outcomes;
   for (const Result<v1::RunRecord>& record : run_forked(jobs, 2)) {
     EXPECT_TRUE(record) << record.error().message;
-    const double requests = *measure(*record, "capability", "read", "requests");
+    const double requests = *measure(*record, "capability", "read", "requested");
     outcomes.push_back({*measure(*record, "capability", "read", "success_ratio"),
-                        *measure(*record, "component", "origin", "requests") / requests});
+                        *measure(*record, "component", "origin", "arrived") / requests});
   }
   return outcomes;
 }
@@ -53,30 +54,37 @@ void expect_all(const std::vector<Outcome>& outcomes, double Outcome::*what, dou
     EXPECT_NEAR(outcomes[i].*what, expected, kTolerance) << kNames.at(i);
 }
 
-TEST(CacheLife, MissesOnceForEachExpiry) { expect_all(play("", ""), &Outcome::origin_calls, 1 / (1 + 6. / 2)); }
+TEST(CacheLife, MissesOnceForEachExpiry) {
+  expect_all(play("", ""), &Outcome::origin_calls, 1 / (1 + 6. / 2));
+}
 
 TEST(CacheLife, KeepsTheStatedHitsWhateverExpiryExplains) {
-  for (const double hits : {.4, .95}) expect_all(play("", "", hits), &Outcome::origin_calls, 1 - hits);
+  for (const double hits : {.4, .95})
+    expect_all(play("", "", hits), &Outcome::origin_calls, 1 - hits);
 }
 
 TEST(CacheLife, HitsMoreOftenInASurge) {
-  expect_all(play("", "surge: {at: 0s, busy: readers, by: 3x}"), &Outcome::origin_calls, 1 / (1 + 3 * 6. / 2));
+  expect_all(play("", "surge: {at: 0s, busy: readers, by: 3x}"), &Outcome::origin_calls,
+             1 / (1 + 3 * 6. / 2));
 }
 
 // Of the 10 s in which a call is under way, only those who come in the last 3 s get its answer.
 TEST(CacheLife, LosesItsHitsBehindASlowOrigin) {
   const double cycle = 6 + 2 + 10;
-  expect_all(play("coalesce: true", "slow: {at: 0s, slow: origin, by: 10s}"), &Outcome::success, (6 + 3) / cycle);
+  expect_all(play("coalesce: true", "slow: {at: 0s, slow: origin, by: 10s}"), &Outcome::success,
+             (6 + 3) / cycle);
 }
 
 // Each call that an entry has made brings an answer, and starts the ttl again.
 TEST(CacheLife, StaysFreshLongerWithoutSharedCalls) {
   const double fresh = 6 + 10 - 2 * (1 - std::exp(-10. / 2));
-  expect_all(play("", "slow: {at: 0s, slow: origin, by: 10s}"), &Outcome::success, fresh / (fresh + 2 + 10));
+  expect_all(play("", "slow: {at: 0s, slow: origin, by: 10s}"), &Outcome::success,
+             fresh / (fresh + 2 + 10));
 }
 
 TEST(CacheLife, HidesASlowOriginWhileItRevalidates) {
-  const auto outcomes = play("stale_while_revalidate: 5min", "slow: {at: 0s, slow: origin, by: 10s}", .999);
+  const auto outcomes =
+      play("stale_while_revalidate: 5min", "slow: {at: 0s, slow: origin, by: 10s}", .999);
   expect_all(outcomes, &Outcome::success, 1);
   expect_all(outcomes, &Outcome::origin_calls, 2. / (6 + 2 + 10));
 }
@@ -84,13 +92,14 @@ TEST(CacheLife, HidesASlowOriginWhileItRevalidates) {
 // A fresh entry has half of its ttl left, and an expired one has waited for 2 s.
 TEST(CacheLife, AnswersUntilItsStaleCopiesRunOut) {
   const double answered = .75 * (3 + 300) + .25 * (300 - 2);
-  expect_all(play("stale_if_error: 5min", "lost: {at: 0s, down: origin}"), &Outcome::success, answered / kHorizon);
+  expect_all(play("stale_if_error: 5min", "lost: {at: 0s, down: origin}"), &Outcome::success,
+             answered / kHorizon);
 }
 
 // On average, one call fails for each that succeeds.
 TEST(CacheLife, HoldsEachErrorForTheNegativeTtl) {
-  expect_all(play("negative_ttl: 10s", "errors: {at: 0s, failing: origin, share: 50%}"), &Outcome::success,
-             (6. + 2) / (6 + 2 + 2 + 10));
+  expect_all(play("negative_ttl: 10s", "errors: {at: 0s, failing: origin, share: 50%}"),
+             &Outcome::success, (6. + 2) / (6 + 2 + 2 + 10));
 }
 
 }  // namespace

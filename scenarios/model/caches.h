@@ -1,0 +1,21 @@
+#pragma once
+// How long the entries of a cache live.
+
+#include "chokepoint/v1/component.pb.h"
+
+namespace chokepoint {
+
+inline constexpr double kUsualLife = 3600;  // seconds; the types `cache` and `cdn` state the same
+
+inline double life_of_entries(const v1::Component& cache) {
+  return cache.ttl() > 0 ? cache.ttl() : kUsualLife;
+}
+
+// The usual life is a guess, and says little about the misses. So such entries are taken to be
+// renewed in time, unless stale answers make it matter which misses are expired entries.
+inline bool expires_when_healthy(const v1::Component& cache) {
+  return life_of_entries(cache) < kUsualLife || cache.stale_if_error() > 0 ||
+         cache.stale_while_revalidate() > 0;
+}
+
+}  // namespace chokepoint
