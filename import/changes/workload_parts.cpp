@@ -16,11 +16,13 @@ namespace {
 
 using Fails = Level::Fails;
 
+constexpr std::string_view kDaemonSet = "kubernetes/DaemonSet";
+
 void add_replicas(const Component& component, Part& part) {
   const auto field = component.fields.find("replicas");
   const Fact count = field == component.fields.end() ? Fact() : field->second;
   const bool may_be_zero = !count.lines.empty() && count.lines.front().value == "0";
-  if (component.origin.type == "kubernetes/DaemonSet") {
+  if (component.origin.type == kDaemonSet) {
     part.protections[kReplicas] = {std::numeric_limits<double>::max(), "one on each node"};
   } else if (component.runtime.absence == kNoReplicas || may_be_zero) {
     part.protections[kReplicas] = replica_level(0, count.lines);
@@ -80,9 +82,11 @@ void add_pod_rules(const Component& component, Part& part) {
   if (!rules.are_known) return;
   auto& all = part.protections;
   all["zones"] = zone_level(pods);
-  all["spread over zones"] = spread_level(pods);
-  all["spread over nodes"] = node_level(rules);
-  all["disruption budget"] = budget_level(pods);
+  if (component.origin.type != kDaemonSet) {
+    all["spread over zones"] = spread_level(pods);
+    all["spread over nodes"] = node_level(rules);
+    all["disruption budget"] = budget_level(pods);
+  }
   all["readiness probe"] =
       flag_level(rules.has_readiness, "A pod gets requests before it is ready.", Fails::always);
   // An only pod with a volume often cannot be replaced in another way.
