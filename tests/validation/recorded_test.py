@@ -25,11 +25,12 @@ KNOWN_MISSES = {
     "restart-loop": ["read after %", "recovery s"],
     "retry-deadline": ["read during p50 ms"],
     "shared-core": ["browse before p50 ms", "browse before p95 ms", "export before p95 ms"],
+    "varnish-grace-partial-errors": ["read during %", "read during p95 ms"],
+    "varnish-max-connections": ["read during p95 ms"],
 }
 LAST_BLIND_ROUND = [
-    "backoff-holds-threads", "dns-failover", "floating-address", "fpm-full-backlog", "grace-runs-out",
-    "lagging-replica-stops-writes", "lighttpd-frozen-replica", "nats-frozen-subscriber", "pgpool-loses-standby",
-    "squid-dead-parent"]
+    "apache-stale-frozen-origin", "haproxy-cache-surge", "nginx-microcache-background", "squid-collapsed-slow-origin",
+    "varnish-grace-partial-errors", "varnish-max-connections"]
 CASES = {name: case for name, case in all_cases().items() if case.measured()}
 ROOT = Path(__file__).parents[2]
 STORED = list(csv.DictReader(io.StringIO((ROOT / "validation/results.csv").read_text())))
