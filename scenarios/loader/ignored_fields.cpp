@@ -77,7 +77,8 @@ constexpr std::string_view kRemoveField = "leave it out";
 // The first rule that holds for a field counts.
 constexpr IgnoredWhen kIgnoredInComponents[] = {
     {"replicas one_place spread load data backup rollout balance health_check hits warm_up "
-     "singleton coalesce stale_if_error stale_while_revalidate cancel_on_abort quorum.election "
+     "singleton coalesce stale_if_error stale_while_revalidate cancel_on_abort errors_drop_stale "
+     "quorum.election "
      "quorum.write quorum.pre_vote "
      "quorum.first_leader scheduling no_backup restore",
      [](const FieldOwner& c) { return c.has_members(); }, "changes nothing beside 'members'",
@@ -214,12 +215,15 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
      "has no calls to act on", "it is for the calls to its 'needs'; write it at the caller"},
     {"restore", [](const FieldOwner& c) { return c.spec.has_queue(); },
      "does not apply to a queue, whose data no fault destroys", kRemoveField},
-    {"warm_up coalesce stale_if_error stale_while_revalidate cancel_on_abort",
+    {"warm_up coalesce stale_if_error stale_while_revalidate cancel_on_abort errors_drop_stale",
      [](const FieldOwner& c) { return c.spec.has_queue(); }, "does not apply to a queue",
      "write the cache and the queue as two components"},
+    {"errors_drop_stale", [](const FieldOwner& c) { return c.spec.stale_while_revalidate() <= 0; },
+     "changes nothing without 'stale_while_revalidate'", kRemoveField},
     {"warm_up", [](const FieldOwner& c) { return c.spec.hits() <= 0; },
      "changes nothing without 'hits'", "write its share of hits: 'hits: 90%'"},
-    {"hits warm_up coalesce stale_if_error stale_while_revalidate cancel_on_abort",
+    {"hits warm_up coalesce stale_if_error stale_while_revalidate cancel_on_abort "
+     "errors_drop_stale",
      [](const FieldOwner& c) { return c.spec.needs().empty() && c.spec.one_of().empty(); },
      "saves no calls without 'needs'", "write what it calls after a miss: 'needs: db'"},
     {"ttl",

@@ -267,6 +267,8 @@ void check_settings(const Validation& v, const v1::Step& step, const Path& path)
     refuse("a step has one action", "give 'set' a step of its own");
   } else if (!has_limits && !to.has_timeout() && !to.has_retries()) {
     refuse("'set' needs the new settings", "write 'to: {retries: 0}'");
+  } else if (to.retries().next_replica()) {
+    refuse("a step cannot turn on 'next_replica'", "write it in the component's own 'retries'");
   } else if (!named) {
     return;
   } else if (named->kind == Kind::users) {

@@ -101,8 +101,12 @@ void Team::ramp_up(const Work& work, Component& component) {
   const double first = work.spec->by().value();
   const double last = ramp.has_to() ? ramp.to() : std::max(first, component.usual_rate());
   world_.repair(component, v1::STATE_PAUSED);
+  world_.repair(component, v1::STATE_THROTTLED);
   for (int step = 0; step < kSteps; ++step) {
-    world_.repair(component, v1::STATE_THROTTLED);
+    // The limit of a later step replaces the ramp.
+    const Effect* const newest = component.newest(v1::STATE_THROTTLED);
+    if (step > 0 && (newest == nullptr || newest->by != by)) break;
+    world_.revert(by);
     world_.apply(component, {.by = by,
                              .state = v1::STATE_THROTTLED,
                              .amount = std::lerp(first, last, step / (kSteps - 1.))});

@@ -99,7 +99,7 @@ void Component::reconfigure(const std::string& need, const v1::Settings& setting
   };
   if (need.empty()) set_calls(*changeable_);
   for (v1::Need& one : *changeable_->mutable_needs()) {
-    if (one.name() == need) set_calls(one);
+    if (need.empty() || one.name() == need) set_calls(one);
   }
   if (settings.has_capacity()) changeable_->set_capacity(settings.capacity());
   if (settings.has_threads()) changeable_->set_threads(settings.threads());

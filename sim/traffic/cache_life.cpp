@@ -5,6 +5,23 @@
 
 namespace chokepoint::sim::traffic {
 
+namespace {
+
+constexpr double kFewestMisses = 1e-4;
+
+// The largest value up to `high` for which it holds, by bisection.
+double last_with(double low, double high, const auto& holds) {
+  constexpr int kHalvings = 50;
+  if (holds(high)) return high;
+  for (int round = 0; round < kHalvings; ++round) {
+    const double middle = (low + high) / 2;
+    (holds(middle) ? low : high) = middle;
+  }
+  return low;
+}
+
+}  // namespace
+
 double fresh_seconds(const CacheSpec& spec, double between, double takes) {
   if (spec.coalesces || spec.stale_while_revalidate > takes) return spec.ttl;
   return spec.ttl + takes + between * std::expm1(-takes / between);
@@ -15,32 +32,36 @@ double expired_seconds(double between, double takes, double skipped) {
                           : between * std::exp((takes - skipped) / between);
 }
 
-std::optional<EntryLife> life_for(const CacheSpec& spec, double hits, double rate, double fetch) {
-  constexpr int kHalvings = 50;
-  if (rate <= 0) return std::nullopt;
-  const auto hits_of = [&](double entries, double cacheable) {
-    const double between = entries / (rate * cacheable);
-    const double cycle = fresh_seconds(spec, between, fetch) + between + fetch;
-    return cacheable * (1 - expired_seconds(between, fetch, spec.stale_while_revalidate) / cycle);
+void add_life(CacheSpec& spec, const UsualLookups& usual, bool is_warm_up_stated) {
+  const auto hits_with = [&](double entries, double cacheable, double revalidates) {
+    const double between = entries / (usual.rate * cacheable);
+    CacheSpec tried = spec;
+    tried.stale_while_revalidate = revalidates;
+    const double cycle = fresh_seconds(tried, between, usual.fetch) + between + usual.fetch;
+    return cacheable * (1 - expired_seconds(between, usual.fetch, revalidates) / cycle);
   };
-  // The largest value up to `high` for which it holds.
-  const auto last_with = [](double low, double high, const auto& holds) {
-    if (holds(high)) return high;
-    for (int round = 0; round < kHalvings; ++round) {
-      const double middle = (low + high) / 2;
-      (holds(middle) ? low : high) = middle;
-    }
-    return low;
-  };
-  if (hits_of(1, 1) < hits) return std::nullopt;
+  // Even one entry would miss too often, so something must renew it in the background.
+  const double reachable = std::min(usual.hits, 1 - kFewestMisses);
+  double& revalidates = spec.stale_while_revalidate;
+  if (hits_with(1, 1, revalidates) < reachable) {
+    if (hits_with(1, 1, spec.ttl) < reachable) return;
+    revalidates = last_with(revalidates, spec.ttl,
+                            [&](double seconds) { return hits_with(1, 1, seconds) < reachable; });
+  }
   const auto cacheable_with = [&](double entries) {
-    return last_with(hits, 1, [&](double share) { return hits_of(entries, share) <= hits; });
+    return last_with(usual.hits, 1, [&](double share) {
+      return hits_with(entries, share, revalidates) <= usual.hits;
+    });
   };
-  const double most = last_with(1, std::max(1.0, spec.warm_up * rate),
-                                [&](double entries) { return hits_of(entries, 1) >= hits; });
-  const double entries = std::max(
-      1.0, std::min(std::floor(most), std::round(spec.warm_up * rate * cacheable_with(most))));
-  return EntryLife{entries, cacheable_with(entries), rate, fetch};
+  // Stale answers would let a guessed `warm_up` mean that most requests make a call.
+  const double most = last_with(1, std::max(1.0, spec.warm_up * usual.rate), [&](double entries) {
+    return hits_with(entries, 1, is_warm_up_stated ? revalidates : 0) >= reachable;
+  });
+  const double asked = std::round(spec.warm_up * usual.rate * cacheable_with(most));
+  const double entries = std::max(1.0, std::min(std::floor(most), asked));
+  spec.life = {entries, cacheable_with(entries), usual.rate, usual.fetch};
+  // A stated `warm_up` holds for an emptied cache, even if entries must be asked for more often.
+  if (!is_warm_up_stated || spec.entries < 2 * entries) spec.entries = entries;
 }
 
 }  // namespace chokepoint::sim::traffic

@@ -30,6 +30,7 @@ struct CacheSpec {
   double stale_while_revalidate = 0;
   double negative_ttl = 0;
   bool cancels_on_abort = false;
+  bool errors_drop_stale = false;
   // Without it, entries are renewed before they expire, unless the calls for them fail.
   std::optional<EntryLife> life = {};
 };
@@ -41,8 +42,14 @@ double fresh_seconds(const CacheSpec& spec, double between, double takes);
 // From the expiry to the next answer, without the first `skipped` seconds.
 double expired_seconds(double between, double takes, double skipped);
 
-// The life that gives these hits. `warm_up` is the time between two requests for an entry, or less
-// if the hits need that. Nothing if even one entry would miss more often.
-std::optional<EntryLife> life_for(const CacheSpec& spec, double hits, double rate, double fetch);
+struct UsualLookups {
+  double hits;
+  double rate;   // above 0
+  double fetch;  // seconds
+};
+
+// Gives it the life that has these hits. `warm_up` is the time between two requests for an entry,
+// or less if the hits need that. It gets none if requests are too rare for them, beside its ttl.
+void add_life(CacheSpec& spec, const UsualLookups& usual, bool is_warm_up_stated);
 
 }  // namespace chokepoint::sim::traffic

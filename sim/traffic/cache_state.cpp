@@ -7,6 +7,8 @@ namespace chokepoint::sim::traffic {
 namespace {
 
 constexpr double kFullCache = .99;
+constexpr double kFewLives = 2;
+constexpr double kOfTheMisses = .05;  // a smaller change of the hits does not matter
 
 // The fraction of so many entries that `count` random requests ask for.
 double fraction_asked(double count, double entries) {
@@ -66,7 +68,6 @@ double CacheState::stale_share() const { return missing() > 0 ? stale_.share() /
 
 // A difference from this share that is no more than chance, or too small to matter.
 double CacheState::margin(double served) const {
-  constexpr double kOfTheMisses = .05;
   if (!spec_.life) return 1 - kFullCache;
   const double misses = 1 - spec_.life->cacheable * served;
   return kOfTheMisses * misses + 3 * std::sqrt(entry_ * served * (1 - served)) + entry_;
@@ -74,8 +75,9 @@ double CacheState::margin(double served) const {
 
 double CacheState::relative(double share) const {
   if (!spec_.life) return share > 1 - kRounding ? 1 : share;
+  const double most = flow() ? kOfTheMisses * (1 - spec_.life->cacheable * usual_) : margin(usual_);
   const bool is_usual =
-      renewed_share() >= 1 && cold_ + failed() <= 0 && std::abs(share - usual_) <= margin(usual_);
+      renewed_share() >= 1 && cold_ + failed() <= 0 && std::abs(share - usual_) <= most;
   return is_usual ? 1 : share / usual_;
 }
 
@@ -94,6 +96,12 @@ WholeEntries CacheState::whole(double draw) const {
 void CacheState::expire(double time, bool is_flowing) {
   const double entry = spec_.life && !is_flowing ? entry_ : 0;
   const double lost = lost_share();
+  // Entries that are renewed ahead would go round once for each ttl.
+  if (const double lives = (time - time_) / fresh_.lasts(); lost < 1 && lives > kFewLives) {
+    const double kept = fresh_.share() * std::pow(1 - lost, lives);
+    revalidating_.enter(time_, time, fresh_.share() - kept);
+    fresh_.spread(time, kept);
+  }
   for (Cohort one = {}; (one = fresh_.leave(time, entry)).share > 0;) {
     fresh_.enter(one.from, one.to, one.share * (1 - lost));
     revalidating_.enter(one.from, one.to, one.share * lost);
@@ -176,6 +184,13 @@ void CacheState::fill(double count, const MissedEntries& then, double takes, boo
     begins += fresh_seconds(spec_, 1 / rate_per_entry({.per_second = demand_}), takes) - spec_.ttl;
   stored_ += renew(fraction_of(1 / entry_), fraction_of(std::max(spec_.entries, 1 / entry_)),
                    whole(draw), begins, begins);
+}
+
+void CacheState::drop_stale(double count, double draw) {
+  const double entries = missed().wanted / entry_;
+  WholeEntries rounding = whole(draw);
+  const double fraction = std::min(1.0, count / entries);
+  absent_ += revalidating_.take(fraction, rounding) + stale_.take(fraction, rounding);
 }
 
 void CacheState::store_errors(double count, double draw) {

@@ -146,6 +146,9 @@ bool Engine::State::end_miss(std::uint32_t visit, bool is_ok) {
   const bool stores = ended.missed.wanted > 0 && !flows[ended.flow].is_test && !is_cancelled;
   const auto draw = [&] { return cache.spec().life ? station.draws->uniform() : 0; };
   if (is_ok && stores) cache.fill(ended.count, ended.missed, takes, ended.fetch != kNone, draw());
+  if (!is_ok && ended.is_background && ended.result == CallResult::error &&
+      cache.spec().errors_drop_stale)
+    cache.drop_stale(ended.count, draw());
   if (!is_ok && ended.missed.wanted > 0) {
     const std::uint32_t stale = take(visit, cache.stale_share(), *station.draws);
     is_ok = stale == visit;

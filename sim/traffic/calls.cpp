@@ -324,6 +324,7 @@ void Engine::State::conclude(std::uint32_t visit, CallResult result) {
     return;
   }
   abandon_children(caller);
+  if (visits[caller].is_background) visits[caller].result = result;
   finish(caller, false);
 }
 

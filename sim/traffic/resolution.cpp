@@ -121,6 +121,8 @@ void Engine::State::choose_grain() {
     if (station.spec.least_connections && is_uneven) {
       finest = std::min(finest, std::max(station.mean_service / 8, 1 / rate));
     }
+    if (spec.counts_refused && station.rate_limit > 0)
+      finest = std::min(finest, station.window_of_limit() / kPacketsAtOnce);
     if (station.cache) finest = std::min(finest, grain_for_cache(*station.cache));
   }
   const double before = grain;

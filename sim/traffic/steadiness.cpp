@@ -37,8 +37,14 @@ bool is_bucket_steady(const StationState& station, const StationTotals& seen, do
   constexpr double kSameLevel = .2;
   if (station.spec.counts_refused && station.rate_limit < kNever && station.rate_limit > 0) {
     const double level = seen.of_users.arrived / seconds * station.window_of_limit();
-    return std::abs(station.came_to_window.value - level) <=
-           kSameLevel * level + 3 * std::sqrt(level);
+    const double now = station.came_to_window.value;
+    // A count that still fades may end a lockout, and one that still grows may begin it.
+    const double chance = std::sqrt(level);
+    const double limit = station.burst + 1;
+    const bool may_cross = level < limit
+                               ? seen.refused > kSameCount * seen.arrived && level + chance < limit
+                               : seen.refused <= 0;
+    return !may_cross && std::abs(now - level) <= kSameLevel * level + 3 * chance;
   }
   if (station.rate_limit == kNever || seen.refused > 0 || seen.of_users.arrived <= 0) return true;
   return seen.of_users.arrived * station.status.answers() <= station.rate_limit * seconds &&

@@ -54,9 +54,9 @@ def finding_ids(reports):
 
 
 def fingerprints(sarif):
-    """The fingerprint of each result, with its aliases."""
+    """The fingerprint of each finding, with its aliases."""
     marks = [result["partialFingerprints"] for run in sarif["runs"] for result in run["results"]]
-    return {one["findingId/v1"]: set(one.values()) - {one["findingId/v1"]} for one in marks}
+    return {one["findingId/v1"]: set(one.values()) - {one["findingId/v1"]} for one in marks if "changeId/v1" not in one}
 
 
 class ReleasedFiles(unittest.TestCase):

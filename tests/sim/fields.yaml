@@ -135,6 +135,7 @@ component:
   coalesce: {value: true, in: [rush, store], with: {hits: 80%, ttl: 1s, warm_up: 1s, needs: {store: {}}}}
   stale_if_error: {value: 5min, in: store, with: *cache}
   stale_while_revalidate: {value: 5min, in: store, with: *cache}
+  errors_drop_stale: {value: true, in: flaky-store, with: {hits: 80%, ttl: 10s, stale_while_revalidate: 5min, needs: {store: {}}}}
   cancel_on_abort: {value: true, in: slow-store, with: {hits: 80%, ttl: 30s, timeout: 5s, needs: {store: {}}}}
   queue: {value: {full_after: 10s}, in: [store, receiver]}
   funds: {value: 2MUSD, in: theft}

@@ -82,16 +82,14 @@ class Cache : public Feature {
                              .coalesces = spec.coalesce(),
                              .stale_while_revalidate = spec.stale_while_revalidate(),
                              .negative_ttl = spec.negative_ttl(),
-                             .cancels_on_abort = spec.cancel_on_abort()};
+                             .cancels_on_abort = spec.cancel_on_abort(),
+                             .errors_drop_stale = spec.errors_drop_stale()};
     if (expires_when_healthy(spec) && component_.usual_rate() > 0) {
       const v1::Scenario& design = component_.world().scenario;
       std::map<std::string, double> known;
-      cache.life = traffic::life_for(cache, spec.hits(), component_.usual_rate(),
-                                     usual_calls(design, spec, known));
-      // A stated `warm_up` holds even if entries must be asked for more often.
-      if (cache.life && (cache.entries < 2 * cache.life->entries ||
-                         uses_default(design, component_.name(), "warm_up")))
-        cache.entries = cache.life->entries;
+      traffic::add_life(cache,
+                        {spec.hits(), component_.usual_rate(), usual_calls(design, spec, known)},
+                        !uses_default(design, component_.name(), "warm_up"));
     }
     station.cache = cache;
   }

@@ -96,6 +96,13 @@ TEST(CacheLife, AnswersUntilItsStaleCopiesRunOut) {
              answered / kHorizon);
 }
 
+// The first call fails in half of the cycles. Then one more request fails on average.
+TEST(CacheLife, LosesAStaleEntryToAnError) {
+  const auto outcomes = play("stale_while_revalidate: 5min, errors_drop_stale: true",
+                             "errors: {at: 0s, failing: origin, share: 50%}", .999);
+  expect_all(outcomes, &Outcome::success, 1 - .5 / (6. / 2 + 2));
+}
+
 // On average, one call fails for each that succeeds.
 TEST(CacheLife, HoldsEachErrorForTheNegativeTtl) {
   expect_all(play("negative_ttl: 10s", "errors: {at: 0s, failing: origin, share: 50%}"),
