@@ -18,6 +18,7 @@ KNOWN_MISSES = {
     "frozen-cache-node": ["read during p50 ms", "read during p95 ms"],
     "haproxy-limit-control": ["read during %"],
     "nats-frozen-subscriber": ["read during %"],
+    "nginx-lock-slow-origin": ["read during %", "read after %"],
     "pgpool-loses-standby": ["read during %"],
     "pinned-after-crash": ["read during %"],
     "pooler-login-retry": ["buy after %", "recovery s"],
@@ -25,12 +26,13 @@ KNOWN_MISSES = {
     "restart-loop": ["read after %", "recovery s"],
     "retry-deadline": ["read during p50 ms"],
     "shared-core": ["browse before p50 ms", "browse before p95 ms", "export before p95 ms"],
+    "squid-stale-runs-out": ["read during %"],
     "varnish-grace-partial-errors": ["read during %", "read during p95 ms"],
     "varnish-max-connections": ["read during p95 ms"],
 }
 LAST_BLIND_ROUND = [
-    "apache-stale-frozen-origin", "haproxy-cache-surge", "nginx-microcache-background", "squid-collapsed-slow-origin",
-    "varnish-grace-partial-errors", "varnish-max-connections"]
+    "apache-lock-slow-origin", "haproxy-cache-errors-retried", "nginx-lock-slow-origin", "nginx-stale-on-timeout",
+    "squid-stale-runs-out", "varnish-grace-surge"]
 CASES = {name: case for name, case in all_cases().items() if case.measured()}
 ROOT = Path(__file__).parents[2]
 STORED = list(csv.DictReader(io.StringIO((ROOT / "validation/results.csv").read_text())))
