@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <tuple>
@@ -234,8 +235,8 @@ class Classifier {
 
   // The parts come first, because the model knows most about them. Then the tables fill the gaps.
   void add_protections(const Parts& new_parts, const ModelTrials& trials) {
-    std::optional<Parts> old_parts;
-    within_border(before_, [&] { old_parts.emplace(before_.inputs); });
+    std::unique_ptr<Parts> old_parts;
+    within_border(before_, [&] { old_parts = std::make_unique<Parts>(before_.inputs); });
     add_part_changes(pair_, *old_parts, new_parts, trials, changes_);
     ProtectedParts settings(pair_, new_parts);
     for (Change& change : changes_) settings.add_to(change);

@@ -67,7 +67,7 @@ bool Engine::State::classify() {
     simulated = std::move(next);
   }
   for (const StationId id : graph->caches()) {
-    if (!stations[id].spec.cache->life) continue;
+    if (!stations[id].cache->spec().life) continue;
     stations[id].cache->advance(now + skipped);
     stations[id].cache->set_demand(graph->rate(id), stations[id].is_analytic);
   }

@@ -41,7 +41,8 @@ def drawn_market(draw):
 
 def design(name, vendors, venues):
     return {"scenario": name, "places": PLACES, "capabilities": {venue: {"needs": venue + "-web"} for venue in venues},
-            "components": vendors | {part + "-web" * (part in venues): spec for parts in venues.values() for part, spec in parts.items()}}
+            "components": vendors
+            | {part + "-web" * (part in venues): spec for parts in venues.values() for part, spec in parts.items()}}
 
 
 class Concentration(Workspace):
@@ -95,7 +96,8 @@ class Concentration(Workspace):
         effect = self.effects("swap.yaml", "wallet.yaml")["cloud-a", "wallet"]
         self.assertEqual(effect["effect"], "EFFECT_STOPPED")
         self.assertIn("wallet is down", self.chokepoint(*shlex.split(effect["command"])[1:]).stdout)
-        self.assertIn("What one file says about rpc-one and rpc-two", self.chokepoint("concentration", "swap.yaml", "wallet.yaml").stdout)
+        self.assertIn("What one file says about rpc-one and rpc-two",
+                      self.chokepoint("concentration", "swap.yaml", "wallet.yaml").stdout)
         self.assertIn("No file says what is behind rpc-one and rpc-two", self.chokepoint("concentration", "wallet.yaml").stdout)
 
     def test_a_vendor_with_an_alternative_that_worked_is_not_the_way(self):
@@ -113,19 +115,25 @@ class Concentration(Workspace):
         write("one", {"ledger": bare | {"in": "cloud-a/east"}}, "ledger")
         write("two", {"ledger": bare, "pay": bare | {"needs": "ledger"}}, "pay")
         write("three", {"pay": bare}, "pay")
-        self.assertLessEqual({("cloud-a", name) for name in ("one", "two", "three")}, self.stopped("one.yaml", "two.yaml", "three.yaml"))
+        self.assertLessEqual({("cloud-a", name) for name in ("one", "two", "three")},
+                             self.stopped("one.yaml", "two.yaml", "three.yaml"))
 
     def test_own_parts_behind_a_cdn_are_hit_directly_and_an_idle_standby_is_no_way(self):
-        self.assertEqual({tuple(effect["through"]) for (name, _), effect in self.effects("exchange").items() if name == "cloud-a"}, {()})
-        self.assertEqual(self.effects("many-venues", "--variant", "second-cloud")["cloud-b", "use-wallet"]["through"], ["rpc-two"])
+        self.assertEqual({tuple(effect["through"]) for (name, _), effect in self.effects("exchange").items()
+                          if name == "cloud-a"}, {()})
+        self.assertEqual(self.effects("many-venues", "--variant", "second-cloud")["cloud-b", "use-wallet"]["through"],
+                         ["rpc-two"])
 
     def test_a_zone_is_matched_by_its_path_or_its_id(self):
         region = "aws/us-east-1"
-        for name, place, spec in (("a", "/us-east-1a", {"zone_id": "use1-az4"}), ("b", "/us-east-1a", {}), ("c", "/use1-az4", {}), ("d", "", {})):
-            self.write(name + ".yaml", {"scenario": name, "places": {region + place: spec}, "components": {"web": {"in": region + place}},
-                                        "capabilities": {"use": "web"}})
+        for name, place, spec in (("a", "/us-east-1a", {"zone_id": "use1-az4"}), ("b", "/us-east-1a", {}),
+                                  ("c", "/use1-az4", {}), ("d", "", {})):
+            self.write(name + ".yaml",
+                       {"scenario": name, "places": {region + place: spec}, "components": {"web": {"in": region + place}},
+                        "capabilities": {"use": "web"}})
         effects = self.effects("a.yaml", "b.yaml", "c.yaml", "d.yaml")
-        self.assertEqual([effects[region + "/use1-az4", name]["effect"] for name in "abcd"], 3 * ["EFFECT_STOPPED"] + ["EFFECT_UNKNOWN"])
+        self.assertEqual([effects[region + "/use1-az4", name]["effect"] for name in "abcd"], 3 * ["EFFECT_STOPPED"]
+                         + ["EFFECT_UNKNOWN"])
 
     def test_repositories_are_matched_by_their_regions(self):
         for name, region in (("shop", "eu-west-1"), ("blog", "eu-west-1"), ("mail", "us-east-1")):

@@ -112,7 +112,8 @@ class Classes(Gate):
 
     def test_an_irrelevant_change_gives_one_line(self):
         self.gate(CLOUD, CLOUD.replace('"a"', '"b"'), 0, "--fail-on-unjudged")
-        self.assertEqual(self.comment, "**Chokepoint, new:** Nothing relevant has changed since old in the files that were read.\n")
+        self.assertEqual(self.comment,
+                         "**Chokepoint, new:** Nothing relevant has changed since old in the files that were read.\n")
 
     def test_a_flag_fails_what_was_not_judged(self):
         new = CLOUD + 'resource "acme_thing" "x" {}\n'

@@ -55,7 +55,8 @@ class Patches(Gate):
     def test_a_new_call_shows_its_failure_and_edits_no_other_part(self):
         rates = "---\n" + CLUSTER.replace("web", "rates").replace("replicas: 3", "replicas: 1 # ferret")
         self.gate(CLUSTER + rates, CLUSTER.replace("env: [", "env: [{name: RATES_URL, value: 'http://rates'}, ") + rates, 1)
-        self.assertRegex(self.comment, r"RATES.*added\n  - If .*rates.*use-web.*\n  - Patch: Restore the line of old at new/app.yaml:15.\n")
+        self.assertRegex(self.comment,
+                         r"RATES.*added\n  - If .*rates.*use-web.*\n  - Patch: Restore the line of old at new/app.yaml:15.\n")
         self.assertNotIn("replicas", self.comment)
 
 

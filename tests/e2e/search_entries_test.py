@@ -55,7 +55,8 @@ spec:
       enabled: true
 """
 COMPOSE = "services:\n  web:\n    image: shop\n    ports: ['80:80']\n    deploy:\n      replicas: 3\n"
-RATES = "---\n" + CLUSTER[:CLUSTER.index("---\napiVersion: networking")].replace("web", "rates").replace("replicas: 3", "replicas: 1")
+RATES = "---\n" + CLUSTER[:CLUSTER.index("---\napiVersion: networking")].replace("web", "rates").replace("replicas: 3",
+                                                                                                         "replicas: 1")
 TEXTS = "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: texts}\ndata:\n" + "".join(f"  k{n}: old\n" for n in range(70))
 SECTIONS = RELEASE + "    webhook:\n      replicas: 2\n    backup:\n      schedule: [daily]\n    zones: [a.org, b.org]\n"
 BALANCER = """Resources:
@@ -82,7 +83,8 @@ CASES = {
     "hosts that move": ("app.yaml", HOSTS, HOSTS[:HOSTS.index("apiVersion: networking")] + ROUTE, 0, "Ingress/web removed"),
     "one of two backends": ("app.yaml", HOSTS, "www".join(HOSTS.rsplit("web", 1)), 1, "the files have no such Service"),
     "a guessed call": ("app.yaml", CLUSTER, CLUSTER + RATES, 0, "the new part has one copy"),
-    "a stated call": ("app.yaml", CLUSTER + RATES, CLUSTER.replace("env: [", "env: [{name: RATES_URL, value: 'http://rates'}, ") + RATES,
+    "a stated call": ("app.yaml", CLUSTER + RATES, CLUSTER.replace("env: [", "env: [{name: RATES_URL, value: 'http://rates'}, ")
+                      + RATES,
                       1, "of Deployment/web added"),
     "a standby": ("main.tf", CLOUD, SINGLE, 1, "main.tf:19`: db: standby in another zone → none"),
     "deletion protection": ("main.tf", CLOUD, CLOUD.replace("  deletion_protection = true\n", ""), 1,
@@ -95,19 +97,26 @@ CASES = {
     "a removed store": ("main.tf", CACHE, CLOUD, 1, "copies 2 → none"),
     "an absent module": ("main.tf", MODULE, MODULE.replace("true", "false").replace("14", "7"), 1,
                          "module.db: standby yes → no; backup retention 14 → 7"),
-    "an absent chart": ("app.yaml", RELEASE, RELEASE.replace("Count: 2", "Count: 1"), 1, "app.yaml:7`: chart certificates: replicas 2 → 1"),
+    "an absent chart": ("app.yaml", RELEASE, RELEASE.replace("Count: 2", "Count: 1"), 1,
+                        "app.yaml:7`: chart certificates: replicas 2 → 1"),
     "a moved value": ("app.yaml", RELEASE, RELEASE.replace("replicaCount: 2", "controller: {replicas: 2}"), 0, "Not judged"),
-    "a budget among many keys": ("app.yaml", CLUSTER + BUDGET + TEXTS, CLUSTER + TEXTS.replace("old", "new"), 1, "disruption budget"),
+    "a budget among many keys": ("app.yaml", CLUSTER + BUDGET + TEXTS, CLUSTER + TEXTS.replace("old", "new"), 1,
+                                 "disruption budget"),
     "a lost section": ("app.yaml", SECTIONS, SECTIONS.replace("    webhook:\n      replicas: 2\n", ""), 1,
                        "app.yaml:10`: chart certificates: replicas 2 → the default"),
-    "a schedule": ("app.yaml", SECTIONS, SECTIONS.replace("[daily]", "[]"), 1, "app.yaml:13`: chart certificates: backup schedules"),
+    "a schedule": ("app.yaml", SECTIONS, SECTIONS.replace("[daily]", "[]"), 1,
+                   "app.yaml:13`: chart certificates: backup schedules"),
     "domains": ("app.yaml", SECTIONS, SECTIONS.replace(", b.org", ""), 0, "zones of chart certificates changed"),
-    "a pair": ("stack.yaml", BALANCER, BALANCER.replace("true", "false"), 1, "stack.yaml:7`: door-lb: deletion protection yes → no"),
+    "a pair": ("stack.yaml", BALANCER, BALANCER.replace("true", "false"), 1,
+               "stack.yaml:7`: door-lb: deletion protection yes → no"),
     "an unrelated module": ("main.tf", TASKS + DOOR, TASKS + MODULE, 1, "aws_lb.door: entries for users 1 → 0"),
-    "a balancer that moves": ("main.tf", TASKS + DOOR, TASKS + MODULE.replace("size = 4", 'name = "entrance"'), 0, "aws_lb.door removed"),
-    "a daemon set": ("app.yaml", CLUSTER.replace("Deployment", "DaemonSet").replace("  replicas: 3\n", ""), CLUSTER.replace("replicas: 3", "replicas: 1"),
+    "a balancer that moves": ("main.tf", TASKS + DOOR, TASKS + MODULE.replace("size = 4", 'name = "entrance"'), 0,
+                              "aws_lb.door removed"),
+    "a daemon set": ("app.yaml", CLUSTER.replace("Deployment", "DaemonSet").replace("  replicas: 3\n", ""),
+                     CLUSTER.replace("replicas: 3", "replicas: 1"),
                      1, "web: replicas one on each node → 1"),
-    "Compose": ("compose.yaml", COMPOSE, COMPOSE.replace("replicas: 3", "replicas: 1"), 1, "compose.yaml:6`: web: replicas 3 → 1"),
+    "Compose": ("compose.yaml", COMPOSE, COMPOSE.replace("replicas: 3", "replicas: 1"), 1,
+                "compose.yaml:6`: web: replicas 3 → 1"),
 }
 
 
@@ -195,7 +204,8 @@ class Entries(Checkout):
     def test_values_that_no_unit_uses_are_judged_by_their_names(self):
         files = {"vars/production/db.tfvars": "databases = {\n  shop = {\n    multi_az = true\n  }\n}\n",
                  "vars/staging/db.tfvars": "multi_az = true\n", "config/values-eu.yaml": "web:\n  port: 80\n  multiAz: true\n"}
-        said = ("db.tfvars:3`: databases.shop: standby yes → no", "no reviewed unit uses it", "values-eu.yaml:3`: web: standby yes → no")
+        said = ("db.tfvars:3`: databases.shop: standby yes → no", "no reviewed unit uses it",
+                "values-eu.yaml:3`: web: standby yes → no")
         for (file, text), code, words in zip(files.items(), (1, 0, 1), said, strict=True):
             self.begin({"app/app.yaml": CLUSTER} | files)
             self.save({file: text.replace("true", "false")})
@@ -210,13 +220,15 @@ class Entries(Checkout):
 
         clusters = ("prod-eu", "prod-in", "prod-us")
         for changed in clusters:
-            self.begin({f"clusters/{one}/shop.yaml": application(one) for one in clusters} | {f"apps/{one}/app.yaml": CLUSTER for one in clusters})
+            self.begin({f"clusters/{one}/shop.yaml": application(one) for one in clusters}
+                       | {f"apps/{one}/app.yaml": CLUSTER for one in clusters})
             self.save({f"apps/{changed}/app.yaml": CASES["replicas"][2]})
             self.assertIn(f"apps/{changed}/app.yaml:5`: web: replicas 3 → 1", self.gate()[1])
 
     def test_a_root_that_loses_all_its_resources_deletes_its_store(self):
         provider = 'provider "aws" {\n  region = "eu-west-1"\n}\n'
-        self.begin({"app/main.tf": TASKS, "data/main.tf": provider + 'resource "aws_s3_bucket" "files" {\n  bucket = "files"\n}\n'})
+        self.begin({"app/main.tf": TASKS, "data/main.tf": provider
+                    + 'resource "aws_s3_bucket" "files" {\n  bucket = "files"\n}\n'})
         self.save({"data/main.tf": provider})
         code, summary = self.gate()
         self.assertEqual(code, 1, summary)

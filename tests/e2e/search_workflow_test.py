@@ -50,7 +50,8 @@ class Recipe(Workspace):
     def test_a_merge_queue_compares_all_its_commits_and_annotates_the_line(self):
         name = "a,b:%\n::warning::.yaml"
         (self.folder / name).write_text(CLUSTER)
-        for words in (("init", "-q", "-b", "trunk"), ("add", "."), ("commit", "-qm", "Add the shop"), ("checkout", "-qb", "queue")):
+        for words in (("init", "-q", "-b", "trunk"), ("add", "."), ("commit", "-qm", "Add the shop"),
+                      ("checkout", "-qb", "queue")):
             self.git(*words)
         (self.folder / name).write_text(CLUSTER.replace("replicas: 3", "replicas: 1"))
         self.git("commit", "-qam", "Save money")

@@ -18,9 +18,12 @@ class Steps(Workspace):
 
     def test_a_wrong_step_gets_its_place_and_a_next_step(self):
         steps = {"needs the new settings": {"set": "web"}, "only goes with 'set'": {"to": {"retries": 0}},
-                 "states no such limit": {"set": "db", "to": {"capacity": "5/s"}}, "makes no calls": {"set": "db", "to": {"retries": 1}},
-                 "only the 'retries' of users": {"set": "people", "to": {"timeout": "1s"}}, "has no settings": {"set": "a", "to": {"retries": 1}},
-                 "one action": {"set": "web", "to": {"retries": 1}, "restart": "db"}, "only goes with 'throttle'": {"ramp": "1min"}}
+                 "states no such limit": {"set": "db", "to": {"capacity": "5/s"}},
+                 "makes no calls": {"set": "db", "to": {"retries": 1}},
+                 "only the 'retries' of users": {"set": "people", "to": {"timeout": "1s"}},
+                 "has no settings": {"set": "a", "to": {"retries": 1}},
+                 "one action": {"set": "web", "to": {"retries": 1}, "restart": "db"},
+                 "only goes with 'throttle'": {"ramp": "1min"}}
         for words, step in steps.items():
             self.scenario(teams={"ops": {"watches": {"down": "buy"}, "runbook": {"fix": step}}})
             done = self.chokepoint("check", "shop.yaml")
@@ -40,7 +43,8 @@ class IgnoredFields(Workspace):
     def test_a_field_of_the_command_line_counts_too(self):
         self.scenario()
         self.assertEqual(self.chokepoint("run", "shop.yaml").stderr, "")
-        self.assertIn("'shed_above' changes nothing", self.chokepoint("run", "shop.yaml", "--set", "components.db.shed_above=1s").stderr)
+        self.assertIn("'shed_above' changes nothing",
+                      self.chokepoint("run", "shop.yaml", "--set", "components.db.shed_above=1s").stderr)
 
     def test_checks_beside_a_quorum_and_errors_in_a_cache_are_not_ignored(self):
         self.scenario(components={"web": {"needs": "db", "hits": "50%", "negative_ttl": "10s"},

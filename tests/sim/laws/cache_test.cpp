@@ -41,9 +41,10 @@ faults: {{{}}}
   std::vector<Outcome> outcomes;
   for (const Result<v1::RunRecord>& record : run_forked(jobs, 2)) {
     EXPECT_TRUE(record) << record.error().message;
-    const double requests = *measure(*record, "capability", "read", "requested");
-    outcomes.push_back({*measure(*record, "capability", "read", "success_ratio"),
-                        *measure(*record, "component", "origin", "arrived") / requests});
+    const double requests = measure(*record, "capability", "read", "requested").value_or(NAN);
+    outcomes.push_back(
+        {measure(*record, "capability", "read", "success_ratio").value_or(NAN),
+         measure(*record, "component", "origin", "arrived").value_or(NAN) / requests});
   }
   return outcomes;
 }
