@@ -130,7 +130,8 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
     {"load balance queue_limit shed_above writes",
      [](const FieldOwner& c) { return c.spec.has_leases(); }, "does not apply to 'leases'",
      "leave it out; 'admit' in 'leases' limits their requests"},
-    {"takes load threads backlog balance rate_limit queue_limit shed_above coalesce breaker",
+    {"takes load threads backlog balance rate_limit queue_limit shed_above coalesce breaker "
+     "cancel_on_abort errors_drop_stale",
      [](const FieldOwner& c) { return !c.gets_requests; },
      "changes nothing, because nobody calls it", "if it gets requests, write 'called: true'"},
     {"capacity", [](const FieldOwner& c) { return !c.gets_requests && !c.spec.has_leases(); },

@@ -14,6 +14,8 @@ namespace {
 constexpr double kLookBack = 3;  // grains over which arrivals are averaged
 constexpr double kFillGain = 6;  // the higher, the sooner free room is used; too high: oscillation
 constexpr double kFarFromLimit = 1. / 16;
+constexpr double kMostOverfill =
+    1 + 1. / 16;  // of a limit; without any, the first to come would win
 
 bool is_far_from_limit(const PoolState& pool, double count) {
   return std::max(pool.inside + count, pool.mean_inside) < kFarFromLimit * pool.concurrency_limit;
@@ -125,7 +127,11 @@ double Engine::State::admitted_inside(PoolState& pool, double count) {
   const double room =
       kFillGain * (pool.concurrency_limit - pool.mean_inside) + pool.went.at(now, fades_in);
   const double came = pool.came.value;
-  return pool.admits += (std::clamp(room / came, 0.0, 1.0) - pool.admits) * count / came;
+  pool.admits += (std::clamp(room / came, 0.0, 1.0) - pool.admits) * count / came;
+  if (pool.delay <= fades_in) return pool.admits;
+  // Delayed requests leave in waves, which the mean follows too late.
+  return std::clamp((kMostOverfill * pool.concurrency_limit - pool.inside) / count, 0.0,
+                    pool.admits);
 }
 
 void Engine::State::change_inside(PoolState& pool, double count) {

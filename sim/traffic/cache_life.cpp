@@ -61,7 +61,7 @@ void add_life(CacheSpec& spec, const UsualLookups& usual, bool is_warm_up_stated
   const double entries = std::max(1.0, std::min(std::floor(most), asked));
   spec.life = {entries, cacheable_with(entries), usual.rate, usual.fetch};
   // A stated `warm_up` holds for an emptied cache, even if entries must be asked for more often.
-  if (!is_warm_up_stated || spec.entries < 2 * entries) spec.entries = entries;
+  if (!is_warm_up_stated || spec.entries < entries) spec.entries = entries;
 }
 
 }  // namespace chokepoint::sim::traffic

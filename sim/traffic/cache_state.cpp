@@ -187,10 +187,9 @@ void CacheState::fill(double count, const MissedEntries& then, double takes, boo
 }
 
 void CacheState::drop_stale(double count, double draw) {
-  const double entries = missed().wanted / entry_;
+  if (entry_ <= 0 || revalidating() <= 0) return;
   WholeEntries rounding = whole(draw);
-  const double fraction = std::min(1.0, count / entries);
-  absent_ += revalidating_.take(fraction, rounding) + stale_.take(fraction, rounding);
+  absent_ += revalidating_.take(std::min(1.0, count * entry_ / revalidating()), rounding);
 }
 
 void CacheState::store_errors(double count, double draw) {

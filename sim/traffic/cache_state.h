@@ -61,8 +61,9 @@ class CacheState {
   MissedEntries missed() const { return {revalidating() + missing(), stored_}; }
   // Stores the answers of `count` calls that took so long. `draw` is uniform between 0 and 1.
   void fill(double count, const MissedEntries& then, double takes, bool are_distinct, double draw);
-  // So many calls have ended with an error for their entries.
+  // So many revalidations have ended with an error.
   void drop_stale(double count, double draw);
+  // So many calls have ended with an error for entries without an answer.
   void store_errors(double count, double draw);
   // Fills it for so many lookups that were only counted.
   void fill_by(double lookups);

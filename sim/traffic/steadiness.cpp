@@ -41,6 +41,9 @@ bool is_bucket_steady(const StationState& station, const StationTotals& seen, do
     // A count that still fades may end a lockout, and one that still grows may begin it.
     const double chance = std::sqrt(level);
     const double limit = station.burst + 1;
+    // A short window may show the level on the wrong side of the limit.
+    const double error = level / std::sqrt(std::max(1.0, seen.of_users.arrived));
+    if (2 * error > chance && std::abs(level - limit) < 4 * error) return false;
     const bool may_cross = level < limit
                                ? seen.refused > kSameCount * seen.arrived && level + chance < limit
                                : seen.refused <= 0;

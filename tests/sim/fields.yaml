@@ -39,6 +39,7 @@ troubles:
   cut: {faults: {cut: {at: 30s, for: 2min, cut_off: it}}}
   total: {faults: {total: {at: 30s, for: 1min, down: [it, zone-b]}}}
   first: {faults: {first: {at: 30s, for: 3min, down: it/0}}}
+  late-cut: {faults: {late-cut: {at: 4min, for: 90s, cut_off: it/0}}}
   half: {faults: {half: {at: 30s, for: 2min, down: it, share: 50%}}}
   errors: {faults: {errors: {at: 30s, for: 30s, failing: it}}}
   one-fails: {faults: {one-fails: {at: 5s, failing: [it/0, store/0]}}}
@@ -109,7 +110,7 @@ component:
   rate_limit: {value: 2/s, in: rush}
   queue_limit: {value: 1, in: rush, with: {capacity: 6/s}}
   shed_above: {value: 100ms, in: rush, with: {capacity: 6/s}}
-  health_check: {value: {every: 1min}, in: [half, left]}
+  health_check: {value: {every: 1min}, in: [half, left, late-cut]}
   ejects: {value: {after: 1, for: 2min}, in: errors}
   called: {value: false}
   needs: {value: {other: {}}, in: runtime}
@@ -127,7 +128,7 @@ component:
   cancelled_by: {is_read_by: teams}
   ttl: {value: 100s, in: [crash, left, late-store]}
   renew: {value: 5s, in: [crash, left], with: {ttl: 1min}}
-  negative_ttl: {value: 2min, in: crash, with: {ttl: 20s}}
+  negative_ttl: {value: 2min, in: [crash, store], with: {ttl: 20s}}
   hits: {value: 80%, in: store, with: *calls}
   warm_up: {value: 10s, in: [flush, store], with: &cache {hits: 80%, ttl: 30s, needs: {store: {}}}}
   fail_open: {value: true, in: crash}

@@ -47,9 +47,9 @@ capabilities:
   analyse: {needs: analytics, title: an analytics site}
   read-forum: {needs: forum, title: a forum}
   recognise-bots: {needs: [old-proxy, bot-features], title: recognising bots}
-  log-in: {title: Cloudflare's dashboard, needs: dashboard}
+  log-in: {title: the dashboard, needs: dashboard}
   store-values: {needs: key-value-store, title: the key-value store}
-  use-all-services: {needs: [new-proxy, remaining-services: {share: 100%}], title: Cloudflare's full service} # as the operator's status page counts them
+  use-all-services: {needs: [new-proxy, remaining-services: {share: 100%}], title: the full service} # as the operator's status page counts them
   produce-blocks: {needs: blockchain, title: the blockchain}
 
 users: # G

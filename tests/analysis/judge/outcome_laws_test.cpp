@@ -202,6 +202,17 @@ v1::Answer answer_of_run(const v1::Scenario& design, const v1::FailureOutcome& o
   return record->judgement().answer();
 }
 
+// A search that saves work leaves late findings open, which no run does. Then it is repeated fully.
+Result<v1::SearchReport> search_to_the_end(const v1::Scenario& design) {
+  SearchOptions options = few_runs();
+  Result<v1::SearchReport> report = search(design, options);
+  options.is_exhaustive =
+      report && std::ranges::any_of(report->outcomes(), [](const v1::FailureOutcome& one) {
+        return one.doubt().unknown() == v1::UNKNOWN_ENDS;
+      });
+  return options.is_exhaustive ? search(design, options) : report;
+}
+
 // Times are drawn, so a difference counts only if no other seed removes it.
 TEST(OutcomeLaws, SearchAndRunGiveTheSameOfTheThreeAnswers) {
   constexpr std::array kGuesses = {
@@ -214,7 +225,7 @@ TEST(OutcomeLaws, SearchAndRunGiveTheSameOfTheThreeAnswers) {
     SCOPED_TRACE(drawn.in_words() + kGuesses.at(seed % kGuesses.size()));
     const LoadResult loaded = drawn.load_with({kGuesses.at(seed % kGuesses.size())});
     const Result<v1::SearchReport> report =
-        loaded.errors.empty() ? search(loaded.scenario, few_runs()) : loaded.errors.front();
+        loaded.errors.empty() ? search_to_the_end(loaded.scenario) : loaded.errors.front();
     // Harm at rest fails a run of any fault, whereas a search lists it once.
     if (!report || is_harmful(harm_at_rest(*report))) continue;
     for (const v1::FailureOutcome& outcome : report->outcomes()) {
