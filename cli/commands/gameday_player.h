@@ -11,6 +11,7 @@
 #include "cli/remote/controller_client.h"
 #include "cli/terminal/io.h"
 #include "cli/terminal/signals.h"
+#include "scenarios/loader/load.h"
 
 namespace chokepoint::cli {
 
