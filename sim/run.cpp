@@ -92,7 +92,7 @@ class Run {
         places_(world_),
         plants_(plants_of(world_, places_)),
         components_(world_, places_),
-        requests_(world_, components_, options.exact, options.demand_from) {
+        requests_(world_, components_, options.exact, options.measures_waits, options.demand_from) {
     set_end(scenario);
     for (const auto& plant : plants_) apply_known_trips(*plant);
     for (const std::string& name : sorted_names(scenario.faults())) {

@@ -50,6 +50,8 @@ struct RunOptions {
   std::uint32_t replication = 0;
   // Simulates every request by itself. Slow, and gives the same answers: it is there to check them.
   bool exact = false;
+  // False: time is skipped once the response times are known, although short waits are not.
+  bool measures_waits = true;
   // Also the faults that only say how often they happen, again and again, instead of none of them.
   bool at_random = false;
   // How many samples the record has at most. Changes nothing else.

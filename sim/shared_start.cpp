@@ -59,9 +59,9 @@ std::string start_of(Job& job, const TimedFaults& timed, double at) {
     return "";
   // Faults decide which components have single replicas.
   const std::string settings = fmt::format(
-      "{} {} {} {} {} {} {} {} {} ", options.seed, options.fault_seed.value_or(options.seed),
-      options.replication, options.exact, options.samples_components, options.demand_from,
-      options.update_every, sample_step_of(job.scenario, options),
+      "{} {} {} {} {} {} {} {} {} {} ", options.seed, options.fault_seed.value_or(options.seed),
+      options.replication, options.exact, options.measures_waits, options.samples_components,
+      options.demand_from, options.update_every, sample_step_of(job.scenario, options),
       fmt::join(with_single_replicas(job.scenario), ","));
   auto& faults = *job.scenario.mutable_faults();
   for (const auto& [name, fault] : timed) faults.erase(name);

@@ -112,7 +112,7 @@ void add_passed(const v1::SearchReport& report, v1::Overview& overview) {
                                             conditions.size(), conditions.front()));
 }
 
-void add_questions(const v1::SearchReport& report, v1::Overview& overview) {
+void add_questions(const v1::SearchReport& report, bool of_rows, v1::Overview& overview) {
   std::set<std::string> asked;
   const auto add = [&](const std::string& question, const v1::Doubt& doubt,
                        const std::string& stake = "") {
@@ -126,7 +126,8 @@ void add_questions(const v1::SearchReport& report, v1::Overview& overview) {
     if (!finding->is_inherent()) add(finding->question(), finding->doubt());
   }
   for (const v1::EventVerdict& row : report.events()) {
-    if (row.answer() == v1::ANSWER_UNKNOWN && !row.is_inherent()) add(row.reason(), row.doubt());
+    if (of_rows && row.answer() == v1::ANSWER_UNKNOWN && !row.is_inherent())
+      add(row.reason(), row.doubt());
   }
 }
 
@@ -170,6 +171,18 @@ bool has_tested_change(const v1::Finding& finding) {
          std::ranges::any_of(finding.reasons(), &v1::Reason::has_harm);
 }
 
+int most_questions_shown(const v1::Overview& overview) {
+  constexpr int kWithoutFindings = 5;
+  constexpr int kWithFindings = 3;  // in all
+  return overview.listed().empty() ? kWithoutFindings : kWithFindings - overview.listed_size();
+}
+
+bool shows_questions_of_rows(const v1::SearchReport& report) {
+  v1::Overview of_findings;
+  add_questions(report, false, of_findings);
+  return of_findings.questions_size() < most_questions_shown(report.overview());
+}
+
 void point_rows_to_findings(v1::SearchReport& report) {
   for (v1::EventVerdict& row : *report.mutable_events()) {
     const v1::Finding* finding = finding_with_id(report, row.finding());
@@ -210,7 +223,7 @@ void add_overview(v1::SearchReport& report) {
   }
   overview.set_method(overview_method(report, listed));
   add_passed(report, overview);
-  add_questions(report, overview);
+  add_questions(report, true, overview);
   overview.set_not_ranked(not_ranked_text(report));
   *report.mutable_overview() = std::move(overview);
 }

@@ -10,6 +10,12 @@ namespace chokepoint::sim {
 // A run has confirmed a line as its cause, or a fix.
 bool has_tested_change(const v1::Finding& finding);
 
+// The first screen has room for so many. A full list of findings leaves them to --all.
+int most_questions_shown(const v1::Overview& overview);
+
+// The questions of the findings leave room for those of the rows.
+bool shows_questions_of_rows(const v1::SearchReport& report);
+
 // Gives each failing row the cause of its finding.
 void point_rows_to_findings(v1::SearchReport& report);
 

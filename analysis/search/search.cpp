@@ -247,8 +247,13 @@ class FailureSearch {
   void add_conditions() {
     if (!options_.seeks_conditions) return;
     const Headroom headroom(view_, try_probes_);
+    // Of an unknown row, the first screen has at most the question, which its conditions choose.
+    const bool shows_unknown_rows = options_.judges_each_failure || !options_.saves_work() ||
+                                    shows_questions_of_rows(report_of(state_, false, true));
     for (EventRow& row : state_.rows) {
-      EventRow finished = with_conditions(space_.judge->open_questions(), ranges_, headroom, row);
+      const bool is_shown = shows_unknown_rows || row.verdict.answer() != v1::ANSWER_UNKNOWN;
+      EventRow finished =
+          is_shown ? with_conditions(space_.judge->open_questions(), ranges_, headroom, row) : row;
       if (runner_.was_cancelled()) return;
       row = std::move(finished);
       if (++finished_rows_ < state_.rows.size()) tell_news();

@@ -47,7 +47,8 @@ struct SearchOptions {
   // Also does the costly work that cannot change the rows or the first findings: see focus.h.
   bool is_exhaustive = false;
   // False: costly runs may be left out where the row fails anyway, and where a bound keeps the
-  // failure from the first findings. Then later findings may be missing.
+  // failure from the first findings. Then later findings may be missing, and so may the
+  // conditions of rows that the first screen does not show.
   bool judges_each_failure = true;
   // A cancelled search returns the review so far, with `is_unfinished`.
   IsCancelled is_cancelled = {};

@@ -97,6 +97,7 @@ Job TrialRunner::job_of(const Trial& trial, std::uint64_t seed) const {
   const std::map<std::string, v1::Fault> faults = faults_in(design, trial);
   Job job{.scenario = with_faults(std::move(design), faults),
           .options = {.seed = seed,
+                      .measures_waits = false,
                       .most_samples = kFewSamples,
                       .samples_components = trial.failures.empty(),
                       .demand_from = demand_from_}};

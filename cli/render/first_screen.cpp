@@ -12,6 +12,7 @@
 
 #include "analysis/findings/reading.h"
 #include "analysis/review/listing.h"
+#include "analysis/review/overview.h"
 #include "base/escape.h"
 #include "base/shell.h"
 #include "cli/render/finding_text.h"
@@ -130,11 +131,7 @@ class FirstScreen {
     }
     add_labelled(Priority::always, "Not judged: ", overview_.not_judged());
     add_labelled(Priority::load, "Load: ", overview_.load());
-    // A full list leaves the questions to --all.
-    constexpr int kMostQuestions = 5;
-    const int most =
-        std::min(overview_.questions_size(),
-                 overview_.listed().empty() ? kMostQuestions : 3 - overview_.listed_size());
+    const int most = std::min(overview_.questions_size(), sim::most_questions_shown(overview_));
     const std::string advice = draft_advice(report_, file_.import_command);
     int first = -1;
     for (int index = 0; index < most; ++index) {

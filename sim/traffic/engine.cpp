@@ -48,7 +48,7 @@ std::vector<StationId> in_call_order(const Model& model) {
 }
 
 Engine::State::State(Model model, const Streams& streams)
-    : is_exact(model.exact), arrivals(model.arrivals) {
+    : is_exact(model.exact), measures_waits(model.measures_waits), arrivals(model.arrivals) {
   const std::vector<StationId> order = in_call_order(model);
   double shortest = 10;
   double usual_rate = 0;

@@ -245,6 +245,7 @@ struct Model {
   std::vector<std::vector<FlowId>> loops = {};
   bool exact = false;  // every request travels alone, and no time is skipped
   Arrivals arrivals = Arrivals::poisson;
+  bool measures_waits = true;  // false: a wait must be known only as a part of the response time
 };
 
 }  // namespace chokepoint::sim::traffic

@@ -403,6 +403,7 @@ struct Engine::State {
   bool is_steady(const StationState& station, const PoolState& pool, const PoolWindows& seen) const;
 
   bool is_exact;
+  bool measures_waits;
   Arrivals arrivals;
   double grain = 0;  // seconds of arrivals that travel together
   double largest_grain = 0;

@@ -179,7 +179,9 @@ bool Engine::State::is_steady(const StationState& station, const PoolState& pool
   if (std::abs(wait - wait_before) > step / 5) return false;
   // The mean wait settles the more slowly, the less of the capacity is free (M/M/1: its square).
   const bool has_queue = wait > .01 * station.mean_service;
-  if (grain <= 0 && has_queue && b.started * (1 - busy) * (1 - busy) < kForWaits) return false;
+  const double part = measures_waits || !has_queue ? 1 : wait / (wait + station.mean_service);
+  if (grain <= 0 && has_queue && b.started * (1 - busy) * (1 - busy) < kForWaits * part * part)
+    return false;
   return busy <= kBusyPool && pool.counts.queued <= 2 * step * capacity + kRounding;
 }
 

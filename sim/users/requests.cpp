@@ -19,7 +19,8 @@ constexpr std::array<std::pair<const char*, double>, 3> kResponseTimes = {
 
 }  // namespace
 
-Requests::Requests(World& world, Components& components, bool exact, double demand_from)
+Requests::Requests(World& world, Components& components, bool exact, bool measures_waits,
+                   double demand_from)
     : world_(world), components_(components), demand_from_(demand_from) {
   for (const std::string& name : sorted_names(world.scenario.users())) {
     groups_[name] = std::make_unique<Entity>(world, name);
@@ -39,6 +40,7 @@ Requests::Requests(World& world, Components& components, bool exact, double dema
     if (spec.hits() > 0 || (feels_requests && !flows_.empty())) monitored_.push_back(&node);
   }
   model.exact = exact;
+  model.measures_waits = measures_waits;
   tell_first_load(model);
   engine_ = std::make_unique<traffic::Engine>(std::move(model), world.streams);
   world.reconfigure = [this](const v1::Step& step) { reconfigure(step); };

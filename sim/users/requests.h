@@ -21,9 +21,10 @@ namespace chokepoint::sim {
 
 class Requests {
  public:
-  // `exact`: every request travels alone (traffic::Model). `demand_from`: how far into the users'
+  // For `exact` and `measures_waits`, see traffic::Model. `demand_from`: how far into the users'
   // demand it begins, seconds.
-  Requests(World& world, Components& components, bool exact, double demand_from);
+  Requests(World& world, Components& components, bool exact, bool measures_waits,
+           double demand_from);
 
   // Starts the demand and the judging of capabilities, at time 0.
   void start();
