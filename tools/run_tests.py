@@ -14,6 +14,7 @@ from xml.etree import ElementTree
 
 INSTALLER = Path(__file__).resolve().parent / "apt/install.sh"
 MAY_NOT_INSTALL = 77
+SLOWEST_SHOWN = 10
 LONG_REASON = "./dev test-long runs the long sweeps"
 # As in the test presets. cmake/ChokepointTest.cmake explains the eight jobs and the labels.
 CTEST = ["ctest", "--parallel", "8", "--output-on-failure", "--no-tests=error"]
@@ -76,6 +77,14 @@ def skipped_by_reason(report: Path) -> dict[str, list[str]]:
     return skipped
 
 
+def print_slowest(report: Path) -> None:
+    cases = ElementTree.parse(report).iterfind("testcase")
+    slowest = sorted(((float(case.attrib["time"]), case.attrib["name"]) for case in cases), reverse=True)[:SLOWEST_SHOWN]
+    print("\nThe slowest tests, which shared the cores with others:")
+    for seconds, name in slowest:
+        print(f"  {seconds:5.0f} s  {name}")
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(prog="./dev test", description=__doc__, allow_abbrev=False)
     parser.add_argument("--build", type=Path, default="build/dev", help="the build folder")
@@ -116,6 +125,8 @@ def main() -> int:
                                *cache, *CTEST, "--output-junit", str(report),
                                *excluding(arguments, list(excluded))], cwd=folder, check=False).returncode
 
+    if report.exists():
+        print_slowest(report)
     skipped = skipped_by_reason(report) if report.exists() else {}
     for test, labels in matching.items():
         if reasons := [reason for label, reason in excluded.items() if label in labels]:

@@ -45,6 +45,10 @@ class RunTests(unittest.TestCase):
         self.assertIn("real servers\n  Server\n", output)
         self.assertNotIn(": Server", output)
 
+    def test_lists_the_slowest_tests(self):
+        output = self.run_tests(tests="add_test(One /bin/true)\nadd_test(Two /bin/true)")
+        self.assertRegex(output, r"The slowest tests.*\n( +\d+ s  (One|Two)\n){2}")
+
     def test_long_sweeps_have_their_own_command(self):
         usual, long = self.run_tests(), self.run_tests("--long")
         self.assertIn("Skipped 1: ./dev test-long", usual)

@@ -197,6 +197,16 @@ class StandbyFeature : public Standby {
     return takeover_.is_running() || (!component_.spec().restarts() && copy_.is_starting());
   }
 
+  // An old primary that is not fenced will write again as soon as it has started.
+  bool goes_on() const override {
+    if (!is_promoted_ || spec_.fenced() || !copy_.is_ready()) return false;
+    if (split_since_ >= 0) return component_.now() <= split_since_;
+    return component_.may_start(false) &&
+           std::ranges::any_of(component_.replicas(), [](const auto& replica) {
+             return replica->is_powered() && !replica->is_on() && !replica->is_lost();
+           });
+  }
+
   std::vector<OwnMeasure> measures() const override {
     const double open = split_since_ >= 0 ? component_.now() - split_since_ : 0;
     return {{"data_lost", component_.data_lost()}, {"split_brain", split_time_ + open}};
