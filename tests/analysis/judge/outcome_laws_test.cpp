@@ -202,15 +202,21 @@ v1::Answer answer_of_run(const v1::Scenario& design, const v1::FailureOutcome& o
   return record->judgement().answer();
 }
 
-// A search that saves work leaves late findings open, which no run does. Then it is repeated fully.
-Result<v1::SearchReport> search_to_the_end(const v1::Scenario& design) {
+bool is_left_open(const v1::FailureOutcome& outcome) {
+  return outcome.doubt().unknown() == v1::UNKNOWN_ENDS;
+}
+
+// The outcomes of the default search. An exhaustive search decides those that it has left open.
+std::vector<v1::FailureOutcome> decided_outcomes(const v1::Scenario& design,
+                                                 const v1::SearchReport& report) {
+  std::vector<v1::FailureOutcome> outcomes(report.outcomes().begin(), report.outcomes().end());
+  if (std::erase_if(outcomes, is_left_open) == 0) return outcomes;
   SearchOptions options = few_runs();
-  Result<v1::SearchReport> report = search(design, options);
-  options.is_exhaustive =
-      report && std::ranges::any_of(report->outcomes(), [](const v1::FailureOutcome& one) {
-        return one.doubt().unknown() == v1::UNKNOWN_ENDS;
-      });
-  return options.is_exhaustive ? search(design, options) : report;
+  options.is_exhaustive = true;
+  const Result<v1::SearchReport> full = search(design, options);
+  EXPECT_TRUE(full) << full.error().message;
+  if (full) outcomes.insert(outcomes.end(), full->outcomes().begin(), full->outcomes().end());
+  return outcomes;
 }
 
 // Times are drawn, so a difference counts only if no other seed removes it.
@@ -225,10 +231,10 @@ TEST(OutcomeLaws, SearchAndRunGiveTheSameOfTheThreeAnswers) {
     SCOPED_TRACE(drawn.in_words() + kGuesses.at(seed % kGuesses.size()));
     const LoadResult loaded = drawn.load_with({kGuesses.at(seed % kGuesses.size())});
     const Result<v1::SearchReport> report =
-        loaded.errors.empty() ? search_to_the_end(loaded.scenario) : loaded.errors.front();
+        loaded.errors.empty() ? search(loaded.scenario, few_runs()) : loaded.errors.front();
     // Harm at rest fails a run of any fault, whereas a search lists it once.
     if (!report || is_harmful(harm_at_rest(*report))) continue;
-    for (const v1::FailureOutcome& outcome : report->outcomes()) {
+    for (const v1::FailureOutcome& outcome : decided_outcomes(loaded.scenario, *report)) {
       const std::string& kind = outcome.failures(0).kind();
       if (!outcome.is_simulated() || outcome.failures_size() > 1 ||
           (kind != kinds::kPlace && kind != kinds::kComponent))
