@@ -244,16 +244,24 @@ class FailureSearch {
     return Ok{};
   }
 
+  static bool is_unknown(const EventRow& row) { return row.verdict.answer() == v1::ANSWER_UNKNOWN; }
+
+  // The first screen shows at most the question of an unknown row, which its conditions choose.
+  bool hides_unknown_rows() const {
+    return !options_.judges_each_failure && options_.saves_work() &&
+           std::ranges::any_of(state_.rows, is_unknown) &&
+           !shows_questions_of_rows(report_of(state_, false, true));
+  }
+
   void add_conditions() {
     if (!options_.seeks_conditions) return;
     const Headroom headroom(view_, try_probes_);
-    // Of an unknown row, the first screen has at most the question, which its conditions choose.
-    const bool shows_unknown_rows = options_.judges_each_failure || !options_.saves_work() ||
-                                    shows_questions_of_rows(report_of(state_, false, true));
+    const bool skips_unknown_rows = hides_unknown_rows();
     for (EventRow& row : state_.rows) {
-      const bool is_shown = shows_unknown_rows || row.verdict.answer() != v1::ANSWER_UNKNOWN;
       EventRow finished =
-          is_shown ? with_conditions(space_.judge->open_questions(), ranges_, headroom, row) : row;
+          skips_unknown_rows && is_unknown(row)
+              ? row
+              : with_conditions(space_.judge->open_questions(), ranges_, headroom, row);
       if (runner_.was_cancelled()) return;
       row = std::move(finished);
       if (++finished_rows_ < state_.rows.size()) tell_news();

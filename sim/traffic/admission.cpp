@@ -14,8 +14,8 @@ namespace {
 constexpr double kLookBack = 3;  // grains over which arrivals are averaged
 constexpr double kFillGain = 6;  // the higher, the sooner free room is used; too high: oscillation
 constexpr double kFarFromLimit = 1. / 16;
-constexpr double kMostOverfill =
-    1 + 1. / 16;  // of a limit; without any, the first to come would win
+// Times the limit. Without a margin, the order of the packets would decide which get in.
+constexpr double kMostOverfill = 1 + 1. / 16;
 
 bool is_far_from_limit(const PoolState& pool, double count) {
   return std::max(pool.inside + count, pool.mean_inside) < kFarFromLimit * pool.concurrency_limit;

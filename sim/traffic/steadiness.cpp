@@ -41,7 +41,7 @@ bool is_bucket_steady(const StationState& station, const StationTotals& seen, do
     // A count that still fades may end a lockout, and one that still grows may begin it.
     const double chance = std::sqrt(level);
     const double limit = station.burst + 1;
-    // A short window may show the level on the wrong side of the limit.
+    // The standard error of a short sample may put the level on the wrong side of the limit.
     const double error = level / std::sqrt(std::max(1.0, seen.of_users.arrived));
     if (2 * error > chance && std::abs(level - limit) < 4 * error) return false;
     const bool may_cross = level < limit
@@ -179,9 +179,11 @@ bool Engine::State::is_steady(const StationState& station, const PoolState& pool
   if (std::abs(wait - wait_before) > step / 5) return false;
   // The mean wait settles the more slowly, the less of the capacity is free (M/M/1: its square).
   const bool has_queue = wait > .01 * station.mean_service;
-  const double part = measures_waits || !has_queue ? 1 : wait / (wait + station.mean_service);
-  if (grain <= 0 && has_queue && b.started * (1 - busy) * (1 - busy) < kForWaits * part * part)
-    return false;
+  if (grain <= 0 && has_queue) {
+    // A wait that is a small part of the response time needs fewer samples.
+    const double part = measures_waits ? 1 : wait / (wait + station.mean_service);
+    if (b.started * (1 - busy) * (1 - busy) < kForWaits * part * part) return false;
+  }
   return busy <= kBusyPool && pool.counts.queued <= 2 * step * capacity + kRounding;
 }
 
