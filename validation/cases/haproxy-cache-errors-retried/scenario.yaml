@@ -1,5 +1,5 @@
 scenario: haproxy-cache-errors-retried
-about: HAProxy caches 50 entries for 5 s, and has no stale answers. The origin answers 80 % of its requests with HTTP 500. Clients retry once after 0.5 s.
+about: HAProxy caches 50 objects with a TTL of 5 s, and never serves stale responses. The origin returns HTTP 500 for 80 % of its requests. Clients retry once after 0.5 s.
 horizon: 110s
 components:
   # A request for an entry comes every 2.2 s. A tenth of the requests are for new ones.

@@ -77,5 +77,5 @@ def haproxy_cache_errors_retried(lab: Lab) -> Traffic:
     front = caching(nginx(lab, [cache], server="proxy_http_version 1.1;"))  # HAProxy caches nothing for HTTP/1.0
     degrade(lab, "origin", errors=0.8)
     lab.prove("hits", logged("haproxy", "<CACHE>"), at_least=50)
-    lab.prove("errors that HAProxy passed on", logged("haproxy", "s0 status 500"), at_least=50)
+    lab.prove("errors that HAProxy forwarded", logged("haproxy", "s0 status 500"), at_least=50)
     return Traffic(front, {"read": 25}, patience=3, retries=1, backoff=0.5, keys=50, repeated=0.9, stagger=5)
