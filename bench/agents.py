@@ -146,9 +146,9 @@ def proxy(bench, rows):
         bench.stop(process)
 
 
-def delay(bench, rows):
+def delay(bench, rows, delays):
     plain = bench.measured("ping", "udp", PORT, 2000)["p50"]
-    for wanted in (1, 10, 100):
+    for wanted in delays:
         fault = (f"duration: 5min\npacket_delay: {{interface: lo, direction: out, delay: {wanted}ms, via: queue, "
                  "peers: [127.0.0.0/8]}\n")
         workers = []
@@ -189,16 +189,16 @@ def loss(bench, rows):
     rows.append(("- revert, verified", f"{statistics.median(t[1] for t in times):.0f} ms", ""))
 
 
-def idle(bench, rows):
+def idle(bench, rows, seconds):
     config = bench.config("controller: {address: '127.0.0.1:7443'}\n")
     agent = bench.start(bench.programs / "chokepoint-agent", "run", "--config", config, stderr=subprocess.DEVNULL)
-    time.sleep(30)  # it looks at what its host can do, and dials often at first
+    time.sleep(seconds / 4)  # it looks at what its host can do, and dials often at first
     processes = [agent.pid, *children(agent.pid)]
     before = sum(map(cpu_seconds, processes))
-    time.sleep(120)
+    time.sleep(seconds)
     if agent.poll() is not None:
         sys.exit("the agent ended by itself")
-    used = (sum(map(cpu_seconds, processes)) - before) / 120
+    used = (sum(map(cpu_seconds, processes)) - before) / seconds
     resident = sum(map(resident_mb, processes))
     own = sum(resident_mb(pid, "RssAnon") for pid in processes)
     size, link = ((bench.programs / name).stat().st_size / 1e6 for name in ("chokepoint-agent", "chokepoint-link"))
@@ -213,6 +213,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--build", default=ROOT / "build/release", help="where the programs are")
     parser.add_argument("--runs", type=int, default=5)
+    parser.add_argument("--small", action="store_true", help="only show that it works")
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
     os.sched_setscheduler(0, os.SCHED_RR, os.sched_param(1))  # other work on this machine does not count
@@ -226,8 +227,9 @@ def main():
                 bench.start(bench.programs / "bench_wire", "serve", PORT)
                 time.sleep(0.3)
                 proxy(bench, proxies)
-                for part in (delay, loss, idle):
-                    part(bench, rows)
+                delay(bench, rows, (1,) if options.small else (1, 10, 100))
+                loss(bench, rows)
+                idle(bench, rows, 4 if options.small else 120)
             finally:
                 for process in list(bench.started):
                     process.kill()

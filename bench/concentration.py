@@ -22,14 +22,16 @@ def write_small_system(folder: str, seed: int) -> str:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--build", type=Path, default=ROOT / "build/dev")
+    parser.add_argument("--small", action="store_true", help="only show that it works")
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
     program = options.build / "bin/chokepoint"
+    size, systems = (10, 2) if options.small else (100, SYSTEMS)
     with tempfile.TemporaryDirectory() as folder:
-        search = run_once(program, ["search", write_system(folder, 100)])
-        table = run_once(program, ["concentration", *(write_small_system(folder, seed) for seed in range(SYSTEMS))])
-    rows = [("`search` of 100 components", str(search)),
-            (f"`concentration` of {SYSTEMS} systems of 10 components", f"{table}; {table.seconds / search.seconds:.2f} searches")]
+        search = run_once(program, ["search", write_system(folder, size)])
+        table = run_once(program, ["concentration", *(write_small_system(folder, seed) for seed in range(systems))])
+    rows = [(f"`search` of {size} components", str(search)),
+            (f"`concentration` of {systems} systems of 10 components", f"{table}; {table.seconds / search.seconds:.2f} searches")]
     publish("concentration", rows, 1, options.build, options.write, ("work", "processor time and memory"))
 
 

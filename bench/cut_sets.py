@@ -86,10 +86,12 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--build", type=Path, default=ROOT / "build/release")
     parser.add_argument("--runs", type=int, default=3)
+    parser.add_argument("--small", action="store_true", help="only show that it works")
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
-        rows = [compare(options.build / "bin/chokepoint", size, options.runs, Path(folder)) for size in SIZES]
+        rows = [compare(options.build / "bin/chokepoint", size, options.runs, Path(folder))
+                for size in (SIZES[:1] if options.small else SIZES)]
     publish("cut-sets", rows, options.runs, options.build, options.write, ("design", "Chokepoint", "SCRAM"))
 
 

@@ -46,13 +46,15 @@ def seconds_for(program: Path, shape: str, size: int) -> float:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--build", type=Path, default=ROOT / "build/dev")
+    parser.add_argument("--small", action="store_true", help="only show that it works")
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
+    sizes = (50, 200) if options.small else SIZES
     rows = []
     for shape in SHAPES:
-        few, many = (seconds_for(options.build / "bin/chokepoint", shape, size) for size in SIZES)
-        rows.append((shape, f"{many:.1f} s, {many / few:.1f} times that of {SIZES[0]:,}"))
-    publish("gate", rows, 1, options.build, options.write, (f"{SIZES[1]:,} changed", "processor time of the gate"))
+        few, many = (seconds_for(options.build / "bin/chokepoint", shape, size) for size in sizes)
+        rows.append((shape, f"{many:.1f} s, {many / few:.1f} times that of {sizes[0]:,}"))
+    publish("gate", rows, 1, options.build, options.write, (f"{sizes[1]:,} changed", "processor time of the gate"))
 
 
 if __name__ == "__main__":

@@ -52,7 +52,7 @@ def main() -> int:
         path = Path(folder) / 'cluster.json'
         path.write_text(manifests(arguments.services), encoding='utf-8')
         imported, searched = (measure(arguments.program.resolve(), command, path) for command in ('import', 'search'))
-    return int(imported > 2 * searched)
+    return int(arguments.services >= 100 and imported > 2 * searched)  # with fewer, the start takes most of the time
 
 
 if __name__ == '__main__':

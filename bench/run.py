@@ -44,10 +44,11 @@ faults: {zone-a-dark: {at: 2min, for: 10min, down: zone-a}}
 
 
 class Bench:
-    def __init__(self, build, folder, runs):
+    def __init__(self, build, folder, runs, is_small):
         self.bin = Path(build) / "bin"
         self.folder = Path(folder)
         self.runs = runs
+        self.is_small = is_small
 
     def scenario(self, name, text):
         path = self.folder / f"{name}.yaml"
@@ -65,7 +66,7 @@ class Bench:
     def interleave(self, commands):
         """Each command in turn, runs times, after one warm-up; name -> list of results."""
         results = {name: [] for name in commands}
-        for run in range(self.runs + 1):
+        for run in range(1 if self.is_small else 0, self.runs + 1):
             for name, command in commands.items():
                 result = self.once(command)
                 if run:
@@ -122,7 +123,7 @@ def incident(bench, rows):
 
 
 def platforms(bench, rows):
-    sizes = (1000, 5000, 10000)
+    sizes = (1000,) if bench.is_small else (1000, 5000, 10000)
     results = bench.interleave({
         size: [bench.bin / "bench_run", bench.scenario(f"big-{size}", big_platform(size))] for size in sizes})
     seconds = {size: median(results[size], "seconds") for size in sizes}
@@ -133,13 +134,14 @@ def platforms(bench, rows):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--build", default=ROOT / "build/bench")
+    parser.add_argument("--build", default=ROOT / "build/release")
     parser.add_argument("--runs", type=int, default=5)
+    parser.add_argument("--small", action="store_true", help="only show that it works")
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
     peers, rows = [], []
     with tempfile.TemporaryDirectory() as folder:
-        bench = Bench(options.build, folder, options.runs)
+        bench = Bench(options.build, folder, options.runs, options.small)
         queue(bench, peers)
         shop(bench, peers)
         incident(bench, rows)

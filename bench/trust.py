@@ -3,6 +3,7 @@
 
 import argparse
 import json
+import os
 import random
 import resource
 import statistics
@@ -102,14 +103,13 @@ def compare(program: Path, title: str, runs: int, folder: Path) -> tuple[str, st
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--files", type=Path, help="a folder with discovery files of L2BEAT and warp routes of Hyperlane;"
-                        " the docs have 24 and 4 of them")
+    parser.add_argument("--files", type=Path, default=os.environ.get("CHOKEPOINT_VAULTS"),
+                        help="a folder with discovery files of L2BEAT and warp routes of Hyperlane (CHOKEPOINT_VAULTS)")
     parser.add_argument("--build", type=Path, default=ROOT / "build/release")
     parser.add_argument("--runs", type=int, default=3)
+    parser.add_argument("--small", action="store_true", help="only show that it works")
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
-    if options.write and not options.files:
-        parser.error("--write needs --files, or the table would lose a row")
     program = options.build / "bin/chokepoint"
     rows = []
     if options.files:
@@ -117,7 +117,7 @@ def main() -> None:
         seconds, vaults = search(program, options.files, options.runs)
         rows.append((f"{len(files)} real files, {len(vaults)} vaults", f"{seconds:.2f} s", ""))
     with tempfile.TemporaryDirectory() as folder:
-        rows += [compare(program, title, options.runs, Path(folder)) for title in DESIGNS]
+        rows += [compare(program, title, options.runs, Path(folder)) for title in list(DESIGNS)[:1 if options.small else None]]
     publish("trust", rows, options.runs, options.build, options.write, ("design", "Chokepoint", "SCRAM"))
 
 
