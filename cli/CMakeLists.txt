@@ -8,6 +8,9 @@ target_link_libraries(chokepoint_render
   PRIVATE chokepoint::analysis chokepoint::gameday chokepoint::pages chokepoint::statistics chokepoint::upgrade
           fmt::fmt chokepoint::warnings)
 chokepoint_quick(chokepoint_render LIGHT)
+# It writes each sample of a record.
+set_source_files_properties(render/json_text.cpp PROPERTIES
+  COMPILE_OPTIONS -O2 SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 
 find_package(nlohmann_json 3.11 REQUIRED)
 target_link_libraries(chokepoint_render PRIVATE nlohmann_json::nlohmann_json)

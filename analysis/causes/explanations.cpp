@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
+#include <functional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -31,8 +33,8 @@ bool can_be_played(const v1::Finding& finding) {
 
 class Explainer {
  public:
-  Explainer(const WrittenDesign& written, const SearchOptions& options, v1::SearchReport& report)
-      : written_(written), options_(options), report_(report) {}
+  Explainer(const WrittenDesign& written, SearchOptions options, v1::SearchReport& report)
+      : written_(written), options_(std::move(options)), report_(report) {}
 
   Status explain(Explained extent) {
     const FindingList first = first_findings(report_);
@@ -42,7 +44,7 @@ class Explainer {
       }
     }
     for (const v1::Finding* finding : first) {
-      if (Status done = confirm_causes(own(finding)); !done) return done;
+      if (Status done = add_causes(own(finding)); !done) return done;
       if (extent != Explained::causes && !is_service_outage(*finding)) {
         if (Status done = fix(own(finding)); !done) return done;
       }
@@ -52,10 +54,16 @@ class Explainer {
     for (const v1::Finding* finding : numbered_findings(report_)) {
       if (finding->number() > kFindingsWithCauses || std::ranges::count(first, finding) > 0)
         continue;
-      if (Status done = play(own(finding)); !done) return done;
-      if (Status done = confirm_causes(own(finding)); !done) return done;
+      const auto play_later = [this](v1::Finding& one) { return play(one); };
+      if (Status done = within(cause_budget_, own(finding), play_later); !done) return done;
+      if (Status done = add_causes(own(finding)); !done) return done;
     }
     return Ok{};
+  }
+
+  void tell_bounded_steps() {
+    if (cause_budget_.refusals() > 0) add_bounded_step("causes", report_);
+    if (fix_budget_.refusals() > 0) add_bounded_step("fixes", report_);
   }
 
  private:
@@ -96,20 +104,37 @@ class Explainer {
     return Ok{};
   }
 
-  Status fix(v1::Finding& finding) {
-    v1::Finding fixed = finding;
-    Status done =
-        add_finding_fix(written_.design, written_.load, options_, trials_, report_, fixed);
-    // A cancelled run looks like a design that is not viable.
+  // The finding stays as it is, unless the step has made all its runs.
+  Status within(WorkBudget& budget, v1::Finding& finding,
+                const std::function<Status(v1::Finding&)>& step) {
+    const std::uint64_t refusals = budget.refusals();
+    v1::Finding changed = finding;
+    options_.budget = &budget;
+    Status done = step(changed);
+    options_.budget = nullptr;
+    // A run that was not made looks like a design that is not viable.
     if (options_.is_cancelled && options_.is_cancelled())
       return Error{.code = Code::timed_out, .message = "the runs were cancelled"};
-    if (done) finding = std::move(fixed);
+    if (budget.refusals() > refusals) return Ok{};
+    if (done) finding = std::move(changed);
     return done;
   }
 
+  Status add_causes(v1::Finding& finding) {
+    return within(cause_budget_, finding, [this](v1::Finding& one) { return confirm_causes(one); });
+  }
+
+  Status fix(v1::Finding& finding) {
+    return within(fix_budget_, finding, [this](v1::Finding& one) {
+      return add_finding_fix(written_.design, written_.load, options_, trials_, report_, one);
+    });
+  }
+
   const WrittenDesign& written_;
-  const SearchOptions& options_;
+  SearchOptions options_;
   v1::SearchReport& report_;
+  WorkBudget cause_budget_{options_.work_of_step};
+  WorkBudget fix_budget_{options_.work_of_step};
   const DesignView view_{written_.design, options_.judge_options()};
   MoveTrials trials_{written_.design, written_.load, options_};
 };
@@ -119,7 +144,9 @@ class Explainer {
 Status explain_findings(const WrittenDesign& written, const SearchOptions& options,
                         Explained extent, v1::SearchReport& report) {
   number_findings(report);
-  Status done = Explainer(written, options, report).explain(extent);
+  Explainer explainer(written, options, report);
+  Status done = explainer.explain(extent);
+  explainer.tell_bounded_steps();
   if (options.is_cancelled && options.is_cancelled()) {
     report.add_caveats("The search was stopped before it had simulated all causes and remedies.");
     add_not_judged("some causes and fixes, because the search was stopped", report);

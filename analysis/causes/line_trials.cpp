@@ -53,6 +53,9 @@ Result<v1::Harm> harm_with(MoveTrials& trials, const v1::Finding& finding, const
   if (finding.failures(0).kind() == kinds::kNothing) return trials.harm_at_rest(chosen);
   const std::size_t trial =
       trials.add_trial({finding.failures().begin(), finding.failures().end()});
+  if (!chosen.empty() && finding.harm().is_failure_permanent()) {
+    if (Status done = trials.measure_late_recovery(chosen, trial); !done) return done.error();
+  }
   if (Status done = trials.measure(chosen, {trial}); !done) return done.error();
   return trials.harm(chosen, trial);
 }
@@ -158,7 +161,7 @@ Result<bool> are_waits_refuted(MoveTrials& trials, const v1::Finding& finding) {
     for (const std::string& key :
          std::vector<std::string>{"components", cause.subject(), "needs", cause.other(), "timeout"})
       change.add_path(key);
-    change.set_value("1ms");
+    change.set_value("1us");
     chosen.insert(add_neutral_move(trials, change));
   }
   if (chosen.empty()) return false;

@@ -127,12 +127,23 @@ v1::Scenario as_simulated(v1::Scenario design) {
   return design;
 }
 
-DesignChange::DesignChange(const v1::Scenario& from, const v1::Scenario& to)
-    : reaches_all_(bytes_without_components(from) != bytes_without_components(to)) {
-  for (const std::string& name : sorted_names(to.components())) {
+ComparedDesign::ComparedDesign(v1::Scenario simulated) : design(std::move(simulated)) {
+  // The components step aside, so that the design is not copied.
+  google::protobuf::Map<std::string, v1::Component> specs;
+  specs.swap(*design.mutable_components());
+  for (const auto& [name, spec] : specs) {
+    components[name] = canonical_bytes(spec);
+    (*design.mutable_components())[name];
+  }
+  frame = canonical_bytes(design);
+  specs.swap(*design.mutable_components());
+}
+
+DesignChange::DesignChange(const ComparedDesign& from, const ComparedDesign& to)
+    : reaches_all_(from.frame != to.frame) {
+  for (const auto& [name, bytes] : to.components) {
     if (reaches_all_) return;
-    const v1::Component& before = from.components().at(name);
-    if (canonical_bytes(before) != canonical_bytes(to.components().at(name))) add(to, name, before);
+    if (bytes != from.components.at(name)) add(to.design, name, from.design.components().at(name));
   }
 }
 

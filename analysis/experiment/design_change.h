@@ -4,6 +4,7 @@
 // known to be so limited reaches all runs.
 
 #include <cstddef>
+#include <map>
 #include <set>
 #include <span>
 #include <string>
@@ -23,12 +24,21 @@ std::string bytes_without_components(v1::Scenario design);
 // All that the component needs, directly or not.
 std::set<std::string> all_needs_of(const v1::Scenario& design, const std::string& name);
 
+// A design that is as_simulated, with the bytes by which it is compared with others.
+struct ComparedDesign {
+  explicit ComparedDesign(v1::Scenario simulated);
+
+  v1::Scenario design;
+  std::string frame;                              // see bytes_without_components
+  std::map<std::string, std::string> components;  // by name
+};
+
 class DesignChange {
  public:
   using Stresses = std::span<const ComponentStress>;
 
-  // Both designs must be as_simulated. Only `to` must be valid.
-  DesignChange(const v1::Scenario& from, const v1::Scenario& to);
+  // Only `to` must be valid.
+  DesignChange(const ComparedDesign& from, const ComparedDesign& to);
 
   bool is_empty() const { return !reaches_all_ && triggers_.empty(); }
   // Whether it can change a run that put this stress on the components.

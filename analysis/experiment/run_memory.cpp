@@ -70,7 +70,7 @@ DesignRuns& RunMemory::of(const v1::Scenario& design) {
   known = &designs_.emplace_back(std::move(simulated));
   for (std::size_t index = 0; index < std::min(designs_.size() - 1, kMostCompared); ++index) {
     known->earlier_.emplace_back(&designs_[index],
-                                 DesignChange(designs_[index].design(), known->design()));
+                                 DesignChange(designs_[index].design_, known->design_));
   }
   if (cache_) add_cached(*cache_, *known);
   return *known;
@@ -81,11 +81,11 @@ void RunMemory::add_cached(const RunCache& cache, DesignRuns& runs) {
     const auto [entry, is_new] = files_.try_emplace(file);
     std::optional<DesignRuns::Cached>& cached = entry->second;
     if (std::optional<v1::StoredRuns> stored = is_new ? cache.read(file) : std::nullopt) {
-      cached = DesignRuns::Cached{std::move(*stored->mutable_design())};
+      cached = DesignRuns::Cached{ComparedDesign(std::move(*stored->mutable_design()))};
       for (v1::StoredRun& run : *stored->mutable_runs()) cached->runs[run.key()].Swap(&run);
     }
     if (!cached) continue;
-    const DesignChange change(cached->design, runs.design());
+    const DesignChange change(cached->compared, runs.design_);
     if (change.keeps_bytes()) runs.cached_.emplace_back(&*cached, change);
     if (change.is_empty()) return;
   }

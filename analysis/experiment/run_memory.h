@@ -31,7 +31,7 @@ class DesignRuns {
  public:
   explicit DesignRuns(v1::Scenario design) : design_(std::move(design)) {}
 
-  const v1::Scenario& design() const { return design_; }
+  const v1::Scenario& design() const { return design_.design; }
   const std::map<std::string, KnownRun>& runs() const { return runs_; }
   std::uint64_t reused() const { return reused_; }  // of other designs
 
@@ -52,7 +52,7 @@ class DesignRuns {
   friend class RunMemory;
 
   struct Cached {
-    v1::Scenario design;
+    ComparedDesign compared;
     std::map<std::string, v1::StoredRun> runs = {};
   };
 
@@ -61,7 +61,7 @@ class DesignRuns {
   // Whether the cache should get the run with this key.
   bool is_unsaved(const std::string& key) const;
 
-  v1::Scenario design_;
+  ComparedDesign design_;
   std::map<std::string, KnownRun> runs_;
   std::vector<ComponentStress> at_rest_;
   std::vector<std::pair<const DesignRuns*, DesignChange>> earlier_;

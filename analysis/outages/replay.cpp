@@ -77,8 +77,10 @@ v1::OutageCase judge_case(const ExposureCase& hit, const Job& job, const Experim
   played.mutable_targets()->Add(names.begin(), names.end());
   const v1::RunRecord& record = result.record;
   const v1::RunFindings found = findings::assess(record);
-  v1::Judgement judgement = outcome_of_run(record.design(), record, usual);
-  judge_ends(job, record, usual, false, judgement);
+  const OutcomeJudge judge(job.scenario);
+  v1::Judgement judgement =
+      outcome_of_run(judge, record, judgement_of(record.design(), record, usual));
+  judge_ends(job, judge, record, usual, false, judgement);
   v1::Harm& harm = *played.mutable_harm() = judgement.harm();
   if (result.is_cut_off && !harm.capabilities().empty()) harm.set_is_cut_off(true);
   const bool is_harmed = judgement.answer() == v1::ANSWER_FAILS;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -53,14 +54,15 @@ v1::RunRecord run_without_faults(const v1::RunRecord& record, double horizon, do
   return run(calm, options);
 }
 
-v1::Judgement judge_against(const v1::RunRecord& record, const v1::RunRecord& calm) {
+v1::Judgement judge_against(const OutcomeJudge& judge, const v1::RunRecord& record,
+                            const v1::RunRecord& calm) {
   const v1::Scenario& design = record.design();
   Usual usual = usual_of(calm);
   for (const auto& [name, spec] : design.capabilities()) {
     if (spec.slo().has_p95() && missed_p95(calm, name, spec.slo().p95(), record))
       usual.too_slow.insert(name);
   }
-  v1::Judgement judgement = outcome_of_run(design, record, usual);
+  v1::Judgement judgement = outcome_of_run(judge, record, judgement_of(design, record, usual));
   const std::string anyway = calm_judgement_of(design, calm).reason();
   if (!anyway.empty())
     judgement.set_reason(judgement.reason().empty() ? anyway : judgement.reason() + " " + anyway);
@@ -73,31 +75,38 @@ void set_unmeasured(const Result<std::string>& bytes, v1::Judgement& judgement) 
                        (bytes ? "left no readable result" : bytes.error().message) + ".");
 }
 
-void judge_each(std::span<v1::RunRecord> records, const JudgingOptions& options) {
-  std::vector<v1::RunRecord*> open;
-  for (v1::RunRecord& record : records) {
-    *record.mutable_judgement() = outcome_of_run(record.design(), record, {});
-    if (needs_calm_run(record)) open.push_back(&record);
+// The judge for the design of the record at this position.
+using JudgeAt = std::function<const OutcomeJudge&(std::size_t)>;
+
+// The outcome of a large design is costly, so it is made once: after the run without faults.
+void judge_each(std::span<v1::RunRecord> records, const JudgingOptions& options,
+                const JudgeAt& judge_at) {
+  std::vector<std::size_t> open;
+  for (std::size_t at = 0; at < records.size(); ++at) {
+    v1::RunRecord& record = records[at];
+    *record.mutable_judgement() = judgement_of(record.design(), record, {});
+    if (!needs_calm_run(record))
+      *record.mutable_judgement() = outcome_of_run(judge_at(at), record, record.judgement());
+    if (needs_calm_run(record)) open.push_back(at);
   }
   const auto work = [&](std::size_t index) {
-    const v1::RunRecord& record = *open[index];
-    return judge_against(record,
-                         run_without_faults(record, record.horizon_s(), options.demand_from))
-        .SerializeAsString();
+    const v1::RunRecord& record = records[open[index]];
+    return run_without_faults(record, record.horizon_s(), options.demand_from).SerializeAsString();
   };
   const auto keep = [&](std::size_t index, const Result<std::string>& bytes) {
-    v1::Judgement& judgement = *open[index]->mutable_judgement();
-    if (v1::Judgement measured; bytes && measured.ParseFromString(*bytes)) {
-      judgement = measured;
-    } else if (rests_on_usual(judgement)) {
-      set_unmeasured(bytes, judgement);
+    v1::RunRecord& record = records[open[index]];
+    if (v1::RunRecord calm; bytes && calm.ParseFromString(*bytes)) {
+      *record.mutable_judgement() = judge_against(judge_at(open[index]), record, calm);
+    } else {
+      *record.mutable_judgement() = outcome_of_run(record.design(), record, {});
+      if (rests_on_usual(record.judgement())) set_unmeasured(bytes, *record.mutable_judgement());
     }
     return true;
   };
   if (!open.empty()) in_children(open.size(), options.workers, work, keep, options.progress);
 }
 
-void try_ends(v1::RunRecord& record, const JudgingOptions& options) {
+void try_ends(const OutcomeJudge& judge, v1::RunRecord& record, const JudgingOptions& options) {
   const v1::Scenario& design = record.design();
   v1::Judgement& judgement = *record.mutable_judgement();
   const auto is_drawn = [&](const std::string& name) {
@@ -110,7 +119,7 @@ void try_ends(v1::RunRecord& record, const JudgingOptions& options) {
   // It holds only because the same errors or slow answers also occur without the faults.
   const bool is_excused = judgement.answer() == v1::ANSWER_HOLDS &&
                           judgement_of(design, record, {}).answer() != v1::ANSWER_HOLDS;
-  judge_ends(job, record, is_excused ? usual_of(record) : Usual(), options.tries_other_seeds,
+  judge_ends(job, judge, record, is_excused ? usual_of(record) : Usual(), options.tries_other_seeds,
              judgement);
 }
 
@@ -139,7 +148,8 @@ Job job_with_later_seed(const v1::RunRecord& first, std::size_t offset, double d
   return job;
 }
 
-void judge_with_other_seeds(v1::RunRecord& first, const JudgingOptions& options) {
+void judge_with_other_seeds(const OutcomeJudge& judge, v1::RunRecord& first,
+                            const JudgingOptions& options) {
   std::vector<v1::RunRecord> runs = {first};
   v1::Judgement& judgement = *first.mutable_judgement();
   Experiments batch = further_seeds(
@@ -159,7 +169,8 @@ void judge_with_other_seeds(v1::RunRecord& first, const JudgingOptions& options)
     judgement.set_reason(fmt::format("Chance may decide, and {}.", done.error().message));
     return;
   }
-  judge_each(std::span(runs).subspan(1), options);
+  judge_each(std::span(runs).subspan(1), options,
+             [&](std::size_t /*index*/) -> const OutcomeJudge& { return judge; });
   const std::optional<v1::Risk> risk = risk_of(runs);
   if (!risk) return;
   const v1::RunRecord& bad = runs[risk->seed() - first.seed()];
@@ -186,10 +197,17 @@ bool rests_on_usual(const v1::Judgement& judgement) {
 }
 
 void add_judgements(std::span<v1::RunRecord> records, const JudgingOptions& options) {
-  judge_each(records, options);
-  for (v1::RunRecord& record : records) {
-    if (options.tries_other_seeds && may_hide_risk(record)) judge_with_other_seeds(record, options);
-    if (options.tries_ends) try_ends(record, options);
+  std::optional<OutcomeJudge> judge;
+  const JudgeAt judge_at = [&](std::size_t at) -> const OutcomeJudge& {
+    const v1::Scenario& design = records[at].design();
+    return judge && &judge->view().design == &design ? *judge : judge.emplace(design);
+  };
+  judge_each(records, options, judge_at);
+  for (std::size_t at = 0; at < records.size(); ++at) {
+    v1::RunRecord& record = records[at];
+    if (options.tries_other_seeds && may_hide_risk(record))
+      judge_with_other_seeds(judge_at(at), record, options);
+    if (options.tries_ends) try_ends(judge_at(at), record, options);
   }
 }
 

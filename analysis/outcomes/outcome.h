@@ -31,8 +31,6 @@ struct Outcome {
   std::optional<v1::Doubt> doubt = {};  // present if the answer is unknown
   // The doubt is one that the kind of failure always raises where the design is silent.
   bool is_unconfirmed = false;
-  // A bound has taken the place of its run, so the ends of the guesses are still to be tried.
-  bool holds_by_bound = false;
 
   // It does harm, by facts that the design states.
   bool is_fact() const { return !doubt.has_value(); }

@@ -1,6 +1,7 @@
 #include "analysis/outcomes/run_outcome.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "analysis/findings/findings.h"
 #include "analysis/judge/judgement.h"
@@ -37,6 +38,10 @@ Failures played_failures(const v1::Scenario& design, const v1::RunRecord& record
   return failures;
 }
 
+bool has_outcome(const v1::Judgement& judgement) {
+  return !judgement.faults().empty() && judgement.answer() != v1::ANSWER_UNKNOWN;
+}
+
 }  // namespace
 
 void set_doubt(const v1::Scenario& design, const v1::Doubt& doubt, v1::Judgement& judgement) {
@@ -56,12 +61,18 @@ Outcome played_outcome(const OutcomeJudge& judge, const v1::RunRecord& record,
 v1::Judgement outcome_of_run(const v1::Scenario& design, const v1::RunRecord& record,
                              const Usual& usual) {
   v1::Judgement judgement = judgement_of(design, record, usual);
-  if (judgement.faults().empty() || judgement.answer() == v1::ANSWER_UNKNOWN) return judgement;
+  if (!has_outcome(judgement)) return judgement;
+  return outcome_of_run(OutcomeJudge(design), record, std::move(judgement));
+}
+
+v1::Judgement outcome_of_run(const OutcomeJudge& judge, const v1::RunRecord& record,
+                             v1::Judgement judgement) {
+  if (!has_outcome(judgement)) return judgement;
   v1::SearchRun observed;
-  const Outcome outcome = played_outcome(OutcomeJudge(design), record, judgement, observed);
+  const Outcome outcome = played_outcome(judge, record, judgement, observed);
   judgement.mutable_chains()->Assign(outcome.chains.begin(), outcome.chains.end());
   judgement.mutable_causes()->Assign(outcome.causes.begin(), outcome.causes.end());
-  if (outcome.doubt) set_doubt(design, *outcome.doubt, judgement);
+  if (outcome.doubt) set_doubt(judge.view().design, *outcome.doubt, judgement);
   return judgement;
 }
 

@@ -16,6 +16,9 @@ namespace chokepoint::sim {
 // analysis/ranges/run_ends.h then tries the ends of the guesses.
 v1::Judgement outcome_of_run(const v1::Scenario& design, const v1::RunRecord& record,
                              const Usual& usual);
+// The same from the result of judgement_of. The judge remembers what it has looked up.
+v1::Judgement outcome_of_run(const OutcomeJudge& judge, const v1::RunRecord& record,
+                             v1::Judgement judgement);
 
 // The outcome behind that judgement. It points to `observed`, which this fills.
 Outcome played_outcome(const OutcomeJudge& judge, const v1::RunRecord& record,

@@ -25,9 +25,7 @@ bool is_range_doubt(const Outcome& outcome) {
 }
 
 // A harsher failure has got the run of this harmless one.
-bool has_stand_in(const Outcome& outcome) {
-  return outcome.harm.is_estimate() && !outcome.holds_by_bound;
-}
+bool has_stand_in(const Outcome& outcome) { return outcome.harm.is_estimate(); }
 
 // It holds as it is written, and the real system may be worse.
 bool holds_by_guess(const Outcome& outcome) {

@@ -50,14 +50,13 @@ std::vector<bool> holds_in_runs(const Job& job, const Usual& usual,
 
 }  // namespace
 
-void judge_ends(const Job& job, const v1::RunRecord& record, const Usual& usual,
-                bool seeks_conditions, v1::Judgement& judgement) {
+void judge_ends(const Job& job, const OutcomeJudge& judge, const v1::RunRecord& record,
+                const Usual& usual, bool seeks_conditions, v1::Judgement& judgement) {
   const v1::Scenario& design = job.scenario;
   // What happened in an incident is no guess, unless the scenario says so.
   if (judgement.faults().empty() || judgement.answer() == v1::ANSWER_UNKNOWN ||
       (is_incident(design) && design.ranges().empty()))
     return;
-  const OutcomeJudge judge(design);
   v1::SearchRun observed;
   Outcome outcome = played_outcome(judge, record, judgement, observed);
   double most_work = 0;

@@ -77,15 +77,6 @@ class RequestFlow {
     return by_name;
   }
 
-  NumberByName visits(const std::string& capability) const {
-    const std::vector<double> visits = visits_of(capability);
-    NumberByName by_name;
-    for (std::size_t index = 0; index < visits.size(); ++index) {
-      if (visits[index] > 0) by_name[order_[index]] = visits[index];
-    }
-    return by_name;
-  }
-
   double rate_of(const std::string& name) const {
     const auto found = index_.find(name);
     return found == index_.end() ? 0 : rates_in_order()[found->second];
@@ -220,14 +211,6 @@ double peak_rate(const v1::Scenario& scenario, const Stress& stress, const std::
 
 NumberByName peak_rates(const v1::Scenario& scenario, const Stress& stress) {
   return RequestFlow(scenario, stress).rates();
-}
-
-std::map<std::string, NumberByName> usual_visits(const v1::Scenario& scenario) {
-  const Stress none;
-  const RequestFlow flow(scenario, none);
-  std::map<std::string, NumberByName> all;
-  for (const auto& [name, spec] : scenario.capabilities()) all[name] = flow.visits(name);
-  return all;
 }
 
 unsigned surviving_replicas(const v1::Scenario& scenario, const Stress& stress,

@@ -25,9 +25,6 @@ double peak_rate(const v1::Scenario& scenario, const Stress& stress, const std::
 // The same for all components at once.
 std::map<std::string, double> peak_rates(const v1::Scenario& scenario, const Stress& stress);
 
-// By capability and component: how often one request reaches it while nothing fails, if at all.
-std::map<std::string, std::map<std::string, double>> usual_visits(const v1::Scenario& scenario);
-
 // How many replicas still work, if `spec` describes the component. A standby does not count.
 unsigned surviving_replicas(const v1::Scenario& scenario, const Stress& stress,
                             const std::string& name, const v1::Component& spec);

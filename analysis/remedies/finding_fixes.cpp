@@ -85,6 +85,9 @@ class MoveChoice {
     // Once some moves end the harm, those that only shorten it are no better.
     const double work = spare_work_for(options_, is_ended() ? kWorkOfFirstRun : kWorkOfRemedy);
     if (Status done = trials_.measure(chosen, {trial_}, work); !done) return done.error();
+    if (best_.empty() && is_gain(chosen) && may_only_seem_better(chosen)) {
+      if (Status done = trials_.measure(chosen, {trial_}); !done) return done.error();
+    }
     return is_gain(chosen) && !may_only_seem_better(chosen);
   }
 
@@ -160,7 +163,7 @@ void word_fix(const v1::Scenario& design, const v1::Scenario& changed, v1::Findi
 
 Status fix_theft(const v1::Scenario& design, const DesignLoader& load, const SearchOptions& options,
                  v1::Finding& finding) {
-  const TheftFix found = fix_of_theft(design, finding, load, options.without);
+  const TheftFix found = fix_of_theft(design, finding, load, options.without, options.budget);
   v1::Fix& fix = *finding.mutable_fix();
   fix.set_moves_tried(found.fix.moves_tried);
   if (found.fix.remedies.empty()) return Ok{};

@@ -83,7 +83,9 @@ const Result<v1::SearchRun>& MoveTrials::at_rest(const IdSet& chosen) {
     return run_at_rest(*changed, of_all);
   };
   const auto known = rest_.find(chosen);
-  return (known == rest_.end() ? rest_.emplace(chosen, run()).first : known)->second;
+  const bool is_known =
+      known != rest_.end() && (known->second || known->second.error().code != Code::timed_out);
+  return (is_known ? known : rest_.insert_or_assign(chosen, run()).first)->second;
 }
 
 Status MoveTrials::start() {
@@ -101,7 +103,7 @@ bool MoveTrials::is_viable(const IdSet& chosen) {
   constexpr double kNoise = 1.25;
   const Result<v1::SearchRun>& before = at_rest({});
   const Result<v1::SearchRun>& after = at_rest(chosen);
-  if (!after || breaks_objective(after->harm(), before->harm())) return false;
+  if (!before || !after || breaks_objective(after->harm(), before->harm())) return false;
   // A few errors are no harm during a failure, but every day they use up the error budget.
   return std::ranges::all_of(after->failed_shares(), [&](const auto& entry) {
     const auto usual = before->failed_shares().find(entry.first);
@@ -126,6 +128,17 @@ v1::Harm MoveTrials::without_usual_slowness(v1::Harm harm) const {
 
 void MoveTrials::record(const IdSet& chosen, std::size_t trial, const v1::Harm& harm) {
   if (!harm.is_estimate()) harms_[chosen][trial] = without_usual_slowness(harm);
+}
+
+Status MoveTrials::measure_late_recovery(const IdSet& chosen, std::size_t trial) {
+  if (harms_[chosen].contains(trial)) return Ok{};
+  const Result<v1::Scenario> changed = design(chosen);
+  if (!changed) return changed.error();
+  const Result<std::optional<v1::Harm>> late =
+      try_late_recovery(*changed, equivalent_failures(base_, trials_[trial], *changed), options_);
+  if (!late) return late.error();
+  if (const std::optional<v1::Harm>& harm = *late) record(chosen, trial, *harm);
+  return Ok{};
 }
 
 Status MoveTrials::measure(const IdSet& chosen, const IdSet& trials, double spare_work) {

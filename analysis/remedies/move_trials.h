@@ -64,6 +64,8 @@ class MoveTrials {
   void record(const IdSet& chosen, std::size_t trial, const v1::Harm& harm);
   // Simulates the trials whose harm is not known yet. For `spare_work`, see StopRule.
   Status measure(const IdSet& chosen, const IdSet& trials, double spare_work = kPlayToEnd);
+  // Spares `measure` a run if the design recovers late: see try_late_recovery.
+  Status measure_late_recovery(const IdSet& chosen, std::size_t trial);
   // It must have been measured.
   const v1::Harm& harm(const IdSet& chosen, std::size_t trial) const {
     return harms_.at(chosen).at(trial);

@@ -24,11 +24,22 @@ unsigned known_count(const TrustCounts& counts, const std::string& vault) {
              : std::numeric_limits<unsigned>::max();
 }
 
+// To load the design and count its compromises. See RunOptions::on_work.
+double work_of_count(const v1::Scenario& design) {
+  constexpr double kPerParty = 3e-4;
+  double parties = 0;
+  for (const auto& [name, spec] : design.components()) parties += 1 + spec.members_size();
+  return kPerParty * parties;
+}
+
 class CountRaiser {
  public:
   CountRaiser(const v1::Scenario& design, const DesignLoader& load,
-              const std::vector<std::string>& without)
-      : load_(load), without_(without), now_{design, count_compromises(design, without)} {}
+              const std::vector<std::string>& without, WorkBudget* budget = nullptr)
+      : load_(load),
+        without_(without),
+        budget_(budget),
+        now_{design, count_compromises(design, without)} {}
 
   TrustFix raise() {
     const std::vector<v1::VaultCount> original = now_.counts.vaults;
@@ -115,6 +126,8 @@ class CountRaiser {
     for (const Move& move : applicable_moves(now_.design, finding)) {
       v1::Remedy remedy = remedy_of(now_.design, move);
       if ((remedy.move() == "timelock") != is_timelock || remedy.changes().empty()) continue;
+      if (budget_ != nullptr && !budget_->allows_more()) return std::nullopt;
+      if (budget_ != nullptr) budget_->spend(work_of_count(now_.design));
       tried_.insert(move_key(now_.design, move));
       std::vector<std::string> changes;
       for (const v1::Change& change : remedy.changes()) changes.push_back(as_override(change));
@@ -142,6 +155,7 @@ class CountRaiser {
 
   const DesignLoader& load_;
   const std::vector<std::string>& without_;
+  WorkBudget* budget_;
   State now_;
   std::set<MoveKey> tried_;
 };
@@ -156,8 +170,9 @@ bool is_same_theft(const v1::Theft& one, const v1::Theft& other) {
 }  // namespace
 
 TheftFix fix_of_theft(const v1::Scenario& design, const v1::Finding& finding,
-                      const DesignLoader& load, const std::vector<std::string>& without) {
-  return CountRaiser(design, load, without).raise_once(finding.theft());
+                      const DesignLoader& load, const std::vector<std::string>& without,
+                      WorkBudget* budget) {
+  return CountRaiser(design, load, without, budget).raise_once(finding.theft());
 }
 
 TrustFix raise_counts(const v1::Scenario& design, const DesignLoader& load,

@@ -29,9 +29,11 @@ struct TheftFix {
 };
 
 // The moves after which the finding's theft takes more compromises, or else gives more notice. None
-// if another theft from its vault is smaller. It counts, and makes no run.
+// if another theft from its vault is smaller. It counts, and makes no run. Each tried design spends
+// from the optional `budget`.
 TheftFix fix_of_theft(const v1::Scenario& design, const v1::Finding& finding,
-                      const DesignLoader& load, const std::vector<std::string>& without);
+                      const DesignLoader& load, const std::vector<std::string>& without,
+                      WorkBudget* budget = nullptr);
 
 // Adds what the changed design's review says about each theft of the old one.
 void add_theft_outcomes(const v1::SearchReport& before, const v1::SearchReport& after,

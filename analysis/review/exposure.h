@@ -38,8 +38,6 @@ struct Exposure {
 struct Evidence {
   Indices set;
   Outcome outcome;
-  // Present while it waits for its run: the most that users can lose.
-  std::optional<v1::Loss> loss_bound = {};
   // The rest is set only if it belongs to a finding.
   Exposure exposure = {};
   std::string finding = {};  // the id

@@ -198,6 +198,13 @@ void add_not_judged(const std::string& clause, v1::SearchReport& report) {
   text += clause + ".";
 }
 
+void add_bounded_step(std::string_view step, v1::SearchReport& report) {
+  const std::string clause =
+      fmt::format("some {}, because their runs take too long (add --exhaustive)", step);
+  report.add_caveats("Not tried: " + clause + ".");
+  add_not_judged(clause, report);
+}
+
 void add_overview(v1::SearchReport& report) {
   number_findings(report);
   for (auto* findings : {report.mutable_findings(), report.mutable_unconfirmed()}) {

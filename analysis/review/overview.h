@@ -2,6 +2,7 @@
 // The first screen of a review. It reads only the report, so it also completes a stored one.
 
 #include <string>
+#include <string_view>
 
 #include "chokepoint/v1/search.pb.h"
 
@@ -21,6 +22,9 @@ void point_rows_to_findings(v1::SearchReport& report);
 
 // Names something that the review has left out.
 void add_not_judged(const std::string& clause, v1::SearchReport& report);
+
+// Says that a step, such as "causes", has reached SearchOptions::work_of_step.
+void add_bounded_step(std::string_view step, v1::SearchReport& report);
 
 // Numbers the findings, and fills `overview`, but keeps its `load` and `not_judged`. Call it again
 // after a change to the findings.

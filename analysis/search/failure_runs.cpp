@@ -41,44 +41,6 @@ void FailureRuns::plan() {
   }
 }
 
-void FailureRuns::apply_bounds() {
-  const std::vector<Indices> open = needing_runs(false);
-  if (open.size() <= runner_.affordable_runs() || !runner_.holds_peak()) return;
-  const HarshBound& bound = bound_.emplace(space_.judge->view(), runner_.baseline());
-  for (const Indices& set : open) {
-    const Failures failures = space_.failures_in(set);
-    if (!is_harmful(results_.at(set).harm()) && bound.holds({failures})) {
-      plans_[set.front()].run = SinglePlan::Run::estimated;
-      proved_.insert(set);
-    } else if (const auto loss = space_.options.judges_each_failure
-                                     ? std::nullopt
-                                     : bound.loss(failures.front())) {
-      loss_bounds_[set] = *loss;
-    } else {
-      continue;
-    }
-    changed_.insert(set);
-  }
-}
-
-const v1::Loss* FailureRuns::loss_bound(const Indices& set) const {
-  const auto found = loss_bounds_.find(set);
-  return found != loss_bounds_.end() && lacks_run(set) ? &found->second : nullptr;
-}
-
-std::vector<bool> FailureRuns::holds_in(const std::vector<Probe>& probes) {
-  std::vector<bool> answers;
-  std::vector<Probe> open;
-  for (const Probe& probe : probes) {
-    answers.push_back(bound_ && bound_->holds(probe));
-    if (!answers.back()) open.push_back(probe);
-  }
-  const std::vector<bool> simulated = runner_.holds_in(open);
-  auto next = simulated.begin();
-  for (auto&& answer : answers) answer = answer || *next++;
-  return answers;
-}
-
 bool FailureRuns::is_simulated(const Indices& set) const {
   const auto found = results_.find(set);
   return found != results_.end() && !found->second.harm().is_estimate();
@@ -136,8 +98,7 @@ bool FailureRuns::is_untried(const Indices& set) const {
 }
 
 bool FailureRuns::is_deferred(const Indices& set) const {
-  return deferred_.contains(set) || loss_bound(set) != nullptr ||
-         results_.at(set).harm().is_extrapolated();
+  return deferred_.contains(set) || results_.at(set).harm().is_extrapolated();
 }
 
 std::set<Indices> FailureRuns::take_changes() { return std::exchange(changed_, {}); }
@@ -147,8 +108,7 @@ std::vector<Indices> FailureRuns::needing_runs(bool only_independent) const {
   std::vector<Indices> sets;
   for (const std::size_t index : order_) {
     const SinglePlan& plan = plans_[index];
-    if (needs_run(plan) && !loss_bounds_.contains({index}) &&
-        !(only_independent && (plan.bounded_by || plan.at_least)))
+    if (needs_run(plan) && !(only_independent && (plan.bounded_by || plan.at_least)))
       sets.push_back({index});
   }
   return sets;
@@ -162,7 +122,6 @@ std::vector<Indices> FailureRuns::useful_singles(std::uint64_t most) const {
   for (const std::size_t index : order) {
     const SinglePlan::Run run = plans_[index].run;
     if (run == SinglePlan::Run::needless || is_simulated({index}) ||
-        loss_bound({index}) != nullptr ||
         (run == SinglePlan::Run::estimated && space_.options.max_runs == 0))
       continue;
     if (sets.size() < most) sets.push_back({index});
@@ -207,7 +166,6 @@ Status FailureRuns::run_needed(bool may_end_early) {
 Status FailureRuns::run_required() {
   if (Status up = runner_.run_baseline(); !up) return up;
   plan();
-  apply_bounds();
   if (Status done = run_needed(true); !done) return done;
   const std::vector<Indices> targeted = targeted_sets(space_);
   pairs_left_out_ = targeted.size() - std::min<std::uint64_t>(targeted.size(), runner_.sets_left());
@@ -221,10 +179,6 @@ Status FailureRuns::run_required() {
 Status FailureRuns::run_deferred(const std::vector<Indices>& sets) {
   std::vector<Indices> wanted;
   for (const Indices& set : sets) {
-    if (loss_bound(set) != nullptr) {  // it joins those that need a run
-      loss_bounds_.erase(set);
-      continue;
-    }
     // An estimate may have copied the harm of a milder failure.
     const bool is_copy = !is_simulated(set) && results_.at(set).harm().is_extrapolated();
     Indices source = is_copy ? Indices{plans_[set.front()].at_least.value_or(set.front())} : set;

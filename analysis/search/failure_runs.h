@@ -10,7 +10,6 @@
 #include <set>
 #include <vector>
 
-#include "analysis/search/bounds.h"
 #include "analysis/search/breaking_load.h"
 #include "analysis/search/failure_space.h"
 #include "analysis/search/triage.h"
@@ -33,13 +32,6 @@ class FailureRuns {
   bool is_deferred(const Indices& set) const;
   Status run_deferred(const std::vector<Indices>& sets);
 
-  // The most that users can lose, if only that has spared it a run so far; otherwise null.
-  const v1::Loss* loss_bound(const Indices& set) const;
-  // The harsh bound has proved that it holds with the plain values.
-  bool holds_by_bound(const Indices& set) const { return proved_.contains(set); }
-  // For TryProbes: by the bound, or else by runs.
-  std::vector<bool> holds_in(const std::vector<Probe>& probes);
-
   // Only a run can judge it, and it has none.
   bool lacks_run(const Indices& set) const;
   // The same, and the design shows no harm either.
@@ -54,7 +46,6 @@ class FailureRuns {
 
  private:
   void plan();
-  void apply_bounds();
   bool is_simulated(const Indices& set) const;
   bool is_cleared(std::size_t index) const;
   const v1::Harm* implied_harm(const SinglePlan& plan) const;
@@ -78,9 +69,6 @@ class FailureRuns {
   TrialResults results_;
   std::set<Indices> changed_;
   std::set<Indices> deferred_;
-  std::optional<HarshBound> bound_;  // only where runs are costly
-  std::set<Indices> proved_;
-  std::map<Indices, v1::Loss> loss_bounds_;
   std::optional<BreakingLoad> load_;
   std::uint64_t pairs_left_out_ = 0;
 };

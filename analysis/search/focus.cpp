@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <functional>
+#include <map>
 #include <set>
+#include <string>
 #include <string_view>
 
 #include "analysis/failures/events.h"
@@ -31,8 +34,7 @@ bool is_in_first_tier(const Evidence* one) {
 // Its harm rests on something that the design leaves open, and that no run can settle.
 bool stays_a_guess(const Evidence& one) {
   const std::optional<v1::Doubt>& doubt = one.outcome.doubt;
-  return doubt && !one.loss_bound && is_harmful(one.outcome.harm) &&
-         doubt->unknown() != v1::UNKNOWN_RTO;
+  return doubt && is_harmful(one.outcome.harm) && doubt->unknown() != v1::UNKNOWN_RTO;
 }
 
 // An estimate or an extrapolation may be too low by this factor.
@@ -65,11 +67,6 @@ bool is_close(const Evidence& one, std::vector<const Evidence*> leads, bool has_
   } else if (has_room) {
     return true;
   }
-  if (const std::optional<v1::Loss>& bound = one.loss_bound) {
-    return std::ranges::any_of(leads, [&](const Evidence* lead) {
-      return largest_loss({*bound, lead->outcome.loss}) == 0;
-    });
-  }
   const bool is_only_region = one.exposure.likelihood == Likelihood::inherent &&
                               one.outcome.failures.front().kind() == kinds::kPlace;
   if (one.finding.empty() || one.outcome.is_unconfirmed || is_only_region) return false;
@@ -86,8 +83,11 @@ Focus focus_of(const SearchEvidence& found, const std::vector<EventRow>& rows) {
   std::set<const Outcome*> told;
   std::set<const Outcome*> hidden;
   std::set<std::string_view> failing;
+  std::map<std::string, std::size_t, std::less<>> passed;  // by event: its place in the focus
   for (const Evidence* lead : leads) told.insert(&lead->outcome);
   for (const EventRow& row : rows) {
+    if (row.verdict.answer() == v1::ANSWER_HOLDS)
+      passed.emplace(row.verdict.event(), passed.size());
     if (row.verdict.answer() != v1::ANSWER_FAILS || row.outcome == nullptr) continue;
     // Any further harm of a component would bring a hidden row back.
     const std::string_view event = event_of(design, row.outcome->failures);
@@ -97,11 +97,15 @@ Focus focus_of(const SearchEvidence& found, const std::vector<EventRow>& rows) {
   }
   Focus focus{.has_room =
                   leads.size() < kFirstFindings || !std::ranges::all_of(leads, is_in_first_tier)};
+  focus.of_passed_rows.resize(passed.size());
   for (std::size_t index = 0; index < found.all.size(); ++index) {
     const Evidence& one = found.all[index];
     if (told.contains(&one.outcome)) focus.told.push_back(index);
     if (hidden.contains(&one.outcome)) focus.hidden.push_back(index);
-    const bool is_open = !failing.contains(event_of(design, one.outcome.failures));
+    const std::string_view event = event_of(design, one.outcome.failures);
+    const bool is_open = !failing.contains(event);
+    if (const auto row = passed.find(event); row != passed.end())
+      focus.of_passed_rows[row->second].push_back(index);
     if (is_open) focus.of_open_rows.push_back(index);
     if (is_open && !(stays_a_guess(one) && one.outcome.harm.is_estimate() &&
                      !one.outcome.harm.is_extrapolated()))

@@ -20,7 +20,9 @@ struct Focus {
   std::vector<std::size_t> hidden = {};
   // All of each row that does not fail.
   std::vector<std::size_t> of_open_rows = {};
-  // Those of them whose run can change the answer of their row.
+  // Those of them in each row that holds so far.
+  std::vector<std::vector<std::size_t>> of_passed_rows = {};
+  // Those of open rows whose run can change the answer of their row.
   std::vector<std::size_t> decisive = {};
   // With a somewhat larger loss, they would lead one of the first findings.
   std::vector<std::size_t> close = {};

@@ -7,6 +7,7 @@
 #include <numeric>
 #include <optional>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "analysis/judge/harm.h"
@@ -127,10 +128,6 @@ class FailureSearch {
     needs_probes_.erase(one.set);
     one.outcome =
         space_.judge->outcome_of(space_.failures_in(one.set), runs_.results().at(one.set));
-    one.outcome.holds_by_bound = runs_.holds_by_bound(one.set);
-    const v1::Loss* bound = runs_.loss_bound(one.set);
-    one.loss_bound = bound == nullptr ? std::nullopt : std::optional(*bound);
-    if (bound != nullptr) leave_open(one.outcome, v1::UNKNOWN_ENDS);
   }
 
   // No set is added once `ranges_` knows the addresses of outcomes.
@@ -195,17 +192,27 @@ class FailureSearch {
       }
       if (positions == &focus.told && decide(focus.told, true)) return true;
     }
-    return decide(focus.has_room ? focus.close : focus.hidden, true) ||
-           decide(focus.of_open_rows, false);
+    if (decide(focus.has_room ? focus.close : focus.hidden, true)) return true;
+    return hides_unknown_rows() ? decide_passed_rows(focus) : decide(focus.of_open_rows, false);
+  }
+
+  // One doubt keeps a row from passing, so its other outcomes need no further runs.
+  bool decide_passed_rows(const Focus& focus) {
+    constexpr std::size_t kAtOnce = 4;
+    for (const Positions& row : focus.of_passed_rows) {
+      for (std::size_t from = 0; from < row.size(); from += kAtOnce) {
+        const auto some = std::span(row).subspan(from, std::min(kAtOnce, row.size() - from));
+        if (decide({some.begin(), some.end()}, false)) return true;
+      }
+    }
+    return false;
   }
 
   // Only a limit on the runs leaves a failure without the run that it needs.
   void mark_untried() {
     for (Evidence& one : state_.all) {
       Outcome& outcome = one.outcome;
-      if (!runs_.lacks_run(one.set) || one.loss_bound || is_harmful(outcome.harm) ||
-          outcome.is_unconfirmed)
-        continue;
+      if (!runs_.lacks_run(one.set) || is_harmful(outcome.harm) || outcome.is_unconfirmed) continue;
       outcome.doubt.reset();
       leave_open(outcome, v1::UNKNOWN_UNTRIED);
     }
@@ -244,26 +251,36 @@ class FailureSearch {
     return Ok{};
   }
 
-  static bool is_unknown(const EventRow& row) { return row.verdict.answer() == v1::ANSWER_UNKNOWN; }
-
-  // The first screen shows at most the question of an unknown row, which its conditions choose.
+  // The first screen shows at most the question of an unknown row.
   bool hides_unknown_rows() const {
-    return !options_.judges_each_failure && options_.saves_work() &&
-           std::ranges::any_of(state_.rows, is_unknown) &&
+    return options_.serves_first_screen() &&
            !shows_questions_of_rows(report_of(state_, false, true));
+  }
+
+  // Without its conditions, "holds" would promise too much.
+  static void drop_conditions(EventRow& row) {
+    if (row.verdict.answer() != v1::ANSWER_HOLDS) return;
+    row.verdict.set_answer(v1::ANSWER_UNKNOWN);
+    *row.verdict.mutable_doubt() = make_doubt(v1::UNKNOWN_CONDITIONS, v1::TOPIC_UNSPECIFIED, {});
   }
 
   void add_conditions() {
     if (!options_.seeks_conditions) return;
     const Headroom headroom(view_, try_probes_);
     const bool skips_unknown_rows = hides_unknown_rows();
+    runner_.spend_from(condition_budget_);
     for (EventRow& row : state_.rows) {
+      const std::uint64_t refusals = condition_budget_.refusals();
       EventRow finished =
-          skips_unknown_rows && is_unknown(row)
+          skips_unknown_rows && row.verdict.answer() == v1::ANSWER_UNKNOWN
               ? row
               : with_conditions(space_.judge->open_questions(), ranges_, headroom, row);
       if (runner_.was_cancelled()) return;
-      row = std::move(finished);
+      if (condition_budget_.refusals() == refusals) {
+        row = std::move(finished);
+      } else {
+        drop_conditions(row);
+      }
       if (++finished_rows_ < state_.rows.size()) tell_news();
     }
   }
@@ -324,7 +341,6 @@ class FailureSearch {
     ReviewState state{.at_rest = state_.at_rest, .all = state_.all};
     if (!is_rest_decided_) leave_open(state.at_rest, v1::UNKNOWN_UNFINISHED);
     for (Evidence& one : state.all) {
-      if (one.loss_bound && !one.outcome.is_unconfirmed) one.outcome.doubt.reset();
       if (is_open(one)) leave_open(one.outcome, v1::UNKNOWN_UNFINISHED);
     }
     rank(state);
@@ -338,6 +354,7 @@ class FailureSearch {
     constexpr std::size_t kFindingsOfPreview = 10;
     const v1::Scenario& design = space_.scenario;
     const SearchEvidence found = evidence_of(state);
+    const bool lacks_conditions = condition_budget_.refusals() > 0;
     v1::SearchReport report;
     describe_search(design, options_, report);
     report.set_is_unfinished(is_unfinished);
@@ -353,11 +370,12 @@ class FailureSearch {
       if (!is_unfinished && options_.capabilities.empty() && options_.without.empty())
         add_source_review(found, report);
       add_minimal_sets(space_, runs_.results(), report);
-      add_outcomes(found, is_unfinished ? nullptr : &ranges_, report);
+      add_outcomes(found, is_unfinished || lacks_conditions ? nullptr : &ranges_, report);
     }
     if (thefts_) add_thefts(design, *thefts_, report);
     report.set_summary(table_summary(design, report));
     add_verdict(space_, runner_.baseline(), runs_.results(), report);
+    if (lacks_conditions) add_bounded_step("conditions", report);
     add_overview(report);
     return report;
   }
@@ -368,8 +386,9 @@ class FailureSearch {
   const DesignView& view_ = space_.judge->view();
   TrialRunner runner_{space_.scenario, space_.dependencies, options_};
   FailureRuns runs_{space_, runner_, [this] { tell_news(); }};
-  const TryProbes try_probes_ = [this](const auto& probes) { return runs_.holds_in(probes); };
+  const TryProbes try_probes_ = [this](const auto& probes) { return runner_.holds_in(probes); };
   RangeJudge ranges_{view_, try_probes_};
+  WorkBudget condition_budget_{options_.work_of_step};
   ReviewState state_;
   std::set<Indices> decided_;  // `ranges_` has judged their outcomes
   std::map<Indices, bool> needs_probes_;

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/experiment/work_budget.h"
 #include "analysis/judge/judge.h"
 #include "base/result.h"
 #include "chokepoint/v1/scenario.pb.h"
@@ -19,6 +20,9 @@
 namespace chokepoint::sim {
 
 class RunMemory;
+
+// Default for SearchOptions::work_of_step.
+inline constexpr double kWorkOfStep = 60;
 
 struct SearchOptions {
   std::vector<std::string> capabilities = {};  // empty: all
@@ -46,10 +50,13 @@ struct SearchOptions {
   std::string stores_runs_for = {};
   // Also does the costly work that cannot change the rows or the first findings: see focus.h.
   bool is_exhaustive = false;
-  // False: costly runs may be left out where the row fails anyway, and where a bound keeps the
-  // failure from the first findings. Then later findings may be missing, and so may the
-  // conditions of rows that the first screen does not show.
+  // False: only the runs are made that the first screen rests on. Then later findings may be
+  // missing, and so may the conditions of rows that this screen does not show.
   bool judges_each_failure = true;
+  // The most work for each step after the answer: conditions, causes and remedies. See WorkBudget.
+  double work_of_step = kWorkOfStep;
+  // Optional: all runs spend it. Once it refuses, they fail with Code::timed_out.
+  WorkBudget* budget = nullptr;
   // A cancelled search returns the review so far, with `is_unfinished`.
   IsCancelled is_cancelled = {};
   // Called whenever the search has learnt something. Its argument makes the review so far, which
@@ -58,6 +65,7 @@ struct SearchOptions {
 
   // A limit on the runs says by itself how much work the user wants.
   bool saves_work() const { return !is_exhaustive && max_runs == 0; }
+  bool serves_first_screen() const { return saves_work() && !judges_each_failure; }
 
   JudgeOptions judge_options() const {
     return {capabilities, min_outage, judges_objectives, judges_waiting && judges_objectives};

@@ -15,11 +15,8 @@
 #include "analysis/experiment/stored_runs.h"
 #include "analysis/failures/gray_failures.h"
 #include "analysis/judge/harm.h"
-#include "analysis/judge/loss.h"
 #include "analysis/ranges/guesses.h"
-#include "analysis/search/calm.h"
 #include "analysis/search/timers.h"
-#include "analysis/words/finding_words.h"
 #include "base/assert.h"
 #include "base/sorted.h"
 #include "scenarios/model/readable.h"
@@ -90,6 +87,12 @@ void merge_permanent(const v1::SearchRun& permanent, double skipped_s, v1::Searc
     result.set_fingerprint(permanent.fingerprint());
 }
 
+// Of a failure without an end. Errors that never became an outage give no sign of a recovery.
+bool shows_recovery(const v1::SearchRun& run) {
+  return !run.harm().is_cut_off() && (is_harmful(run.harm()) || !run.outages().empty()) &&
+         std::ranges::none_of(run.outages(), &v1::SearchOutage::is_lasting);
+}
+
 v1::Scenario what_matters(const v1::Scenario& scenario, const Dependencies& dependencies) {
   v1::Scenario design = scenario;
   design.clear_origins();
@@ -113,7 +116,8 @@ TrialRunner::TrialRunner(const v1::Scenario& scenario, const Dependencies& depen
                          const SearchOptions& options)
     : design_(what_matters(scenario, dependencies)),
       dependencies_(dependencies),
-      options_(options) {}
+      options_(options),
+      budget_(options.budget) {}
 
 std::uint64_t TrialRunner::sets_left() const {
   if (options_.max_runs == 0) return std::numeric_limits<std::uint64_t>::max();
@@ -122,16 +126,11 @@ std::uint64_t TrialRunner::sets_left() const {
 
 // Work is counted, and not timed, so that each machine gives the same review.
 std::uint64_t TrialRunner::affordable_runs() const {
-  constexpr double kCheapRun = .02;  // any number of these is affordable
-  constexpr double kSpareWork = 2;   // for what all runs of a search cost beyond that
-  constexpr double kAnyNumber = 1e9;
-  const double excess = all_work_ - kCheapRun * all_runs_;
-  const bool is_free = !options_.saves_work() || excess <= 0;
-  const double runs = is_free ? kAnyNumber : all_runs_ * (kSpareWork - excess) / excess;
-  return static_cast<std::uint64_t>(std::clamp(runs, 0.0, kAnyNumber));
+  constexpr double kSpareWork = 4;  // a search that has cost more makes no needless run
+  if (!options_.saves_work()) return std::numeric_limits<std::uint32_t>::max();
+  if (options_.serves_first_screen() || all_work_ >= kSpareWork) return 0;
+  return static_cast<std::uint64_t>(all_runs_ * (kSpareWork - all_work_) / all_work_);
 }
-
-bool TrialRunner::holds_peak() const { return Demand(design_).is_constant(); }
 
 Status TrialRunner::run_baseline() {
   const auto users = design_.users();
@@ -168,6 +167,8 @@ Status TrialRunner::run_batch(Experiments batch,
                               const std::function<const Trial&(std::size_t)>& trial_at,
                               const std::function<std::uint64_t(std::size_t)>& seed_at,
                               const std::function<void(std::size_t, v1::SearchRun)>& on_run) {
+  if (budget_ != nullptr && !budget_->allows_more())
+    return Error{.code = Code::timed_out, .message = "the runs have reached their limit of work"};
   batch.job_at = [&](std::size_t index) { return job_of(trial_at(index), seed_at(index)); };
   batch.key_at = [&](std::size_t index) { return key_of(trial_at(index), seed_at(index)); };
   batch.workers = options_.workers;
@@ -185,6 +186,7 @@ Status TrialRunner::run_batch(Experiments batch,
     ++runs_;
     ++all_runs_;
     all_work_ += result.work();
+    if (budget_ != nullptr) budget_->spend(result.work());
     if (known_ != nullptr && batch.is_at_rest)
       known_->set_fingerprint(batch.key_at(index), result.fingerprint());
     if (made_ && !batch.is_at_rest) {
@@ -318,17 +320,26 @@ Status TrialRunner::add_late_recoveries(const std::vector<Failures>& sets,
   if (!permanent) return permanent.error();
   for (std::size_t index = 0; index < repeated.size(); ++index) {
     v1::SearchRun& late = (*permanent)[index];
-    // Errors that never became an outage give no sign of a recovery.
-    const bool shows_nothing = !is_harmful(late.harm()) && late.outages().empty();
-    if (late.harm().is_cut_off() || shows_nothing ||
-        std::ranges::any_of(late.outages(), &v1::SearchOutage::is_lasting))
-      continue;
+    if (!shows_recovery(late)) continue;
     // The sets of crashes describe failures of the usual length.
     late.mutable_outages()->Swap(results[repeated[index]].mutable_outages());
     late.mutable_harm()->set_is_failure_permanent(true);
     results[repeated[index]] = std::move(late);
   }
   return Ok{};
+}
+
+Result<std::optional<v1::SearchRun>> TrialRunner::run_until_late_recovery(
+    const Failures& failures) {
+  if (!may_recover_late(design_)) return std::optional<v1::SearchRun>();
+  Result<std::vector<v1::SearchRun>> runs =
+      run_trials({{.failures = failures, .is_for_good = true}});
+  if (!runs) return runs.error();
+  v1::SearchRun& run = runs->front();
+  if (!shows_recovery(run) || !is_harmful(run.harm()) || run.longest_outage_s() < kFailureLasts)
+    return std::optional<v1::SearchRun>();
+  run.mutable_harm()->set_is_failure_permanent(true);
+  return std::optional(std::move(run));
 }
 
 // Only the judge knows what is harm. A run that has ended before it saw any is played again.
@@ -386,42 +397,6 @@ Result<v1::SearchRun> TrialRunner::run_load(double factor) {
   if (!results) return results.error();
   if (Status done = finish_unproved({trial}, *results); !done) return done.error();
   return std::move(results->front());
-}
-
-Result<v1::SearchRun> run_at_rest(const v1::Scenario& scenario, const SearchOptions& options) {
-  const Dependencies dependencies(scenario);
-  TrialRunner runner(scenario, dependencies, options);
-  if (const Status healthy = runner.run_baseline(); !healthy) return healthy.error();
-  return runner.baseline();
-}
-
-Result<std::vector<v1::Harm>> try_failures(const v1::Scenario& scenario,
-                                           const std::vector<Failures>& sets,
-                                           const SearchOptions& options, double spare_work) {
-  SearchOptions unlimited = options;
-  unlimited.max_runs = 0;
-  const Dependencies dependencies(scenario);
-  TrialRunner runner(scenario, dependencies, unlimited);
-  if (const Status healthy = runner.run_baseline(); !healthy) return healthy.error();
-  const Result<std::vector<v1::SearchRun>> results = runner.run(sets, spare_work);
-  if (!results) return results.error();
-  const Losses losses(scenario);
-  std::vector<v1::Harm> harms;
-  for (std::size_t index = 0; index < sets.size(); ++index) {
-    v1::Harm& harm = harms.emplace_back((*results)[index].harm());
-    if (std::ranges::count(sets[index], kinds::kNothing, &v1::Candidate::kind) > 0)
-      harm = options.judges_objectives ? calm_harm(scenario, runner.baseline()) : v1::Harm();
-    const v1::SearchRun& run = (*results)[index];
-    if (run.longest_outage_s() > 0 &&
-        std::ranges::count(harm.capabilities(), run.longest_outage_of(),
-                           &v1::CapabilityHarm::capability) == 0) {
-      harm.mutable_allowed_outage()->set_capability(run.longest_outage_of());
-      harm.mutable_allowed_outage()->set_outage_s(run.longest_outage_s());
-    }
-    losses.sort(harm);
-    describe_failure_harm(scenario, sets[index], harm);
-  }
-  return harms;
 }
 
 }  // namespace chokepoint::sim

@@ -42,6 +42,12 @@ Result<std::vector<v1::Harm>> try_failures(const v1::Scenario& scenario,
                                            const SearchOptions& options = {},
                                            double spare_work = kPlayToEnd);
 
+// What try_failures gives if the harm outlasts a failure of the usual length, and the design then
+// recovers by itself. That takes one run instead of two. Nothing in any other case.
+Result<std::optional<v1::Harm>> try_late_recovery(const v1::Scenario& scenario,
+                                                  const Failures& failures,
+                                                  const SearchOptions& options);
+
 // The run without failures, as a search makes it. Errors: as those of search.
 Result<v1::SearchRun> run_at_rest(const v1::Scenario& scenario, const SearchOptions& options);
 
@@ -71,8 +77,6 @@ class TrialRunner {
   // Runs the design without failures; call it first. An error if a capability is down then.
   Status run_baseline();
   const v1::SearchRun& baseline() const { return baseline_; }
-  // All runs have the constant demand of the peak.
-  bool holds_peak() const;
 
   // For each set, the worst run of all seeds. A failure is repeated for good if a timer hides it,
   // or if the design may recover from it later. `on_result` gets each result as soon as no further
@@ -80,6 +84,9 @@ class TrialRunner {
   Result<std::vector<v1::SearchRun>> run(const std::vector<Failures>& sets,
                                          double spare_work = kPlayToEnd,
                                          const OnResult& on_result = {});
+
+  // See try_late_recovery.
+  Result<std::optional<v1::SearchRun>> run_until_late_recovery(const Failures& failures);
 
   // All users send this multiple of their peak at once, as in a surge. Stated ranges are at their
   // worse ends.
@@ -97,8 +104,10 @@ class TrialRunner {
   std::uint64_t runs() const { return runs_; }
   // How many more sets SearchOptions::max_runs allows.
   std::uint64_t sets_left() const;
-  // How many runs that nothing needs are cheap enough, by the work of those so far.
+  // How many runs that no answer needs still fit a fixed amount of work, at the mean cost so far.
   std::uint64_t affordable_runs() const;
+  // From now on, runs spend this budget in the place of SearchOptions::budget.
+  void spend_from(WorkBudget& budget) { budget_ = &budget; }
   // SearchOptions::is_cancelled has kept a run from being made. Then `holds_in` says nothing.
   bool was_cancelled() const { return was_cancelled_; }
   // For SearchReport.stored_runs; empty without a memory, or if they are not needed and quickly
@@ -156,6 +165,7 @@ class TrialRunner {
   v1::Scenario design_;  // without the components that cannot matter
   const Dependencies& dependencies_;
   const SearchOptions& options_;
+  WorkBudget* budget_;
   DesignRuns* known_ = nullptr;  // of `design_`, in the memory of the options
   double demand_from_ = 0;
   v1::SearchRun baseline_;

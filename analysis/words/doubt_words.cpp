@@ -78,6 +78,8 @@ std::string question_of(const v1::Scenario& design, const v1::Doubt& doubt,
       return "What do the failures do that were not tried? Search again to go on.";
     case v1::UNKNOWN_ENDS:
       return "Are the later findings real? Add --exhaustive to try them fully.";
+    case v1::UNKNOWN_CONDITIONS:
+      return "Under which conditions does it hold? Add --exhaustive to seek them all.";
     case v1::UNKNOWN_NODES:
       return fmt::format("Do the replicas of {} run on different nodes? No rule keeps them apart.",
                          first);

@@ -109,6 +109,10 @@ void show_what_was_read(SearchArguments arguments, RepositoryOptions options, Io
     (void)write_search_outputs({*report}, arguments, source, io);
 }
 
+double work_of_step(const SearchArguments& arguments) {
+  return arguments.is_exhaustive ? std::numeric_limits<double>::infinity() : sim::kWorkOfStep;
+}
+
 // Returns the unified diff.
 std::string test_patches(const ScenarioSource& source, const SearchArguments& arguments,
                          v1::SearchReport& report) {
@@ -116,8 +120,10 @@ std::string test_patches(const ScenarioSource& source, const SearchArguments& ar
   if (!reviews_files_as_they_are(source, arguments) || !report.has_source_review()) return "";
   const std::size_t most =
       arguments.patch.empty() ? kShownPatches : std::numeric_limits<std::size_t>::max();
-  return add_patches(source, source.load({}).scenario, arguments.is_cancelled, most,
-                     *report.mutable_source_review());
+  return add_patches(
+      source, source.load({}).scenario,
+      {.work_of_step = work_of_step(arguments), .is_cancelled = arguments.is_cancelled}, most,
+      *report.mutable_source_review());
 }
 
 }  // namespace
@@ -160,6 +166,7 @@ Result<sim::SearchOptions> search_options_of(const SearchArguments& arguments,
       // These two show or cure every finding.
       .is_exhaustive = arguments.is_exhaustive || arguments.shows_all || !arguments.fix.empty(),
       .judges_each_failure = arguments.judges_each_failure,
+      .work_of_step = work_of_step(arguments),
       .is_cancelled = arguments.is_cancelled};
 }
 

@@ -37,10 +37,18 @@ Result<import::Imported> read_patched(const ImportedFiles& files,
   return import::read_paths(files.paths, reading, options);
 }
 
+// In the unit of sim::RunOptions::on_work.
+double work_of_import(const ImportedFiles& files) {
+  constexpr double kPerImport = .02;
+  constexpr double kPerPart = 2e-3;
+  return kPerImport + kPerPart * static_cast<double>(files.read + files.facts.components.size());
+}
+
 class PatchTester {
  public:
-  PatchTester(const ImportedFiles& files, const v1::Scenario& before, sim::IsCancelled is_cancelled)
-      : files_(files), before_(before), is_cancelled_(std::move(is_cancelled)) {}
+  PatchTester(const ImportedFiles& files, const v1::Scenario& before, sim::IsCancelled is_cancelled,
+              sim::WorkBudget& budget)
+      : files_(files), before_(before), is_cancelled_(std::move(is_cancelled)), budget_(budget) {}
 
   std::optional<TestedPatch> cure_of(const v1::WeakPart& part) const {
     constexpr std::size_t kMostProposals = 8;
@@ -59,7 +67,8 @@ class PatchTester {
 
   // Nothing unless the edits cure all these parts.
   std::optional<TestedPatch> test(const import::Edits& edits, const WeakParts& parts) const {
-    if (is_cancelled_ && is_cancelled_()) return std::nullopt;
+    if ((is_cancelled_ && is_cancelled_()) || !budget_.allows_more()) return std::nullopt;
+    budget_.spend(work_of_import(files_));
     Result<import::PatchedFiles> patched =
         import::patched_files(edits, files_.paths, files_.options);
     if (!patched) return std::nullopt;
@@ -112,6 +121,7 @@ class PatchTester {
   const ImportedFiles& files_;
   const v1::Scenario& before_;
   sim::IsCancelled is_cancelled_;
+  sim::WorkBudget& budget_;
   mutable Listing unpatched_;
 };
 
@@ -131,10 +141,11 @@ std::optional<v1::Patch> shown_patch(const TestedPatch& tested, const std::strin
 }  // namespace
 
 std::string add_patches(const ScenarioSource& source, const v1::Scenario& design,
-                        const sim::IsCancelled& is_cancelled, std::size_t most,
+                        const sim::SearchOptions& options, std::size_t most,
                         v1::SourceReview& review) {
   if (source.files() == nullptr) return "";
-  const PatchTester tester(*source.files(), design, is_cancelled);
+  sim::WorkBudget budget(options.work_of_step);
+  const PatchTester tester(*source.files(), design, options.is_cancelled, budget);
   std::optional<TestedPatch> together;
   WeakParts cured;
   for (v1::WeakPart& part : *review.mutable_parts()) {
@@ -155,6 +166,8 @@ std::string add_patches(const ScenarioSource& source, const v1::Scenario& design
     together = std::move(tested);
     *part.mutable_patch() = *std::move(patch);
   }
+  if (budget.refusals() > 0)
+    review.add_summary("Not tested: some patches, because that takes too long (add --exhaustive).");
   if (!together) return "";
   std::string diff;
   for (const auto& [name, file] : together->files)

@@ -12,9 +12,10 @@ namespace chokepoint::cli {
 
 // Gives a patch to each of the first `most` parts that may defeat redundancy, if one cures it.
 // Returns the unified diff of those that also cure their parts together. `review` is that of
-// `design`, which is the base of the imported `source`. No file is written.
+// `design`, which is the base of the imported `source`. No file is written. Of the
+// options, only `work_of_step` and `is_cancelled` apply.
 std::string add_patches(const ScenarioSource& source, const v1::Scenario& design,
-                        const sim::IsCancelled& is_cancelled, std::size_t most,
+                        const sim::SearchOptions& options, std::size_t most,
                         v1::SourceReview& review);
 
 }  // namespace chokepoint::cli

@@ -5,8 +5,10 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <charconv>
 #include <cmath>
+#include <cstdint>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -168,15 +170,21 @@ class JsonText {
     if (!std::isfinite(number)) {
       return add(std::isnan(number) ? "NaN" : number > 0 ? "Infinity" : "-Infinity");
     }
-    std::string_view text = digits(number, std::chars_format::general, 15);
-    double read = 0;
-    std::from_chars(text.data(), text.data() + text.size(), read);
-    if (read != number) text = digits(number, std::chars_format::general, 17);
-    text_ += text;
+    // Samples often repeat the value before them.
+    if (const auto bits = std::bit_cast<std::uint64_t>(number); bits != last_bits_) {
+      last_bits_ = bits;
+      last_number_ = digits(number, std::chars_format::general, 15);
+      double read = 0;
+      std::from_chars(last_number_.data(), last_number_.data() + last_number_.size(), read);
+      if (read != number) last_number_ = digits(number, std::chars_format::general, 17);
+    }
+    text_ += last_number_;
   }
 
   std::string text_;
   std::array<char, 32> buffer_{};
+  std::uint64_t last_bits_ = 0;
+  std::string last_number_ = "0";
 };
 
 }  // namespace

@@ -19,7 +19,9 @@ constexpr double kMinorChange = .05;     // of a rate
 double shortest_timeout_of(const StationState& station) {
   double shortest = kNever;
   for (const CallSite& site : station.calls) {
-    // A call that may fail matters less.
+    // A call that may fail matters less, and not at all if nobody waits for it.
+    constexpr double kNoWait = 1e-4;  // seconds
+    if (site.spec.optional && site.timeout() < kNoWait) continue;
     const double weight = site.spec.optional ? 5 : 1;
     shortest = std::min(
         {shortest, weight * site.timeout(), weight * site.spec.connect_timeout.value_or(kNever)});

@@ -313,6 +313,7 @@ double Engine::State::plan_caches(Leap& planned) {
     lasts = std::min(lasts, kComputedSteps * cache.level_at(planned.from).changes_in);
   }
   planned.is_stationary &= lasts == kNever;
+  if (coarse.is_on) lasts = coarse_cache_leap(lasts);
   // Few misses tell their share badly, so more windows are added.
   const bool needs_more = !analytic && grain <= 0 && fewest_misses < kFewAlone &&
                           planned.like.requests() < kManyPackets;

@@ -29,6 +29,7 @@ void Engine::State::review_failures() {
   }
   const bool fails = worst >= (coarse.is_on ? kEndsAt : kBeginsAt);
   if (!fails) coarse.events_before = events_made;
+  if (!coarse.is_on) coarse.fails_since = now + skipped;
   // Ejection, memory and waiting clients react to single requests.
   const auto has_replicas = [this](StationId id) { return stations[id].replicas != nullptr; };
   coarse.is_on = fails && events_made - coarse.events_before > kFineEvents &&
@@ -52,6 +53,15 @@ void Engine::State::expect_resize() {
   if (!leap) return;
   expect_change(true);
   open_before = 0;
+}
+
+// A cache fills in about a hundred steps, and each costs a window. Only the moment of the recovery
+// depends on them, so a long overload takes several at once.
+double Engine::State::coarse_cache_leap(double step) const {
+  constexpr double kStepsAtOnce = 5;
+  constexpr double kShareOfOverload = .1;
+  return std::clamp(kShareOfOverload * (now + skipped - coarse.fails_since), step,
+                    kStepsAtOnce * step);
 }
 
 double Engine::State::longest_uncertain_leap() const {

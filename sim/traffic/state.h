@@ -143,6 +143,7 @@ struct CoarsePackets {
   double fine_grain = 0;  // what the grain is while it is off
   double reviewed_at = 0;
   double resized_at = 0;            // outside time
+  double fails_since = 0;           // outside time
   std::uint64_t events_before = 0;  // when requests began to fail
 };
 
@@ -191,6 +192,7 @@ struct Engine::State {
   // overload.cpp
   void review_failures();
   void choose_coarse_packet(double fewest_threads);
+  double coarse_cache_leap(double step) const;
   void expect_resize();
   double longest_uncertain_leap() const;  // that begins now, seconds
 

@@ -1,11 +1,13 @@
 #!/usr/bin/python3
 """Compares the default search with `--exhaustive`, on drawn designs and on files.
 
-usage: fast_and_exhaustive.py PROGRAM FIRST_SEED COUNT [INPUT...]
+usage: fast_and_exhaustive.py [--screens] PROGRAM FIRST_SEED COUNT [INPUT...]
+With --screens, it leaves out the JSON, which takes much longer.
 """
 
 import json
 import random
+import re
 import subprocess
 import sys
 import tempfile
@@ -52,31 +54,40 @@ def answers(report):
     return {"rows": rows, "holds": sorted(event for event in rows if rows[event] == "ANSWER_HOLDS"), "findings": findings[:3]}
 
 
-def compare(program, path, counts):
-    fast = review(program, path)
-    if fast is None:
-        print(path, "is refused", file=sys.stderr)
-        return
-    counts.update(designs=1, abridged=fast.get("is_abridged", False))
-    got, wanted = answers(fast), answers(review(program, path, "--exhaustive"))
-    for part in wanted:
-        if got[part] != wanted[part]:
-            counts[part] += 1
-            print(path, part, "are", got[part], "but should be", wanted[part], file=sys.stderr)
+def screen(program, path, *flags):
+    """The findings, the cause and what passed, each as one line."""
+    text = subprocess.run([program, "search", path, *flags], capture_output=True, text=True, check=False).stdout
+    items = re.sub(r"\n +", " ", text).splitlines()
+    return {"findings on the screen": [one.partition(" Guess")[0] for one in items if re.match(r"\d\. ", one)],
+            "causes": [one for one in items if one.startswith("Why")],
+            "passes": [one.partition(". ")[0] for one in items if one.startswith("Passed")]}
+
+
+def compare(program, path, counts, only_screens):
+    got, wanted = screen(program, path), screen(program, path, "--exhaustive")
+    counts.update(designs=1, **{f"with {part}": bool(lines) for part, lines in wanted.items()})
+    if not only_screens and (fast := review(program, path)):
+        counts.update(abridged=fast.get("is_abridged", False))
+        got |= answers(fast)
+        wanted |= answers(review(program, path, "--exhaustive"))
+    differing = [part for part in wanted if got[part] != wanted[part]]
+    for part in differing:
+        counts[f"differ in {part}"] += 1
+        print(path, part, "are", got[part], "but should be", wanted[part], file=sys.stderr, flush=True)
+    return not differing
 
 
 def main():
-    program, first, count, *paths = sys.argv[1:]
+    only_screens = sys.argv[1] == "--screens"
+    program, first, count, *paths = sys.argv[1 + only_screens:]
     counts = Counter()
     with tempfile.TemporaryDirectory() as folder:
         for seed in range(int(first), int(first) + int(count)):
             paths.append(Path(folder, f"{seed}.yaml"))
             paths[-1].write_text(json.dumps(drawn_design(seed)))
-        for path in paths:
-            compare(program, path, counts)
-    print(f"{counts['designs']} designs, {counts['abridged']} abridged: the rows differ in {counts['rows']}, "
-          f"a 'holds' in {counts['holds']}, the first three findings in {counts['findings']}")
-    return counts["abridged"] == 0 or counts["rows"] + counts["findings"] > 0
+        agreements = [compare(program, path, counts, only_screens) for path in paths]
+    print(", ".join(f"{count} {what}" for what, count in counts.items()))
+    return not (all(agreements) and counts["with causes"] and (only_screens or counts["abridged"]))
 
 
 if __name__ == "__main__":

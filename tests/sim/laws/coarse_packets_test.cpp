@@ -56,10 +56,10 @@ TEST_P(CoarsePackets, AgreeWithExactTraffic) {
 
 // One measure of a large system whose cache is emptied: by default, and with exact traffic.
 std::pair<double, double> after_flush(const std::string& db, const char* scope, const char* subject,
-                                      const char* name) {
+                                      const char* name, int minutes_to_fill = 4) {
   const v1::Scenario design = load(fmt::format(R"(
 scenario: refill
-horizon: 15min
+horizon: {}min
 types: {{service: {{replicas: 3, takes: 3ms, capacity: 400/s}}}}
 components:
   gateway: {{needs: front}}
@@ -68,13 +68,13 @@ components:
   right: {{needs: names}}
   names: {{}}
   prices: {{retries: {{attempts: 4, backoff: 10ms}}, needs: cache}}
-  cache: {{type: cache, hits: 90%, warm_up: 4min, needs: db}}
+  cache: {{type: cache, hits: 90%, warm_up: {}min, needs: db}}
   db: {{type: database, takes: 2ms, {}}}
 capabilities: {{buy: gateway}}
 users: {{people: {{rate: 400/s, uses: buy, patience: 1s}}}}
 faults: {{flush: {{at: 1min, empty: cache}}}}
 )",
-                                               db));
+                                               11 + minutes_to_fill, minutes_to_fill, db));
   const auto records = run_forked({{design, {}}, {design, {.exact = true}}}, 2);
   EXPECT_TRUE(records[0] && records[1]);
   return {measure(*records[0], scope, subject, name).value_or(0),
@@ -85,6 +85,13 @@ TEST(ColdCache, FillsAsFastAsWithExactTrafficWhileMissesAreRetried) {
   const auto [usual, exact] =
       after_flush("capacity: 150/s, threads: 40", "capability", "buy", "failed");
   EXPECT_GT(exact, 10'000);
+  EXPECT_NEAR(usual / exact, 1, .1);
+}
+
+TEST(ColdCache, EndsALongOverloadWhenExactTrafficDoes) {
+  const auto [usual, exact] =
+      after_flush("capacity: 80/s, threads: 40", "capability", "buy", "failed", 15);
+  EXPECT_GT(exact, 100'000);
   EXPECT_NEAR(usual / exact, 1, .1);
 }
 

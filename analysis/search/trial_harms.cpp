@@ -1,0 +1,76 @@
+// The harm of failures in a design that no search has seen, such as one with a remedy.
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+#include "analysis/judge/loss.h"
+#include "analysis/search/calm.h"
+#include "analysis/search/trials.h"
+#include "analysis/words/finding_words.h"
+
+namespace chokepoint::sim {
+namespace {
+
+SearchOptions without_run_limit(SearchOptions options) {
+  options.max_runs = 0;
+  return options;
+}
+
+v1::Harm worded_harm(const v1::Scenario& scenario, const Losses& losses, const Failures& failures,
+                     const v1::SearchRun& run, v1::Harm harm) {
+  if (run.longest_outage_s() > 0 && std::ranges::count(harm.capabilities(), run.longest_outage_of(),
+                                                       &v1::CapabilityHarm::capability) == 0) {
+    harm.mutable_allowed_outage()->set_capability(run.longest_outage_of());
+    harm.mutable_allowed_outage()->set_outage_s(run.longest_outage_s());
+  }
+  losses.sort(harm);
+  describe_failure_harm(scenario, failures, harm);
+  return harm;
+}
+
+}  // namespace
+
+Result<v1::SearchRun> run_at_rest(const v1::Scenario& scenario, const SearchOptions& options) {
+  const Dependencies dependencies(scenario);
+  TrialRunner runner(scenario, dependencies, options);
+  if (const Status healthy = runner.run_baseline(); !healthy) return healthy.error();
+  return runner.baseline();
+}
+
+Result<std::vector<v1::Harm>> try_failures(const v1::Scenario& scenario,
+                                           const std::vector<Failures>& sets,
+                                           const SearchOptions& options, double spare_work) {
+  const SearchOptions unlimited = without_run_limit(options);
+  const Dependencies dependencies(scenario);
+  TrialRunner runner(scenario, dependencies, unlimited);
+  if (const Status healthy = runner.run_baseline(); !healthy) return healthy.error();
+  const Result<std::vector<v1::SearchRun>> results = runner.run(sets, spare_work);
+  if (!results) return results.error();
+  const Losses losses(scenario);
+  std::vector<v1::Harm> harms;
+  for (std::size_t index = 0; index < sets.size(); ++index) {
+    const v1::SearchRun& run = (*results)[index];
+    v1::Harm harm = run.harm();
+    if (std::ranges::count(sets[index], kinds::kNothing, &v1::Candidate::kind) > 0)
+      harm = options.judges_objectives ? calm_harm(scenario, runner.baseline()) : v1::Harm();
+    harms.push_back(worded_harm(scenario, losses, sets[index], run, harm));
+  }
+  return harms;
+}
+
+Result<std::optional<v1::Harm>> try_late_recovery(const v1::Scenario& scenario,
+                                                  const Failures& failures,
+                                                  const SearchOptions& options) {
+  const SearchOptions unlimited = without_run_limit(options);
+  const Dependencies dependencies(scenario);
+  TrialRunner runner(scenario, dependencies, unlimited);
+  if (const Status healthy = runner.run_baseline(); !healthy) return healthy.error();
+  const Result<std::optional<v1::SearchRun>> played = runner.run_until_late_recovery(failures);
+  if (!played) return played.error();
+  const std::optional<v1::SearchRun>& run = *played;
+  if (!run) return std::optional<v1::Harm>();
+  return std::optional(worded_harm(scenario, Losses(scenario), failures, *run, run->harm()));
+}
+
+}  // namespace chokepoint::sim

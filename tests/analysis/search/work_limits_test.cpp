@@ -1,0 +1,106 @@
+// The steps after the answer of a search end at their limit of work, and the review says so.
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+
+#include <algorithm>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "analysis/causes/explanations.h"
+#include "analysis/experiment/run_memory.h"
+#include "analysis/review/event_table.h"
+#include "analysis/search/search.h"
+#include "tests/sim/simulate.h"
+
+namespace chokepoint::sim {
+namespace {
+
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+using ::testing::Not;
+
+constexpr double kLittleWork = 1e-9;
+
+constexpr const char* kSlowFailover = R"(
+scenario: shop
+places: [a, b]
+components:
+  web: {in: [a, b], replicas: 4, timeout: 1s, needs: db}
+  db: {type: database, in: a, standby: {in: b, takes: 20min}}
+capabilities: {buy: {needs: web, slo: {target: 99.9%, rto: 5min}}}
+users: {people: {rate: 5/s, uses: buy}}
+)";
+
+v1::SearchReport review(const std::string& text, double work_of_step,
+                        std::shared_ptr<RunMemory> memory = std::make_shared<RunMemory>()) {
+  const DesignLoader loader = [&](const std::vector<std::string>& changes) -> Result<v1::Scenario> {
+    LoadResult loaded = load_scenario_text(text, "test.yaml", {.overrides = changes});
+    if (!loaded.errors.empty()) return loaded.errors.front();
+    return loaded.scenario;
+  };
+  const SearchOptions options{.max_failures = 1, .memory = memory, .work_of_step = work_of_step};
+  const v1::Scenario design = *loader({});
+  v1::SearchReport report = *search(design, options);
+  EXPECT_TRUE(explain_findings({design, loader, {}}, options, Explained::first_findings, report));
+  return report;
+}
+
+TEST(WorkLimits, LeaveTheFindingWithoutItsFix) {
+  const v1::SearchReport whole = review(kSlowFailover, kWorkOfStep);
+  const v1::SearchReport cut = review(kSlowFailover, kLittleWork);
+
+  ASSERT_THAT(whole.findings(0).fix().remedies(), Not(IsEmpty()));
+  EXPECT_THAT(whole.overview().not_judged(), Not(HasSubstr("too long")));
+  EXPECT_EQ(cut.findings(0).id(), whole.findings(0).id());
+  EXPECT_EQ(cut.findings(0).summary(), whole.findings(0).summary());
+  EXPECT_FALSE(cut.findings(0).has_fix());
+  EXPECT_THAT(cut.overview().not_judged(), HasSubstr("some fixes, because"));
+}
+
+TEST(WorkLimits, DoNotDependOnRememberedRuns) {
+  const auto memory = std::make_shared<RunMemory>();
+  review(kSlowFailover, kWorkOfStep, memory);
+  for (const double work : {kLittleWork, .02, .1}) {
+    EXPECT_EQ(review(kSlowFailover, work, memory).DebugString(),
+              review(kSlowFailover, work).DebugString());
+  }
+}
+
+TEST(WorkLimits, LetNoRowHoldWithoutItsConditions) {
+  const v1::SearchReport whole = review(kSlowFailover, kWorkOfStep);
+  const v1::SearchReport cut = review(kSlowFailover, 0);
+
+  int dropped = 0;
+  for (const v1::EventVerdict& row : cut.events()) {
+    const v1::EventVerdict& wanted = *row_of(whole, row.event());
+    if (row.answer() == v1::ANSWER_HOLDS) {
+      EXPECT_EQ(row.DebugString(), wanted.DebugString());
+    } else if (wanted.answer() == v1::ANSWER_HOLDS) {
+      EXPECT_EQ(row.doubt().unknown(), v1::UNKNOWN_CONDITIONS);
+      ++dropped;
+    }
+  }
+  EXPECT_GT(dropped, 0);
+  EXPECT_THAT(cut.overview().not_judged(), HasSubstr("some conditions, because"));
+}
+
+// Each multisig needs three of its six keys, and shares one key with the next.
+TEST(WorkLimits, EndTheSearchForTheRemedyOfATheft) {
+  constexpr int kMultisigs = 40;
+  std::string text = "scenario: keys\ncomponents:\n  vault: {funds: {controlled_by: owner}}\n";
+  std::vector<std::string> names;
+  for (int at = 0; at < kMultisigs; ++at) {
+    names.push_back(fmt::format("m{}", at));
+    text += fmt::format("  m{0}: {{quorum: 3, members: [a{0}, b{0}, c{0}, d{0}, e{0}, a{1}]}}\n",
+                        at, (at + 1) % kMultisigs);
+  }
+  text += fmt::format("  owner: {{quorum: 2, members: [{}]}}\n", fmt::join(names, ", "));
+
+  const v1::SearchReport report = review(text, 1);
+  EXPECT_EQ(report.vaults(0).theft().at_most(), 5);
+  EXPECT_THAT(report.overview().not_judged(), HasSubstr("some fixes, because"));
+}
+
+}  // namespace
+}  // namespace chokepoint::sim
