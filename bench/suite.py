@@ -10,6 +10,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 DEV, RELEASE = ROOT / "build/dev", ROOT / "build/release"
 LAST_RELEASE = "26d0f88b"
+REAL_INPUTS = ("CHOKEPOINT_GRAPH", "CHOKEPOINT_SYSTEMS", "CHOKEPOINT_VAULTS")
 
 Command = list[str | Path]
 
@@ -31,17 +32,18 @@ def build_commit(commit: str) -> Path | None:
 def whole_commands(options: argparse.Namespace) -> list[Command]:
     write = ["--write"] if options.write else []
     repeated = [*write, "--runs", str(options.runs)] if options.runs else write
+    dev, release = options.build or DEV, options.build or RELEASE
     earlier = build_commit(options.beside)
     if earlier is None:
         print(f"The checkout lacks commit {options.beside}, so nothing is measured beside it.", file=sys.stderr)
     return [
-        ["analyses.py", "--build", DEV, *(["--beside", earlier] if earlier else []), *repeated],
-        ["cut_sets.py", "--build", RELEASE, *repeated],
-        ["trust.py", "--build", RELEASE, *repeated],
-        ["gate.py", "--build", RELEASE, *write],
-        ["concentration.py", "--build", RELEASE, *write],
-        ["run.py", "--build", RELEASE, *repeated],
-        ["cloud_import.py", RELEASE / "bin/chokepoint"],
+        ["analyses.py", "--build", dev, *(["--beside", earlier] if earlier else []), *repeated],
+        ["cut_sets.py", "--build", release, *repeated],
+        ["trust.py", "--build", release, *repeated],
+        ["gate.py", "--build", release, *write],
+        ["concentration.py", "--build", release, *write],
+        ["run.py", "--build", release, *repeated],
+        ["cloud_import.py", release / "bin/chokepoint"],
     ]
 
 
@@ -74,9 +76,12 @@ def main() -> int:
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--write", action="store_true", help="put the tables into the docs")
     mode.add_argument("--small", action="store_true", help="only show that each benchmark works")
+    parser.add_argument("--build", type=Path, help="measure the programs of this build folder")
     parser.add_argument("--runs", type=int, help="of each measurement")
     parser.add_argument("--beside", default=LAST_RELEASE, metavar="COMMIT", help=f"to compare with ({LAST_RELEASE})")
     options = parser.parse_args()
+    if options.write and (unset := [name for name in REAL_INPUTS if name not in os.environ]):
+        parser.error(f"the tables would lose their rows on real files; set {', '.join(unset)} (docs/PERFORMANCE.md)")
     failed = []
     for script, *arguments in small_commands() if options.small else whole_commands(options):
         print(f"\n== {script}", flush=True)

@@ -372,7 +372,9 @@ class BaselineGate {
       }
       const bool has_held = before == nullptr ? !baseline_.report.events().empty()
                                               : before->answer() == v1::ANSWER_HOLDS;
-      if (row.answer() != v1::ANSWER_UNKNOWN || row.is_inherent() || !has_held) continue;
+      if (row.answer() != v1::ANSWER_UNKNOWN || row.is_inherent() || !has_held ||
+          row.doubt().unknown() == v1::UNKNOWN_CONDITIONS)
+        continue;
       result.add_new_unknowns(row.event());
       titles.push_back(row.title());
     }

@@ -85,7 +85,7 @@ void judge_each(std::span<v1::RunRecord> records, const JudgingOptions& options,
   for (std::size_t at = 0; at < records.size(); ++at) {
     v1::RunRecord& record = records[at];
     *record.mutable_judgement() = judgement_of(record.design(), record, {});
-    if (!needs_calm_run(record))
+    if (!needs_calm_run(record) && !record.judgement().faults().empty())
       *record.mutable_judgement() = outcome_of_run(judge_at(at), record, record.judgement());
     if (needs_calm_run(record)) open.push_back(at);
   }
@@ -207,7 +207,8 @@ void add_judgements(std::span<v1::RunRecord> records, const JudgingOptions& opti
     v1::RunRecord& record = records[at];
     if (options.tries_other_seeds && may_hide_risk(record))
       judge_with_other_seeds(judge_at(at), record, options);
-    if (options.tries_ends) try_ends(judge_at(at), record, options);
+    if (options.tries_ends && !record.judgement().faults().empty())
+      try_ends(judge_at(at), record, options);
   }
 }
 

@@ -15,6 +15,7 @@
 #include "analysis/remedies/fix_summary.h"
 #include "analysis/remedies/own_faults.h"
 #include "analysis/remedies/trust_fix.h"
+#include "analysis/review/overview.h"
 #include "analysis/words/titles.h"
 #include "base/sorted.h"
 
@@ -473,7 +474,8 @@ Status complete_fix(const v1::Scenario& design, const v1::SearchReport& before,
 
 Result<FixedDesign> fix_design(const v1::Scenario& design, const v1::SearchReport& before,
                                const DesignLoader& load, const SearchOptions& options) {
-  const TrustFix trust = raise_counts(design, load, options.without);
+  WorkBudget budget(options.work_of_step);
+  const TrustFix trust = raise_counts(design, load, options.without, &budget);
   const DesignLoader load_raised = [&](const std::vector<std::string>& overrides) {
     return load(merged_overrides(trust.overrides, overrides));
   };
@@ -488,6 +490,7 @@ Result<FixedDesign> fix_design(const v1::Scenario& design, const v1::SearchRepor
   if (!fixed) return fixed;
   if (Status done = complete_fix(design, before, trust, load, options, *fixed); !done)
     return done.error();
+  if (budget.refusals() > 0) add_bounded_step("fixes", fixed->report);
   return fixed;
 }
 

@@ -35,7 +35,7 @@ double work_of_count(const v1::Scenario& design) {
 class CountRaiser {
  public:
   CountRaiser(const v1::Scenario& design, const DesignLoader& load,
-              const std::vector<std::string>& without, WorkBudget* budget = nullptr)
+              const std::vector<std::string>& without, WorkBudget* budget)
       : load_(load),
         without_(without),
         budget_(budget),
@@ -176,8 +176,8 @@ TheftFix fix_of_theft(const v1::Scenario& design, const v1::Finding& finding,
 }
 
 TrustFix raise_counts(const v1::Scenario& design, const DesignLoader& load,
-                      const std::vector<std::string>& without) {
-  return CountRaiser(design, load, without).raise();
+                      const std::vector<std::string>& without, WorkBudget* budget) {
+  return CountRaiser(design, load, without, budget).raise();
 }
 
 void add_theft_outcomes(const v1::SearchReport& before, const v1::SearchReport& after,

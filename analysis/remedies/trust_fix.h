@@ -21,7 +21,7 @@ struct TrustFix {
 // Raises each count to the vault's objective, or else by at least one. Then it adds timelocks to
 // the thefts that give too little notice. It makes no run.
 TrustFix raise_counts(const v1::Scenario& design, const DesignLoader& load,
-                      const std::vector<std::string>& without);
+                      const std::vector<std::string>& without, WorkBudget* budget = nullptr);
 
 struct TheftFix {
   TrustFix fix = {};

@@ -200,7 +200,8 @@ void add_not_judged(const std::string& clause, v1::SearchReport& report) {
 
 void add_bounded_step(std::string_view step, v1::SearchReport& report) {
   const std::string clause =
-      fmt::format("some {}, because their runs take too long (add --exhaustive)", step);
+      fmt::format("some {}, because their runs take too long (see search --exhaustive)", step);
+  if (report.has_baseline()) report.mutable_baseline()->add_caveats("Not tried: " + clause + ".");
   report.add_caveats("Not tried: " + clause + ".");
   add_not_judged(clause, report);
 }

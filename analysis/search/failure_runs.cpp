@@ -60,8 +60,11 @@ const v1::Harm* FailureRuns::implied_harm(const SinglePlan& plan) const {
 
 bool FailureRuns::copies_milder(const SinglePlan& plan) const {
   const v1::Harm* implied = implied_harm(plan);
-  return implied != nullptr &&
-         (plan.run == SinglePlan::Run::required || is_hidden_by_timer(*implied));
+  if (implied == nullptr) return false;
+  // The design misses harm that spreads, for example through deep health checks.
+  const bool is_underrated =
+      severity_of(*implied) > kClearFactor * severity_of(space_.predicted_harm(plan.index));
+  return plan.run == SinglePlan::Run::required || is_hidden_by_timer(*implied) || is_underrated;
 }
 
 v1::SearchRun FailureRuns::estimate(const SinglePlan& plan) const {

@@ -42,7 +42,7 @@ struct SearchOptions {
   bool judges_objectives = true;
   // False: work may wait in queues, as in the stored results up to version 0.4.
   bool judges_waiting = true;
-  // False: the rows get the same answers, but no conditions.
+  // False: the rows get no conditions, so none is unknown for the lack of them.
   bool seeks_conditions = true;
   // Optional: shares runs between searches.
   std::shared_ptr<RunMemory> memory = {};

@@ -79,7 +79,7 @@ std::string question_of(const v1::Scenario& design, const v1::Doubt& doubt,
     case v1::UNKNOWN_ENDS:
       return "Are the later findings real? Add --exhaustive to try them fully.";
     case v1::UNKNOWN_CONDITIONS:
-      return "Under which conditions does it hold? Add --exhaustive to seek them all.";
+      return "Under which conditions does it hold? Run search --exhaustive to seek them all.";
     case v1::UNKNOWN_NODES:
       return fmt::format("Do the replicas of {} run on different nodes? No rule keeps them apart.",
                          first);

@@ -110,7 +110,7 @@ void show_what_was_read(SearchArguments arguments, RepositoryOptions options, Io
 }
 
 double work_of_step(const SearchArguments& arguments) {
-  return arguments.is_exhaustive ? std::numeric_limits<double>::infinity() : sim::kWorkOfStep;
+  return arguments.lifts_limits ? std::numeric_limits<double>::infinity() : sim::kWorkOfStep;
 }
 
 // Returns the unified diff.

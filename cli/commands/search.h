@@ -43,6 +43,7 @@ struct SearchArguments {
   // Of all searches with these arguments or a copy of them.
   std::shared_ptr<sim::RunMemory> memory = memory_with_cache();
   bool is_exhaustive = false;
+  bool lifts_limits = false;        // of work; only the user's own --exhaustive does that
   bool judges_each_failure = true;  // as in sim::SearchOptions
   std::string time_limit = {};
   sim::IsCancelled is_cancelled = {};

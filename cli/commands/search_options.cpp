@@ -97,8 +97,9 @@ Subcommand add_search(CLI::App& app) {
                    "Maximum number of simulated runs (enough for all single failures)")
       ->check(CLI::PositiveNumber);
   command->add_flag("--all", arguments.shows_all, "Show all findings in full, and all cut sets");
-  command->add_flag("--exhaustive", arguments.is_exhaustive,
-                    "Play every run to its end, also for findings that are not shown");
+  command->add_flag_callback(
+      "--exhaustive", [&arguments] { arguments.is_exhaustive = arguments.lifts_limits = true; },
+      "Play every run to its end, and lift the limits of work");
   add_fix_and_baseline(*command, arguments);
   add_hidden_alias(*command, "--most", "--max-failures");
   add_hidden_alias(*command, "--let-pass", "--min-outage");

@@ -97,7 +97,7 @@ TEST(WorkLimits, EndTheSearchForTheRemedyOfATheft) {
   }
   text += fmt::format("  owner: {{quorum: 2, members: [{}]}}\n", fmt::join(names, ", "));
 
-  const v1::SearchReport report = review(text, 1);
+  const v1::SearchReport report = review(text, .1);
   EXPECT_EQ(report.vaults(0).theft().at_most(), 5);
   EXPECT_THAT(report.overview().not_judged(), HasSubstr("some fixes, because"));
 }
