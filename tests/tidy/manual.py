@@ -1,13 +1,8 @@
-"""The rules of the manual as a whole: the headings that links name, and no mention of a merged page."""
+"""The rules of the manual as a whole: the headings that links name, and the pages that the code names."""
 
 import os
 import re
 from pathlib import Path
-
-
-def is_pointer(text):
-    """A merged page keeps one line, for those who know its name."""
-    return len(text.strip().splitlines()) == 1 and "](" in text
 
 
 def anchors_of(text):
@@ -28,5 +23,5 @@ def check_manual(texts):
         if name.is_relative_to("tests"):
             continue
         for page in re.findall(r"\bdocs/[\w-]+\.md\b", text):
-            if is_pointer(pages.get(Path(page), "")):
-                yield f"{name}: {page} has moved; name its new place"
+            if Path(page) not in pages:
+                yield f"{name}: {page} does not exist; name its new place"

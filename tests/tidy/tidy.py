@@ -10,7 +10,7 @@ from pathlib import Path
 
 import yaml
 
-from manual import check_manual, is_pointer
+from manual import check_manual
 
 LINE_LIMIT = 500
 CODE = {".cpp", ".h", ".proto", ".py", ".cmake"}
@@ -244,7 +244,7 @@ def check_pages(root: Path, names):
         for target in re.findall(r"\]\(([^)#]+)", text_of(root, name)):
             linked.add(Path(os.path.normpath(name.parent / target)))
     for name in pages:
-        if name not in linked and not is_pointer(text_of(root, name)):
+        if name not in linked:
             yield f"{name}: no other page links to it"
 
 

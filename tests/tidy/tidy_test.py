@@ -110,10 +110,13 @@ class Tidy(unittest.TestCase):
         tree = {"README.md": "[x](docs/a.md#the---fix-flag) [y](docs/a.md#gone)\n", "docs/a.md": "# A\n## The `--fix` flag\n"}
         self.assertEqual(self.complaints(tree), ["README.md: docs/a.md has no heading 'gone'"])
 
-    def test_accepts_a_merged_page_only_if_nothing_names_it(self):
-        tree = {"README.md": "# A\n\ntext\n", "docs/a.md": "Moved to [the README](../README.md#a).\n"}
-        self.assertEqual(self.complaints(tree), [])
-        self.expect({**tree, "sim/a.cpp": "// See docs/a.md.\n"}, "docs/a.md has moved")
+    def test_refuses_code_that_names_a_missing_page(self):
+        tree = {"README.md": "[x](docs/a.md)\n", "docs/a.md": "# A\n"}
+        self.assertEqual(self.complaints({**tree, "sim/a.cpp": "// See docs/a.md.\n"}), [])
+        self.expect({**tree, "sim/a.cpp": "// See docs/b.md.\n"}, "docs/b.md does not exist")
+
+    def test_refuses_a_page_that_only_redirects(self):
+        self.expect({"README.md": "# A\n", "docs/a.md": "Moved to [the README](../README.md#a).\n"}, "no other page links")
 
     def test_refuses_notebooks_with_outputs(self):
         cell = {"cell_type": "code", "outputs": [{}], "execution_count": 1, "source": ""}
