@@ -1,11 +1,16 @@
 #!/usr/bin/python3
-"""Runs every command of a page, in one shell, as a reader does. Usage: page_test.py BIN_FOLDER PAGE
+"""Runs every command of the pages, in one shell, as a reader does. Usage: page_test.py BIN_FOLDER PAGE...
 
-The commands are the lines of `sh` blocks, and those after a $ in `console` blocks. Below these, the page shows what they print;
-`...` stands for omitted lines, or for the rest of one.
-A `yaml` or `hcl` block after "Add these lines" goes to the end of first.yaml; one after "Save this as `FILE`" becomes that file.
+The commands are the lines of `sh` blocks, and those after a $ in `console` blocks. Below these, the page shows all that they
+print on standard output, or nothing. In an excerpt, `...` stands for omitted lines, or for the rest of one.
+Commands in `bash` blocks are not run, because they need the reader's own files or machines.
+A `yaml`, `hcl` or `text` block after "Add these lines" goes to the end of first.yaml;
+one after "Save this as `FILE`" becomes that file.
 A comment such as `# exit code 3` names the exit code when it is not 0.
+If the comment says `numbers vary`, each line is compared only up to its first number or drawing.
+Pages that use the hello.yaml of the first game day begin with the first steps of that tutorial.
 Ports, processes and /var/lib are those of the test.
+With CHOKEPOINT_UPDATE_GOLDEN=1, the test writes today's outputs into the pages, except excerpts and those that vary.
 """
 
 import os
@@ -19,10 +24,14 @@ import tempfile
 from network import NEW_NAMESPACES
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-BIN, PAGE = pathlib.Path(sys.argv[1]).resolve(), sys.argv[2]
+BIN, PAGES = pathlib.Path(sys.argv[1]).resolve(), sys.argv[2:]
+TUTORIAL = "docs/first-game-day.md"
 INSIDE = "CHOKEPOINT_TEST_IS_INSIDE"
+UPDATES = os.environ.get("CHOKEPOINT_UPDATE_GOLDEN") == "1"
 BUILDS = ("./dev ", "export PATH=")
+OMISSION = re.compile(r"(?:^| )\.\.\.\n", re.M)
 PROLOGUE = """
+export GIT_CONFIG_GLOBAL=/dev/null GIT_AUTHOR_NAME=reader GIT_COMMITTER_NAME=reader EMAIL=reader@example.com
 chokepoint() {
   if [ "$1" != studio ]; then command chokepoint "$@"; return; fi
   timeout -s INT 2 chokepoint "$@"; [ $? = 124 ]  # it runs until somebody ends it
@@ -42,9 +51,9 @@ def enter_namespaces():
 
 def commands(page):
     """Each command with the text that the page shows below it."""
-    for found in re.finditer(r"^```(sh|console|yaml|hcl)\n(.*?)^```", page, re.M | re.S):
+    for found in re.finditer(r"^```(sh|console|yaml|hcl|text)\n(.*?)^```", page, re.M | re.S):
         kind, block = found.groups()
-        if kind in ("yaml", "hcl"):
+        if kind in ("yaml", "hcl", "text"):
             before = page[:found.start()].rsplit("\n\n", 2)[1]
             if "Add these lines" in before:
                 yield f"cat >> first.yaml << 'END'\n{block}END", ""
@@ -62,7 +71,7 @@ def commands(page):
 def is_excerpt(shown, printed):
     """Whether the parts between the `...` were all printed, in this order."""
     position = 0
-    for part in re.split(r"(?:^| )\.\.\.\n", shown, flags=re.M):
+    for part in OMISSION.split(shown):
         position = printed.find(part, position)
         if position < 0:
             return False
@@ -70,11 +79,40 @@ def is_excerpt(shown, printed):
     return True
 
 
+def has_same_words(shown, printed):
+    """Whether each line was printed up to its first number or drawing, in this order."""
+    starts = [" ".join(re.split(r"[^ -/:-~]", line)[0].split()) for line in shown.splitlines()]
+    return is_excerpt(" ...\n".join(starts), " ".join(printed.split()))
+
+
+def check_output(page, line, shown, printed):
+    whole = printed.strip("\n") + "\n"
+    if "numbers vary" in line:
+        is_right = has_same_words(shown, printed)
+    elif not shown or OMISSION.search(shown):
+        is_right = is_excerpt(shown, printed)
+    else:
+        is_right = UPDATES or shown == whole
+        if UPDATES:
+            text = (ROOT / page).read_text(encoding="utf-8")
+            (ROOT / page).write_text(text.replace(f"$ {line}\n{shown}", f"$ {line}\n{whole}", 1), encoding="utf-8")
+    assert is_right, f"{page} shows another output of '{line}', which prints:\n{printed}"
+
+
+def steps_of(page):
+    steps = [(page, line, shown) for line, shown in commands((ROOT / page).read_text(encoding="utf-8"))]
+    assert steps, f"{page} has no commands"
+    return steps
+
+
 def main():
     subprocess.run(["mount", "-t", "tmpfs", "state", "/var/lib"], check=True)
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
-    steps = list(commands((ROOT / PAGE).read_text(encoding="utf-8")))
-    assert steps, f"{PAGE} has no commands"
+    steps = [step for page in PAGES for step in steps_of(page)]
+    if TUTORIAL not in PAGES and any("hello.yaml" in line for _, line, _ in steps):
+        tutorial = steps_of(TUTORIAL)
+        saves = next(number for number, (_, line, _) in enumerate(tutorial) if "hello.yaml" in line)
+        steps = tutorial[:saves + 1] + steps
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
         shutil.copy(ROOT / "scenarios/library/examples/first.yaml", folder)
@@ -82,17 +120,17 @@ def main():
             (folder / tree).symlink_to(ROOT / tree)
         script = PROLOGUE + "".join(
             f"{{\n{line}\n}} > {number}.out 2> {number}.err; echo $? > {number}.code\n"
-            for number, (line, _) in enumerate(steps))
+            for number, (_, line, _) in enumerate(steps))
         path = f"{BIN}:{os.environ['PATH']}"
         (folder / "page.sh").write_text(script, encoding="utf-8")
         subprocess.run(["bash", "page.sh"], cwd=folder, env={**os.environ, "PATH": path}, check=True,
                        stdin=subprocess.DEVNULL)
-        for number, (line, shown) in enumerate(steps):
+        for number, (page, line, shown) in enumerate(steps):
             printed, complaints = [(folder / f"{number}.{end}").read_text(encoding="utf-8") for end in ("out", "err")]
             code = (folder / f"{number}.code").read_text().strip()
             named = re.search(r"# exit code (\d+)", line)
             assert code == (named[1] if named else "0"), f"{line}: exit code {code}\n{printed}{complaints}"
-            assert is_excerpt(shown, printed), f"{PAGE} shows another output of '{line}', which prints:\n{printed}"
+            check_output(page, line, shown, printed)
             print(f"{code}  {line}")
 
 
