@@ -20,6 +20,7 @@ INTRODUCTION = """\
 # Remedies for real incidents
 
 This page lists the most instructive remedies for each incident of the library. `docs/remedies.py` generates it, with one seed.
+To find remedies for your own system, [fix its design](fix-design.md).
 To see all remedies of a scenario, and how they are written, run:
 
 ```sh

@@ -84,7 +84,8 @@ constexpr auto kForeignFormats = std::to_array<ForeignFormat>({
      "export the traces from /api/v2/traces"},
     {"a list of spans from Datadog or a console exporter", "", "\"span_id\"", kViaCollector},
     {"a page of Prometheus metrics", "", "^# HELP |^# TYPE ",
-     "import the reply of /api/v1/query_range to a query for call rates, as in docs/import.md"},
+     "import the reply of /api/v1/query_range to a query for call rates, as in "
+     "docs/import-traces.md"},
     {"a Prometheus reply without labels for both ends of a call", "", "\"resultType\"",
      "group the query by (client, server) or by (source_workload, destination_workload)"},
     {"the token list of a Hyperlane warp route, without its owners and validators", "",

@@ -30,18 +30,35 @@ endforeach()
 set_tests_properties(${lesson_tests} PROPERTIES LABELS "e2e;apt-python" TIMEOUT 300 ENVIRONMENT "${lesson_environment}")
 
 # The commands of these pages work, and print what the pages show.
-foreach(page IN ITEMS README.md docs/first-design.md docs/first-game-day.md docs/concentration.md docs/outages.md docs/search.md
-                      agents/README.md docs/security.md
-                      docs/import.md docs/cloud.md docs/trust.md)
+set(pages_without_agents
+  caches calls cloud compare-designs concentration export failures findings first-design fix-design flaws gate-designs gate-rules
+  glossary import import-diagrams import-manifests import-traces import-units json large-designs objectives outages patch
+  pull-requests recipes report repository run search stories studio sweeps troubleshooting trust unknown write-faults year)
+list(TRANSFORM pages_without_agents REPLACE "(.+)" "docs/\\1.md")
+list(APPEND pages_without_agents README.md)
+foreach(page IN LISTS pages_without_agents ITEMS docs/first-game-day.md docs/certificates.md agents/README.md)
   add_test(NAME Docs.ShowWhatTheirCommandsPrint.${page}
     COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/page_test.py ${PROJECT_BINARY_DIR}/bin ${page})
   set_tests_properties(Docs.ShowWhatTheirCommandsPrint.${page} PROPERTIES
     LABELS "e2e;root" TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
-  if(page MATCHES "^docs/(first-design|concentration|outages|search|import|cloud|trust).md")  # these start no agent
+  if(page IN_LIST pages_without_agents)
     set_tests_properties(Docs.ShowWhatTheirCommandsPrint.${page} PROPERTIES LABELS e2e)
     chokepoint_share_runs(Docs.ShowWhatTheirCommandsPrint.${page})
   endif()
 endforeach()
+set_tests_properties(Docs.ShowWhatTheirCommandsPrint.docs/failures.md PROPERTIES LABELS long)  # reviews four large designs
+
+# Each of these pages uses the records of those before it.
+add_test(NAME Docs.ShowWhatGameDaysPrint
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/page_test.py ${PROJECT_BINARY_DIR}/bin
+          docs/gameday-faults.md docs/guards.md docs/gamedays.md docs/verdicts.md docs/calibration.md docs/gameday-setup.md)
+set_tests_properties(Docs.ShowWhatGameDaysPrint PROPERTIES
+  LABELS long TIMEOUT 600 SKIP_RETURN_CODE 77 PROCESSORS 4 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+
+add_test(NAME Docs.ListTheKeysAndFlawsOfTheSchema
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/schema_pages_test.py $<TARGET_FILE:chokepoint>)
+set_tests_properties(Docs.ListTheKeysAndFlawsOfTheSchema PROPERTIES LABELS e2e TIMEOUT 300)
+chokepoint_share_runs(Docs.ListTheKeysAndFlawsOfTheSchema)
 
 foreach(name IN ITEMS fix baseline changes comment entries kubernetes remote workflow)
   add_test(NAME SearchCommand.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/search_${name}_test.py)
