@@ -99,6 +99,7 @@ bool is_inside(const fs::path& path) {
 
 bool admits(const fs::path& path) {
   if (is_inside(path)) return true;
+  if (path.filename() == ".git") return false;  // each checkout lists it, and it is no gap
   if (std::error_code ignored; g_border != nullptr && fs::exists(path, ignored))
     g_border->refused_.insert(path);
   return false;

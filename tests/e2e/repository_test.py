@@ -88,6 +88,11 @@ class Repository(unittest.TestCase):
 
 
 class Choice(Repository):
+    def test_the_folder_of_git_is_no_gap(self):
+        self.write("main.tf", 'resource "aws_db_instance" "db" { engine = "postgres" }')
+        self.write(".git/HEAD", "ref: refs/heads/main")
+        self.assertNotIn(".git", self.command("search", ".") + self.said)
+
     def test_production_of_all_applications_with_what_they_share(self):
         for application in ("web", "api"):
             for environment, count in (("dev", 1), ("staging", 2), ("production", 3)):
