@@ -7,7 +7,7 @@
 #
 # These labels tell ./dev how to run a test, also one of add_test:
 #   system    needs root or servers; only ./dev test-system runs it
-#   long      a sweep over many seeds or scenarios; only ./dev test-long runs it
+#   long      computes for about 15 s or more, such as a sweep over many seeds or scenarios; only ./dev test-long runs it
 #   root      checks more as root; ./dev test and ./dev test-system run it. Files that can skip a test get it by themselves.
 #   apt-NAME  needs the packages of packages/apt/NAME.txt
 include(GoogleTest)
@@ -77,9 +77,15 @@ function(chokepoint_run_alone)
   set_discovered_property(RUN_SERIAL TRUE ${ARGN})
 endfunction()
 
-# chokepoint_long(Suite.Test ...): these tests of the calling folder get the label `long`.
+# chokepoint_long(Suite.Test ...): these tests of the calling folder get the label `long`. A call names either all
+# such tests of GoogleTest programs, or tests that add_test has added.
 function(chokepoint_long)
-  set_discovered_property(LABELS long ${ARGN})
+  if(TEST ${ARGV0})
+    set_property(TEST ${ARGN} APPEND PROPERTY LABELS long)
+    set_tests_properties(${ARGN} PROPERTIES PROCESSORS 3)
+  else()
+    set_discovered_property(LABELS long ${ARGN})
+  endif()
 endfunction()
 
 # chokepoint_share_runs(TEST ...): these tests of add_test search the same designs many times, so they use the cache of

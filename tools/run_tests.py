@@ -15,7 +15,7 @@ from xml.etree import ElementTree
 INSTALLER = Path(__file__).resolve().parent / "apt/install.sh"
 MAY_NOT_INSTALL = 77
 SLOWEST_SHOWN = 10
-LONG_REASON = "./dev test-long runs the long sweeps"
+LONG_REASON = "./dev test-long runs the long tests"
 # As in the test presets. cmake/ChokepointTest.cmake explains the eight jobs and the labels.
 CTEST = ["ctest", "--parallel", "8", "--output-on-failure", "--no-tests=error"]
 # ./dev installs helm and kustomize there. The shell extends the PATH that sudo or --user has set.

@@ -23,3 +23,7 @@ compatibility_test(ExitCodesRemain exit_codes_test)
 compatibility_test(ScriptsForVersion01Work scripts_0_1_test)
 compatibility_test(FilesOpenUnderAnyName file_names_test)
 set_property(TEST Compatibility.ReleasedInterfacesRemain Compatibility.ScriptsForVersion01Work APPEND PROPERTY LABELS apt-python)
+chokepoint_long(
+  Compatibility.OldFilesAreUpgraded Compatibility.FilesOfVersion03Open Compatibility.FilesOfVersion04Open
+  Compatibility.FilesOfReleasedVersion04Open Compatibility.FilesOfVersion05Open Compatibility.FindingsKeepTheirIds
+  Compatibility.ExitCodesRemain Compatibility.ScriptsForVersion01Work Compatibility.FilesOpenUnderAnyName)

@@ -321,3 +321,14 @@ chokepoint_share_runs(
   LibraryCommand.GivesScenariosByName Fix.CuresWhatRequestsDoToReplicas Import.SeesLostChecksAndTargets
   Import.ReviewsTerraformSource Import.WritesEjectionShardsAndBackoff Import.CountsGroupsWithTheirMinimum
   Import.ChoosesTheUnitsOfARepository Import.LeavesOutWhatIsNoPartOfTheSystem)
+
+chokepoint_long(
+  Findings.AreRepeatedByRunAndGameDays GrayFailures.AreTriedAndAnyZoneIsTheWorst Risk.IsNoMedian
+  Review.AgreesWithItselfAndItsRemedies Review.OfFilesKeepsItsLaws Review.NamesTheLinesThatCauseTheHarm
+  Review.ShowsTheOwnersLinesAndTestsPatches Review.SaysWhatRunReproduces Review.MissesNoFaultThatRunFails
+  Stories.CountVenuesAndTryEachRemedyOnEachDay Stories.ComeFromTheRuns Concentration.CountsWhatRunsShow
+  SearchCommand.comment SearchCommand.fix SearchCommand.baseline SearchCommand.changes SearchCommand.entries
+  LargeWork.fast_search LargeWork.limits LibraryCommand.GivesScenariosByName RecurringFaults.AreTestedBeforeObjectivesAreMet
+  GameDayReview.ConfirmsAnswersAndNamesTheNextGameDay GameDayPlan.PredictsWhatItInjects Export.HitsWhatWasPlanned
+  Import.StaysInsideTheCheckout Import.WritesEjectionShardsAndBackoff Import.ChoosesTheUnitsOfARepository
+  Python.InstallsOfflineAndRunsTheFifthLesson)
