@@ -65,7 +65,7 @@ def screen(program, path, *flags):
 
 def compare(program, path, counts, only_screens):
     got, wanted = screen(program, path), screen(program, path, "--exhaustive")
-    counts.update(designs=1, **{f"with {part}": bool(lines) for part, lines in wanted.items()})
+    counts.update(designs=1, **{f"with {part}": min(1, len(lines)) for part, lines in wanted.items()})
     if not only_screens and (fast := review(program, path)):
         counts.update(abridged=fast.get("is_abridged", False))
         got |= answers(fast)
