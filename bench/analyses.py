@@ -23,7 +23,7 @@ from table import publish
 
 ROOT = Path(__file__).resolve().parent.parent
 Row = tuple[str, str]
-SIZES, SMALL_SIZES = (30, 100, 1000), (10, 11, 12)
+SIZES, SMALL_SIZES = (30, 100, 1000), (30, 30, 30)
 
 # Of the system with 100 components.
 CHANGES = {
@@ -112,9 +112,10 @@ def workloads(program: Path, folder: str, is_small: bool) -> Iterator[tuple[str,
         yield f"`search`, {len(systems)} real systems", [["search", str(one)] for one in systems]
         yield "- their gates", [["search", with_new_image(one, folder), "--baseline", str(one)] for one in systems]
     few, some, many = SMALL_SIZES if is_small else SIZES
-    for size in (few, some, many):
+    for size in sorted({few, some, many}):
         yield f"`run`, {size:,} components", [["run", write_system(folder, size), "--fault", "zone-lost", "--json"]]
-    yield f"`report`, {few} components", [["report", write_system(folder, few), "--out", f"{folder}/report.html"]]
+    title, design = ("`first`", "first") if is_small else (f"{few} components", write_system(folder, few))
+    yield f"`report`, {title}", [["report", design, "--out", f"{folder}/report.html"]]
     yield f"`search`, {some} components", [["search", write_system(folder, some)]]
     if not is_small:
         yield "- 10,000 requests/s", [["search", write_system(folder, some, 10_000)]]

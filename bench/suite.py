@@ -36,8 +36,9 @@ def whole_commands(options: argparse.Namespace) -> list[Command]:
     earlier = build_commit(options.beside)
     if earlier is None:
         print(f"The checkout lacks commit {options.beside}, so nothing is measured beside it.", file=sys.stderr)
+    beside: Command = ["--beside", earlier] if earlier else []
     return [
-        ["analyses.py", "--build", dev, *(["--beside", earlier] if earlier else []), *repeated],
+        ["analyses.py", "--build", dev, *beside, *repeated],
         ["cut_sets.py", "--build", release, *repeated],
         ["trust.py", "--build", release, *repeated],
         ["gate.py", "--build", release, *write],
@@ -52,7 +53,7 @@ def small_commands() -> list[Command]:
     once: Command = ["--build", DEV, "--small", "--runs", "1"]
     imports: Command = [program, "--sizes", "20", "200", "--runs", "1"]
     commands: list[Command] = [
-        ["analyses.py", *once, "--beside", program],
+        ["analyses.py", *once],
         ["cut_sets.py", *once],
         ["trust.py", *once],
         ["gate.py", "--build", DEV, "--small"],

@@ -170,7 +170,7 @@ void judge_with_other_seeds(const OutcomeJudge& judge, v1::RunRecord& first,
     return;
   }
   judge_each(std::span(runs).subspan(1), options,
-             [&](std::size_t /*index*/) -> const OutcomeJudge& { return judge; });
+             [same = &judge](std::size_t /*index*/) -> const OutcomeJudge& { return *same; });
   const std::optional<v1::Risk> risk = risk_of(runs);
   if (!risk) return;
   const v1::RunRecord& bad = runs[risk->seed() - first.seed()];
