@@ -75,6 +75,7 @@ def measure(program: Path, state: Path) -> tuple[float, float]:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument('program', type=Path)
+    parser.add_argument('--no-goal', action='store_true', help='no figure decides the exit code')
     parser.add_argument('--sizes', type=int, nargs=2, default=[1000, 10000], help='numbers of resources')
     parser.add_argument('--runs', type=int, default=3, help='the fastest counts (3)')
     arguments = parser.parse_args()
@@ -88,7 +89,7 @@ def main() -> int:
             results.append((seconds, megabytes))
     growth = results[1][0] / results[0][0]
     print(f'{growth:.1f} times the processor time')
-    return int(growth > 1.2 * arguments.sizes[1] / arguments.sizes[0] or results[1][1] >= 1000)
+    return 0 if arguments.no_goal else int(growth > 1.2 * arguments.sizes[1] / arguments.sizes[0] or results[1][1] >= 1000)
 
 
 if __name__ == '__main__':

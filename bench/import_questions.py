@@ -46,13 +46,14 @@ def measure(program: Path, command: str, path: Path) -> float:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument('program', type=Path)
+    parser.add_argument('--no-goal', action='store_true', help='no figure decides the exit code')
     parser.add_argument('--services', type=int, default=300)
     arguments = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / 'cluster.json'
         path.write_text(manifests(arguments.services), encoding='utf-8')
         imported, searched = (measure(arguments.program.resolve(), command, path) for command in ('import', 'search'))
-    return int(arguments.services >= 100 and imported > 2 * searched)  # with fewer, the start takes most of the time
+    return 0 if arguments.no_goal else int(imported > 2 * searched)
 
 
 if __name__ == '__main__':

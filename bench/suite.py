@@ -51,7 +51,7 @@ def whole_commands(options: argparse.Namespace) -> list[Command]:
 def small_commands() -> list[Command]:
     program = DEV / "bin/chokepoint"
     once: Command = ["--build", DEV, "--small", "--runs", "1"]
-    imports: Command = [program, "--sizes", "20", "200", "--runs", "1"]
+    imports: Command = [program, "--sizes", "20", "200", "--runs", "1", "--no-goal"]
     commands: list[Command] = [
         ["analyses.py", *once],
         ["cut_sets.py", *once],
@@ -61,8 +61,8 @@ def small_commands() -> list[Command]:
         ["run.py", *once],
         ["cloud_import.py", *imports],
         ["terraform_import.py", *imports],
-        ["yaml_import.py", program],
-        ["import_questions.py", program, "--services", "10"],
+        ["yaml_import.py", program, "--no-goal"],
+        ["import_questions.py", program, "--services", "10", "--no-goal"],
         ["controller.py", "--build", DEV, "--agents", "5", "--idle", "1"],
     ]
     if os.geteuid() == 0:

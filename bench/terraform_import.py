@@ -102,6 +102,7 @@ def write_root(root: Path, size: int) -> None:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument('program', type=Path)
+    parser.add_argument('--no-goal', action='store_true', help='no figure decides the exit code')
     parser.add_argument('--sizes', type=int, nargs=2, default=[1000, 10000], help='numbers of resources')
     parser.add_argument('--runs', type=int, default=3, help='the fastest counts (3)')
     arguments = parser.parse_args()
@@ -114,7 +115,7 @@ def main() -> int:
             times.append(seconds)
     growth = times[1] / times[0]
     print(f'{growth:.1f} times the processor time')
-    return int(times[0] > 2 or growth > 1.2 * arguments.sizes[1] / arguments.sizes[0])
+    return 0 if arguments.no_goal else int(times[0] > 2 or growth > 1.2 * arguments.sizes[1] / arguments.sizes[0])
 
 
 if __name__ == '__main__':

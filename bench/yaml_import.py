@@ -70,7 +70,9 @@ def as_compose(services: int) -> str:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument('program', type=Path)
-    program = parser.parse_args().program.resolve()
+    parser.add_argument('--no-goal', action='store_true', help='no figure decides the exit code')
+    arguments = parser.parse_args()
+    program = arguments.program.resolve()
     peak = 0.0
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / 'cluster.yaml'
@@ -81,7 +83,7 @@ def main() -> int:
             seconds, megabytes = measure(program, path)
             print(f'{form.__name__:12} {len(text) / 1e6:4.1f} MB: {seconds:5.2f} s, {megabytes:4.0f} MB')
             peak = max(peak, megabytes)
-    return int(peak > 112)
+    return 0 if arguments.no_goal else int(peak > 112)
 
 
 if __name__ == '__main__':

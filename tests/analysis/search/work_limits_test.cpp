@@ -33,7 +33,7 @@ users: {people: {rate: 5/s, uses: buy}}
 )";
 
 v1::SearchReport review(const std::string& text, double work_of_step,
-                        std::shared_ptr<RunMemory> memory = std::make_shared<RunMemory>()) {
+                        const std::shared_ptr<RunMemory>& memory = std::make_shared<RunMemory>()) {
   const DesignLoader loader = [&](const std::vector<std::string>& changes) -> Result<v1::Scenario> {
     LoadResult loaded = load_scenario_text(text, "test.yaml", {.overrides = changes});
     if (!loaded.errors.empty()) return loaded.errors.front();
