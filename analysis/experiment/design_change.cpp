@@ -127,16 +127,9 @@ v1::Scenario as_simulated(v1::Scenario design) {
   return design;
 }
 
-ComparedDesign::ComparedDesign(v1::Scenario simulated) : design(std::move(simulated)) {
-  // The components step aside, so that the design is not copied.
-  google::protobuf::Map<std::string, v1::Component> specs;
-  specs.swap(*design.mutable_components());
-  for (const auto& [name, spec] : specs) {
-    components[name] = canonical_bytes(spec);
-    (*design.mutable_components())[name];
-  }
-  frame = canonical_bytes(design);
-  specs.swap(*design.mutable_components());
+ComparedDesign::ComparedDesign(v1::Scenario simulated)
+    : design(std::move(simulated)), frame(bytes_without_components(design)) {
+  for (const auto& [name, spec] : design.components()) components[name] = canonical_bytes(spec);
 }
 
 DesignChange::DesignChange(const ComparedDesign& from, const ComparedDesign& to)
