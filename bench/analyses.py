@@ -138,13 +138,13 @@ def costs_of(programs: list[Path], commands: list[list[str]], runs: int) -> list
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--build", type=Path, default=ROOT / "build/dev")
-    parser.add_argument("--beside", type=Path, metavar="PROGRAM", help="an earlier version to compare with")
+    parser.add_argument("--baseline", type=Path, metavar="PROGRAM", help="an earlier version to compare with")
     parser.add_argument("--runs", type=int, default=1, help="each takes about ten minutes")
     parser.add_argument("--small", action="store_true", help="only show that it works")
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
     program = options.build / "bin/chokepoint"
-    programs = [program, options.beside] if options.beside else [program]
+    programs = [program, options.baseline] if options.baseline else [program]
     with tempfile.TemporaryDirectory() as folder:
         rows = []
         for title, commands in workloads(program, folder, options.small):

@@ -33,12 +33,12 @@ def whole_commands(options: argparse.Namespace) -> list[Command]:
     write = ["--write"] if options.write else []
     repeated = [*write, "--runs", str(options.runs)] if options.runs else write
     dev, release = options.build or DEV, options.build or RELEASE
-    earlier = build_commit(options.beside)
+    earlier = build_commit(options.baseline)
     if earlier is None:
-        print(f"The checkout lacks commit {options.beside}, so nothing is measured beside it.", file=sys.stderr)
-    beside: Command = ["--beside", earlier] if earlier else []
+        print(f"The checkout lacks commit {options.baseline}, so the results have no baseline.", file=sys.stderr)
+    baseline: Command = ["--baseline", earlier] if earlier else []
     return [
-        ["analyses.py", "--build", dev, *beside, *repeated],
+        ["analyses.py", "--build", dev, *baseline, *repeated],
         ["cut_sets.py", "--build", release, *repeated],
         ["trust.py", "--build", release, *repeated],
         ["gate.py", "--build", release, *write],
@@ -79,7 +79,7 @@ def main() -> int:
     mode.add_argument("--small", action="store_true", help="only show that each benchmark works")
     parser.add_argument("--build", type=Path, help="measure the programs of this build folder")
     parser.add_argument("--runs", type=int, help="of each measurement")
-    parser.add_argument("--beside", default=LAST_RELEASE, metavar="COMMIT", help=f"to compare with ({LAST_RELEASE})")
+    parser.add_argument("--baseline", default=LAST_RELEASE, metavar="COMMIT", help=f"to compare with ({LAST_RELEASE})")
     options = parser.parse_args()
     if options.write and (unset := [name for name in REAL_INPUTS if name not in os.environ]):
         parser.error(f"the tables would lose their rows on real files; set {', '.join(unset)} (docs/PERFORMANCE.md)")
