@@ -1,5 +1,5 @@
 # The judge reads records and starts no run. Game days use it too, so it must not link the simulator.
-chokepoint_layer(judge BUSY PUBLIC chokepoint::zones PRIVATE fmt::fmt FOLDERS chains findings judge places)
+chokepoint_layer(judge BUSY PUBLIC chokepoint::zones PRIVATE fmt::fmt FOLDERS judge record)
 get_target_property(judge_sources chokepoint_judge SOURCES)
 
 # Questions that take many runs: search, year and sweeps.

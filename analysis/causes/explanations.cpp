@@ -11,15 +11,15 @@
 #include "analysis/causes/line_trials.h"
 #include "analysis/causes/reasons.h"
 #include "analysis/causes/suspects.h"
+#include "analysis/fix/finding_fixes.h"
 #include "analysis/judge/harm.h"
 #include "analysis/outcomes/design_view.h"
-#include "analysis/remedies/finding_fixes.h"
 #include "analysis/review/identity.h"
 #include "analysis/review/listing.h"
-#include "analysis/review/overview.h"
 #include "analysis/search/unfinished.h"
 #include "analysis/words/finding_words.h"
 #include "analysis/words/outcome_words.h"
+#include "analysis/words/overview.h"
 
 namespace chokepoint::sim {
 namespace {

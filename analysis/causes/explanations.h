@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "analysis/remedies/move_trials.h"
+#include "analysis/fix/move_trials.h"
 #include "analysis/search/search.h"
 #include "base/result.h"
 #include "chokepoint/v1/scenario.pb.h"

@@ -8,8 +8,8 @@
 #include <string>
 #include <utility>
 
+#include "analysis/design/symptoms.h"
 #include "analysis/judge/harm.h"
-#include "analysis/remedies/symptoms.h"
 
 namespace chokepoint::sim {
 namespace {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "analysis/causes/suspects.h"
-#include "analysis/remedies/move_trials.h"
+#include "analysis/fix/move_trials.h"
 #include "base/result.h"
 #include "chokepoint/v1/search.pb.h"
 

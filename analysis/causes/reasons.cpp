@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
-#include "analysis/remedies/design_edit.h"
-#include "analysis/remedies/symptoms.h"
+#include "analysis/design/design_edit.h"
+#include "analysis/design/symptoms.h"
 #include "analysis/words/cause_words.h"
 #include "analysis/words/outcome_words.h"
 #include "scenarios/loader/rules.h"

@@ -9,10 +9,10 @@
 #include <string_view>
 #include <utility>
 
-#include "analysis/chains/relations.h"
+#include "analysis/design/stated_copies.h"
+#include "analysis/design/symptoms.h"
 #include "analysis/failures/failures.h"
-#include "analysis/remedies/symptoms.h"
-#include "analysis/sources/stated_copies.h"
+#include "analysis/record/relations.h"
 #include "base/sorted.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/value_paths.h"

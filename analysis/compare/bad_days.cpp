@@ -7,8 +7,8 @@
 #include <cstddef>
 #include <utility>
 
-#include "analysis/compare/plain_words.h"
 #include "analysis/compare/remarks.h"
+#include "analysis/record/plain_words.h"
 #include "base/sorted.h"
 #include "scenarios/model/incident.h"
 #include "scenarios/model/wording.h"

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "analysis/findings/no_fault.h"
+#include "analysis/record/no_fault.h"
 
 namespace chokepoint::stories {
 namespace {

@@ -11,10 +11,10 @@
 #include <string_view>
 #include <utility>
 
-#include "analysis/chains/recorded.h"
-#include "analysis/compare/plain_words.h"
-#include "analysis/findings/census.h"
-#include "analysis/findings/reading.h"
+#include "analysis/record/census.h"
+#include "analysis/record/plain_words.h"
+#include "analysis/record/reading.h"
+#include "analysis/record/recorded.h"
 #include "base/sorted.h"
 
 namespace chokepoint::stories {

@@ -13,9 +13,9 @@
 #include <tuple>
 #include <utility>
 
-#include "analysis/findings/impact.h"
-#include "analysis/findings/sentence.h"
 #include "analysis/judge/judgement.h"
+#include "analysis/record/impact.h"
+#include "analysis/record/sentence.h"
 #include "scenarios/model/price.h"
 #include "scenarios/model/user_share.h"
 

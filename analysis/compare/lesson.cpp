@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "analysis/compare/course.h"
-#include "analysis/compare/plain_words.h"
 #include "analysis/compare/remarks.h"
+#include "analysis/record/plain_words.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/model/wording.h"
 

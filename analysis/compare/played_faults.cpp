@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/findings/findings.h"
 #include "analysis/judge/harm.h"
-#include "analysis/outcomes/judged_runs.h"
+#include "analysis/record/findings.h"
+#include "analysis/run/judged_runs.h"
 #include "scenarios/model/user_share.h"
 
 namespace chokepoint::sim {

@@ -12,9 +12,9 @@
 
 #include "analysis/compare/conclusion.h"
 #include "analysis/compare/course.h"
-#include "analysis/compare/plain_words.h"
 #include "analysis/compare/yardstick.h"
-#include "analysis/findings/reading.h"
+#include "analysis/record/plain_words.h"
+#include "analysis/record/reading.h"
 #include "scenarios/model/design_name.h"
 #include "scenarios/model/price.h"
 

@@ -4,8 +4,8 @@
 #include <tuple>
 #include <vector>
 
-#include "analysis/findings/findings.h"
 #include "analysis/judge/judgement.h"
+#include "analysis/record/findings.h"
 #include "sim/places/open_targets.h"
 #include "sim/run.h"
 

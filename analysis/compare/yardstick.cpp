@@ -5,11 +5,11 @@
 #include <cmath>
 #include <cstddef>
 
-#include "analysis/compare/plain_words.h"
-#include "analysis/findings/findings.h"
-#include "analysis/findings/impact.h"
-#include "analysis/findings/reading.h"
-#include "analysis/findings/sentence.h"
+#include "analysis/record/findings.h"
+#include "analysis/record/impact.h"
+#include "analysis/record/plain_words.h"
+#include "analysis/record/reading.h"
+#include "analysis/record/sentence.h"
 #include "scenarios/model/user_share.h"
 
 namespace chokepoint::stories {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "analysis/compare/designs.h"
-#include "analysis/findings/census.h"
+#include "analysis/record/census.h"
 #include "chokepoint/v1/findings.pb.h"
 #include "chokepoint/v1/rule.pb.h"
 

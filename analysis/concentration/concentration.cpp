@@ -12,10 +12,10 @@
 
 #include "analysis/concentration/providers.h"
 #include "analysis/concentration/systems.h"
-#include "analysis/findings/census.h"
 #include "analysis/outcomes/outcome_judge.h"
+#include "analysis/record/census.h"
 #include "analysis/repeat/named_failures.h"
-#include "analysis/search/trials.h"
+#include "analysis/trials/trials.h"
 #include "analysis/words/concentration_words.h"
 #include "base/shell.h"
 #include "base/sorted.h"

@@ -4,10 +4,10 @@
 #include <iterator>
 #include <utility>
 
-#include "analysis/chains/relations.h"
 #include "analysis/concentration/providers.h"
 #include "analysis/failures/vendors.h"
-#include "analysis/judge/thresholds.h"
+#include "analysis/record/relations.h"
+#include "analysis/record/thresholds.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/places.h"
 

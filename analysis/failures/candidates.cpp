@@ -5,7 +5,7 @@
 #include <set>
 
 #include "analysis/experiment/experiment.h"
-#include "analysis/trust/control_graph.h"
+#include "analysis/failures/control_graph.h"
 #include "base/sorted.h"
 #include "scenarios/model/any_target.h"
 #include "scenarios/model/example_fault.h"

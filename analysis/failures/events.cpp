@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "analysis/failures/redundancy.h"
-#include "analysis/places/zones.h"
+#include "analysis/record/zones.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/replicas.h"
 #include "sim/random/stream.h"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "analysis/failures/kinds.h"
-#include "analysis/judge/thresholds.h"
+#include "analysis/record/thresholds.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "chokepoint/v1/search.pb.h"
 #include "scenarios/model/places.h"

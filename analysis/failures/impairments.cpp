@@ -4,9 +4,9 @@
 #include <set>
 #include <utility>
 
+#include "analysis/failures/control_graph.h"
 #include "analysis/failures/gray_failures.h"
 #include "analysis/failures/slowdowns.h"
-#include "analysis/trust/control_graph.h"
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "analysis/judge/thresholds.h"
+#include "analysis/record/thresholds.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/places.h"

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "analysis/judge/thresholds.h"
+#include "analysis/record/thresholds.h"
 #include "chokepoint/v1/search.pb.h"
 
 namespace chokepoint::sim {

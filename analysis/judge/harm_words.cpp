@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <cmath>
 
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/risk.h"
+#include "analysis/record/reading.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/user_share.h"
 

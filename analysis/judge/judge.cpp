@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <string_view>
 
-#include "analysis/findings/findings.h"
-#include "analysis/findings/statements.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/loss.h"
 #include "analysis/judge/open_points.h"
 #include "analysis/judge/planned_work.h"
 #include "analysis/judge/risk.h"
 #include "analysis/judge/time_spans.h"
+#include "analysis/record/findings.h"
+#include "analysis/record/statements.h"
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/objectives.h"

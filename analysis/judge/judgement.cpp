@@ -9,11 +9,11 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/findings/findings.h"
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/loss.h"
 #include "analysis/judge/planned_work.h"
+#include "analysis/record/findings.h"
+#include "analysis/record/reading.h"
 #include "base/sorted.h"
 #include "scenarios/model/objectives.h"
 #include "scenarios/model/readable.h"

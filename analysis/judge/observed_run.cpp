@@ -6,10 +6,10 @@
 #include <cctype>
 #include <string_view>
 
-#include "analysis/findings/statements.h"
 #include "analysis/judge/judge.h"
 #include "analysis/judge/judgement.h"
-#include "analysis/judge/thresholds.h"
+#include "analysis/record/statements.h"
+#include "analysis/record/thresholds.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "scenarios/model/objectives.h"
 

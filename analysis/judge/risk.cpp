@@ -11,7 +11,7 @@
 #include <tuple>
 #include <vector>
 
-#include "analysis/judge/thresholds.h"
+#include "analysis/record/thresholds.h"
 
 namespace chokepoint::sim {
 namespace {

@@ -6,7 +6,7 @@
 #include <span>
 #include <string_view>
 
-#include "analysis/judge/thresholds.h"
+#include "analysis/record/thresholds.h"
 
 namespace chokepoint::sim {
 namespace {

@@ -10,8 +10,8 @@
 #include <set>
 #include <utility>
 
-#include "analysis/findings/reading.h"
 #include "analysis/outages/catalog.h"
+#include "analysis/record/reading.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/replicas.h"

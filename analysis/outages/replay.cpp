@@ -9,16 +9,16 @@
 #include <utility>
 
 #include "analysis/experiment/experiment.h"
-#include "analysis/findings/findings.h"
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/judge.h"
 #include "analysis/judge/judgement.h"
 #include "analysis/outages/catalog.h"
 #include "analysis/outages/exposure.h"
 #include "analysis/outages/outage_job.h"
-#include "analysis/outcomes/run_outcome.h"
-#include "analysis/ranges/run_ends.h"
+#include "analysis/record/findings.h"
+#include "analysis/record/reading.h"
+#include "analysis/run/run_ends.h"
+#include "analysis/run/run_outcome.h"
 #include "analysis/words/doubt_words.h"
 
 namespace chokepoint::sim {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/places/zones.h"
+#include "analysis/record/zones.h"
 #include "chokepoint/v1/scenario.pb.h"
 
 namespace chokepoint::sim {

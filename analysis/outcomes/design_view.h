@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "analysis/chains/relations.h"
+#include "analysis/design/stakes.h"
 #include "analysis/failures/dependencies.h"
 #include "analysis/failures/failures.h"
 #include "analysis/judge/judge.h"
 #include "analysis/judge/loss.h"
-#include "analysis/sources/stakes.h"
+#include "analysis/record/relations.h"
 #include "chokepoint/v1/scenario.pb.h"
 
 namespace chokepoint::sim {

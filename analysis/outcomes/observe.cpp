@@ -6,9 +6,9 @@
 #include <set>
 #include <utility>
 
-#include "analysis/chains/recorded.h"
-#include "analysis/findings/statements.h"
 #include "analysis/judge/risk.h"
+#include "analysis/record/recorded.h"
+#include "analysis/record/statements.h"
 #include "scenarios/model/pilot_light.h"
 #include "sim/results/shard_outages.h"
 

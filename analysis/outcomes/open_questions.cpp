@@ -28,7 +28,7 @@
 #include "analysis/judge/open_points.h"
 #include "analysis/outcomes/destroyed_data.h"
 #include "analysis/outcomes/gray_flaws.h"
-#include "analysis/places/zones.h"
+#include "analysis/record/zones.h"
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"

@@ -5,11 +5,11 @@
 #include <optional>
 #include <utility>
 
+#include "analysis/design/expected_load.h"
+#include "analysis/design/symptoms.h"
 #include "analysis/judge/open_points.h"
 #include "analysis/ranges/bisection.h"
 #include "analysis/ranges/guesses.h"
-#include "analysis/remedies/expected_load.h"
-#include "analysis/remedies/symptoms.h"
 #include "base/sorted.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/model/shards.h"

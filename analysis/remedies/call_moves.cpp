@@ -7,9 +7,9 @@
 #include <map>
 #include <vector>
 
+#include "analysis/design/expected_load.h"
 #include "analysis/failures/vendors.h"
 #include "analysis/judge/harm.h"
-#include "analysis/remedies/expected_load.h"
 #include "analysis/remedies/move.h"
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"

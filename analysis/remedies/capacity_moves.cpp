@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "analysis/design/expected_load.h"
 #include "analysis/failures/vendors.h"
-#include "analysis/remedies/expected_load.h"
 #include "analysis/remedies/move.h"
 #include "scenarios/model/quantity.h"
 

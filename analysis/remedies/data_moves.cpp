@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "analysis/failures/data_stores.h"
-#include "analysis/findings/reading.h"
+#include "analysis/record/reading.h"
 #include "analysis/remedies/move.h"
 #include "scenarios/model/needs.h"
 

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <vector>
 
+#include "analysis/design/expected_load.h"
 #include "analysis/failures/redundancy.h"
-#include "analysis/findings/reading.h"
-#include "analysis/remedies/expected_load.h"
+#include "analysis/record/reading.h"
 #include "analysis/remedies/move.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/shards.h"

@@ -5,10 +5,10 @@
 #include <optional>
 #include <string>
 
-#include "analysis/remedies/design_edit.h"
-#include "analysis/remedies/distance.h"
+#include "analysis/design/design_edit.h"
+#include "analysis/design/distance.h"
+#include "analysis/design/symptoms.h"
 #include "analysis/remedies/source_words.h"
-#include "analysis/remedies/symptoms.h"
 #include "chokepoint/v1/scenario.pb.h"
 
 namespace chokepoint::sim {

@@ -5,15 +5,15 @@
 #include <set>
 #include <vector>
 
+#include "analysis/design/distance.h"
+#include "analysis/design/expected_load.h"
+#include "analysis/design/place_choice.h"
 #include "analysis/failures/failures.h"
 #include "analysis/failures/redundancy.h"
-#include "analysis/findings/reading.h"
-#include "analysis/judge/thresholds.h"
-#include "analysis/places/zones.h"
-#include "analysis/remedies/distance.h"
-#include "analysis/remedies/expected_load.h"
+#include "analysis/record/reading.h"
+#include "analysis/record/thresholds.h"
+#include "analysis/record/zones.h"
 #include "analysis/remedies/move.h"
-#include "analysis/remedies/place_choice.h"
 #include "analysis/words/remedy_words.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"

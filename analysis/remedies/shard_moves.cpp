@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "analysis/remedies/expected_load.h"
+#include "analysis/design/expected_load.h"
 #include "analysis/remedies/move.h"
 #include "scenarios/model/pilot_light.h"
 #include "scenarios/model/shards.h"

@@ -6,10 +6,10 @@
 #include <string>
 
 #include "analysis/failures/redundancy.h"
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
+#include "analysis/record/reading.h"
 #include "analysis/remedies/move.h"
-#include "analysis/trust/thefts.h"
+#include "analysis/thefts/thefts.h"
 
 namespace chokepoint::sim::move_rules {
 namespace {

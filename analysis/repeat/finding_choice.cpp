@@ -10,7 +10,7 @@
 #include <set>
 #include <utility>
 
-#include "analysis/baseline/failure_sets.h"
+#include "analysis/failures/failure_sets.h"
 #include "analysis/review/identity.h"
 #include "analysis/review/listing.h"
 #include "analysis/search/focus.h"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "analysis/failures/failures.h"
-#include "analysis/remedies/move_trials.h"
+#include "analysis/fix/move_trials.h"
 #include "analysis/repeat/finding_choice.h"
 #include "analysis/search/search.h"
 #include "base/result.h"

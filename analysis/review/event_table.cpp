@@ -8,7 +8,7 @@
 #include "analysis/failures/events.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/open_points.h"
-#include "analysis/places/zones.h"
+#include "analysis/record/zones.h"
 #include "base/sorted.h"
 #include "scenarios/model/origins.h"
 #include "scenarios/model/user_share.h"

@@ -9,8 +9,8 @@
 #include "analysis/outcomes/outcome_judge.h"
 #include "analysis/review/exposure.h"
 #include "analysis/review/review.h"
-#include "analysis/search/breaking_load.h"
-#include "analysis/search/failure_space.h"
+#include "analysis/trials/breaking_load.h"
+#include "analysis/trials/failure_space.h"
 #include "chokepoint/v1/search.pb.h"
 
 namespace chokepoint::sim {

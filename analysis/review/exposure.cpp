@@ -18,7 +18,7 @@
 #include "analysis/failures/vendors.h"
 #include "analysis/judge/harm.h"
 #include "analysis/outcomes/gray_flaws.h"
-#include "analysis/places/zones.h"
+#include "analysis/record/zones.h"
 #include "scenarios/model/origins.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/model/scheduling.h"

@@ -9,7 +9,7 @@
 #include "analysis/outcomes/design_view.h"
 #include "analysis/outcomes/outcome.h"
 #include "analysis/review/identity.h"
-#include "analysis/search/failure_space.h"
+#include "analysis/trials/failure_space.h"
 
 namespace chokepoint::sim {
 

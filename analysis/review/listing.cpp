@@ -10,8 +10,8 @@
 #include <string_view>
 
 #include "analysis/failures/failures.h"
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
+#include "analysis/record/reading.h"
 #include "analysis/review/identity.h"
 #include "analysis/search/focus.h"
 

@@ -5,7 +5,7 @@
 
 #include "analysis/review/exposure.h"
 #include "analysis/review/identity.h"
-#include "analysis/search/failure_space.h"
+#include "analysis/trials/failure_space.h"
 #include "chokepoint/v1/search.pb.h"
 
 namespace chokepoint::sim {

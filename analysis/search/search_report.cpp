@@ -5,17 +5,17 @@
 #include <string>
 #include <utility>
 
+#include "analysis/design/stated_copies.h"
 #include "analysis/experiment/experiment.h"
 #include "analysis/failures/events.h"
 #include "analysis/judge/harm.h"
 #include "analysis/ranges/conditions.h"
 #include "analysis/remedies/remedies.h"
-#include "analysis/review/overview.h"
 #include "analysis/review/row_conditions.h"
-#include "analysis/search/calm.h"
-#include "analysis/sources/stated_copies.h"
+#include "analysis/trials/calm.h"
 #include "analysis/words/condition_words.h"
 #include "analysis/words/finding_words.h"
+#include "analysis/words/overview.h"
 #include "analysis/words/part_words.h"
 #include "analysis/words/row_words.h"
 #include "analysis/words/titles.h"

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "analysis/judge/loss.h"
-#include "analysis/search/calm.h"
-#include "analysis/search/trials.h"
+#include "analysis/trials/calm.h"
+#include "analysis/trials/trials.h"
 #include "analysis/words/finding_words.h"
 
 namespace chokepoint::sim {

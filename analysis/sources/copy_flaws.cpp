@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "analysis/design/stated_copies.h"
 #include "analysis/failures/redundancy.h"
-#include "analysis/sources/stated_copies.h"
 #include "scenarios/model/health_checks.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/scheduling.h"

@@ -4,11 +4,11 @@
 #include <map>
 #include <utility>
 
-#include "analysis/baseline/protections.h"
+#include "analysis/design/protections.h"
+#include "analysis/design/stated_copies.h"
 #include "analysis/remedies/move.h"
 #include "analysis/sources/copy_flaws.h"
 #include "analysis/sources/part_names.h"
-#include "analysis/sources/stated_copies.h"
 #include "analysis/sources/weak_parts.h"
 #include "base/sorted.h"
 

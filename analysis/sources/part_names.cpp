@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/sources/stated_copies.h"
+#include "analysis/design/stated_copies.h"
 #include "base/sorted.h"
 #include "scenarios/model/origins.h"
 #include "scenarios/model/products.h"

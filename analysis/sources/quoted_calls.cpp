@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "analysis/sources/stated_copies.h"
+#include "analysis/design/stated_copies.h"
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/origins.h"

@@ -8,12 +8,12 @@
 #include <tuple>
 #include <utility>
 
+#include "analysis/design/stakes.h"
+#include "analysis/design/stated_copies.h"
 #include "analysis/failures/redundancy.h"
 #include "analysis/sources/copy_flaws.h"
 #include "analysis/sources/part_names.h"
 #include "analysis/sources/quoted_calls.h"
-#include "analysis/sources/stakes.h"
-#include "analysis/sources/stated_copies.h"
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/origins.h"

@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/findings/no_fault.h"
 #include "analysis/judge/judgement.h"
-#include "analysis/outcomes/judged_runs.h"
-#include "analysis/outcomes/run_outcome.h"
+#include "analysis/record/no_fault.h"
+#include "analysis/run/judged_runs.h"
+#include "analysis/run/run_outcome.h"
 #include "base/assert.h"
 #include "scenarios/loader/sweep_points.h"
 #include "sim/in_children.h"

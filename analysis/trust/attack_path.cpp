@@ -9,7 +9,7 @@
 #include <set>
 #include <utility>
 
-#include "analysis/findings/reading.h"
+#include "analysis/record/reading.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/replicas.h"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/trust/control_graph.h"
+#include "analysis/failures/control_graph.h"
 #include "analysis/trust/counts.h"
 
 namespace chokepoint::sim {

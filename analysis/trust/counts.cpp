@@ -10,8 +10,8 @@
 #include <tuple>
 #include <utility>
 
+#include "analysis/failures/control_graph.h"
 #include "analysis/trust/attack_path.h"
-#include "analysis/trust/control_graph.h"
 #include "analysis/trust/fewest_variables.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/signers.h"

@@ -11,7 +11,7 @@
 #include <functional>
 #include <vector>
 
-#include "analysis/trust/threshold_formula.h"
+#include "analysis/failures/threshold_formula.h"
 
 namespace chokepoint::sim {
 

@@ -8,11 +8,11 @@
 #include <string_view>
 #include <utility>
 
-#include "analysis/chains/relations.h"
 #include "analysis/failures/events.h"
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/open_points.h"
+#include "analysis/record/reading.h"
+#include "analysis/record/relations.h"
 #include "analysis/words/titles.h"
 #include "scenarios/loader/stated_ranges.h"
 #include "scenarios/model/readable.h"

@@ -7,7 +7,7 @@
 #include <span>
 #include <utility>
 
-#include "analysis/findings/reading.h"
+#include "analysis/record/reading.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/stated_ranges.h"
 #include "scenarios/loader/value_paths.h"

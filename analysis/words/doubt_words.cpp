@@ -4,10 +4,10 @@
 
 #include <vector>
 
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/risk.h"
-#include "analysis/places/zones.h"
+#include "analysis/record/reading.h"
+#include "analysis/record/zones.h"
 #include "analysis/words/condition_words.h"
 #include "analysis/words/titles.h"
 #include "scenarios/model/scheduling.h"

@@ -8,10 +8,10 @@
 #include <cstddef>
 #include <vector>
 
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/risk.h"
-#include "analysis/stored/stored_words.h"
+#include "analysis/record/reading.h"
+#include "analysis/record/stored_words.h"
 #include "analysis/words/cause_words.h"
 #include "analysis/words/doubt_words.h"
 #include "analysis/words/outcome_words.h"

@@ -13,11 +13,11 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/compare/plain_words.h"
-#include "analysis/findings/census.h"
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
-#include "analysis/judge/thresholds.h"
+#include "analysis/record/census.h"
+#include "analysis/record/plain_words.h"
+#include "analysis/record/reading.h"
+#include "analysis/record/thresholds.h"
 #include "analysis/words/titles.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/replicas.h"

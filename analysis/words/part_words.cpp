@@ -8,13 +8,13 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/design/stated_copies.h"
 #include "analysis/failures/redundancy.h"
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
+#include "analysis/record/reading.h"
 #include "analysis/remedies/move.h"
 #include "analysis/remedies/source_words.h"
 #include "analysis/sources/part_names.h"
-#include "analysis/sources/stated_copies.h"
 #include "analysis/sources/weak_parts.h"
 #include "base/sorted.h"
 #include "scenarios/model/health_checks.h"

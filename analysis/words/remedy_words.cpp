@@ -10,8 +10,8 @@
 #include <set>
 #include <string_view>
 
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
+#include "analysis/record/reading.h"
 #include "analysis/words/outcome_words.h"
 #include "analysis/words/titles.h"
 #include "scenarios/model/readable.h"

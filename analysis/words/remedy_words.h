@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "analysis/design/distance.h"
 #include "analysis/failures/failures.h"
-#include "analysis/remedies/distance.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "chokepoint/v1/search.pb.h"
 

@@ -7,9 +7,9 @@
 #include <cstddef>
 #include <set>
 
-#include "analysis/compare/plain_words.h"
 #include "analysis/failures/gray_failures.h"
 #include "analysis/judge/harm.h"
+#include "analysis/record/plain_words.h"
 
 namespace chokepoint::sim {
 namespace {

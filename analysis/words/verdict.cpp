@@ -8,14 +8,14 @@
 #include <string>
 #include <vector>
 
-#include "analysis/chains/relations.h"
-#include "analysis/compare/plain_words.h"
 #include "analysis/failures/events.h"
 #include "analysis/failures/gray_failures.h"
 #include "analysis/failures/omissions.h"
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
-#include "analysis/places/zones.h"
+#include "analysis/record/plain_words.h"
+#include "analysis/record/reading.h"
+#include "analysis/record/relations.h"
+#include "analysis/record/zones.h"
 #include "analysis/review/identity.h"
 #include "base/sorted.h"
 #include "scenarios/model/quantity.h"

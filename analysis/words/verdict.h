@@ -1,7 +1,7 @@
 #pragma once
 // The verdict of a search, and all that it rests on: assumptions, and what was not tried.
 
-#include "analysis/search/failure_space.h"
+#include "analysis/trials/failure_space.h"
 #include "chokepoint/v1/search.pb.h"
 
 namespace chokepoint::sim {

@@ -9,8 +9,8 @@
 #include <set>
 #include <vector>
 
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
+#include "analysis/record/reading.h"
 #include "analysis/year/verdict.h"
 #include "scenarios/model/value_label.h"
 

@@ -6,8 +6,8 @@
 #include <set>
 #include <string_view>
 
-#include "analysis/findings/statements.h"
-#include "analysis/outcomes/run_outcome.h"
+#include "analysis/record/statements.h"
+#include "analysis/run/run_outcome.h"
 #include "base/assert.h"
 #include "base/sorted.h"
 #include "scenarios/model/objectives.h"

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <numbers>
 
-#include "analysis/luck/draws.h"
+#include "analysis/experiment/draws.h"
 #include "sim/random/stream.h"
 #include "sim/users/demand.h"
 

@@ -8,7 +8,7 @@
 #include <set>
 #include <utility>
 
-#include "analysis/luck/draws.h"
+#include "analysis/experiment/draws.h"
 #include "base/sorted.h"
 #include "scenarios/model/work_limits.h"
 #include "sim/random/stream.h"

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
+#include "analysis/record/reading.h"
 #include "analysis/year/net_gain.h"
 #include "analysis/year/slo_text.h"
 #include "scenarios/model/value_label.h"

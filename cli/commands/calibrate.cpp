@@ -6,7 +6,7 @@
 #include <set>
 #include <thread>
 
-#include "analysis/bands/run_bands.h"
+#include "analysis/run/run_bands.h"
 #include "base/atomic_file.h"
 #include "cli/files/game_day_files.h"
 #include "cli/files/output_guard.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "analysis/findings/no_fault.h"
+#include "analysis/record/no_fault.h"
 #include "cli/commands/search.h"
 #include "cli/render/review.h"
 

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/bands/run_bands.h"
 #include "analysis/failures/failures.h"
 #include "analysis/repeat/named_failures.h"
+#include "analysis/run/run_bands.h"
 #include "base/sorted.h"
 #include "cli/commands/run_finding.h"
 #include "cli/remote/controller_client.h"

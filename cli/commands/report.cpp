@@ -8,14 +8,14 @@
 #include <map>
 #include <thread>
 
-#include "analysis/bands/run_bands.h"
 #include "analysis/compare/story.h"
-#include "analysis/findings/census.h"
-#include "analysis/luck/draws.h"
-#include "analysis/luck/luck.h"
+#include "analysis/experiment/draws.h"
+#include "analysis/experiment/luck.h"
+#include "analysis/failures/control_graph.h"
 #include "analysis/outages/replay.h"
+#include "analysis/record/census.h"
 #include "analysis/review/variant_outcomes.h"
-#include "analysis/trust/control_graph.h"
+#include "analysis/run/run_bands.h"
 #include "base/atomic_file.h"
 #include "base/escape.h"
 #include "cli/commands/compare.h"

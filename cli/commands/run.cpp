@@ -8,14 +8,14 @@
 #include <span>
 #include <thread>
 
-#include "analysis/bands/run_bands.h"
-#include "analysis/luck/draws.h"
-#include "analysis/luck/luck.h"
+#include "analysis/experiment/draws.h"
+#include "analysis/experiment/luck.h"
 #include "analysis/outages/catalog.h"
 #include "analysis/outages/replay.h"
-#include "analysis/outcomes/judged_runs.h"
 #include "analysis/repeat/named_failures.h"
 #include "analysis/repeat/repeat.h"
+#include "analysis/run/judged_runs.h"
+#include "analysis/run/run_bands.h"
 #include "base/shell.h"
 #include "base/sorted.h"
 #include "cli/commands/run_finding.h"

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "analysis/baseline/known_weaknesses.h"
+#include "analysis/review/known_weaknesses.h"
 #include "cli/commands/search.h"
 
 namespace chokepoint::cli {

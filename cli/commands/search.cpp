@@ -9,13 +9,13 @@
 #include <thread>
 #include <utility>
 
-#include "analysis/baseline/acceptances.h"
-#include "analysis/baseline/baseline.h"
-#include "analysis/baseline/protections.h"
+#include "analysis/design/protections.h"
+#include "analysis/design/stated_copies.h"
 #include "analysis/game_days/review.h"
-#include "analysis/review/overview.h"
+#include "analysis/gate/acceptances.h"
+#include "analysis/gate/baseline.h"
 #include "analysis/search/search.h"
-#include "analysis/sources/stated_copies.h"
+#include "analysis/words/overview.h"
 #include "analysis/words/part_words.h"
 #include "base/build_id.h"
 #include "cli/commands/search_baseline.h"

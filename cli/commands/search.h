@@ -8,7 +8,7 @@
 
 #include "analysis/causes/explanations.h"
 #include "analysis/experiment/run_memory.h"
-#include "analysis/remedies/move_trials.h"
+#include "analysis/fix/move_trials.h"
 #include "analysis/search/search.h"
 #include "chokepoint/v1/search.pb.h"
 #include "cli/commands/compare.h"

@@ -7,10 +7,10 @@
 #include <string>
 #include <utility>
 
-#include "analysis/baseline/change_accounts.h"
-#include "analysis/baseline/edits.h"
 #include "analysis/game_days/failed.h"
-#include "analysis/review/overview.h"
+#include "analysis/gate/change_accounts.h"
+#include "analysis/gate/edits.h"
+#include "analysis/words/overview.h"
 #include "import/draft.h"
 #include "import/paths.h"
 

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/fix/fix.h"
 #include "analysis/game_days/failed.h"
-#include "analysis/remedies/fix.h"
 #include "base/atomic_file.h"
 #include "base/shell.h"
 #include "cli/commands/search_outputs.h"

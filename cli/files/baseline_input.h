@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "analysis/baseline/baseline.h"
 #include "analysis/experiment/run_memory.h"
+#include "analysis/gate/baseline.h"
 #include "chokepoint/v1/page.pb.h"
 #include "cli/files/git_revision.h"
 #include "cli/files/scenario_source.h"

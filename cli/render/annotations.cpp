@@ -6,8 +6,8 @@
 #include <set>
 #include <string_view>
 
-#include "analysis/baseline/baseline.h"
-#include "analysis/baseline/edits.h"
+#include "analysis/gate/baseline.h"
+#include "analysis/gate/edits.h"
 #include "base/escape.h"
 #include "cli/render/changes.h"
 

@@ -10,7 +10,7 @@
 #include <tuple>
 #include <utility>
 
-#include "analysis/baseline/baseline.h"
+#include "analysis/gate/baseline.h"
 #include "analysis/judge/harm.h"
 #include "base/escape.h"
 #include "cli/render/event_table.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/baseline/edits.h"
+#include "analysis/gate/edits.h"
 #include "chokepoint/v1/search.pb.h"
 #include "cli/render/paint.h"
 

@@ -6,10 +6,10 @@
 #include <map>
 
 #include "analysis/compare/designs.h"
-#include "analysis/compare/plain_words.h"
-#include "analysis/findings/amounts.h"
-#include "analysis/findings/findings.h"
-#include "analysis/findings/no_fault.h"
+#include "analysis/record/amounts.h"
+#include "analysis/record/findings.h"
+#include "analysis/record/no_fault.h"
+#include "analysis/record/plain_words.h"
 #include "cli/render/comparison.h"
 #include "cli/render/judgement.h"
 #include "cli/render/reading.h"

@@ -1,6 +1,6 @@
 #include "cli/render/json.h"
 
-#include "analysis/findings/findings.h"
+#include "analysis/record/findings.h"
 #include "cli/render/json_text.h"
 #include "upgrade/results/deprecated_fields.h"
 

@@ -8,11 +8,11 @@
 #include <utility>
 
 #include "analysis/compare/conclusion.h"
-#include "analysis/findings/findings.h"
-#include "analysis/findings/no_fault.h"
-#include "analysis/findings/no_verdict.h"
-#include "analysis/findings/reading.h"
 #include "analysis/judge/harm.h"
+#include "analysis/record/findings.h"
+#include "analysis/record/no_fault.h"
+#include "analysis/record/no_verdict.h"
+#include "analysis/record/reading.h"
 #include "cli/render/comparison.h"
 
 namespace chokepoint::cli {

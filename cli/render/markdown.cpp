@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 
-#include "analysis/baseline/baseline.h"
+#include "analysis/gate/baseline.h"
 #include "analysis/review/listing.h"
 #include "base/escape.h"
 #include "cli/render/changes.h"

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <string_view>
 
-#include "analysis/findings/reading.h"
 #include "analysis/outages/catalog.h"
+#include "analysis/record/reading.h"
 #include "cli/render/table.h"
 
 namespace chokepoint::cli {

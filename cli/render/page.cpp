@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "analysis/compare/designs.h"
-#include "analysis/findings/findings.h"
+#include "analysis/record/findings.h"
 #include "analysis/year/verdict.h"
 #include "base/assert.h"
 #include "cli/render/json_text.h"

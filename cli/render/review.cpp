@@ -8,7 +8,7 @@
 #include <set>
 #include <string_view>
 
-#include "analysis/baseline/baseline.h"
+#include "analysis/gate/baseline.h"
 #include "analysis/review/listing.h"
 #include "cli/render/changes.h"
 #include "cli/render/event_table.h"

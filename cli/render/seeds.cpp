@@ -7,11 +7,11 @@
 #include <map>
 #include <optional>
 
-#include "analysis/bands/result_bands.h"
-#include "analysis/findings/findings.h"
-#include "analysis/findings/no_fault.h"
-#include "analysis/findings/no_verdict.h"
 #include "analysis/judge/risk.h"
+#include "analysis/record/findings.h"
+#include "analysis/record/no_fault.h"
+#include "analysis/record/no_verdict.h"
+#include "analysis/run/result_bands.h"
 #include "cli/render/bands.h"
 #include "cli/render/comparison.h"
 #include "cli/render/designs.h"

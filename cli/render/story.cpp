@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <cmath>
 
-#include "analysis/findings/amounts.h"
-#include "analysis/findings/findings.h"
-#include "analysis/findings/missed_verdicts.h"
 #include "analysis/judge/harm.h"
+#include "analysis/record/amounts.h"
+#include "analysis/record/findings.h"
+#include "analysis/record/missed_verdicts.h"
 #include "cli/render/bands.h"
 #include "cli/render/clock.h"
 #include "cli/render/judgement.h"

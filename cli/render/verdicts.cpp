@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "analysis/findings/no_fault.h"
+#include "analysis/record/no_fault.h"
 #include "cli/render/reading.h"
 #include "cli/render/table.h"
 #include "scenarios/model/readable.h"

@@ -1,7 +1,7 @@
 #pragma once
 // Names in sentences.
 
-#include "analysis/findings/reading.h"
+#include "analysis/record/reading.h"
 
 namespace chokepoint::cli {
 

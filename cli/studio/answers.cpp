@@ -7,11 +7,11 @@
 #include <filesystem>
 #include <sstream>
 
-#include "analysis/bands/run_bands.h"
 #include "analysis/failures/candidates.h"
-#include "analysis/findings/findings.h"
-#include "analysis/judge/thresholds.h"
-#include "analysis/outcomes/judged_runs.h"
+#include "analysis/record/findings.h"
+#include "analysis/record/thresholds.h"
+#include "analysis/run/judged_runs.h"
+#include "analysis/run/run_bands.h"
 #include "chokepoint/v1/page.pb.h"
 #include "cli/files/example_faults.h"
 #include "cli/files/scenario_source.h"

@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-#include "analysis/judge/thresholds.h"
+#include "analysis/record/thresholds.h"
 #include "gameday/compare/compare.h"
 #include "gameday/compare/judged_day.h"
 #include "gameday/compare/observation.h"

@@ -1,12 +1,12 @@
 // The choice of points, against functions whose extremes are known.
-#include "analysis/bands/points.h"
+#include "analysis/run/points.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <functional>
 
-#include "analysis/bands/result_bands.h"
+#include "analysis/run/result_bands.h"
 
 namespace chokepoint::bands {
 namespace {

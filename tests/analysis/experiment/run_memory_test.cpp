@@ -13,11 +13,11 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/baseline/baseline.h"
 #include "analysis/experiment/stored_runs.h"
 #include "analysis/failures/failures.h"
+#include "analysis/gate/baseline.h"
 #include "analysis/search/search.h"
-#include "analysis/search/trials.h"
+#include "analysis/trials/trials.h"
 #include "sim/results/stress.h"
 #include "tests/sim/simulate.h"
 

@@ -1,4 +1,4 @@
-#include "analysis/findings/findings.h"
+#include "analysis/record/findings.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "analysis/compare/designs.h"
-#include "analysis/findings/missed_verdicts.h"
+#include "analysis/record/missed_verdicts.h"
 #include "tests/cli/sample_record.h"
 #include "tests/sim/simulate.h"
 

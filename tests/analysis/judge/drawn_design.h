@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/search/trials.h"
+#include "analysis/trials/trials.h"
 #include "tests/sim/drawn_scenario.h"
 
 namespace chokepoint::sim {

@@ -7,16 +7,16 @@
 #include <map>
 #include <set>
 
-#include "analysis/baseline/baseline.h"
-#include "analysis/baseline/failure_sets.h"
-#include "analysis/baseline/known_weaknesses.h"
+#include "analysis/experiment/draws.h"
 #include "analysis/experiment/experiment.h"
+#include "analysis/failures/failure_sets.h"
+#include "analysis/fix/fix.h"
+#include "analysis/gate/baseline.h"
 #include "analysis/judge/harm.h"
-#include "analysis/luck/draws.h"
 #include "analysis/outages/replay.h"
-#include "analysis/outcomes/judged_runs.h"
-#include "analysis/remedies/fix.h"
 #include "analysis/remedies/move.h"
+#include "analysis/review/known_weaknesses.h"
+#include "analysis/run/judged_runs.h"
 #include "analysis/year/year.h"
 #include "base/sorted.h"
 #include "scenarios/model/replicas.h"

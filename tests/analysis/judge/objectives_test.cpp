@@ -5,10 +5,10 @@
 #include <string>
 #include <utility>
 
-#include "analysis/baseline/baseline.h"
+#include "analysis/gate/baseline.h"
 #include "analysis/judge/harm.h"
 #include "analysis/search/search.h"
-#include "analysis/search/trials.h"
+#include "analysis/trials/trials.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {

@@ -8,12 +8,12 @@
 #include <string>
 #include <vector>
 
-#include "analysis/baseline/baseline.h"
 #include "analysis/experiment/experiment.h"
+#include "analysis/gate/baseline.h"
 #include "analysis/judge/harm.h"
-#include "analysis/outcomes/judged_runs.h"
 #include "analysis/remedies/remedies.h"
 #include "analysis/review/listing.h"
+#include "analysis/run/judged_runs.h"
 #include "scenarios/model/needs.h"
 #include "sim/users/demand.h"
 #include "tests/analysis/judge/drawn_design.h"

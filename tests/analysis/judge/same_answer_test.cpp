@@ -10,7 +10,7 @@
 #include "analysis/judge/harm.h"
 #include "analysis/outages/catalog.h"
 #include "analysis/outages/replay.h"
-#include "analysis/search/trials.h"
+#include "analysis/trials/trials.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "analysis/judge/loss.h"
-#include "analysis/outcomes/judged_runs.h"
+#include "analysis/run/judged_runs.h"
 #include "analysis/search/search.h"
 #include "tests/sim/simulate.h"
 

@@ -1,4 +1,4 @@
-#include "analysis/places/zones.h"
+#include "analysis/record/zones.h"
 
 #include <gmock/gmock.h>
 

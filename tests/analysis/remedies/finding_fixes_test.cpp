@@ -1,4 +1,4 @@
-#include "analysis/remedies/finding_fixes.h"
+#include "analysis/fix/finding_fixes.h"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -9,14 +9,14 @@
 #include <string>
 #include <vector>
 
-#include "analysis/baseline/known_weaknesses.h"
 #include "analysis/causes/explanations.h"
 #include "analysis/experiment/run_memory.h"
 #include "analysis/failures/vendors.h"
+#include "analysis/fix/fix.h"
 #include "analysis/judge/harm.h"
-#include "analysis/remedies/fix.h"
+#include "analysis/review/known_weaknesses.h"
 #include "analysis/review/listing.h"
-#include "analysis/search/trials.h"
+#include "analysis/trials/trials.h"
 #include "base/sorted.h"
 #include "tests/analysis/judge/drawn_design.h"
 #include "tests/sim/simulate.h"

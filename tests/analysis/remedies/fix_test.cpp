@@ -1,4 +1,4 @@
-#include "analysis/remedies/fix.h"
+#include "analysis/fix/fix.h"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -9,10 +9,10 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/baseline/known_weaknesses.h"
 #include "analysis/experiment/experiment.h"
 #include "analysis/judge/harm.h"
-#include "analysis/search/trials.h"
+#include "analysis/review/known_weaknesses.h"
+#include "analysis/trials/trials.h"
 #include "scenarios/model/objectives.h"
 #include "tests/sim/simulate.h"
 

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "analysis/failures/candidates.h"
-#include "analysis/findings/findings.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/judgement.h"
+#include "analysis/record/findings.h"
 #include "analysis/search/search.h"
 #include "analysis/structure/structure.h"
 #include "tests/sim/simulate.h"

@@ -1,5 +1,5 @@
 // The load at which a design breaks, against capacities divided by rates.
-#include "analysis/search/breaking_load.h"
+#include "analysis/trials/breaking_load.h"
 
 #include <gmock/gmock.h>
 

@@ -8,11 +8,11 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/baseline/baseline.h"
 #include "analysis/failures/data_stores.h"
 #include "analysis/failures/events.h"
-#include "analysis/findings/findings.h"
+#include "analysis/gate/baseline.h"
 #include "analysis/judge/judgement.h"
+#include "analysis/record/findings.h"
 #include "analysis/review/event_table.h"
 #include "analysis/search/search.h"
 #include "scenarios/loader/library.h"

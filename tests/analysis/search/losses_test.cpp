@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/findings/findings.h"
+#include "analysis/record/findings.h"
 #include "analysis/review/event_table.h"
 #include "analysis/search/search.h"
 #include "analysis/words/cause_words.h"

@@ -11,9 +11,9 @@
 #include <string_view>
 #include <vector>
 
-#include "analysis/trust/confirmation.h"
+#include "analysis/thefts/confirmation.h"
+#include "analysis/thefts/thefts.h"
 #include "analysis/trust/counts.h"
-#include "analysis/trust/thefts.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {

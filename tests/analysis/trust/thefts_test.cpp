@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/baseline/baseline.h"
+#include "analysis/gate/baseline.h"
 #include "analysis/search/search.h"
 #include "tests/sim/simulate.h"
 

@@ -1,0 +1,112 @@
+#include "analysis/design/design_edit.h"
+
+#include <fmt/format.h>
+#include <google/protobuf/util/message_differencer.h>
+
+#include <cmath>
+
+#include "base/sorted.h"
+#include "scenarios/loader/rules.h"
+#include "scenarios/model/replicas.h"
+#include "scenarios/text/field_writer.h"
+#include "scenarios/text/yaml.h"
+
+namespace chokepoint::sim {
+namespace {
+
+v1::Change make_change(const std::vector<std::string>& path, const Yaml& value) {
+  v1::Change change;
+  change.mutable_path()->Add(path.begin(), path.end());
+  change.set_value(value.line());
+  return change;
+}
+
+void append_changed_fields(const FieldWriter& writer, const std::string& section,
+                           const std::string& name, const FieldWriter::Message& before,
+                           const FieldWriter::Message& after, std::vector<v1::Change>& changes) {
+  google::protobuf::util::MessageDifferencer differencer;
+  bool has_moved = false;  // the default of `replicas` depends on `in`, so it must be written
+  for (const FieldWriter::Field* field : rules_of(after.GetDescriptor()).fields) {
+    const bool is_changed = !differencer.CompareWithFields(before, after, {field}, {field});
+    has_moved = has_moved || (is_changed && field->name() == "in");
+    if (!is_changed && !(has_moved && field->name() == "replicas")) continue;
+    changes.push_back(
+        make_change({section, name, field->name()}, writer.field(after, field, &before)));
+  }
+}
+
+// Assumes that the price grows with the number and the capacity of the replicas.
+v1::Component with_scaled_price(const v1::Component& before, v1::Component after) {
+  if (!before.has_price() || replica_count(before) == 0) return after;
+  double factor = static_cast<double>(replica_count(after)) / replica_count(before);
+  if (before.has_capacity()) factor *= after.capacity() / before.capacity();
+  if (factor == 1) return after;
+  after.mutable_price()->set_per_year(std::round(factor * before.price().per_year()));
+  if (!before.price().grade().empty()) after.mutable_price()->set_grade("G");
+  return after;
+}
+
+}  // namespace
+
+std::uint32_t replica_count(const v1::Component& spec) {
+  if (!has_replicas(spec)) return 0;
+  return spec.replicas().least() * (spec.has_standby() ? 2 : 1);
+}
+
+v1::Component& DesignEdit::component(const std::string& name) {
+  return components_.try_emplace(name, base_.components().at(name)).first->second;
+}
+
+v1::Capability& DesignEdit::capability(const std::string& name) {
+  return capabilities_.try_emplace(name, base_.capabilities().at(name)).first->second;
+}
+
+v1::Users& DesignEdit::users(const std::string& name) {
+  return users_.try_emplace(name, base_.users().at(name)).first->second;
+}
+
+void DesignEdit::require_place(const std::string& path) {
+  if (!base_.places().contains(path)) new_places_.insert(path);
+}
+
+void DesignEdit::add(const std::string& section, const std::string& name, const Yaml& value) {
+  additions_.push_back(make_change({section, name}, value));
+}
+
+// Places are often written as a list, which only a whole list can extend.
+void DesignEdit::append_places(std::vector<v1::Change>& changes) const {
+  if (new_places_.empty()) return;
+  const FieldWriter writer(base_.currency());
+  Yaml places = Yaml::list();
+  for (const std::string& path : sorted_names(base_.places())) {
+    places.add(writer.named(path, base_.places().at(path)));
+  }
+  for (const std::string& path : new_places_) places.add(path);
+  changes.push_back(make_change({"places"}, places));
+}
+
+std::vector<v1::Change> DesignEdit::changes() const {
+  const FieldWriter writer(base_.currency());
+  std::vector<v1::Change> changes;
+  append_places(changes);
+  for (const auto& [name, edited] : components_) {
+    const v1::Component& before = base_.components().at(name);
+    append_changed_fields(writer, "components", name, before, with_scaled_price(before, edited),
+                          changes);
+  }
+  for (const auto& [name, edited] : users_) {
+    append_changed_fields(writer, "users", name, base_.users().at(name), edited, changes);
+  }
+  for (const auto& [name, edited] : capabilities_) {
+    changes.push_back(make_change({"capabilities", name},
+                                  writer.message(edited, &base_.capabilities().at(name))));
+  }
+  changes.insert(changes.end(), additions_.begin(), additions_.end());
+  return changes;
+}
+
+std::string as_override(const v1::Change& change) {
+  return fmt::format("{}={}", fmt::join(change.path(), "."), change.value());
+}
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,282 @@
+#include "analysis/design/expected_load.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstddef>
+#include <limits>
+#include <map>
+#include <set>
+#include <string_view>
+#include <unordered_map>
+#include <vector>
+
+#include "analysis/design/design_edit.h"
+#include "analysis/design/place_choice.h"
+#include "base/sorted.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/model/pilot_light.h"
+#include "scenarios/model/shards.h"
+#include "sim/components/order.h"
+#include "sim/random/stream.h"
+#include "sim/users/demand.h"
+#include "sim/world/curve.h"
+
+namespace chokepoint::sim {
+namespace {
+
+using NumberByName = std::map<std::string, double>;
+
+double response_of(const v1::Scenario& scenario, const std::string& name, NumberByName& known) {
+  if (const auto found = known.find(name); found != known.end()) return found->second;
+  const v1::Component& spec = scenario.components().at(name);
+  double seconds = 0;
+  for (const v1::Choice& choice : spec.one_of()) {
+    seconds = std::max(seconds, response_of(scenario, choice.name(), known));
+  }
+  for (const v1::Need& need : spec.needs()) {
+    if (is_only_for_startup(need) || spec.has_queue()) continue;
+    seconds += std::ceil(need.calls()) * response_of(scenario, need.name(), known);
+  }
+  return known[name] = seconds + mean_of(spec.takes());
+}
+
+double value_or(const NumberByName& values, const std::string& name, double otherwise) {
+  const auto found = values.find(name);
+  return found == values.end() ? otherwise : found->second;
+}
+
+// Follows the requests of users through the design. A failed component passes its requests on, as
+// it will once it has recovered; only `one_of` sends them elsewhere.
+class RequestFlow {
+ public:
+  RequestFlow(const v1::Scenario& scenario, const Stress& stress)
+      : scenario_(scenario), stress_(stress), order_(in_order_of_needs(scenario)) {
+    for (const std::string& name : order_) index_.emplace(name, index_.size());
+    for (const std::string& name : order_) {
+      Node& node = nodes_.emplace_back(Node{.spec = &scenario.components().at(name)});
+      for (const v1::Need& need : node.spec->needs()) node.needs.push_back(index_.at(need.name()));
+      node.misses = miss_ratio(name, *node.spec);
+    }
+    // Only a choice can send requests elsewhere.
+    if (std::ranges::any_of(nodes_, [](const Node& one) { return !one.spec->one_of().empty(); }))
+      find_stopped();
+  }
+
+  void find_stopped() {
+    for (const std::string& name : order_) {
+      if (stops(name)) stopped_.insert(name);
+    }
+  }
+  bool is_stopped(const std::string& name) const { return stopped_.contains(name); }
+
+  NumberByName rates() const {
+    const std::vector<double> rates = rates_in_order();
+    NumberByName by_name;
+    for (std::size_t index = 0; index < rates.size(); ++index)
+      by_name[order_[index]] = rates[index];
+    return by_name;
+  }
+
+  double rate_of(const std::string& name) const {
+    const auto found = index_.find(name);
+    return found == index_.end() ? 0 : rates_in_order()[found->second];
+  }
+
+ private:
+  struct Node {
+    const v1::Component* spec;
+    std::vector<std::size_t> needs = {};  // positions in `order_`
+    double misses = 1;
+  };
+
+  std::vector<double> rates_in_order() const {
+    const double peak = Demand(scenario_).peak();
+    NumberByName requests;
+    for (const std::string& group : sorted_names(scenario_.users())) {
+      const v1::Users& users = scenario_.users().at(group);
+      const double rate =
+          users.rate() * level_at(users.demand(), peak) * value_or(stress_.surges, group, 1);
+      for (const auto& [capability, share] : shares_of(users)) requests[capability] += rate * share;
+    }
+    std::vector<double> rates(nodes_.size());
+    for (const auto& [capability, count] : requests) {
+      const std::vector<double> visits = visits_of(capability);
+      for (std::size_t index = 0; index < rates.size(); ++index)
+        rates[index] += count * visits[index];
+    }
+    return rates;
+  }
+
+  // Its needs are already known.
+  bool stops(const std::string& name) const {
+    const v1::Component& spec = scenario_.components().at(name);
+    if (stress_.failed.contains(name)) return true;
+    if (waits_for_team(spec)) return true;
+    if (replica_count(spec) > 0 && surviving_replicas(scenario_, stress_, name, spec) == 0)
+      return true;
+    const auto stays_down = [&](const std::string& other) {
+      const v1::Component& needed = scenario_.components().at(other);
+      return is_stopped(other) && !needed.has_standby() && !needed.fail_open();
+    };
+    if (!spec.one_of().empty())
+      return std::ranges::all_of(spec.one_of(), stays_down, &v1::Choice::name);
+    return !spec.has_queue() && std::ranges::any_of(spec.needs(), [&](const v1::Need& need) {
+      return !need.optional() && need.only_for().empty() && stays_down(need.name());
+    });
+  }
+
+  double calls_for(const v1::Need& need, std::size_t to, const std::string& capability) const {
+    const bool is_called = nodes_[to].spec->called() && !need.has_share() && !need.has_within();
+    if (!is_called || !is_for(need, capability)) return 0;
+    const auto only = std::ranges::find(need.only_for(), capability, &v1::OnlyFor::name);
+    return only != need.only_for().end() && only->has_calls() ? only->calls() : need.calls();
+  }
+
+  double miss_ratio(const std::string& name, const v1::Component& spec) const {
+    if (spec.hits() <= 0) return 1;
+    const double left = static_cast<double>(surviving_replicas(scenario_, stress_, name, spec)) /
+                        std::max(1U, spec.replicas().least());
+    return 1 - spec.hits() * std::min(1.0, left) * (1 - value_or(stress_.emptied, name, 0));
+  }
+
+  void choose(const v1::Component& spec, double count, std::vector<double>& visits) const {
+    NumberByName shares;
+    double all = 0;
+    for (const v1::Choice& choice : spec.one_of()) {
+      const bool is_spread = choice.has_share() || spec.has_shard_size();
+      if ((is_stopped(choice.name()) && spec.shard_size() != 1) || (all > 0 && !is_spread))
+        continue;
+      all += shares[choice.name()] = choice.has_share() ? choice.share() : 1;
+    }
+    for (const auto& [name, share] : shares) visits[index_.at(name)] += count * share / all;
+  }
+
+  // How often one request reaches each component.
+  std::vector<double> visits_of(const std::string& capability) const {
+    std::vector<double> entries(nodes_.size());
+    for (const v1::Need& need : scenario_.capabilities().at(capability).needs()) {
+      const std::size_t to = index_.at(need.name());
+      entries[to] = calls_for(need, to, capability);
+    }
+    std::vector<double> visits(nodes_.size());
+    for (std::size_t index = nodes_.size(); index-- > 0;) {
+      // When one need of a capability calls another, users call only the first.
+      if (visits[index] <= 0) visits[index] = entries[index];
+      if (visits[index] <= 0) continue;
+      const Node& node = nodes_[index];
+      const double misses = visits[index] * node.misses;
+      choose(*node.spec, misses, visits);
+      auto to = node.needs.begin();
+      for (const v1::Need& need : node.spec->needs()) {
+        visits[*to] += misses * calls_for(need, *to, capability);
+        ++to;
+      }
+    }
+    return visits;
+  }
+
+  const v1::Scenario& scenario_;
+  const Stress& stress_;
+  std::vector<std::string> order_;
+  std::unordered_map<std::string_view, std::size_t> index_;
+  std::vector<Node> nodes_;  // in that order
+  std::set<std::string> stopped_;
+};
+
+// The load of a lost plain shard does not move to the others.
+unsigned replicas_sharing_load(const v1::Scenario& scenario, const Stress& stress,
+                               const std::string& name, const v1::Component& spec) {
+  const unsigned left = surviving_replicas(scenario, stress, name, spec);
+  return left > 0 && has_plain_shards(spec) ? spec.replicas().least() : left;
+}
+
+}  // namespace
+
+double usual_response(const v1::Scenario& scenario, const std::string& name) {
+  NumberByName known;
+  return response_of(scenario, name, known);
+}
+
+double throughput_of_replica(const v1::Scenario& scenario, const std::string& name) {
+  const v1::Component& spec = scenario.components().at(name);
+  double rate = spec.has_capacity() ? spec.capacity() : std::numeric_limits<double>::infinity();
+  if (spec.has_rate_limit()) rate = std::min(rate, spec.rate_limit().rate());
+  const double response = spec.has_threads() ? usual_response(scenario, name) : 0;
+  return response > 0 ? std::min(rate, spec.threads() / response) : rate;
+}
+
+double peak_rate(const v1::Scenario& scenario, const Stress& stress, const std::string& name) {
+  return RequestFlow(scenario, stress).rate_of(name);
+}
+
+NumberByName peak_rates(const v1::Scenario& scenario, const Stress& stress) {
+  return RequestFlow(scenario, stress).rates();
+}
+
+unsigned surviving_replicas(const v1::Scenario& scenario, const Stress& stress,
+                            const std::string& name, const v1::Component& spec) {
+  if (stress.failed.contains(name)) return 0;
+  const auto count_in = [&](const std::string& place) {
+    return static_cast<double>(count_within(replica_places(scenario, spec, place), place));
+  };
+  // A regional service has one replica in the file, and one in each of its places here.
+  const double all = std::max(static_cast<double>(spec.replicas().least()),
+                              static_cast<double>(replica_places(scenario, spec, "").size()));
+  double lost = 0;
+  for (const std::string& place : stress.places) lost += count_in(place);
+  for (const LostReplicas& loss : stress.lost_replicas) {
+    if (loss.component != name) continue;
+    double exposed = loss.places.empty() ? all : 0;
+    for (const std::string& place : loss.places) exposed += count_in(place);
+    lost += loss.count + std::ceil(loss.share * exposed);
+  }
+  return std::min(spec.replicas().least(), static_cast<unsigned>(std::max(0.0, all - lost)));
+}
+
+bool is_stopped_by(const v1::Scenario& scenario, const Stress& stress, const std::string& name) {
+  RequestFlow flow(scenario, stress);
+  flow.find_stopped();
+  return flow.is_stopped(name);
+}
+
+std::optional<unsigned> replicas_to_carry(const v1::Scenario& scenario, const Stress& stress,
+                                          const std::string& name, v1::Component spec) {
+  constexpr unsigned kMostReplicas = 100'000;  // as the schema allows
+  const double busy = peak_rate(scenario, stress, name) / throughput_of_replica(scenario, name);
+  const auto is_enough = [&](unsigned count) {
+    spec.mutable_replicas()->set_least(count);
+    spec.mutable_replicas()->set_most(count);
+    const unsigned left = replicas_sharing_load(scenario, stress, name, spec);
+    return left > 0 && busy <= kPlannedLoad * left;
+  };
+  unsigned too_few = 0;
+  unsigned enough = 1;
+  while (!is_enough(enough)) {
+    if (enough == kMostReplicas) return std::nullopt;
+    too_few = enough;
+    enough = std::min(2 * enough, kMostReplicas);
+  }
+  while (enough - too_few > 1) {
+    const unsigned middle = (too_few + enough) / 2;
+    (is_enough(middle) ? enough : too_few) = middle;
+  }
+  return enough;
+}
+
+double highest_load(const v1::Scenario& scenario, const Symptoms& symptoms,
+                    const std::string& name) {
+  const v1::Component& spec = scenario.components().at(name);
+  double highest = 0;
+  for (std::size_t index = 0; index < symptoms.stresses.size(); ++index) {
+    const Stress& stress = symptoms.stresses[index];
+    if (index == symptoms.rates.size()) symptoms.rates.push_back(peak_rates(scenario, stress));
+    unsigned left = replicas_sharing_load(scenario, stress, name, spec);
+    if (left == 0 && spec.has_standby()) left = spec.replicas().least();
+    if (left == 0) continue;
+    const double serving = spec.has_quorum() ? 1 : left;  // the leader serves all requests
+    highest = std::max(highest, symptoms.rates[index].at(name) / serving);
+  }
+  return highest / throughput_of_replica(scenario, name);
+}
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,38 @@
+#include "analysis/record/no_verdict.h"
+
+#include <algorithm>
+
+#include "analysis/record/missed_verdicts.h"
+#include "scenarios/model/incident.h"
+
+namespace chokepoint::findings {
+namespace {
+
+bool states_objective(const v1::RunRecord& record) {
+  return std::ranges::any_of(record.verdicts(),
+                             [&](const v1::Verdict& one) { return is_objective(one, record); });
+}
+
+bool misses_stated_objective(const v1::RunRecord& record) {
+  const auto is_missed = [&](const v1::Verdict& one) {
+    return !one.met() && is_objective(one, record);
+  };
+  const auto is_stated = [](const v1::CapabilityHarm& one) {
+    return one.has_rto_s() || one.is_too_slow();
+  };
+  return std::ranges::any_of(record.verdicts(), is_missed) ||
+         std::ranges::any_of(record.judgement().harm().capabilities(), is_stated);
+}
+
+}  // namespace
+
+bool has_no_verdict(const v1::RunRecord& record) {
+  if (!is_incident(record.design()) || misses_stated_objective(record)) return false;
+  return !states_objective(record) || record.judgement().answer() == v1::ANSWER_FAILS;
+}
+
+bool meets_stated_objectives(const v1::RunRecord& record) {
+  return states_objective(record) && !misses_stated_objective(record);
+}
+
+}  // namespace chokepoint::findings

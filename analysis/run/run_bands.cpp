@@ -1,0 +1,158 @@
+#include "analysis/run/run_bands.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "analysis/judge/judgement.h"
+#include "analysis/record/findings.h"
+#include "analysis/record/no_verdict.h"
+#include "analysis/run/judged_runs.h"
+#include "analysis/run/points.h"
+#include "analysis/run/result_bands.h"
+#include "scenarios/loader/digest.h"
+#include "scenarios/loader/stated_ranges.h"
+
+namespace chokepoint::bands {
+namespace {
+
+constexpr std::size_t kMostRunGroups = 10;
+constexpr std::size_t kMostRepeatedPoints = 4;  // with each further seed
+
+PointResult result_of_run(const v1::Scenario& design, const v1::RunRecord& record) {
+  std::map<std::string, std::map<std::string, double>> measures;  // by capability and name
+  for (const v1::Measure& measure : record.measures()) {
+    if (measure.scope() == "capability")
+      measures[measure.subject()][measure.name()] = measure.value();
+  }
+  PointResult result;
+  double failed = 0;
+  double waited = 0;
+  for (auto& [capability, values] : measures) {
+    values.try_emplace("recovery_time", values["outage"] > 0 ? kNeverSeconds : 0);
+    for (const char* name : {"outage", "success_ratio", "recovery_time", "response_p95"}) {
+      if (values.contains(name)) result.figures.push_back({capability, name, values[name]});
+    }
+    failed += values["lost_time"];
+    waited += values["response_p95"];
+  }
+  const sim::RunRank rank =
+      sim::rank_of_run(sim::judgement_of(design, record, {}), findings::assess(record));
+  result.rank.assign(rank.begin(), rank.end());
+  result.rank.insert(result.rank.end(), {failed, waited});
+  return result;
+}
+
+// The runs at the ends, in the order in which they were made.
+class EndRuns {
+ public:
+  EndRuns(const sim::Job& job, const BandOptions& options) : job_(job), options_(options) {}
+
+  Result<std::vector<PointResult>> add(const std::vector<Point>& points, std::uint64_t seed) {
+    std::vector<sim::Job> jobs;
+    for (const Point& point : points) {
+      sim::Job& job = jobs.emplace_back(sim::Job{design_at(job_.scenario, point), job_.options});
+      job.options.seed = seed;
+      job.options.digest = digest_of(job.scenario);
+      for (std::string& change : overrides_at(job_.scenario, point))
+        job.options.overrides.push_back(std::move(change));
+    }
+    std::vector<PointResult> results;
+    for (auto& record : sim::run_forked(jobs, options_.workers, options_.progress)) {
+      const std::size_t index = results.size();
+      if (!record) {
+        Error error = record.error();
+        error.message =
+            fmt::format("with {}: {}", fmt::join(overrides_at(job_.scenario, points[index]), ", "),
+                        error.message);
+        return error;
+      }
+      *record->mutable_design() = std::move(jobs[index].scenario);
+      results.push_back(result_of_run(record->design(), *record));
+      records_.push_back(*std::move(record));
+    }
+    return results;
+  }
+
+  v1::Answer judge(std::size_t index) {
+    v1::RunRecord& record = records_[index];
+    if (!record.has_judgement()) {
+      sim::add_judgements({&record, 1}, {.demand_from = job_.options.demand_from,
+                                         .workers = options_.workers,
+                                         .progress = options_.progress});
+    }
+    return record.judgement().answer();
+  }
+
+  std::vector<v1::RunRecord>& records() { return records_; }
+
+ private:
+  const sim::Job& job_;
+  const BandOptions& options_;
+  std::vector<v1::RunRecord> records_;
+};
+
+// `results` has the plain run first, and then the last runs of `ends`.
+void set_bands(const v1::Scenario& scenario, const Survey& survey,
+               const std::vector<PointResult>& results, EndRuns& ends, v1::RunRecord& plain) {
+  v1::ResultBands& bands = *plain.mutable_range_bands();
+  bands = bands_over(results, survey, scenario);
+  if (!plain.has_judgement() || findings::has_no_verdict(plain)) return;
+  add_answer(plain.judgement().answer(), bands);
+  const auto [best, worst] =
+      std::ranges::minmax_element(results.begin() + 1, results.end(), {}, &PointResult::rank);
+  for (const auto& one : {best, worst}) {
+    if (one == results.end()) continue;
+    const auto from_end = static_cast<std::size_t>(results.end() - one);
+    add_answer(ends.judge(ends.records().size() - from_end), bands);
+  }
+}
+
+}  // namespace
+
+Result<std::vector<v1::RunRecord>> add_run_bands(const sim::Job& job,
+                                                 std::span<v1::RunRecord> records,
+                                                 const BandOptions& options) {
+  const v1::Scenario& scenario = job.scenario;
+  if (scenario.ranges().empty()) return std::vector<v1::RunRecord>();
+  EndRuns ends(job, options);
+  v1::RunRecord& first = records.front();
+  const Result<Survey> survey = survey_ranges(
+      scenario, result_of_run(scenario, first),
+      [&](const std::vector<Point>& points) { return ends.add(points, first.seed()); },
+      kMostRunGroups);
+  if (!survey) return survey.error();
+  set_bands(scenario, *survey, survey->results, ends, first);
+
+  std::vector<Point> extremes;
+  for (const std::size_t point : survey->extremes(kMostRepeatedPoints))
+    extremes.push_back(survey->points[point]);
+  const Status fits =
+      sim::check_results_fit(first.SpaceUsedLong(), records.size() * (1 + extremes.size()));
+  if (!fits) return fits.error();
+  for (v1::RunRecord& record : records.subspan(1)) {
+    Result<std::vector<PointResult>> results = ends.add(extremes, record.seed());
+    if (!results) return results.error();
+    results->insert(results->begin(), result_of_run(scenario, record));
+    set_bands(scenario, *survey, *results, ends, record);
+  }
+  return std::move(ends.records());
+}
+
+Result<std::vector<v1::RunRecord>> with_runs_at_ends(const sim::Job& job,
+                                                     std::vector<v1::RunRecord> records,
+                                                     const BandOptions& options) {
+  Result<std::vector<v1::RunRecord>> ends = add_run_bands(job, records, options);
+  if (!ends) return ends.error();
+  if (!ends->empty()) *records.front().mutable_range_bands() = merged_bands(records);
+  for (v1::RunRecord& record : *ends) records.push_back(std::move(record));
+  return records;
+}
+
+}  // namespace chokepoint::bands

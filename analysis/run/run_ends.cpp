@@ -1,0 +1,86 @@
+#include "analysis/run/run_ends.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include "analysis/judge/judgement.h"
+#include "analysis/ranges/conditions.h"
+#include "analysis/ranges/range_judge.h"
+#include "analysis/run/run_outcome.h"
+#include "analysis/words/condition_words.h"
+#include "scenarios/model/incident.h"
+#include "sim/in_children.h"
+
+namespace chokepoint::sim {
+namespace {
+
+// Turning points take tens of runs, so each must be cheap. See RunOptions::on_work.
+constexpr double kMostWorkForConditions = 1;
+
+// Raises `most_work` to that of the costliest run.
+std::vector<bool> holds_in_runs(const Job& job, const Usual& usual,
+                                const std::vector<Probe>& probes, double& most_work) {
+  std::vector<bool> answers(probes.size());
+  const auto work = [&](std::size_t index) {
+    const v1::Scenario design = with_values(job.scenario, probes[index].values);
+    double done = 0;
+    RunOptions options = job.options;
+    options.samples_components = false;
+    options.stop.outage_limits = outage_limits(design, {});
+    options.on_work = [&done](double amount) { done = amount; };
+    const bool holds =
+        judgement_of(design, run(design, options), usual).answer() == v1::ANSWER_HOLDS;
+    return fmt::format("{:d} {}", holds, done);
+  };
+  in_children(probes.size(), 1, work, [&](std::size_t index, const Result<std::string>& text) {
+    bool holds = false;
+    double done = 0;
+    if (text) std::istringstream(*text) >> holds >> done;
+    answers[index] = holds;
+    most_work = std::max(most_work, done);
+    return true;
+  });
+  return answers;
+}
+
+}  // namespace
+
+void judge_ends(const Job& job, const OutcomeJudge& judge, const v1::RunRecord& record,
+                const Usual& usual, bool seeks_conditions, v1::Judgement& judgement) {
+  const v1::Scenario& design = job.scenario;
+  // What happened in an incident is no guess, unless the scenario says so.
+  if (judgement.faults().empty() || judgement.answer() == v1::ANSWER_UNKNOWN ||
+      (is_incident(design) && design.ranges().empty()))
+    return;
+  v1::SearchRun observed;
+  Outcome outcome = played_outcome(judge, record, judgement, observed);
+  double most_work = 0;
+  const TryProbes try_probes = [&](const std::vector<Probe>& probes) {
+    return holds_in_runs(job, usual, probes, most_work);
+  };
+  const auto are_runs_costly = [&] { return most_work > kMostWorkForConditions; };
+  RangeJudge ranges(judge.view(), try_probes, are_runs_costly);
+  ranges.decide(std::array{&outcome});
+  if (!outcome.doubt) {  // a stated floor, such as that of a capacity, may still be too low
+    if (!seeks_conditions || design.ranges().empty() || !ranges.may_hold(outcome)) return;
+    std::vector<v1::Precondition> stated =
+        ranges.conditions({&outcome}).value_or(std::vector<v1::Precondition>());
+    std::erase_if(stated, [](const v1::Precondition& one) { return !one.is_stated(); });
+    add_worded(design, stated, *judgement.mutable_conditions());
+    return;
+  }
+  const bool explores = seeks_conditions && !are_runs_costly() && ranges.may_hold(outcome);
+  const auto conditions = explores ? ranges.conditions({&outcome}) : std::nullopt;
+  if (conditions)
+    add_worded(design, shortened_conditions(*conditions), *judgement.mutable_conditions());
+  const bool has_conditions = !judgement.conditions().empty();
+  set_doubt(design, has_conditions ? doubt_behind(judgement.conditions(0)) : *outcome.doubt,
+            judgement);
+}
+
+}  // namespace chokepoint::sim
