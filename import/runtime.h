@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "import/line.h"
-#include "kubernetes/selector.h"
+#include "infra/kubernetes/selector.h"
 #include "scenarios/model/products.h"
 
 namespace chokepoint::import {

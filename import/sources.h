@@ -13,7 +13,7 @@
 #include "import/records.h"
 #include "import/spans.h"
 #include "import/terraform/roots.h"
-#include "kubernetes/objects.h"
+#include "infra/kubernetes/objects.h"
 
 namespace chokepoint::import {
 

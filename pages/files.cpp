@@ -17,7 +17,7 @@ Result<std::string_view> page_file(std::string_view /*name*/) {
 
 #else
 
-// Written by cmake/Embed.cmake.
+// Written by tools/cmake/Embed.cmake.
 std::string_view report_html();
 std::string_view studio_html();
 std::string_view studio_js();

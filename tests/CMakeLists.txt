@@ -13,7 +13,7 @@ target_compile_definitions(chokepoint_test_paths PRIVATE
 
 # Each folder mirrors a layer and lists its own tests.
 foreach(layer IN ITEMS base scenarios import sim analysis gameday agents controller cli pages e2e compatibility tidy tools validation
-                       portability discovery bloat)
+                       portability infra/discovery infra/bloat)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${layer}/CMakeLists.txt)
     add_subdirectory(${layer})
   endif()

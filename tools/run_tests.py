@@ -16,7 +16,7 @@ INSTALLER = Path(__file__).resolve().parent / "apt/install.sh"
 MAY_NOT_INSTALL = 77
 SLOWEST_SHOWN = 10
 LONG_REASON = "./dev test-long runs the long tests"
-# As in the test presets. cmake/ChokepointTest.cmake explains the eight jobs and the labels.
+# As in the test presets. tools/cmake/ChokepointTest.cmake explains the eight jobs and the labels.
 CTEST = ["ctest", "--parallel", "8", "--output-on-failure", "--no-tests=error"]
 # ./dev installs helm and kustomize there. The shell extends the PATH that sudo or --user has set.
 WITH_RENDERERS = ["sh", "-c", 'PATH="$0:$PATH" exec "$@"', str(INSTALLER.parents[2] / "build/render/bin")]

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <string>
 
-#include "bloat/room.h"
 #include "chokepoint/v1/primitive_fault.pb.h"
+#include "infra/bloat/room.h"
 
 namespace chokepoint::agents {
 

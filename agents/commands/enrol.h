@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/exit.h"
-#include "discovery/allow_list.h"
+#include "infra/discovery/allow_list.h"
 
 namespace chokepoint::agents {
 

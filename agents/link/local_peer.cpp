@@ -13,7 +13,7 @@
 
 #include "agents/system/socket_path.h"
 #include "agents/system/wait.h"
-#include "rpc/socket_owner.h"
+#include "infra/rpc/socket_owner.h"
 
 namespace chokepoint::agents {
 namespace {

@@ -27,7 +27,7 @@
 #include "agents/system/resident.h"
 #include "chokepoint/v1/agent.pb.h"
 #include "chokepoint/v1/agent_link.pb.h"
-#include "rpc/certificate.h"
+#include "infra/rpc/certificate.h"
 
 namespace chokepoint::agents {
 namespace {

@@ -7,7 +7,7 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
-#include "kubernetes/cluster_state.h"
+#include "infra/kubernetes/cluster_state.h"
 
 namespace chokepoint::cli {
 namespace {

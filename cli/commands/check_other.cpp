@@ -4,8 +4,8 @@
 
 #include "base/assert.h"
 #include "cli/files/game_day_files.h"
-#include "discovery/bundle.h"
 #include "gameday/plan/make_plan.h"
+#include "infra/discovery/bundle.h"
 #include "scenarios/loader/config_rules.h"
 #include "scenarios/loader/load_deployment.h"
 #include "scenarios/loader/load_message.h"

@@ -22,9 +22,9 @@
 #include "controller/identity/identity.h"
 #include "controller/pki/folder_lock.h"
 #include "controller/pki/pki.h"
-#include "discovery/bundle.h"
-#include "discovery/interfaces.h"
 #include "gameday/setup/init_hosts.h"
+#include "infra/discovery/bundle.h"
+#include "infra/discovery/interfaces.h"
 #include "scenarios/loader/library.h"
 #include "scenarios/loader/text_file.h"
 

@@ -35,7 +35,7 @@
 #include "scenarios/loader/text_file.h"
 #include "scenarios/model/example_fault.h"
 #include "scenarios/model/incident.h"
-#include "upgrade/results/result.h"
+#include "scenarios/upgrade/results/result.h"
 
 namespace chokepoint::cli {
 namespace {

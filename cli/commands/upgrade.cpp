@@ -7,7 +7,7 @@
 #include "base/escape.h"
 #include "cli/files/run_folder.h"
 #include "cli/terminal/fail.h"
-#include "upgrade/upgrade.h"
+#include "scenarios/upgrade/upgrade.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -16,7 +16,7 @@
 #include "scenarios/loader/library.h"
 #include "scenarios/loader/text_file.h"
 #include "scenarios/model/names.h"
-#include "upgrade/results/result.h"
+#include "scenarios/upgrade/results/result.h"
 
 namespace chokepoint::cli {
 namespace {

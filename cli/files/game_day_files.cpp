@@ -8,8 +8,8 @@
 #include "gameday/compare/optional_needs.h"
 #include "scenarios/loader/text_file.h"
 #include "scenarios/model/deprecated.h"
-#include "upgrade/results/result.h"
-#include "upgrade/results/stored_plan.h"
+#include "scenarios/upgrade/results/result.h"
+#include "scenarios/upgrade/results/stored_plan.h"
 
 namespace chokepoint::cli {
 namespace {

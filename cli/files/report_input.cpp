@@ -17,7 +17,7 @@
 #include "cli/files/sweep_folder.h"
 #include "gameday/words/result_briefing.h"
 #include "scenarios/loader/text_file.h"
-#include "upgrade/results/result.h"
+#include "scenarios/upgrade/results/result.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -12,7 +12,7 @@
 #include "cli/render/csv.h"
 #include "cli/render/json.h"
 #include "cli/render/timeline_svg.h"
-#include "upgrade/results/deprecated_fields.h"
+#include "scenarios/upgrade/results/deprecated_fields.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -13,8 +13,8 @@
 #include "scenarios/loader/digest.h"
 #include "scenarios/loader/format_version.h"
 #include "scenarios/loader/sweep_points.h"
-#include "upgrade/results/folder.h"
-#include "upgrade/results/result.h"
+#include "scenarios/upgrade/results/folder.h"
+#include "scenarios/upgrade/results/result.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -8,7 +8,7 @@
 #include "chokepoint/v1/controller.pb.h"
 #include "cli/local/probes.h"
 #include "cli/local/setup_folder.h"
-#include "discovery/allow_list.h"
+#include "infra/discovery/allow_list.h"
 #include "scenarios/loader/load_message.h"
 #include "scenarios/loader/text_file.h"
 #include "scenarios/loader/trusted_file.h"

@@ -13,7 +13,7 @@
 #include "base/descriptor.h"
 #include "base/system_error.h"
 #include "controller/pki/address.h"
-#include "discovery/choose.h"
+#include "infra/discovery/choose.h"
 
 namespace chokepoint::cli {
 

@@ -8,8 +8,8 @@
 
 #include "chokepoint/v1/game_days.grpc.pb.h"
 #include "cli/local/endpoint.h"
-#include "rpc/credentials.h"
-#include "rpc/status.h"
+#include "infra/rpc/credentials.h"
+#include "infra/rpc/status.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -17,7 +17,7 @@ bool names_certificates(const v1::ControllerAddress& address);
 
 class ControllerClient {
  public:
-  // Errors: those of credentials_of (rpc/credentials.h), and unavailable when nobody
+  // Errors: those of credentials_of (infra/rpc/credentials.h), and unavailable when nobody
   // answers there.
   static Result<std::unique_ptr<ControllerClient>> dial(const v1::ControllerAddress& address);
   ~ControllerClient();

@@ -2,7 +2,7 @@
 
 #include "analysis/record/findings.h"
 #include "cli/render/json_text.h"
-#include "upgrade/results/deprecated_fields.h"
+#include "scenarios/upgrade/results/deprecated_fields.h"
 
 namespace chokepoint::cli {
 namespace {

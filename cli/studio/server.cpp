@@ -16,8 +16,8 @@
 #include "cli/render/page.h"
 #include "cli/studio/answers.h"
 #include "cli/studio/file.h"
+#include "infra/rpc/socket_owner.h"
 #include "pages/files.h"
-#include "rpc/socket_owner.h"
 #include "scenarios/loader/json_schema.h"
 
 namespace chokepoint::cli {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "controller/gate/allowance.h"
-#include "rpc/status.h"
+#include "infra/rpc/status.h"
 
 namespace chokepoint::controller {
 namespace {

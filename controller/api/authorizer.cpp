@@ -9,7 +9,7 @@
 
 #include "base/wall_clock.h"
 #include "controller/probes/one_line.h"
-#include "rpc/status.h"
+#include "infra/rpc/status.h"
 
 namespace chokepoint::controller {
 namespace {

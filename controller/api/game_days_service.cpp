@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "gameday/plan/states.h"
-#include "rpc/credentials.h"
-#include "rpc/status.h"
+#include "infra/rpc/credentials.h"
+#include "infra/rpc/status.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -18,7 +18,7 @@
 #include "controller/probes/asker.h"
 #include "controller/probes/command_run.h"
 #include "controller/run/webhook.h"
-#include "rpc/credentials.h"
+#include "infra/rpc/credentials.h"
 #include "scenarios/loader/config_rules.h"
 #include "scenarios/loader/trusted_file.h"
 

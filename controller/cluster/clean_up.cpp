@@ -4,7 +4,7 @@
 #include <thread>
 
 #include "controller/cluster/object_changes.h"
-#include "kubernetes/cluster_state.h"
+#include "infra/kubernetes/cluster_state.h"
 
 namespace chokepoint::controller {
 namespace {

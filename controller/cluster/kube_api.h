@@ -10,7 +10,7 @@
 
 #include "base/result.h"
 #include "chokepoint/v1/controller.pb.h"
-#include "kubernetes/objects.h"
+#include "infra/kubernetes/objects.h"
 
 namespace chokepoint::controller {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <vector>
 
-#include "kubernetes/cluster_state.h"
+#include "infra/kubernetes/cluster_state.h"
 #include "scenarios/model/pod_address.h"
 
 namespace chokepoint::controller {

@@ -17,7 +17,7 @@
 #include "controller/cluster/object_changes.h"
 #include "controller/cluster/pod_choice.h"
 #include "gameday/plan/primitives.h"
-#include "kubernetes/cluster_state.h"
+#include "infra/kubernetes/cluster_state.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -9,7 +9,7 @@
 #include "base/instant.h"
 #include "base/wall_clock.h"
 #include "gameday/plan/sha256.h"
-#include "kubernetes/cluster_state.h"
+#include "infra/kubernetes/cluster_state.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "controller/cluster/live_cluster.h"
-#include "kubernetes/cluster_state.h"
+#include "infra/kubernetes/cluster_state.h"
 
 namespace chokepoint::controller {
 

@@ -12,11 +12,11 @@
 #include <utility>
 
 #include "base/wall_clock.h"
-#include "bloat/room.h"
 #include "controller/cluster/action.h"
 #include "controller/cluster/object_changes.h"
 #include "controller/cluster/pod_choice.h"
-#include "kubernetes/cluster_state.h"
+#include "infra/bloat/room.h"
+#include "infra/kubernetes/cluster_state.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/readable.h"
 

@@ -9,7 +9,7 @@
 #include "base/sorted.h"
 #include "controller/probes/address.h"
 #include "controller/probes/one_line.h"
-#include "kubernetes/cluster_state.h"
+#include "infra/kubernetes/cluster_state.h"
 #include "scenarios/model/pod_address.h"
 
 namespace chokepoint::controller {

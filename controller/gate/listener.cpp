@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "controller/gate/asio_connection.h"
-#include "rpc/socket_owner.h"
+#include "infra/rpc/socket_owner.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -5,7 +5,7 @@
 #include <cstring>
 
 #include "controller/pki/certificates.h"
-#include "rpc/certificate.h"
+#include "infra/rpc/certificate.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "rpc/status.h"
+#include "infra/rpc/status.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -6,7 +6,7 @@
 #include "controller/gate/listener.h"
 #include "controller/http/exchange.h"
 #include "controller/http/routes.h"
-#include "rpc/credentials.h"
+#include "infra/rpc/credentials.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <google/protobuf/util/json_util.h>
 
-#include "upgrade/results/deprecated_fields.h"
+#include "scenarios/upgrade/results/deprecated_fields.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -23,7 +23,7 @@
 #include "gameday/plan/make_plan.h"
 #include "gameday/plan/states.h"
 #include "scenarios/model/readable.h"
-#include "upgrade/results/stored_plan.h"
+#include "scenarios/upgrade/results/stored_plan.h"
 
 namespace chokepoint::controller {
 namespace {

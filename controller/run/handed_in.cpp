@@ -11,7 +11,7 @@
 #include "scenarios/loader/format_version.h"
 #include "scenarios/loader/within_rules.h"
 #include "scenarios/model/readable.h"
-#include "upgrade/results/stored_plan.h"
+#include "scenarios/upgrade/results/stored_plan.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -9,7 +9,7 @@
 #include <cstring>
 #include <filesystem>
 
-#include "upgrade/results/stored_plan.h"
+#include "scenarios/upgrade/results/stored_plan.h"
 
 namespace chokepoint::controller {
 namespace {

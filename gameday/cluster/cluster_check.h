@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "kubernetes/objects.h"
+#include "infra/kubernetes/objects.h"
 
 namespace chokepoint::controller {
 

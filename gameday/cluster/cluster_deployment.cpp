@@ -12,7 +12,7 @@
 #include "base/sorted.h"
 #include "gameday/baseline/copies.h"
 #include "gameday/plan/actions.h"
-#include "kubernetes/cluster_state.h"
+#include "infra/kubernetes/cluster_state.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/products.h"
 

@@ -12,7 +12,7 @@
 #include "gameday/plan/actions.h"
 #include "gameday/plan/bindings.h"
 #include "gameday/plan/schedule.h"
-#include "kubernetes/cluster_state.h"
+#include "infra/kubernetes/cluster_state.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/pod_address.h"
 #include "scenarios/model/readable.h"

@@ -8,7 +8,7 @@
 #include <set>
 
 #include "base/sorted.h"
-#include "kubernetes/cluster_state.h"
+#include "infra/kubernetes/cluster_state.h"
 #include "scenarios/model/nearest.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/products.h"

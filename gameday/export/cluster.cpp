@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "kubernetes/workloads.h"
+#include "infra/kubernetes/workloads.h"
 
 namespace chokepoint::controller {
 namespace {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "kubernetes/selector.h"
+#include "infra/kubernetes/selector.h"
 
 namespace chokepoint::controller {
 

@@ -8,8 +8,8 @@
 
 #include "base/result.h"
 #include "chokepoint/v1/scenario.pb.h"
-#include "discovery/allow_list.h"
 #include "gameday/setup/init_drafts.h"
+#include "infra/discovery/allow_list.h"
 #include "scenarios/text/yaml.h"
 
 namespace chokepoint::controller {

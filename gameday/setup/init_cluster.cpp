@@ -10,7 +10,7 @@
 #include "base/sorted.h"
 #include "gameday/cluster/cluster_check.h"
 #include "gameday/cluster/cluster_deployment.h"
-#include "kubernetes/cluster_state.h"
+#include "infra/kubernetes/cluster_state.h"
 #include "scenarios/model/nearest.h"
 #include "scenarios/model/pod_address.h"
 #include "scenarios/text/yaml_editor.h"

@@ -8,8 +8,8 @@
 #include "base/result.h"
 #include "chokepoint/v1/deployment.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
-#include "discovery/running.h"
 #include "gameday/setup/init.h"
+#include "infra/discovery/running.h"
 
 namespace chokepoint::controller {
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "discovery/running.h"
+#include "infra/discovery/running.h"
 
 namespace chokepoint::controller {
 

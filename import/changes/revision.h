@@ -15,7 +15,7 @@
 #include "import/facts.h"
 #include "import/manifests/compose_project.h"
 #include "import/records.h"
-#include "kubernetes/objects.h"
+#include "infra/kubernetes/objects.h"
 
 namespace chokepoint::import::changes {
 

@@ -12,7 +12,7 @@
 #include "import/line.h"
 #include "import/lines/outline.h"
 #include "import/records.h"
-#include "kubernetes/objects.h"
+#include "infra/kubernetes/objects.h"
 
 namespace chokepoint::import {
 

@@ -13,7 +13,7 @@
 #include "import/manifests/variables.h"
 #include "import/private_values.h"
 #include "import/words.h"
-#include "kubernetes/workloads.h"
+#include "infra/kubernetes/workloads.h"
 #include "scenarios/model/origins.h"
 
 namespace chokepoint::import::manifests {

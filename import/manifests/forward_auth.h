@@ -8,7 +8,7 @@
 
 #include "import/manifests/compose_project.h"
 #include "import/network.h"
-#include "kubernetes/objects.h"
+#include "infra/kubernetes/objects.h"
 
 namespace chokepoint::import::manifests {
 

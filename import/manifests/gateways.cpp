@@ -6,9 +6,9 @@
 #include "import/manifests/kubernetes.h"
 #include "import/records.h"
 #include "import/words.h"
-#include "kubernetes/objects.h"
-#include "kubernetes/selector.h"
-#include "kubernetes/workloads.h"
+#include "infra/kubernetes/objects.h"
+#include "infra/kubernetes/selector.h"
+#include "infra/kubernetes/workloads.h"
 
 namespace chokepoint::import::manifests {
 namespace {

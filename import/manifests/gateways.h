@@ -1,7 +1,7 @@
 #pragma once
 // What forwards the requests of a route when no workload of the files does.
 
-#include "kubernetes/objects.h"
+#include "infra/kubernetes/objects.h"
 
 namespace chokepoint::import::manifests {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "import/records.h"
-#include "kubernetes/objects.h"
+#include "infra/kubernetes/objects.h"
 
 namespace chokepoint::import::manifests {
 

@@ -3,7 +3,7 @@
 
 #include "import/facts.h"
 #include "import/records.h"
-#include "kubernetes/objects.h"
+#include "infra/kubernetes/objects.h"
 
 namespace chokepoint::import::manifests {
 

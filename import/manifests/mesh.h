@@ -4,7 +4,7 @@
 
 #include "import/facts.h"
 #include "import/resolver.h"
-#include "kubernetes/objects.h"
+#include "infra/kubernetes/objects.h"
 
 namespace chokepoint::import::manifests {
 

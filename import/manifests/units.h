@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "import/manifests/containers.h"
-#include "kubernetes/workloads.h"
+#include "infra/kubernetes/workloads.h"
 
 namespace chokepoint::import::manifests {
 

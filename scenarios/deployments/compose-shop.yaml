@@ -1,4 +1,4 @@
-# The shop of staging/compose: two hosts with Docker, and an agent on each.
+# The shop of lab/staging/compose: two hosts with Docker, and an agent on each.
 deployment: compose-shop
 places:
   host-2: {agents: [host-2], interface: uplink, networks: [10.79.0.12/32]}

@@ -2,7 +2,7 @@
 # to practise on, at --pace 120x: 22 hours in 11 minutes. After 65 s, at 01:29, three of the five members stop.
 #
 # Nothing here stands for the event log or for consumer products. So trading does not stop at 23:48, as it did in the
-# incident: staging/play.py takes the log out of the prediction.
+# incident: lab/staging/play.py takes the log out of the prediction.
 #
 # People rebuild the engine and open the market. The plan lists that as their work; `team` of staging does it in time, or
 # people in its place. If nobody does, trading stays down for longer than predicted, and the record says so.

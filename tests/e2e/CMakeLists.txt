@@ -312,7 +312,7 @@ set_tests_properties(Conditions.AgreeWithCompleteDesigns PROPERTIES
 
 add_test(NAME FastSearch.AgreesWithTheExhaustiveOne
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/fast_and_exhaustive.py $<TARGET_FILE:chokepoint> 1 4
-          ${PROJECT_SOURCE_DIR}/bench/designs/clinic.yaml)  # so costly that its JSON is abridged too
+          ${PROJECT_SOURCE_DIR}/lab/bench/designs/clinic.yaml)  # so costly that its JSON is abridged too
 set_tests_properties(FastSearch.AgreesWithTheExhaustiveOne PROPERTIES LABELS "long" TIMEOUT 1200)
 
 chokepoint_share_runs(

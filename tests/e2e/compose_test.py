@@ -16,7 +16,7 @@ import unittest
 from container_faults import CONFIG, PATIENCE, Faults
 from network import NEW_NAMESPACES, wait
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "staging/compose"))
+sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "lab/staging/compose"))
 import hosts
 
 INSIDE = "CHOKEPOINT_COMPOSE_IS_INSIDE"

@@ -8,7 +8,7 @@ import subprocess
 import sys
 import uuid
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "staging/kubernetes"))
+sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "lab/staging/kubernetes"))
 from cluster import IMAGE, PODS, configure_runtime, debian_image
 
 import grpc

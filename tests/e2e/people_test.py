@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A game day in which people have work, played whole by staging/play.py: trading comes back when they are done
+"""A game day in which people have work, played whole by lab/staging/play.py: trading comes back when they are done
 and not when the dark zone does. Usage: people_test.py BIN_FOLDER
 
 Exits 77 (skipped) where a server is missing or no namespaces can be made.
@@ -24,7 +24,7 @@ class People(unittest.TestCase):
     def test_members_that_do_not_come_back_are_rebuilt_elsewhere_and_the_market_is_opened_before_their_zone_is_back(self):
         folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         done = subprocess.run(
-            [sys.executable, str(ROOT / "staging/play.py"), "rebuild", "--bin", str(BIN), "--seeds", "5",
+            [sys.executable, str(ROOT / "lab/staging/play.py"), "rebuild", "--bin", str(BIN), "--seeds", "5",
              "--out", str(folder)], capture_output=True, text=True, check=False)
         said = done.stdout + done.stderr
         self.assertEqual(done.returncode, 0, said)

@@ -21,7 +21,7 @@ from workspace import Workspace
 
 ROOT = Path(__file__).parents[2]
 FOLDERS = [ROOT / "scenarios/cloud/checkout", ROOT / "scenarios/cloud/shop", ROOT / "notebooks/bikes",
-           ROOT / "staging/kubernetes", *sorted((ROOT / "tests/import/repositories").glob("*/")),
+           ROOT / "lab/staging/kubernetes", *sorted((ROOT / "tests/import/repositories").glob("*/")),
            *map(Path, filter(None, os.environ.get("CHOKEPOINT_LAWS_OF", "").split(":")))]
 TEXTS = [{"main.tf": CLOUD}, {"app.yaml": SHOP},
          {"main.tf": CLOUD.replace("aws_db_instance.ledger.address", "aws_lb.auth.dns_name"), "auth.tf": AUTH_GROUP},

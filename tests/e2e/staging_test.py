@@ -19,7 +19,7 @@ from network import NEW_NAMESPACES, skip_without_staging, wait
 
 BIN = pathlib.Path(sys.argv[1])
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-SCRIPT = ROOT / "staging/mini_exchange.py"
+SCRIPT = ROOT / "lab/staging/mini_exchange.py"
 DEPLOYMENTS = ROOT / "scenarios/deployments"
 sys.path.insert(0, str(SCRIPT.parent))
 import processes  # noqa: E402

@@ -9,7 +9,7 @@ import tempfile
 import unittest
 
 BIN = sys.argv.pop(1)
-WIKI = pathlib.Path(__file__).resolve().parents[2] / "staging/wiki"
+WIKI = pathlib.Path(__file__).resolve().parents[2] / "lab/staging/wiki"
 
 
 class Wiki(unittest.TestCase):

@@ -147,9 +147,9 @@ TEST_P(ChangeLaws, LayoutOrderAndFilesGiveNoLine) {
 
 INSTANTIATE_TEST_SUITE_P(Repositories, ChangeLaws,
                          ::testing::Values("scenarios/cloud/shop/main.tf",
-                                           "staging/kubernetes/shop.yaml",
-                                           "staging/compose/compose.yaml",
-                                           "staging/shop/compose.yaml"),
+                                           "lab/staging/kubernetes/shop.yaml",
+                                           "lab/staging/compose/compose.yaml",
+                                           "lab/staging/shop/compose.yaml"),
                          [](const auto& one) { return std::to_string(one.index); });
 
 // The same laws on repositories with several files.

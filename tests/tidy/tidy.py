@@ -17,36 +17,37 @@ CODE = {".cpp", ".h", ".proto", ".py", ".cmake"}
 BANNED_NAMES = {"utils", "util", "common", "helpers", "helper", "misc"}
 # layer -> what it may include of ours; tests may include everything
 MAY_INCLUDE = {
-    "base": {"base"},
-    "scenarios": {"scenarios", "base"},
-    "rpc": {"rpc", "scenarios", "base"},
-    "kubernetes": {"kubernetes", "scenarios", "base"},
-    "discovery": {"discovery", "scenarios", "base"},
-    "bloat": {"bloat", "discovery", "scenarios", "base"},
-    "import": {"import", "kubernetes", "scenarios", "base"},
-    "upgrade": {"upgrade", "scenarios", "base"},
-    "pages": {"pages", "scenarios", "base"},
-    "sim": {"sim", "scenarios", "base"},
-    "analysis": {"analysis", "sim", "scenarios", "base"},
-    "gameday": {"gameday", "analysis", "discovery", "kubernetes", "scenarios", "base"},
-    "agents": {"agents", "bloat", "discovery", "rpc", "scenarios", "base"},
-    "controller": {"controller", "gameday", "bloat", "kubernetes", "upgrade", "pages", "rpc", "scenarios", "base"},
-    "cli": {"cli", "controller", "agents", "gameday", "analysis", "sim", "pages", "import", "rpc", "scenarios", "base",
-            "upgrade", "kubernetes", "discovery"},
+    "base": set(),
+    "scenarios": {"base"},
+    "scenarios/upgrade": {"scenarios", "base"},
+    "infra/rpc": {"scenarios", "base"},
+    "infra/kubernetes": {"scenarios", "base"},
+    "infra/discovery": {"scenarios", "base"},
+    "infra/bloat": {"infra/discovery", "scenarios", "base"},
+    "import": {"infra/kubernetes", "scenarios", "base"},
+    "pages": {"scenarios", "base"},
+    "sim": {"scenarios", "base"},
+    "analysis": {"sim", "scenarios", "base"},
+    "repository": {"import", "analysis", "scenarios", "base"},
+    "gameday": {"analysis", "infra/discovery", "infra/kubernetes", "scenarios", "base"},
+    "agents": {"infra/bloat", "infra/discovery", "infra/rpc", "scenarios", "base"},
+    "controller": {"gameday", "infra/bloat", "infra/kubernetes", "scenarios/upgrade", "pages", "infra/rpc", "scenarios", "base"},
+    "cli": {"controller", "agents", "gameday", "repository", "analysis", "sim", "pages", "import", "infra/rpc", "scenarios",
+            "base", "scenarios/upgrade", "infra/kubernetes", "infra/discovery"},
 }
 # third-party header prefix -> folders that may see it
 PRIVATE = {
-    "simgrid": ["sim", "tests/sim", "bench/peers"],
-    "xbt": ["sim", "tests/sim", "bench/peers"],
+    "simgrid": ["sim", "tests/sim", "lab/bench/peers"],
+    "xbt": ["sim", "tests/sim", "lab/bench/peers"],
     "yaml.h": ["scenarios/yaml/events.cpp"],
     "CLI": ["cli", "agents/app.cpp", "agents/proxy/main.cpp", "controller/app.cpp"],
     "boost": ["agents/proxy", "controller/gate", "controller/http/exchange.cpp",
               "controller/http/http_server.cpp", "sim/statistics"],
     "curl": ["controller/probes/http_client.cpp"],
-    "grpcpp": ["rpc", "agents/link", "controller", "cli/remote", "tests", "bench/many_agents.cpp"],
+    "grpcpp": ["infra/rpc", "agents/link", "controller", "cli/remote", "tests", "lab/bench/many_agents.cpp"],
     "httplib.h": ["cli/studio", "tests/controller"],
     "libmnl": ["agents/delay", "agents/system"],
-    "openssl": ["rpc", "controller/gate/server_tls.h", "gameday/plan/sha256.cpp",
+    "openssl": ["infra/rpc", "controller/gate/server_tls.h", "gameday/plan/sha256.cpp",
                 "controller/identity", "controller/pki", "tests/controller"],
     "prometheus": ["agents/core", "controller/http"],
     "re2": ["analysis", "import", "sim/places"],
@@ -78,8 +79,12 @@ def text_of(root: Path, name: Path) -> str:
         return ""
 
 
+def layer_of(path: Path):
+    return max((layer for layer in MAY_INCLUDE if path.is_relative_to(layer)), key=len, default=None)
+
+
 def check_includes(name: Path, text: str):
-    layer = name.parts[0]
+    layer = layer_of(name)
     if name.suffix not in {".cpp", ".h"}:
         return
     for line, include in enumerate(text.splitlines(), 1):
@@ -87,9 +92,10 @@ def check_includes(name: Path, text: str):
         if not found:
             continue
         head = found.group(1).split("/")[0]
-        if layer in MAY_INCLUDE and head in MAY_INCLUDE and head not in MAY_INCLUDE[layer]:
-            yield f"{name}:{line}: {layer} must not include {head}"
-        if layer == "gameday" and head == "analysis" and not found.group(1).startswith("analysis/judge/"):
+        included = layer_of(Path(found.group(1)))
+        if layer and included and included not in {layer, *MAY_INCLUDE[layer]}:
+            yield f"{name}:{line}: {layer} must not include {included}"
+        if layer == "gameday" and head == "analysis" and not found.group(1).startswith(("analysis/judge/", "analysis/record/")):
             yield f"{name}:{line}: of analysis, gameday may include only the judge"
         seen_by = PRIVATE.get(head)
         if seen_by is not None and not any(name.is_relative_to(folder) for folder in seen_by):

@@ -1,4 +1,4 @@
-"""Compares the program, validation/results.csv and docs/evidence.md with the recorded measurements. Starts no servers."""
+"""Compares the program, lab/validation/results.csv and docs/evidence.md with the recorded measurements. Starts no servers."""
 import csv
 import io
 import os
@@ -11,7 +11,7 @@ from validation.case import all_cases
 from validation.measurement import Result
 from validation.prediction import predict
 
-# validation/misses.csv gives the reasons. A miss that disappears fails the test too.
+# lab/validation/misses.csv gives the reasons. A miss that disappears fails the test too.
 KNOWN_MISSES = {
     "backup-too-small": ["read during %"],
     "cluster-failover": ["order during %"],
@@ -35,8 +35,8 @@ LAST_BLIND_ROUND = [
     "squid-stale-runs-out", "varnish-grace-surge"]
 CASES = {name: case for name, case in all_cases().items() if case.measured()}
 ROOT = Path(__file__).parents[2]
-STORED = list(csv.DictReader(io.StringIO((ROOT / "validation/results.csv").read_text())))
-UPDATE = "run ./dev validate --recorded --csv > validation/results.csv"
+STORED = list(csv.DictReader(io.StringIO((ROOT / "lab/validation/results.csv").read_text())))
+UPDATE = "run ./dev validate --recorded --csv > lab/validation/results.csv"
 
 
 class Predictions(unittest.TestCase):
@@ -78,7 +78,7 @@ class Evidence(unittest.TestCase):
         self.assertIn("| 31 / 94, 3 s: **miss** |\n", report.tables(predicted, results))
 
     def test_each_miss_has_a_reason(self):
-        rows = csv.DictReader(io.StringIO((ROOT / "validation/misses.csv").read_text()))
+        rows = csv.DictReader(io.StringIO((ROOT / "lab/validation/misses.csv").read_text()))
         self.assertEqual({row["experiment"] for row in rows if row["reason"]}, set(KNOWN_MISSES))
 
     def test_the_totals_are_right(self):

@@ -1,5 +1,5 @@
 # A game day on a Compose project: nginx in front of two copies of an application, Redis and PostgreSQL. One of two hosts runs
-# everything, and the other one a second copy of the application. To be run on staging/compose, with
+# everything, and the other one a second copy of the application. To be run on lab/staging/compose, with
 # scenarios/deployments/compose-shop.yaml. Guesses are marked G.
 scenario: compose-shop
 horizon: 80s

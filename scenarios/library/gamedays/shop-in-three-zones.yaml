@@ -1,4 +1,4 @@
-# The shop of staging/shop: HAProxy in front of an application in three zones, with PostgreSQL in zone-a, Redis in zone-b, a
+# The shop of lab/staging/shop: HAProxy in front of an application in three zones, with PostgreSQL in zone-a, Redis in zone-b, a
 # payment provider and a feature file. All connections are pooled. Timeouts and health checks are those of haproxy.cfg and
 # app.py. Guesses are marked G.
 scenario: shop-in-three-zones

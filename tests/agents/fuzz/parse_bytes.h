@@ -19,8 +19,8 @@
 #include "agents/proxy/protocol.h"
 #include "agents/system/address.h"
 #include "base/address.h"
-#include "bloat/room.h"
 #include "chokepoint/v1/agent.pb.h"
+#include "infra/bloat/room.h"
 #include "scenarios/loader/load_message.h"
 
 namespace chokepoint::agents {

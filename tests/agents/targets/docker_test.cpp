@@ -1,4 +1,4 @@
-// What Docker answers, as recorded from 20.10. staging/compose asks a real one.
+// What Docker answers, as recorded from 20.10. lab/staging/compose asks a real one.
 #include "agents/targets/docker.h"
 
 #include <gmock/gmock.h>

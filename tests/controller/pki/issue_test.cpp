@@ -7,7 +7,7 @@
 #include <thread>
 
 #include "controller/pki/folder_lock.h"
-#include "rpc/certificate.h"
+#include "infra/rpc/certificate.h"
 #include "tests/controller/pki/issued.h"
 
 namespace chokepoint::controller {

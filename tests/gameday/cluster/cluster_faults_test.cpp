@@ -5,8 +5,8 @@
 #include "gameday/cluster/cluster_deployment.h"
 #include "gameday/plan/actions.h"
 #include "gameday/plan/bindings.h"
-#include "kubernetes/cluster_state.h"
-#include "kubernetes/pod_settings.h"
+#include "infra/kubernetes/cluster_state.h"
+#include "infra/kubernetes/pod_settings.h"
 #include "tests/gameday/cluster/cluster_objects.h"
 #include "tests/gameday/plan/plan_sources.h"
 

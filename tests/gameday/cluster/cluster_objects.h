@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "kubernetes/objects.h"
+#include "infra/kubernetes/objects.h"
 
 namespace chokepoint::controller {
 

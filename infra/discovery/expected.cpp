@@ -1,0 +1,54 @@
+#include "infra/discovery/expected.h"
+
+#include <algorithm>
+
+#include "scenarios/model/needs.h"
+#include "scenarios/model/places.h"
+#include "scenarios/model/products.h"
+
+namespace chokepoint::discovery {
+namespace {
+
+bool runs_in(const std::string& place, const v1::Component& component) {
+  const auto overlaps = [&](const std::string& other) { return places_overlap(place, other); };
+  const auto has_place = [&](const auto& part) { return std::ranges::any_of(part.in(), overlaps); };
+  return place.empty() || has_place(component) || has_place(component.standby()) ||
+         std::ranges::any_of(component.members(), has_place);
+}
+
+const char* kind_of(const v1::Component& component) {
+  if (component.external()) return "external";
+  return component.called() ? "service" : "file";
+}
+
+}  // namespace
+
+Expected expected_in(const std::string& place, const v1::Scenario& scenario) {
+  Expected all;
+  for (const auto& [name, component] : scenario.components()) {
+    if (!component.one_of().empty()) continue;  // only its alternatives run somewhere
+    v1::ExpectedComponent& one = all[name];
+    one.set_kind(kind_of(component));
+    if (one.kind() != "service") continue;
+    one.set_expected(runs_in(place, component));
+    one.set_product(product_in(name).name);
+    for (const std::string& need : needed_by(component)) {
+      const auto needed = scenario.components().find(need);
+      if (needed == scenario.components().end()) continue;
+      if (needed->second.one_of().empty()) one.add_needs(need);
+      for (const v1::Choice& choice : needed->second.one_of()) one.add_needs(choice.name());
+    }
+  }
+  for (const auto& [name, one] : all) {
+    if (!one.expected()) continue;
+    for (const std::string& need : one.needs()) {
+      const auto needed = all.find(need);
+      if (needed != all.end() && needed->second.kind() != "service") {
+        needed->second.set_expected(true);
+      }
+    }
+  }
+  return all;
+}
+
+}  // namespace chokepoint::discovery

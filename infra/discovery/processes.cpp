@@ -1,0 +1,287 @@
+#include "infra/discovery/processes.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <fstream>
+#include <sstream>
+#include <string_view>
+
+#include "scenarios/model/products.h"
+#include "scenarios/text/yaml.h"
+
+namespace chokepoint::discovery {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct Listener {
+  fs::path folder;  // in procfs
+  std::string name;
+  std::vector<std::string> command;
+  std::set<int> ports;
+  std::string unit;
+  int pid = 0;
+  std::set<int> ancestors = {};
+  std::string executable = {};
+  std::set<int> own_ports = {};  // see Running
+  bool runs_us = false;          // it is PID 1, or an ancestor of this command
+
+  std::string id() const { return fmt::format("{}:{}", name, *ports.begin()); }
+};
+
+// Ports that listen, by the link target of their socket.
+std::map<std::string, int> listening_ports(const fs::path& proc) {
+  constexpr const char* kListens = "0A";
+  std::map<std::string, int> ports;
+  for (const char* table : {"net/tcp6", "net/tcp"}) {
+    std::ifstream file(proc / table);
+    std::string line;
+    std::getline(file, line);  // the titles
+    while (std::getline(file, line)) {
+      std::istringstream fields(line);
+      std::string number, local, remote, state, skipped, socket;
+      fields >> number >> local >> remote >> state;
+      for (int field = 0; field < 5; ++field) fields >> skipped;
+      fields >> socket;
+      const std::size_t colon = local.find(':');
+      if (state != kListens || colon == std::string::npos) continue;
+      ports[fmt::format("socket:[{}]", socket)] =
+          static_cast<int>(std::strtol(local.c_str() + colon + 1, nullptr, 16));
+    }
+  }
+  return ports;
+}
+
+// Empty if the folder cannot be read.
+std::vector<fs::path> entries_of(const fs::path& folder) {
+  std::vector<fs::path> entries;
+  std::error_code error;
+  for (fs::directory_iterator entry(folder, error), end; !error && entry != end;
+       entry.increment(error)) {
+    entries.push_back(entry->path());
+  }
+  std::ranges::sort(entries);
+  return entries;
+}
+
+fs::path link_target(const fs::path& link) {
+  std::error_code gone;
+  return fs::read_symlink(link, gone);
+}
+
+// The system service that the process belongs to, such as "nginx.service"; empty: none.
+std::string unit_of(const fs::path& process) {
+  std::ifstream groups(process / "cgroup");
+  for (std::string line; std::getline(groups, line);) {
+    std::string last = fs::path(line.substr(line.rfind(':') + 1)).filename();
+    if (last.ends_with(".service") && line.find("/user@") == std::string::npos) return last;
+  }
+  return "";
+}
+
+// The path of the program, also after an upgrade has replaced its file.
+std::string executable_of(const Listener& listener) {
+  std::string program = link_target(listener.folder / "exe");
+  constexpr std::string_view kDeleted = " (deleted)";
+  if (program.ends_with(kDeleted)) program.resize(program.size() - kDeleted.size());
+  return program;
+}
+
+std::set<int> ancestors_of(const fs::path& proc, std::string process) {
+  std::set<int> ancestors;
+  while (true) {
+    std::ifstream status(proc / process / "status");
+    int parent = 0;
+    for (std::string line; parent == 0 && std::getline(status, line);) {
+      if (line.starts_with("PPid:")) std::istringstream(line.substr(line.find(':') + 1)) >> parent;
+    }
+    if (parent == 0 || !ancestors.insert(parent).second) return ancestors;
+    process = std::to_string(parent);
+  }
+}
+
+// The agent takes the topmost process of a program at a port, and refuses if there are several.
+std::set<int> own_ports_of(const Listener& listener, const std::vector<Listener>& all) {
+  // These carry the connections of others, and those of people.
+  constexpr std::array<std::string_view, 4> kTunnels = {"ssh", "sshd", "sshd-session", "kubectl"};
+  if (listener.runs_us || listener.executable.empty() ||
+      std::ranges::count(kTunnels, listener.name) > 0) {
+    return {};
+  }
+  std::set<int> ports = listener.ports;
+  for (const Listener& other : all) {
+    if (other.pid == listener.pid || other.executable != listener.executable ||
+        other.ancestors.contains(listener.pid)) {
+      continue;
+    }
+    std::erase_if(ports, [&](int port) { return other.ports.contains(port); });
+  }
+  return ports;
+}
+
+std::vector<Listener> listeners_in(const fs::path& proc) {
+  // These forward the published ports of containers.
+  constexpr std::array<std::string_view, 3> kForwarders = {"docker-proxy", "rootlesskit",
+                                                           "rootlessport"};
+  const std::map<std::string, int> ports = listening_ports(proc);
+  // Stopping the service that runs this command, such as a CI runner, would be another fault.
+  const std::string own_unit = unit_of(proc / "self");
+  const std::set<int> own_ancestors = ancestors_of(proc, "self");
+  std::vector<Listener> listeners;
+  for (const fs::path& folder : entries_of(proc)) {
+    Listener listener{.folder = folder, .name = {}, .command = {}, .ports = {}, .unit = {}};
+    if (!(std::ifstream(folder / "comm") >> listener.name)) continue;  // no process, or it ended
+    if (std::ranges::count(kForwarders, listener.name) > 0) continue;
+    for (const fs::path& file : entries_of(folder / "fd")) {
+      const auto port = ports.find(link_target(file).string());
+      if (port != ports.end()) listener.ports.insert(port->second);
+    }
+    if (listener.ports.empty()) continue;
+    std::ifstream words(folder / "cmdline");
+    for (std::string word; std::getline(words, word, '\0');) listener.command.push_back(word);
+    if (std::string unit = unit_of(folder); unit != own_unit) listener.unit = std::move(unit);
+    std::istringstream(folder.filename().string()) >> listener.pid;
+    listener.ancestors = ancestors_of(proc, folder.filename());
+    listener.executable = executable_of(listener);
+    listener.runs_us = listener.pid <= 1 || own_ancestors.contains(listener.pid);
+    listeners.push_back(std::move(listener));
+  }
+  for (Listener& listener : listeners) listener.own_ports = own_ports_of(listener, listeners);
+  return listeners;
+}
+
+std::string script_of(const Listener& listener) {
+  constexpr std::array<std::string_view, 11> kEndings = {
+      ".py", ".js", ".mjs", ".cjs", ".ts", ".jar", ".rb", ".php", ".pl", ".dll", ".exs"};
+  for (std::size_t i = 1; i < listener.command.size(); ++i) {
+    const fs::path word = listener.command[i];
+    if (std::ranges::count(kEndings, word.extension().string()) > 0) return word.stem();
+    if (listener.command[i - 1] == "-m" && listener.name.starts_with("python")) return word;
+  }
+  return "";
+}
+
+// Redis Sentinel is the program of Redis, and shows its role only in its command line.
+bool is_failover(const Listener& listener) {
+  const std::string line = fmt::format("{}", fmt::join(listener.command, " "));
+  const Product& role = product_in(line);
+  return role.role == ProductRole::failover && role.protocol == product_in(listener.name).protocol;
+}
+
+// Paths in the command line, also those of --option=PATH.
+std::vector<fs::path> argument_paths(const Listener& listener) {
+  const fs::path folder = link_target(listener.folder / "cwd");
+  std::vector<fs::path> paths;
+  for (std::size_t i = 1; i < listener.command.size(); ++i) {
+    const std::string& word = listener.command[i];
+    paths.push_back((folder / word.substr(word.find('=') + 1)).lexically_normal());
+  }
+  return paths;
+}
+
+// Looks in the command line, beside its paths, in the working directory and in /run.
+fs::path pid_file_of(const Listener& listener) {
+  std::vector<fs::path> folders = {link_target(listener.folder / "cwd"), "/run"};
+  std::vector<fs::path> files = argument_paths(listener);
+  for (const fs::path& path : files) folders.insert(folders.end(), {path, path.parent_path()});
+  for (const fs::path& folder : entries_of("/run")) folders.push_back(folder);
+  for (const fs::path& folder : folders) {
+    for (const fs::path& file : entries_of(folder)) files.push_back(file);
+  }
+  for (const fs::path& file : files) {
+    std::error_code error;
+    if (file.extension() != ".pid" || !fs::is_regular_file(file, error)) continue;
+    long pid = 0;
+    if (std::ifstream(file) >> pid && std::to_string(pid) == listener.folder.filename())
+      return file;
+  }
+  return {};
+}
+
+// A restart must write the PID file again. That is certain only if the command line names it.
+void add_process_target(const Listener& listener, const fs::path& pid_file, Running& running) {
+  running.is_pause_only = true;
+  if (pid_file.empty() || listener.executable.empty() || listener.runs_us) return;
+  running.has_pid_file = true;
+  running.section = "processes";
+  running.target =
+      Yaml::map({{"pid_file", pid_file.string()}, {"executable", listener.executable}});
+  std::error_code error;
+  if (std::ranges::count(argument_paths(listener), pid_file) == 0 ||
+      !listener.command.front().starts_with('/') ||
+      !fs::equivalent(listener.command.front(), listener.executable, error)) {
+    return;
+  }
+  running.target.add("restart", Yaml::list(listener.command));
+  running.is_pause_only = false;
+}
+
+Running candidate_of(const Listener& listener, bool is_unit) {
+  Running running{.id = is_unit ? listener.unit : listener.id(),
+                  .label = is_unit ? listener.unit : listener.name,
+                  .script = script_of(listener),
+                  .product = is_failover(listener) ? "sentinel" : product_in(listener.name).name,
+                  .pid = listener.pid,
+                  .ancestors = listener.ancestors,
+                  .executable = listener.executable,
+                  .own_ports = listener.own_ports};
+  for (const int port : listener.ports) running.ports[port] = port;
+  const fs::path pid_file = pid_file_of(listener);
+  if (is_unit) {
+    running.section = "units";
+    running.target = Yaml::map({{"unit", listener.unit}});
+  } else {
+    add_process_target(listener, pid_file, running);
+  }
+  if (!pid_file.empty()) running.aliases.insert(name_key(pid_file.stem().string()));
+  if (const std::vector<std::string> words = split_words(listener.name); !words.empty())
+    running.aliases.insert(name_key(words.back()));
+  return at_usual_port(running);
+}
+
+// The workers of one server have the same ID, and count once.
+void merge_candidate(std::vector<Running>& candidates, Running running) {
+  const auto same = std::ranges::find(candidates, running.id, &Running::id);
+  if (same == candidates.end()) {
+    candidates.push_back(std::move(running));
+    return;
+  }
+  if (same->section.empty() && (!running.section.empty() || same->own_ports.empty())) {
+    std::swap(*same, running);
+  }
+  if (same->product.empty()) same->product = running.product;
+  same->aliases.merge(running.aliases);
+  same->ports.merge(running.ports);
+  *same = at_usual_port(*same);
+}
+
+}  // namespace
+
+void add_processes(Candidates& found, const fs::path& proc) {
+  const std::vector<Listener> listeners = listeners_in(proc);
+  for (const Listener& listener : listeners) {
+    const std::string key = is_failover(listener) ? "sentinel" : name_key(listener.name);
+    const std::string unit_key =
+        name_key(listener.unit.substr(0, listener.unit.find_first_of("@.")));
+    // A supervisor with several servers is not the service of one of them.
+    const bool is_shared = std::ranges::any_of(listeners, [&](const Listener& other) {
+      return other.unit == listener.unit && other.id() != listener.id();
+    });
+    if (!listener.unit.empty()) {
+      Running unit = candidate_of(listener, true);
+      if (is_shared) {
+        unit.script.clear();
+        unit.product = product_in(listener.unit).name;
+      }
+      merge_candidate(found[unit_key], std::move(unit));
+      if (key == unit_key) continue;
+    }
+    merge_candidate(found[key], candidate_of(listener, !listener.unit.empty() && !is_shared));
+  }
+}
+
+}  // namespace chokepoint::discovery
