@@ -24,8 +24,8 @@ add_library(chokepoint_cli STATIC ${cli_sources})
 add_library(chokepoint::cli ALIAS chokepoint_cli)
 target_compile_definitions(chokepoint_cli PRIVATE CHOKEPOINT_VERSION="${PROJECT_VERSION}")
 target_link_libraries(chokepoint_cli
-  PUBLIC chokepoint::render chokepoint::analysis chokepoint::controller chokepoint::discovery
-  PRIVATE chokepoint::daemon chokepoint::import chokepoint::services fmt::fmt spdlog::spdlog CLI11::CLI11 nlohmann_json::nlohmann_json
+  PUBLIC chokepoint::render chokepoint::repository chokepoint::controller chokepoint::discovery
+  PRIVATE chokepoint::daemon chokepoint::services fmt::fmt spdlog::spdlog CLI11::CLI11 nlohmann_json::nlohmann_json
           PkgConfig::HTTPLIB chokepoint::upgrade chokepoint::kubernetes
           chokepoint::warnings)
 chokepoint_quick(chokepoint_cli LIGHT)

@@ -7,6 +7,7 @@
 
 #include "base/sorted.h"
 #include "scenarios/loader/rules.h"
+#include "scenarios/model/places.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/text/field_writer.h"
 #include "scenarios/text/yaml.h"
@@ -107,6 +108,17 @@ std::vector<v1::Change> DesignEdit::changes() const {
 
 std::string as_override(const v1::Change& change) {
   return fmt::format("{}={}", fmt::join(change.path(), "."), change.value());
+}
+
+std::string unused_name(const v1::Scenario& scenario, const std::string& wanted) {
+  const auto is_used = [&](const std::string& name) {
+    return scenario.components().contains(name) || scenario.capabilities().contains(name) ||
+           scenario.users().contains(name) || scenario.faults().contains(name) ||
+           scenario.teams().contains(name) || !places_with_racks(scenario, name).empty();
+  };
+  std::string name = wanted;
+  for (int number = 2; is_used(name); ++number) name = fmt::format("{}-{}", wanted, number);
+  return name;
 }
 
 }  // namespace chokepoint::sim

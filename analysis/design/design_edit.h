@@ -54,4 +54,7 @@ std::uint32_t replica_count(const v1::Component& spec);
 // The change as for --set: components.web.replicas=3.
 std::string as_override(const v1::Change& change);
 
+// `wanted`, with a number behind it if the scenario uses that name.
+std::string unused_name(const v1::Scenario& scenario, const std::string& wanted);
+
 }  // namespace chokepoint::sim

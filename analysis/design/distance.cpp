@@ -1,10 +1,13 @@
 #include "analysis/design/distance.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 #include <string_view>
 
 #include "scenarios/model/places.h"
+#include "scenarios/model/readable.h"
 #include "sim/places/sites.h"
 #include "sim/places/zones.h"
 
@@ -106,6 +109,15 @@ std::optional<Distance> distance_between_regions(const v1::Scenario& scenario,
     if (next && (!farthest || next->round_trip > farthest->round_trip)) farthest = next;
   }
   return farthest;
+}
+
+std::string round_trip_text(const Distance& distance) {
+  const std::string time = readable_duration(distance.round_trip);
+  if (distance.basis == Distance::Basis::stated) return "a round trip of " + time;
+  if (distance.basis == Distance::Basis::guessed)
+    return fmt::format("a round trip of about {} (a guess, not simulated)", time);
+  return fmt::format("a round trip between regions (only {} until you state their 'latency')",
+                     time);
 }
 
 }  // namespace chokepoint::sim

@@ -29,4 +29,7 @@ std::optional<Distance> distance_between_regions(const v1::Scenario& scenario,
                                                  const std::string& from,
                                                  const std::vector<std::string>& to);
 
+// "a round trip of about 20 ms (a guess)".
+std::string round_trip_text(const Distance& distance);
+
 }  // namespace chokepoint::sim

@@ -7,16 +7,16 @@
 #include <map>
 #include <set>
 #include <string_view>
-#include <unordered_map>
 #include <vector>
 
 #include "analysis/design/design_edit.h"
 #include "analysis/design/place_choice.h"
 #include "base/sorted.h"
+#include "scenarios/model/calls.h"
+#include "scenarios/model/need_graph.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/pilot_light.h"
 #include "scenarios/model/shards.h"
-#include "sim/components/order.h"
 #include "sim/random/stream.h"
 #include "sim/users/demand.h"
 #include "sim/world/curve.h"
@@ -50,21 +50,17 @@ double value_or(const NumberByName& values, const std::string& name, double othe
 class RequestFlow {
  public:
   RequestFlow(const v1::Scenario& scenario, const Stress& stress)
-      : scenario_(scenario), stress_(stress), order_(in_order_of_needs(scenario)) {
-    for (const std::string& name : order_) index_.emplace(name, index_.size());
-    for (const std::string& name : order_) {
-      Node& node = nodes_.emplace_back(Node{.spec = &scenario.components().at(name)});
-      for (const v1::Need& need : node.spec->needs()) node.needs.push_back(index_.at(need.name()));
-      node.misses = miss_ratio(name, *node.spec);
-    }
+      : scenario_(scenario), stress_(stress), graph_(scenario) {
+    for (const Vertex& one : graph_.vertices) misses_.push_back(miss_ratio(one.name, *one.spec));
     // Only a choice can send requests elsewhere.
-    if (std::ranges::any_of(nodes_, [](const Node& one) { return !one.spec->one_of().empty(); }))
+    if (std::ranges::any_of(graph_.vertices,
+                            [](const Vertex& one) { return !one.spec->one_of().empty(); }))
       find_stopped();
   }
 
   void find_stopped() {
-    for (const std::string& name : order_) {
-      if (stops(name)) stopped_.insert(name);
+    for (const Vertex& one : graph_.vertices) {
+      if (stops(one.name)) stopped_.insert(one.name);
     }
   }
   bool is_stopped(const std::string& name) const { return stopped_.contains(name); }
@@ -73,21 +69,17 @@ class RequestFlow {
     const std::vector<double> rates = rates_in_order();
     NumberByName by_name;
     for (std::size_t index = 0; index < rates.size(); ++index)
-      by_name[order_[index]] = rates[index];
+      by_name[graph_.vertices[index].name] = rates[index];
     return by_name;
   }
 
   double rate_of(const std::string& name) const {
-    const auto found = index_.find(name);
-    return found == index_.end() ? 0 : rates_in_order()[found->second];
+    const auto found = graph_.index.find(name);
+    return found == graph_.index.end() ? 0 : rates_in_order()[found->second];
   }
 
  private:
-  struct Node {
-    const v1::Component* spec;
-    std::vector<std::size_t> needs = {};  // positions in `order_`
-    double misses = 1;
-  };
+  using Vertex = NeedGraph::Vertex;
 
   std::vector<double> rates_in_order() const {
     const double peak = Demand(scenario_).peak();
@@ -98,7 +90,7 @@ class RequestFlow {
           users.rate() * level_at(users.demand(), peak) * value_or(stress_.surges, group, 1);
       for (const auto& [capability, share] : shares_of(users)) requests[capability] += rate * share;
     }
-    std::vector<double> rates(nodes_.size());
+    std::vector<double> rates(graph_.vertices.size());
     for (const auto& [capability, count] : requests) {
       const std::vector<double> visits = visits_of(capability);
       for (std::size_t index = 0; index < rates.size(); ++index)
@@ -125,13 +117,6 @@ class RequestFlow {
     });
   }
 
-  double calls_for(const v1::Need& need, std::size_t to, const std::string& capability) const {
-    const bool is_called = nodes_[to].spec->called() && !need.has_share() && !need.has_within();
-    if (!is_called || !is_for(need, capability)) return 0;
-    const auto only = std::ranges::find(need.only_for(), capability, &v1::OnlyFor::name);
-    return only != need.only_for().end() && only->has_calls() ? only->calls() : need.calls();
-  }
-
   double miss_ratio(const std::string& name, const v1::Component& spec) const {
     if (spec.hits() <= 0) return 1;
     const double left = static_cast<double>(surviving_replicas(scenario_, stress_, name, spec)) /
@@ -139,7 +124,8 @@ class RequestFlow {
     return 1 - spec.hits() * std::min(1.0, left) * (1 - value_or(stress_.emptied, name, 0));
   }
 
-  void choose(const v1::Component& spec, double count, std::vector<double>& visits) const {
+  // By alternative: its share of the requests.
+  NumberByName shares_of_choices(const v1::Component& spec) const {
     NumberByName shares;
     double all = 0;
     for (const v1::Choice& choice : spec.one_of()) {
@@ -148,38 +134,31 @@ class RequestFlow {
         continue;
       all += shares[choice.name()] = choice.has_share() ? choice.share() : 1;
     }
-    for (const auto& [name, share] : shares) visits[index_.at(name)] += count * share / all;
+    for (auto& [name, share] : shares) share /= all;
+    return shares;
   }
 
-  // How often one request reaches each component.
   std::vector<double> visits_of(const std::string& capability) const {
-    std::vector<double> entries(nodes_.size());
+    std::vector<double> entries(graph_.vertices.size());
     for (const v1::Need& need : scenario_.capabilities().at(capability).needs()) {
-      const std::size_t to = index_.at(need.name());
-      entries[to] = calls_for(need, to, capability);
+      const std::size_t to = graph_.index.at(need.name());
+      if (is_called(*graph_.vertices[to].spec, need))
+        entries[to] = calls_per_request(need, capability);
     }
-    std::vector<double> visits(nodes_.size());
-    for (std::size_t index = nodes_.size(); index-- > 0;) {
-      // When one need of a capability calls another, users call only the first.
-      if (visits[index] <= 0) visits[index] = entries[index];
-      if (visits[index] <= 0) continue;
-      const Node& node = nodes_[index];
-      const double misses = visits[index] * node.misses;
-      choose(*node.spec, misses, visits);
-      auto to = node.needs.begin();
-      for (const v1::Need& need : node.spec->needs()) {
-        visits[*to] += misses * calls_for(need, *to, capability);
-        ++to;
-      }
-    }
-    return visits;
+    std::map<const Vertex*, NumberByName> choices;
+    return graph_.visits(entries, [&](const Vertex& caller, const NeedGraph::Edge& edge) {
+      const double misses = misses_[static_cast<std::size_t>(&caller - graph_.vertices.data())];
+      if (edge.need != nullptr) return misses * calls_per_request(*edge.need, capability);
+      const auto [shares, is_new] = choices.try_emplace(&caller);
+      if (is_new) shares->second = shares_of_choices(*caller.spec);
+      return misses * value_or(shares->second, graph_.vertices[edge.to].name, 0);
+    });
   }
 
   const v1::Scenario& scenario_;
   const Stress& stress_;
-  std::vector<std::string> order_;
-  std::unordered_map<std::string_view, std::size_t> index_;
-  std::vector<Node> nodes_;  // in that order
+  NeedGraph graph_;
+  std::vector<double> misses_;  // by vertex: the share of its requests that no cache answers
   std::set<std::string> stopped_;
 };
 

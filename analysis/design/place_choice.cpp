@@ -10,11 +10,11 @@
 #include <set>
 #include <tuple>
 
+#include "analysis/design/design_edit.h"
 #include "analysis/design/distance.h"
 #include "analysis/failures/failures.h"
 #include "analysis/failures/vendors.h"
 #include "analysis/record/zones.h"
-#include "analysis/remedies/move.h"
 #include "base/sorted.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/places.h"
@@ -37,7 +37,7 @@ std::string new_sibling(const v1::Scenario& scenario, const std::string& place,
     } else if (is_lettered && index <= 'z' - 'a') {
       name = stem + static_cast<char>('a' + index);
     }
-    if (move_rules::unused_name(scenario, name) == name && std::ranges::count(taken, name) == 0) {
+    if (unused_name(scenario, name) == name && std::ranges::count(taken, name) == 0) {
       return name;
     }
   }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "analysis/failures/gray_failures.h"
+#include "scenarios/model/calls.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/replicas.h"
@@ -77,19 +78,13 @@ class GrayPaths {
     return spec.writes() + (1 - spec.writes()) / replicas;
   }
 
-  double calls_of(const v1::Need& need) const {
-    for (const v1::OnlyFor& only : need.only_for()) {
-      if (only.name() == capability_ && only.has_calls()) return only.calls();
-    }
-    return need.calls();
-  }
-
   GrayCalls through(const v1::Need& need, double timeout, const v1::Retry& retry) {
     if (!is_for(need, capability_)) return {};
     const GrayCalls one = of(need.name());
     // Calls that follow each other keep their connection, and so meet the same errors.
     const bool is_once = is_share_ || (delay_ <= 0 && need.name() == owner_ && !need.parallel());
-    const double calls = is_once ? std::min(1.0, calls_of(need)) : calls_of(need);
+    const double calls = is_once ? std::min(1.0, calls_per_request(need, capability_))
+                                 : calls_per_request(need, capability_);
     const auto repeated = [&](double share) {
       return std::pow(share, std::floor(calls)) * (1 - (calls - std::floor(calls)) * (1 - share));
     };

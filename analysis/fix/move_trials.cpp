@@ -5,6 +5,7 @@
 #include "analysis/fix/own_faults.h"
 #include "analysis/fix/trust_fix.h"
 #include "analysis/review/known_weaknesses.h"
+#include "analysis/search/trial_harms.h"
 #include "analysis/trials/calm.h"
 #include "analysis/trials/trials.h"
 

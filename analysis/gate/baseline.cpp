@@ -30,6 +30,7 @@
 #include "analysis/judge/harm.h"
 #include "analysis/review/event_table.h"
 #include "analysis/review/known_weaknesses.h"
+#include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
 #include "analysis/words/finding_words.h"
 #include "scenarios/model/quantity.h"

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "analysis/failures/failure_sets.h"
+#include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
 #include "base/sorted.h"
 

@@ -1,6 +1,7 @@
 #pragma once
 // One edit of a shared line changes many resources, and counts once.
 
+#include <map>
 #include <vector>
 
 #include "chokepoint/v1/search.pb.h"
@@ -13,5 +14,9 @@ using SharedEdit = std::vector<const v1::SourceChange*>;
 
 // In the order of their first changes.
 std::vector<SharedEdit> edits_of(const v1::BaselineComparison& result);
+
+// The patches of changes that make things worse. `result` says what to do. A patch has no hunks if
+// its lines may be secret.
+using ChangePatches = std::map<const v1::SourceChange*, v1::Patch>;
 
 }  // namespace chokepoint::sim

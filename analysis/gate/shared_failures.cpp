@@ -10,6 +10,7 @@
 #include "analysis/judge/harm.h"
 #include "analysis/remedies/remedies.h"
 #include "analysis/review/identity.h"
+#include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
 #include "analysis/words/titles.h"
 #include "scenarios/model/needs.h"

@@ -72,15 +72,4 @@ void set_quorum_size(v1::Component& spec, unsigned size) {
   need.set_unit(v1::UNIT_NONE);
 }
 
-std::string unused_name(const v1::Scenario& scenario, const std::string& wanted) {
-  const auto is_used = [&](const std::string& name) {
-    return scenario.components().contains(name) || scenario.capabilities().contains(name) ||
-           scenario.users().contains(name) || scenario.faults().contains(name) ||
-           scenario.teams().contains(name) || !places_with_racks(scenario, name).empty();
-  };
-  std::string name = wanted;
-  for (int number = 2; is_used(name); ++number) name = fmt::format("{}-{}", wanted, number);
-  return name;
-}
-
 }  // namespace chokepoint::sim::move_rules

@@ -123,8 +123,5 @@ double tightest_limit(const MoveSite& site);
 // Whether `bulkhead` could have added it: it is a limit in its caller, and runs on no machine.
 bool is_call_pool(const v1::Component& spec);
 void set_quorum_size(v1::Component& spec, unsigned size);
-// `wanted`, with a number behind it if the scenario uses that name.
-std::string unused_name(const v1::Scenario& scenario, const std::string& wanted);
-
 }  // namespace move_rules
 }  // namespace chokepoint::sim

@@ -14,7 +14,6 @@
 #include "analysis/record/thresholds.h"
 #include "analysis/record/zones.h"
 #include "analysis/remedies/move.h"
-#include "analysis/words/remedy_words.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/readable.h"

@@ -9,7 +9,7 @@
 #include "analysis/judge/harm.h"
 #include "analysis/record/reading.h"
 #include "analysis/remedies/move.h"
-#include "analysis/thefts/thefts.h"
+#include "analysis/trust/counts.h"
 
 namespace chokepoint::sim::move_rules {
 namespace {

@@ -13,7 +13,6 @@
 #include "analysis/failures/failure_sets.h"
 #include "analysis/review/identity.h"
 #include "analysis/review/listing.h"
-#include "analysis/search/focus.h"
 #include "scenarios/model/nearest.h"
 #include "scenarios/model/places.h"
 

@@ -13,7 +13,6 @@
 #include "analysis/judge/harm.h"
 #include "analysis/record/reading.h"
 #include "analysis/review/identity.h"
-#include "analysis/search/focus.h"
 
 namespace chokepoint::sim {
 

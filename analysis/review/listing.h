@@ -1,12 +1,16 @@
 #pragma once
 // Which findings a review lists, in which order, and which of them it shows together.
 
+#include <cstddef>
 #include <string>
 #include <vector>
 
 #include "chokepoint/v1/search.pb.h"
 
 namespace chokepoint::sim {
+
+// A search that saves work ranks so many findings as an exhaustive one does.
+inline constexpr std::size_t kFirstFindings = 3;
 
 using FindingList = std::vector<const v1::Finding*>;
 

@@ -14,6 +14,7 @@
 #include "analysis/failures/redundancy.h"
 #include "analysis/judge/harm.h"
 #include "analysis/review/repeated_causes.h"
+#include "analysis/trials/calm.h"
 #include "scenarios/model/origins.h"
 
 namespace chokepoint::sim {
@@ -375,6 +376,22 @@ std::vector<RankedFinding> ranked_findings(const FailureSpace& space, const Desi
     ++rank;
   }
   return findings;
+}
+
+std::optional<v1::Finding> calm_finding(const DesignView& view, const Outcome& at_rest) {
+  if (!is_harmful(at_rest.harm)) return std::nullopt;
+  v1::Finding finding;
+  set_identity(finding, weaknesses::kNothing);
+  set_lead(view.design, at_rest, finding);
+  for (const v1::SearchComponent& seen : at_rest.run->components()) {
+    const auto needs_it = [&](const v1::CapabilityHarm& one) {
+      return view.dependencies.is_needed_for(one.capability(), seen.name());
+    };
+    if (std::ranges::any_of(at_rest.harm.capabilities(), needs_it) &&
+        is_too_busy(view.design, seen))
+      finding.add_overloaded(seen.name());
+  }
+  return finding;
 }
 
 }  // namespace chokepoint::sim

@@ -1,6 +1,7 @@
 #pragma once
 // Groups outcomes by the weakness that they expose, and ranks these findings by what users lose.
 
+#include <optional>
 #include <vector>
 
 #include "analysis/review/exposure.h"
@@ -30,5 +31,8 @@ std::vector<RankedFinding> ranked_findings(const FailureSpace& space, const Desi
 
 // Makes the outcome the one that the finding tells.
 void set_lead(const v1::Scenario& design, const Outcome& lead, v1::Finding& finding);
+
+// The finding about a design that misses an objective although nothing fails. It has no text yet.
+std::optional<v1::Finding> calm_finding(const DesignView& view, const Outcome& at_rest);
 
 }  // namespace chokepoint::sim

@@ -11,6 +11,7 @@
 #include "analysis/failures/events.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/loss.h"
+#include "analysis/review/listing.h"
 
 namespace chokepoint::sim {
 namespace {

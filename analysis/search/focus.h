@@ -9,9 +9,6 @@
 
 namespace chokepoint::sim {
 
-// A search that saves work ranks so many findings as an exhaustive one does.
-inline constexpr std::size_t kFirstFindings = 3;
-
 // Each lists positions in SearchEvidence::all.
 struct Focus {
   // A failing row or one of the first findings tells them.

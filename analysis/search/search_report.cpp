@@ -12,7 +12,6 @@
 #include "analysis/ranges/conditions.h"
 #include "analysis/remedies/remedies.h"
 #include "analysis/review/row_conditions.h"
-#include "analysis/trials/calm.h"
 #include "analysis/words/condition_words.h"
 #include "analysis/words/finding_words.h"
 #include "analysis/words/overview.h"
@@ -23,6 +22,18 @@
 
 namespace chokepoint::sim {
 namespace {
+
+// Moves for what is too busy, and a question in any case.
+void add_calm_remedies(const v1::Scenario& design, v1::Finding& finding) {
+  for (const v1::Remedy& remedy : propose_remedies(design, finding)) {
+    if (!remedy.changes().empty()) *finding.add_remedies() = remedy;
+  }
+  v1::Remedy& question = *finding.add_remedies();
+  question.set_move("question");
+  question.set_text(
+      "Are these response times and capacities measured? If so, the design or the objective must "
+      "change.");
+}
 
 v1::FailureOutcome stored_outcome(const v1::Scenario& design, const Evidence& evidence) {
   const Outcome& outcome = evidence.outcome;

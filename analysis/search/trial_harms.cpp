@@ -1,4 +1,5 @@
-// The harm of failures in a design that no search has seen, such as one with a remedy.
+#include "analysis/search/trial_harms.h"
+
 #include <algorithm>
 #include <cstddef>
 #include <optional>
@@ -6,7 +7,6 @@
 
 #include "analysis/judge/loss.h"
 #include "analysis/trials/calm.h"
-#include "analysis/trials/trials.h"
 #include "analysis/words/finding_words.h"
 
 namespace chokepoint::sim {

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "analysis/failures/failures.h"
+#include "scenarios/model/calls.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/pilot_light.h"
 #include "scenarios/model/placement.h"
@@ -117,10 +118,9 @@ class Structure::Builder {
     std::vector<Link> links;
     for (const v1::Need& need : needs) {
       if (!is_for(need, capability_) || need.optional()) continue;
-      Link link{.to = nodes_.at(need.name()), .spec = &need, .calls = need.calls()};
-      for (const v1::OnlyFor& only : need.only_for()) {
-        if (only.name() == capability_ && only.has_calls()) link.calls = only.calls();
-      }
+      Link link{.to = nodes_.at(need.name()),
+                .spec = &need,
+                .calls = calls_per_request(need, capability_)};
       const v1::Retry& retry = need.has_retries() ? need.retries() : usual;
       const bool helps =
           !retry.has_budget() && retry.sticky() <= 0 && (!retry.has_errors() || retry.errors());

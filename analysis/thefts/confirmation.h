@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "analysis/failures/failures.h"
-#include "analysis/search/search.h"
+#include "analysis/trials/search_options.h"
 #include "base/result.h"
 #include "chokepoint/v1/record.pb.h"
 #include "sim/run.h"

@@ -293,10 +293,6 @@ bool can_concern_trust(const v1::Assumption& assumption) {
          topic == v1::TOPIC_PLACEMENT;
 }
 
-unsigned demanded_compromises(const v1::Scenario& scenario, const v1::Theft& theft) {
-  return scenario.components().at(theft.vaults(0)).funds().min_compromises();
-}
-
 v1::Finding finding_of_attack(const v1::Scenario& scenario, const Attack& attack) {
   v1::Finding finding;
   v1::Theft& theft = *finding.mutable_theft() = attack.theft;

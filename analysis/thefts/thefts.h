@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "analysis/search/search.h"
 #include "analysis/thefts/confirmation.h"
+#include "analysis/trials/search_options.h"
 #include "analysis/trust/counts.h"
 #include "base/result.h"
 #include "chokepoint/v1/search.pb.h"
@@ -36,8 +36,5 @@ v1::Finding finding_of_attack(const v1::Scenario& scenario, const Attack& attack
 // Whether it may be about a source, a place or a power behind funds. Those with the topic `control`
 // are part of the count instead.
 bool can_concern_trust(const v1::Assumption& assumption);
-
-// The least number of compromises that the vault's objective demands; 0 if it states none.
-unsigned demanded_compromises(const v1::Scenario& scenario, const v1::Theft& theft);
 
 }  // namespace chokepoint::sim

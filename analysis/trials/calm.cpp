@@ -9,20 +9,12 @@
 #include "analysis/failures/failures.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/judge.h"
-#include "analysis/remedies/remedies.h"
-#include "analysis/review/review.h"
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
 #include "sim/random/stream.h"
 
 namespace chokepoint::sim {
 namespace {
-
-// Queues grow long before a component counts as overloaded.
-bool is_too_busy(const v1::Scenario& design, const v1::SearchComponent& seen) {
-  return seen.overloaded_s() > 0 ||
-         seen.load() > kPlannedLoad * design.components().at(seen.name()).replicas().most();
-}
 
 // The component that is overloaded for longest, or one that is too busy, or else the one whose work
 // takes most of a request's time. Empty if there is none.
@@ -54,6 +46,11 @@ std::string most_strained(const v1::Scenario& design, const v1::SearchRun& basel
 }
 
 }  // namespace
+
+bool is_too_busy(const v1::Scenario& design, const v1::SearchComponent& seen) {
+  return seen.overloaded_s() > 0 ||
+         seen.load() > kPlannedLoad * design.components().at(seen.name()).replicas().most();
+}
 
 v1::Harm calm_harm(const v1::Scenario& design, const v1::SearchRun& baseline) {
   v1::Harm all;
@@ -91,33 +88,6 @@ Outcome outcome_at_rest(const DesignView& view, const v1::SearchRun& baseline) {
     outcome.weak_points = {name};
   }
   return outcome;
-}
-
-std::optional<v1::Finding> calm_finding(const DesignView& view, const Outcome& at_rest) {
-  if (!is_harmful(at_rest.harm)) return std::nullopt;
-  v1::Finding finding;
-  set_identity(finding, weaknesses::kNothing);
-  set_lead(view.design, at_rest, finding);
-  for (const v1::SearchComponent& seen : at_rest.run->components()) {
-    const auto needs_it = [&](const v1::CapabilityHarm& one) {
-      return view.dependencies.is_needed_for(one.capability(), seen.name());
-    };
-    if (std::ranges::any_of(at_rest.harm.capabilities(), needs_it) &&
-        is_too_busy(view.design, seen))
-      finding.add_overloaded(seen.name());
-  }
-  return finding;
-}
-
-void add_calm_remedies(const v1::Scenario& design, v1::Finding& finding) {
-  for (const v1::Remedy& remedy : propose_remedies(design, finding)) {
-    if (!remedy.changes().empty()) *finding.add_remedies() = remedy;
-  }
-  v1::Remedy& question = *finding.add_remedies();
-  question.set_move("question");
-  question.set_text(
-      "Are these response times and capacities measured? If so, the design or the objective must "
-      "change.");
 }
 
 }  // namespace chokepoint::sim

@@ -13,8 +13,8 @@
 #include "analysis/failures/dependencies.h"
 #include "analysis/failures/failures.h"
 #include "analysis/outcomes/outcome_judge.h"
-#include "analysis/search/search.h"
 #include "analysis/structure/structure.h"
+#include "analysis/trials/search_options.h"
 #include "base/result.h"
 
 namespace chokepoint::sim {

@@ -16,7 +16,7 @@
 #include "analysis/failures/dependencies.h"
 #include "analysis/failures/failures.h"
 #include "analysis/ranges/probe.h"
-#include "analysis/search/search.h"
+#include "analysis/trials/search_options.h"
 #include "base/result.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
@@ -33,23 +33,6 @@ inline constexpr double kWorkOfFirstRun = .05;
 inline double spare_work_for(const SearchOptions& options, double work = kWorkOfFirstRun) {
   return options.saves_work() ? work : kPlayToEnd;
 }
-
-// What each set of failures does to the scenario, judged as a search with these options judges it.
-// The sets may come from another design: see faults_of. harm.h compares the results.
-// Errors: as those of search.
-Result<std::vector<v1::Harm>> try_failures(const v1::Scenario& scenario,
-                                           const std::vector<Failures>& sets,
-                                           const SearchOptions& options = {},
-                                           double spare_work = kPlayToEnd);
-
-// What try_failures gives if the harm outlasts a failure of the usual length, and the design then
-// recovers by itself. That takes one run instead of two. Nothing in any other case.
-Result<std::optional<v1::Harm>> try_late_recovery(const v1::Scenario& scenario,
-                                                  const Failures& failures,
-                                                  const SearchOptions& options);
-
-// The run without failures, as a search makes it. Errors: as those of search.
-Result<v1::SearchRun> run_at_rest(const v1::Scenario& scenario, const SearchOptions& options);
 
 // The design as a search usually runs it: what can matter, with the constant demand of its peak.
 v1::Scenario at_peak(const v1::Scenario& scenario);

@@ -367,4 +367,8 @@ unsigned compromises_in(const Failures& failures) {
   return static_cast<unsigned>(std::ranges::count(failures, kinds::kLying, &v1::Candidate::kind));
 }
 
+unsigned demanded_compromises(const v1::Scenario& scenario, const v1::Theft& theft) {
+  return scenario.components().at(theft.vaults(0)).funds().min_compromises();
+}
+
 }  // namespace chokepoint::sim

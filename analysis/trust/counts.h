@@ -44,4 +44,7 @@ std::map<std::string, unsigned> lying_members(const v1::Scenario& scenario, cons
 // The number of compromises among the failures.
 unsigned compromises_in(const Failures& failures);
 
+// The least number of compromises that the vault's objective demands; 0 if it states none.
+unsigned demanded_compromises(const v1::Scenario& scenario, const v1::Theft& theft);
+
 }  // namespace chokepoint::sim

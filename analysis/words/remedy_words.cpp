@@ -106,15 +106,6 @@ std::string prices_text(const std::vector<DesignPrice>& prices) {
   return fmt::format("Price a year: {}.", fmt::join(parts, "; "));
 }
 
-std::string round_trip_text(const Distance& distance) {
-  const std::string time = readable_duration(distance.round_trip);
-  if (distance.basis == Distance::Basis::stated) return "a round trip of " + time;
-  if (distance.basis == Distance::Basis::guessed)
-    return fmt::format("a round trip of about {} (a guess, not simulated)", time);
-  return fmt::format("a round trip between regions (only {} until you state their 'latency')",
-                     time);
-}
-
 std::string remedy_sentence(const v1::Remedy& remedy) {
   if (remedy.source_text().empty()) return remedy.text();
   return fmt::format("{} In your files: {}", remedy.text(), remedy.source_text());

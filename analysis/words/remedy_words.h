@@ -42,9 +42,6 @@ struct DesignPrice {
 // "Price a year: base 16,000 EUR; standby 28,000 EUR." Empty if no design states one.
 std::string prices_text(const std::vector<DesignPrice>& prices);
 
-// "a round trip of about 20 ms (a guess)".
-std::string round_trip_text(const Distance& distance);
-
 // The remedy, followed by its form in the user's own files.
 std::string remedy_sentence(const v1::Remedy& remedy);
 

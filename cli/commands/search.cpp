@@ -21,12 +21,12 @@
 #include "cli/commands/search_baseline.h"
 #include "cli/commands/search_fix.h"
 #include "cli/commands/search_outputs.h"
-#include "cli/commands/search_patch.h"
 #include "cli/files/record_folders.h"
 #include "cli/files/scenario_source.h"
 #include "cli/files/system_files.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/signals.h"
+#include "repository/patches.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint::cli {
@@ -117,11 +117,13 @@ double work_of_step(const SearchArguments& arguments) {
 std::string test_patches(const ScenarioSource& source, const SearchArguments& arguments,
                          v1::SearchReport& report) {
   constexpr std::size_t kShownPatches = 4;
-  if (!reviews_files_as_they_are(source, arguments) || !report.has_source_review()) return "";
+  if (source.files() == nullptr || !reviews_files_as_they_are(source, arguments) ||
+      !report.has_source_review())
+    return "";
   const std::size_t most =
       arguments.patch.empty() ? kShownPatches : std::numeric_limits<std::size_t>::max();
-  return add_patches(
-      source, source.load({}).scenario,
+  return repository::add_patches(
+      *source.files(), source.load({}).scenario,
       {.work_of_step = work_of_step(arguments), .is_cancelled = arguments.is_cancelled}, most,
       *report.mutable_source_review());
 }

@@ -1,24 +1,19 @@
 #include "cli/commands/search_baseline.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 
 #include "analysis/game_days/failed.h"
-#include "analysis/gate/change_accounts.h"
-#include "analysis/gate/edits.h"
 #include "analysis/words/overview.h"
-#include "import/draft.h"
-#include "import/paths.h"
+#include "repository/file_gate.h"
 
 namespace chokepoint::cli {
 namespace {
 
 using Reports = Finding<std::vector<v1::SearchReport>>;
-using import::changes::CallChange;
 using import::changes::Comparison;
 
 class Gate {
@@ -53,8 +48,8 @@ class Gate {
         found = std::vector<v1::SearchReport>(1);
       }
       if (!found || is_cancelled()) return found;
-      found = compare_files({std::move(before), std::move(after), arguments_.is_cancelled},
-                            std::move(found.value), patches);
+      patches = compare_files({std::move(before), std::move(after), arguments_.is_cancelled},
+                              found.value);
     }
     for (v1::SearchReport& report : found.value) add_caveats(report);
     return found;
@@ -131,78 +126,21 @@ class Gate {
     return found;
   }
 
-  LoadResult design_of(const import::Facts& facts,
-                       const std::vector<std::string>& overrides) const {
-    const import::Draft draft = import::draft_of(facts, scenario_name_of(source_.name()));
-    return ScenarioSource(source_.name(), import::text_of(draft.entries))
-        .load({.overrides = overrides});
-  }
-
-  Result<v1::SearchReport> simulate(const CallChange& change) const {
-    const LoadResult now =
-        design_of(change.with_change,
-                  change.is_of_review ? arguments_.overrides : std::vector<std::string>());
-    const LoadResult old = design_of(change.without_change, {});
-    for (const LoadResult* one : {&now, &old}) {
-      if (!one->errors.empty()) return one->errors.front();
-    }
-    sim::SearchOptions options = options_;
-    if (!change.is_of_review) options.without = options.capabilities = {};
-    SearchDisplay display(io_, 1);
-    display.begin("simulation of the changed calls", 1, options);
-    options.seeks_conditions = false;
-    Result<v1::SearchReport> report = sim::search(now.scenario, options);
-    if (!report) return report;
-    Finding<sim::SearchBaseline> baseline =
-        search_as_baseline(old.scenario, input_.name(), options);
-    if (!baseline) return baseline.errors.front();
-    baseline.value.has_same_guesses = true;
-    const Status done = sim::compare_with_baseline(now.scenario, baseline.value, options, *report);
-    return done ? report : done.error();
-  }
-
-  sim::FileChanges changes_of(const Comparison& comparison) const {
-    sim::FileChanges all{.baseline = input_.name(),
-                         .changes = comparison.changes(),
-                         .accepted = comparison.acceptances(false),
-                         .accepted_earlier = comparison.acceptances(true),
-                         .fails_on_unjudged = arguments_.fails_on_unjudged};
-    for (const CallChange& change : comparison.call_changes(!arguments_.overrides.empty())) {
-      if (is_cancelled()) break;
-      Result<v1::SearchReport> report = simulate(change);
-      if (!report) {
-        all.simulated.push_back({.positions = change.positions, .failure = report.error().message});
-      } else {
-        all.simulated.push_back({*std::move(report), change.positions});
-      }
-    }
-    if (const auto& unknown = input_.unknown()) all.changes.push_back(*unknown);
-    return all;
-  }
-
-  Reports compare_files(const Comparison& comparison, std::vector<v1::SearchReport> reports,
-                        ChangePatches& patches) const {
-    constexpr std::size_t kMostPatches = 4;
-    const sim::FileChanges changes = changes_of(comparison);
+  ChangePatches compare_files(const Comparison& comparison,
+                              std::vector<v1::SearchReport>& reports) const {
+    std::optional<SearchDisplay> display;
+    const repository::FileGate gate{.name = {scenario_name_of(source_.name()), source_.name()},
+                                    .baseline = input_.name(),
+                                    .options = options_,
+                                    .overrides = arguments_.overrides,
+                                    .fails_on_unjudged = arguments_.fails_on_unjudged,
+                                    .unknown = input_.unknown(),
+                                    .on_simulation = [&](sim::SearchOptions& options) {
+                                      display.emplace(io_, 1).begin(
+                                          "simulation of the changed calls", 1, options);
+                                    }};
     const v1::Scenario design = source_.load({.overrides = arguments_.overrides}).scenario;
-    for (v1::SearchReport& report : reports) {
-      const bool has_review = !report.scenario().empty();
-      if (!has_review) report.set_scenario(scenario_name_of(source_.name()));
-      if (is_cancelled()) {
-        report.clear_baseline();
-        continue;
-      }
-      sim::account_for_changes(design, changes, options_, report);
-      if (!has_review) report.set_headline(report.baseline().headline());
-    }
-    std::size_t tried = 0;
-    for (const sim::SharedEdit& edit : sim::edits_of(reports.front().baseline())) {
-      const v1::SourceChange& change = *edit.front();
-      if (!sim::makes_worse(change) || tried++ == kMostPatches || is_cancelled()) break;
-      if (auto patch = comparison.tested_revert(change, input_.name()))
-        patches[&change] = *std::move(patch);
-    }
-    return reports;
+    return repository::judge_changes(gate, comparison, design, reports);
   }
 
   void add_caveats(v1::SearchReport& report) const {
@@ -211,15 +149,8 @@ class Gate {
     for (const std::string& caveat : input_.caveats()) result.add_caveats(caveat);
     if (!review_error_.empty())
       result.add_caveats("The findings of the whole system are missing: " + review_error_ + ".");
-    std::vector<std::string> invalid;
-    for (const auto& [file, error] : files().invalid) invalid.push_back(file);
-    const auto add = [&](const std::vector<std::string>& names, const char* reason) {
-      if (names.empty()) return;
-      result.add_caveats(fmt::format("The changes were judged without {}, because of {}.",
-                                     import::abridged(names), reason));
-    };
-    add({files().encrypted.begin(), files().encrypted.end()}, "encryption");
-    add(invalid, "errors");
+    for (const std::string& caveat : repository::unread_file_caveats(files()))
+      result.add_caveats(caveat);
   }
 
   const ScenarioSource& source_;

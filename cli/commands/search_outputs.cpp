@@ -47,7 +47,7 @@ Status check_findings_file(const std::string& path, const SearchArguments& argum
 
 ReviewedSources reviewed_sources(const ScenarioSource& source, const SearchArguments& arguments) {
   ReviewedSources sources{.folder = arguments.file, .files = 1};
-  const ImportedFiles* files = source.files();
+  const repository::ImportedFiles* files = source.files();
   if (files == nullptr) return sources;
   sources.files = files->read;
   sources.units = files->labels;
@@ -63,7 +63,7 @@ ReviewedSources reviewed_sources(const ScenarioSource& source, const SearchArgum
 
 // Git skips the paths outside its working folder without a word.
 std::string apply_command(const std::string& patch, const std::string& diff,
-                          const ImportedFiles& files) {
+                          const repository::ImportedFiles& files) {
   const std::filesystem::path top = import::top_of_patch(files.paths, files.options);
   const std::filesystem::path way = top.lexically_proximate(import::real_path("."));
   const char* flag = import::needs_zero_context(diff) ? "--unidiff-zero " : "";

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "analysis/experiment/stored_runs.h"
+#include "analysis/gate/baseline_search.h"
 #include "base/build_id.h"
 #include "base/shell.h"
 #include "cli/files/report_input.h"
@@ -15,11 +16,12 @@
 #include "import/named_paths.h"
 #include "scenarios/loader/library.h"
 #include "scenarios/loader/text_file.h"
-#include "scenarios/model/names.h"
 #include "scenarios/upgrade/results/result.h"
 
 namespace chokepoint::cli {
 namespace {
+
+using import::changes::Side;
 
 // Messages name the revision, and not its temporary copy.
 struct CopyName {
@@ -65,14 +67,14 @@ struct CopyName {
   }
 };
 
-import::changes::Side side_of(const std::string& path, const RepositoryOptions& options,
-                              const ScenarioSource* source){
-    import::changes::Side side = {.paths = {path}, .options = options};
-if (source != nullptr && source->files() != nullptr) side.facts = source->files()->facts;
-return side;
-}  // namespace
+Side side_of(const std::string& path, const RepositoryOptions& options,
+             const ScenarioSource* source) {
+  Side side = {.paths = {path}, .options = options};
+  if (source != nullptr && source->files() != nullptr) side.facts = source->files()->facts;
+  return side;
+}
 
-}  // namespace chokepoint::cli
+}  // namespace
 
 BaselineInput::BaselineInput(const std::string& baseline, std::string design, const Io& io)
     : design_(std::move(design)),
@@ -150,13 +152,11 @@ std::vector<std::string> BaselineInput::caveats() const {
   return all;
 }
 
-import::changes::Side BaselineInput::side_of_design(const ScenarioSource& design) const {
-    return side_of(design_, design_options_, &design);
+Side BaselineInput::side_of_design(const ScenarioSource& design) const {
+  return side_of(design_, design_options_, &design);
 }
 
-import::changes::Side BaselineInput::side() const {
-    return side_of(path_, options_, source_ ? &*source_ : nullptr);
-}
+Side BaselineInput::side() const { return side_of(path_, options_, source_ ? &*source_ : nullptr); }
 
 Errors BaselineInput::open_path(const Io& io) {
   if (const Status named = import::check_named_path(path_, repository_options(io)); !named)
@@ -188,28 +188,15 @@ std::optional<bool> BaselineInput::is_exhaustive() const {
   return std::ranges::none_of(stored_.searches(), &v1::SearchReport::is_abridged);
 }
 
-Finding<sim::SearchBaseline> search_as_baseline(const v1::Scenario& design, const std::string& name,
-                                                sim::SearchOptions options) {
-  const Names names(design);
-  const auto is_unknown = [&](const std::string& one) { return !names.find(one); };
-  std::erase_if(options.without, is_unknown);
-  std::erase_if(options.capabilities, is_unknown);
-  options.seeks_conditions = false;
-  const Result<v1::SearchReport> report = sim::search(design, options);
-  if (report) return sim::SearchBaseline{name, *report, design};
-  Error error = report.error();
-  error.message = fmt::format("in the baseline {}: {}", name, error.message);
-  return error;
-}
-
 Finding<sim::SearchBaseline> BaselineInput::select(const std::string& variant,
                                                    sim::SearchOptions options) const {
   if (!source_) return select_stored(variant);
   const bool has_variant = std::ranges::count(source_->load({}).variants, variant) > 0;
   const v1::Scenario design = source_->load({.variant = has_variant ? variant : ""}).scenario;
-  Finding<sim::SearchBaseline> baseline = search_as_baseline(design, name_, std::move(options));
-  if (baseline) CopyName{git_.top(), name_}.in(baseline.value.report);
-  return baseline;
+  Result<sim::SearchBaseline> baseline = sim::search_as_baseline(design, name_, std::move(options));
+  if (!baseline) return baseline.error();
+  CopyName{git_.top(), name_}.in(baseline->report);
+  return *std::move(baseline);
 }
 
 Errors BaselineInput::open_result(const std::string& text) {

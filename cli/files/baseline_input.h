@@ -64,8 +64,4 @@ class BaselineInput {
   v1::Report stored_;
 };
 
-// Searches an old design as `options` search the new one.
-Finding<sim::SearchBaseline> search_as_baseline(const v1::Scenario& design, const std::string& name,
-                                                sim::SearchOptions options);
-
 }  // namespace chokepoint::cli

@@ -137,7 +137,7 @@ void ScenarioSource::import_from(const std::vector<std::string>& paths, const Io
                                       counted(imported->read.size(), "file"), assumptions));
   if (!is_quiet_) log_import();
   if (content || std::ranges::count(paths, "-") > 0) return;
-  files_ = std::make_shared<const ImportedFiles>(ImportedFiles{
+  files_ = std::make_shared<const repository::ImportedFiles>(repository::ImportedFiles{
       paths, options, std::move(imported->facts), imported->gaps.size(), imported->read.size(),
       !imported->other_commands.empty(), imported->labels, imported->unused});
 }

@@ -12,23 +12,10 @@
 #include <vector>
 
 #include "cli/terminal/io.h"
-#include "import/facts.h"
-#include "import/repository/options.h"
+#include "repository/imported_files.h"
 #include "scenarios/loader/load.h"
 
 namespace chokepoint::cli {
-
-// How files on disk were imported, and what they say.
-struct ImportedFiles {
-  std::vector<std::string> paths;
-  import::repository::Options options;
-  import::Facts facts;
-  std::size_t gaps = 0;  // parts that were not read
-  std::size_t read = 0;  // files
-  bool has_other_units = false;
-  std::vector<std::string> labels = {};  // as in import::Imported
-  std::vector<std::string> unused = {};  // as in import::Imported
-};
 
 // Warns of the fields that these designs write and the simulator ignores, once for each.
 void warn_of_ignored_fields(ScenarioFile& file, const std::vector<std::string>& variants,
@@ -94,7 +81,7 @@ class ScenarioSource {
   // The names of the deployable units that it was imported from.
   const std::set<std::string>& units() const { return units_; }
   // Null unless it was imported from files that can be read again.
-  const ImportedFiles* files() const { return files_.get(); }
+  const repository::ImportedFiles* files() const { return files_.get(); }
   // The text that was loaded.
   const std::string& text() const { return is_imported() ? draft_ : text_; }
 
@@ -111,7 +98,7 @@ class ScenarioSource {
   std::string import_command_;
   std::string name_;
   std::set<std::string> units_;
-  std::shared_ptr<const ImportedFiles> files_;
+  std::shared_ptr<const repository::ImportedFiles> files_;
   bool is_from_library_ = false;
   mutable std::optional<ScenarioFile> file_;  // loading changes nothing that anybody sees
   Errors unreadable_;                         // why there is no file

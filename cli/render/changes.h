@@ -1,7 +1,6 @@
 #pragma once
 // The changes that a gate accounts for, as lines that the terminal and Markdown share.
 
-#include <map>
 #include <string>
 #include <vector>
 
@@ -11,9 +10,7 @@
 
 namespace chokepoint::cli {
 
-// The patches of changes that make things worse. `result` says what to do. A patch has no hunks if
-// its lines may be secret.
-using ChangePatches = std::map<const v1::SourceChange*, v1::Patch>;
+using sim::ChangePatches;
 
 struct ChangeLine {
   std::string label = {};  // "Broken", "Worse", "Not judged", ...

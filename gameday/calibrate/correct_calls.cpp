@@ -87,7 +87,7 @@ class CallCorrections {
     std::vector<std::size_t> stated;
     std::vector<std::size_t> others;
     for (std::size_t index = 0; index < visits.size(); ++index) {
-      for (const workload::Edge& edge : graph_.vertices[index].calls) {
+      for (const NeedGraph::Edge& edge : graph_.vertices[index].calls) {
         if (edge.to != callee || edge.need == nullptr || visits[index].count <= 0) continue;
         (is_for(*edge.need, capability) ? stated : others).push_back(index);
       }
@@ -178,7 +178,7 @@ class CallCorrections {
 
   const v1::Baseline& baseline_;
   v1::Scenario& scenario_;
-  const workload::NeedGraph graph_;  // points into the scenario, so it sees each correction
+  const NeedGraph graph_;  // points into the scenario, so it sees each correction
   std::vector<v1::Correction> found_;
 };
 

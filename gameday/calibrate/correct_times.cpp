@@ -228,7 +228,7 @@ class TimeCorrections {
 
   const SimulateRun& simulate_;
   v1::Scenario& scenario_;
-  const workload::NeedGraph graph_;
+  const NeedGraph graph_;
   std::map<std::string, MeasuredTime> measured_;
   std::map<std::string, std::vector<Visits>> visits_;
   std::map<std::string, double> before_;  // median `takes` of each changed component

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "chokepoint/v1/scenario.pb.h"
-#include "scenarios/workload/estimates.h"
+#include "scenarios/model/need_graph.h"
 
 namespace chokepoint::controller {
 
@@ -18,8 +18,7 @@ struct Visits {
 };
 
 // In the order of the graph's vertices.
-std::vector<Visits> visits_per_request(const v1::Scenario& scenario,
-                                       const workload::NeedGraph& graph,
+std::vector<Visits> visits_per_request(const v1::Scenario& scenario, const NeedGraph& graph,
                                        const std::string& capability);
 
 }  // namespace chokepoint::controller

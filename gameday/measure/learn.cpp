@@ -10,10 +10,10 @@
 
 #include "base/sorted.h"
 #include "gameday/calibrate/new_design.h"
+#include "scenarios/model/need_graph.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/origins.h"
 #include "scenarios/model/replicas.h"
-#include "scenarios/workload/estimates.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -84,9 +84,9 @@ Evidence evidence_of(const std::vector<const PlayedTrial*>& trials, std::string 
 }
 
 std::vector<std::string> callers_first(const v1::Scenario& scenario) {
-  const workload::NeedGraph graph(scenario);
+  const NeedGraph graph(scenario);
   std::vector<std::string> names;
-  for (const workload::Vertex& vertex : graph.vertices) names.push_back(vertex.name);
+  for (const NeedGraph::Vertex& vertex : graph.vertices) names.push_back(vertex.name);
   std::ranges::reverse(names);
   return names;
 }

@@ -22,7 +22,7 @@ struct Demand {
 };
 
 std::map<std::string, Demand> demands_of(const Staging& staging, const v1::Scenario& scenario) {
-  const workload::NeedGraph graph(scenario);
+  const NeedGraph graph(scenario);
   std::map<std::string, Demand> demands;
   for (const v1::PlannedRate& rate : staging.plan.rates()) {
     const std::vector<Visits> visits = visits_per_request(scenario, graph, rate.capability());

@@ -13,41 +13,11 @@
 namespace chokepoint::workload {
 namespace {
 
-// Kahn's algorithm: needed components come first.
-std::vector<std::string> topological_order(const v1::Scenario& scenario) {
-  std::vector<std::string> order;
-  std::unordered_map<std::string, std::vector<std::string>> callers;
-  std::unordered_map<std::string, int> open_needs;
-  for (const std::string& name : sorted_names(scenario.components())) {
-    for (const std::string& needed : needed_to_run(scenario.components().at(name))) {
-      if (!scenario.components().contains(needed)) continue;  // a member
-      callers[needed].push_back(name);
-      ++open_needs[name];
-    }
-    if (open_needs[name] == 0) order.push_back(name);
-  }
-  for (std::size_t next = 0; next < order.size(); ++next) {
-    for (const std::string& caller : callers[order[next]]) {
-      if (--open_needs[caller] == 0) order.push_back(caller);
-    }
-  }
-  return order;
-}
-
-// Calls along the edge for each visit of its caller.
-double calls_per_visit(const Vertex& caller, const Edge& edge, const std::string& capability) {
-  if (edge.need == nullptr) return 1.0 / caller.spec->one_of_size();
-  for (const v1::OnlyFor& only : edge.need->only_for()) {
-    if (only.name() == capability) return only.has_calls() ? only.calls() : edge.need->calls();
-  }
-  return edge.need->only_for().empty() ? edge.need->calls() : 0;
-}
-
-// The same for the calls without which a request fails, while nothing fails.
-double required_calls_per_visit(const NeedGraph& graph, const Vertex& caller, const Edge& edge,
-                                const std::string& capability) {
+// As calls_per_miss, for the calls without which a request fails, while nothing fails.
+double required_calls_per_miss(const NeedGraph& graph, const Vertex& caller, const Edge& edge,
+                               const std::string& capability) {
   if (edge.need != nullptr)
-    return edge.need->optional() ? 0 : calls_per_visit(caller, edge, capability);
+    return edge.need->optional() ? 0 : calls_per_miss(caller, edge, capability);
   const auto& choices = caller.spec->one_of();
   const auto choice = std::ranges::find(choices, graph.vertices[edge.to].name, &v1::Choice::name);
   if (caller.spec->has_shard_size() || choice->has_share())
@@ -55,27 +25,13 @@ double required_calls_per_visit(const NeedGraph& graph, const Vertex& caller, co
   return choice == choices.begin() ? 1 : 0;
 }
 
-enum class Calls { all, required };
-
-// How often one request for the capability visits each vertex.
-std::vector<double> visits_of(const v1::Scenario& scenario, const NeedGraph& graph,
-                              const std::string& capability, Calls counted = Calls::all) {
-  std::vector<double> visits(graph.vertices.size(), 0);
-  for (const v1::Need& need : scenario.capabilities().at(capability).needs()) {
-    visits[graph.index.at(need.name())] = 1;
-  }
-  for (std::size_t i = visits.size(); i-- > 0;) {
-    const Vertex& caller = graph.vertices[i];
-    if (visits[i] <= 0 || caller.spec->hits() >= 1) continue;
-    for (const Edge& edge : caller.calls) {
-      const double calls =
-          (1 - caller.spec->hits()) *
-          (counted == Calls::all ? calls_per_visit(caller, edge, capability)
-                                 : required_calls_per_visit(graph, caller, edge, capability));
-      if (calls > 0) visits[edge.to] += visits[i] * calls;
-    }
-  }
-  return visits;
+std::vector<double> required_visits(const v1::Scenario& scenario, const NeedGraph& graph,
+                                    const std::string& capability) {
+  return graph.visits(graph.entries_of(scenario.capabilities().at(capability)),
+                      [&](const Vertex& caller, const Edge& edge) {
+                        return (1 - caller.spec->hits()) *
+                               required_calls_per_miss(graph, caller, edge, capability);
+                      });
 }
 
 // Attempts of a call that always fails. A budget or a breaker stops the growth.
@@ -103,7 +59,7 @@ VisitCost cost_of(const Vertex& caller, const std::string& capability,
   VisitCost cost{.seconds =
                      caller.spec->one_of().empty() ? typical_seconds(caller.spec->takes()) : 0};
   for (const Edge& edge : caller.calls) {
-    double calls = calls_per_visit(caller, edge, capability);
+    double calls = calls_per_miss(caller, edge, capability);
     if (calls <= 0) continue;
     const VisitCost& below = costs[edge.to];
     const bool is_parallel = edge.need != nullptr && edge.need->parallel();
@@ -191,35 +147,12 @@ std::map<std::string, CapabilityDemand> demands_of(const v1::Scenario& scenario,
 
 }  // namespace
 
-NeedGraph::NeedGraph(const v1::Scenario& scenario) {
-  for (const std::string& name : topological_order(scenario)) {
-    const v1::Component& spec = scenario.components().at(name);
-    Vertex vertex{.name = name, .spec = &spec};
-    for (const std::string& needed : needed_by(spec)) {
-      const auto found = index.find(needed);
-      if (found != index.end())
-        vertex.depth = std::max(vertex.depth, 1 + vertices[found->second].depth);
-    }
-    for (const v1::Need& need : spec.needs()) {
-      if (is_only_for_startup(need)) continue;
-      const std::size_t to = index.at(need.name());
-      const bool is_called = vertices[to].spec->called() && !need.has_share() && !need.has_within();
-      if (is_called && !spec.has_queue()) vertex.calls.push_back({to, &need});
-    }
-    for (const v1::Choice& choice : spec.one_of()) {
-      vertex.calls.push_back({index.at(choice.name()), nullptr});
-    }
-    index[name] = vertices.size();
-    vertices.push_back(std::move(vertex));
-  }
-}
-
 std::vector<Load> offered_loads(const v1::Scenario& scenario, const NeedGraph& graph,
                                 const Schedule& schedule) {
   std::vector<Load> loads(graph.vertices.size());
   for (const auto& [capability, demand] : demands_of(scenario, schedule)) {
     if (demand.load.nominal <= 0) continue;
-    const std::vector<double> visits = visits_of(scenario, graph, capability);
+    const std::vector<double> visits = graph.usual_visits(scenario, capability);
     for (std::size_t i = 0; i < loads.size(); ++i) {
       loads[i].nominal += demand.load.nominal * visits[i];
       loads[i].peak += demand.load.peak * visits[i];
@@ -238,8 +171,8 @@ double rate_of_clients(const v1::Scenario& scenario, const NeedGraph& graph,
   double response = 0;
   for (const v1::Use& use : users.uses()) {
     const double share = use.has_share() ? use.share() : 1.0 / users.uses_size();
-    const std::vector<double> visits = visits_of(scenario, graph, use.name());
-    const std::vector<double> required = visits_of(scenario, graph, use.name(), Calls::required);
+    const std::vector<double> visits = graph.usual_visits(scenario, use.name());
+    const std::vector<double> required = required_visits(scenario, graph, use.name());
     std::vector<VisitCost> costs(size);
     for (std::size_t i = 0; i < size; ++i) {
       if (visits[i] <= 0 || !graph.vertices[i].spec->called()) continue;
@@ -277,7 +210,7 @@ std::optional<Excess> check_calls(const v1::Scenario& scenario, const NeedGraph&
   }
   for (const auto& [capability, demand] : demands_of(scenario, schedule)) {
     const double rate = demand.load.nominal;
-    const std::vector<double> visits = visits_of(scenario, graph, capability);
+    const std::vector<double> visits = graph.usual_visits(scenario, capability);
     std::vector<VisitCost> costs(visits.size());
     for (std::size_t i = 0; i < visits.size(); ++i) {
       if (visits[i] <= 0) continue;

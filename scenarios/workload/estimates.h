@@ -4,31 +4,14 @@
 #include <cstddef>
 #include <initializer_list>
 #include <string_view>
-#include <unordered_map>
 
+#include "scenarios/model/need_graph.h"
 #include "scenarios/workload/workload.h"
 
 namespace chokepoint::workload {
 
-struct Edge {
-  std::size_t to;
-  const v1::Need* need;  // null: one of the alternatives in `one_of`
-};
-
-struct Vertex {
-  std::string name;
-  const v1::Component* spec;
-  std::vector<Edge> calls = {};  // that a request makes from here
-  double depth = 1;              // components in the longest chain of needs from here
-};
-
-// The components, each after those that it needs.
-struct NeedGraph {
-  explicit NeedGraph(const v1::Scenario& scenario);
-
-  std::vector<Vertex> vertices;
-  std::unordered_map<std::string, std::size_t> index;
-};
+using Edge = NeedGraph::Edge;
+using Vertex = NeedGraph::Vertex;
 
 struct ActiveFault {
   std::string name;

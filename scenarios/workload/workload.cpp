@@ -22,7 +22,7 @@ std::optional<Excess> Estimate::above(double limit, std::string_view subject, st
 }  // namespace workload
 
 void set_usual_rates(v1::Scenario& scenario) {
-  std::optional<workload::NeedGraph> graph;
+  std::optional<NeedGraph> graph;
   for (auto& [name, users] : *scenario.mutable_users()) {
     if (!users.has_clients()) continue;
     if (!graph) graph.emplace(scenario);
@@ -31,7 +31,7 @@ void set_usual_rates(v1::Scenario& scenario) {
 }
 
 std::map<std::string, double> usual_calls(const v1::Scenario& scenario) {
-  const workload::NeedGraph graph(scenario);
+  const NeedGraph graph(scenario);
   const auto loads = workload::offered_loads(scenario, graph, {scenario, false});
   std::map<std::string, double> calls;
   for (const auto& [name, index] : graph.index) calls[name] = loads[index].nominal;
@@ -46,7 +46,7 @@ double seconds_until_full(const v1::Scenario& scenario, const std::string& queue
 }
 
 std::optional<Excess> find_excess(const v1::Scenario& scenario, bool at_random) {
-  const workload::NeedGraph graph(scenario);
+  const NeedGraph graph(scenario);
   const workload::Schedule schedule(scenario, at_random);
   // Size comes first: it bounds the cost of the other checks.
   for (const auto check : {workload::check_size, workload::check_time, workload::check_calls,

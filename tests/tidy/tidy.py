@@ -35,6 +35,10 @@ MAY_INCLUDE = {
     "cli": {"controller", "agents", "gameday", "repository", "analysis", "sim", "pages", "import", "infra/rpc", "scenarios",
             "base", "scenarios/upgrade", "infra/kubernetes", "infra/discovery"},
 }
+# Each folder of analysis may include only earlier ones.
+ANALYSIS_ORDER = """record judge experiment failures structure trust design outcomes ranges trials review remedies sources words
+thefts search fix causes gate run repeat compare concentration year outages sweep game_days""".split()
+MOST_TOP_FOLDERS = 18
 # third-party header prefix -> folders that may see it
 PRIVATE = {
     "simgrid": ["sim", "tests/sim", "lab/bench/peers"],
@@ -83,6 +87,28 @@ def layer_of(path: Path):
     return max((layer for layer in MAY_INCLUDE if path.is_relative_to(layer)), key=len, default=None)
 
 
+def points_up(includer: Path, included: Path):
+    folders = [path.parts[1] for path in (includer, included)]
+    return all(folder in ANALYSIS_ORDER for folder in folders) and ANALYSIS_ORDER.index(folders[1]) > ANALYSIS_ORDER.index(folders[0])
+
+
+def check_folders(root: Path, names):
+    """The top level stays small, and the map names each of its folders and each folder of analysis."""
+    tops = sorted({name.parts[0] for name in names if len(name.parts) > 1 and not name.parts[0].startswith(".")} - {"build"})
+    if len(tops) > MOST_TOP_FOLDERS:
+        yield f"the top level has {len(tops)} folders, at most {MOST_TOP_FOLDERS}"
+    steps = sorted({name.parts[1] for name in names if name.parts[0] == "analysis" and len(name.parts) > 2})
+    for step in steps:
+        if step not in ANALYSIS_ORDER:
+            yield f"analysis/{step}: give it a place in ANALYSIS_ORDER"
+    page = root / "docs/ARCHITECTURE.md"
+    if page.exists():
+        mapped = quotations(page.read_text(encoding="utf-8"))
+        for folder in [*tops, *(f"analysis/{step}" for step in steps)]:
+            if folder not in mapped:
+                yield f"docs/ARCHITECTURE.md: the map lacks '{folder}'"
+
+
 def check_includes(name: Path, text: str):
     layer = layer_of(name)
     if name.suffix not in {".cpp", ".h"}:
@@ -97,6 +123,8 @@ def check_includes(name: Path, text: str):
             yield f"{name}:{line}: {layer} must not include {included}"
         if layer == "gameday" and head == "analysis" and not found.group(1).startswith(("analysis/judge/", "analysis/record/")):
             yield f"{name}:{line}: of analysis, gameday may include only the judge"
+        if layer == included == "analysis" and points_up(name, Path(found.group(1))):
+            yield f"{name}:{line}: {name.parent} must not include {Path(found.group(1)).parent}, which comes later"
         seen_by = PRIVATE.get(head)
         if seen_by is not None and not any(name.is_relative_to(folder) for folder in seen_by):
             yield f"{name}:{line}: only {', '.join(seen_by)} may see {head}"
@@ -326,6 +354,7 @@ def breaches(root: Path):
         yield from check_paths(root, name, text)
         yield from check_notebook(name, text)
         yield from check_evidence(name, text)
+    yield from check_folders(root, names)
     yield from check_types(root, names)
     yield from check_architecture(root, names)
     yield from check_tests(root, names)

@@ -33,6 +33,19 @@ class Tidy(unittest.TestCase):
     def test_refuses_an_include_that_points_up(self):
         self.expect({"scenarios/a.cpp": '#include "sim/run.h"\n'}, "must not include sim")
 
+    def test_keeps_the_folders_of_analysis_in_order(self):
+        self.expect({"analysis/judge/a.cpp": '#include "analysis/words/b.h"\n'}, "must not include analysis/words")
+        self.expect({"analysis/extras/a.cpp": ""}, "ANALYSIS_ORDER")
+        self.assertEqual(self.complaints({"analysis/words/a.cpp": '#include "analysis/judge/b.h"\n'}), [])
+
+    def test_tells_the_layers_of_one_folder_apart(self):
+        self.expect({"infra/rpc/a.cpp": '#include "infra/bloat/room.h"\n'}, "must not include infra/bloat")
+        self.expect({"sim/a.cpp": '#include "scenarios/upgrade/tree.h"\n'}, "must not include scenarios/upgrade")
+
+    def test_keeps_the_top_level_small_and_on_the_map(self):
+        self.expect({f"part{number}/a.txt": "" for number in range(19)}, "19 folders")
+        self.expect({"docs/ARCHITECTURE.md": "`docs`", "sim/a.cpp": ""}, "the map lacks 'sim'")
+
     def test_refuses_agents_and_controller_that_know_each_other_or_the_simulator(self):
         self.expect({"agents/a.cpp": '#include "sim/run.h"\n'}, "agents must not include sim")
         self.expect({"agents/a.cpp": '#include "controller/app.h"\n'}, "must not include controller")

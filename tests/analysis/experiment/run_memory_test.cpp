@@ -17,6 +17,7 @@
 #include "analysis/failures/failures.h"
 #include "analysis/gate/baseline.h"
 #include "analysis/search/search.h"
+#include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
 #include "sim/results/stress.h"
 #include "tests/sim/simulate.h"

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
 #include "tests/sim/drawn_scenario.h"
 

@@ -17,6 +17,7 @@
 #include "analysis/remedies/move.h"
 #include "analysis/review/known_weaknesses.h"
 #include "analysis/run/judged_runs.h"
+#include "analysis/search/trial_harms.h"
 #include "analysis/year/year.h"
 #include "base/sorted.h"
 #include "scenarios/model/replicas.h"

@@ -8,6 +8,7 @@
 #include "analysis/gate/baseline.h"
 #include "analysis/judge/harm.h"
 #include "analysis/search/search.h"
+#include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
 #include "tests/sim/simulate.h"
 

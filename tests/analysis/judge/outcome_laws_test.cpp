@@ -14,6 +14,7 @@
 #include "analysis/remedies/remedies.h"
 #include "analysis/review/listing.h"
 #include "analysis/run/judged_runs.h"
+#include "analysis/search/trial_harms.h"
 #include "scenarios/model/needs.h"
 #include "sim/users/demand.h"
 #include "tests/analysis/judge/drawn_design.h"

@@ -10,6 +10,7 @@
 #include "analysis/judge/harm.h"
 #include "analysis/outages/catalog.h"
 #include "analysis/outages/replay.h"
+#include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
 #include "tests/sim/simulate.h"
 

@@ -16,6 +16,7 @@
 #include "analysis/judge/harm.h"
 #include "analysis/review/known_weaknesses.h"
 #include "analysis/review/listing.h"
+#include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
 #include "base/sorted.h"
 #include "tests/analysis/judge/drawn_design.h"

@@ -12,6 +12,7 @@
 #include "analysis/experiment/experiment.h"
 #include "analysis/judge/harm.h"
 #include "analysis/review/known_weaknesses.h"
+#include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
 #include "scenarios/model/objectives.h"
 #include "tests/sim/simulate.h"

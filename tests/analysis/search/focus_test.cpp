@@ -6,6 +6,7 @@
 #include "analysis/ranges/range_judge.h"
 #include "analysis/review/event_table.h"
 #include "analysis/search/search.h"
+#include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
 #include "tests/sim/simulate.h"
 

@@ -7,6 +7,7 @@
 
 #include "analysis/judge/harm.h"
 #include "analysis/search/search.h"
+#include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
 #include "tests/paths.h"
 #include "tests/sim/simulate.h"

@@ -1,4 +1,4 @@
-#include "cli/commands/search_patch.h"
+#include "repository/patches.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -15,7 +15,7 @@
 #include "import/patch/edits.h"
 #include "import/paths.h"
 
-namespace chokepoint::cli {
+namespace chokepoint::repository {
 namespace {
 
 using import::changes::Revision;
@@ -101,9 +101,8 @@ class PatchTester {
     Result<import::Imported> imported = read_patched(files_, patched, listing);
     if (!imported || imported->gaps.size() > files_.gaps) return std::nullopt;
     import::settle(imported->facts);
-    const import::Draft draft = import::draft_of(std::move(imported->facts), before_.scenario());
     LoadResult loaded =
-        ScenarioSource("the patched draft", import::text_of(draft.entries)).load({});
+        load_draft(std::move(imported->facts), {before_.scenario(), "the patched draft"});
     if (!loaded.errors.empty()) return std::nullopt;
     return std::move(loaded.scenario);
   }
@@ -140,12 +139,11 @@ std::optional<v1::Patch> shown_patch(const TestedPatch& tested, const std::strin
 
 }  // namespace
 
-std::string add_patches(const ScenarioSource& source, const v1::Scenario& design,
+std::string add_patches(const ImportedFiles& files, const v1::Scenario& design,
                         const sim::SearchOptions& options, std::size_t most,
                         v1::SourceReview& review) {
-  if (source.files() == nullptr) return "";
   sim::WorkBudget budget(options.work_of_step);
-  const PatchTester tester(*source.files(), design, options.is_cancelled, budget);
+  const PatchTester tester(files, design, options.is_cancelled, budget);
   std::optional<TestedPatch> together;
   WeakParts cured;
   for (v1::WeakPart& part : *review.mutable_parts()) {
@@ -175,4 +173,4 @@ std::string add_patches(const ScenarioSource& source, const v1::Scenario& design
   return diff;
 }
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::repository

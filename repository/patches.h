@@ -1,21 +1,21 @@
 #pragma once
 // Tests changes to the owner's files on a copy, by importing that.
 
+#include <cstddef>
 #include <string>
 
-#include "analysis/search/search.h"
-#include "base/result.h"
+#include "analysis/trials/search_options.h"
 #include "chokepoint/v1/search.pb.h"
-#include "cli/files/scenario_source.h"
+#include "repository/imported_files.h"
 
-namespace chokepoint::cli {
+namespace chokepoint::repository {
 
 // Gives a patch to each of the first `most` parts that may defeat redundancy, if one cures it.
 // Returns the unified diff of those that also cure their parts together. `review` is that of
-// `design`, which is the base of the imported `source`. No file is written. Of the
-// options, only `work_of_step` and `is_cancelled` apply.
-std::string add_patches(const ScenarioSource& source, const v1::Scenario& design,
+// `design`, which is the draft of `files`. No file is written. Of the options, only `work_of_step`
+// and `is_cancelled` apply.
+std::string add_patches(const ImportedFiles& files, const v1::Scenario& design,
                         const sim::SearchOptions& options, std::size_t most,
                         v1::SourceReview& review);
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::repository
