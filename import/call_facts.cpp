@@ -120,7 +120,7 @@ class Calls::Summary {
     for (const auto& [id, all] : instances) {
       Component& component = component_of(id);
       if (!all.empty())
-        component.fields["replicas"] = {std::to_string(all.size()), Witness::hinted,
+        component.fields["replicas"] = {ReplicaCount{static_cast<int>(all.size())}, Witness::hinted,
                                         component.work.count()};
     }
     for (const auto& [id, work] : calls_.peers_) {

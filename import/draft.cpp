@@ -133,7 +133,7 @@ class Writer {
 
   void add_fact(std::vector<std::string> path, const Fact& fact) {
     ++(fact.witness == Witness::assumed ? draft_.assumed : draft_.found);
-    add(std::move(path), fact.value, origin_of(fact));
+    add(std::move(path), fact.value.yaml(), origin_of(fact));
   }
 
   bool has_places() const { return !facts_.places.empty(); }
@@ -173,7 +173,7 @@ class Writer {
 
   static std::string type_of(const Component& component) {
     const auto found = component.fields.find("type");
-    return found == component.fields.end() ? "service" : found->second.value;
+    return found == component.fields.end() ? "service" : found->second.value.yaml();
   }
 
   void add_component(const std::string& name, const Component& component) {
@@ -246,7 +246,7 @@ class Writer {
     for (const auto& [callee, call] : calls) {
       Yaml settings = calls_per_request(*call);
       for (const auto& [field, fact] : call->fields) {
-        std::string value = fact.value;
+        std::string value = fact.value.yaml();
         if (const std::size_t at = value.find(kAssumedTimeout); at != std::string::npos)
           value.replace(at, std::string_view(kAssumedTimeout).size(), timeout_);
         settings.add(field, Yaml::literal(value));

@@ -188,7 +188,8 @@ class EndpointNamer {
     }
     for (const auto& [name, hosts] : hosts_) {
       if (hosts.size() < 2) continue;
-      facts_.components[name].fields["replicas"] = {std::to_string(hosts.size()), Witness::hinted};
+      facts_.components[name].fields["replicas"] = {ReplicaCount{static_cast<int>(hosts.size())},
+                                                    Witness::hinted};
       facts_.assumptions.push_back(
           {.text = fmt::format("the addresses of {} in the traces are members of "
                                "one cluster that copy each other's data",

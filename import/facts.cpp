@@ -111,7 +111,7 @@ std::string renamed(const std::string& name, const Renames& renames) {
 std::string renamed_in(const std::string& text, const Renames& renames) {
   std::string result;
   for (std::size_t begin = 0; begin < text.size();) {
-    const std::size_t end = std::min(text.find_first_of("[]{},:/ ", begin), text.size());
+    const std::size_t end = std::min(text.find('/', begin), text.size());
     result += renamed(text.substr(begin, end - begin), renames) + text.substr(end, 1);
     begin = end + 1;
   }
@@ -155,8 +155,9 @@ void rename_components(Facts& facts, const Renames& renames) {
       }
       merge_call(joined, std::move(call));
     }
-    for (auto& [field, fact] : component.fields) {
-      if (field == "one_of" || field == "members") fact.value = renamed_in(fact.value, renames);
+    if (const auto choices = component.fields.find("one_of"); choices != component.fields.end()) {
+      for (std::string& choice : choices->second.value.as<NameList>()->names)
+        choice = renamed(choice, renames);
     }
     for (const std::string& backend : std::exchange(component.routes, {})) {
       component.routes.insert(renamed(backend, renames));

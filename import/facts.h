@@ -11,6 +11,7 @@
 
 #include "chokepoint/v1/provenance.pb.h"
 #include "import/cloud/traits.h"
+#include "import/field_value.h"
 #include "import/line.h"
 #include "import/network.h"
 #include "import/runtime.h"
@@ -32,7 +33,7 @@ enum class Witness {
 };
 
 struct Fact {
-  std::string value;  // as a scenario writes it; may be empty for facts that are only there
+  FieldValue value;  // may be empty for facts that are only there
   Witness witness = Witness::assumed;
   std::uint64_t samples = 0;  // observations behind it; 0 when it was not counted
   Lines lines = {};
@@ -77,6 +78,9 @@ struct Origin {
 
 // Something that the draft takes for granted without evidence, or a name that was not resolved.
 struct Assumption {
+  // Later evidence can settle these.
+  enum class Guess : std::uint8_t { other, permitted_call, gateway_only_to_start };
+
   std::string text = {};
   std::vector<std::string> about = {};  // components, needs (caller/callee) or places
   // These three tell the judge which answers it can change; see provenance.proto.
@@ -85,6 +89,7 @@ struct Assumption {
   std::string question = {};
   std::string label = {};  // begins its name, by which reviews sort; default: its first subject
   std::string title = {};  // of a gap: what was not read, in a few words
+  Guess guess = Guess::other;
 };
 
 struct Component {
@@ -103,6 +108,13 @@ struct Component {
   // By field: the lines that leave it out, such as `multi_az = false` for `standby`.
   std::map<std::string, Lines> omitted = {};
 };
+
+// Null if the component lacks the field, or if its value has another type.
+template <class Type>
+const Type* typed_field(const Component& component, const std::string& field) {
+  const auto found = component.fields.find(field);
+  return found == component.fields.end() ? nullptr : found->second.value.as<Type>();
+}
 
 // Something that users do: the requests that enter the system in the same way.
 struct Journey {

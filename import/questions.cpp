@@ -21,7 +21,7 @@ std::string fault(const std::string& what) {
 
 std::string text_of(const Fields& fields, const std::string& field) {
   const auto found = fields.find(field);
-  return found == fields.end() ? std::string() : found->second.value;
+  return found == fields.end() ? std::string() : found->second.value.yaml();
 }
 
 bool is_known(const Fields& fields, const std::string& field) {

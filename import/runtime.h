@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "import/field_value.h"
 #include "import/line.h"
 #include "infra/kubernetes/selector.h"
 #include "scenarios/model/products.h"
@@ -79,7 +80,8 @@ struct Runtime {
   bool asks_cluster_dns = false;
   std::set<std::string> needed_to_start = {};  // webhooks and registries
   bool has_readiness_probe = false;            // `health_check` comes from one
-  std::string node_loss_check = {};    // the `health_check` that applies when whole nodes fail
+  std::optional<HealthCheck> node_loss_check =
+      {};                              // the `health_check` that applies when whole nodes fail
   std::string machine = {};            // that all replicas share, as those of a Compose project do
   std::string other_environment = {};  // that has its address, and was not read
   Lines route_lines = {};              // of the first route that leads to it

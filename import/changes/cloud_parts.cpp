@@ -114,17 +114,17 @@ class CloudSurvey {
   }
 
   std::optional<Level> standby_of(const Node& node) const {
-    const std::string standby = passes::field_value(node.component, "standby");
+    const auto* standby = typed_field<Standby>(node.component, "standby");
     const Lines lines = lines_of_fields(node, {"standby"});
-    if (standby.empty()) {
+    if (standby == nullptr) {
       if (may_be_better_.contains({node.name, v1::TOPIC_REPLICAS}) || has_open_number(node.parts))
         return std::nullopt;
       return Level{0, "none", "The loss of its machine or its zone stops it.", Fails::always,
                    lines};
     }
-    if (standby.find("automatic: false") != std::string::npos)
+    if (standby->takeover.empty())
       return Level{1, "a read replica", "It is down until somebody promotes that.", {}, lines};
-    if (standby.starts_with("{in: " + passes::field_value(node.component, "in") + ","))
+    if (standby->in == passes::places_of(node.component))
       return Level{2, "in the same zone", kLosesZone, Fails::always, lines};
     return Level{3, "in another zone"};
   }

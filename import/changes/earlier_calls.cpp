@@ -136,7 +136,7 @@ class CallReverter {
   // The callee is new, and the caller has lost one of the same type that no longer exists.
   bool replaces_call(const Component& old, const std::string& callee) const {
     const auto type_of = [](const Component& one) {
-      return one.fields.contains("type") ? one.fields.at("type").value : "";
+      return one.fields.contains("type") ? one.fields.at("type").value.yaml() : "";
     };
     const auto is_replaced = [&](const auto& call) {
       const auto remains = [&](const auto& names) { return names.second == call.first; };

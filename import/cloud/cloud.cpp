@@ -139,8 +139,9 @@ void mark_open_number(const Topology& topology, Node& node) {
   const bool is_observed = first.root.empty();
   if (!is_observed) component.omitted.erase("standby");
   if (auto omitted = component.omitted.extract("replicas"))
-    component.fields["replicas"] = {.value = "1", .lines = std::move(omitted.mapped())};
-  if (!component.fields.contains("one_of")) component.fields.try_emplace("replicas", Fact{"1"});
+    component.fields["replicas"] = {.value = ReplicaCount{1}, .lines = std::move(omitted.mapped())};
+  if (!component.fields.contains("one_of"))
+    component.fields.try_emplace("replicas", Fact{ReplicaCount{1}});
   for (auto& [name, fact] : component.fields) {
     if (name == "replicas" || (name == "in" && !is_observed)) fact.witness = Witness::assumed;
   }

@@ -48,7 +48,7 @@ std::vector<Target> primaries_of(const Topology& topology, const Node& node) {
 void connect_replica(Topology& topology, Node& replica, Node& primary, const Lines& lines) {
   if (replica.zones.empty()) return;
   replica.component.omitted[kReplicaOfLine + primary.name] = lines;
-  const Fact standby{fmt::format("{{in: {}, automatic: false}}", *replica.zones.rbegin()),
+  const Fact standby{Standby{.in = {{*replica.zones.rbegin()}}},
                      replica.component.fields.at("in").witness, 0,
                      meaning(lines, "a read replica, which somebody must promote")};
   const bool is_standby = primary.component.fields.try_emplace("standby", standby).second;

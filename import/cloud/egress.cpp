@@ -166,14 +166,16 @@ class Egress {
     // entries.cpp settles the needs of functions when all calls are known.
     if (node.kind.is("managed") || (way.zones.size() > 1 && way.has_stated_zones)) return true;
     const char* const target = way.kind.is("endpoint") ? "its service" : "the internet";
-    topology_.assume({fmt::format("{} is assumed to need {} only to start; if its requests call "
-                                  "{}, remove 'only_for: startup'",
-                                  node.name, way.name, target),
-                      {node.name + "/" + way.name},
-                      v1::TOPIC_CALLS,
-                      v1::IF_WRONG_WORSE,
-                      fmt::format("Do the requests of {} pass {}? Then remove 'only_for: startup'.",
-                                  node.name, way.name)});
+    topology_.assume(
+        {.text = fmt::format("{} is assumed to need {} only to start; if its requests call "
+                             "{}, remove 'only_for: startup'",
+                             node.name, way.name, target),
+         .about = {node.name + "/" + way.name},
+         .topic = v1::TOPIC_CALLS,
+         .if_wrong = v1::IF_WRONG_WORSE,
+         .question = fmt::format("Do the requests of {} pass {}? Then remove 'only_for: startup'.",
+                                 node.name, way.name),
+         .guess = Assumption::Guess::gateway_only_to_start});
     return true;
   }
 
@@ -201,7 +203,8 @@ class Egress {
       gateway->is_pooled = true;
     }
     fields["in"].value = place_list(pool->zones);
-    fields["replicas"] = {std::to_string(gateways.size()), Witness::configured, 0, lines};
+    fields["replicas"] = {ReplicaCount{static_cast<int>(gateways.size())}, Witness::configured, 0,
+                          lines};
     return *pool;
   }
 

@@ -331,15 +331,17 @@ class EntryFinder {
 
 // A fixed machine restarts from its own disk, and fails with the zone of this NAT anyway.
 bool is_fixed_beside(const Component& machine, const Component& nat) {
-  const std::string place = passes::field_value(machine, "in");
-  return place == passes::field_value(nat, "in") && !place.starts_with('[') &&
-         is_digits(passes::field_value(machine, "replicas"));
+  const NameList places = passes::places_of(machine);
+  const auto* count = typed_field<ReplicaCount>(machine, "replicas");
+  return places == passes::places_of(nat) && places.names.size() <= 1 && count != nullptr &&
+         !count->is_scaled;
 }
 
 // A function starts without its subnets' NAT: its requests need it, or nothing does.
 void doubt_function(Facts& facts, const std::string& name, const std::string& gateway) {
   const Component& nat = facts.components.at(gateway);
-  const std::string place = passes::field_value(nat, "in");
+  const std::vector<std::string> places = passes::places_of(nat).names;
+  const std::string place = places.size() == 1 ? places.front() : "";
   const bool is_open = nat.fields.contains("one_place");
   if (!is_open && std::ranges::count(place, '/') != 2) return;  // several zones, or a region
   facts.assumptions.push_back(
@@ -383,15 +385,15 @@ void revise_nat_needs(Facts& facts) {
     }
   }
   std::erase_if(facts.assumptions, [&](const Assumption& one) {
-    return one.about.size() == 1 && revised.contains(one.about.front()) &&
-           one.text.ends_with("startup'");
+    return one.guess == Assumption::Guess::gateway_only_to_start &&
+           revised.contains(one.about.front());
   });
 }
 
 // A call that only a permission suggested may have turned up in a setting or a trace since.
 void drop_confirmed_guesses(Facts& facts) {
   std::erase_if(facts.assumptions, [&](const Assumption& one) {
-    if (one.about.size() != 1 || !one.text.ends_with(" permits it")) return false;
+    if (one.guess != Assumption::Guess::permitted_call) return false;
     const std::string& need = one.about.front();
     const auto caller = facts.components.find(need.substr(0, need.find('/')));
     if (caller == facts.components.end()) return false;

@@ -282,14 +282,14 @@ class Placer {
 
   void set_counts(const Places& zones, const std::map<std::string, int>& counts) {
     set_places(zones);
-    std::vector<std::string> each;
+    NameList each;
     bool is_even = true;
     for (const auto& [zone, count] : counts) {
-      each.push_back(fmt::format("{}: {}", zone, count));
+      each.names.push_back(zone);
+      each.weights.push_back(std::to_string(count));
       is_even &= count == counts.begin()->second;
     }
-    if (!is_even && !kind_.heals())
-      fields_["in"].value = fmt::format("{{{}}}", fmt::join(each, ", "));
+    if (!is_even && !kind_.heals()) fields_["in"].value = std::move(each);
   }
 
   void place_fleet() {
@@ -324,7 +324,8 @@ class Placer {
     if (kind_.is("kafka")) set_topic_copies(topology_, node_);
     const bool has_node_per_zone = kind_.role() == Role::front || kind_.role() == Role::nat;
     if (has_node_per_zone && count > 1) {
-      fields_["replicas"] = {std::to_string(node_.zones.size()), witness(node_.zones)};
+      fields_["replicas"] = {ReplicaCount{static_cast<int>(node_.zones.size())},
+                             witness(node_.zones)};
     }
   }
 
@@ -433,7 +434,8 @@ class Placer {
     set_places({order.front()});
     is_guessed_ |= other != order.end() && static_cast<std::size_t>(other - order.begin()) >= named;
     // The time of a takeover is never configured.
-    fields_["standby"] = {fmt::format("{{in: {}, {}}}", standby, kind_.get("standby"))};
+    fields_["standby"] = {
+        Standby{.in = {{standby}}, .takeover = std::string(kind_.get("standby"))}};
     if (is_guessed_ && !kind_.is("same_zone"))
       remark(
           "the files do not name the zones of both {} and its standby; two different ones are "
@@ -451,9 +453,7 @@ class Placer {
 
 }  // namespace
 
-std::string place_list(const Places& places) {
-  return places.size() == 1 ? *places.begin() : fmt::format("[{}]", fmt::join(places, ", "));
-}
+NameList place_list(const Places& places) { return {.names = {places.begin(), places.end()}}; }
 
 void place_node(Topology& topology, Node& node) {
   Placer(topology, node).place();

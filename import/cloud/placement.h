@@ -12,6 +12,6 @@ void place_nodes(Topology& topology);
 void place_node(Topology& topology, Node& node);
 
 // The value of `in`: a place, or a list of them.
-std::string place_list(const Places& places);
+NameList place_list(const Places& places);
 
 }  // namespace chokepoint::import::cloud

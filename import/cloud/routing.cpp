@@ -84,19 +84,22 @@ void add_unchecked_choice(const Topology& topology, Node& name) {
   double total = 0;
   for (const auto& [target, weight] : weights) total += weight;
   Fact choice{.value = "", .witness = witness_of(lacks_some_weights(graph, name))};
-  std::vector<std::string> shares;
+  NameList shares;
   std::vector<std::string> by_weight;
   for (const auto& [target, weight] : weights) {
     const double share = total > 0 ? weight / total : 1 / static_cast<double>(weights.size());
-    if (share > 0) shares.push_back(fmt::format("{}: {:.9g}%", target, 100 * share));
+    if (share > 0) {
+      shares.names.push_back(target);
+      shares.weights.push_back(fmt::format("{:.9g}%", 100 * share));
+    }
     by_weight.insert(share > 0 ? by_weight.begin() : by_weight.end(), target);
     const Fact& seen = name.component.calls.at(target).seen;
     choice.witness = std::min(choice.witness, seen.witness);
     append_lines(choice.lines, seen.lines);
   }
   // A share cannot be zero. In a list, the first gets all requests.
-  choice.value = shares.size() > 1 ? fmt::format("{{{}}}", fmt::join(shares, ", "))
-                                   : fmt::format("[{}]", fmt::join(by_weight, ", "));
+  choice.value =
+      shares.names.size() > 1 ? shares : NameList{.names = by_weight, .keeps_brackets = true};
   Fact check{"{disabled: true}", Witness::configured};
   for (const Id id : name.members) {
     if (graph[id].satisfies("healthcheckid")) continue;
@@ -145,8 +148,8 @@ void add_failover(Topology& topology, Node& front, const Resource& primary) {
          fmt::format("Can one target of {} serve all its requests?", front.name)});
   }
   front.component.calls.clear();
-  fields["one_of"] = {fmt::format("[{}]", fmt::join(names, ", ")), witness_of(is_guessed), 0,
-                      lines};
+  fields["one_of"] = {NameList{.names = {names.begin(), names.end()}, .keeps_brackets = true},
+                      witness_of(is_guessed), 0, lines};
   if (front.kind.is("dns")) set_ttl(primary, fields);
 }
 

@@ -228,10 +228,9 @@ void set_replicas(Topology& topology, Node& node, const Size& size, bool heals) 
   const int least = is_idle ? 0 : node.replicas;
   const int most = std::clamp(size.most, node.replicas, kMostCloudReplicas);
   Fields& fields = node.component.fields;
-  fields["replicas"] = {
-      heals || is_idle ? fmt::format("{}..{}", least, most) : std::to_string(least),
-      witness_of(size.is_guessed || is_raised), 0, size.lines,
-      !size.lines.empty() && size.lines.front().is_default};
+  fields["replicas"] = {heals || is_idle ? ReplicaCount{least, most, true} : ReplicaCount{least},
+                        witness_of(size.is_guessed || is_raised), 0, size.lines,
+                        !size.lines.empty() && size.lines.front().is_default};
   if (const std::string_view time = node.kind.get("replaced_in"); heals && !time.empty())
     fields["startup"] = {std::string(time)};
 }

@@ -16,6 +16,11 @@
 namespace chokepoint::import::cloud {
 namespace {
 
+FieldValue table_value(const std::string& field, const Json& value) {
+  if (field == "replicas") return ReplicaCount{static_cast<int>(number(value))};
+  return text(value);
+}
+
 // The largest age of the newest backup, "none", or empty if it is unknown.
 std::string backup_of(const ResourceGraph& graph, const Resource& store, const Kind& kind) {
   const Json& defaults = kind["default_backup"];
@@ -192,7 +197,7 @@ void Topology::describe(Node& node) {
                                   matches(pattern("background"), readable_name(first.name));
   component.fields["service"] = {std::string(kind.get("service")), Witness::configured};
   for (const auto& [field, value] : kind["fields"].items()) {
-    component.fields[field] = {text(value), Witness::configured};
+    component.fields[field] = {table_value(field, value), Witness::configured};
   }
   const Witness of_backup =
       kind["default_backup"].is_object() ? Witness::assumed : Witness::configured;
@@ -207,7 +212,7 @@ void Topology::describe(Node& node) {
       component.fields[field].lines = condition_lines(first, kind.condition_of("backup"));
   }
   for (const auto& [field, value] : kind["assumes"].items())
-    component.fields[field] = {text(value)};
+    component.fields[field] = {table_value(field, value)};
   for (const Id part : node.parts) {
     for (std::string& host : hosts_of(graph[part])) component.network.hosts.insert(std::move(host));
   }
@@ -328,17 +333,18 @@ Node& Topology::add_node(const Kind& kind, Id member, const std::string& name) {
 }
 
 void Topology::assume_call(const Node& caller, const Node& callee, std::string_view permission) {
-  std::string text = fmt::format("{} is assumed to need {}, because {} permits it", caller.name,
-                                 callee.name, permission);
-  const std::string need = caller.name + "/" + callee.name;
+  Assumption assumption{.text = fmt::format("{} is assumed to need {}, because {} permits it",
+                                            caller.name, callee.name, permission),
+                        .about = {caller.name + "/" + callee.name},
+                        .topic = v1::TOPIC_REMARK,
+                        .guess = Assumption::Guess::permitted_call};
   // Nobody pays for a database and opens it to a server without using it.
-  if (callee.kind.role() == Role::store && callee.kind.is_zonal())
-    return remark(std::move(text), need);
-  assume({std::move(text),
-          {need},
-          v1::TOPIC_CALLS,
-          v1::IF_WRONG_BETTER,
-          fmt::format("Do the requests of {} need {}?", caller.name, callee.name)});
+  if (callee.kind.role() != Role::store || !callee.kind.is_zonal()) {
+    assumption.topic = v1::TOPIC_CALLS;
+    assumption.if_wrong = v1::IF_WRONG_BETTER;
+    assumption.question = fmt::format("Do the requests of {} need {}?", caller.name, callee.name);
+  }
+  assume(std::move(assumption));
 }
 
 void Topology::remark(std::string text, std::string about) {

@@ -235,7 +235,7 @@ class ProjectReader {
     const Json& written = at(spec, {"deploy", "replicas"});
     const bool is_unknown = text(at(spec, {"deploy", "mode"})) == "global" ||
                             (!written.is_null() && number(written, -1) < 0);
-    added.fields["replicas"] = {std::to_string(std::max(1, replicas_of(spec))),
+    added.fields["replicas"] = {ReplicaCount{std::max(1, replicas_of(spec))},
                                 is_unknown ? Witness::assumed : Witness::configured, 0,
                                 count_lines(service)};
     const std::string& scope = added.network.scope;

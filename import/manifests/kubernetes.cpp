@@ -246,9 +246,10 @@ class ClusterReader {
       if (set.replicas != running) lines = {home_of(unit.object())};
       set.replicas = running;
     }
-    auto& [all_least, all_most] = ranges_[unit.component];
-    all_least += set.replicas;
-    all_most += std::max(most, set.replicas);
+    ReplicaCount& all = ranges_.try_emplace(unit.component, ReplicaCount{0}).first->second;
+    constexpr int kLargestSum = 1'000'000'000;  // far above what the loader accepts
+    all = {std::min(all.least + set.replicas, kLargestSum),
+           std::min(all.most + std::max(most, set.replicas), kLargestSum)};
     const Json& written = at(unit.object().spec(), "replicas");  // it may be a placeholder
     const bool lacks_count =
         autoscaler_of(unit) == nullptr &&
@@ -262,8 +263,7 @@ class ClusterReader {
     // Without an operator, more replicas of a single store copy no data.
     if (unit.row == nullptr && is_store(component) && set.replicas == 1) lines.front().slot = {};
     Fact& replicas = component.fields["replicas"];
-    replicas.value = all_most > all_least ? fmt::format("{}..{}", all_least, all_most)
-                                          : std::to_string(all_least);
+    replicas.value = all;
     replicas.is_from_table = running == 0 && lines.front().is_default &&
                              (unit.row != nullptr || unit.workload.labels.contains(kPartLabel));
     // Another version of the operator or chart may run fewer.
@@ -369,7 +369,7 @@ class ClusterReader {
   const NodeRuleReader node_rules_;
   Facts facts_;
   std::multimap<std::string, const Object*> autoscalers_;  // by the name of their target
-  std::map<std::string, std::pair<long, long>> ranges_;    // of replicas, by component
+  std::map<std::string, ReplicaCount> ranges_;             // of replicas, by component
   std::map<std::string, std::set<std::string>> missing_;   // objects, by component
 };
 

@@ -36,13 +36,11 @@ struct Probe {
 
   int window() const { return period * failures; }
 
-  // The fields of a `health_check`.
-  std::string health_check(bool restarts) const {
+  std::string timing() const {
     const int every = period * divide_up(failures, kMaxMisses);
     return fmt::format(
-        "every: {}s, misses: {}, timeout: {}s{}{}", every, divide_up(window(), every), timeout,
-        successes > 1 ? fmt::format(", hits: {}", std::min(successes, kMaxMisses)) : "",
-        restarts ? ", restarts: true" : "");
+        "every: {}s, misses: {}, timeout: {}s{}", every, divide_up(window(), every), timeout,
+        successes > 1 ? fmt::format(", hits: {}", std::min(successes, kMaxMisses)) : "");
   }
 };
 
@@ -67,17 +65,18 @@ void add_health_check(const Json& container, const char* grace, Component& compo
   const Json& readiness = at(container, "readinessProbe");
   const Json& liveness = at(container, "livenessProbe");
   if (!readiness.is_object() && !liveness.is_object()) {
-    component.runtime.node_loss_check = fmt::format("{{node_grace: {}}}", grace);
+    component.runtime.node_loss_check = HealthCheck{.node_grace = grace};
     return;
   }
   component.runtime.has_readiness_probe |= readiness.is_object();
   const Probe probe(readiness.is_object() ? readiness : liveness);
   const bool waits_in_line = liveness.contains("httpGet") || liveness.contains("grpc");
-  const std::string check =
-      probe.health_check(waits_in_line && Probe(liveness).window() <= probe.window() &&
-                         Probe(liveness).timeout <= probe.timeout);
-  Facts::add(component.fields, "health_check", {"{" + check + "}", Witness::configured});
-  component.runtime.node_loss_check = fmt::format("{{{}, node_grace: {}}}", check, grace);
+  HealthCheck check{.timing = probe.timing(),
+                    .restarts = waits_in_line && Probe(liveness).window() <= probe.window() &&
+                                Probe(liveness).timeout <= probe.timeout};
+  Facts::add(component.fields, "health_check", {check, Witness::configured});
+  check.node_grace = grace;
+  component.runtime.node_loss_check = std::move(check);
 }
 
 // A pod is not ready before its initial delay. The limit of a probe says nothing about a start.

@@ -1,31 +1,33 @@
 #include "import/passes/graph.h"
 
 #include <algorithm>
-#include <charconv>
-#include <sstream>
 #include <utility>
 #include <vector>
 
 #include "import/words.h"
 
 namespace chokepoint::import::passes {
+namespace {
+
+ReplicaCount replicas_in(const Component& component) {
+  const auto* count = typed_field<ReplicaCount>(component, "replicas");
+  return count == nullptr ? ReplicaCount() : *count;
+}
+
+}  // namespace
 
 std::string field_value(const Component& component, const std::string& field) {
   const auto found = component.fields.find(field);
-  return found == component.fields.end() ? std::string() : found->second.value;
+  return found == component.fields.end() ? std::string() : found->second.value.yaml();
 }
 
-int least_replicas(const Component& component) {
-  const std::string value = field_value(component, "replicas");
-  int count = 1;
-  std::from_chars(value.data(), value.data() + value.size(), count);
-  return count;
-}
+int least_replicas(const Component& component) { return replicas_in(component).least; }
 
-int most_replicas(const Component& component) {
-  const std::string value = field_value(component, "replicas");
-  const std::size_t dots = value.find("..");
-  return dots == std::string::npos ? least_replicas(component) : std::stoi(value.substr(dots + 2));
+int most_replicas(const Component& component) { return replicas_in(component).most; }
+
+NameList places_of(const Component& component) {
+  const auto* places = typed_field<NameList>(component, "in");
+  return places == nullptr ? NameList() : *places;
 }
 
 const Product& running_product(const Facts& facts, const std::string& name) {
@@ -70,14 +72,8 @@ bool has_traced_journeys(const Facts& facts) {
 NameSet successors(const Component& component) {
   NameSet names;
   for (const auto& [name, call] : component.calls) names.insert(name);
-  std::string list = field_value(component, "one_of");
-  if (list.empty()) return names;
-  std::ranges::replace_if(
-      list, [](char c) { return std::string_view("[]{},:").find(c) != std::string::npos; }, ' ');
-  std::istringstream words(list);
-  for (std::string name; words >> name;) {
-    if (!name.ends_with('%')) names.insert(name);
-  }
+  if (const auto* choices = typed_field<NameList>(component, "one_of"))
+    names.insert(choices->names.begin(), choices->names.end());
   return names;
 }
 

@@ -11,7 +11,7 @@ namespace chokepoint::import::passes {
 
 using NameSet = std::set<std::string>;
 
-// The value of a field, or "".
+// The value of a field as YAML, or "".
 std::string field_value(const Component& component, const std::string& field);
 
 // The lower end of its replicas.
@@ -19,6 +19,9 @@ int least_replicas(const Component& component);
 
 // The upper end of its replicas.
 int most_replicas(const Component& component);
+
+// Its field `in`; empty without one.
+NameList places_of(const Component& component);
 
 // The zones that its selectors name.
 NameSet named_zones(const PodSet& set);

@@ -36,17 +36,17 @@ bool has_usual_zone_name(const std::string& path) {
 }
 
 // "a", "[a, b]" or "{a: 2, b: 1}".
-std::string written_places(const PlaceList& places) {
+NameList written_places(const PlaceList& places) {
   std::map<std::string, int> counts;
   for (const std::string& place : places) ++counts[place];
-  if (counts.size() == 1) return places.front();
   const bool is_even = std::ranges::all_of(
       counts, [&](const auto& one) { return one.second == counts.begin()->second; });
-  std::vector<std::string> parts;
+  NameList list;
   for (const auto& [place, count] : counts) {
-    parts.push_back(is_even ? place : fmt::format("{}: {}", place, std::min(count, kMaxCounted)));
+    list.names.push_back(place);
+    if (!is_even) list.weights.push_back(std::to_string(std::min(count, kMaxCounted)));
   }
-  return fmt::format("{}{}{}", is_even ? '[' : '{', fmt::join(parts, ", "), is_even ? ']' : '}');
+  return list;
 }
 
 bool has_standby_replicas(const Component& component) {
@@ -283,9 +283,9 @@ class Scheduler {
       others = {elsewhere == others.end() ? others.front() : *elsewhere};
     }
     used_.insert(others.begin(), others.end());
-    component.fields["replicas"].value = "1";
-    component.fields["standby"] = {fmt::format("{{in: {}, {}}}", written_places(others),
-                                               is_automatic ? "takes: 10s" : "automatic: false")};
+    component.fields["replicas"].value = ReplicaCount{1};
+    component.fields["standby"] = {
+        Standby{written_places(others), is_automatic ? "takes: 10s" : ""}};
     component.fields["standby"].lines = component.fields["replicas"].lines;
     if (!is_automatic)
       return note(name, "no file shows an automatic failover, so a team must promote a replica of");
@@ -306,7 +306,7 @@ class Scheduler {
       component.fields["quorum"].value = std::to_string(std::min(majority, set.replicas));
     }
     if (set.is_on_every_node && set.replicas == 1 && !location.is_one_of) {
-      component.fields["replicas"].value = std::to_string(location.places.size());
+      component.fields["replicas"].value = ReplicaCount{static_cast<int>(location.places.size())};
     }
   }
 
@@ -334,8 +334,8 @@ class Scheduler {
     if (location.is_one_of && distinct.size() > 1 && least_replicas(component) > 1) {
       component.fields["one_place"] = {.value = "true", .lines = lines};
     }
-    if (is_spread && !component.runtime.node_loss_check.empty()) {
-      component.fields["health_check"] = {component.runtime.node_loss_check};
+    if (is_spread && component.runtime.node_loss_check) {
+      component.fields["health_check"] = {*component.runtime.node_loss_check};
       note(name,
            "pods of a lost node get requests until Kubernetes detects the loss. Its default "
            "node-monitor-grace-period gives the node_grace of");

@@ -101,8 +101,7 @@ void share_machine(Component& component) {
 void remove_unready_pod(Component& component) {
   const auto check = component.fields.find("health_check");
   if (!component.runtime.has_readiness_probe || check == component.fields.end()) return;
-  std::string& map = check->second.value;
-  if (map.ends_with('}')) map.insert(map.size() - 1, ", removes_only_replica: true");
+  if (auto* probe = check->second.value.as<HealthCheck>()) probe->removes_only_replica = true;
 }
 
 }  // namespace
@@ -116,8 +115,8 @@ void add_pod_rules(Facts& facts) {
     const bool has_copies = least_replicas(component) > 1 || component.fields.contains("standby");
     write_rules(rules, component);
     const bool is_balanced = has_copies && !component.fields.contains("quorum");
-    if (is_balanced && rules.is_apart && !component.runtime.node_loss_check.empty())
-      component.fields["health_check"].value = component.runtime.node_loss_check;
+    if (is_balanced && rules.is_apart && component.runtime.node_loss_check)
+      component.fields["health_check"].value = *component.runtime.node_loss_check;
     if (most_replicas(component) == 1 && !has_copies) remove_unready_pod(component);
   }
 }

@@ -113,8 +113,8 @@ void mark_stateful_services(Facts& facts) {
 void settle_singletons(Facts& facts) {
   for (auto& [name, component] : facts.components) {
     if (!component.fields.contains("singleton")) continue;
-    const std::string replicas = field_value(component, "replicas");
-    const bool is_single = (replicas == "1" || replicas == "1..1") &&
+    const auto* count = typed_field<ReplicaCount>(component, "replicas");
+    const bool is_single = count != nullptr && count->least == 1 && count->most == 1 &&
                            std::ranges::none_of(component.runtime.pods, &PodSet::is_on_every_node);
     if (!is_single || is_store(component) || component.fields.contains("data") ||
         is_proxy(running_product(facts, name)) || suggests_singleton(name)) {
@@ -157,7 +157,7 @@ void add_replication(Facts& facts) {
     if (is_queue || replication != Replication::peers) {  // the simulator cannot scale these
       if (most_replicas(component) > replicas)
         component.fields["replicas"].witness = Witness::assumed;
-      component.fields["replicas"].value = std::to_string(replicas);
+      component.fields["replicas"].value = ReplicaCount{replicas};
       component.fields.erase("load");
     }
     if (replicas < 2 || component.fields.contains("shard_size")) continue;

@@ -59,7 +59,7 @@ void add_dns_needs(Facts& facts) {
   if (dns == facts.components.end()) return;
   dns->second.fields["ttl"] = {kClusterDnsTtl};
   dns->second.fields.erase("health_check");  // resolvers ask again until a replica answers
-  dns->second.runtime.node_loss_check.clear();
+  dns->second.runtime.node_loss_check.reset();
   std::erase_if(dns->second.calls,
                 [](const auto& one) { return !one.second.fields.contains("only_for"); });
   for (const std::string& name : reached_by_users(facts)) {

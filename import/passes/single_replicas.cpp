@@ -17,7 +17,8 @@ bool has_any_field(const Component& component, words::WordList names) {
 }
 
 bool has_liveness_restarts(const Component& component) {
-  return field_value(component, "health_check").find("restarts: true") != std::string::npos;
+  const auto* check = typed_field<HealthCheck>(component, "health_check");
+  return check != nullptr && check->restarts;
 }
 
 void settle_shards(Component& cache) {
@@ -30,7 +31,7 @@ void settle_shards(Component& cache) {
     return;
   }
   // Neither an autoscaler nor a health check changes the list of a client.
-  cache.fields["replicas"].value = std::to_string(shards);
+  cache.fields["replicas"].value = ReplicaCount{static_cast<int>(shards)};
   cache.fields.erase("load");
   cache.fields.erase("balance");
   if (!has_liveness_restarts(cache)) cache.fields.erase("health_check");

@@ -5,16 +5,42 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <string>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "import/repository/candidate.h"
 #include "import/repository/render.h"
-#include "import/repository/side_manifests.h"
+#include "import/repository/unit.h"
 #include "scenarios/model/products.h"
 
 namespace chokepoint::import::repository {
 namespace {
+
+// A root that builds a cluster on machines installs a few manifests as its add-ons.
+bool is_add_on(const Unit& unit, const std::vector<Unit>& all) {
+  if (unit.source.format != Format::manifests) return false;
+  return std::ranges::any_of(all, [&](const Unit& root) {
+    const auto is_named = [&](const Path& file) {
+      return root.letters.find(letters_of(file.filename().string())) != std::string::npos;
+    };
+    return root.source.format == Format::terraform && !root.is_part && root.has_compute &&
+           !root.has_cluster && root.workloads.size() > 4 * unit.workloads.size() &&
+           is_below(unit.source.folder, root.source.folder) &&
+           std::ranges::any_of(unit.source.files, is_named);
+  });
+}
+
+// Pods that never pull their image run on a laptop, if the cloud runs the services.
+bool is_local_copy(const Unit& unit, const std::vector<Unit>& all) {
+  const auto runs_services = [](const Unit& other) { return other.has_services && !other.is_part; };
+  const auto never_pulls = [](const Path& file) {
+    return content_of(file).find("imagePullPolicy: Never") != std::string::npos;
+  };
+  return unit.source.format == Format::manifests && std::ranges::any_of(all, runs_services) &&
+         std::ranges::any_of(unit.source.files, never_pulls);
+}
 
 constexpr const char* kProductionFirst = "production comes first";
 

@@ -170,7 +170,7 @@ TEST(ImportDiagram, KnowsProductsInAnySpelling) {
   std::map<std::string, std::string> types;
   for (const auto& [name, component] : facts->components) {
     const auto type = component.fields.find("type");
-    types[name] = type == component.fields.end() ? "" : type->second.value;
+    types[name] = type == component.fields.end() ? "" : type->second.value.yaml();
   }
   const std::map<std::string, std::string> expected = {
       {"web", ""},

@@ -122,7 +122,7 @@ class SourceLines : public testing::Test {
       const Fact now = fact_in(changed, name, "replicas");
       ASSERT_FALSE(now.lines.empty()) << content;
       EXPECT_EQ(now.lines.front().value, other) << content;
-      EXPECT_TRUE(now.value != fact.value || !fact_in(changed, name, "standby").value.empty());
+      EXPECT_TRUE(now.value != fact.value || fact_in(changed, name, "standby").value != "");
       ++changes_;
     };
     if (!line.is_default)

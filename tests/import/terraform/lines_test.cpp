@@ -73,7 +73,7 @@ std::string state_of(const Facts& facts, const std::string& name, const std::str
   const auto component = facts.components.find(name);
   if (component == facts.components.end()) return "no component";
   const auto fact = component->second.fields.find(field);
-  if (fact != component->second.fields.end()) return fact->second.value;
+  if (fact != component->second.fields.end()) return fact->second.value.yaml();
   return field == "standby" ? "none" : std::to_string(facts.components.size());
 }
 
@@ -348,8 +348,8 @@ resource "aws_route53_record" "reads" {
   weighted_routing_policy { weight = 1 + 2 * count.index }
 })"}});
   const Fields fields = facts_at(folder.path()).components.at("reads-dns").fields;
-  EXPECT_EQ(fields.at("one_of").value, "{one-db: 25%, other-db: 75%}");
-  EXPECT_EQ(fields.at("health_check").value, "{disabled: true}");
+  EXPECT_EQ(fields.at("one_of").value.yaml(), "{one-db: 25%, other-db: 75%}");
+  EXPECT_EQ(fields.at("health_check").value.yaml(), "{disabled: true}");
   EXPECT_EQ(fields.at("health_check").lines.at(0).setting, "health_check_id");
 }
 

@@ -50,7 +50,7 @@ class ReadSource {
   }
   std::string field(const std::string& name, const std::string& key) const {
     const Fields& fields = component(name).fields;
-    return fields.contains(key) ? fields.at(key).value : "absent";
+    return fields.contains(key) ? fields.at(key).value.yaml() : "absent";
   }
   std::string origin(const std::string& name) const {
     return local(component(name).origin.file) + ":" + std::to_string(component(name).origin.line);

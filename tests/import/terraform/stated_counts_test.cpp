@@ -19,7 +19,7 @@ ReadSource in_aws(const std::string& text) {
 // The value, with a question mark if it is a guess.
 std::string marked(const ReadSource& read, const std::string& name, const std::string& field) {
   const Fact& fact = read.component(name).fields.at(field);
-  return fact.value + (fact.witness == Witness::assumed ? "?" : "");
+  return fact.value.yaml() + (fact.witness == Witness::assumed ? "?" : "");
 }
 
 TEST(StatedCounts, ALookupIsNoCount) {
