@@ -12,7 +12,7 @@ target_compile_definitions(chokepoint_test_paths PRIVATE
   CHOKEPOINT_SOURCE_DIR="${PROJECT_SOURCE_DIR}" CHOKEPOINT_BINARY_DIR="${PROJECT_BINARY_DIR}")
 
 # Each folder mirrors a layer and lists its own tests.
-foreach(layer IN ITEMS base scenarios import sim analysis gameday agents controller cli pages e2e compatibility tidy tools validation
+foreach(layer IN ITEMS base scenarios import sim analysis repository gameday agents controller cli pages e2e compatibility tidy tools validation
                        portability infra/discovery infra/bloat)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${layer}/CMakeLists.txt)
     add_subdirectory(${layer})

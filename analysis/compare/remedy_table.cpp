@@ -45,7 +45,7 @@ void add_price(const v1::RunRecord& record, const v1::Scenario& base, v1::StoryR
   row.set_price(*price - price_of(base).value_or(0));
   row.set_price_text(fmt::format(
       "{} a year{}{}", findings::reading(std::abs(row.price()), v1::UNIT_MONEY, record.currency()),
-      row.price() < 0 ? " less" : "", is_guessed_price(record.design(), base) ? " (a guess)" : ""));
+      row.price() < 0 ? " less" : "", is_guessed_price(record.design(), base) ? " (assumed)" : ""));
 }
 
 void add_rows(const std::vector<v1::RunRecord>& records, v1::Story& story) {

@@ -228,12 +228,12 @@ class Narrator {
       with = run;
       without = other;
     }
-    if (with == nullptr) return "Without this guess, these results stay the same.";
+    if (with == nullptr) return "Without this assumption, these results stay the same.";
     if (with->record->variant().empty()) {
-      return fmt::format("Without this guess, {}; with it, {}.", lead.clause(*without),
+      return fmt::format("Without this assumption, {}; with it, {}.", lead.clause(*without),
                          lead.clause(*with));
     }
-    return fmt::format("Without this guess, {} would give {} instead of {}.",
+    return fmt::format("Without this assumption, {} would give {} instead of {}.",
                        design_title(*with->record), lead.amount_text(*without),
                        lead.amount_text(*with));
   }

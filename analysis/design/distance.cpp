@@ -115,7 +115,7 @@ std::string round_trip_text(const Distance& distance) {
   const std::string time = readable_duration(distance.round_trip);
   if (distance.basis == Distance::Basis::stated) return "a round trip of " + time;
   if (distance.basis == Distance::Basis::guessed)
-    return fmt::format("a round trip of about {} (a guess, not simulated)", time);
+    return fmt::format("a round trip of about {} (assumed, not simulated)", time);
   return fmt::format("a round trip between regions (only {} until you state their 'latency')",
                      time);
 }

@@ -29,7 +29,7 @@ std::optional<Distance> distance_between_regions(const v1::Scenario& scenario,
                                                  const std::string& from,
                                                  const std::vector<std::string>& to);
 
-// "a round trip of about 20 ms (a guess)".
+// "a round trip of about 20 ms (assumed, not simulated)".
 std::string round_trip_text(const Distance& distance);
 
 }  // namespace chokepoint::sim

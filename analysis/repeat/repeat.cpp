@@ -137,7 +137,7 @@ class FailureRepeater {
     if (trial.record.seed() != space_.options.seed)
       notes.push_back(fmt::format("chance decides; the worst seed is {}", trial.record.seed()));
     for (const auto& [path, value] : values) {
-      notes.push_back(fmt::format("{} is a guess; this run has {}", path,
+      notes.push_back(fmt::format("{} is an assumption; this run has {}", path,
                                   readable_quantity(value, unit_at(scenario_, path))));
     }
     return notes;

@@ -30,7 +30,9 @@ bool has_same_cause(const v1::Scenario& scenario, const v1::Finding& wider,
   if (wider.has_doubt() && (spec == scenario.components().end() || !spec->second.has_standby()))
     return false;
   return std::ranges::all_of(wider.weak_points(), [&](const std::string& name) {
-    return std::ranges::count(component.weak_points(), name) > 0 ||
+    // A call to the component counts whether or not the search has played the component's hang.
+    return name.ends_with("/" + component.subject()) ||
+           std::ranges::count(component.weak_points(), name) > 0 ||
            std::ranges::count(component.overloaded(), name) > 0;
   });
 }

@@ -113,7 +113,7 @@ class FailureSearch {
     update_outcomes();
     ranges_.decide(std::array{&state_.at_rest});
     if (const std::optional<v1::Doubt>& doubt = state_.at_rest.doubt)
-      error.hint = "that rests on a guess. " + question_of(space_.scenario, *doubt);
+      error.hint = "that rests on an assumption. " + question_of(space_.scenario, *doubt);
     return error;
   }
 
@@ -375,7 +375,7 @@ class FailureSearch {
     if (thefts_) add_thefts(design, *thefts_, report);
     report.set_summary(table_summary(design, report));
     add_verdict(space_, runner_.baseline(), runs_.results(), report);
-    if (lacks_conditions) add_bounded_step("conditions", report);
+    if (lacks_conditions) add_bounded_step("turning points", report);
     add_overview(report);
     return report;
   }

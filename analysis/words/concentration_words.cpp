@@ -32,7 +32,7 @@ std::string harm_text(const Effect& effect) {
 }  // namespace
 
 std::string effect_text(const Effect& effect, const std::string& larger_place) {
-  const std::string doubt = effect.is_unsure() ? " That rests on a guess." : "";
+  const std::string doubt = effect.is_unsure() ? " That rests on an assumption." : "";
   switch (effect.effect()) {
     case Effect::EFFECT_STOPPED:
     case Effect::EFFECT_IMPAIRED:
@@ -79,7 +79,7 @@ std::string reach_text(const v1::ProviderReach& reach) {
     parts.emplace_back("directly");
   }
   add(together, "loses all its alternatives at once", "lose all their alternatives at once");
-  add(unsure, "rests on a guess", "rest on a guess");
+  add(unsure, "rests on an assumption", "rest on an assumption");
   add(reach.impairs(), "has errors or delays", "have errors or delays");
   add(reach.saved(), "has an alternative that worked", "have an alternative that worked");
   add(survivors - reach.saved(), "meets its objectives", "meet their objectives");

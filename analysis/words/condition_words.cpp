@@ -38,7 +38,7 @@ std::string better_end_words(const v1::Scenario& design, const v1::Precondition&
   const v1::Topic topic = design.assumptions().at(condition.assumption()).topic();
   if (topic == v1::TOPIC_PLACEMENT) return "{subject} also runs in another zone";
   if (topic == v1::TOPIC_REPLICAS) return "{subject} has a second copy that takes over in time";
-  if (condition.subject().empty()) return "no request needs the guessed calls";
+  if (condition.subject().empty()) return "no request needs the assumed calls";
   return condition.subject().find('/') == std::string::npos ? "no request needs {subject}"
                                                             : "{subject} does not need {other}";
 }
@@ -83,7 +83,7 @@ std::string condition_text(const v1::Scenario& design, const v1::Precondition& c
     const v1::Assumption& guess = design.assumptions().at(condition.assumption());
     return guess.if_wrong() == v1::IF_WRONG_BETTER || !condition.subject().empty()
                ? filled_in(better_end_words(design, condition), condition.subject())
-               : "this guess is right: " + guess.text();
+               : "this assumption is right: " + guess.text();
   }
   const v1::Plausible& plausible = plausible_at(condition.path());
   const bool is_upper = condition.has_at_most();

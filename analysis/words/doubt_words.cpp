@@ -79,7 +79,7 @@ std::string question_of(const v1::Scenario& design, const v1::Doubt& doubt,
     case v1::UNKNOWN_ENDS:
       return "Are the later findings real? Add --exhaustive to try them fully.";
     case v1::UNKNOWN_CONDITIONS:
-      return "Under which conditions does it hold? Run search --exhaustive to seek them all.";
+      return "Under which assumptions does it hold? Run search --exhaustive to seek them all.";
     case v1::UNKNOWN_NODES:
       return fmt::format("Do the replicas of {} run on different nodes? No rule keeps them apart.",
                          first);
@@ -119,8 +119,9 @@ std::string doubted_reason(const v1::Scenario& design, const v1::Judgement& judg
   const std::string point = open_point_of(design, judgement.doubt());
   const char* end = point.ends_with('.') || point.ends_with('?') ? "" : ".";
   if (judgement.answer() == v1::ANSWER_HOLDS)
-    return fmt::format("It holds as it is written, but this is open: {}{}", point, end);
-  return fmt::format("{} But this is open: {}{}", judgement.reason(), point, end);
+    return fmt::format("It holds as it is written, but this is unknown: {}{}", point, end);
+  return fmt::format("{} That is only one possible run, because this is unknown: {}{}",
+                     judgement.reason(), point, end);
 }
 
 }  // namespace chokepoint::sim

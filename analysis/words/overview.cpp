@@ -108,7 +108,7 @@ void add_passed(const v1::SearchReport& report, v1::Overview& overview) {
   if (conditions.empty()) return;
   overview.set_conditions(conditions.size() == 1
                               ? fmt::format("This assumes that {}.", conditions.front())
-                              : fmt::format("This rests on {} conditions, such as that {}.",
+                              : fmt::format("This rests on {} assumptions, such as that {}.",
                                             conditions.size(), conditions.front()));
 }
 

@@ -183,9 +183,9 @@ v1::WeakPart worded_part(const v1::Scenario& design, const PartsReview& found,
   const std::string& name = part.component();
   if (!ranked.is_fact) {
     const bool has_count = has_guessed_replication(design, name);
-    part.set_text(
-        has_count ? fmt::format("Whether the replicas of {} copy their data is not known.", name)
-                  : fmt::format("The number of copies of {} is not known.", name));
+    part.set_text(has_count
+                      ? fmt::format("Whether the replicas of {} copy their data is unknown.", name)
+                      : fmt::format("The number of copies of {} is unknown.", name));
     part.set_question(has_count ? "Does another take over, with all data, when one is lost?"
                                 : "How many copies run?");
     return part;

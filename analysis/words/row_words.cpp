@@ -289,7 +289,7 @@ std::string table_summary(const v1::Scenario& design, const v1::SearchReport& re
                         objectives)
           : fmt::format("it meets {} in {} of {} {}", objectives, all - unknown - open, all, noun)};
   if (open > 0)
-    parts.push_back(fmt::format("{} {} an open condition", open, open == 1 ? "has" : "have"));
+    parts.push_back(fmt::format("{} {} on an assumption", open, open == 1 ? "depends" : "depend"));
   if (unknown > 0)
     parts.push_back(fmt::format("{} {} unknown", unknown, unknown == 1 ? "is" : "are"));
   if (parts.size() > 1) parts.back().insert(0, "and ");

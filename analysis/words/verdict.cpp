@@ -97,7 +97,7 @@ void add_unknown_load(const FailureSpace& space, v1::SearchReport& report) {
     report.add_caveats("No users are given, so overload stays hidden.");
   } else if (!unlimited.empty()) {
     report.add_caveats(
-        fmt::format("No capacity is given for {}, so only the conditions show overload there.",
+        fmt::format("No capacity is given for {}, so only \"holds if\" shows overload there.",
                     short_list(unlimited)));
   }
 }
@@ -185,7 +185,7 @@ std::string search_headline(const v1::SearchReport& report, bool has_exceptions)
   };
   if (has_exceptions || std::ranges::any_of(report.events(), is_open) ||
       !std::ranges::all_of(report.findings(), &v1::Finding::is_inherent))
-    return "No weakness is confirmed, but open questions could change that.";
+    return "No weakness is confirmed, but the unknown answers could change that.";
   std::string text = report.unconfirmed().empty() ? "No weakness found" : "No confirmed weakness";
   text += ": it survives the crash of any one server, and the loss of any one zone";
   for (const v1::Finding& finding : report.findings()) {
@@ -195,7 +195,7 @@ std::string search_headline(const v1::SearchReport& report, bool has_exceptions)
   const auto conditions = static_cast<std::size_t>(report.conditions_size());
   if (conditions == 0) return text + ".";
   return fmt::format("{}. That rests on {}.", text,
-                     counted_noun(conditions, "condition", "conditions"));
+                     counted_noun(conditions, "assumption", "assumptions"));
 }
 
 }  // namespace

@@ -309,8 +309,9 @@ Exit tell_story(const ScenarioSource& source, CompareArguments arguments, const 
   std::erase_if(arguments.variants, [&](const std::string& name) {
     return !source.load({name, arguments.overrides}).errors.empty();
   });
-  const Finding<Records> others =
-      arguments.variants.empty() ? Finding<Records>(Records()) : play("designs without a guess");
+  const Finding<Records> others = arguments.variants.empty()
+                                      ? Finding<Records>(Records())
+                                      : play("designs without an assumption");
   if (!others) return fail(io, others);
   v1::Story story = stories::story_of_designs(designs.value, others.value);
   if (has_all_designs) {

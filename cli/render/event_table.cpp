@@ -68,7 +68,7 @@ std::string one_design_table(const EventColumn& column, const std::vector<EventR
 
 std::string conditions_below(const EventColumn& column, Colour colour) {
   if (column.report == nullptr || column.report->condition_lines().empty()) return "";
-  std::string text = "\n  Conditions:\n";
+  std::string text = "\n  It holds if:\n";
   for (const std::string& line : column.report->condition_lines())
     text += hanging_lines("  [ ] ", line, colour);
   return text;
@@ -105,6 +105,11 @@ std::string side_by_side_table(const std::vector<EventColumn>& columns,
             (cell->answer() == v1::ANSWER_HOLDS && cell->has_recovery_s() &&
              cell->recovery_s() <= 0 && cell->lost_writes_s() <= 0 && !cell->has_load_factor());
         Cell& shown = cells.emplace_back(answer_cell(*cell));
+        // The search of a baseline seeks no conditions, so its own word would look like a change.
+        const v1::EventVerdict* now = row.cells.back();
+        if (columns[index].report == nullptr && cell->conditions().empty() && now != nullptr &&
+            !now->conditions().empty() && now->answer() == cell->answer())
+          shown = {"the same answer as now", Tone::dim};
         if (!cell->conditions().empty()) {
           shown.text += " " + cell->conditions(0).text() + (is_plain ? "" : ";");
         } else if (!is_plain) {

@@ -121,7 +121,7 @@ std::string edit_lines(const v1::Fix& fix, const std::string& indent, Colour col
 std::string finding_text(const v1::SearchReport& report, const v1::Finding& finding, bool shows_all,
                          Colour colour) {
   const bool is_guess = !finding.question().empty();
-  const std::string title = finding.title() + (is_guess ? ", unconfirmed" : "");
+  const std::string title = finding.title() + (is_guess ? ", unknown" : "");
   const std::string where = origin_text(finding.location());
   const std::string label = number_label(finding);
   const bool fits =
@@ -134,7 +134,8 @@ std::string finding_text(const v1::SearchReport& report, const v1::Finding& find
   add("harm", finding.harm().text(), Tone::bad);
   if (const std::string change = change_label(finding); !change.empty()) {
     const std::string& before = finding.baseline().harm().text();
-    add("change", before.empty() ? change : change + "; before: " + before, Tone::warning);
+    const bool differs = !before.empty() && before != finding.harm().text();
+    add("change", differs ? change + "; before: " + before : change, Tone::warning);
   }
   if (finding.has_acceptance()) add("accepted", acceptance_text(finding.acceptance()));
   if (shows_all) add("chain", finding.chain_text());

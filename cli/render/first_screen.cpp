@@ -87,7 +87,7 @@ class FirstScreen {
       }
       add_labelled(
           &guess == &finding.guesses(0) ? Priority::guess : Priority::rest,
-          numbers.size() > 1 ? "   Guess in " + findings::listed(numbers) + ": " : "   Guess: ",
+          numbers.size() > 1 ? "   Assumed in " + findings::listed(numbers) + ": " : "   Assumed: ",
           guess, Tone::warning);
     }
   }
@@ -157,7 +157,7 @@ class FirstScreen {
     const int more = static_cast<int>(overview_.weaknesses()) - overview_.listed_size();
     std::vector<std::string> parts;
     if (more > 0) parts.emplace_back("the other weaknesses");
-    if (!overview_.questions().empty()) parts.emplace_back("the open questions");
+    if (!overview_.questions().empty()) parts.emplace_back("the other questions");
     parts.emplace_back("what was not tried");
     std::string text = "add --all for " + findings::listed(parts);
     if (explained != nullptr && !explained->fix().remedies().empty() && !report_.has_fix())

@@ -97,7 +97,7 @@ std::string markdown_finding(const v1::SearchReport& report, const v1::Finding& 
   text += markdown_detail("Cause", finding.cause());
   text += markdown_detail("Where", origin_text(finding.location()));
   text += markdown_detail("Also if", same_cause_titles(report, finding));
-  text += markdown_detail("Unconfirmed", finding.question());
+  text += markdown_detail("Question", finding.question());
   text += markdown_detail("Fix", fix_and_cost(finding));
   text += markdown_detail("Then", finding.decision().then());
   for (const v1::Remedy* remedy : all_remedies(finding)) {
@@ -302,7 +302,7 @@ std::string markdown_report(const v1::SearchReport& report, const ChangePatches&
          markdown_table(event_columns(report), true) + markdown_game_days(report) +
          markdown_singles(singles, budgets.open) + markdown_list(open, budgets.open) +
          markdown_folded("Single replicas, with remedies", single_details, budgets.folded) +
-         markdown_folded("Unconfirmed", guesses, budgets.folded) +
+         markdown_folded("Unknown", guesses, budgets.folded) +
          markdown_folded("No longer found", resolved, budgets.folded) +
          markdown_folded("Not worse than in the baseline", known, budgets.folded) +
          markdown_folded("Assumed or left out", caveats, budgets.folded);

@@ -79,7 +79,7 @@ std::string sarif_message(const v1::Finding& finding) {
   };
   if (!change_label(finding).empty()) add("Before", finding.baseline().harm().text());
   add("Cause", finding.cause());
-  add("Unconfirmed", finding.question());
+  add("Question", finding.question());
   for (const v1::Remedy* remedy : all_remedies(finding)) {
     add(remedy_label(*remedy), remedy_sentence(*remedy));
   }

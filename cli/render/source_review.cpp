@@ -174,7 +174,7 @@ class SourceScreen {
     if (shown > 0) add(Priority::space, "\n");
     add(Priority::always, read_line(sources_, colour_) + unused_line(sources_, colour_));
     if (!review_.gaps().empty())
-      add(Priority::always, hanging_lines("Not known: ", review_.gaps(), colour_, Tone::warning));
+      add(Priority::always, hanging_lines("Unknown: ", review_.gaps(), colour_, Tone::warning));
     const std::vector<std::string> arrows = lines_to_paste();
     for (std::size_t at = 0; at < arrows.size(); ++at) {
       add(at == 0   ? Priority::always

@@ -163,7 +163,7 @@ std::string told_story(const v1::Story& story, const v1::RunRecord& first, Colou
   for (const v1::StoryGuess& guess : story.guesses()) {
     const bool is_marked = has_mark && !guess.without().empty();
     text +=
-        story_paragraph("A guess: " + guess.text(), is_marked ? "* " : "", Tone::warning, colour);
+        story_paragraph("Assumed: " + guess.text(), is_marked ? "* " : "", Tone::warning, colour);
     if (!guess.without().empty())
       text += story_paragraph(guess.without(), "  ", Tone::plain, colour);
   }

@@ -390,8 +390,16 @@ StoppedPackets stopped_packets(const PlayedTrial& played, const Staging& staging
     }
   }
   packets.of_probes = -packets.background;
-  for (const v1::InjectionImpact& impact : played.day.impacts())
-    packets.of_probes += counts_calls(impact) ? static_cast<double>(impact.count()) : 0;
+  for (const v1::InjectionImpact& impact : played.day.impacts()) {
+    // The pause of a process also counts the attempts that its blocked port has counted.
+    const auto blocks_same_copy = [&](const v1::InjectionImpact& other) {
+      return other.unit() == "packets" && other.has_count() && other.agent() == impact.agent();
+    };
+    const bool is_repeated = impact.unit() == "connections" &&
+                             std::ranges::any_of(played.day.impacts(), blocks_same_copy);
+    if (counts_calls(impact) && !is_repeated)
+      packets.of_probes += static_cast<double>(impact.count());
+  }
   return packets;
 }
 

@@ -127,7 +127,7 @@ class WaitLearner {
     Waits waits = waits_for(lessons_.of(callee, is_hang), others);
     if (!waits.span) waits = waits_for(lessons_.of(callee, v1::Trial::KIND_SILENCE), others);
     if (!waits.span && waits_[callee].span) {
-      model_.note(fmt::format("{} It has several callers, and the timeout of {} is not known.",
+      model_.note(fmt::format("{} It has several callers, and the timeout of {} is unknown.",
                               wait_text(callee, waits_[callee]), caller));
     }
     return waits;

@@ -58,7 +58,7 @@ void add_headline(const v1::RunRecord& record, const v1::Comparison& comparison,
   briefing.set_subject(result_subject(record));
   if (!comparison.has_judgement()) {
     *briefing.mutable_answer() = item("none", v1::Briefing::TONE_DOUBTFUL);
-    briefing.set_reason("The record has none, and the objectives are not known.");
+    briefing.set_reason("The record has none, and the objectives are unknown.");
     return;
   }
   *briefing.mutable_answer() = answer_item(comparison.judgement().answer());

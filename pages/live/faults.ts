@@ -31,7 +31,7 @@ export function in_words(yaml: string): string {
 
 function what_is(fault: string): string {
   const line = fault.split('\n').find((one) => one && !one.startsWith('duration:')) ?? '';
-  return in_words(line.replace(/: *\{/, ', '));
+  return in_words(line.replace(/: *\{/, ', ').replace(/: true\b/g, ''));
 }
 
 export function active_faults(plan: GameDayPlan, status: GameDayStatus, agents: AgentStatus[]): ActiveFault[] {

@@ -226,7 +226,7 @@ export function SystemMap({ design, finding }: { design: Scenario; finding?: Fin
         <Matches {...search} />
       </div>
       <PlaceBar all={whole.places} lit={lit} chosen={view.place} choose={(place) => set_view({ ...FIRST_VIEW, shows_all: true, place })} />
-      {finding && lit && <p class="map-title">{finding.question && 'Unconfirmed: '}{finding.title}</p>}
+      {finding && lit && <p class="map-title">{finding.question && 'Unknown: '}{finding.title}</p>}
       {[...(lit?.keys ?? [])].map(([id, keys]) => <p key={id} class="map-keys"><b>{id}</b>: {keys.join(', ')}</p>)}
       <Canvas graph={graph} lit={lit} path={has_path ? path : undefined} focus={focus} match={match?.id} place={view.place} active={node?.id} activate={activate} />
       <figcaption>

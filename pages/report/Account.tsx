@@ -21,7 +21,7 @@ function Moments({ story: { moments, start } }: { story: Story }) {
       {moments.map(({ at_s, text, is_guessed }, i) => (
         <li key={i}>
           <b>{time_of(at_s)}</b>
-          <span>{text}{is_guessed && <small class="guessed"> The reason is a guess; see below.</small>}</span>
+          <span>{text}{is_guessed && <small class="guessed"> The reason is assumed; see below.</small>}</span>
         </li>
       ))}
     </ol>
@@ -34,7 +34,7 @@ function Notes({ story: { lesson, guesses } }: { story: Story }) {
   return (
     <section class="notes">
       {lesson && <p class="lesson"><b>{first}</b> {reasons.join(' ')}</p>}
-      {guesses.map(({ text, without }) => <p key={text} class="guess"><b>A guess:</b> {text} {without}</p>)}
+      {guesses.map(({ text, without }) => <p key={text} class="guess"><b>Assumed:</b> {text} {without}</p>)}
     </section>
   );
 }

@@ -13,7 +13,7 @@ export function AnswerWord({ of }: { of: Answered }) {
   const tone = WORDS[of.answer]?.[1];
   if (!first) return <b><span class={tone}>{answer_word(of.answer)}</span></b>;
   // The colour alone does not tell an open question from a usual precondition.
-  const open = of.answer !== 'ANSWER_HOLDS' && <span class="spoken"> (open question)</span>;
+  const open = of.answer !== 'ANSWER_HOLDS' && <span class="spoken"> (unknown)</span>;
   return <><b><span class={tone ?? 'poor'}>holds if{open}</span></b> {first.text}</>;
 }
 
@@ -31,7 +31,7 @@ export function Judgement({ judgement }: { judgement: Judged | undefined }) {
       </p>
       {others.length > 0 && (
         <details class="more-conditions">
-          <summary>{is_open ? 'What it would take to hold' : plural(others.length, 'more condition')}</summary>
+          <summary>{is_open ? 'What it would take to hold' : plural(others.length, 'more assumption')}</summary>
           <ul class="caveats">{others.map(({ text }, i) => <li key={i}>{text}</li>)}</ul>
         </details>
       )}

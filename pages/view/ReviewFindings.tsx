@@ -97,7 +97,7 @@ function guess_notes(finding: Finding, listed: Finding[]): string[] {
   return finding.guesses.flatMap((guess) => {
     const sharing = listed.includes(finding) ? listed.filter(({ guesses }) => guesses.includes(guess)) : [finding];
     const where = sharing.length > 1 ? ` in ${list_of(sharing.map(({ number }) => String(number)))}` : '';
-    return sharing[0] === finding ? [`Guess${where}: ${guess}`] : [];
+    return sharing[0] === finding ? [`Assumed${where}: ${guess}`] : [];
   });
 }
 

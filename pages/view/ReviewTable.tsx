@@ -24,7 +24,7 @@ function AnswerMark({ verdict }: { verdict: EventVerdict }) {
   return (
     <>
       <b class={`answer is-${word}`}><i aria-hidden="true">{SIGNS[answer] ?? '?'}</i>{word}</b>
-      {conditions > 0 && <> <small class="unbroken">under {plural(conditions, 'condition')}</small></>}
+      {conditions > 0 && <> <small class="unbroken">under {plural(conditions, 'assumption')}</small></>}
     </>
   );
 }

@@ -63,7 +63,7 @@ function FaultVerdicts({ design: { judgements } }: { design: YearOfDesign }) {
   const conditional = held.filter(({ conditions }) => conditions.length > 0).length;
   const says = `The design holds in ${held.length} of ${plural(judgements.length, 'fault')}, each alone and at its worst`;
   return (
-    <Fold says={conditional > 0 ? `${says}; in ${conditional} of them only under conditions` : says}>
+    <Fold says={conditional > 0 ? `${says}; in ${conditional} of them only under assumptions` : says}>
       {judgements.map((one) => <Judgement key={one.faults.join()} judgement={one} />)}
     </Fold>
   );

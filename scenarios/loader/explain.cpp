@@ -37,7 +37,7 @@ std::string plausible_text(const FieldDescriptor* field) {
   const v1::Plausible& plausible = rule_of(field).plausible();
   return fmt::format("Plausible{}: {}, {}. Source: {}",
                      plausible.of_peak() ? " use at the peak" : "", plausible.range(),
-                     plausible.is_usual() ? "a usual precondition" : "an open question",
+                     plausible.is_usual() ? "assumed to suffice" : "unknown until stated",
                      plausible.source());
 }
 

@@ -72,7 +72,7 @@ class CallList(Repository):
             self.files(chokepoint_calls=text + "\ncomplete\n")
             done = self.chokepoint("search", "repo")
             self.assertIn(said, done.stderr)
-            self.assertRegex(done.stdout, r"(?s)^No verdict.*Not known: .*chokepoint.calls:")
+            self.assertRegex(done.stdout, r"(?s)^No verdict.*Unknown: .*chokepoint.calls:")
 
     def test_a_complete_list_clears_nothing_that_a_line_suggests(self):
         def loading(name):
@@ -86,12 +86,12 @@ class CallList(Repository):
 
     def test_a_needed_part_that_was_not_read_forbids_the_all_clear(self):
         self.files(app_yaml=workload("web", 4, calls("cart"), published=True), chokepoint_calls="complete\n")
-        self.assertRegex(self.screen(), "^No verdict.*Not known: the copies of cart")
+        self.assertRegex(self.screen(), "^No verdict.*Unknown: the copies of cart")
 
     def test_an_unknown_count_stays_unknown(self):
         self.files(app_yaml=workload("web", 4, published=True) + workload("reports", '"${N}"'),
                    chokepoint_calls="complete\n")
-        self.assertRegex(self.screen(), "Not known: the copies of reports")
+        self.assertRegex(self.screen(), "Unknown: the copies of reports")
 
     def test_a_single_caller_that_no_user_reaches_defeats_nothing(self):
         self.files(app_yaml=workload("web", 4, published=True) + workload("email-ingress", 1, calls("web"), serves=False)

@@ -142,7 +142,7 @@ class Lists(Reviewing):
     def test_may_2026_opens_with_the_hall_and_shows_its_guess(self):
         screen = self.screen(file="may-2026")
         self.assertLessEqual(screen.count("\n"), 20)
-        self.assertRegex(" ".join(screen.split()), r"1\. If [^.]*hall[^.]*, trading stops [^.]*for 8 h [^.]*\. Guess")
+        self.assertRegex(" ".join(screen.split()), r"1\. If [^.]*hall[^.]*, trading stops [^.]*for 8 h [^.]*\. Assumed")
 
     def test_the_load_is_given_although_a_capacity_is_missing(self):
         self.design("""

@@ -194,7 +194,7 @@ class Prediction(unittest.TestCase):
     def test_findings_have_the_numbers_of_the_review(self):
         review = subprocess.run([CHOKEPOINT, "search", "tickets.yaml", "--all"], cwd=self.folder, capture_output=True,
                                 text=True, check=True).stdout
-        number, title = re.findall(r"^(\d+)\. (.*?)(?:, unconfirmed)?(?: \(tickets.*)?$", review, re.MULTILINE)[-1]
+        number, title = re.findall(r"^(\d+)\. (.*?)(?:, unknown)?(?: \(tickets.*)?$", review, re.MULTILINE)[-1]
         self.assertIn(f"finding {number}: {title}", self.call("--finding", number).stderr)
 
     def test_the_first_screen_has_the_numbers_that_are_played(self):

@@ -184,7 +184,7 @@ class Findings(Repeating):
         self.scenario(**PLACED, components={"web": {"in": "eu", "needs": [{"tips": {"optional": True}}]},
                                             "tips": {"in": "eu", "health_check": {"disabled": True}}})
         record = self.assert_repeats("shop.yaml", self.finding("timeouts"))
-        self.assertIn("components.web.needs.tips.timeout is a guess", self.said)
+        self.assertIn("components.web.needs.tips.timeout is an assumption", self.said)
         self.assertIn("--finding timeouts", record["reproduce"])
 
 

@@ -80,7 +80,7 @@ class Laws(Workspace):
         found = re.match(r"At least (\d+)|No verdict|(By your list)", done.stdout)
         if done.returncode != 0 or not found:
             return None
-        return int(found[1] or 0), "Not known:" in done.stdout, bool(found[2])
+        return int(found[1] or 0), "Unknown:" in done.stdout, bool(found[2])
 
     def test_a_hidden_address_takes_no_point_off_the_screen(self):
         tried = 0

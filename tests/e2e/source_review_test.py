@@ -62,13 +62,13 @@ class Screens(Repository):
         self.files(main_tf=SOUND_CLOUD + modules, chokepoint_calls="complete\n")
         screen = self.screen()
         self.assertIn("No verdict.", screen)
-        self.assertRegex(screen, r"Not known: .*module\.orders")
+        self.assertRegex(screen, r"Unknown: .*module\.orders")
         self.assertEqual(self.review()["covered"], [])
 
     def test_plain_replicas_of_a_database_are_a_question(self):
         self.files(app_yaml=workload("web", 4, "{name: DB_URL, value: 'postgres://db:80/shop'}", published=True)
                    + workload("db", 2, image="postgres:16"))
-        self.assertIn("Not known: the replication of db.", self.screen())
+        self.assertIn("Unknown: the replication of db.", self.screen())
 
     def test_alternatives_that_lead_to_one_machine_are_not_covered(self):
         def front(name):
@@ -144,7 +144,7 @@ class Screens(Repository):
         modules = "".join(f'module "{name}" {{ source = "github.com/acme/modules//{path}?ref=v1" }}\n'
                           for name, path in sources.items())
         self.files(main_tf=CLOUD + modules + 'resource "aws_s3_bucket" "files" {}\n')
-        self.assertIn("Not known: module.core and module.audit.", self.screen())
+        self.assertIn("Unknown: module.core and module.audit.", self.screen())
         self.assertRegex(self.review()["unread"][0], "the network module.core and the database module.orders are not "
                                                      "on disk.* Next: run `terraform -chdir=repo get`")
 
@@ -153,7 +153,7 @@ class Screens(Repository):
         self.files(main_tf=CLOUD + modules)
         done = self.chokepoint("search", "repo")
         self.assertEqual(done.returncode, 2)
-        self.assertRegex(done.stderr, r"(?s)ledger-db has no second copy.*Not known: module")
+        self.assertRegex(done.stderr, r"(?s)ledger-db has no second copy.*Unknown: module")
         self.assertIn("most of this system is in modules that are not on disk", done.stderr)
 
     def test_a_primary_is_not_said_to_lack_the_copy_that_runs_beside_it(self):
@@ -176,7 +176,7 @@ class Screens(Repository):
     def test_a_service_whose_profile_no_file_turns_on_is_not_counted(self):
         self.files(compose_yaml="services:\n  web: {image: shop/web, ports: ['80:80'], profiles: [host1, host2]}\n"
                                 "  db: {image: postgres, profiles: [host3]}\n")
-        self.assertRegex(self.screen(), "^No verdict.*Not known: the copies of db and the copies of web")
+        self.assertRegex(self.screen(), "^No verdict.*Unknown: the copies of db and the copies of web")
 
     def test_production_replaces_a_default_that_names_development(self):
         self.files(main_tf=CLOUD.replace("= var.standby", '= var.environment == "production"')
@@ -263,7 +263,7 @@ resource "aws_autoscaling_group" "web" {
         self.files(main_tf=CLOUD.replace("  default = false # too expensive so far\n", "")
                    .replace("desired_count   = 3", "desired_count = var.standby ? 3 : 1"))
         screen = self.screen()
-        self.assertRegex(screen, "Not known: .*the copies of ledger-db")
+        self.assertRegex(screen, "Unknown: .*the copies of ledger-db")
         self.assertNotRegex(screen, "(ledger-db|api) has no")
 
     def test_a_public_service_has_users_although_a_job_calls_it(self):

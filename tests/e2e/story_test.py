@@ -65,7 +65,7 @@ class Demo(Stories):
         for part in ("23:48 The event log loses servers .* Trading stops\\.\\* 01:29 The matching engine",
                      "07:49 Trading is back",
                      "repairing only one gains little", r"\(Coinbase's plan\), trading still waits for the event log",
-                     r"A guess: Trading needs the event log.* would give 1 h 3\d min instead of 7 h 51 min",
+                     r"Assumed: Trading needs the event log.* would give 1 h 3\d min instead of 7 h 51 min",
                      "misses the published 28 minutes until the halt: 2 h 9 min"):
             self.assertRegex(prose, part)
 

@@ -104,7 +104,7 @@ test('a row counts its conditions, and the checklist tells each once, also on pa
   const page = await open_results(context, REVIEW);
   for (const name of ['All events', 'Conditions to check']) await page.getByRole('button', { name }).click();
   assert.deepEqual(await words(page.locator('.events tbody tr')), [
-    'nothing fails ✓holds', 'a zone is lost ✓holds under 1 condition', 'a dependency fails ?unknown', 'data is destroyed ?unknown',
+    'nothing fails ✓holds', 'a zone is lost ✓holds under 1 assumption', 'a dependency fails ?unknown', 'data is destroyed ?unknown',
   ]);
   assert.deepEqual(await words(page.locator('.conditions li')), REVIEW.condition_lines);
   await page.getByLabel('Web waits briefly.').check();
@@ -148,7 +148,7 @@ test('a run shows its conditions and its bands', options, async (context) => {
   const { least, most } = band_of(run, 'outage');
   const judgement = { answer: 'ANSWER_UNKNOWN', faults: ['fire'], conditions: [waits, busy] };
   const page = await open_results(context, { ...run, judgement });
-  assert.deepEqual(await words(page.locator('.judgement')), [`Verdict for fire: holds if (open question) ${waits.text}.`]);
+  assert.deepEqual(await words(page.locator('.judgement')), [`Verdict for fire: holds if (unknown) ${waits.text}.`]);
   await page.getByText('1 more condition').click();
   assert.deepEqual(await words(page.locator('.more-conditions li')), [busy.text]);
   const [outage] = await words(page.locator('.verdict .bands li'));

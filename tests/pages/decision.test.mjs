@@ -90,7 +90,7 @@ test('the first printed page has the list, and the explained finding with its li
   };
   const page = await open_search(context, findings, { overview });
   assert.deepEqual(await words(page.locator('h1, .review-headline')), ['shop: 3 weaknesses.', 'Method.']);
-  const listed = [`1 If vendor is lost, buy stops. Guess in 1 and 3: ${MARKUP}`, '2 If db is lost, buy stops.', '3 If log is lost, buy stops.'];
+  const listed = [`1 If vendor is lost, buy stops. Assumed in 1 and 3: ${MARKUP}`, '2 If db is lost, buy stops.', '3 If log is lost, buy stops.'];
   assert.deepEqual(await words(page.locator('.finding > button')), listed);
   assert.deepEqual(await words(page.locator('.explanation:visible dd')), [
     'buy needs db. shop.yaml:14 retries: 3 web retries. Without that, buy stops for 45 s.',

@@ -1,5 +1,5 @@
 find_package(nlohmann_json 3.11 REQUIRED)
-chokepoint_tests(model/tests FILES model/names_test model/nearest_test
+chokepoint_tests(model/tests FILES model/names_test model/need_graph_test model/nearest_test
   model/pod_address_test model/products_test model/quantity_test model/range_test model/readable_test
   LINKS chokepoint::scenarios nlohmann_json::nlohmann_json LABELS unit)
 chokepoint_tests(loader/tests LINKS chokepoint::scenarios LABELS unit

@@ -17,6 +17,8 @@ import exempt
 ROOT = Path(__file__).resolve().parents[2]
 NEVER_EXEMPT = {"dev", ".ci/run"}
 BATCH_SIZE = 16
+# Earlier versions also search all library headers, which takes three times as long.
+CLANG_TIDY = "clang-tidy-22"
 LANGUAGES = {".cpp": "c++", ".h": "c++", ".py": "python", ".sh": "shell",
              ".ts": "script", ".tsx": "script", ".js": "script", ".mjs": "script"}
 
@@ -105,13 +107,13 @@ def clang_tidy_checks(files: list[str]) -> Iterator[Check]:
     database = json.loads(Path("build/lint/compile_commands.json").read_text(encoding="utf-8"))
     flags = merged_flags([entry["command"] for entry in database])
 
-    settings = [version_of("clang-tidy-19"), *clean_inputs.in_order(flags)]
+    settings = [version_of(CLANG_TIDY), *clean_inputs.in_order(flags)]
     keys = {file: clean_inputs.key_of([file, *settings], [".clang-tidy", *includes])
             for file, includes in includes_by_file(files, flags).items()}
     files = [file for file in files if file not in keys or not clean_inputs.is_clean(keys[file])]
 
     def tidy(main_file: str, reported: list[str]) -> list[str]:
-        return ["clang-tidy-19", "--quiet", "--warnings-as-errors=*",
+        return [CLANG_TIDY, "--quiet", "--warnings-as-errors=*",
                 f"--header-filter=/({'|'.join(map(re.escape, reported))})$", main_file, "--", *flags]
 
     # Most of the time goes into library headers, so the files of a layer are checked together.

@@ -167,7 +167,7 @@ TEST(MovesBetweenRegions, NameTheirLatency) {
   EXPECT_DOUBLE_EQ(stated.added_latency_s(), .07);
   EXPECT_THAT(stated.text(), HasSubstr("a round trip of 70 ms"));
   EXPECT_THAT(guessed.text(), HasSubstr("in aws/us-east-1"));
-  EXPECT_THAT(guessed.text(), HasSubstr("a guess"));
+  EXPECT_THAT(guessed.text(), HasSubstr("assumed"));
   EXPECT_TRUE(unknown.has_added_latency_s());
   EXPECT_THAT(unknown.text(), HasSubstr("state their 'latency'"));
   EXPECT_FALSE(spread("eu/a, eu/b, us/a", "eu/a").has_added_latency_s());

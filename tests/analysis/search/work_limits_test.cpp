@@ -82,7 +82,7 @@ TEST(WorkLimits, LetNoRowHoldWithoutItsConditions) {
     }
   }
   EXPECT_GT(dropped, 0);
-  EXPECT_THAT(cut.overview().not_judged(), HasSubstr("some conditions, because"));
+  EXPECT_THAT(cut.overview().not_judged(), HasSubstr("some turning points, because"));
 }
 
 // Each multisig needs three of its six keys, and shares one key with the next.

@@ -81,5 +81,28 @@ TEST_F(AProxy, RetriesNoLongerThanItWaitedForAnAnswer) {
   EXPECT_NEAR(retries().deadline(), 5, 0.1);
 }
 
+TEST_F(Rehearsal, CountsAnAttemptOnceIfAPauseAndABlockHaveBothSeenIt) {
+  describe(R"(scenario: photos
+components: {web: {replicas: 1, needs: store, retries: 2}, store: {replicas: 1}}
+capabilities: {browse: web}
+users: {people: {rate: 4/s, uses: browse}}
+)");
+  for (const char* name : {"web", "store"}) run(name, {{"browse", 1}});
+  count_ = [](const v1::Trial&, v1::GameDayOrigin& day) {
+    for (const char* unit : {"connections", "packets"}) {
+      v1::InjectionImpact& impact = *day.add_impacts();
+      impact.set_unit(unit);
+      impact.set_count(static_cast<std::uint64_t>(day.observation().tests_size()));
+    }
+  };
+  const MeasuredModel model = measure([](const TrialMoment& now) {
+    if (now.trial.kind() == v1::Trial::KIND_DELAY) return Reply{true, now.trial.delay_s()};
+    return Reply{false, is_refusal(now.trial) ? 0.0 : 2.0};
+  });
+
+  const v1::Component& web = model.spec("web");
+  EXPECT_EQ(retries_of(web, need_of(web, "store")).attempts(), 0) << model.text();
+}
+
 }  // namespace
 }  // namespace chokepoint::controller

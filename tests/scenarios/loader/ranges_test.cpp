@@ -300,9 +300,9 @@ TEST(PlausibleRanges, HaveValidEndsASourceAndKnownExceptions) {
 
 TEST(PlausibleRanges, AreExplained) {
   EXPECT_THAT(*explain("leaves_after"),
-              AllOf(HasSubstr("Plausible: 0s..never, a usual precondition."),
+              AllOf(HasSubstr("Plausible: 0s..never, assumed to suffice."),
                     HasSubstr("Source: SeaweedFS")));
-  EXPECT_THAT(reference_page(), HasSubstr("Plausible: 1min..24h, an open question."));
+  EXPECT_THAT(reference_page(), HasSubstr("Plausible: 1min..24h, unknown until stated."));
 }
 
 }  // namespace
