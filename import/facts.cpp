@@ -6,6 +6,8 @@
 #include <iterator>
 #include <utility>
 
+#include "base/assert.h"
+
 namespace chokepoint::import {
 namespace {
 
@@ -107,7 +109,7 @@ std::string renamed(const std::string& name, const Renames& renames) {
   return found == renames.end() ? name : found->second;
 }
 
-// Renames each name in a text such as "web/db" or "[a, b]".
+// Renames each name in a subject such as "web/db".
 std::string renamed_in(const std::string& text, const Renames& renames) {
   std::string result;
   for (std::size_t begin = 0; begin < text.size();) {
@@ -156,8 +158,9 @@ void rename_components(Facts& facts, const Renames& renames) {
       merge_call(joined, std::move(call));
     }
     if (const auto choices = component.fields.find("one_of"); choices != component.fields.end()) {
-      for (std::string& choice : choices->second.value.as<NameList>()->names)
-        choice = renamed(choice, renames);
+      auto* list = choices->second.value.as<NameList>();
+      CHOKEPOINT_ASSERT(list != nullptr, "'one_of' is a list of names");
+      for (std::string& choice : list->names) choice = renamed(choice, renames);
     }
     for (const std::string& backend : std::exchange(component.routes, {})) {
       component.routes.insert(renamed(backend, renames));

@@ -125,8 +125,9 @@ class ServiceFilterDriver : public Driver {
   // The process may still open sockets: its pause is another fault, and may begin later.
   Result<double> advance(const v1::Undo& undo) override {
     if (!ports_) return kNever;
+    ProcessPorts& ports = *ports_;
     reset_connections();
-    const std::string changes = ports_->changes(undo.end_service_filter().table());
+    const std::string changes = ports.changes(undo.end_service_filter().table());
     if (Status changed = changes.empty() ? Status(Ok{}) : run_nft(changes); !changed) {
       return changed.error();
     }

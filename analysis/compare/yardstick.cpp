@@ -205,7 +205,7 @@ v1::Statement Yardstick::statement(const Run& run, bool is_sentence) const {
   } else if (kind_ == Kind::lost_data) {
     sentence.words(amount_text(run));
   } else {
-    sentence.quantity(*harm, unit(), run.record->currency());
+    sentence.quantity(harm.value_or(0), unit(), run.record->currency());
   }
   return sentence.words(end).build();
 }

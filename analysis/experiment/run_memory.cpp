@@ -81,12 +81,14 @@ void RunMemory::add_cached(const RunCache& cache, DesignRuns& runs) {
     const auto [entry, is_new] = files_.try_emplace(file);
     std::optional<DesignRuns::Cached>& cached = entry->second;
     if (std::optional<v1::StoredRuns> stored = is_new ? cache.read(file) : std::nullopt) {
-      cached = DesignRuns::Cached{ComparedDesign(std::move(*stored->mutable_design()))};
-      for (v1::StoredRun& run : *stored->mutable_runs()) cached->runs[run.key()].Swap(&run);
+      DesignRuns::Cached read{ComparedDesign(std::move(*stored->mutable_design()))};
+      for (v1::StoredRun& run : *stored->mutable_runs()) read.runs[run.key()].Swap(&run);
+      cached = std::move(read);
     }
-    if (!cached) continue;
-    const DesignChange change(cached->compared, runs.design_);
-    if (change.keeps_bytes()) runs.cached_.emplace_back(&*cached, change);
+    DesignRuns::Cached* known = cached ? &*cached : nullptr;
+    if (known == nullptr) continue;
+    const DesignChange change(known->compared, runs.design_);
+    if (change.keeps_bytes()) runs.cached_.emplace_back(known, change);
     if (change.is_empty()) return;
   }
 }

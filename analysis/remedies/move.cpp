@@ -1,7 +1,5 @@
 #include "analysis/remedies/move.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "analysis/failures/data_stores.h"

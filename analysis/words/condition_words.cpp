@@ -118,7 +118,7 @@ std::vector<std::string> condition_lines(const v1::Scenario& design,
       };
       if (std::ranges::any_of(kind, needs_it)) titles.push_back(row.title());
     }
-    lines.push_back(fmt::format("{}{} ({})", kind.front()->is_usual() ? "" : "open: ",
+    lines.push_back(fmt::format("{}{} ({})", kind.front()->is_usual() ? "" : "unknown: ",
                                 line_of_kind(design, kind), fmt::join(titles, "; ")));
   }
   return lines;

@@ -6,7 +6,6 @@
 #include <string>
 #include <vector>
 
-#include "analysis/design/distance.h"
 #include "analysis/failures/failures.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "chokepoint/v1/search.pb.h"

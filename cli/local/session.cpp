@@ -197,6 +197,7 @@ struct ControllerSession::Started {
       : folder(std::move(path)), lock(std::move(locked)), io(streams) {}
 
   // The controller first: it aborts the game day, and needs the agent to verify the reverts.
+  // NOLINTNEXTLINE(bugprone-exception-escape): error() throws only for a result without an error
   ~Started() {
     for (std::optional<ManagedProcess>* process : {&controller, &agent}) {
       if (!process->has_value()) continue;

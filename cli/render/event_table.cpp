@@ -105,11 +105,6 @@ std::string side_by_side_table(const std::vector<EventColumn>& columns,
             (cell->answer() == v1::ANSWER_HOLDS && cell->has_recovery_s() &&
              cell->recovery_s() <= 0 && cell->lost_writes_s() <= 0 && !cell->has_load_factor());
         Cell& shown = cells.emplace_back(answer_cell(*cell));
-        // The search of a baseline seeks no conditions, so its own word would look like a change.
-        const v1::EventVerdict* now = row.cells.back();
-        if (columns[index].report == nullptr && cell->conditions().empty() && now != nullptr &&
-            !now->conditions().empty() && now->answer() == cell->answer())
-          shown = {"the same answer as now", Tone::dim};
         if (!cell->conditions().empty()) {
           shown.text += " " + cell->conditions(0).text() + (is_plain ? "" : ";");
         } else if (!is_plain) {
@@ -159,7 +154,16 @@ std::string keep_first_thefts(std::size_t most, std::vector<EventRow>& rows) {
 
 std::vector<EventColumn> event_columns(const v1::SearchReport& report) {
   if (report.baseline().events().empty()) return {{"", &report.events(), &report}};
-  return {{"baseline", &report.baseline().events()}, {"now", &report.events(), &report}};
+  // The search of an old design seeks no conditions, so "holds if" would look like a change.
+  const auto has_conditions = [](const auto& rows) {
+    return std::ranges::any_of(
+        rows, [](const v1::EventVerdict& row) { return !row.conditions().empty(); });
+  };
+  const bool omits_them =
+      has_conditions(report.events()) && !has_conditions(report.baseline().events());
+  return {
+      {omits_them ? "baseline (assumptions not listed)" : "baseline", &report.baseline().events()},
+      {"now", &report.events(), &report}};
 }
 
 std::vector<EventColumn> event_columns(const std::vector<v1::SearchReport>& reports) {

@@ -18,6 +18,7 @@ double GameDay::load_rate() const {
 
 bool GameDay::follow_trial() {
   if (!trial_ || trial_->has_ended()) return false;
+  auto& trial = *trial_;
   const bool is_load = plan_.trial().kind() == v1::Trial::KIND_LOAD;
   if (is_load && !load_) load_.emplace(*options_.load, plan_.trial().rate());
   if (is_load && !load_->early_end().empty())
@@ -25,15 +26,15 @@ bool GameDay::follow_trial() {
   const bool is_in_place = std::ranges::all_of(
       injections_.status(),
       [](const v1::InjectionStatus& one) { return one.step() == v1::INJECTION_STEP_INJECTED; });
-  if (!trial_->has_begun() && is_in_place && (!is_load || now_s() >= kLoadWarmUp))
-    trial_->begin(now_s());
+  if (!trial.has_begun() && is_in_place && (!is_load || now_s() >= kLoadWarmUp))
+    trial.begin(now_s());
   // Slow agents can use up the time of the plan, which then reverts the faults by itself.
-  const bool is_cut_short = !is_in_place && (trial_->has_begun() || injections_.is_over());
-  if (!is_cut_short && !trial_->is_due(now_s())) return true;
+  const bool is_cut_short = !is_in_place && (trial.has_begun() || injections_.is_over());
+  if (!is_cut_short && !trial.is_due(now_s())) return true;
   const double at_s = now_s();
   take_changes(injections_.revert_all(at_s));
   end_trial(at_s);
-  if (is_load) load_->stop();
+  if (is_load && load_) load_->stop();
   return false;
 }
 

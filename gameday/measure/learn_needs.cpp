@@ -391,12 +391,12 @@ StoppedPackets stopped_packets(const PlayedTrial& played, const Staging& staging
   }
   packets.of_probes = -packets.background;
   for (const v1::InjectionImpact& impact : played.day.impacts()) {
-    // The pause of a process also counts the attempts that its blocked port has counted.
-    const auto blocks_same_copy = [&](const v1::InjectionImpact& other) {
+    // A pause counts the attempts that the same agent has counted at the blocked port.
+    const auto counts_packets_there = [&](const v1::InjectionImpact& other) {
       return other.unit() == "packets" && other.has_count() && other.agent() == impact.agent();
     };
     const bool is_repeated = impact.unit() == "connections" &&
-                             std::ranges::any_of(played.day.impacts(), blocks_same_copy);
+                             std::ranges::any_of(played.day.impacts(), counts_packets_there);
     if (counts_calls(impact) && !is_repeated)
       packets.of_probes += static_cast<double>(impact.count());
   }

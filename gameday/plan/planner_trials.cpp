@@ -17,8 +17,9 @@ Errors GameDayPlanner::plan_for_trials(v1::GameDayPlan& made) {
              .message = "the controller is too old to measure the healthy system",
              .hint = "upgrade it"}};
   }
+  const v1::Baseline& baseline = *baseline_;
   if (is_partial_) {
-    fit_to_trials(scenario(), *baseline_, own_guards(file_, deployment().guards()), derived_);
+    fit_to_trials(scenario(), baseline, own_guards(file_, deployment().guards()), derived_);
     if (Errors errors = complete(); !errors.empty()) return errors;
   }
   made.set_scenario(scenario().scenario());
@@ -28,7 +29,7 @@ Errors GameDayPlanner::plan_for_trials(v1::GameDayPlan& made) {
   made.set_deployment_sha256(sha256(bound_.text));
   made.set_pace(1);
   *made.mutable_deployment() = deployment();
-  *made.mutable_baseline() = *baseline_;
+  *made.mutable_baseline() = baseline;
   for (const v1::PlannedRate& rate : simulator_.rates(scenario(), kDay)) *made.add_rates() = rate;
   made.mutable_warnings()->Assign(warnings_.begin(), warnings_.end());
   return {};

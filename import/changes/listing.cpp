@@ -362,12 +362,14 @@ void list_gaps(const std::vector<repository::Gap>& gaps, Revision& revision) {
   std::set<std::string> seen;
   for (const repository::Gap& gap : gaps) {
     for (const repository::Patch& patch : gap.patches) list_patch(patch, revision);
-    if (gap.release) {
-      list_chart(*gap.release, revision);
-    } else if (!seen.insert(gap.remote ? gap.remote->address : gap.text).second) {
+    const auto& release = gap.release;
+    const auto& remote = gap.remote;
+    if (release) {
+      list_chart(*release, revision);
+    } else if (!seen.insert(remote ? remote->address : gap.text).second) {
       continue;
-    } else if (gap.remote) {
-      list_remote(gap.remote->address, gap.remote->file, gap.remote->line, revision);
+    } else if (remote) {
+      list_remote(remote->address, remote->file, remote->line, revision);
     } else if (gap.path.empty()) {
       list_unread(without_folder(gap.text, revision.folder), {}, "it is not read", revision);
       revision.declarations.back().broken = gap.broken;

@@ -27,9 +27,10 @@ ProtectedParts::Levels ProtectedParts::levels_of(const Revision& revision, bool 
   for (const Declaration& one : revision.declarations) {
     for (const ProtectiveSetting& setting : settings_[&one] = protective_settings(one)) {
       for (const Declaration* subject : subjects_of(one, is_old, setting)) {
+        const std::optional<Level>& own = setting.level;
         std::optional<Level>& level =
-            levels.try_emplace({subject, setting.name}, setting.level).first->second;
-        if (level && (!setting.level || setting.level->value > level->value)) level = setting.level;
+            levels.try_emplace({subject, setting.name}, own).first->second;
+        if (level && (!own || own->value > level->value)) level = own;
       }
     }
   }

@@ -169,7 +169,7 @@ void split_global_table(Topology& topology, Node& table) {
       copy = &topology.add_node(table.kind, id, table.name + "-" + region.substr(provider.size()));
       copy->zones = {region};
       copy->component.cloud.region = region;
-      copy->component.fields["in"] = {region, Witness::configured};
+      copy->component.fields["in"] = {NameList{{region}}, Witness::configured};
     }
     move_call(topology, *caller, table, *copy);
   }

@@ -19,8 +19,8 @@ void add_health_check(const Resource& check, Node& node) {
   if (every == 0 || misses == 0) return;
   const int timeout = setting_of(check, pattern("check_timeout"), 3600, 0);
   node.component.fields["health_check"] = {
-      fmt::format("{{every: {}s, misses: {}{}}}", every, misses,
-                  timeout == 0 ? "" : fmt::format(", timeout: {}s", timeout)),
+      HealthCheck{fmt::format("every: {}s, misses: {}{}", every, misses,
+                              timeout == 0 ? "" : fmt::format(", timeout: {}s", timeout))},
       Witness::configured, 0, field_lines(check, pattern("check_interval"))};
 }
 

@@ -1,7 +1,6 @@
 #include "import/cloud/placement.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <iterator>

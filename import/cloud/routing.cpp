@@ -1,7 +1,6 @@
 #include "import/cloud/routing.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -31,7 +31,7 @@ void settle_shards(Component& cache) {
     return;
   }
   // Neither an autoscaler nor a health check changes the list of a client.
-  cache.fields["replicas"].value = ReplicaCount{static_cast<int>(shards)};
+  cache.fields["replicas"].value = ReplicaCount{shards};
   cache.fields.erase("load");
   cache.fields.erase("balance");
   if (!has_liveness_restarts(cache)) cache.fields.erase("health_check");

@@ -20,7 +20,8 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--shaped", action="store_true", help="these new experiments shaped the simulator: no first prediction")
     output = parser.add_mutually_exclusive_group()
     output.add_argument("--table", action="store_true", help="print Markdown tables")
-    output.add_argument("--csv", action="store_true", help="print CSV, as in lab/validation/results.csv; totals go to standard error")
+    output.add_argument("--csv", action="store_true",
+                        help="print CSV, as in lab/validation/results.csv; totals go to standard error")
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--recorded", action="store_true", help="start no servers: use the recorded measurements")
     mode.add_argument("--smoke", action="store_true", help="only check that the servers answer, without faults")

@@ -19,7 +19,7 @@ function Toggle({ one, price, is_on, toggle }: { one: StorySwitch; price: string
     <label class="toggle">
       <input type="checkbox" role="switch" name={one.name} checked={is_on} onChange={toggle} />
       <span>
-        <b>{one.guess ? `Drop the guess, and suppose that ${one.title}` : title}</b>
+        <b>{one.guess ? `Drop the assumption, and suppose that ${one.title}` : title}</b>
         {one.about && <small>{one.about}</small>}
         {price && <small>{capital(price)}</small>}
       </span>

@@ -131,7 +131,7 @@ export function Review({ designs, record: unsearched, is_first = false, actions,
       <div class="review-parts">
         {events.length > 0 && part('events', searches.length > 1 ? `All events, for ${searches.length} designs side by side` : 'All events',
           <ReviewTable searches={searches} design={shown} choose={choose} />)}
-        {search.conditions.length > 0 && part('conditions', 'Conditions to check', <Conditions key={shown} search={search} has_scales={actions !== undefined} />)}
+        {search.conditions.length > 0 && part('conditions', 'Assumptions to check', <Conditions key={shown} search={search} has_scales={actions !== undefined} />)}
         {search.caveats.length > 0 && part('notes', 'What the review assumed or left out', <Caveats caveats={search.caveats} />)}
         {part('sets', 'All sets of failures, by capability', sets)}
       </div>

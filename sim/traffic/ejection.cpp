@@ -19,11 +19,12 @@ std::size_t ReplicaSet::most_ejected() const {
 bool ReplicaSet::count_outcome(ReplicaId id, double count, bool has_failed, double packet,
                                const Clock& clock) {
   if (!rule_ || reply_of(id) == ReplicaStatus::Reply::absent) return false;
+  const auto& rule = *rule_;
   advance(clock);
-  if (rule_->within < kNever) return count_within(id, count, has_failed, clock);
+  if (rule.within < kNever) return count_within(id, count, has_failed, clock);
   if (replicas_[id].is_out()) return false;
   const double at_once = packet / std::max(1.0, static_cast<double>(rotation_.size()));
-  return replicas_[id].series.add({count, has_failed, at_once}, rule_->after, draws_) &&
+  return replicas_[id].series.add({count, has_failed, at_once}, rule.after, draws_) &&
          eject(id, clock);
 }
 

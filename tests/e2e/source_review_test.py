@@ -240,7 +240,7 @@ resource "aws_autoscaling_group" "web" {
 
     def test_a_certificate_of_an_early_cert_manager_is_no_gap(self):
         self.files(app_yaml=SHOP + "---\napiVersion: certmanager.k8s.io/v1alpha1\nkind: Certificate\nmetadata: {name: tls}\n")
-        self.assertNotIn("Not known", self.screen())
+        self.assertNotIn("Unknown:", self.screen())
 
     @unittest.skipUnless(shutil.which("helm"), "helm is not installed")
     def test_a_huge_value_in_a_chart_causes_no_message(self):

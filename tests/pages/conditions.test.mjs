@@ -102,7 +102,7 @@ const REVIEW = {
 
 test('a row counts its conditions, and the checklist tells each once, also on paper', options, async (context) => {
   const page = await open_results(context, REVIEW);
-  for (const name of ['All events', 'Conditions to check']) await page.getByRole('button', { name }).click();
+  for (const name of ['All events', 'Assumptions to check']) await page.getByRole('button', { name }).click();
   assert.deepEqual(await words(page.locator('.events tbody tr')), [
     'nothing fails ✓holds', 'a zone is lost ✓holds under 1 assumption', 'a dependency fails ?unknown', 'data is destroyed ?unknown',
   ]);
@@ -111,14 +111,14 @@ test('a row counts its conditions, and the checklist tells each once, also on pa
   await is_accessible(page);
   await page.setViewportSize({ width: 390, height: 800 });
   await has_no_sideways_scrolling(page);
-  await page.getByRole('button', { name: 'Conditions to check' }).click();
+  await page.getByRole('button', { name: 'Assumptions to check' }).click();
   await page.emulateMedia({ media: 'print' });
   assert.equal(await page.locator('.conditions input:visible').count(), 2);
 });
 
 test('the checklist follows the chosen design', options, async (context) => {
   const page = await open_results(context, [REVIEW, { ...REVIEW, variant: 'stated', condition_lines: ['Only this.'] }]);
-  await page.getByRole('button', { name: 'Conditions to check' }).click();
+  await page.getByRole('button', { name: 'Assumptions to check' }).click();
   await page.locator('.review-designs').getByRole('button', { name: 'stated' }).click();
   assert.deepEqual(await words(page.locator('.conditions label')), ['Only this.']);
 });
@@ -149,7 +149,7 @@ test('a run shows its conditions and its bands', options, async (context) => {
   const judgement = { answer: 'ANSWER_UNKNOWN', faults: ['fire'], conditions: [waits, busy] };
   const page = await open_results(context, { ...run, judgement });
   assert.deepEqual(await words(page.locator('.judgement')), [`Verdict for fire: holds if (unknown) ${waits.text}.`]);
-  await page.getByText('1 more condition').click();
+  await page.getByText('1 more assumption').click();
   assert.deepEqual(await words(page.locator('.more-conditions li')), [busy.text]);
   const [outage] = await words(page.locator('.verdict .bands li'));
   assert.equal(outage, `buy: outage ${duration(least)} to ${duration(most)} widened most by components.db.standby.takes`);
@@ -187,7 +187,7 @@ test('the studio draws each turning point within its range', options, async (con
   const guess = { assumption: 'same-disk', text: 'the copies share no disk', is_usual: false, events: ['data'] };
   const conditions = [...REVIEW.conditions, guess];
   const page = await open_studio(context, RANGES.replace(/faults.*\n/, ''), { ...report, conditions, condition_lines: [] });
-  for (const name of ['Conditions to check', 'Where each answer turns']) await page.getByRole('button', { name }).click();
+  for (const name of ['Assumptions to check', 'Where each answer turns']) await page.getByRole('button', { name }).click();
   assert.deepEqual(await words(page.locator('.checklist li')), [busy.text, waits.text, guess.text]);
   assert.deepEqual(await words(page.locator('.turning-point')), ['63% 10% plausible range 90%', '4 s 1 s plausible range 1 min']);
   const [scale, holds] = await Promise.all(['.turning-scale', '.turning-scale i'].map((name) => page.locator(name).first().boundingBox()));

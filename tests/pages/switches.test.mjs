@@ -73,7 +73,7 @@ test('without the guess, three zones give no outage, and the replay misses the h
     assert.match(await page.getByRole('status').first().innerText(), /Trading stays up\..*misses the published 28 minutes until the halt: 2 h 9 min instead of 23 min to 33 min/s);
     await has_no_sideways_scrolling(page);
     await is_accessible(page);
-    await toggle(page, 'Drop the guess').uncheck();
+    await toggle(page, 'Drop the assumption').uncheck();
     await shows(page, '7 h 51 min');
     assert.equal(await page.locator('.misfit').count(), 0);
     await page.close();

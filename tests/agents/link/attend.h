@@ -18,10 +18,10 @@ class Attend : public MountingTest {
   }
 
   void start_controller() {
-    controller_.emplace("127.0.0.1:0", grpc::InsecureServerCredentials());
+    auto& controller = controller_.emplace("127.0.0.1:0", grpc::InsecureServerCredentials());
     start_agent(fmt::format("controller: {{address: '127.0.0.1:{}'}}\nmetrics: {}/metrics.prom\n",
-                            controller_->port(), host_.folder().string()));
-    ASSERT_TRUE(controller_->hello());
+                            controller.port(), host_.folder().string()));
+    ASSERT_TRUE(controller.hello());
     before_ = file_text();
   }
 

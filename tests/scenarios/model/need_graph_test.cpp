@@ -19,7 +19,7 @@ class NeedGraphOfShop : public ::testing::Test {
   const v1::Scenario scenario_ = load_scenario_text(R"(
 scenario: shop
 components:
-  web: {needs: {cache: {calls: 4}, pay: {only_for: buy}, jobs: {}, secrets: {only_for: startup}}}
+  web: {needs: {cache: {calls: 400%}, pay: {only_for: buy}, jobs: {}, secrets: {only_for: startup}}}
   cache: {type: cache, hits: 75%, needs: db}
   pay: {one_of: [bank, wallet]}
   jobs: {type: queue, needs: worker}
