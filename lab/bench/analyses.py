@@ -88,7 +88,8 @@ def warm_rows(program: Path, design: str, changes: dict[str, str]) -> Iterator[R
 
 def library_names(program: Path) -> list[str]:
     listing = subprocess.check_output([program, "library"], text=True).partition("\n\n")[0]
-    return [re.split(r" {2,}", line)[-2] for line in listing.splitlines()]
+    names = [re.split(r" {2,}", line)[-2] for line in listing.splitlines()]
+    return [name for name in names if name != "bounty"]  # it has no capabilities to search
 
 
 def with_new_image(system: Path, folder: str) -> str:
