@@ -76,6 +76,13 @@ Result<v1::Scenario> MoveTrials::design(const IdSet& chosen) const {
 
 const Result<v1::SearchRun>& MoveTrials::at_rest(const IdSet& chosen) {
   const auto run = [&]() -> Result<v1::SearchRun> {
+    // Loading a large design costs as much as a run, also if the design turns out to be invalid.
+    if (WorkBudget* budget = options_.budget) {
+      constexpr double kWorkPerComponent = 1e-3;
+      if (!budget->allows_more())
+        return Error{.code = Code::timed_out, .message = "the step has reached its limit of work"};
+      budget->spend(kWorkPerComponent * static_cast<double>(base_.components().size()));
+    }
     const Result<v1::Scenario> changed = design(chosen);
     if (!changed) return changed.error();
     if (lowers_a_count(base_, *changed)) return Error{.message = "it makes a theft easier"};

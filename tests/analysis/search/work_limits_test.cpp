@@ -9,6 +9,7 @@
 
 #include "analysis/causes/explanations.h"
 #include "analysis/experiment/run_memory.h"
+#include "analysis/fix/move_trials.h"
 #include "analysis/review/event_table.h"
 #include "analysis/search/search.h"
 #include "tests/sim/simulate.h"
@@ -100,6 +101,31 @@ TEST(WorkLimits, EndTheSearchForTheRemedyOfATheft) {
   const v1::SearchReport report = review(text, .1);
   EXPECT_EQ(report.vaults(0).theft().at_most(), 5);
   EXPECT_THAT(report.overview().not_judged(), HasSubstr("some fixes, because"));
+}
+
+TEST(WorkLimits, LoadNoFurtherDesignOnceTheyAreReached) {
+  const v1::Scenario design = load_scenario_text(kSlowFailover, "test.yaml", {}).scenario;
+  int loads = 0;
+  const DesignLoader loader = [&](const std::vector<std::string>&) -> Result<v1::Scenario> {
+    ++loads;
+    return Error{.message = "it is invalid"};
+  };
+  WorkBudget budget(kLittleWork);
+  SearchOptions options;
+  MoveTrials trials(design, loader, options);
+  ASSERT_TRUE(trials.start());
+  options.budget = &budget;
+
+  for (const unsigned count : {5U, 6U, 7U}) {
+    const auto add_replicas = [count](DesignEdit& edit) {
+      edit.component("web").mutable_replicas()->set_most(count);
+    };
+    const Move move{.component = "web", .proposal = {.text = "", .apply = add_replicas}};
+    EXPECT_FALSE(trials.is_viable({trials.add_move(move)}));
+  }
+
+  EXPECT_EQ(loads, 1);
+  EXPECT_EQ(budget.refusals(), 2);
 }
 
 }  // namespace
