@@ -165,7 +165,8 @@ std::unique_ptr<Driver> make_process_stop(const v1::AgentConfig& config,
 // All are killed before the start: workers without their master would keep its ports. A supervisor
 // may have been faster, or an earlier revert that was cut short.
 Status revert_stop(const v1::StartProcess& undo) {
-  const bool runs = (is_running(undo) && !is_ending(undo)) || was_begun(undo);
+  // It looks twice, because a killed process may end between the first look and is_ending.
+  const bool runs = (is_running(undo) && !is_ending(undo) && is_running(undo)) || was_begun(undo);
   if (!runs) {
     if (Status killed = kill_all(undo); !killed) return killed;
     const std::vector<std::string> command(undo.command().begin(), undo.command().end());
