@@ -85,10 +85,10 @@ void RunMemory::add_cached(const RunCache& cache, DesignRuns& runs) {
       for (v1::StoredRun& run : *stored->mutable_runs()) read.runs[run.key()].Swap(&run);
       cached = std::move(read);
     }
-    DesignRuns::Cached* known = cached ? &*cached : nullptr;
-    if (known == nullptr) continue;
-    const DesignChange change(known->compared, runs.design_);
-    if (change.keeps_bytes()) runs.cached_.emplace_back(known, change);
+    if (!cached) continue;
+    DesignRuns::Cached& known = *cached;  // NOLINT(bugprone-unchecked-optional-access): see above
+    const DesignChange change(known.compared, runs.design_);
+    if (change.keeps_bytes()) runs.cached_.emplace_back(&known, change);
     if (change.is_empty()) return;
   }
 }
