@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <limits>
 #include <tuple>
 #include <vector>
 
@@ -33,6 +34,22 @@ std::optional<v1::Risk> risk_by(std::span<const SeedOutcome> outcomes, const IsB
     return std::tuple(is_bad(one), !one.holds, one.aftermath_s);
   });
   risk.set_seed(worst->seed);
+  return risk;
+}
+
+std::optional<v1::Risk> risk_of_collapse(std::span<const SeedOutcome> outcomes) {
+  double fastest = std::numeric_limits<double>::infinity();
+  for (const SeedOutcome& one : outcomes) {
+    if (!one.is_cut_off) fastest = std::min(fastest, one.aftermath_s);
+  }
+  const double limit = std::max(kCollapseFactor * fastest, fastest + kCollapseMargin);
+  const auto has_collapsed = [&](const SeedOutcome& one) { return one.aftermath_s > limit; };
+  // A run that was cut off before the limit shows neither a collapse nor a recovery.
+  std::vector<SeedOutcome> decided(outcomes.begin(), outcomes.end());
+  std::erase_if(decided,
+                [&](const SeedOutcome& one) { return one.is_cut_off && !has_collapsed(one); });
+  std::optional<v1::Risk> risk = risk_by(decided, has_collapsed);
+  if (risk) risk->set_is_collapse(true);
   return risk;
 }
 
@@ -79,13 +96,8 @@ std::optional<v1::Risk> risk_of(std::span<const SeedOutcome> outcomes, const v1:
            });
   };
   if (std::ranges::all_of(outcomes, is_safe)) return std::nullopt;
-  const double fastest = std::ranges::min(outcomes, {}, &SeedOutcome::aftermath_s).aftermath_s;
-  const double limit = std::max(kCollapseFactor * fastest, fastest + kCollapseMargin);
-  std::optional<v1::Risk> collapse =
-      risk_by(outcomes, [&](const SeedOutcome& one) { return one.aftermath_s > limit; });
-  if (!collapse) return risk_by(outcomes, [](const SeedOutcome& one) { return !one.holds; });
-  collapse->set_is_collapse(true);
-  return collapse;
+  if (std::optional<v1::Risk> collapse = risk_of_collapse(outcomes)) return collapse;
+  return risk_by(outcomes, [](const SeedOutcome& one) { return !one.holds; });
 }
 
 std::optional<v1::Risk> risk_of(std::span<const v1::RunRecord> records) {
@@ -94,7 +106,8 @@ std::optional<v1::Risk> risk_of(std::span<const v1::RunRecord> records) {
   for (const v1::RunRecord& record : records) {
     is_fed_back = is_fed_back || has_feedback(record.design(), record);
     outcomes.push_back({record.seed(), record.judgement().answer() == v1::ANSWER_HOLDS,
-                        aftermath_of(record.design(), record)});
+                        aftermath_of(record.design(), record),
+                        std::ranges::any_of(record.outages(), &v1::Outage::is_lasting)});
   }
   return is_fed_back ? risk_of(outcomes, records.front().design()) : std::nullopt;
 }

@@ -26,10 +26,11 @@ struct SeedOutcome {
   std::uint64_t seed = 0;
   bool holds = false;
   double aftermath_s = 0;
+  bool is_cut_off = false;  // it ended before the recovery, so the aftermath is a lower bound
 };
 
 // For runs of one failure. Empty if they end alike, or if all hold and even the slowest recovery is
-// far within each `rto`.
+// far within each `rto`. A collapse is counted only beside a run that was seen to recover.
 std::optional<v1::Risk> risk_of(std::span<const SeedOutcome> outcomes, const v1::Scenario& design);
 
 // The same for judged records, which must contain their design.

@@ -27,7 +27,8 @@ Status TrialRunner::add_risk(const Trial& trial, const Experiments& batch, v1::S
       batch, [same = &trial](std::size_t /*index*/) -> const Trial& { return *same; },
       [&](std::size_t index) { return options_.seed + index; },
       [&](std::size_t index, v1::SearchRun run) {
-        outcomes.push_back({options_.seed + index, !is_harmful(run.harm()), run.aftermath_s()});
+        outcomes.push_back({options_.seed + index, !is_harmful(run.harm()), run.aftermath_s(),
+                            run.harm().is_cut_off()});
         risk_work_ += run.work();
         runs.push_back(std::move(run));
       });

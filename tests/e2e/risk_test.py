@@ -63,6 +63,21 @@ class RestartLoop(Workspace):
         self.assertNotIn("risk", judgement["harm"])
 
 
+class ColdCache(Workspace):
+    def test_a_collapse_with_every_seed_is_no_matter_of_chance(self):
+        """The first run lasts a day, and the further ones are cut off sooner."""
+        self.scenario(components={"api": {"replicas": 2, "capacity": "30/s", "timeout": "2s", "needs": "cache"},
+                                  "cache": {"type": "cache", "hits": "90%", "needs": "db"},
+                                  "db": {"type": "database", "capacity": "10/s"}},
+                      capabilities={"search": "api"}, users={"guests": {"rate": "20/s", "uses": "search"}},
+                      faults={"crash": {"at": "10min", "for": "20min", "down": "cache"}})
+        records = json.loads(self.chokepoint("run", "shop.yaml", "--seeds", "3", "--json").stdout)
+        self.assertEqual([record["outages"][-1]["is_lasting"] for record in records], [True] * 3)
+        judgement = json.loads(self.chokepoint("run", "shop.yaml", "--json").stdout)["judgement"]
+        self.assertEqual(judgement["answer"], "ANSWER_FAILS")
+        self.assertNotIn("risk", judgement["harm"])
+
+
 class Standby(Workspace):
     def test_a_standby_that_would_run_out_of_memory_too_does_not_hold(self):
         db = {"type": "database", "in": "a", "standby": {"in": "b"}, "crashes_above": 20, "startup": "5min",
