@@ -270,7 +270,7 @@ class PartFinder {
       tier = is_shared ? Tier::hinted : Tier::shared;
     } else if (is_shared) {
       tier = is_private ? Tier::in_front : Tier::shared;
-      ranked.likely_caller = main_service_for(name);
+      if (!is_private) ranked.likely_caller = main_service_for(name);
     } else if (design_.capabilities().contains("run-" + name)) {
       tier = Tier::in_front;
     } else if (is_private) {

@@ -118,6 +118,16 @@ class Screens(Repository):
         self.assertRegex(screen, r"1\. cart has no second copy .* Which calls are real.* web -> cart ")
         self.assertEqual((self.folder / "fix.diff").read_text(), "")
 
+    def test_no_caller_is_guessed_for_a_store_whose_caller_a_line_shows(self):
+        self.files(compose_yaml="""services:
+  web: {image: example/web, deploy: {replicas: 3}, ports: ["80"], environment: {API_URL: "http://api:8080"}}
+  api: {image: example/api, environment: {DATABASE_URL: "postgres://db:5432/booking"}}
+  db: {image: "postgres:16"}
+""")
+        screen = self.screen()
+        self.assertIn("db has no second copy", screen)
+        self.assertNotIn("web -> db", screen)
+
     def test_an_address_in_a_shared_config_map_is_a_question(self):
         def loading(text):
             return text.replace("env: []", "envFrom: [{configMapRef: {name: all}}]")
