@@ -90,6 +90,8 @@ void add_second_provider(DesignEdit& edit, const std::string& first, double pati
   copy.clear_software();
   copy.clear_service();
   copy.set_type("external");
+  // The type sets it again. Written out, it would get a warning that it changes nothing.
+  if (!copy.has_capacity() && !copy.has_threads()) copy.clear_shed_above();
   Yaml fields = writer.message(copy);
   // The type has another default than the schema, whose default the writer omits.
   fields["replicas"] = writer.field(copy, v1::Component::descriptor()->FindFieldByName("replicas"));

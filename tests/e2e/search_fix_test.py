@@ -32,6 +32,14 @@ class Fix(Workspace):
         self.assertEqual(done.returncode, 0, done.stderr)
         return max(one["value"] for one in json.loads(done.stdout)["measures"] if one["name"] == measure)
 
+    def test_a_second_provider_gets_no_warning(self):
+        self.write("shop.yaml", {"scenario": "shop", "components": {"web": {"needs": "pay"}, "pay": {"type": "external"}},
+                                 "capabilities": {"buy": "web"}})
+
+        self.assertIn("second-provider", [one["move"] for one in self.fix("shop.yaml")["remedies"]])
+
+        self.assertNotIn("changes nothing", self.chokepoint("run", "shop.yaml", "--variant", "safer").stderr)
+
     def test_finds_moves_that_help_only_together_and_keeps_the_file(self):
         before = b"\xef\xbb\xbf" + ONE_ZONE.replace("\n", "\r\n").encode()
         (self.folder / "real.yaml").write_bytes(before)
