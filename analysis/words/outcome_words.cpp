@@ -156,7 +156,7 @@ std::string harm_to_others(const v1::Scenario& design, const v1::Harm& harm,
   }
   if (names.empty()) return "";
   const v1::CapabilityHarm* lead = harm_to(harm, leading);
-  const char* too = !do_all_stop || (lead != nullptr && is_stopped(*lead)) ? " too" : "";
+  const char* too = lead != nullptr && (!do_all_stop || is_stopped(*lead)) ? " too" : "";
   std::ranges::sort(names);
   return (names.size() > kMostNamed ? fmt::format("{} others", names.size())
                                     : findings::listed(names)) +
@@ -346,16 +346,8 @@ std::string harm_after_change(const v1::Scenario& design, const v1::Finding& fin
   } else if (harm_to(before, leading) != nullptr) {
     parts.push_back(cured_effect(design, failures, after, leading));
   }
-  std::vector<std::string> others;
-  for (const v1::CapabilityHarm& one : after.capabilities()) {
-    if (!is_fix || one.capability() == leading || one.only_for_good()) continue;
-    others.push_back(capability_title(design, one.capability()));
-  }
-  std::ranges::sort(others);
-  if (!others.empty()) {
-    parts.push_back(short_list(others, 2) +
-                    findings::agreeing(" [misses its|miss their] limits", others.size()));
-  }
+  if (std::string others = is_fix ? harm_to_others(design, after, leading) : ""; !others.empty())
+    parts.push_back(std::move(others));
   add_lasting_losses(design, after, parts);
   if ((before.lost_writes_s() > 0 || before.loses_all_data()) && after.lost_writes_s() <= 0 &&
       !after.loses_all_data())
