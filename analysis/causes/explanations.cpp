@@ -25,6 +25,8 @@ namespace chokepoint::sim {
 namespace {
 
 constexpr std::size_t kFindingsWithCauses = 10;
+// Of the work for causes, because that screen lists only three findings.
+constexpr double kShareOfFirstScreen = 1. / 3;
 
 // A search has simulated its failures, or could have.
 bool can_be_played(const v1::Finding& finding) {
@@ -33,10 +35,11 @@ bool can_be_played(const v1::Finding& finding) {
 
 class Explainer {
  public:
-  Explainer(const WrittenDesign& written, SearchOptions options, v1::SearchReport& report)
-      : written_(written), options_(std::move(options)), report_(report) {}
+  Explainer(const WrittenDesign& written, SearchOptions options, Explained extent,
+            v1::SearchReport& report)
+      : written_(written), options_(std::move(options)), extent_(extent), report_(report) {}
 
-  Status explain(Explained extent) {
+  Status explain() {
     const FindingList first = first_findings(report_);
     for (const FindingList& shown : {first, questioned_findings(report_)}) {
       for (const v1::Finding* finding : shown) {
@@ -45,12 +48,12 @@ class Explainer {
     }
     for (const v1::Finding* finding : first) {
       if (Status done = add_causes(own(finding)); !done) return done;
-      if (extent != Explained::causes && !is_service_outage(*finding)) {
+      if (extent_ != Explained::causes && !is_service_outage(*finding)) {
         if (Status done = fix(own(finding)); !done) return done;
       }
-      if (extent == Explained::first_screen && has_tested_change(*finding)) return Ok{};
+      if (extent_ == Explained::first_screen && has_tested_change(*finding)) return Ok{};
     }
-    if (extent == Explained::first_screen || report_.has_baseline()) return Ok{};
+    if (extent_ == Explained::first_screen || report_.has_baseline()) return Ok{};
     for (const v1::Finding* finding : numbered_findings(report_)) {
       if (finding->number() > kFindingsWithCauses || std::ranges::count(first, finding) > 0)
         continue;
@@ -132,8 +135,10 @@ class Explainer {
 
   const WrittenDesign& written_;
   SearchOptions options_;
+  const Explained extent_;
   v1::SearchReport& report_;
-  WorkBudget cause_budget_{options_.work_of_step};
+  WorkBudget cause_budget_{options_.work_of_step *
+                           (extent_ == Explained::first_screen ? kShareOfFirstScreen : 1)};
   WorkBudget fix_budget_{options_.work_of_step};
   const DesignView view_{written_.design, options_.judge_options()};
   MoveTrials trials_{written_.design, written_.load, options_};
@@ -144,8 +149,8 @@ class Explainer {
 Status explain_findings(const WrittenDesign& written, const SearchOptions& options,
                         Explained extent, v1::SearchReport& report) {
   number_findings(report);
-  Explainer explainer(written, options, report);
-  Status done = explainer.explain(extent);
+  Explainer explainer(written, options, extent, report);
+  Status done = explainer.explain();
   explainer.tell_bounded_steps();
   if (options.is_cancelled && options.is_cancelled()) {
     report.add_caveats("The search was stopped before it had simulated all causes and remedies.");

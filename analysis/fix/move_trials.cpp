@@ -69,20 +69,20 @@ std::vector<std::string> MoveTrials::overrides(const IdSet& chosen) const {
 // Most designs are asked for several times in a row, and a large one takes long to load.
 Result<v1::Scenario> MoveTrials::design(const IdSet& chosen) const {
   if (chosen.empty()) return base_;
-  if (!last_design_ || last_design_->first != chosen)
+  if (!last_design_ || last_design_->first != chosen) {
+    // Loading a large design costs as much as a run, also if the design turns out to be invalid.
+    constexpr double kWorkPerComponent = 1e-3;
+    if (options_.budget != nullptr)
+      options_.budget->spend(kWorkPerComponent * static_cast<double>(base_.components().size()));
     last_design_.emplace(chosen, load_(overrides(chosen)));
+  }
   return last_design_->second;
 }
 
 const Result<v1::SearchRun>& MoveTrials::at_rest(const IdSet& chosen) {
   const auto run = [&]() -> Result<v1::SearchRun> {
-    // Loading a large design costs as much as a run, also if the design turns out to be invalid.
-    if (WorkBudget* budget = options_.budget) {
-      constexpr double kWorkPerComponent = 1e-3;
-      if (!budget->allows_more())
-        return Error{.code = Code::timed_out, .message = "the step has reached its limit of work"};
-      budget->spend(kWorkPerComponent * static_cast<double>(base_.components().size()));
-    }
+    if (options_.budget != nullptr && !options_.budget->allows_more())
+      return Error{.code = Code::timed_out, .message = "the step has reached its limit of work"};
     const Result<v1::Scenario> changed = design(chosen);
     if (!changed) return changed.error();
     if (lowers_a_count(base_, *changed)) return Error{.message = "it makes a theft easier"};
