@@ -91,12 +91,12 @@ def check_own_design(answer):
             if down_s > goal_s:
                 lacks_engine = capability != "view" and run.measure("downtime", "matching-engine") > 1800
                 hint = ("The engine waits for a rebuild. How many nodes are left, and what could take over?" if lacks_engine else
-                        "The log's control plane still fails. Who gives the partitions new leaders, where, and how soon? "
+                        "The log's control plane still fails. Who gives the partitions new leaders, and how soon? "
                         "After that step, the backlog must still be read, as in question 2.")
                 return False, f"{when}, {capability} is down for {down_s / 60:.0f} min; the goal is {goal_s // 60} min. {hint}"
     commit_ms = night.measure("commit_time", "matching-engine") * 1000
     return True, ("Your design meets the goals in that night, and after the loss of any one zone. Each decision of the engine "
-                  f"takes {commit_ms:.1f} ms: compare that with the table above. A game day would show whether your team is "
+                  f"takes {commit_ms:.1f} ms: compare that with the table above. Only a drill would show whether your team is "
                   "really this fast.")
 
 
