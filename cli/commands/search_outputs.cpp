@@ -161,8 +161,8 @@ Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
     outputs.emplace_back(arguments.patch, diff);
     if (diff.empty())
       spdlog::warn(
-          "the patch is empty, so make any changes by hand: a patch only sets a flag or a count "
-          "that adds a copy, and never in a line that may hold a secret");
+          "the patch is empty; --all gives advice to follow by hand. A patch only sets a flag or a "
+          "count that adds a copy, and never in a Compose file or a line that may hold a secret");
   }
   if (std::ranges::none_of(outputs, [](const auto& output) { return output.first == "-"; })) {
     outputs.emplace_back(
