@@ -28,7 +28,7 @@ std::string yaml_of(const NameList& list) {
 
 std::string yaml_of(const Standby& standby) {
   return fmt::format("{{in: {}, {}}}", yaml_of(standby.in),
-                     standby.takeover.empty() ? "automatic: false" : standby.takeover);
+                     standby.takeover.value_or("automatic: false"));
 }
 
 std::string yaml_of(const HealthCheck& check) {
@@ -44,6 +44,12 @@ std::string yaml_of(const HealthCheck& check) {
 
 std::string FieldValue::yaml() const {
   return std::visit([](const auto& value) { return yaml_of(value); }, value_);
+}
+
+bool FieldValue::operator==(const FieldValue& other) const {
+  const auto* text = as<std::string>();
+  const auto* other_text = other.as<std::string>();
+  return text != nullptr && other_text != nullptr ? *text == *other_text : yaml() == other.yaml();
 }
 
 }  // namespace chokepoint::import

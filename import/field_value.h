@@ -2,6 +2,7 @@
 // The value of a field in a draft. Values that the passes ask about keep their type, and become
 // YAML only when the draft is written.
 
+#include <optional>
 #include <string>
 #include <utility>
 #include <variant>
@@ -27,7 +28,8 @@ struct NameList {
 
 struct Standby {
   NameList in = {};
-  std::string takeover = {};  // its settings, such as "takes: 10s"; empty if a team must promote it
+  // The settings of an automatic takeover, such as "takes: 10s". Without one, a team promotes it.
+  std::optional<std::string> takeover = {};
 };
 
 struct HealthCheck {
@@ -60,7 +62,8 @@ class FieldValue {
     return std::get_if<Type>(&value_);
   }
 
-  bool operator==(const FieldValue& other) const { return yaml() == other.yaml(); }
+  // Values of different types are equal if a scenario writes them alike.
+  bool operator==(const FieldValue& other) const;
 
  private:
   std::variant<std::string, ReplicaCount, NameList, Standby, HealthCheck> value_;

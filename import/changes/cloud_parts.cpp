@@ -122,7 +122,7 @@ class CloudSurvey {
       return Level{0, "none", "The loss of its machine or its zone stops it.", Fails::always,
                    lines};
     }
-    if (standby->takeover.empty())
+    if (!standby->takeover)
       return Level{1, "a read replica", "It is down until somebody promotes that.", {}, lines};
     if (standby->in == passes::places_of(node.component))
       return Level{2, "in the same zone", kLosesZone, Fails::always, lines};

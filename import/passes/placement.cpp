@@ -283,8 +283,9 @@ class Scheduler {
     }
     used_.insert(others.begin(), others.end());
     component.fields["replicas"].value = ReplicaCount{1};
-    component.fields["standby"] = {
-        Standby{written_places(others), is_automatic ? "takes: 10s" : ""}};
+    Standby standby{.in = written_places(others)};
+    if (is_automatic) standby.takeover = "takes: 10s";
+    component.fields["standby"] = {std::move(standby)};
     component.fields["standby"].lines = component.fields["replicas"].lines;
     if (!is_automatic)
       return note(name, "no file shows an automatic failover, so a team must promote a replica of");
