@@ -15,8 +15,8 @@ using SharedEdit = std::vector<const v1::SourceChange*>;
 // In the order of their first changes.
 std::vector<SharedEdit> edits_of(const v1::BaselineComparison& result);
 
-// The patches of changes that make things worse. `result` says what to do. A patch has no hunks if
-// its lines may be secret.
+// For each change that makes things worse, the patch that undoes it. A patch whose lines may be
+// secret has only its instruction (`Patch::result`), and no hunks.
 using ChangePatches = std::map<const v1::SourceChange*, v1::Patch>;
 
 }  // namespace chokepoint::sim

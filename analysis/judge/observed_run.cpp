@@ -179,7 +179,7 @@ void add_open_points(std::span<const v1::OpenPoint> points, v1::Judgement& judge
   const std::string doubt =
       first.objective().empty()
           ? first.text()
-          : fmt::format("the {} is open: {}", first.objective(), first.text());
+          : fmt::format("the {} is unknown: {}", first.objective(), first.text());
   judgement.set_answer(v1::ANSWER_UNKNOWN);
   judgement.set_reason(fmt::format("{} {}", as_sentence(doubt), as_sentence(first.cure())));
 }

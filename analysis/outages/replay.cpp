@@ -132,7 +132,7 @@ std::pair<v1::OutageVerdict, std::string> conclude_replay(const v1::OutageReplay
   }
   if (!notes.open_points.empty()) {
     return {v1::OUTAGE_VERDICT_UNKNOWN,
-            fmt::format("Unknown: it survives as written, but one point is open: {}",
+            fmt::format("Unknown: it survives as written, but not everything is known. {}",
                         as_sentence(notes.open_points.front()))};
   }
   const v1::Harm& worst = replay.cases(0).harm();

@@ -32,7 +32,7 @@ std::vector<RankedFinding> ranked_findings(const FailureSpace& space, const Desi
 // Makes the outcome the one that the finding tells.
 void set_lead(const v1::Scenario& design, const Outcome& lead, v1::Finding& finding);
 
-// The finding about a design that misses an objective although nothing fails. It has no text yet.
+// A finding, without its text, if the design misses an objective although nothing fails.
 std::optional<v1::Finding> calm_finding(const DesignView& view, const Outcome& at_rest);
 
 }  // namespace chokepoint::sim

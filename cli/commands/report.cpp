@@ -10,7 +10,7 @@
 
 #include "analysis/compare/story.h"
 #include "analysis/experiment/draws.h"
-#include "analysis/experiment/luck.h"
+#include "analysis/experiment/seed_check.h"
 #include "analysis/failures/control_graph.h"
 #include "analysis/outages/replay.h"
 #include "analysis/record/census.h"
@@ -76,10 +76,11 @@ unsigned report_workers() { return std::max(1U, std::thread::hardware_concurrenc
 void add_seed_warning(const v1::RunRecord& run, v1::Report& report, const Io& io) {
   if (sim::draw_of_run(run.design(), false).empty()) return;
   const auto checked =
-      sim::run_and_check_luck({.scenario = run.design(), .options = {.seed = run.seed()}},
-                              report_workers(), Progress(io.err).callback());
-  const std::string warning =
-      checked ? checked->luck : "Other seeds could not be checked: " + checked.error().message;
+      sim::run_and_check_seeds({.scenario = run.design(), .options = {.seed = run.seed()}},
+                               report_workers(), Progress(io.err).callback());
+  const std::string warning = checked
+                                  ? checked->seed_warning
+                                  : "Other seeds could not be checked: " + checked.error().message;
   if (!warning.empty()) (*report.mutable_seed_warnings())[run.fingerprint()] = warning;
 }
 

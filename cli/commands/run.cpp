@@ -9,7 +9,7 @@
 #include <thread>
 
 #include "analysis/experiment/draws.h"
-#include "analysis/experiment/luck.h"
+#include "analysis/experiment/seed_check.h"
 #include "analysis/outages/catalog.h"
 #include "analysis/outages/replay.h"
 #include "analysis/repeat/named_failures.h"
@@ -107,19 +107,19 @@ std::string shown(const sim::CheckedRun& checked, const std::vector<v1::RunRecor
                   const RunArguments& arguments, const Io& io) {
   const v1::RunRecord& record = checked.record;
   const std::string at_ends = runs_at_ends(ends, record.overrides_size(), colour_for(io.out));
-  std::string luck;
-  if (!checked.luck.empty()) {
-    luck = "\n";
+  std::string seed_warning;
+  if (!checked.seed_warning.empty()) {
+    seed_warning = "\n";
     for (const std::string& line :
-         wrap(checked.luck + " To see more runs, add --seeds 40.", kLineWidth))
-      luck += paint(line, Tone::warning, colour_for(io.out)) + "\n";
+         wrap(checked.seed_warning + " To see more runs, add --seeds 40.", kLineWidth))
+      seed_warning += paint(line, Tone::warning, colour_for(io.out)) + "\n";
   }
   switch (arguments.output) {
     case Output::text:
-      return story(record, colour_for(io.out)) + at_ends + luck +
+      return story(record, colour_for(io.out)) + at_ends + seed_warning +
              "More: add --details, or write a page with `chokepoint report`.\n";
     case Output::details:
-      return timeline(record, colour_for(io.out)) + at_ends + luck;
+      return timeline(record, colour_for(io.out)) + at_ends + seed_warning;
     case Output::json:
       return arguments.shows_ends ? with_ends_json({record}, ends) : record_json(record);
   }
@@ -179,14 +179,14 @@ Exit run_seeds(const LoadResult& loaded, const RunArguments& arguments,
   return worst;
 }
 
-// Only people are told about luck, so output for programs costs no further runs.
+// Only people are warned about other seeds, so output for programs costs no further runs.
 Result<sim::CheckedRun> run_one_seed(const sim::Job& job, const RunArguments& arguments,
                                      const Io& io) {
   Progress progress(io.err);
   if (arguments.tries_other_seeds && arguments.output != Output::json &&
       !sim::draw_of_run(job.scenario, job.options.at_random).empty()) {
-    return sim::run_and_check_luck(job, std::max(1U, std::thread::hardware_concurrency()),
-                                   progress.callback());
+    return sim::run_and_check_seeds(job, std::max(1U, std::thread::hardware_concurrency()),
+                                    progress.callback());
   }
   auto records = sim::run_forked({job}, 1, progress.callback());
   if (!records.front()) return records.front().error();

@@ -29,7 +29,7 @@ std::string reason_for_exit(const GameDayResult& result) {
   }
   if (result.exit != Exit::aborted || (answer != v1::ANSWER_HOLDS && answer != v1::ANSWER_FAILS))
     return "";
-  return comparison.is_whole() ? "because another verdict is open" : "because of the abort";
+  return comparison.is_whole() ? "because another verdict is unknown" : "because of the abort";
 }
 
 }  // namespace

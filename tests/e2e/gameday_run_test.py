@@ -186,7 +186,7 @@ class Run(Shop):
                                      "--set", "capabilities.sell={needs: shop, slo: {target: 99%, rto: 1s}}"))
 
         self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
-        self.assertRegex(done.stdout, r"The rto of sell is open: no probe tests it[\s\S]*objectives +unknown\n")
+        self.assertRegex(done.stdout, r"The rto of sell is unknown: no probe tests it[\s\S]*objectives +unknown\n")
 
     def test_predicts_with_the_primary_where_it_is(self):
         self.write("scenario.yaml", SCENARIO.replace("replicas: 1,", "replicas: 1, standby: there,")

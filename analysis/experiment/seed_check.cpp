@@ -1,4 +1,4 @@
-#include "analysis/experiment/luck.h"
+#include "analysis/experiment/seed_check.h"
 
 #include <fmt/format.h>
 
@@ -110,8 +110,8 @@ std::string compare_with_next_seeds(const Job& job, const ExperimentResult& firs
 
 }  // namespace
 
-Result<CheckedRun> run_and_check_luck(const Job& job, unsigned workers,
-                                      const OnProgress& progress) {
+Result<CheckedRun> run_and_check_seeds(const Job& job, unsigned workers,
+                                       const OnProgress& progress) {
   ExperimentResult first;
   const auto job_at = [&](std::size_t /*index*/) { return with_later_seed(job, 0); };
   const auto keep = [&](std::size_t /*index*/, ExperimentResult result) -> Status {
@@ -120,9 +120,9 @@ Result<CheckedRun> run_and_check_luck(const Job& job, unsigned workers,
   };
   if (Status done = run_experiments({1, job_at, 1, progress}, keep); !done) return done.error();
   const std::string draw = draw_of_run(job.scenario, job.options.at_random);
-  std::string luck =
+  std::string seed_warning =
       draw.empty() ? "" : compare_with_next_seeds(job, first, draw, workers, progress);
-  return CheckedRun{std::move(first.record), std::move(luck)};
+  return CheckedRun{std::move(first.record), std::move(seed_warning)};
 }
 
 }  // namespace chokepoint::sim

@@ -12,12 +12,13 @@ namespace chokepoint::sim {
 
 struct CheckedRun {
   v1::RunRecord record;
-  std::string luck = {};  // for readers; empty if the answer does not seem to depend on the seed
+  std::string seed_warning =
+      {};  // for readers; empty if the answer does not seem to depend on the seed
 };
 
 // Runs the job. If it has draws that matter, repeats it with the next seeds, as often as its
 // counted work allows. A run that is too large for that only names a draw.
-Result<CheckedRun> run_and_check_luck(const Job& job, unsigned workers,
-                                      const OnProgress& progress = {});
+Result<CheckedRun> run_and_check_seeds(const Job& job, unsigned workers,
+                                       const OnProgress& progress = {});
 
 }  // namespace chokepoint::sim
