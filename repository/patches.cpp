@@ -67,7 +67,7 @@ class PatchTester {
 
   // Nothing unless the edits cure all these parts.
   std::optional<TestedPatch> test(const import::Edits& edits, const WeakParts& parts) const {
-    if ((is_cancelled_ && is_cancelled_()) || !budget_.allows_more()) return std::nullopt;
+    if (is_cancelled_() || !budget_.allows_more()) return std::nullopt;
     budget_.spend(work_of_import(files_));
     Result<import::PatchedFiles> patched =
         import::patched_files(edits, files_.paths, files_.options);
@@ -139,11 +139,15 @@ std::optional<v1::Patch> shown_patch(const TestedPatch& tested, const std::strin
 
 }  // namespace
 
-std::string add_patches(const ImportedFiles& files, const v1::Scenario& design,
-                        const sim::SearchOptions& options, std::size_t most,
-                        v1::SourceReview& review) {
+TestedPatches add_patches(const ImportedFiles& files, const v1::Scenario& design,
+                          const sim::SearchOptions& options, std::size_t most,
+                          v1::SourceReview& review) {
   sim::WorkBudget budget(options.work_of_step);
-  const PatchTester tester(files, design, options.is_cancelled, budget);
+  TestedPatches result;
+  const auto is_cancelled = [&] {
+    return result.was_cancelled |= options.is_cancelled && options.is_cancelled();
+  };
+  const PatchTester tester(files, design, is_cancelled, budget);
   std::optional<TestedPatch> together;
   WeakParts cured;
   for (v1::WeakPart& part : *review.mutable_parts()) {
@@ -164,13 +168,16 @@ std::string add_patches(const ImportedFiles& files, const v1::Scenario& design,
     together = std::move(tested);
     *part.mutable_patch() = *std::move(patch);
   }
-  if (budget.refusals() > 0)
-    review.add_summary("Not tested: some patches, because that takes too long (add --exhaustive).");
-  if (!together) return "";
-  std::string diff;
+  if (result.was_cancelled) {
+    result.omission = "Not tested: some patches, because the search was stopped.";
+  } else if (budget.refusals() > 0) {
+    result.omission = "Not tested: some patches, because that takes too long (add --exhaustive).";
+  }
+  if (!result.omission.empty()) review.add_summary(result.omission);
+  if (!together) return result;
   for (const auto& [name, file] : together->files)
-    diff += import::unified_diff(file.name_in_diff, file.before, file.after);
-  return diff;
+    result.diff += import::unified_diff(file.name_in_diff, file.before, file.after);
+  return result;
 }
 
 }  // namespace chokepoint::repository

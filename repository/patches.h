@@ -10,12 +10,17 @@
 
 namespace chokepoint::repository {
 
+struct TestedPatches {
+  std::string diff = {};      // unified, of the patches that also cure their parts together
+  std::string omission = {};  // a sentence, if some patches were not tested
+  bool was_cancelled = false;
+};
+
 // Gives a patch to each of the first `most` parts that may defeat redundancy, if one cures it.
-// Returns the unified diff of those that also cure their parts together. `review` is that of
-// `design`, which is the draft of `files`. No file is written. Of the options, only `work_of_step`
-// and `is_cancelled` apply.
-std::string add_patches(const ImportedFiles& files, const v1::Scenario& design,
-                        const sim::SearchOptions& options, std::size_t most,
-                        v1::SourceReview& review);
+// `review` is that of `design`, which is the draft of `files`. No file is written. Of the options,
+// only `work_of_step` and `is_cancelled` apply.
+TestedPatches add_patches(const ImportedFiles& files, const v1::Scenario& design,
+                          const sim::SearchOptions& options, std::size_t most,
+                          v1::SourceReview& review);
 
 }  // namespace chokepoint::repository

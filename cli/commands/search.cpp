@@ -1,6 +1,7 @@
 #include "cli/commands/search.h"
 
 #include <fmt/format.h>
+#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <chrono>
@@ -113,13 +114,12 @@ double work_of_step(const SearchArguments& arguments) {
   return arguments.lifts_limits ? std::numeric_limits<double>::infinity() : sim::kWorkOfStep;
 }
 
-// Returns the unified diff.
-std::string test_patches(const ScenarioSource& source, const SearchArguments& arguments,
-                         v1::SearchReport& report) {
+repository::TestedPatches test_patches(const ScenarioSource& source,
+                                       const SearchArguments& arguments, v1::SearchReport& report) {
   constexpr std::size_t kShownPatches = 4;
   if (source.files() == nullptr || !reviews_files_as_they_are(source, arguments) ||
       !report.has_source_review())
-    return "";
+    return {};
   const std::size_t most =
       arguments.patch.empty() ? kShownPatches : std::numeric_limits<std::size_t>::max();
   return repository::add_patches(
@@ -300,14 +300,18 @@ Exit search(const SearchArguments& arguments, const Io& io) {
       show_what_was_read(arguments, options, io);
     return fail(io, found);
   }
-  const std::string diff =
-      arguments.baseline.empty() ? test_patches(source, plain, found.value.front()) : "";
+  repository::TestedPatches tested;
+  if (arguments.baseline.empty()) tested = test_patches(source, plain, found.value.front());
+  // A pipe into `git apply` shows no screen.
+  if (!tested.omission.empty() && !arguments.patch.empty()) spdlog::warn("{}", tested.omission);
   const auto lacks_verdict = [&](const v1::SearchReport& report) {
     return report.is_unfinished() || (!arguments.baseline.empty() && !report.has_baseline());
   };
-  if (is_interrupted() || std::ranges::any_of(found.value, lacks_verdict))
-    return show_unfinished(found.value, arguments, source, io);
-  if (const Status done = write_search_outputs(found.value, plain, source, io, diff, patches);
+  if (is_interrupted() || std::ranges::any_of(found.value, lacks_verdict) ||
+      (tested.was_cancelled && !arguments.patch.empty()))
+    return show_unfinished(found.value, local ? plain : arguments, source, io);
+  if (const Status done =
+          write_search_outputs(found.value, plain, source, io, tested.diff, patches);
       !done)
     return fail(io, done.error());
   return std::ranges::any_of(found.value, sim::fails_gate) ? Exit::missed : Exit::met;

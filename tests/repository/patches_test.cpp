@@ -51,7 +51,7 @@ Patched patched_with(double work_of_step) {
   files.facts = std::move(imported.facts);
   const v1::Scenario design = load_draft(files.facts, {"shop", "draft"}).scenario;
   Patched patched{.diff = "", .review = sim::source_review_of(design)};
-  patched.diff = add_patches(files, design, {.work_of_step = work_of_step}, 4, patched.review);
+  patched.diff = add_patches(files, design, {.work_of_step = work_of_step}, 4, patched.review).diff;
   return patched;
 }
 
