@@ -164,9 +164,11 @@ std::string harm_to_others(const v1::Scenario& design, const v1::Harm& harm,
 }
 
 // " (b for 5 h)"; empty unless another capability stops for much longer than the leading one.
-std::string longer_outage(const v1::Scenario& design, const v1::Harm& harm) {
+std::string longer_outage(const v1::Scenario& design, const v1::Harm& harm,
+                          const std::string& leading) {
+  const v1::CapabilityHarm* lead = harm_to(harm, leading);
   const v1::CapabilityHarm* longest = nullptr;
-  double least = 2 * std::max(harm.capabilities(0).outage_s(), harm.capabilities(0).lost_s());
+  double least = lead == nullptr ? 0 : 2 * std::max(lead->outage_s(), lead->lost_s());
   for (const v1::CapabilityHarm& one : harm.capabilities()) {
     if (one.is_assumed() || one.only_for_good() || !is_stopped(one) || one.outage_s() <= least)
       continue;
@@ -254,7 +256,7 @@ std::string summary_with(const v1::Scenario& design, const v1::Finding& finding,
     if (const std::string others = harm_to_others(design, harm, lead.capability()); !others.empty())
       parts.push_back(others + (destroys_data(failures) && lead.until_repaired()
                                     ? ""
-                                    : longer_outage(design, harm)));
+                                    : longer_outage(design, harm, lead.capability())));
   }
   add_lasting_losses(design, harm, parts);
   if (parts.empty())
@@ -346,8 +348,9 @@ std::string harm_after_change(const v1::Scenario& design, const v1::Finding& fin
   } else if (harm_to(before, leading) != nullptr) {
     parts.push_back(cured_effect(design, failures, after, leading));
   }
-  if (std::string others = is_fix ? harm_to_others(design, after, leading) : ""; !others.empty())
-    parts.push_back(std::move(others));
+  if (const std::string others = harm_to_others(design, after, leading); is_fix && !others.empty())
+    parts.push_back(others +
+                    (destroys_data(failures) ? "" : longer_outage(design, after, leading)));
   add_lasting_losses(design, after, parts);
   if ((before.lost_writes_s() > 0 || before.loses_all_data()) && after.lost_writes_s() <= 0 &&
       !after.loses_all_data())

@@ -255,6 +255,18 @@ class Witnesses(Reviewing):
     capabilities: {use: {needs: db, slo: {target: 99%, rto: 2h}}}""")
         self.assertIn("If db is down, use stops for as long as the failure lasts.", self.words())
 
+    def test_a_fix_names_the_long_outage_that_it_leaves(self):
+        self.design("""
+            places: [a, b]
+            components:
+              web: {in: [a, b], replicas: 4, needs: db}
+              db: {type: database, in: a}
+              ledger: {type: database, in: a}
+            capabilities: {browse: web, buy: {needs: [web, ledger]}}
+            users: {many: {rate: 20/s, uses: browse}, few: {rate: 1/s, uses: buy}}
+            """)
+        self.assertRegex(self.words(), r"Tested: browse stops for 1 min [^.]*; buy stops too \(buy for 31 min\)\.")
+
     def test_a_better_backup_does_not_end_an_outage(self):
         self.design("""
     components: {db: {type: database, replicas: 2, backup: 1h}}

@@ -108,7 +108,7 @@ class Review:
             for share in re.findall(rf"([\d.]+)% of the requests for {title} fail", sentence):
                 claims.append(abs(100 * own.get("lost_s", 0) / FAILURE_SECONDS - float(share)) <= 1)
             if re.search(rf"{title} (?:stops?(?: too| until| only if| for good| for as long|[;.])"
-                         r"|miss(?:es its| their) limits|(?:is|are) harmed)", sentence):
+                         r"|(?:is|are) harmed)", sentence):
                 claims.append(name in harmed)
             if re.search(rf"one in 20 requests for {title} takes", sentence):
                 claims.append(own.get("is_too_slow", False))
