@@ -105,9 +105,10 @@ std::optional<v1::Risk> risk_of(std::span<const v1::RunRecord> records) {
   bool is_fed_back = false;
   for (const v1::RunRecord& record : records) {
     is_fed_back = is_fed_back || has_feedback(record.design(), record);
+    const bool is_cut_off = record.judgement().harm().is_cut_off() ||
+                            std::ranges::any_of(record.outages(), &v1::Outage::is_lasting);
     outcomes.push_back({record.seed(), record.judgement().answer() == v1::ANSWER_HOLDS,
-                        aftermath_of(record.design(), record),
-                        std::ranges::any_of(record.outages(), &v1::Outage::is_lasting)});
+                        aftermath_of(record.design(), record), is_cut_off});
   }
   return is_fed_back ? risk_of(outcomes, records.front().design()) : std::nullopt;
 }
