@@ -412,9 +412,10 @@ class BaselineGate {
           "compared. Store a new baseline.");
     } else if (uncertain > 0) {
       result.add_caveats(
-          baseline_.design ? "Uncertain findings were worse with too few seeds to rule out chance."
-                           : "The stored search may have missed the uncertain findings. To decide "
-                             "them, give the old design as the baseline.");
+          baseline_.design
+              ? "Findings marked 'maybe worse' were worse with too few seeds to rule out chance."
+              : "The stored search may have missed the findings marked 'maybe worse'. To decide "
+                "them, give the old design as the baseline.");
     }
     if (report_.is_abridged() || baseline_.report.is_abridged()) {
       result.add_caveats(fmt::format(

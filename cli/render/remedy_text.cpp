@@ -83,7 +83,7 @@ std::string change_label(const v1::Finding& finding) {
     case v1::BASELINE_STATE_WORSE:
       return "worse";
     case v1::BASELINE_STATE_UNCERTAIN:
-      return "uncertain";
+      return "maybe worse";
     default:
       return {};
   }
