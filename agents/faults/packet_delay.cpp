@@ -9,6 +9,7 @@
 
 #include "agents/faults/driver.h"
 #include "agents/faults/timed_rules.h"
+#include "agents/system/chain_counter.h"
 #include "agents/system/delay_worker.h"
 #include "agents/system/echo.h"
 #include "agents/system/nft_program.h"
@@ -99,6 +100,15 @@ bool can_use_netem(const v1::AgentConfig& config, const v1::PacketDelay& fault) 
   return has_netem() && root && root->handle == 0;
 }
 
+// The rules count a packet while an echo stays unanswered.
+bool holds_an_echo(const v1::EndDelay& undo) {
+  constexpr double kPatience = 1;  // seconds
+  const auto before = packets_in_sets(kInet, undo.table(), "armed");
+  if (!before || echo(undo.peer(), 0, kPatience)) return false;
+  const auto after = packets_in_sets(kInet, undo.table(), "armed");
+  return after && *after > *before;
+}
+
 }  // namespace
 
 std::unique_ptr<Driver> make_packet_delay(const v1::AgentConfig& config,
@@ -121,12 +131,17 @@ Status revert_delay(const v1::EndDelay& undo) {
   return delete_table(kInet, undo.table());
 }
 
-// Rules that stand there prove nothing: the other side must answer later than the delay.
+// Rules that stand there prove nothing: the other side must answer later than the delay. A long
+// delay is not awaited, because the controller would give up first.
 Seen look_at_delay(const v1::EndDelay& undo) {
+  constexpr double kLongestAwaited = 2;  // seconds
   const Result<TableState> state = table_state(kInet, undo.table(), {set_for(undo.peer())});
   if (!state || *state == TableState::idle) return Seen::unknown;
   if (*state == TableState::absent) return Seen::baseline;
-  return answers_late(undo.peer(), undo.at_least()) ? Seen::injected : Seen::unknown;
+  const bool is_seen = undo.at_least() > kLongestAwaited
+                           ? holds_an_echo(undo)
+                           : answers_late(undo.peer(), undo.at_least());
+  return is_seen ? Seen::injected : Seen::unknown;
 }
 
 }  // namespace chokepoint::agents

@@ -92,7 +92,7 @@ TEST_F(PacketDelay, DeliversAtOnceWhatItHoldsWhenItIsReverted) {
     for (char byte = 0; ::recv(listener, &byte, 1, 0) == 1;) ++count;
     return count;
   };
-  ASSERT_TRUE(agent.renew(*injected));  // the verification took longer than a lease
+  ASSERT_TRUE(agent.renew(*injected));
   send_many();
   EXPECT_EQ(received(), 0);
   const auto begun = std::chrono::steady_clock::now();
@@ -105,6 +105,22 @@ TEST_F(PacketDelay, DeliversAtOnceWhatItHoldsWhenItIsReverted) {
   EXPECT_EQ(received(), kSent);
   ::close(sender);
   ::close(listener);
+}
+
+// A place that hangs gets a delay of a minute. Waiting for that would outlast this test.
+TEST_F(PacketDelay, VerifiesALongDelayWithoutWaitingForIt) {
+  for (const std::string direction : {"out", "in", "both"}) {
+    Agent agent = host_.agent();
+    Result<Injected> injected = agent.inject(fault_of(
+        "{duration: 1min, packet_delay: {interface: loop, delay: 1min, direction: " + direction +
+        "}}"));
+
+    ASSERT_TRUE(injected) << direction << ": " << injected.error().message;
+    ASSERT_TRUE(agent.renew(*injected));
+    EXPECT_FALSE(echo("127.9.0.5", 1, .2)) << direction;
+    ASSERT_TRUE(agent.revert(*injected));
+    EXPECT_TRUE(echo("127.9.0.5", 2, 5)) << direction;
+  }
 }
 
 TEST_F(PacketDelay, HoldsPacketsOfIpv6Too) {
