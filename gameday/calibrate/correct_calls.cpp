@@ -133,8 +133,10 @@ class CallCorrections {
     const bool is_new = std::ranges::all_of(difference.expected,
                                             [](const auto& entry) { return entry.second <= 0; });
     if (!is_called) {
-      text += fmt::format(" Check that {} is needed, and that the deployment binds all its copies.",
-                          callee);
+      text += fmt::format(
+          " The probes did not reach {}. Probe a request that needs it, or check that it is needed "
+          "and that all its copies are bound.",
+          callee);
     } else if (caller.empty()) {
       text += is_new ? fmt::format(" Add {} to the 'needs' of its caller.", callee)
                      : " Correct 'calls' of its callers.";
