@@ -18,7 +18,7 @@ target_include_directories(chokepoint_runtime SYSTEM PUBLIC
   ${CMAKE_CURRENT_BINARY_DIR}/generated ${Protobuf_INCLUDE_DIRS})
 target_link_libraries(chokepoint_runtime PUBLIC protobuf::libprotobuf)
 
-chokepoint_layer(agents
+chokepoint_layer(agents LIGHT
   PUBLIC chokepoint::scenarios chokepoint::bloat
   PRIVATE chokepoint::discovery fmt::fmt nlohmann_json::nlohmann_json PkgConfig::MNL
   FOLDERS bloat faults journal local system targets)

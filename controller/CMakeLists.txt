@@ -42,7 +42,7 @@ target_include_directories(chokepoint_health SYSTEM PUBLIC ${health_generated} $
 target_link_libraries(chokepoint_health PUBLIC protobuf::libprotobuf chokepoint::grpc)
 
 # What serves: the daemon, and the program's own tests of it.
-chokepoint_layer(game_days
+chokepoint_layer(game_days LIGHT
   PUBLIC chokepoint::controller chokepoint::services chokepoint::kubernetes
   PRIVATE chokepoint::pages fmt::fmt spdlog::spdlog OpenSSL::Crypto OpenSSL::SSL nlohmann_json::nlohmann_json
           Boost::headers Threads::Threads chokepoint::health prometheus-cpp::core PkgConfig::SQLITE
