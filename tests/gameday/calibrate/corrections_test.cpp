@@ -112,7 +112,7 @@ TEST_F(Corrections, OnlyReportMissingAndUnknownNeeds) {
   count("index", {{"read", 2}, {"edit", 0}});
 
   EXPECT_THAT(correct(), IsEmpty());
-  EXPECT_THAT(text_, HasSubstr("Check that db is needed"));
+  EXPECT_THAT(text_, HasSubstr("The probes did not reach db"));
   EXPECT_THAT(text_, HasSubstr("Add index to the 'needs' of its caller"));
 }
 
