@@ -30,7 +30,7 @@ struct SeedOutcome {
 };
 
 // For runs of one failure. Empty if they end alike, or if all hold and even the slowest recovery is
-// far within each `rto`. A collapse is counted only beside a run that was seen to recover.
+// far within each `rto`. It reports a collapse only if at least one run has recovered.
 std::optional<v1::Risk> risk_of(std::span<const SeedOutcome> outcomes, const v1::Scenario& design);
 
 // The same for judged records, which must contain their design.
