@@ -12,8 +12,8 @@ namespace chokepoint::sim {
 
 struct CheckedRun {
   v1::RunRecord record;
-  std::string seed_warning =
-      {};  // for readers; empty if the answer does not seem to depend on the seed
+  // For readers. Empty if the answer does not seem to depend on the seed.
+  std::string seed_warning = {};
 };
 
 // Runs the job. If it has draws that matter, repeats it with the next seeds, as often as its

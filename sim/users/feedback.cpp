@@ -97,7 +97,7 @@ void Requests::set_segments(const Node& node) {
   std::vector<const Rack*> racks;
   for (const auto& replica : node.component->replicas()) {
     segments.resize(std::max(segments.size(), replica->pool() + 1));
-    segments[replica->pool()] = places.segments({replica->rack()}).front().id;
+    segments[replica->pool()] = places.segment_of(replica->rack());
     racks.push_back(replica->rack());
   }
   engine_->set_segments(node.station, segments,

@@ -72,8 +72,7 @@ void Requests::judge_all() {
 Capability::Seen Requests::seen_of(const std::string& capability) const {
   Capability::Seen seen;
   std::vector<traffic::Row> rows;
-  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
-    if (flows_[id].capability != capability) continue;
+  for (const traffic::FlowId id : flows_of(capability)) {
     seen.succeeded += engine_->flow(id).succeeded;
     seen.failed += engine_->flow(id).failed + engine_->flow(id).long_failing;
     if (engine_->row(id).count > 0) rows.push_back(engine_->row(id));

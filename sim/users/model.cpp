@@ -206,6 +206,7 @@ void Requests::add_flow(traffic::Model& model, const Flow& flow, double patience
                      .is_test = flow.users.empty()};
   if (retry != nullptr) made.retry = to_retry(*retry, kStickyUsers);
   model.flows.push_back(made);
+  flows_by_capability_[flow.capability].push_back(static_cast<traffic::FlowId>(flows_.size()));
   flows_.push_back(flow);
 }
 
@@ -253,10 +254,8 @@ std::vector<traffic::Call> Requests::calls_of(const Component& component, const 
   if (need.spec().only_for().empty()) return {usual};
   std::map<double, std::vector<traffic::FlowId>> flows_by_calls;
   for (const v1::OnlyFor& only : need.spec().only_for()) {
-    for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
-      if (flows_[id].capability != only.name()) continue;
+    for (const traffic::FlowId id : flows_of(only.name()))
       flows_by_calls[only.has_calls() ? only.calls() : usual.per_request].push_back(id);
-    }
   }
   std::vector<traffic::Call> calls;
   for (auto& [per_request, flows] : flows_by_calls) {

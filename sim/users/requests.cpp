@@ -219,8 +219,7 @@ double Requests::gone(const std::string& users) const {
 double Requests::take_expected_failures(const std::string& capability) {
   double rate = 0;
   double seconds = 0;
-  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
-    if (flows_[id].capability != capability) continue;
+  for (const traffic::FlowId id : flows_of(capability)) {
     if (flows_[id].is_counted) {
       rate += engine_->rate(id);
     } else {
@@ -272,20 +271,26 @@ void Requests::sample(bool with_components) {
   }
 }
 
-traffic::FlowTotals Requests::sum(const std::function<bool(const Flow&)>& counts) const {
+std::span<const traffic::FlowId> Requests::flows_of(const std::string& capability) const {
+  const auto found = flows_by_capability_.find(capability);
+  if (found == flows_by_capability_.end()) return {};
+  return found->second;
+}
+
+traffic::FlowTotals Requests::of_capability(const std::string& capability) const {
   traffic::FlowTotals sum;
-  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
-    if (counts(flows_[id])) sum.add(engine_->flow(id), 1);
+  for (const traffic::FlowId id : flows_of(capability)) {
+    if (flows_[id].is_counted) sum.add(engine_->flow(id), 1);
   }
   return sum;
 }
 
-traffic::FlowTotals Requests::of_capability(const std::string& capability) const {
-  return sum([&](const Flow& flow) { return flow.capability == capability && flow.is_counted; });
-}
-
 traffic::FlowTotals Requests::of_users(const std::string& users) const {
-  return sum([&](const Flow& flow) { return flow.users == users; });
+  traffic::FlowTotals sum;
+  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
+    if (flows_[id].users == users) sum.add(engine_->flow(id), 1);
+  }
+  return sum;
 }
 
 const traffic::StationTotals& Requests::of_component(const std::string& component) const {

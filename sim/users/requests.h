@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <set>
+#include <span>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -199,7 +200,7 @@ class Requests {
   void tell_load();
   void tell_load_at(double time);
   void keep_telling_load();
-  traffic::FlowTotals sum(const std::function<bool(const Flow&)>& counts) const;
+  std::span<const traffic::FlowId> flows_of(const std::string& capability) const;
 
   World& world_;
   Components& components_;
@@ -219,6 +220,7 @@ class Requests {
   std::vector<StayingCall> staying_calls_;
   std::vector<Picker> pickers_;
   std::vector<Flow> flows_;
+  std::unordered_map<std::string, std::vector<traffic::FlowId>> flows_by_capability_;
   std::vector<CallSite> call_sites_;
   // A fault of the scenario does. No version of a component shows that.
   const bool loses_packets_ = std::ranges::any_of(

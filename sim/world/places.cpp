@@ -184,6 +184,7 @@ void Places::look_at_borders() const {
   if (are_borders_known_) return;
   are_borders_known_ = true;
   borders_.clear();
+  segments_by_rack_.clear();
   for (const auto& place : places_) {
     const auto spec = world_.scenario.places().find(place->name());
     if (spec == world_.scenario.places().end() || spec->second.latency() <= kNear) continue;
@@ -269,19 +270,23 @@ double Places::delivered(const Rack* from, const Rack* to) const {
   return share;
 }
 
-std::vector<Places::Segment> Places::segments(const std::vector<const Rack*>& racks) const {
+std::uint16_t Places::segment_of(const Rack* rack) const {
   look_at_borders();
-  std::vector<Segment> found;
+  const auto [known, is_new] = segments_by_rack_.try_emplace(rack);
+  if (!is_new) return known->second;
   std::vector<bool> sides;
+  for (const Border& border : borders_) {
+    sides.push_back(is_in(rack, *border.inside));
+    sides.push_back(border.other != nullptr && is_in(rack, *border.other));
+  }
+  const auto next_id = static_cast<std::uint16_t>(segment_ids_.size());
+  return known->second = segment_ids_.try_emplace(std::move(sides), next_id).first->second;
+}
+
+std::vector<Places::Segment> Places::segments(const std::vector<const Rack*>& racks) const {
+  std::vector<Segment> found;
   for (const Rack* rack : racks) {
-    sides.clear();
-    for (const Border& border : borders_) {
-      sides.push_back(is_in(rack, *border.inside));
-      sides.push_back(border.other != nullptr && is_in(rack, *border.other));
-    }
-    const std::uint16_t id =
-        segment_ids_.try_emplace(sides, static_cast<std::uint16_t>(segment_ids_.size()))
-            .first->second;
+    const std::uint16_t id = segment_of(rack);
     auto same = std::ranges::find(found, id, &Segment::id);
     if (same == found.end()) same = found.insert(same, {id, rack, 0});
     ++same->share;

@@ -7,6 +7,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "chokepoint/v1/scenario.pb.h"
@@ -106,6 +107,7 @@ class Places {
     double share;
   };
   std::vector<Segment> segments(const std::vector<const Rack*>& racks) const;
+  std::uint16_t segment_of(const Rack* rack) const;
   // Changes whenever a path may have.
   std::uint64_t version() const { return version_; }
   // The places that are slow or cut off, on the way from any of these racks to any of those.
@@ -144,6 +146,7 @@ class Places {
   std::set<std::string> to_write_;
   mutable std::vector<Border> borders_;
   mutable std::map<std::vector<bool>, std::uint16_t> segment_ids_;  // by the sides of all borders
+  mutable std::unordered_map<const Rack*, std::uint16_t> segments_by_rack_;  // for these borders
   std::uint64_t version_ = 0;
   mutable bool are_borders_known_ = false;
 };

@@ -66,7 +66,7 @@ class ReplicaShards : public Feature {
     if (replica.is_serving() && !replica.is_left_out()) {
       shard.errors = replica.errors();
       if (component_.places().has_delays())
-        shard.segment = component_.places().segments({replica.rack()}).front().id;
+        shard.segment = component_.places().segment_of(replica.rack());
     } else if (spec_.fail_open()) {
       shard.answer = Shard::Answer::bypass;
       if (replica.is_silent() && !replica.is_left_out()) shard.wait = spec_.bypass_after();
