@@ -20,7 +20,7 @@ install(DIRECTORY scenarios/cloud scenarios/deployments scenarios/recipes scenar
 foreach(folder IN ITEMS agents controller pages lab/staging lab/validation)
   install(FILES ${folder}/README.md DESTINATION ${documentation}/${folder} COMPONENT chokepoint)
 endforeach()
-foreach(path IN ITEMS agents/proxy/http.h packages/apt/build.txt packages/python/wheel_backend.py
+foreach(path IN ITEMS agents/proxy/http.h packages/apt/build.txt packages/python/wheel_backend.py scenarios/types.yaml
                       lab/validation/results.csv lab/validation/misses.csv)
   cmake_path(GET path PARENT_PATH folder)
   install(FILES ${path} DESTINATION ${documentation}/${folder} COMPONENT chokepoint)
