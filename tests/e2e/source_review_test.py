@@ -330,6 +330,13 @@ class Patches(Repository):
         self.assertNotIn("Fix", screen)
         self.assertEqual((self.folder / "fix.diff").read_text(), "")
 
+    def test_a_compose_file_gets_no_patch(self):
+        for count in ("", ", deploy: {replicas: 1}", ", scale: 1"):
+            self.files(compose_yaml="services:\n  web: {image: shop/web, ports: ['80'], deploy: {replicas: 3}, "
+                                    "environment: {API_URL: 'http://api:8080'}}\n  api: {image: shop/api" + count + "}\n")
+            self.assertIn("api has no second copy", self.screen("--patch", "fix.diff"))
+            self.assertEqual((self.folder / "fix.diff").read_text(), "")
+
     def test_a_flag_that_also_replaces_the_database_is_no_patch(self):
         self.files(main_tf=CLOUD.replace("  multi_az  ", "  storage_encrypted = var.standby\n  multi_az  "))
         self.assertRegex(self.screen("--patch", "fix.diff"), r"1\. ledger-db has no second copy.* Fix 2, tested")
