@@ -178,6 +178,7 @@ class Library(Pages):
         self.assertEqual(self.page("many-venues", "--variant", "second-cloud")["concentrations"], [])
 
     def test_exchange_shows_which_remedy_helps_on_which_day(self) -> None:
+        self.timeout = None
         report = self.page("exchange")
         story, = report["stories"]
         self.assertEqual((report["searches"], len(story["days"]), best_on(report)), ([], 8, "all-of-them"))

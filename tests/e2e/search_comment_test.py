@@ -195,6 +195,7 @@ class Unread(Gate):
         self.assertRegex(self.chokepoint("search", "new").stderr, r"terraform.tfvars: error: it is encrypted")
 
     def test_a_change_beyond_the_limit_of_entries_is_judged(self):
+        self.timeout = None
         names = [first + second + "x" for first in "bcdfghjkl" for second in "aeiou"][:42]
         files = {"shop/main.tf": CLOUD.replace("enabled = true", "enabled = var.safe") + 'variable "safe" {}\n',
                  "main.tf": "".join(f'module "{name}" {{\n  source = "./shop"\n  safe = true # {name}\n}}\n' for name in names)}

@@ -116,6 +116,7 @@ class Fix(Workspace):
         self.assertTrue(any(one["title"].endswith("(one instance)") for one in fix["outcomes"]), fix["outcomes"])
 
     def test_survives_may_2026(self):
+        self.timeout = None
         shutil.copy(LIBRARY / "incidents/coinbase-use1-az4-2026.yaml", self.folder / "may.yaml")
         # Failures of these parts have nothing to do with that night, and take long to simulate.
         others = ("customers", "edge", "gateway", "auction", "cancel-only", "continuous-trading", "consumer-products",

@@ -19,6 +19,9 @@ SHOP = {
 
 
 class Workspace(unittest.TestCase):
+    # Ends a command that hangs. A test whose command computes for about a minute leaves that to ctest.
+    timeout = 120
+
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
@@ -30,4 +33,4 @@ class Workspace(unittest.TestCase):
 
     def chokepoint(self, *words):
         return subprocess.run([PROGRAM, *words], cwd=self.folder, capture_output=True, text=True, check=False,
-                              timeout=120)
+                              timeout=self.timeout)
