@@ -46,7 +46,7 @@ foreach(page IN LISTS pages_without_agents ITEMS docs/first-game-day.md docs/cer
     chokepoint_share_runs(Docs.ShowWhatTheirCommandsPrint.${page})
   endif()
 endforeach()
-set_tests_properties(Docs.ShowWhatTheirCommandsPrint.docs/failures.md PROPERTIES LABELS long)  # reviews four large designs
+chokepoint_long(Docs.ShowWhatTheirCommandsPrint.docs/failures.md)  # reviews four large designs
 
 # Each of these pages uses the records of those before it.
 add_test(NAME Docs.ShowWhatGameDaysPrint
@@ -307,13 +307,13 @@ set_tests_properties(Import.ReviewsTerraformSource PROPERTIES
 
 add_test(NAME Conditions.AgreeWithCompleteDesigns
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/hide_and_seek.py $<TARGET_FILE:chokepoint> 1 12)
-set_tests_properties(Conditions.AgreeWithCompleteDesigns PROPERTIES
-  LABELS "long" TIMEOUT 1200 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+set_tests_properties(Conditions.AgreeWithCompleteDesigns PROPERTIES TIMEOUT 1200 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 
 add_test(NAME FastSearch.AgreesWithTheExhaustiveOne
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/fast_and_exhaustive.py $<TARGET_FILE:chokepoint> 1 4
           ${PROJECT_SOURCE_DIR}/lab/bench/designs/clinic.yaml)  # so costly that its JSON is abridged too
-set_tests_properties(FastSearch.AgreesWithTheExhaustiveOne PROPERTIES LABELS "long" TIMEOUT 1200)
+set_tests_properties(FastSearch.AgreesWithTheExhaustiveOne PROPERTIES TIMEOUT 1200)
+chokepoint_long(EXTENDED Conditions.AgreeWithCompleteDesigns FastSearch.AgreesWithTheExhaustiveOne)
 
 chokepoint_share_runs(
   Review.AgreesWithItselfAndItsRemedies Review.ShowsTheOwnersLinesAndTestsPatches Review.ShowsSingleReplicasAsOneTable

@@ -1,7 +1,7 @@
 chokepoint_tests(tests LINKS chokepoint::sim chokepoint::traffic LABELS sim TIMEOUT 180 FILES cases_test drawn_test recipes_test)
 chokepoint_test(child_limits_test LINKS chokepoint::sim LABELS unit)
 chokepoint_test(fields_test LINKS chokepoint::sim LABELS sim long TIMEOUT 180)
-chokepoint_long(Cases.EachGetsTheRightAnswerWithAnotherSeed Cases.NeedlessUpdatesChangeNothing
+chokepoint_long(EXTENDED Cases.EachGetsTheRightAnswerWithAnotherSeed Cases.NeedlessUpdatesChangeNothing
   DrawnScenarios.RunToTheirEndAndGiveTheSameAgain)
 
 # One folder for each folder of sim/; each lists its own tests.

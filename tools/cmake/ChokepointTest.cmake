@@ -8,6 +8,7 @@
 # These labels tell ./dev how to run a test, also one of add_test:
 #   system    needs root or servers; only ./dev test-system runs it
 #   long      computes for about 15 s or more, such as a sweep over many seeds or scenarios; only ./dev test-long runs it
+#   extended  a long test that CI has no time for; a release must pass it
 #   root      checks more as root; ./dev test and ./dev test-system run it. Files that can skip a test get it by themselves.
 #   apt-NAME  needs the packages of packages/apt/NAME.txt
 include(GoogleTest)
@@ -68,7 +69,7 @@ endfunction()
 function(set_discovered_property property value)
   list(JOIN ARGN " " tests)
   set(script ${CMAKE_CURRENT_BINARY_DIR}/${property}.cmake)
-  file(CONFIGURE OUTPUT ${script} CONTENT "set_tests_properties(${tests} PROPERTIES ${property} ${value})\n")
+  file(CONFIGURE OUTPUT ${script} CONTENT "set_tests_properties(${tests} PROPERTIES ${property} [[${value}]])\n")
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${script})
 endfunction()
 
@@ -77,14 +78,21 @@ function(chokepoint_run_alone)
   set_discovered_property(RUN_SERIAL TRUE ${ARGN})
 endfunction()
 
-# chokepoint_long(Suite.Test ...): these tests of the calling folder get the label `long`. A call names either all
-# such tests of GoogleTest programs, or tests that add_test has added.
+# chokepoint_long([EXTENDED] Suite.Test ...): these tests of the calling folder get the label `long`, and maybe
+# `extended`. A call names either all such tests of GoogleTest programs, or tests that add_test has added.
 function(chokepoint_long)
-  if(TEST ${ARGV0})
-    set_property(TEST ${ARGN} APPEND PROPERTY LABELS long)
-    set_tests_properties(${ARGN} PROPERTIES PROCESSORS 3)
+  cmake_parse_arguments(ARG EXTENDED "" "" ${ARGN})
+  set(tests ${ARG_UNPARSED_ARGUMENTS})
+  set(labels long)
+  if(ARG_EXTENDED)
+    list(APPEND labels extended)
+  endif()
+  list(GET tests 0 first)
+  if(TEST ${first})
+    set_property(TEST ${tests} APPEND PROPERTY LABELS ${labels})
+    set_tests_properties(${tests} PROPERTIES PROCESSORS 3)
   else()
-    set_discovered_property(LABELS long ${ARGN})
+    set_discovered_property(LABELS "${labels}" ${tests})
   endif()
 endfunction()
 

@@ -7,4 +7,5 @@ add_test(NAME Review.MissesNoFaultOfDrawnDesigns COMMAND ${no_false_holds} 0 22 
 add_test(NAME Review.MissesNoFaultOfTheLibrary COMMAND ${no_false_holds} 0 0 60
   starter first shop card-payments invoices retry-storm recovery recovery:warm-standby recovery:active-active
   exchange may-2026 kelp drift bybit cloudflare dynamodb many-venues)
-set_tests_properties(Review.MissesNoFaultOfDrawnDesigns Review.MissesNoFaultOfTheLibrary PROPERTIES LABELS long TIMEOUT 3600)
+set_tests_properties(Review.MissesNoFaultOfDrawnDesigns Review.MissesNoFaultOfTheLibrary PROPERTIES TIMEOUT 3600)
+chokepoint_long(EXTENDED Review.MissesNoFaultOfDrawnDesigns Review.MissesNoFaultOfTheLibrary)

@@ -7,7 +7,8 @@ add_test(NAME Review.SaysWhatRunReproducesForDrawnDesigns COMMAND ${witnesses} 5
 add_test(NAME Review.SaysWhatRunReproducesForTheLibrary COMMAND ${witnesses} 0 0
   starter shop card-payments invoices retry-storm recovery exchange may-2026 kelp drift bybit cloudflare dynamodb many-venues)
 set_tests_properties(Review.SaysWhatRunReproducesForDrawnDesigns Review.SaysWhatRunReproducesForTheLibrary PROPERTIES
-  LABELS "long;apt-python" TIMEOUT 3600)
+  LABELS apt-python TIMEOUT 3600)
+chokepoint_long(EXTENDED Review.SaysWhatRunReproducesForDrawnDesigns Review.SaysWhatRunReproducesForTheLibrary)
 chokepoint_share_runs(Review.SaysWhatRunReproduces Review.SaysWhatRunReproducesForDrawnDesigns
   Review.SaysWhatRunReproducesForTheLibrary)
 
