@@ -236,7 +236,9 @@ class HostScanner {
     if (is_key && is_address_name(word)) is_tainted_ = is_credential_;
     const bool has_port = found.port > 0 || rest_.starts_with(":$");
     const bool is_value = is_list_ && !is_credential_;
-    if (!is_key &&
+    // In a script, a function or a table gives the address: host=os.getenv("DB_HOST").
+    const bool is_code = !has_port && (rest_.starts_with('(') || rest_.starts_with('['));
+    if (!is_key && !is_code &&
         (has_port || (login == 0 && suggests_address(key_)) || (is_value && is_suggested_))) {
       // Not "kafka.server=WARN".
       const bool is_keyed = was_key_ && is_address_name(key_) &&

@@ -39,6 +39,9 @@ TEST(ImportAddresses, ReadsTheUsualNotations) {
       {"DB_HOST", "/var/run/postgresql", ""},
       {"DB_HOST", "db-${STAGE}.example.com", ""},
       {"USE_FORWARDED_HOST", "true", ""},
+      {"app.py", "connect(host=os.environ.get(\"DB_HOST\"), port=5432)", ""},
+      {"app.py", "connect(host=os.environ['DB_HOST'])", ""},
+      {"app.py", "connect(host=\"db.example.com\")", "db.example.com"},
   };
   for (const auto& [name, value, hosts] : cases)
     EXPECT_EQ(certain_hosts(name, value), hosts) << value;
