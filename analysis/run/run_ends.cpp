@@ -4,10 +4,13 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
+#include <limits>
 #include <sstream>
 #include <string>
 #include <vector>
 
+#include "analysis/experiment/work_budget.h"
 #include "analysis/judge/judgement.h"
 #include "analysis/ranges/conditions.h"
 #include "analysis/ranges/range_judge.h"
@@ -20,11 +23,13 @@ namespace chokepoint::sim {
 namespace {
 
 // Turning points take tens of runs, so each must be cheap. See RunOptions::on_work.
-constexpr double kMostWorkForConditions = 1;
+constexpr double kMostWorkOfOneRun = 1;
+constexpr double kWorkOfConditions = 3;
 
-// Raises `most_work` to that of the costliest run.
+// Calls `on_work` for each run.
 std::vector<bool> holds_in_runs(const Job& job, const Usual& usual,
-                                const std::vector<Probe>& probes, double& most_work) {
+                                const std::vector<Probe>& probes,
+                                const std::function<void(double)>& on_work) {
   std::vector<bool> answers(probes.size());
   const auto work = [&](std::size_t index) {
     const v1::Scenario design = with_values(job.scenario, probes[index].values);
@@ -42,7 +47,7 @@ std::vector<bool> holds_in_runs(const Job& job, const Usual& usual,
     double done = 0;
     if (text) std::istringstream(*text) >> holds >> done;
     answers[index] = holds;
-    most_work = std::max(most_work, done);
+    on_work(done);
     return true;
   });
   return answers;
@@ -60,10 +65,15 @@ void judge_ends(const Job& job, const OutcomeJudge& judge, const v1::RunRecord& 
   v1::SearchRun observed;
   Outcome outcome = played_outcome(judge, record, judgement, observed);
   double most_work = 0;
+  WorkBudget budget(std::numeric_limits<double>::infinity());  // the verdict needs all its runs
   const TryProbes try_probes = [&](const std::vector<Probe>& probes) {
-    return holds_in_runs(job, usual, probes, most_work);
+    if (!budget.allows_more()) return std::vector<bool>(probes.size());
+    return holds_in_runs(job, usual, probes, [&](double work) {
+      most_work = std::max(most_work, work);
+      budget.spend(work);
+    });
   };
-  const auto are_runs_costly = [&] { return most_work > kMostWorkForConditions; };
+  const auto are_runs_costly = [&] { return most_work > kMostWorkOfOneRun; };
   RangeJudge ranges(judge.view(), try_probes, are_runs_costly);
   ranges.decide(std::array{&outcome});
   if (!outcome.doubt) {  // a stated floor, such as that of a capacity, may still be too low
@@ -74,13 +84,17 @@ void judge_ends(const Job& job, const OutcomeJudge& judge, const v1::RunRecord& 
     add_worded(design, stated, *judgement.mutable_conditions());
     return;
   }
-  const bool explores = seeks_conditions && !are_runs_costly() && ranges.may_hold(outcome);
+  budget = WorkBudget(are_runs_costly() ? 0 : kWorkOfConditions);
+  const bool explores = seeks_conditions && ranges.may_hold(outcome) && budget.allows_more();
   const auto conditions = explores ? ranges.conditions({&outcome}) : std::nullopt;
-  if (conditions)
+  const bool is_cut_short = budget.refusals() > 0;
+  if (conditions && !is_cut_short)
     add_worded(design, shortened_conditions(*conditions), *judgement.mutable_conditions());
   const bool has_conditions = !judgement.conditions().empty();
   set_doubt(design, has_conditions ? doubt_behind(judgement.conditions(0)) : *outcome.doubt,
             judgement);
+  if (is_cut_short)
+    *judgement.mutable_reason() += " No turning point is given, because its runs take too long.";
 }
 
 }  // namespace chokepoint::sim

@@ -2,12 +2,16 @@
 
 import json
 import os
+import subprocess
+import sys
 import unittest
+from pathlib import Path
 from unittest import mock
 
 from workspace import Workspace
 
 ZONES = ["a", "b", "c"]
+SYSTEMS = Path(__file__).resolve().parents[2] / "lab/bench/systems.py"
 SINGLES = ("--max-failures", "1", "--json")
 
 
@@ -60,6 +64,25 @@ class FastSearch(Workspace):
         self.assertNotIn("ANSWER_HOLDS", answers.values())
         (self.folder / "old.json").write_text(stored)
         self.search("--baseline", "old.json", code=2)
+
+
+class TurningPointsOfARun(Workspace):
+    def judgement(self, *words):
+        return json.loads(self.chokepoint("run", *words, "--json").stdout)["judgement"]
+
+    def test_are_given_if_they_are_cheap(self):
+        self.scenario(places=ZONES, faults={"lost": {"at": "5min", "for": "30min", "down": "a"}},
+                      components={"web": {"in": ZONES, "replicas": 3, "needs": "db"},
+                                  "db": {"type": "database", "in": "a", "standby": {"in": "b", "takes": "5s to 5min"}}})
+        judgement = self.judgement("shop.yaml")
+        self.assertIn("components.db.standby.takes", [one["path"] for one in judgement["conditions"]])
+        self.assertNotIn("No turning point", judgement["reason"])
+
+    def test_are_left_out_beyond_their_limit(self):
+        (self.folder / "large.yaml").write_bytes(subprocess.check_output([sys.executable, SYSTEMS, "30"]))
+        judgement = self.judgement("large.yaml", "--fault", "zone-lost")
+        self.assertEqual((judgement["answer"], judgement["conditions"]), ("ANSWER_UNKNOWN", []))
+        self.assertIn("No turning point is given", judgement["reason"])
 
 
 if __name__ == "__main__":
