@@ -94,7 +94,7 @@ void judge_ends(const Job& job, const OutcomeJudge& judge, const v1::RunRecord& 
   set_doubt(design, has_conditions ? doubt_behind(judgement.conditions(0)) : *outcome.doubt,
             judgement);
   if (is_cut_short)
-    *judgement.mutable_reason() += " No turning point is given, because its runs take too long.";
+    *judgement.mutable_reason() += " Turning points take too long here (see search --exhaustive).";
 }
 
 }  // namespace chokepoint::sim

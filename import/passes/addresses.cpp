@@ -237,7 +237,9 @@ class HostScanner {
     const bool has_port = found.port > 0 || rest_.starts_with(":$");
     const bool is_value = is_list_ && !is_credential_;
     // In a script, a function or a table gives the address: host=os.getenv("DB_HOST").
-    const bool is_code = !has_port && (rest_.starts_with('(') || rest_.starts_with('['));
+    // JGroups writes a port in brackets: db[7800].
+    const bool is_index = rest_.starts_with('[') && rest_.find_first_of("0123456789") != 1;
+    const bool is_code = !has_port && !is_value && (rest_.starts_with('(') || is_index);
     if (!is_key && !is_code &&
         (has_port || (login == 0 && suggests_address(key_)) || (is_value && is_suggested_))) {
       // Not "kafka.server=WARN".

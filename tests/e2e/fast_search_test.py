@@ -1,4 +1,4 @@
-"""A search that saves work gives the same bytes with any cache, and its gate sees regressions."""
+"""A search that saves work gives the same bytes with any cache, and its gate sees regressions. A run saves work too."""
 
 import json
 import os
@@ -73,16 +73,16 @@ class TurningPointsOfARun(Workspace):
     def test_are_given_if_they_are_cheap(self):
         self.scenario(places=ZONES, faults={"lost": {"at": "5min", "for": "30min", "down": "a"}},
                       components={"web": {"in": ZONES, "replicas": 3, "needs": "db"},
-                                  "db": {"type": "database", "in": "a", "standby": {"in": "b", "takes": "5s to 5min"}}})
+                                  "db": {"type": "database", "in": "a", "standby": {"in": "b"}}})
         judgement = self.judgement("shop.yaml")
         self.assertIn("components.db.standby.takes", [one["path"] for one in judgement["conditions"]])
-        self.assertNotIn("No turning point", judgement["reason"])
+        self.assertNotIn("Turning points", judgement["reason"])
 
     def test_are_left_out_beyond_their_limit(self):
         (self.folder / "large.yaml").write_bytes(subprocess.check_output([sys.executable, SYSTEMS, "30"]))
         judgement = self.judgement("large.yaml", "--fault", "zone-lost")
         self.assertEqual((judgement["answer"], judgement["conditions"]), ("ANSWER_UNKNOWN", []))
-        self.assertIn("No turning point is given", judgement["reason"])
+        self.assertIn("Turning points take too long", judgement["reason"])
 
 
 if __name__ == "__main__":
