@@ -8,7 +8,7 @@
 # These labels tell ./dev how to run a test, also one of add_test:
 #   system    needs root or servers; only ./dev test-system runs it
 #   long      computes for about 15 s or more, such as a sweep over many seeds or scenarios; only ./dev test-long runs it
-#   extended  a long test that CI has no time for; a release must pass it
+#   extended  too slow for CI; must pass before a release
 #   root      checks more as root; ./dev test and ./dev test-system run it. Files that can skip a test get it by themselves.
 #   apt-NAME  needs the packages of packages/apt/NAME.txt
 include(GoogleTest)
