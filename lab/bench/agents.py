@@ -2,6 +2,7 @@
 """What agents cost and how exactly they hit, in a network namespace; --write puts the table into the docs. As root."""
 
 import argparse
+import ctypes
 import json
 import os
 import re
@@ -16,7 +17,7 @@ from pathlib import Path
 from table import publish
 
 ROOT = Path(__file__).resolve().parents[2]
-NAMESPACE = "ckbench"
+CLONE_NEWNET = 0x40000000
 PORT, PROXIED, PEER = 7000, 7100, 7200  # each with the next one, where bytes are poured
 HAPROXY = """
 global
@@ -35,8 +36,11 @@ PLAIN_RULES = """table netdev plain {
 }"""
 
 
-def inside(*command):
-    return ["nsenter", f"--net=/run/netns/{NAMESPACE}", *map(str, command)]
+def enter_own_network() -> None:
+    """The namespace has no name, so it ends with its processes and cannot block a later run."""
+    if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNET) != 0:
+        sys.exit(f"cannot create a network namespace: {os.strerror(ctypes.get_errno())}; run this as root")
+    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
 
 
 class Bench:
@@ -47,7 +51,7 @@ class Bench:
         self.started = []
 
     def start(self, *command, **options):
-        process = subprocess.Popen(inside(*command), text=True, **options)
+        process = subprocess.Popen(list(map(str, command)), text=True, **options)
         self.started.append(process)
         return process
 
@@ -59,7 +63,7 @@ class Bench:
             self.started.remove(process)
 
     def measured(self, *words):
-        out = subprocess.run(inside(self.programs / "bench_wire", *words), capture_output=True, text=True, check=True)
+        out = subprocess.run([self.programs / "bench_wire", *map(str, words)], capture_output=True, text=True, check=True)
         return json.loads(out.stdout)
 
     def config(self, more=""):
@@ -181,9 +185,9 @@ def loss(bench, rows):
         times.append(bench.applied("duration: 5min\npacket_loss: {interface: lo, share: 100%, direction: out, "
                                    "peers: [127.9.0.0/16]}\n", lambda: None)[1:])
         begun = time.monotonic()
-        subprocess.run(inside("nft", PLAIN_RULES), check=True)
+        subprocess.run(["nft", PLAIN_RULES], check=True)
         plain.append((time.monotonic() - begun) * 1000)
-        subprocess.run(inside("nft", "delete table netdev plain"), check=True)
+        subprocess.run(["nft", "delete table netdev plain"], check=True)
     rows.append(("packet loss: inject, verified", f"{statistics.median(t[0] for t in times):.0f} ms",
                  f"a single nft rule: {statistics.median(plain):.0f} ms"))
     rows.append(("- revert, verified", f"{statistics.median(t[1] for t in times):.0f} ms", ""))
@@ -216,26 +220,22 @@ def main():
     parser.add_argument("--small", action="store_true", help="only show that it works")
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
+    enter_own_network()
     os.sched_setscheduler(0, os.SCHED_RR, os.sched_param(1))  # other work on this machine does not count
-    subprocess.run(["ip", "netns", "add", NAMESPACE], check=True)
     proxies, rows = [], []
-    try:
-        subprocess.run(inside("ip", "link", "set", "lo", "up"), check=True)
-        with tempfile.TemporaryDirectory() as folder:
-            bench = Bench(options.build, folder, options.runs)
-            try:
-                bench.start(bench.programs / "bench_wire", "serve", PORT)
-                time.sleep(0.3)
-                proxy(bench, proxies)
-                delay(bench, rows, (1,) if options.small else (1, 10, 100))
-                loss(bench, rows)
-                idle(bench, rows, 4 if options.small else 120)
-            finally:
-                for process in list(bench.started):
-                    process.kill()
-                    process.wait()
-    finally:
-        subprocess.run(["ip", "netns", "del", NAMESPACE], check=True)
+    with tempfile.TemporaryDirectory() as folder:
+        bench = Bench(options.build, folder, options.runs)
+        try:
+            bench.start(bench.programs / "bench_wire", "serve", PORT)
+            time.sleep(0.3)
+            proxy(bench, proxies)
+            delay(bench, rows, (1,) if options.small else (1, 10, 100))
+            loss(bench, rows)
+            idle(bench, rows, 4 if options.small else 120)
+        finally:
+            for process in list(bench.started):
+                process.kill()
+                process.wait()
     publish("proxy", proxies, options.runs, options.build, options.write, ("measured", "Chokepoint", "HAProxy", "no proxy"))
     publish("agents", rows, options.runs, options.build, options.write)
 
