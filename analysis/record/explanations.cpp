@@ -32,7 +32,8 @@ std::string name_of(const v1::Link& link) {
 
 std::string name_in_chain(const v1::Link& link) {
   std::string name = name_of(link);
-  if (link.scope() == "place" && link.off() > 0) {
+  // The count for a whole place may be only the default of `racks`.
+  if (link.scope() == "place" && link.off() > 0 && link.state() != "down") {
     name += fmt::format(" ({} rack{} off)", link.off(), link.off() == 1 ? "" : "s");
   } else if (link.scope() == "component" && link.state() != "down") {
     name += fmt::format(" ({})", link.state());

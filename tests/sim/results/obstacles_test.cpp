@@ -136,7 +136,7 @@ TEST(Obstacles, LeaveTheChainAndTheChokepointAlone) {
   const v1::RunFindings found = findings::assess(simulate(text_of(kTwoFaults[1])));
 
   ASSERT_EQ(found.explanations_size(), 1);
-  EXPECT_EQ(found.explanations(0).chain(), "first → a (10 racks off) → log (degraded) → app");
+  EXPECT_EQ(found.explanations(0).chain(), "first → a → log (degraded) → app");
   EXPECT_THAT(found.explanations(0).obstacles(),
               ElementsAre("the recovery of log is delayed by second"));
   EXPECT_THAT(found.chokepoints(), ElementsAre("a"));
