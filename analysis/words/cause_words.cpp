@@ -30,7 +30,7 @@ std::string_view flaw_template(v1::Flaw flaw) {
       {v1::FLAW_COPIES_MAY_SHARE_PLACE,
        "all copies of {} may be in one {detail}: the placement is unknown"},
       {v1::FLAW_COPIES_IN_PLACE, "all copies of {} are in {other}"},
-      {v1::FLAW_STANDBY_IN_PLACE, "writes to {} wait for the standby in {other}"},
+      {v1::FLAW_STANDBY_IN_PLACE, "the [standby|standbys] of {} [is|are] in {other}"},
       {v1::FLAW_PRIMARY_IN_PLACE, "the [primary|primaries] of {} [is|are] in {other}"},
       {v1::FLAW_UNKNOWN_PLACEMENT, "the placement of {} is unknown"},
       {v1::FLAW_SHARDS_IN_PLACE, "{} [has|have] shards in {other}"},

@@ -85,8 +85,9 @@ DayVerdict judge_objectives(const Prediction& prediction, const v1::RunRecord& r
                         {Reasons{"the prediction does not list the objectives; a new plan does"}});
   }
   if (prediction.objectives->empty()) {
-    return make_verdict(DayVerdict::RESULT_NOT_APPLICABLE,
-                        {Reasons{"no `slo` with a limit, and no `expect`, applies"}});
+    return make_verdict(
+        DayVerdict::RESULT_NOT_APPLICABLE,
+        {Reasons{"no `slo` limit or `expect` applies, so the verdict uses the defaults"}});
   }
   const std::vector<ObjectiveResult> results = objective_results(prediction, record, is_whole);
   const auto texts = [&](ObjectiveResult::Status status) {

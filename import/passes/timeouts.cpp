@@ -20,7 +20,7 @@ void report_assumed_timeouts(Facts& facts) {
     }
   }
   ask_about(facts, needs,
-            {.text = "no file states the timeout of these calls, so a long one is assumed",
+            {.text = "no timeout was found for these calls, so a long one is assumed",
              .topic = v1::TOPIC_TIMEOUTS,
              .if_wrong = v1::IF_WRONG_BETTER,
              .question = "How long do callers wait in {}? State 'timeout'."},
