@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "analysis/judge/harm.h"
+#include "analysis/judge/observed_run.h"
 #include "analysis/record/amounts.h"
 #include "analysis/record/findings.h"
 #include "analysis/record/missed_verdicts.h"
@@ -93,8 +94,15 @@ std::string expectations(const v1::RunRecord& record, const v1::RunFindings& fou
   std::string missed;
   int count = 0;
   bool are_objectives = true;
+  const v1::Judgement& judgement = record.judgement();
+  const std::vector<std::string> broken = sim::broken_limits(judgement.harm());
+  int all = record.verdicts_size() - found.untested_objectives_size();
   for (const v1::Verdict& one : record.verdicts()) {
-    if (one.met()) continue;
+    if (one.met()) {
+      // The line of the verdict names an objective that only the judge finds broken.
+      if (std::ranges::count(broken, one.name()) > 0) --all;
+      continue;
+    }
     ++count;
     are_objectives &= findings::is_objective(one, record);
     for (const std::string& line : wrap(findings::missed_verdict_text(one, record), kLineWidth - 2))
@@ -104,10 +112,8 @@ std::string expectations(const v1::RunRecord& record, const v1::RunFindings& fou
   const bool are_all_objectives = std::ranges::all_of(
       record.verdicts(),
       [&](const v1::Verdict& one) { return findings::is_objective(one, record); });
-  const int all = record.verdicts_size() - found.untested_objectives_size();
-  const v1::Judgement& judgement = record.judgement();
   const bool has_harm = judgement.answer() == v1::ANSWER_FAILS || sim::is_harmful(judgement.harm());
-  if (all == 0 || (count == 0 && are_all_objectives && !found.has_no_verdict() && has_harm))
+  if (all <= 0 || (count == 0 && are_all_objectives && !found.has_no_verdict() && has_harm))
     return "";
   if (count == 0) {
     return paint(all == 1 ? "The expectation is met."

@@ -112,6 +112,20 @@ class Run(Recovery):
     def test_a_harmless_fault_is_a_test(self):
         self.assertRegex(self.text("run shop.yaml --fault mail-down", 0), "stays up.* Both expectations are met")
 
+    def test_an_rto_that_failed_requests_miss_is_not_counted_as_met(self):
+        (self.folder / "errors.yaml").write_text("""
+scenario: errors
+places: [a, b, c]
+components: {web: {in: [a, b, c], replicas: 3, health_check: {disabled: true}}}
+capabilities: {buy: {needs: web, slo: {target: 99.9%, rto: 2min}}}
+users: {people: {rate: 10/s, uses: buy}}
+faults: {lost: {at: 5min, for: 30min, down: a}}
+expect: {short: {outage: buy, is: 0s..1min}}
+""")
+        text = self.text("run errors.yaml", 0)
+        self.assertIn("It misses the rto of buy (2 min) by the number of failed requests.", text)
+        self.assertIn("The expectation is met.", text)
+
 
 class Year(Recovery):
     def missed(self, design):
