@@ -237,6 +237,14 @@ bool RangeJudge::may_hold(const Outcome& outcome) const {
           asks_for_times(view_, outcome));
 }
 
+bool RangeJudge::has_stated_precondition(const Outcome& outcome) const {
+  const auto judged = judged_.find(&outcome);
+  return judged != judged_.end() &&
+         std::ranges::any_of(judged->second.open, [this](std::size_t one) {
+           return guesses_[one].is_stated && guesses_[one].is_usual;
+         });
+}
+
 std::map<std::string, double> RangeJudge::turning_values(const Outcome& outcome) const {
   const Judged& judged = judged_.at(&outcome);
   Setting setting = judged.holds_at.value_or(Setting());

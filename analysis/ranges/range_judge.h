@@ -40,6 +40,9 @@ class RangeJudge {
 
   // After `decide`. Whether it holds with some values of the guesses, and no other doubt applies.
   bool may_hold(const Outcome& outcome) const;
+  // After `decide`. Whether its paths have a stated range of a value that is otherwise assumed to
+  // suffice, such as a capacity.
+  bool has_stated_precondition(const Outcome& outcome) const;
 
   // What must be true for all of these to hold, the most important first and without text. Empty
   // if one of them holds with no values that were tried. Once the search has made many runs, the

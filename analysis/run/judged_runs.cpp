@@ -119,7 +119,8 @@ void try_ends(const OutcomeJudge& judge, v1::RunRecord& record, const JudgingOpt
   // It holds only because the same errors or slow answers also occur without the faults.
   const bool is_excused = judgement.answer() == v1::ANSWER_HOLDS &&
                           judgement_of(design, record, {}).answer() != v1::ANSWER_HOLDS;
-  judge_ends(job, judge, record, is_excused ? usual_of(record) : Usual(), options.tries_other_seeds,
+  judge_ends(job, judge, record, is_excused ? usual_of(record) : Usual(),
+             options.tries_other_seeds ? std::optional(options.work_of_step) : std::nullopt,
              judgement);
 }
 

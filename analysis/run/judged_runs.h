@@ -4,6 +4,7 @@
 
 #include <span>
 
+#include "analysis/trials/search_options.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "sim/work_progress.h"
@@ -19,6 +20,8 @@ struct JudgingOptions {
   bool tries_other_seeds = false;
   // Repeats a run at the ends of its guesses (analysis/ranges).
   bool tries_ends = true;
+  // With `tries_other_seeds`: the most work for the turning points of one run (run_ends.h).
+  double work_of_step = kWorkOfStep;
 };
 
 // Sets `judgement` of each record, which must contain its design. If a run without faults dies,

@@ -12,6 +12,7 @@
 
 #include "analysis/experiment/work_budget.h"
 #include "analysis/judge/judgement.h"
+#include "analysis/judge/open_points.h"
 #include "analysis/ranges/conditions.h"
 #include "analysis/ranges/range_judge.h"
 #include "analysis/run/run_outcome.h"
@@ -22,7 +23,8 @@
 namespace chokepoint::sim {
 namespace {
 
-// Turning points take tens of runs, so each must be cheap. See RunOptions::on_work.
+// Turning points take tens of runs, so for an unknown answer each must be cheap. See
+// RunOptions::on_work.
 constexpr double kMostWorkOfOneRun = 1;
 constexpr double kWorkOfConditions = 3;
 
@@ -56,7 +58,7 @@ std::vector<bool> holds_in_runs(const Job& job, const Usual& usual,
 }  // namespace
 
 void judge_ends(const Job& job, const OutcomeJudge& judge, const v1::RunRecord& record,
-                const Usual& usual, bool seeks_conditions, v1::Judgement& judgement) {
+                const Usual& usual, std::optional<double> work_of_step, v1::Judgement& judgement) {
   const v1::Scenario& design = job.scenario;
   // What happened in an incident is no guess, unless the scenario says so.
   if (judgement.faults().empty() || judgement.answer() == v1::ANSWER_UNKNOWN ||
@@ -77,15 +79,21 @@ void judge_ends(const Job& job, const OutcomeJudge& judge, const v1::RunRecord& 
   RangeJudge ranges(judge.view(), try_probes, are_runs_costly);
   ranges.decide(std::array{&outcome});
   if (!outcome.doubt) {  // a stated floor, such as that of a capacity, may still be too low
-    if (!seeks_conditions || design.ranges().empty() || !ranges.may_hold(outcome)) return;
+    if (!work_of_step || !ranges.may_hold(outcome) || !ranges.has_stated_precondition(outcome))
+      return;
+    budget = WorkBudget(*work_of_step);
     std::vector<v1::Precondition> stated =
         ranges.conditions({&outcome}).value_or(std::vector<v1::Precondition>());
+    if (budget.refusals() > 0)
+      return set_doubt(design, make_doubt(v1::UNKNOWN_CONDITIONS, v1::TOPIC_UNSPECIFIED, {}),
+                       judgement);
     std::erase_if(stated, [](const v1::Precondition& one) { return !one.is_stated(); });
     add_worded(design, stated, *judgement.mutable_conditions());
     return;
   }
-  budget = WorkBudget(are_runs_costly() ? 0 : kWorkOfConditions);
-  const bool explores = seeks_conditions && ranges.may_hold(outcome) && budget.allows_more();
+  budget =
+      WorkBudget(are_runs_costly() ? 0 : std::min(kWorkOfConditions, work_of_step.value_or(0)));
+  const bool explores = work_of_step && ranges.may_hold(outcome) && budget.allows_more();
   const auto conditions = explores ? ranges.conditions({&outcome}) : std::nullopt;
   const bool is_cut_short = budget.refusals() > 0;
   if (conditions && !is_cut_short)
@@ -93,8 +101,11 @@ void judge_ends(const Job& job, const OutcomeJudge& judge, const v1::RunRecord& 
   const bool has_conditions = !judgement.conditions().empty();
   set_doubt(design, has_conditions ? doubt_behind(judgement.conditions(0)) : *outcome.doubt,
             judgement);
-  if (is_cut_short)
-    *judgement.mutable_reason() += " Turning points take too long here (see search --exhaustive).";
+  if (is_cut_short) {
+    *judgement.mutable_reason() +=
+        " Other values may decide instead; turning points take too long here (see search "
+        "--exhaustive).";
+  }
 }
 
 }  // namespace chokepoint::sim

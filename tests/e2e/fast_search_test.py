@@ -76,13 +76,13 @@ class TurningPointsOfARun(Workspace):
                                   "db": {"type": "database", "in": "a", "standby": {"in": "b"}}})
         judgement = self.judgement("shop.yaml")
         self.assertIn("components.db.standby.takes", [one["path"] for one in judgement["conditions"]])
-        self.assertNotIn("Turning points", judgement["reason"])
+        self.assertNotIn("turning points", judgement["reason"])
 
     def test_are_left_out_beyond_their_limit(self):
         (self.folder / "large.yaml").write_bytes(subprocess.check_output([sys.executable, SYSTEMS, "30"]))
         judgement = self.judgement("large.yaml", "--fault", "zone-lost")
         self.assertEqual((judgement["answer"], judgement["conditions"]), ("ANSWER_UNKNOWN", []))
-        self.assertIn("Turning points take too long", judgement["reason"])
+        self.assertIn("Other values may decide instead; turning points take too long", judgement["reason"])
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-// The steps after the answer of a search end at their limit of work, and the review says so.
+// The steps after the answer of a search or a run end at their limit of work, and say so.
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 
@@ -11,6 +11,7 @@
 #include "analysis/experiment/run_memory.h"
 #include "analysis/fix/move_trials.h"
 #include "analysis/review/event_table.h"
+#include "analysis/run/judged_runs.h"
 #include "analysis/search/search.h"
 #include "tests/sim/simulate.h"
 
@@ -84,6 +85,35 @@ TEST(WorkLimits, LetNoRowHoldWithoutItsConditions) {
   }
   EXPECT_GT(dropped, 0);
   EXPECT_THAT(cut.overview().not_judged(), HasSubstr("some turning points, because"));
+}
+
+// Two of the four replicas must serve 12 requests a second.
+TEST(WorkLimits, LetNoRunHoldWithoutItsStatedConditions) {
+  constexpr const char* kLowFloor = R"(
+scenario: shop
+places: [a, b]
+components: {web: {in: [a, b], replicas: 4, capacity: at least 4/s}}
+capabilities: {buy: {needs: web, slo: {target: 99.9%, rto: 5min}}}
+users: {people: {rate: 12/s, uses: buy}}
+faults: {lost: {at: 5min, for: 30min, down: a}}
+)";
+  v1::RunRecord played = simulate_all(kLowFloor, 1).at(0);
+  *played.mutable_design() = load(kLowFloor);
+  const auto judged = [&](double work) {
+    v1::RunRecord record = played;
+    add_judgements({&record, 1}, {.tries_other_seeds = true, .work_of_step = work});
+    return record.judgement();
+  };
+
+  const v1::Judgement whole = judged(kWorkOfStep);
+  EXPECT_EQ(whole.answer(), v1::ANSWER_HOLDS);
+  ASSERT_EQ(whole.conditions_size(), 1);
+  EXPECT_EQ(whole.conditions(0).at_least(), 6);
+
+  const v1::Judgement cut = judged(0);
+  EXPECT_EQ(cut.answer(), v1::ANSWER_UNKNOWN);
+  EXPECT_EQ(cut.doubt().unknown(), v1::UNKNOWN_CONDITIONS);
+  EXPECT_THAT(cut.conditions(), IsEmpty());
 }
 
 // Each multisig needs three of its six keys, and shares one key with the next.
