@@ -99,7 +99,7 @@ std::string expectations(const v1::RunRecord& record, const v1::RunFindings& fou
   int all = record.verdicts_size() - found.untested_objectives_size();
   for (const v1::Verdict& one : record.verdicts()) {
     if (one.met()) {
-      // The line of the verdict names an objective that only the judge finds broken.
+      // Do not count an objective as met if the verdict reports it as missed.
       if (std::ranges::count(broken, one.name()) > 0) --all;
       continue;
     }

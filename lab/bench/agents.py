@@ -37,7 +37,7 @@ PLAIN_RULES = """table netdev plain {
 
 
 def enter_own_network() -> None:
-    """The namespace has no name, so it ends with its processes and cannot block a later run."""
+    """Moves this process into an anonymous network namespace. The kernel removes it when its last process exits."""
     if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNET) != 0:
         sys.exit(f"cannot create a network namespace: {os.strerror(ctypes.get_errno())}; run this as root")
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
