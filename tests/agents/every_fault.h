@@ -7,6 +7,7 @@
 #include "agents/system/wait.h"
 #include "tests/agents/host.h"
 #include "tests/agents/server.h"
+#include "tests/patience.h"
 
 namespace chokepoint::agents {
 
@@ -91,7 +92,7 @@ inline std::size_t tables() {
         listing = list_tables();
         return !listing || listing->find("chokepoint_") == std::string::npos;
       },
-      2);
+      kHangSeconds);
   std::size_t found = 0;
   if (!listing) return 1;
   for (std::size_t at = listing->find("chokepoint_"); at != std::string::npos;

@@ -32,6 +32,7 @@
 #include "scenarios/loader/load_message.h"
 #include "tests/agents/agent.h"
 #include "tests/agents/user_namespace.h"
+#include "tests/patience.h"
 
 namespace chokepoint::agents {
 
@@ -40,9 +41,14 @@ namespace fs = std::filesystem;
 // What is started for a host finds this in its environment.
 constexpr const char* kHost = "CHOKEPOINT_TEST_HOST";
 
+// In seconds. The long lease outlasts every wait, so it is never what ends a fault.
+constexpr int kShortTestLease = 2;
+constexpr int kLongTestLease = 4 * kHangSeconds;
+
 class Host {
  public:
-  Host() {
+  Host() : Host(kShortTestLease) {}
+  explicit Host(int lease) : lease_(lease) {
     std::string name = (fs::temp_directory_path() / "chokepoint-agent-XXXXXX").string();
     if (::mkdtemp(name.data()) == nullptr) throw std::runtime_error("no folder");
     folder_ = name;
@@ -78,6 +84,7 @@ class Host {
     if (!path.empty()) group_ = path;
   }
   std::string group() const { return group_; }
+  void use_lease(int seconds) { lease_ = seconds; }
 
   // All processes of ours that work for this host, and their commands.
   std::map<pid_t, std::string> programs() const {
@@ -168,9 +175,9 @@ folders: {{data: {{path: {0}/data, keep: 1MB}}}}
 cgroups: {{orders: {{path: {1}}}, nothing: {{path: {0}/no-group}}}}
 load: {{cores: 2, memory: 100MB}}
 longest: 10min
-lease: 2s
+lease: {2}s
 )",
-                       folder_.string(), group_);
+                       folder_.string(), group_, lease_);
   }
   v1::AgentConfig config() const {
     v1::AgentConfig config;
@@ -244,6 +251,7 @@ lease: 2s
     return false;
   }
 
+  int lease_;
   fs::path folder_;
   std::string group_ = "/sys/fs/cgroup/nothing-of-ours";
   pid_t sleeper_ = -1;

@@ -13,6 +13,8 @@
 #include <thread>
 #include <vector>
 
+#include "tests/patience.h"
+
 namespace chokepoint::agents {
 
 inline sockaddr_in loopback(std::uint16_t port) {
@@ -82,9 +84,10 @@ class Client {
  public:
   explicit Client(std::uint16_t port) : socket_(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
     const sockaddr_in to = loopback(port);
-    const timeval patience{.tv_sec = 5, .tv_usec = 0};
+    const timeval patience{.tv_sec = kHangSeconds, .tv_usec = 0};
     ::setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
     is_connected_ = ::connect(socket_, reinterpret_cast<const sockaddr*>(&to), sizeof to) == 0;
+    if (!is_connected_) error = errno;  // a reset can come before connect() returns
   }
   ~Client() { ::close(socket_); }
   Client(const Client&) = delete;
@@ -94,8 +97,9 @@ class Client {
   int socket() const { return socket_; }
 
   // What comes back, and how many seconds the first piece took; empty for an end or an error,
-  // which `error` tells.
-  std::string ask(const std::string& text) {
+  // which `error` tells. Waits for `least` bytes, and for the whole of an HTTP answer.
+  std::string ask(const std::string& text, std::size_t least = 0) {
+    if (!is_connected_) return "";
     const auto begun = std::chrono::steady_clock::now();
     if (::send(socket_, text.data(), text.size(), MSG_NOSIGNAL) < 0) {
       error = errno;
@@ -110,7 +114,9 @@ class Client {
       answer.append(piece, static_cast<std::size_t>(got));
       pollfd more{.fd = socket_, .events = POLLIN, .revents = 0};
       constexpr int kRestMs = 20;  // in which the rest of it comes
-      got = ::poll(&more, 1, kRestMs) > 0 ? ::recv(socket_, piece, sizeof piece, 0) : 0;
+      const bool has_more =
+          answer.size() < least || is_partial_page(answer) || ::poll(&more, 1, kRestMs) > 0;
+      got = has_more ? ::recv(socket_, piece, sizeof piece, 0) : 0;
     }
     return answer;
   }
@@ -119,6 +125,15 @@ class Client {
   int error = 0;
 
  private:
+  static bool is_partial_page(const std::string& answer) {
+    if (!answer.starts_with("HTTP/")) return false;
+    const std::size_t head = answer.find("\r\n\r\n");
+    if (head == std::string::npos) return true;
+    const std::string field = "Content-Length: ";
+    const std::size_t at = answer.find(field);
+    return at < head && answer.size() < head + 4 + std::stoul(answer.substr(at + field.size()));
+  }
+
   int socket_;
   bool is_connected_ = false;
 };

@@ -6,6 +6,7 @@
 #include "agents/system/output.h"
 #include "agents/system/wait.h"
 #include "tests/agents/host.h"
+#include "tests/patience.h"
 
 namespace chokepoint::agents {
 
@@ -35,11 +36,13 @@ class Systemd {
       ::execl("/lib/systemd/systemd", "systemd", "--user", nullptr);
       ::_exit(127);
     }
-    is_running_ = wait_until(
-        [] {
-          return systemctl({"start", "practice.service"}).has_value();
-        },
-        5);
+    const auto has_started_or_ended = [this] {
+      is_running_ = systemctl({"start", "practice.service"}).has_value();
+      siginfo_t ended{};
+      ::waitid(P_PID, static_cast<id_t>(manager_), &ended, WEXITED | WNOHANG | WNOWAIT);
+      return is_running_ || ended.si_pid != 0;
+    };
+    wait_until(has_started_or_ended, kHangSeconds);
   }
   ~Systemd() {
     if (manager_ < 0) return;

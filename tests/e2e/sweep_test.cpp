@@ -9,6 +9,7 @@
 #include "chokepoint/v1/sweep.pb.h"
 #include "tests/cli/temporary_folder.h"
 #include "tests/e2e/process.h"
+#include "tests/patience.h"
 
 namespace chokepoint::e2e {
 namespace {
@@ -102,7 +103,7 @@ TEST_F(SweepCommand, GoesOnWhereItWasInterrupted) {
   const auto is_begun = [&] {
     return std::filesystem::exists(folder_ / "out" / "shard-000000.pb");
   };
-  for (int i = 0; i < 2000 && !is_begun(); ++i) {
+  for (int i = 0; i < 200 * kHangSeconds && !is_begun(); ++i) {
     std::this_thread::sleep_for(std::chrono::milliseconds(5));
   }
   ASSERT_TRUE(is_begun());

@@ -38,10 +38,10 @@ TEST_F(TrafficCounting, CountsRoundTripsOnPooledAndNewConnections) {
   Client pooled(7700);
   ASSERT_EQ(count(*agent, {"direct", "provider"}).code(), v1::OUTCOME_CODE_DONE);
 
-  for (int i = 0; i < 7; ++i) ASSERT_NE(pooled.ask("ready?"), "");
+  for (int i = 0; i < 7; ++i) ASSERT_NE(pooled.ask("ready?", 300'000), "");
   Client fresh(7700);
   ::send(fresh.socket(), "a request in ", 13, 0);
-  ASSERT_NE(fresh.ask("two parts?"), "");
+  ASSERT_NE(fresh.ask("two parts?", 300'000), "");
 
   const v1::OrderOutcome outcome = count(*agent, {}, true);
   ASSERT_EQ(outcome.counts_size(), 2);

@@ -2,7 +2,9 @@
 #include <sys/statvfs.h>
 
 #include "agents/system/companion.h"
+#include "agents/system/wait.h"
 #include "tests/agents/host.h"
+#include "tests/patience.h"
 
 namespace chokepoint::agents {
 namespace {
@@ -57,7 +59,7 @@ TEST(Load, IsGoneWithTheProcessThatMadeIt) {
     ::kill(::getpid(), SIGKILL);
   }
   ::waitpid(child, nullptr, 0);
-  for (int i = 0; i < 500 && !host.workers().empty(); ++i) ::usleep(2000);
+  wait_until([&] { return host.workers().empty(); }, kHangSeconds);
 
   EXPECT_TRUE(host.workers().empty());
   EXPECT_EQ(host.agent().standing()->size(), 1U);

@@ -54,7 +54,7 @@ class Nft : public testing::Test {
     return faults;
   }
 
-  Host host_;
+  Host host_{kLongTestLease};
 };
 
 TEST_F(Nft, IsMissedBeforeAnythingChanges) {

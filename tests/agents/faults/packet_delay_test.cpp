@@ -48,7 +48,7 @@ class PacketDelay : public testing::Test {
   }
   static constexpr std::string_view kDelay =
       "{duration: 1min, packet_delay: {interface: loop, delay: 60ms}}";
-  Host host_;
+  Host host_{kLongTestLease};
 };
 
 TEST_F(PacketDelay, HoldsPacketsToTheNetworksAndNoOthers) {
@@ -139,6 +139,7 @@ TEST_F(PacketDelay, HoldsPacketsOfIpv6Too) {
 }
 
 TEST_F(PacketDelay, EndsByItselfWhenNobodyRenewsIt) {
+  host_.use_lease(kShortTestLease);
   Agent agent = host_.agent();
   const v1::PrimitiveFault fault = fault_of(kDelay);
   Result<Injected> injected = agent.inject(fault);
@@ -151,6 +152,7 @@ TEST_F(PacketDelay, EndsByItselfWhenNobodyRenewsIt) {
 }
 
 TEST_F(PacketDelay, LetsPacketsThroughOnceTheAgentIsDead) {
+  host_.use_lease(kShortTestLease);
   std::array<int, 2> ends{};
   ASSERT_EQ(::pipe(ends.data()), 0);
   const pid_t child = ::fork();

@@ -34,7 +34,7 @@ class PacketLoss : public testing::Test {
   void SetUp() override {
     if (!enter_own_network()) GTEST_SKIP() << "no network namespace can be made here";
   }
-  Host host_;
+  Host host_{kLongTestLease};
 };
 
 TEST_F(PacketLoss, DropsEverythingToTheNetworksAndNothingElse) {
@@ -84,6 +84,7 @@ TEST_F(PacketLoss, DropsTheShareAskedFor) {
 }
 
 TEST_F(PacketLoss, EndsByItselfWhenNobodyRenewsIt) {
+  host_.use_lease(kShortTestLease);
   Agent agent = host_.agent();
   const v1::PrimitiveFault fault = fault_of(kLoss);
   Result<Injected> injected = agent.inject(fault);
@@ -98,6 +99,7 @@ TEST_F(PacketLoss, EndsByItselfWhenNobodyRenewsIt) {
 }
 
 TEST_F(PacketLoss, LastsAsLongAsItIsRenewed) {
+  host_.use_lease(kShortTestLease);
   Agent agent = host_.agent();
   const v1::PrimitiveFault fault = fault_of(kLoss);
   Result<Injected> injected = agent.inject(fault);

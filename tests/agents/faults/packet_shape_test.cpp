@@ -26,7 +26,7 @@ class PacketShape : public testing::Test {
     return -why;
   }
 
-  Host host_;
+  Host host_{kLongTestLease};
 };
 
 TEST_F(PacketShape, RefusesNewConnectionsAndResetsOpenOnes) {

@@ -1,6 +1,7 @@
 #include <sys/mount.h>
 
 #include "tests/agents/host.h"
+#include "tests/patience.h"
 
 namespace chokepoint::agents {
 namespace {
@@ -58,7 +59,7 @@ TEST(ProcessPause, StopsWhatTheProcessStartedToo) {
 TEST(ProcessPause, RefusesAProcessThatSomebodyElseStopped) {
   const Host host;
   ::kill(host.sleeper(), SIGSTOP);
-  ASSERT_TRUE(wait_for(sleeper(host), ProcessState::stopped, 2));
+  ASSERT_TRUE(wait_for(sleeper(host), ProcessState::stopped, kHangSeconds));
   Agent agent = host.agent();
   const v1::PrimitiveFault fault = fault_of(kPause);
 

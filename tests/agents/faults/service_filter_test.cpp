@@ -31,7 +31,7 @@ class ServiceFilter : public testing::Test {
     return ::poll(&answer, 1, milliseconds) > 0;
   }
 
-  Host host_;
+  Host host_{kLongTestLease};
   v1::PrimitiveFault fault_;
   std::unique_ptr<Agent> agent_;
 };
@@ -196,6 +196,7 @@ TEST_F(ServiceFilter, AffectsOnlyTheCallersThatItNames) {
 }
 
 TEST_F(ServiceFilter, EndsByItselfWhenNobodyRenewsIt) {
+  host_.use_lease(kShortTestLease);
   const Server server(7700, repeat);
   agent_ = std::make_unique<Agent>(host_.agent());
   const Result<Injected> injected = inject("service_block: {service: direct, action: reject}");

@@ -11,6 +11,7 @@
 #include "tests/agents/host.h"
 #include "tests/agents/server.h"
 #include "tests/paths.h"
+#include "tests/patience.h"
 
 namespace chokepoint::agents {
 namespace {
@@ -59,7 +60,7 @@ class ServiceFault : public testing::Test {
     return *std::move(injected);
   }
 
-  Host host_;
+  Host host_{kLongTestLease};
   pid_t proxy_ = -1;
   v1::PrimitiveFault fault_;
   std::optional<Agent> agent_;
@@ -170,6 +171,7 @@ TEST_F(ServiceFault, ResetsOpenConnectionsAndNewOnes) {
 }
 
 TEST_F(ServiceFault, EndsInTheProxyWhenNobodyRenewsIt) {
+  host_.use_lease(kShortTestLease);
   const Server server(7710, [](const std::string&) { return page("hello"); });
   start_proxy();
   Injected injected = inject("http_abort: {service: proxied}");
@@ -256,7 +258,9 @@ TEST_F(ServiceFault, LetsRedirectedConnectionsComeToTheirEndWhenItIsTakenBack) {
   Client client(7700);
   std::string answer;
   std::thread asking([&] { answer = client.ask("x"); });
-  ::usleep(100'000);
+  EXPECT_TRUE(
+      wait_until([&] { return count_touched(injected.undo).value_or(v1::Touched()).count() > 0; },
+                 kHangSeconds));
 
   ASSERT_TRUE(agent_->revert(injected));
 
@@ -265,6 +269,7 @@ TEST_F(ServiceFault, LetsRedirectedConnectionsComeToTheirEndWhenItIsTakenBack) {
 }
 
 TEST_F(ServiceFault, OfARedirectedServiceHealsByItselfWhenNobodyRenewsIt) {
+  host_.use_lease(kShortTestLease);
   const Server server(7702, [](const std::string&) { return page("hello"); });
   Injected injected = inject("http_abort: {service: pages}");
   {
@@ -306,7 +311,7 @@ TEST_F(ServiceFault, AnswersForAResolver) {
   Injected injected = inject("dns_answer: {service: names, names: [example], answer: wrong}");
   const int socket = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   const sockaddr_in to = loopback(7703);
-  const timeval patience{.tv_sec = 2, .tv_usec = 0};
+  const timeval patience{.tv_sec = kHangSeconds, .tv_usec = 0};
   ::setsockopt(socket, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
   ASSERT_EQ(::connect(socket, reinterpret_cast<const sockaddr*>(&to), sizeof to), 0);
   const proxy::Octets query = proxy::query_for(5, "api.example");
@@ -322,12 +327,12 @@ TEST_F(ServiceFault, AnswersForAResolver) {
   EXPECT_TRUE(agent_->revert(injected));
 }
 
-// Whether a query from this network namespace is answered.
-bool is_answered(const char* address, std::uint16_t port) {
+// Whether a query from this network namespace is answered. An expected answer may take long.
+bool is_answered(const char* address, std::uint16_t port, bool is_expected = false) {
   const int socket = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   sockaddr_in to = loopback(port);
   ::inet_pton(AF_INET, address, &to.sin_addr);
-  const timeval patience{.tv_sec = 0, .tv_usec = 300'000};
+  const timeval patience{.tv_sec = is_expected ? kHangSeconds : 0, .tv_usec = 300'000};
   ::setsockopt(socket, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
   const proxy::Octets query = proxy::query_for(5, "api.example");
   ::sendto(socket, query.data(), query.size(), 0, reinterpret_cast<sockaddr*>(&to), sizeof to);
@@ -363,12 +368,12 @@ class Neighbour {
   Neighbour& operator=(const Neighbour&) = delete;
 
   bool is_connected() const { return is_connected_; }
-  bool reaches(std::uint16_t port) const {
+  bool reaches(std::uint16_t port, bool is_expected = false) const {
     const pid_t child = ::fork();
     if (child == 0) {
       const int there = ::open(fmt::format("/proc/{}/ns/net", process_).c_str(), O_RDONLY);
       if (::setns(there, CLONE_NEWNET) != 0) ::_exit(2);
-      ::_exit(is_answered("10.99.0.1", port) ? 1 : 0);
+      ::_exit(is_answered("10.99.0.1", port, is_expected) ? 1 : 0);
     }
     int status = 0;
     ::waitpid(child, &status, 0);
@@ -397,8 +402,8 @@ TEST_F(ServiceFault, OpensTheResolverToNobodyWhoDidNotReachItBefore) {
     const auto proxy = order(injected.undo.end_rule().control(), "status");
     ASSERT_TRUE(proxy);
 
-    EXPECT_TRUE(is_answered("127.0.0.1", 7703));
-    EXPECT_EQ(neighbour.reaches(7703), is_open);
+    EXPECT_TRUE(is_answered("127.0.0.1", 7703, true));
+    EXPECT_EQ(neighbour.reaches(7703, is_open), is_open);
     EXPECT_FALSE(neighbour.reaches(proxy->listen));
     EXPECT_FALSE(is_answered("127.0.0.1", proxy->listen));
     EXPECT_TRUE(agent_->revert(injected));

@@ -9,6 +9,9 @@ namespace chokepoint::agents {
 
 constexpr std::uint16_t kPortOfAnotherUser = 17'443;
 
+// In seconds, for tests that await a heartbeat. An agent sends three in each lease.
+constexpr int kLeaseForHeartbeats = 15;
+
 class Attend : public MountingTest {
  protected:
   ~Attend() override {
@@ -59,14 +62,10 @@ class Attend : public MountingTest {
   }
   std::string file_text() const { return text_of("features.map"); }
   bool is_whole_within(double seconds) const {
-    for (int i = 0; i < seconds * 100; ++i) {
-      if (file_text() == before_) return true;
-      ::usleep(10'000);
-    }
-    return false;
+    return wait_until([this] { return file_text() == before_; }, seconds);
   }
 
-  Host host_;
+  Host host_{kLongTestLease};
   std::optional<Controller> controller_;
   pid_t agent_ = -1;
   std::string before_;

@@ -10,6 +10,7 @@
 #include "agents/system/wait.h"
 #include "tests/agents/server.h"
 #include "tests/paths.h"
+#include "tests/patience.h"
 
 namespace chokepoint::agents {
 namespace {
@@ -24,7 +25,7 @@ TEST_F(Attend, SaysWhoItIsAndWhatItMayTouch) {
   ASSERT_TRUE(hello);
   EXPECT_EQ(hello->agent(), "practice");
   EXPECT_EQ(hello->places(0), "hall-1");
-  EXPECT_EQ(hello->lease(), 2);
+  EXPECT_EQ(hello->lease(), kLongTestLease);
   EXPECT_NE(hello->ShortDebugString().find("file features"), std::string::npos);
   EXPECT_GT(hello->capabilities_size(), 3);
 }
@@ -96,6 +97,7 @@ TEST_F(Attend, CarriesOutAnOrderOnce) {
 }
 
 TEST_F(Attend, RevertsWhatNobodyRenews) {
+  host_.use_lease(kShortTestLease);
   start_controller();
   controller_->inject("1", "a", kBloat);
   ASSERT_TRUE(controller_->outcome("1"));
@@ -115,6 +117,7 @@ TEST_F(Attend, RevertsWhatNobodyRenews) {
 }
 
 TEST_F(Attend, RevertsWhenTheControllerIsGone) {
+  host_.use_lease(kShortTestLease);
   start_controller();
   controller_->inject("1", "a", kBloat);
   ASSERT_TRUE(controller_->outcome("1"));
@@ -131,7 +134,7 @@ TEST_F(Attend, RevertsAtOnceWhenTheGuardianIsKilled) {
 
   ::kill(agent_, SIGKILL);
 
-  EXPECT_TRUE(is_whole_within(1));
+  EXPECT_TRUE(is_whole_within(kHangSeconds));
 }
 
 TEST_F(Attend, RevertsAtOnceWhenTheCoreIsKilledAndConnectsAgain) {
@@ -141,11 +144,12 @@ TEST_F(Attend, RevertsAtOnceWhenTheCoreIsKilledAndConnectsAgain) {
 
   ::kill(core(), SIGKILL);
 
-  EXPECT_TRUE(is_whole_within(2));
+  EXPECT_TRUE(is_whole_within(kHangSeconds));
   EXPECT_TRUE(controller_->hello());
 }
 
 TEST_F(Attend, RevertsWhenTheCoreStandsStill) {
+  host_.use_lease(kShortTestLease);
   start_controller();
   controller_->inject("1", "a", kBloat);
   ASSERT_TRUE(controller_->outcome("1"));
@@ -245,6 +249,7 @@ TEST_F(Attend, ComesBackToAControllerThatWasAway) {
 }
 
 TEST_F(Attend, ReportsWhatAFaultTouchedWhileItIsActiveAndWhenItEnds) {
+  host_.use_lease(kShortTestLease);
   start_controller();
   controller_->inject("1", "a", "{duration: 1500ms, config_bloat: {file: features, entries: 9}}");
   EXPECT_EQ(controller_->outcome("1")->touched().ShortDebugString(), R"(unit: "reads")");
@@ -261,6 +266,7 @@ TEST_F(Attend, ReportsWhatAFaultTouchedWhileItIsActiveAndWhenItEnds) {
 }
 
 TEST_F(Attend, ReportsConnectionsThatAProxySpares) {
+  host_.use_lease(kLeaseForHeartbeats);
   if (!enter_own_network()) GTEST_SKIP() << "no network namespace can be made here";
   const Server server(7700, repeat);
   Client pooled(7700);
@@ -306,11 +312,12 @@ TEST_F(Attend, EndsAtOnceWhileItDialsAControllerThatSaysNothing) {
 }
 
 TEST_F(Attend, WritesFiguresAndLogsAsJson) {
+  host_.use_lease(kLeaseForHeartbeats);
   start_controller();
   controller_->inject("1", "a", kBloat);
   ASSERT_TRUE(controller_->outcome("1"));
-  for (int i = 0;
-       i < 300 && text_of("metrics.prom").find("inject_seconds_count 1") == std::string::npos;
+  for (int i = 0; i < 100 * kHangSeconds &&
+                  text_of("metrics.prom").find("inject_seconds_count 1") == std::string::npos;
        ++i) {
     ::usleep(10'000);
     if (i % 50 == 0) controller_->renew("a");

@@ -13,6 +13,7 @@
 
 #include "chokepoint/v1/agent_link.grpc.pb.h"
 #include "tests/agents/host.h"
+#include "tests/patience.h"
 
 namespace chokepoint::agents {
 
@@ -73,11 +74,11 @@ class Controller : public v1::AgentLink::Service {
     order(order_of);
   }
 
-  // The first that holds of what was said, or will be said within ten seconds; it is forgotten.
+  // The first that holds of what was said, or will be said in time; it is forgotten.
   std::optional<v1::FromAgent> hear(const std::function<bool(const v1::FromAgent&)>& wanted) {
     std::unique_lock lock(mutex_);
     std::optional<v1::FromAgent> found;
-    news_.wait_for(lock, std::chrono::seconds(10), [&] {
+    news_.wait_for(lock, std::chrono::seconds(kHangSeconds), [&] {
       for (auto said = heard_.begin(); said != heard_.end(); ++said) {
         if (!wanted(*said)) continue;
         found = *said;

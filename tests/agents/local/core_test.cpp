@@ -8,6 +8,7 @@
 #include "agents/system/wait.h"
 #include "tests/agents/running_core.h"
 #include "tests/agents/server.h"
+#include "tests/patience.h"
 
 namespace chokepoint::agents {
 namespace {
@@ -26,7 +27,7 @@ std::vector<v1::StandingFault> look_at(Connection& agent) {
 }
 
 TEST(Core, InjectsVerifiesAndReverts) {
-  const Host host;
+  const Host host(kLongTestLease);
   const RunningCore core(host);
   auto agent = core.connect();
   ASSERT_TRUE(agent);
@@ -45,7 +46,7 @@ TEST(Core, InjectsVerifiesAndReverts) {
 }
 
 TEST(Core, RefusesASecondFaultOnTheSameTarget) {
-  const Host host;
+  const Host host(kLongTestLease);
   const RunningCore core(host);
   auto agent = core.connect();
   ASSERT_EQ(agent->ask(inject_command("a", kPause))->code(), v1::OUTCOME_CODE_DONE);
@@ -58,18 +59,19 @@ TEST(Core, RefusesASecondFaultOnTheSameTarget) {
 }
 
 TEST(Core, RevertsWhenTheCommandThatInjectedDies) {
-  const Host host;
+  const Host host(kLongTestLease);
   const RunningCore core(host);
   {
     auto agent = core.connect();
     ASSERT_EQ(agent->ask(inject_command("a", kPause))->code(), v1::OUTCOME_CODE_DONE);
   }
 
-  EXPECT_TRUE(wait_until([&] { return sleeper_state(host) == ProcessState::running; }, 1));
+  EXPECT_TRUE(
+      wait_until([&] { return sleeper_state(host) == ProcessState::running; }, kHangSeconds));
 }
 
 TEST(Core, RevertsAFaultWhoseJournalSomebodyDeleted) {
-  const Host host;
+  const Host host(kLongTestLease);
   const RunningCore core(host);
   auto agent = core.connect();
   ASSERT_TRUE(agent);
@@ -98,7 +100,7 @@ TEST(Core, RevertsWhatNobodyRenews) {
 }
 
 TEST(Core, NoticesThatASupervisorRevivedTheProcess) {
-  Host host;
+  Host host(kLongTestLease);
   const RunningCore core(host);
   auto agent = core.connect();
   ASSERT_EQ(agent->ask(inject_command("a", kStop))->code(), v1::OUTCOME_CODE_DONE);
@@ -106,7 +108,7 @@ TEST(Core, NoticesThatASupervisorRevivedTheProcess) {
   host.start_sleeper();
 
   std::optional<v1::OrderOutcome> ended;
-  ASSERT_TRUE(wait_until([&] { return (ended = agent->next()).has_value(); }, 1));
+  ASSERT_TRUE(wait_until([&] { return (ended = agent->next()).has_value(); }, kHangSeconds));
   EXPECT_EQ(ended->code(), v1::OUTCOME_CODE_ENDED);
   EXPECT_NE(ended->message().find("came back after"), std::string::npos) << ended->message();
   EXPECT_EQ(sleeper_state(host), ProcessState::running);
@@ -157,7 +159,7 @@ TEST(Core, ServesOthersAndKeepsTheLeaseWhileItVerifiesASlowFault) {
 }
 
 TEST(Core, GoesOnWithAFaultThatItCannotRevert) {
-  const Host host;
+  const Host host(kLongTestLease);
   (void)host.agent();
   host.write("state/fault-damaged", "what is this");
   const RunningCore core(host);
@@ -176,7 +178,7 @@ TEST(Core, GoesOnWithAFaultThatItCannotRevert) {
 TEST(Core, RevertsAFaultOnPacketsInTheNetworkWhereItWasMade) {
   if (!enter_own_network()) GTEST_SKIP() << "no network namespace can be made here";
   const Descriptor first(::open("/proc/self/ns/net", O_RDONLY | O_CLOEXEC));
-  const Host host;
+  const Host host(kLongTestLease);
   {
     const RunningCore core(host);
     auto agent = core.connect();
@@ -196,7 +198,7 @@ TEST(Core, RevertsAFaultOnPacketsInTheNetworkWhereItWasMade) {
 }
 
 TEST(Core, AnswersManyCommandsAndStartsFewWorkersAtOnce) {
-  const Host host;
+  const Host host(kLongTestLease);
   const RunningCore core(host);
   auto agent = core.connect();
   constexpr int kMany = 100;
@@ -213,12 +215,12 @@ TEST(Core, AnswersManyCommandsAndStartsFewWorkersAtOnce) {
         while (agent->next()) ++answers;
         return answers == kMany;
       },
-      10));
+      kHangSeconds));
   EXPECT_LE(most, 1U + 32U);
 }
 
 TEST(Core, NeverInjectsWhatWasRevertedBeforeItsTurn) {
-  const Host host;
+  const Host host(kLongTestLease);
   (void)host.agent();
   {
     const RunningCore core(host);
@@ -233,12 +235,12 @@ TEST(Core, NeverInjectsWhatWasRevertedBeforeItsTurn) {
   const auto reverted = agent->ask(revert_command("a"));
 
   EXPECT_EQ(reverted->code(), v1::OUTCOME_CODE_DONE) << reverted->message();
-  ASSERT_TRUE(wait_until([&] { return look_at(*agent).empty(); }, 5));
+  ASSERT_TRUE(wait_until([&] { return look_at(*agent).empty(); }, kHangSeconds));
   EXPECT_EQ(sleeper_state(host), ProcessState::running);
 }
 
 TEST(Core, RefusesAFaultWithUnknownFields) {
-  const Host host;
+  const Host host(kLongTestLease);
   const RunningCore core(host);
   auto agent = core.connect();
   v1::ToAgent command = inject_command("a", kPause);
@@ -252,7 +254,7 @@ TEST(Core, RefusesAFaultWithUnknownFields) {
 }
 
 TEST(Core, RefusesAFaultWhoseIdIsAPath) {
-  const Host host;
+  const Host host(kLongTestLease);
   const RunningCore core(host);
   auto agent = core.connect();
 
@@ -265,7 +267,7 @@ TEST(Core, RefusesAFaultWhoseIdIsAPath) {
 // Also one who can reach the socket.
 TEST(Core, ObeysNoOtherUser) {
   if (::geteuid() != 0) GTEST_SKIP() << "only root can become another user";
-  const Host host;
+  const Host host(kLongTestLease);
   const RunningCore core(host);
   ASSERT_TRUE(core.connect());
   for (const char* const name : {"", "state"}) ::chmod((host.folder() / name).c_str(), 0755);
@@ -311,18 +313,20 @@ TEST(Worker, IsKnownAlsoWhenItTakesTheLastDescriptors) {
 }
 
 TEST(Core, LeavesNobodyWhoCouldStillInjectAfterARevert) {
-  const Host host;
+  const Host host(kLongTestLease);
   const RunningCore core(host, stand_still);
   auto agent = core.connect();
   agent->send(inject_command("a", kStop));
-  ASSERT_TRUE(wait_until([&] { return fs::exists(host.folder() / "state/fault-a"); }, 5));
+  ASSERT_TRUE(
+      wait_until([&] { return fs::exists(host.folder() / "state/fault-a"); }, kHangSeconds));
 
   const auto reverted = agent->ask(revert_command("a"));
 
   EXPECT_EQ(reverted->code(), v1::OUTCOME_CODE_DONE) << reverted->message();
   EXPECT_FALSE(fs::exists(host.folder() / "state/fault-a"));
   // The reverting worker may still be ending; the injecting one would stand still for ever.
-  EXPECT_TRUE(wait_until([&] { return family_of(*identify_process(core.pid())).size() == 1; }, 5))
+  EXPECT_TRUE(wait_until([&] { return family_of(*identify_process(core.pid())).size() == 1; },
+                         kHangSeconds))
       << "a worker lives";
   EXPECT_EQ(sleeper_state(host), ProcessState::running);
 }

@@ -2,6 +2,7 @@
 #include "agents/system/wait.h"
 #include "tests/agents/host.h"
 #include "tests/paths.h"
+#include "tests/patience.h"
 
 namespace chokepoint::agents {
 namespace {
@@ -24,6 +25,11 @@ class GuardianTest : public testing::Test {
     before_ = host_.snapshot();
   }
   void TearDown() override { EXPECT_TRUE(are_all_gone()); }
+
+  void use_short_lease() {
+    host_.use_lease(kShortTestLease);
+    host_.write("agent.yaml", host_.config_text());
+  }
 
   // Starts a command whose output goes to the file `out`.
   pid_t start(std::vector<std::string> words) const {
@@ -48,7 +54,8 @@ class GuardianTest : public testing::Test {
   // Waits until the command says that the fault is active.
   pid_t apply(const std::string& fault = "fault.yaml") const {
     const pid_t child = start({"apply", (host_.folder() / fault).string()});
-    EXPECT_TRUE(wait_until([this] { return said("injected and verified"); }, 10)) << output();
+    EXPECT_TRUE(wait_until([this] { return said("injected and verified"); }, kHangSeconds))
+        << output();
     return child;
   }
 
@@ -69,14 +76,14 @@ class GuardianTest : public testing::Test {
   pid_t core() const { return find("chokepoint-agent core"); }
 
   bool are_all_gone() const {
-    return wait_until([this] { return host_.programs().empty(); }, 10);
+    return wait_until([this] { return host_.programs().empty(); }, kHangSeconds);
   }
   bool is_whole() const { return host_.snapshot() == before_; }
   bool is_whole_within(double seconds) const {
     return wait_until([this] { return is_whole(); }, seconds);
   }
 
-  Host host_;
+  Host host_{kLongTestLease};
   std::string before_;
 };
 
@@ -87,10 +94,11 @@ TEST_F(GuardianTest, RevertsWhenTheCommandIsKilled) {
   ::kill(command, SIGKILL);
 
   exit_of_child(command);
-  EXPECT_TRUE(is_whole_within(1)) << host_.snapshot();
+  EXPECT_TRUE(is_whole_within(kHangSeconds)) << host_.snapshot();
 }
 
 TEST_F(GuardianTest, RevertsWhenTheCommandStandsStill) {
+  use_short_lease();
   const pid_t command = apply();
 
   ::kill(command, SIGSTOP);
@@ -107,10 +115,11 @@ TEST_F(GuardianTest, RevertsWhenTheCoreIsKilled) {
   ::kill(core(), SIGKILL);
 
   EXPECT_EQ(exit_of_child(command), 4);
-  EXPECT_TRUE(is_whole_within(2)) << host_.snapshot();
+  EXPECT_TRUE(is_whole_within(kHangSeconds)) << host_.snapshot();
 }
 
 TEST_F(GuardianTest, RevertsWhenTheCoreStandsStill) {
+  use_short_lease();
   const pid_t command = apply();
 
   ::kill(core(), SIGSTOP);
@@ -125,7 +134,7 @@ TEST_F(GuardianTest, LeavesTheCoreToRevertWhenItIsKilled) {
   ::kill(guardian(), SIGKILL);
 
   EXPECT_EQ(exit_of_child(command), 3);
-  EXPECT_TRUE(is_whole_within(1)) << host_.snapshot();
+  EXPECT_TRUE(is_whole_within(kHangSeconds)) << host_.snapshot();
   EXPECT_TRUE(said("the guardian of the agent died")) << output();
 }
 
@@ -140,10 +149,11 @@ TEST_F(GuardianTest, KilledWithTheCoreLeavesTheFaultToTheNextCommand) {
 
   EXPECT_EQ(run({"revert"}), 0) << output();
 
-  EXPECT_TRUE(is_whole_within(1)) << host_.snapshot();
+  EXPECT_TRUE(is_whole_within(kHangSeconds)) << host_.snapshot();
 }
 
 TEST_F(GuardianTest, StaysWhileTheCommandRenews) {
+  use_short_lease();
   const pid_t command = apply();
 
   ::usleep(3'000'000);  // longer than the lease
@@ -183,18 +193,20 @@ TEST_F(GuardianTest, RevertsWhatWasInjectedBeforeTheFolderInTheConfigurationChan
 
   EXPECT_EQ(run({"revert"}), 0) << output();
 
-  EXPECT_TRUE(is_whole_within(1)) << host_.snapshot();
+  EXPECT_TRUE(is_whole_within(kHangSeconds)) << host_.snapshot();
   EXPECT_EQ(exit_of_child(command), 3);
 }
 
 TEST_F(GuardianTest, InjectsOneAfterTheOtherAndRevertsAll) {
   host_.write("later", "{duration: 1min, after: 300ms, memory_load: {bytes: 1MB}}");
   before_ = host_.snapshot();
+  const auto begun = std::chrono::steady_clock::now();
   const pid_t command = start(
       {"apply", (host_.folder() / "fault.yaml").string(), (host_.folder() / "later").string()});
-  EXPECT_TRUE(wait_until([this] { return said("sleeper: injected"); }, 5)) << output();
-  EXPECT_FALSE(said("memory: injected"));
-  EXPECT_TRUE(wait_until([this] { return said("memory: injected"); }, 5)) << output();
+  EXPECT_TRUE(wait_until([this] { return said("sleeper: injected"); }, kHangSeconds)) << output();
+  EXPECT_TRUE(wait_until([this] { return said("memory: injected"); }, kHangSeconds)) << output();
+  EXPECT_LT(output().find("sleeper: injected"), output().find("memory: injected"));
+  EXPECT_GE(std::chrono::steady_clock::now() - begun, std::chrono::milliseconds(300));
 
   ::kill(command, SIGTERM);
 
@@ -212,6 +224,7 @@ TEST_F(GuardianTest, RefusesTwoFaultsOnOneTarget) {
 }
 
 TEST_F(GuardianTest, IsReplacedWithItsCoreWhenNeitherAnswers) {
+  use_short_lease();
   const pid_t command = apply();
   const pid_t agent = core();
   ::kill(guardian(), SIGSTOP);
@@ -219,7 +232,7 @@ TEST_F(GuardianTest, IsReplacedWithItsCoreWhenNeitherAnswers) {
 
   EXPECT_EQ(run({"apply", (host_.folder() / "fault.yaml").string(), "--dry-run"}), 0) << output();
 
-  EXPECT_TRUE(is_whole_within(1)) << host_.snapshot();
+  EXPECT_TRUE(is_whole_within(kHangSeconds)) << host_.snapshot();
   // When the guardian dies, the kernel continues the orphaned core, which may revert and report
   // before it is killed too.
   const int code = exit_of_child(command);

@@ -2,9 +2,11 @@
 #include <regex>
 
 #include "agents/system/output.h"
+#include "agents/system/wait.h"
 #include "tests/agents/every_fault.h"
 #include "tests/agents/systemd.h"
 #include "tests/paths.h"
+#include "tests/patience.h"
 
 namespace chokepoint::agents {
 namespace {
@@ -48,7 +50,7 @@ TEST(ServiceUnit, LeavesTheAgentTheRightsThatEveryFaultNeeds) {
   std::ofstream("/run/units/chokepoint-agent.service") << unit_for(config);
   ASSERT_TRUE(Systemd::systemctl({"daemon-reload"}));
   ASSERT_TRUE(Systemd::systemctl({"start", "chokepoint-agent.service"}));
-  ASSERT_TRUE(wait_until([&] { return fs::exists(host.folder() / "state/socket"); }, 5));
+  ASSERT_TRUE(wait_until([&] { return fs::exists(host.folder() / "state/socket"); }, kHangSeconds));
 
   std::vector<std::string> faults = every_fault();
   faults.emplace_back("process_stop: {process: service}");

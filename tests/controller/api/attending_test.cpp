@@ -3,6 +3,7 @@
 
 #include "base/sanitizers.h"
 #include "tests/controller/api/served.h"
+#include "tests/patience.h"
 
 namespace chokepoint::controller::testing {
 namespace {
@@ -53,7 +54,7 @@ TEST_F(Attending, IsForAllNodesWithOneCertificate) {
   first.hello("nodes/a");
   RawAgent second(channel);
   second.hello("nodes/b");
-  EXPECT_TRUE(within(5, [&] { return is_here("nodes/a") && is_here("nodes/b"); }));
+  EXPECT_TRUE(within(kHangSeconds, [&] { return is_here("nodes/a") && is_here("nodes/b"); }));
 
   RawAgent third(channel);
   third.hello("nodes-2/a");
@@ -64,7 +65,7 @@ TEST_F(Attending, IsForOneOfAName) {
   const Channel channel = issue_and_dial(Role::agent, "a1");
   RawAgent first(channel);
   first.hello("a1");
-  ASSERT_TRUE(within(5, [&] { return is_here("a1"); }));
+  ASSERT_TRUE(within(kHangSeconds, [&] { return is_here("a1"); }));
   RawAgent second(channel);
   second.hello("a1");
 
@@ -80,7 +81,7 @@ TEST_F(Attending, BeginsWithHelloAndHasOne) {
   twice.hello("a1");
   EXPECT_EQ(twice.end().error_code(), grpc::StatusCode::INVALID_ARGUMENT);
   expect_audit("a1", "must send Hello first");
-  EXPECT_TRUE(within(5, [&] { return !is_here("a1"); }));
+  EXPECT_TRUE(within(kHangSeconds, [&] { return !is_here("a1"); }));
 
   RawAgent never(channel);
   never.beat();
@@ -159,7 +160,7 @@ TEST_F(Attending, EndsForWhoeverFloodsUs) {
 TEST_F(Attending, EndsForWhoeverReadsNothingAndMemoryIsBounded) {
   RawAgent agent(issue_and_dial(Role::agent, "a1"), 60);
   agent.hello("a1");
-  ASSERT_TRUE(within(5, [&] { return is_here("a1"); }));
+  ASSERT_TRUE(within(kHangSeconds, [&] { return is_here("a1"); }));
   [[maybe_unused]] const double before = resident_mb();
   v1::ToAgent order;
   order.mutable_inject()->set_id(std::string(4096, 'x'));
@@ -174,7 +175,7 @@ TEST_F(Attending, EndsForWhoeverReadsNothingAndMemoryIsBounded) {
   expect_audit("a1", "stopped reading");
   RawAgent again(dial_as("a1"));
   again.hello("a1");
-  EXPECT_TRUE(within(5, [&] { return is_here("a1"); }));
+  EXPECT_TRUE(within(kHangSeconds, [&] { return is_here("a1"); }));
 }
 
 TEST_F(Attending, EndsSoonAfterTheCertificateEnds) {
@@ -197,7 +198,7 @@ TEST_F(Attending, EndsSoonAfterTheCertificateEnds) {
 TEST_F(Attending, EndsSoonAfterTheCertificateIsRevoked) {
   RawAgent agent(issue_and_dial(Role::agent, "a1"));
   agent.hello("a1");
-  ASSERT_TRUE(within(3, [&] { return is_here("a1"); }));
+  ASSERT_TRUE(within(kHangSeconds, [&] { return is_here("a1"); }));
   const auto begun = std::chrono::steady_clock::now();
   ASSERT_TRUE(pki::revoke(folder_ / "pki", "a1", real_now()));
 

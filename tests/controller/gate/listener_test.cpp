@@ -78,8 +78,8 @@ TEST(ListenerForStrangers, ClosesTheOldestToMakeRoom) {
 
 TEST(ListenerForStrangers, ClosesWhoeverSaysNothingForTenSeconds) {
   const auto listener = listener_for(10);
-  const Client silent(listener->port());
   const auto begun = std::chrono::steady_clock::now();
+  const Client silent(listener->port());
   EXPECT_EQ(silent.answer(), "");
   EXPECT_GE(std::chrono::steady_clock::now() - begun, std::chrono::seconds(9));
 }

@@ -10,6 +10,7 @@
 #include "controller/http/access.h"
 #include "tests/cli/temporary_folder.h"
 #include "tests/controller/run/staged.h"
+#include "tests/patience.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -49,14 +50,14 @@ class DataOfAController : public ::testing::Test {
     note.mutable_state()->set_state(state);
     ASSERT_TRUE(store_->note(id, note));
   }
-  // The first so many bytes, or what came within a second.
-  std::string events(std::size_t size, const httplib::Headers& headers = {}) const {
+  // The stream, until `wanted` or a ping has come. A ping says that no event is left.
+  std::string events(const std::string& wanted, const httplib::Headers& headers = {}) const {
     std::string text;
     httplib::Client reader = client();
-    reader.set_read_timeout(1);
+    reader.set_read_timeout(kHangSeconds);
     reader.Get("/api/v1/events", headers, [&](const char* data, std::size_t length) {
       text.append(data, length);
-      return text.size() < size;
+      return text.find(wanted) == std::string::npos && text.find(": ping") == std::string::npos;
     });
     return text;
   }
@@ -127,15 +128,15 @@ TEST_F(DataOfAController, StreamsEveryEventAfterTheLastOneThatTheReaderSaw) {
   note("day-1", v1::GAME_DAY_STATE_RUNNING);
   note("day-1", v1::GAME_DAY_STATE_MET);
 
-  EXPECT_THAT(events(200), HasSubstr("id: 1\nevent: note\ndata: {\"game_day\":\"day-1\""));
-  const std::string later = events(100, {{"Last-Event-ID", "1"}});
+  EXPECT_THAT(events("id: 2\n"), HasSubstr("id: 1\nevent: note\ndata: {\"game_day\":\"day-1\""));
+  const std::string later = events("id: 2\n", {{"Last-Event-ID", "1"}});
   EXPECT_THAT(later, HasSubstr("id: 2\n"));
   EXPECT_THAT(later, Not(HasSubstr("id: 1\n")));
 }
 
 TEST_F(DataOfAController, StreamsToManyReadersWhoSoonLeave) {
   note("day-1", v1::GAME_DAY_STATE_RUNNING);
-  for (int i = 0; i < 200; ++i) ASSERT_THAT(events(20), HasSubstr("id: 1\n")) << i;
+  for (int i = 0; i < 200; ++i) ASSERT_THAT(events("id: 1\n"), HasSubstr("id: 1\n")) << i;
 }
 
 TEST_F(DataOfAController, ComesWhateverTheNumberOfReaders) {

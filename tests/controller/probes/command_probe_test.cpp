@@ -12,6 +12,7 @@
 #include <thread>
 
 #include "tests/controller/probes/probe_text.h"
+#include "tests/patience.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -61,7 +62,7 @@ class CommandProbe : public testing::Test {
     return state != "Z" && state != "X";
   }
   static bool is_gone(pid_t process) {
-    for (int i = 0; i < 400 && is_alive(process); ++i) {
+    for (int i = 0; i < 200 * kHangSeconds && is_alive(process); ++i) {
       std::this_thread::sleep_for(std::chrono::milliseconds(5));
     }
     return !is_alive(process);

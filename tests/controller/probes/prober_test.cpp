@@ -176,7 +176,7 @@ TEST(Prober, WaitsForAQuestionOnItsWay) {
   Heard heard;
   std::atomic<bool> has_begun = false;
   {
-    Prober prober("trade", each(0.01), std::make_unique<Scripted>([&](int) {
+    Prober prober("trade", each(3600), std::make_unique<Scripted>([&](int) {
                     has_begun = true;
                     std::this_thread::sleep_for(milliseconds(100));
                     return Answer{.is_good = true, .text = "good"};

@@ -2,19 +2,26 @@
 
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <limits>
 #include <thread>
 
 #include "tests/controller/run/two_faults.h"
+#include "tests/patience.h"
 
 namespace chokepoint::controller {
 namespace {
 
 class RememberingLine : public Line {
  public:
-  void send(const v1::ToAgent& message) override { sent.push_back(message); }
+  void send(const v1::ToAgent& message) override {
+    sent.push_back(message);
+    has_sent = true;
+    has_sent.notify_all();
+  }
   void hang_up(const Error& reason) override { hung_up = reason.message; }
   std::vector<v1::ToAgent> sent;
+  std::atomic<bool> has_sent = false;
   std::string hung_up;
 };
 
@@ -88,6 +95,7 @@ TEST(Registry, GivesTheOutcomesOfWhatItAsksInOrder) {
   const auto line = std::make_shared<RememberingLine>();
   ASSERT_TRUE(registry.join(line, hello_of("a1")));
   std::thread agent([&] {
+    line->has_sent.wait(false);
     for (const char* const order : {"2", "1"}) {
       v1::OrderOutcome outcome;
       outcome.set_order(order);
@@ -97,8 +105,8 @@ TEST(Registry, GivesTheOutcomesOfWhatItAsksInOrder) {
     }
   });
 
-  const auto outcomes =
-      registry.ask({{"a1", order_of("1")}, {"a1", order_of("2")}, {"b1", order_of("3")}}, 5);
+  const auto outcomes = registry.ask(
+      {{"a1", order_of("1")}, {"a1", order_of("2")}, {"b1", order_of("3")}}, kHangSeconds);
   agent.join();
 
   ASSERT_EQ(outcomes.size(), 3U);

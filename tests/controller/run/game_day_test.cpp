@@ -8,6 +8,7 @@
 #include "controller/record/make_record.h"
 #include "gameday/compare/observation.h"
 #include "tests/controller/run/running_day.h"
+#include "tests/patience.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -18,8 +19,33 @@ using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 using ::testing::Not;
 
+// Its faults last until the guard against unpredicted outages trips.
+v1::GameDayPlan plan_that_trips_a_guard() {
+  v1::GameDayPlan plan = lasting_plan();
+  plan.mutable_injections(1)->set_at_s(plan.injections(0).at_s());
+  plan.mutable_windows(0)->set_to_s(0.06);
+  plan.mutable_deployment()->mutable_guards()->set_outside_band(0.3);
+  return plan;
+}
+
+v1::GameDayPlan plan_that_soon_gives_up_reverts() {
+  v1::GameDayPlan plan = quick_plan();
+  plan.mutable_deployment()->mutable_guards()->set_revert_within(0.3);
+  return plan;
+}
+
+// For tests whose result must not come from the length of the outage.
+v1::GameDayPlan plan_that_predicts_any_outage() {
+  v1::GameDayPlan plan = quick_plan();
+  plan.mutable_bands(0)->set_low(0);
+  plan.mutable_bands(0)->set_high(60);
+  return plan;
+}
+
 TEST_F(AGameDay, HoldsWhenWhatHappensIsWhatWasPredicted) {
-  begin(quick_plan());
+  v1::GameDayPlan plan = quick_plan();
+  plan.mutable_deployment()->mutable_guards()->set_outside_band(0.3);
+  begin(plan);
 
   const v1::GameDayStatus status = end();
 
@@ -56,8 +82,8 @@ TEST_F(AGameDay, InjectsNothingWhileSomethingIsNotWell) {
 }
 
 TEST_F(AGameDay, TakesEverythingBackWhenSomebodyAborts) {
-  begin(quick_plan());
-  ASSERT_TRUE(within(5, [&] { return in_place_ == 2; }));
+  begin(lasting_plan());
+  ASSERT_TRUE(within(kHangSeconds, [&] { return in_place_ == 2; }));
 
   day_->abort("ann aborted it");
   const v1::GameDayStatus status = end();
@@ -72,10 +98,11 @@ TEST_F(AGameDay, KeepsWatchingAfterAnAbortUntilUsersAreBack) {
   plan.set_horizon_s(0.2);
   plan.mutable_deployment()->mutable_guards()->set_recover_within(60);
   begin(plan);
-  ASSERT_TRUE(within(5, [&] { return in_place_ == 2; }));
+  ASSERT_TRUE(within(kHangSeconds,
+                     [&] { return in_place_ == 2 && !day_->status().capabilities(0).is_up(); }));
   is_broken_ = true;
   day_->abort("ann aborted it");
-  ASSERT_TRUE(within(5, [&] { return day_->only_watches(); }));
+  ASSERT_TRUE(within(kHangSeconds, [&] { return day_->only_watches(); }));
   EXPECT_FALSE(day_->wait_until_over(0.3));
 
   is_broken_ = false;
@@ -93,8 +120,8 @@ TEST_F(AGameDay, SaysThatUsersAreNotBack) {
     v1::GameDayPlan plan = lasting_plan();
     plan.mutable_deployment()->mutable_guards()->set_recover_within(is_cut_short ? 600 : 0.2);
     begin(plan);
-    ASSERT_TRUE(
-        within(5, [&] { return in_place_ == 2 && !day_->status().capabilities(0).is_up(); }));
+    ASSERT_TRUE(within(kHangSeconds,
+                       [&] { return in_place_ == 2 && !day_->status().capabilities(0).is_up(); }));
     is_broken_ = true;
 
     if (is_cut_short) day_->stop_watching();
@@ -115,8 +142,7 @@ TEST_F(AGameDay, DoesNotWaitForTheEndOfAPessimisticPrediction) {
 }
 
 TEST_F(AGameDay, IsAbortedByAGuard) {
-  v1::GameDayPlan plan = quick_plan();
-  plan.mutable_windows(0)->set_to_s(0.06);
+  v1::GameDayPlan plan = plan_that_trips_a_guard();
   plan.mutable_deployment()->mutable_probes()->at("trade").set_timeout(10);
   begin(plan);
 
@@ -155,7 +181,7 @@ TEST_F(AGameDay, IsAbortedWhenAnAgentIsGone) {
 
 TEST_F(AGameDay, IsNotRevertedWhenNobodyCanSaySo) {
   b1_->behaviour.reverts = false;
-  begin(quick_plan());
+  begin(plan_that_soon_gives_up_reverts());
 
   const v1::GameDayStatus status = end();
 
@@ -167,26 +193,28 @@ TEST_F(AGameDay, IsNotRevertedWhenNobodyCanSaySo) {
 
 TEST_F(AGameDay, IsAbortedAfterAllWhenTheAgentComesBackWithNothingInPlace) {
   b1_->behaviour.reverts = false;
-  begin(quick_plan());
+  begin(plan_that_soon_gives_up_reverts());
   ASSERT_EQ(end().state(), v1::GAME_DAY_STATE_NOT_REVERTED);
 
   b1_->leave();
   b1_->forget();
   b1_->join();
 
-  EXPECT_TRUE(within(5, [&] { return day_->status().state() == v1::GAME_DAY_STATE_ABORTED; }));
+  EXPECT_TRUE(
+      within(kHangSeconds, [&] { return day_->status().state() == v1::GAME_DAY_STATE_ABORTED; }));
   EXPECT_THAT(day_->status().reason(), HasSubstr("if late"));
 }
 
 TEST_F(AGameDay, IsAbortedAfterAllWhenAHeartbeatSaysThatNothingIsInPlace) {
   b1_->behaviour.reverts = false;
-  begin(quick_plan());
+  begin(plan_that_soon_gives_up_reverts());
   ASSERT_EQ(end().state(), v1::GAME_DAY_STATE_NOT_REVERTED);
   b1_->forget();
 
   registry_.heard("b1", v1::Heartbeat());
 
-  EXPECT_TRUE(within(5, [&] { return day_->status().state() == v1::GAME_DAY_STATE_ABORTED; }));
+  EXPECT_TRUE(
+      within(kHangSeconds, [&] { return day_->status().state() == v1::GAME_DAY_STATE_ABORTED; }));
 }
 
 TEST_F(AGameDay, RenewsWhatItWantsToLast) {
@@ -199,8 +227,8 @@ TEST_F(AGameDay, RenewsWhatItWantsToLast) {
 }
 
 TEST_F(AGameDay, IsRevertedByTheNextLifeOfItsController) {
-  begin(quick_plan());
-  ASSERT_TRUE(within(5, [&] { return in_place_ == 2; }));
+  begin(lasting_plan());
+  ASSERT_TRUE(within(kHangSeconds, [&] { return in_place_ == 2; }));
   a1_->behaviour.answers = b1_->behaviour.answers = false;  // the first life hears nothing more
   const auto notes = store_->notes_of("day-1");
   day_.reset();
@@ -217,8 +245,8 @@ TEST_F(AGameDay, IsRevertedByTheNextLifeOfItsController) {
 // Only what is written down carries the wall's clock; nothing that is done waits for it.
 TEST_F(AGameDay, GoesOnInItsOwnTimeThoughTheClockWasSetBetweenTwoLives) {
   for (const double set_by : {1e6, -1e6}) {
-    begin(quick_plan());
-    ASSERT_TRUE(within(5, [&] { return in_place_ == 2; }));
+    begin(lasting_plan());
+    ASSERT_TRUE(within(kHangSeconds, [&] { return in_place_ == 2; }));
     a1_->behaviour.answers = b1_->behaviour.answers = false;
     auto notes = *store_->notes_of(stored_.id);
     day_.reset();
@@ -245,7 +273,7 @@ TEST_F(AGameDay, IsDoneWhenItIsOverAndHearsNothingMore) {
   begin(quick_plan());
   end();
 
-  EXPECT_TRUE(within(5, [&] { return day_->is_done(); }));
+  EXPECT_TRUE(within(kHangSeconds, [&] { return day_->is_done(); }));
 }
 
 TEST_F(AGameDay, SaysWhatHappenedInItsRecordInTheScenariosTime) {
@@ -293,7 +321,7 @@ TEST_F(AGameDay, RecordsWhatEachFaultTouchedAndWhenItStarted) {
 
 TEST_F(AGameDay, IsNotExercisedWhenItsFaultsTouchNothing) {
   a1_->behaviour.touches = b1_->behaviour.touches = 0;
-  begin(quick_plan());
+  begin(plan_that_predicts_any_outage());
 
   const v1::GameDayStatus status = end();
 
@@ -303,7 +331,7 @@ TEST_F(AGameDay, IsNotExercisedWhenItsFaultsTouchNothing) {
 
 TEST_F(AGameDay, IsInconclusiveWhenNothingProvesThatOneOfItsFaultsHit) {
   b1_->behaviour.touches = -1;
-  v1::GameDayPlan plan = quick_plan();
+  v1::GameDayPlan plan = plan_that_predicts_any_outage();
   plan.mutable_injections(1)->set_cause("other");
   begin(plan);
 
@@ -383,7 +411,7 @@ TEST_F(AGameDay, WarnsWhenTheScenarioHasManyMoreRequestsThanWereSent) {
 }
 
 TEST_F(AGameDay, IsComparedWithTheLastOneOfTheSameFaults) {
-  begin(quick_plan());
+  begin(plan_that_predicts_any_outage());
   EXPECT_THAT(end().changes(), IsEmpty());
   EXPECT_EQ(record().game_day().previous_id(), "");
   v1::GameDayPlan other = quick_plan();
@@ -392,9 +420,7 @@ TEST_F(AGameDay, IsComparedWithTheLastOneOfTheSameFaults) {
   end();
   EXPECT_EQ(record().game_day().previous_id(), "");
 
-  v1::GameDayPlan wrong = quick_plan();
-  wrong.mutable_windows(0)->set_to_s(0.06);
-  begin(wrong);
+  begin(plan_that_trips_a_guard());
 
   EXPECT_THAT(end().changes(), Not(IsEmpty()));
   EXPECT_EQ(record().game_day().previous_id(), "day-1");

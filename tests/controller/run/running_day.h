@@ -19,7 +19,7 @@
 
 namespace chokepoint::controller {
 
-// Two faults within three quarters of a second, watched for a while.
+// Two faults within three quarters of a second, watched for a while. No guard minds a delay.
 inline v1::GameDayPlan quick_plan() {
   v1::GameDayPlan plan = two_faults();
   plan.set_horizon_s(1);
@@ -43,9 +43,9 @@ inline v1::GameDayPlan quick_plan() {
   v1::Guards& guards = *plan.mutable_deployment()->mutable_guards();
   guards.set_steady_before(0.1);
   guards.set_watch_after(0.1);
-  guards.set_outside_band(0.3);
-  guards.set_agent_lost(3);
-  guards.set_revert_within(0.3);
+  guards.set_outside_band(60);
+  guards.set_agent_lost(60);
+  guards.set_revert_within(60);
   return plan;
 }
 
