@@ -8,7 +8,7 @@ import threading
 import unittest
 
 from network import wait
-from shop_on_staging import SCENARIO, Shop
+from shop_on_staging import SCENARIO, PatientShop, Shop
 
 Shop.bin = pathlib.Path(sys.argv[1])
 SECRET = "T000-s3cret"
@@ -27,7 +27,7 @@ class Receiver(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class Team(Shop):
+class Team(PatientShop):
     def prepare(self):
         self.receiver = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Receiver)
         self.receiver.posts, self.receiver.may_answer = [], threading.Event()

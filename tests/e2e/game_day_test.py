@@ -15,7 +15,7 @@ import urllib.error
 
 import shop_on_staging
 from network import wait
-from shop_on_staging import LATE, LEASE, SCENARIO, Shop
+from shop_on_staging import LATE, LEASE, SCENARIO, PatientShop, Shop
 
 shop_on_staging.Shop.bin = pathlib.Path(sys.argv[1])
 
@@ -100,7 +100,12 @@ class GameDay(Shop):
         self.nothing_is_in_place()
 
 
-class Refusals(Shop):
+class Refusals(PatientShop):
+    def begin(self):
+        """Its fault lasts until the test ends it."""
+        self.write("scenario.yaml", SCENARIO.replace("horizon: 8s", "horizon: 60s").replace("for: 3s", "for: 50s"))
+        return super().begin()
+
     def refused(self, done, text):
         self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
         self.assertIn(text, done.stderr)
@@ -179,4 +184,4 @@ class Refusals(Shop):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1], verbosity=2)
+    unittest.main(argv=sys.argv[:1] + sys.argv[2:], verbosity=2)

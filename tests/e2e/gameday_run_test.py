@@ -11,7 +11,7 @@ import unittest
 from xml.etree import ElementTree
 
 from network import wait
-from shop_on_staging import Shop
+from shop_on_staging import PatientShop, Shop
 
 SCENARIO = """scenario: shop
 horizon: 20s
@@ -24,12 +24,10 @@ faults:
   stops: {every: 1y, for: 3s, down: shop}
   unnamed: {at: 1s, for: 1s, down: shop}
 """
-GUARDS = "guards: {steady_before: 500ms, watch_after: 1s, outside_band: 1min}\n"
+GUARDS = "guards: {steady_before: 500ms, watch_after: 1s, outside_band: 1min, agent_lost: 1min}\n"
 
 
-class Run(Shop):
-    lease = 10
-
+class Run(PatientShop):
     def more_of_controller(self):
         return "primaries: {locate: {command: [/bin/echo, host]}}\n"
 
@@ -101,7 +99,7 @@ class Run(Shop):
     def test_fail_on_system_passes_while_it_holds_whatever_the_prediction_says(self):
         self.write("scenario.yaml", SCENARIO.replace("replicas: 1", "replicas: 2").replace("rto: 500ms", "rto: 1min")
                    .replace("for: 3s, down: shop", "for: 6s, down: shop, share: 50%"))
-        self.write("pair.yaml", self.deployment(members=2, guards="outside_band: 1min").replace("agent_lost: 3s, ", ""))
+        self.write("pair.yaml", self.deployment(members=2, guards="outside_band: 1min"))
 
         done = self.finish(self.play("--fail-on", "system", deployment="pair.yaml"))
 

@@ -87,10 +87,10 @@ class Lab(unittest.TestCase):
         seconds = f"600.{os.getpid()}"
         sleeps = lambda: subprocess.run(["pgrep", "-f", f"^sleep {seconds}"], stdout=subprocess.DEVNULL).returncode == 0
         process = subprocess.Popen(lab("sh", "-c", f"sleep {seconds} & wait"))
-        self.assertTrue(wait(sleeps, 5))
+        self.assertTrue(wait(sleeps, 30))
         process.kill()
         process.wait()
-        self.assertTrue(wait(lambda: not sleeps(), 5))
+        self.assertTrue(wait(lambda: not sleeps(), 30))
 
 
 if __name__ == "__main__":

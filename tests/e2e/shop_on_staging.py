@@ -20,6 +20,7 @@ from network import wait
 PORTS = itertools.cycle(random.sample(range(10000, 32000), 22000))
 LEASE = 2
 LATE = 4  # what a busy machine may need on top
+HANG = 60  # seconds; a wait for an event that only a broken program uses up
 
 SERVER = """
 import http.server, os, pathlib, sys
@@ -62,6 +63,8 @@ class Shop(unittest.TestCase):
 
     bin = pathlib.Path()
     lease = LEASE
+    agent_lost = 3  # seconds
+    answer_within = 1  # seconds, after which the shop counts as down
     host = "127.0.0.1"  # of the controller
     credentials = {}  # of people: authority, certificate, key
 
@@ -91,7 +94,7 @@ class Shop(unittest.TestCase):
         self.write("deployment.yaml", self.deployment())
         self.controller = self.start_controller()
         self.agent = self.start_agent()
-        self.assertTrue(wait(lambda: self.answers() and self.is_connected(), 20), self.logs())
+        self.assertTrue(wait(lambda: self.answers() and self.is_connected(), HANG), self.logs())
 
     def prepare(self):
         """Before anything is written or started."""
@@ -116,7 +119,7 @@ class Shop(unittest.TestCase):
             f"components: {{shop: {{members: [{binding}]}}}}\n"
             f"probes: {{buy: {{every: 100ms, timeout: 2s}}}}\n"
             "budget: {buy: {outage: 1min}}\n"
-            f"guards: {{{guards}, agent_lost: 3s, steady_before: 500ms, watch_after: 1s, revert_within: 4s}}\n"
+            f"guards: {{{guards}, agent_lost: {self.agent_lost}s, steady_before: 500ms, watch_after: 1s, revert_within: 4s}}\n"
         )
 
     def write(self, name, text):
@@ -176,13 +179,13 @@ class Shop(unittest.TestCase):
 
     def answers(self):
         try:
-            with urllib.request.urlopen(f"http://127.0.0.1:{self.shop_port}/", timeout=1) as answer:
+            with urllib.request.urlopen(f"http://127.0.0.1:{self.shop_port}/", timeout=self.answer_within) as answer:
                 return answer.read() == b"open"
         except OSError:
             return False
 
     def page(self, path):
-        with urllib.request.urlopen(f"http://127.0.0.1:{self.http}{path}", timeout=5) as answer:
+        with urllib.request.urlopen(f"http://127.0.0.1:{self.http}{path}", timeout=HANG) as answer:
             return answer.read().decode()
 
     def is_connected(self):
@@ -212,7 +215,7 @@ class Shop(unittest.TestCase):
         self.plan()
         started = self.gameday("start", str(self.folder / "plan.json"), "--detach")
         self.assertEqual(started.returncode, 0, started.stderr + self.logs())
-        self.assertTrue(wait(lambda: not self.answers(), 15), self.logs())
+        self.assertTrue(wait(lambda: not self.answers(), HANG), self.logs())
         return started.stdout.strip()
 
     def state(self, identity):
@@ -258,7 +261,18 @@ class Shop(unittest.TestCase):
             capture_output=True, text=True, check=False,
         )
         self.assertEqual(status.stdout, "no active faults\n", self.logs())
-        self.assertTrue(wait(self.answers, 5))
+        self.assertTrue(wait(self.answers, HANG))
+
+
+class PatientShop(Shop):
+    """For tests that bound no delay: no lease ends, no agent counts as lost, and a slow shop is not down."""
+
+    lease = HANG
+    agent_lost = HANG
+    answer_within = HANG
+
+    def deployment(self, members=1, guards=f"outside_band: {HANG}s"):
+        return super().deployment(members, guards)
 
 
 class Certificates:
