@@ -8,6 +8,7 @@ A `yaml`, `hcl` or `text` block after "Add these lines" goes to the end of first
 one after "Save this as `FILE`" becomes that file.
 A comment such as `# exit code 3` names the exit code when it is not 0.
 If the comment says `numbers vary`, each line is compared only up to its first number or drawing.
+A game day measures the machine, so the layout that follows from its measurements is not compared.
 Pages that use the hello.yaml of the first game day begin with the first steps of that tutorial.
 Ports, processes and /var/lib are those of the test.
 With CHOKEPOINT_UPDATE_GOLDEN=1, the test writes today's outputs into the pages, except excerpts and those that vary.
@@ -34,7 +35,9 @@ PROLOGUE = """
 export GIT_CONFIG_GLOBAL=/dev/null GIT_AUTHOR_NAME=reader GIT_COMMITTER_NAME=reader EMAIL=reader@example.com
 chokepoint() {
   if [ "$1" != studio ]; then command chokepoint "$@"; return; fi
-  timeout -s INT 2 chokepoint "$@"; [ $? = 124 ]  # it runs until somebody ends it
+  timeout -s INT 120 chokepoint "$@" &  # it runs until somebody ends it
+  until [ -s /dev/stdout ] || ! kill -0 $!; do sleep 0.1; done
+  kill -ALRM $!; wait $!; [ $? = 124 ]
 }
 """
 
@@ -85,10 +88,23 @@ def has_same_words(shown, printed):
     return is_excerpt(" ...\n".join(starts), " ".join(printed.split()))
 
 
+def without_measured_layout(text):
+    """On a slow machine, a game day corrects its prediction, and tells that in a further part, `differences`."""
+    text = re.sub(" +", " ", text)  # the longest title sets the width of a column
+    text = re.sub(r"^(With --details: ).*tables$", r"\1tables", text, flags=re.M)
+    # A calibrated variant begins with the corrected time, which has an origin of its own.
+    text = re.sub(r" origins:\n components-\S+-takes: .*\n (.*)\n( faults: .*\n)", r"\2 origins: {\1}\n", text)
+    # The rows of a comparison are in the order of their deviations.
+    return re.sub(r"(?:predicted|corrected)( observed off by\n)((?: .*\n)+)",
+                  lambda table: "predicted" + table[1] + "".join(sorted(table[2].splitlines(True))), text)
+
+
 def check_output(page, line, shown, printed):
     whole = printed.strip("\n") + "\n"
     if "numbers vary" in line:
-        is_right = has_same_words(shown, printed)
+        is_right = has_same_words(without_measured_layout(shown), without_measured_layout(printed))
+    elif "gameday run" in line and OMISSION.search(shown):
+        is_right = is_excerpt(without_measured_layout(shown), without_measured_layout(printed))
     elif not shown or OMISSION.search(shown):
         is_right = is_excerpt(shown, printed)
     else:
