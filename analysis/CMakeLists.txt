@@ -2,12 +2,17 @@
 chokepoint_layer(judge BUSY PUBLIC chokepoint::zones PRIVATE fmt::fmt FOLDERS judge record)
 get_target_property(judge_sources chokepoint_judge SOURCES)
 
+# The solvers, and what works in each run. The rest of analysis takes little time, so a quick build leaves it unoptimized.
+chokepoint_layer(solvers BUSY PUBLIC chokepoint::sim chokepoint::judge
+  PRIVATE chokepoint::statistics chokepoint::traffic fmt::fmt chokepoint::re2 FOLDERS experiment failures structure trust)
+get_target_property(solver_sources chokepoint_solvers SOURCES)
+
 # Questions that take many runs: search, year and sweeps.
-chokepoint_layer(analysis BUSY PUBLIC chokepoint::sim chokepoint::judge
+chokepoint_layer(analysis PUBLIC chokepoint::solvers
   PRIVATE chokepoint::statistics chokepoint::traffic fmt::fmt chokepoint::re2)
 get_target_property(analysis_sources chokepoint_analysis SOURCES)
 list(TRANSFORM analysis_sources REPLACE "/\\./" "/")
-list(REMOVE_ITEM analysis_sources ${judge_sources})
+list(REMOVE_ITEM analysis_sources ${judge_sources} ${solver_sources})
 set_target_properties(chokepoint_analysis PROPERTIES SOURCES "${analysis_sources}")
 embed(chokepoint_analysis ${CMAKE_CURRENT_SOURCE_DIR}/outages/outages.yaml outage_catalog_text)
 embed(chokepoint_analysis ${CMAKE_CURRENT_SOURCE_DIR}/remedies/source_words.yaml remedy_source_words)

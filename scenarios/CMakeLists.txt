@@ -27,7 +27,7 @@ add_custom_command(
 # Files made by protoc are quick to compile together, once what they call by the same names has others.
 set(schema_parts ${proto_sources})
 if(CHOKEPOINT_MERGE_SCHEMA)
-  set(parts 4)
+  set(parts 2)
   set(number 0)
   foreach(source IN LISTS proto_sources)
     math(EXPR part "${number} % ${parts}")
@@ -85,6 +85,7 @@ endif()
 find_package(nlohmann_json 3.11 REQUIRED)
 chokepoint_layer(scenarios BUSY PUBLIC chokepoint::base chokepoint::schema
   PRIVATE fmt::fmt nlohmann_json::nlohmann_json chokepoint::yaml FOLDERS model loader text workload yaml)
+set_target_properties(chokepoint_scenarios PROPERTIES UNITY_BUILD_BATCH_SIZE 48)  # optimizes shared templates less often
 
 # Files that the program carries with it.
 embed(chokepoint_scenarios ${descriptors} descriptor_bytes)

@@ -15,8 +15,8 @@
 namespace chokepoint::agents {
 namespace {
 
-constexpr int kReady = 0;    // state of a pod
-constexpr int kRunning = 1;  // state of a container
+constexpr int kPodReady = 0;  // state of a pod
+constexpr int kRunning = 1;   // state of a container
 
 constexpr const char* kDefaultContainer = "kubectl.kubernetes.io/default-container";
 constexpr std::array<std::string_view, 4> kMeshProxies = {"istio-proxy", "linkerd-proxy",
@@ -65,7 +65,7 @@ Status Pods::ask(const std::string& method, const google::protobuf::MessageLite&
 
 Result<Container> Pods::find(const v1::PodTarget& target) const {
   runtime::ListPodSandboxRequest wanted;
-  wanted.mutable_filter()->mutable_state()->set_state(kReady);
+  wanted.mutable_filter()->mutable_state()->set_state(kPodReady);
   auto& labels = *wanted.mutable_filter()->mutable_label_selector();
   labels["io.kubernetes.pod.namespace"] = target.namespace_();
   for (const std::string& label : target.labels()) {

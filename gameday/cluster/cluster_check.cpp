@@ -12,17 +12,16 @@ namespace chokepoint::controller {
 namespace {
 
 using kubernetes::label_value;
-using kubernetes::Object;
 
 constexpr const char* kEnforcedLevel = "pod-security.kubernetes.io/enforce";
 constexpr const char* kUseOtherNodes = "Run the staging pods on other nodes.";
 
-std::string node_info(const Object& node, const char* key) {
+std::string node_info(const kubernetes::Object& node, const char* key) {
   return kubernetes::text(kubernetes::at(node.json, {"status", "nodeInfo", key}));
 }
 
 // `text` continues the names of the nodes. The first reason counts.
-std::optional<ClusterProblem> problem_of_node(const Object& node) {
+std::optional<ClusterProblem> problem_of_node(const kubernetes::Object& node) {
   const std::string system = label_value(node.labels, "kubernetes.io/os");
   const std::string processor = label_value(node.labels, "kubernetes.io/arch");
   const std::string runtime = node_info(node, "containerRuntimeVersion");
@@ -66,7 +65,7 @@ std::optional<ClusterProblem> problem_of_node(const Object& node) {
 
 std::vector<ClusterProblem> node_problems(const kubernetes::Objects& objects) {
   std::map<std::pair<std::string, std::string>, std::vector<std::string>> nodes;  // by problem
-  for (const Object* node : objects.of("Node")) {
+  for (const kubernetes::Object* node : objects.of("Node")) {
     if (const auto problem = problem_of_node(*node))
       nodes[{problem->text, problem->way}].push_back(node->name);
   }
@@ -95,7 +94,7 @@ std::vector<ClusterProblem> admission_problems(const kubernetes::Objects& object
          "docs/kubernetes.md lists."});
   }
   const std::string label = fmt::format("{}=privileged", kEnforcedLevel);
-  const Object* existing = objects.find("Namespace", own);
+  const kubernetes::Object* existing = objects.find("Namespace", own);
   const bool exists = existing != nullptr;
   if (exists && label_value(existing->labels, "app.kubernetes.io/managed-by") != "Helm") {
     problems.push_back(
@@ -124,7 +123,7 @@ std::vector<ClusterProblem> admission_problems(const kubernetes::Objects& object
                      own)});
   }
   for (const std::string& space : allowed) {
-    const auto is_there = [&](const Object* policy) { return policy->space == space; };
+    const auto is_there = [&](const kubernetes::Object* policy) { return policy->space == space; };
     if (objects.find("Namespace", space) == nullptr) {
       problems.push_back({fmt::format("There is no namespace {}.", space), "Correct --namespace."});
     } else if (std::ranges::any_of(objects.of("NetworkPolicy"), is_there)) {

@@ -11,7 +11,7 @@
 namespace chokepoint::controller {
 namespace {
 
-struct Values {
+struct BandValues {
   std::vector<double> all;
   v1::Unit unit = v1::UNIT_NONE;
 };
@@ -20,12 +20,12 @@ struct Values {
 
 std::vector<v1::Band> bands_of(const std::vector<v1::RunRecord>& records) {
   std::set<std::string> capabilities;
-  std::map<std::pair<std::string, std::string>, Values> values;
+  std::map<std::pair<std::string, std::string>, BandValues> values;
   for (const v1::RunRecord& record : records) {
     for (const v1::Measure& measure : record.measures()) {
       if (measure.scope() != "capability") continue;
       capabilities.insert(measure.subject());
-      Values& all = values[{measure.subject(), measure.name()}];
+      BandValues& all = values[{measure.subject(), measure.name()}];
       all.all.push_back(measure.value());
       all.unit = measure.unit();
     }
@@ -34,7 +34,7 @@ std::vector<v1::Band> bands_of(const std::vector<v1::RunRecord>& records) {
     for (const std::string& capability : capabilities) {
       const auto add = [&](const char* measure, std::optional<double> value, v1::Unit unit) {
         if (!value) return;
-        Values& all = values[{capability, measure}];
+        BandValues& all = values[{capability, measure}];
         all.all.push_back(*value);
         all.unit = unit;
       };

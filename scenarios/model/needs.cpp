@@ -10,7 +10,7 @@
 namespace chokepoint {
 namespace {
 
-constexpr std::string_view kStartup = "startup";
+constexpr std::string_view kAtStartup = "startup";
 
 bool names(const v1::Need& need, std::string_view capability) {
   return std::ranges::find(need.only_for(), capability, &v1::OnlyFor::name) !=
@@ -42,7 +42,7 @@ bool is_for(const v1::Need& need, std::string_view capability) {
 }
 
 bool is_only_for_startup(const v1::Need& need) {
-  return need.only_for_size() == 1 && need.only_for(0).name() == kStartup;
+  return need.only_for_size() == 1 && need.only_for(0).name() == kAtStartup;
 }
 
 double timeout_of(const v1::Component& caller, const v1::Need& need) {
@@ -70,7 +70,7 @@ std::set<std::string> needed_for(const std::string& capability, const v1::Scenar
   const auto asked = [&](const std::string& /*name*/, const v1::Component& spec) {
     std::vector<std::string> needed = needed_by(spec);
     for (const v1::Need& need : spec.needs()) {
-      if (!is_for(need, capability) && !names(need, kStartup)) std::erase(needed, need.name());
+      if (!is_for(need, capability) && !names(need, kAtStartup)) std::erase(needed, need.name());
     }
     return needed;
   };

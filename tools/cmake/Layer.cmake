@@ -34,6 +34,9 @@ function(chokepoint_quick target)
     if("${ARGN}" MATCHES "BUSY|HOT")
       target_compile_options(${target} PRIVATE $<IF:$<STREQUAL:${ARGN},HOT>,-O2,-O1> -fno-omit-frame-pointer)  # for perf
       target_compile_options(${target} PRIVATE "${any_level}")
+    elseif("${ARGN}" STREQUAL "LIGHT")
+      # Larger units repeat fewer headers. Unoptimized, they still take no longer than those of the simulator.
+      set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 48)
     endif()
   elseif("${ARGN}" MATCHES "LIGHT|HOT")
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:$<IF:$<STREQUAL:${ARGN},HOT>,-O3,-Os>>)
