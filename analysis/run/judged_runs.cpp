@@ -45,11 +45,14 @@ bool needs_calm_run(const v1::RunRecord& record) {
 }
 
 // Call it in a child process.
-v1::RunRecord run_without_faults(const v1::RunRecord& record, double horizon, double demand_from) {
+v1::RunRecord run_without_faults(const v1::RunRecord& record, double horizon,
+                                 const JudgingOptions& judging) {
   v1::Scenario calm = with_faults(record.design(), {});
   calm.set_horizon(horizon);
-  RunOptions options{
-      .seed = record.seed(), .samples_components = false, .demand_from = demand_from};
+  RunOptions options{.seed = record.seed(),
+                     .exact = judging.exact,
+                     .samples_components = false,
+                     .demand_from = judging.demand_from};
   if (record.has_fault_seed()) options.fault_seed = record.fault_seed();
   return run(calm, options);
 }
@@ -91,7 +94,7 @@ void judge_each(std::span<v1::RunRecord> records, const JudgingOptions& options,
   }
   const auto work = [&](std::size_t index) {
     const v1::RunRecord& record = records[open[index]];
-    return run_without_faults(record, record.horizon_s(), options.demand_from).SerializeAsString();
+    return run_without_faults(record, record.horizon_s(), options).SerializeAsString();
   };
   const auto keep = [&](std::size_t index, const Result<std::string>& bytes) {
     v1::RunRecord& record = records[open[index]];
@@ -114,7 +117,8 @@ void try_ends(const OutcomeJudge& judge, v1::RunRecord& record, const JudgingOpt
   };
   if (std::ranges::any_of(judgement.faults(), is_drawn)) return;
   Job job{.scenario = design,
-          .options = {.seed = record.seed(), .demand_from = options.demand_from}};
+          .options = {
+              .seed = record.seed(), .exact = options.exact, .demand_from = options.demand_from}};
   if (record.has_fault_seed()) job.options.fault_seed = record.fault_seed();
   // It holds only because the same errors or slow answers also occur without the faults.
   const bool is_excused = judgement.answer() == v1::ANSWER_HOLDS &&
@@ -135,13 +139,15 @@ bool may_hide_risk(const v1::RunRecord& record) {
 }
 
 // The faults of `first` hit the same parts. A run that collapses is not followed for long.
-Job job_with_later_seed(const v1::RunRecord& first, std::size_t offset, double demand_from) {
+Job job_with_later_seed(const v1::RunRecord& first, std::size_t offset,
+                        const JudgingOptions& options) {
   const v1::Scenario& design = first.design();
   const double settled = std::min(first.horizon_s(), end_of_faults(design, first) + kFailureLasts);
   Job job{.scenario = design,
           .options = {.seed = first.seed() + offset,
+                      .exact = options.exact,
                       .samples_components = false,
-                      .demand_from = demand_from,
+                      .demand_from = options.demand_from,
                       .stop = {.time_limit = settled + kSlowRecovery,
                                .extended_limit = first.horizon_s() + kSlowRecovery}}};
   if (!draw_of_run(design, false).empty())
@@ -155,9 +161,7 @@ void judge_with_other_seeds(const OutcomeJudge& judge, v1::RunRecord& first,
   v1::Judgement& judgement = *first.mutable_judgement();
   Experiments batch = further_seeds(
       judgement.answer() == v1::ANSWER_FAILS ? SeedQuestion::frequency : SeedQuestion::collapse);
-  batch.job_at = [&](std::size_t index) {
-    return job_with_later_seed(first, index + 1, options.demand_from);
-  };
+  batch.job_at = [&](std::size_t index) { return job_with_later_seed(first, index + 1, options); };
   batch.workers = options.workers;
   batch.progress = options.progress;
   const auto keep = [&](std::size_t /*index*/, ExperimentResult result) -> Status {
@@ -218,7 +222,8 @@ v1::Judgement judge_at_peak(const v1::RunRecord& calm) {
   v1::Judgement judgement = calm_judgement_of(design, calm);
   if (judgement.answer() == v1::ANSWER_FAILS || Demand(design).is_constant()) return judgement;
   const auto work = [&](std::size_t /*index*/) {
-    const v1::RunRecord peak = run_without_faults(calm, 2 * kWarmUp, demand_from_for_peak(design));
+    const v1::RunRecord peak =
+        run_without_faults(calm, 2 * kWarmUp, {.demand_from = demand_from_for_peak(design)});
     return calm_judgement_of(design, peak).SerializeAsString();
   };
   in_children(1, 1, work, [&](std::size_t /*index*/, const Result<std::string>& bytes) {

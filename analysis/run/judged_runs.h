@@ -13,6 +13,7 @@ namespace chokepoint::sim {
 
 struct JudgingOptions {
   double demand_from = 0;  // of the runs; see RunOptions
+  bool exact = false;      // likewise
   unsigned workers = 1;
   OnProgress progress = {};
   // Repeats a run with other seeds where chance may decide between recovery and collapse (risk.h).

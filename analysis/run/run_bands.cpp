@@ -84,6 +84,7 @@ class EndRuns {
     v1::RunRecord& record = records_[index];
     if (!record.has_judgement()) {
       sim::add_judgements({&record, 1}, {.demand_from = job_.options.demand_from,
+                                         .exact = job_.options.exact,
                                          .workers = options_.workers,
                                          .progress = options_.progress});
     }

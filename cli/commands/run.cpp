@@ -55,9 +55,12 @@ void complete(v1::RunRecord& record, const RunArguments& arguments, const v1::Sc
   *record.mutable_design() = design;
 }
 
-void judge_records(std::span<v1::RunRecord> records, bool tries_other_seeds, const Io& io) {
+void judge_records(std::span<v1::RunRecord> records, const RunArguments& arguments, const Io& io) {
+  const bool tries_other_seeds =
+      records.size() == 1 && arguments.tries_other_seeds && !arguments.at_random;
   Progress progress(io.err, "runs for the verdict");
-  sim::add_judgements(records, {.workers = std::max(1U, std::thread::hardware_concurrency()),
+  sim::add_judgements(records, {.exact = arguments.exact,
+                                .workers = std::max(1U, std::thread::hardware_concurrency()),
                                 .progress = progress.callback(),
                                 .tries_other_seeds = tries_other_seeds});
 }
@@ -168,7 +171,7 @@ Exit run_seeds(const LoadResult& loaded, const RunArguments& arguments,
   const Status done =
       sim::run_each(arguments.seeds, workers, job_at, keep, Progress(io.err).callback());
   if (!done) return fail(io, done.error());
-  judge_records(records, false, io);
+  judge_records(records, arguments, io);
   const std::vector<v1::RunRecord> ends = add_bands(job_at(0), records, arguments, io);
   const Colour colour = colour_for(io.out);
   const std::string text =
@@ -344,7 +347,7 @@ Exit run(const RunArguments& given, const Io& io) {
   if (!checked) return fail(io, checked.error());
   v1::RunRecord& record = checked->record;
   complete(record, arguments, loaded.scenario);
-  judge_records({&record, 1}, arguments.tries_other_seeds && !arguments.at_random, io);
+  judge_records({&record, 1}, arguments, io);
   const std::vector<v1::RunRecord> ends = add_bands(job, {&record, 1}, arguments, io);
   return finish(*checked, ends, arguments, folder, io);
 }
