@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "scenarios/loader/stated_ranges.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/reachable.h"
 #include "scenarios/model/replicas.h"
@@ -59,7 +60,7 @@ bool stores_data(const v1::Component& spec) {
   constexpr std::array<std::string_view, 3> kManagedStores = {"aws/dynamodb", "aws/efs", "aws/s3"};
   if (!has_replicas(spec) || spec.has_queue()) return false;
   if (spec.has_backup() || spec.no_backup() || spec.has_restore()) return true;
-  if (spec.hits() > 0) return false;
+  if (is_cache(spec) && !is_database(spec)) return false;
   // A proxy or a scheduler can have a standby too, but it replicates nothing.
   const bool replicates = spec.standby().sync() || spec.standby().behind() > 0;
   return is_database(spec) || spec.data() > 0 || spec.writes() > 0 || replicates ||

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/sorted.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/lost_replicas.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/pilot_light.h"
@@ -77,7 +78,7 @@ unsigned mechanisms_of(const v1::Component& spec) {
       !spec.one_of().empty() || !spec.members().empty() || spec.has_shard_size()) {
     found |= mechanisms::kFailover;
   }
-  if (spec.hits() > 0 || spec.ttl() > 0 || spec.has_queue() || !spec.called())
+  if (is_cache(spec) || spec.ttl() > 0 || spec.has_queue() || !spec.called())
     found |= mechanisms::kBuffers;
   if (spec.has_halts_after() || !spec.restarts() || spec.has_leases() || spec.has_backup() ||
       spec.no_backup() || starts_without_replicas(spec) || spec.health_check().deep() ||
@@ -132,7 +133,7 @@ void Dependencies::pass_down(const v1::Scenario& scenario, const std::string& na
   const Node& caller = nodes_.at(name);
   const double grace = caller.grace + seconds_until_full(scenario, name) +
                        std::max(spec.stale_if_error(), spec.stale_while_revalidate()) +
-                       (spec.hits() > 0 ? spec.ttl() : 0);
+                       (is_cache(spec) ? spec.ttl() : 0);
   for (const std::string& needed : needed_by(spec)) {
     if (!matters(needed)) continue;  // a member that is no component
     Node& node = nodes_.at(needed);
@@ -153,9 +154,9 @@ void Dependencies::add_need(const v1::Scenario& scenario, const v1::Need& need, 
     node.upstream |= mechanisms::kFailover;
   if (need.has_ttl()) node.upstream |= mechanisms::kBuffers;
   if (need.has_connections()) node.upstream |= mechanisms::kFeedback;
-  const double ttl = need.has_connections()              ? 0
-                     : need.has_ttl() || spec.hits() > 0 ? need.ttl()
-                                                         : spec.ttl();
+  const double ttl = need.has_connections()             ? 0
+                     : need.has_ttl() || is_cache(spec) ? need.ttl()
+                                                        : spec.ttl();
   node.grace = std::max(node.grace, grace + ttl + need.within());
 }
 

@@ -21,6 +21,7 @@
 #include "analysis/outcomes/gray_flaws.h"
 #include "analysis/outcomes/observe.h"
 #include "analysis/outcomes/target_flaws.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/deliveries.h"
 #include "scenarios/model/lost_replicas.h"
 #include "scenarios/model/needs.h"
@@ -188,7 +189,7 @@ class FlawFinder {
         spec.has_standby() && std::ranges::any_of(spec.standby().in(), [&](const std::string& in) {
           return !is_within(in, place);
         });
-    return is_inside && !has_other_copy && (spec.hits() > 0 || is_needed(chain, position));
+    return is_inside && !has_other_copy && (is_cache(spec) || is_needed(chain, position));
   }
 
   // Of the many components in a zone, only those on the chains count.

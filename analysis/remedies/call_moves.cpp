@@ -95,6 +95,8 @@ void add_second_provider(DesignEdit& edit, const std::string& first, double pati
   Yaml fields = writer.message(copy);
   // The type has another default than the schema, whose default the writer omits.
   fields["replicas"] = writer.field(copy, v1::Component::descriptor()->FindFieldByName("replicas"));
+  if (copy.is_cache())
+    fields["hits"] = writer.field(copy, v1::Component::descriptor()->FindFieldByName("hits"));
   edit.add("components", second, fields);
   copy_faults(edit, first, second);
   for (const auto& [name, spec] : scenario.components()) {

@@ -8,6 +8,7 @@
 #include "analysis/failures/redundancy.h"
 #include "analysis/record/reading.h"
 #include "analysis/remedies/move.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/shards.h"
 #include "sim/limits.h"
@@ -62,7 +63,7 @@ void speed_up(v1::Component& spec, const FailoverPace& pace, const FailoverWait&
     shorten_to(*check.mutable_node_grace(), kShortNodeGrace);
   if (wait.has_takeover && spec.has_standby())
     shorten_to(*spec.mutable_standby()->mutable_takes(), pace.takeover);
-  if (spec.one_of().empty() || spec.hits() > 0 || spec.ttl() <= pace.ttl) return;
+  if (spec.one_of().empty() || is_cache(spec) || spec.ttl() <= pace.ttl) return;
   if (spec.has_renew()) spec.set_renew(spec.renew() * pace.ttl / spec.ttl());
   spec.set_ttl(pace.ttl);
 }
@@ -73,7 +74,7 @@ double failover_seconds(const v1::Component& spec, const FailoverWait& wait) {
   double seconds = check.misses() * check.every() + check.timeout();
   if (wait.has_lost_nodes && check.has_node_grace()) seconds = longest_of(check.node_grace());
   if (wait.has_takeover) seconds += longest_of(spec.standby().takes());
-  return seconds + (spec.one_of().empty() || spec.hits() > 0 ? 0 : spec.ttl());
+  return seconds + (spec.one_of().empty() || is_cache(spec) ? 0 : spec.ttl());
 }
 
 FailoverWait wait_under(const MoveSite& site, const Stress& stress) {

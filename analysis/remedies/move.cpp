@@ -4,6 +4,7 @@
 
 #include "analysis/failures/data_stores.h"
 #include "analysis/failures/failures.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/products.h"
@@ -30,7 +31,7 @@ bool must_run_once(const std::string& name, const v1::Component& spec) {
 
 bool is_single_primary(const MoveSite& site) {
   const v1::Component& spec = site.spec;
-  const bool is_own_cache = spec.hits() > 0 && (!spec.external() || !spec.in().empty());
+  const bool is_own_cache = is_cache(spec) && (!spec.external() || !spec.in().empty());
   return (holds_state(spec) || is_own_cache || must_run_once(site.name, site.spec)) &&
          spec.replicas().most() == 1 && replica_count(spec) > 0 && fewest_copies(spec) == 2 &&
          !is_regional(spec);

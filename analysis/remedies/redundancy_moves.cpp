@@ -8,12 +8,14 @@
 #include "analysis/design/distance.h"
 #include "analysis/design/expected_load.h"
 #include "analysis/design/place_choice.h"
+#include "analysis/failures/data_stores.h"
 #include "analysis/failures/failures.h"
 #include "analysis/failures/redundancy.h"
 #include "analysis/record/reading.h"
 #include "analysis/record/thresholds.h"
 #include "analysis/record/zones.h"
 #include "analysis/remedies/move.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/readable.h"
@@ -152,7 +154,9 @@ Proposal replicate_synchronously(const MoveSite& site) {
 
 constexpr double kPromotion = 60;
 
-bool has_own_data(const v1::Component& spec) { return holds_state(spec) && spec.hits() <= 0; }
+bool has_own_data(const v1::Component& spec) {
+  return holds_state(spec) && (!is_cache(spec) || is_database(spec));
+}
 
 // A provider's database gets the range of failover times that its next import will have.
 void place_standby(DesignEdit& edit, const std::string& name, const std::string& place,
@@ -172,7 +176,7 @@ void place_standby(DesignEdit& edit, const std::string& name, const std::string&
   standby.set_fenced(true);
   standby.set_sync(has_data);
   standby.set_optional(standby.sync());
-  const double takeover = has_data || spec.hits() > 0 ? kPromotion : kLease;
+  const double takeover = has_data || is_cache(spec) ? kPromotion : kLease;
   standby.mutable_takes()->set_from(takeover);
   standby.mutable_takes()->set_to(is_managed_store ? kSlowFailover : takeover);
 }

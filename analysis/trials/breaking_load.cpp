@@ -19,6 +19,7 @@
 #include "analysis/trials/calm.h"
 #include "analysis/trials/triage.h"
 #include "base/sorted.h"
+#include "scenarios/model/caches.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -44,7 +45,7 @@ std::vector<LoadedComponent> loaded_components(const FailureSpace& space) {
     const auto needs_it = [&](const auto& entry) {
       return space.dependencies.is_needed_for(entry.first, name);
     };
-    const bool answer_is_kept = spec.ttl() > 0 && spec.hits() <= 0;
+    const bool answer_is_kept = spec.ttl() > 0 && !is_cache(spec);
     if (answer_is_kept || std::ranges::none_of(space.capabilities, needs_it)) continue;
     const double rate = rates[name];
     if (rate <= 0) continue;

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "gameday/baseline/copies.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/pod_address.h"
 
 namespace chokepoint::controller {
@@ -35,7 +36,7 @@ bool spreads_requests(const std::string& name, const v1::Scenario& scenario) {
   const v1::Component& spec = found->second;
   const bool has_roles = spec.has_standby() || spec.has_quorum() || spec.writes() > 0 ||
                          spec.has_leases() || !spec.members().empty();
-  const bool has_keys = spec.has_shard_size() || spec.hits() > 0 || spec.has_queue();
+  const bool has_keys = spec.has_shard_size() || is_cache(spec) || spec.has_queue();
   const bool has_kept_connections =
       std::ranges::any_of(scenario.components(), [&](const auto& caller) {
         return std::ranges::any_of(caller.second.needs(), [&](const v1::Need& need) {

@@ -6,6 +6,7 @@
 
 #include "gameday/export/objects.h"
 #include "scenarios/loader/types.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/products.h"
 #include "scenarios/model/replicas.h"
@@ -18,7 +19,7 @@ std::string built_in_type(const v1::Component& spec) {
   if (spec.has_queue()) return "queue";
   if (std::ranges::count(built_in_type_names(), spec.type()) > 0 || spec.external())
     return spec.type();
-  if (spec.ttl() > 0) return spec.hits() > 0 ? "cache" : "dns";
+  if (spec.ttl() > 0) return is_cache(spec) ? "cache" : "dns";
   return spec.has_backlog() && spec.backlog() == 0 ? "database" : "service";
 }
 

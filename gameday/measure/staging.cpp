@@ -5,6 +5,7 @@
 
 #include "gameday/plan/bindings.h"
 #include "gameday/plan/median.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/products.h"
 
@@ -35,7 +36,7 @@ bool is_store(const std::string& name, const v1::Component& spec) {
 }
 
 bool may_have_quorum(const v1::Component& spec) {
-  return !spec.has_standby() && spec.writes() <= 0 && !spec.has_shard_size() && spec.hits() <= 0;
+  return !spec.has_standby() && spec.writes() <= 0 && !spec.has_shard_size() && !is_cache(spec);
 }
 
 const v1::ComponentBaseline* Staging::baseline_of(const std::string& component) const {

@@ -60,6 +60,7 @@ std::string bytes_of(const v1::Scenario& scenario) {
   alone.clear_variants();
   clear_wording(alone);
   keep_defaults_of_stored_plans(alone);
+  for (auto& [name, component] : *alone.mutable_components()) component.clear_is_cache();
   return deterministic_bytes(alone);
 }
 
@@ -69,6 +70,7 @@ std::string digest_of(const v1::Scenario& scenario) {
   v1::Scenario stable = scenario;
   for (auto& [name, component] : *stable.mutable_components()) {
     if (component.backlog() == 0 && component.type() != "service") component.clear_backlog();
+    component.clear_is_cache();
     if (!component.has_replicas()) continue;
     component.mutable_replicas()->clear_is_fixed_group();
     component.mutable_replicas()->clear_is_stated();

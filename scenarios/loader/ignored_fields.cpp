@@ -15,6 +15,7 @@
 #include "base/sorted.h"
 #include "scenarios/loader/path.h"
 #include "scenarios/loader/remarks.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/deliveries.h"
 #include "scenarios/model/health_checks.h"
 #include "scenarios/model/lost_replicas.h"
@@ -221,7 +222,7 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
      "write the cache and the queue as two components"},
     {"errors_drop_stale", [](const FieldOwner& c) { return c.spec.stale_while_revalidate() <= 0; },
      "changes nothing without 'stale_while_revalidate'", kRemoveField},
-    {"warm_up", [](const FieldOwner& c) { return c.spec.hits() <= 0; },
+    {"warm_up", [](const FieldOwner& c) { return !is_cache(c.spec); },
      "changes nothing without 'hits'", "write its share of hits: 'hits: 90%'"},
     {"hits warm_up coalesce stale_if_error stale_while_revalidate cancel_on_abort "
      "errors_drop_stale",
@@ -229,21 +230,21 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
      "saves no calls without 'needs'", "write what it calls after a miss: 'needs: db'"},
     {"ttl",
      [](const FieldOwner& c) {
-       return c.spec.called() && c.spec.hits() <= 0 && c.spec.one_of().empty() &&
+       return c.spec.called() && !is_cache(c.spec) && c.spec.one_of().empty() &&
               !c.spec.has_standby() && !c.spec.has_leases();
      },
      "changes nothing, because callers call it for each request",
      "if they keep its last answer, leave out 'called: true'"},
     {"renew",
      [](const FieldOwner& c) {
-       const bool is_kept = !c.spec.called() && !c.spec.has_standby() && c.spec.hits() <= 0;
+       const bool is_kept = !c.spec.called() && !c.spec.has_standby() && !is_cache(c.spec);
        return !is_kept && !is_resolver(c.spec) && !c.spec.has_leases();
      },
      "does not apply to a cache, a standby, or what is called for each request", kRemoveField},
     {"negative_ttl",
      [](const FieldOwner& c) {
-       const bool is_kept = !c.spec.called() && !c.spec.has_standby() && c.spec.hits() <= 0;
-       if (c.spec.hits() > 0) return !c.calls_any() && c.spec.one_of().empty();
+       const bool is_kept = !c.spec.called() && !c.spec.has_standby() && !is_cache(c.spec);
+       if (is_cache(c.spec)) return !c.calls_any() && c.spec.one_of().empty();
        return c.spec.ttl() <= 0 || (!is_kept && !is_resolver(c.spec));
      },
      "applies only to a cache with calls, or to an answer that callers keep for its 'ttl'",

@@ -25,6 +25,7 @@
 #include "scenarios/loader/switches.h"
 #include "scenarios/loader/types.h"
 #include "scenarios/loader/validation.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/design_name.h"
 #include "scenarios/model/incident.h"
 #include "scenarios/model/nearest.h"
@@ -64,9 +65,9 @@ bool describes_replicas(const v1::Component& component, const Node& with_type, c
   const auto states = [&](const char* field) {
     return locate(has_type ? with_type : own, Path() / field).value != nullptr;
   };
-  const bool is_cache = (component.hits() > 0 || component.fail_open()) &&
-                        (has_type || states("hits") || states("fail_open"));
-  return is_cache || (component.singleton() && states("singleton")) ||
+  const bool caches = (is_cache(component) || component.fail_open()) &&
+                      (has_type || states("hits") || states("fail_open"));
+  return caches || (component.singleton() && states("singleton")) ||
          std::ranges::any_of(std::array{"in", "replicas", "capacity", "threads", "standby"},
                              states);
 }
@@ -77,7 +78,11 @@ void fill_in(const Node& tree, const Node& without_types, v1::Scenario& scenario
   for (auto& [name, component] : *scenario.mutable_components()) {
     const Entry* written = tree.find("components")->value->find(name);
     if (written == nullptr) continue;
-    const bool does_work = component.hits() > 0 || component.one_of_size() > 0 ||
+    const bool has_range = std::ranges::count(scenario.ranges(), "components." + name + ".hits",
+                                              &v1::ValueRange::path) > 0;
+    const bool may_lack_hits = component.hits() == 0 || has_range;
+    if (may_lack_hits && written->value->find("hits") != nullptr) component.set_is_cache(true);
+    const bool does_work = is_cache(component) || component.one_of_size() > 0 ||
                            component.has_standby() || component.has_leases();
     if (component.ttl() > 0 && !does_work && written->value->find("called") == nullptr) {
       component.set_called(false);

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "scenarios/loader/validation.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/nearest.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/readable.h"
@@ -30,12 +31,12 @@ class ComponentCheck {
       refuse_in("standby", {"optional", "sync"},
                 {"'optional' only goes with 'sync'", "add 'sync: true', or leave it out"});
     }
-    if (c_.hits() <= 0 && (c_.coalesce() || c_.stale_if_error() > 0)) {
+    if (!is_cache(c_) && (c_.coalesce() || c_.stale_if_error() > 0)) {
       refuse({"coalesce", "stale_if_error", "hits"},
              {"'coalesce' and 'stale_if_error' are settings of a cache",
               "add its share of hits: 'hits: 90%'"});
     }
-    if (c_.hits() <= 0 && (c_.cancel_on_abort() || c_.stale_while_revalidate() > 0)) {
+    if (!is_cache(c_) && (c_.cancel_on_abort() || c_.stale_while_revalidate() > 0)) {
       refuse({"stale_while_revalidate", "cancel_on_abort", "hits"},
              {"'stale_while_revalidate' and 'cancel_on_abort' are settings of a cache",
               "add its share of hits: 'hits: 90%'"});

@@ -18,6 +18,7 @@
 
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/validation.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/pilot_light.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/replicas.h"
@@ -42,7 +43,7 @@ constexpr Kinds kCompromised =
 constexpr Kinds kAsked = kWorks | only(Kind::capability);  // by conditions
 
 bool keeps_something(const v1::Component& c) {
-  return c.hits() > 0 || c.ttl() > 0 || c.has_queue() || c.has_leases();
+  return is_cache(c) || c.ttl() > 0 || c.has_queue() || c.has_leases();
 }
 bool has_money(const v1::Component& c) { return c.has_funds() || c.has_lending(); }
 bool has_queue(const v1::Component& c) { return c.has_queue(); }

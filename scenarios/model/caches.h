@@ -1,11 +1,14 @@
 #pragma once
-// How long the entries of a cache live.
+// Which components are caches, and how long their entries live.
 
 #include "chokepoint/v1/component.pb.h"
 
 namespace chokepoint {
 
 inline constexpr double kUsualLife = 3600;  // seconds; the types `cache` and `cdn` state the same
+
+// A cache stays one when its `hits` are 0%.
+inline bool is_cache(const v1::Component& spec) { return spec.hits() > 0 || spec.is_cache(); }
 
 inline double life_of_entries(const v1::Component& cache) {
   return cache.ttl() > 0 ? cache.ttl() : kUsualLife;

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "chokepoint/v1/scenario.pb.h"
+#include "scenarios/model/caches.h"
 
 namespace chokepoint {
 
@@ -17,7 +18,7 @@ inline bool has_replicas(const v1::Component& spec) {
 // Callers ask it which alternative to use and keep the answer, as with DNS. The `ttl` of a cache is
 // the life of its entries instead.
 inline bool is_resolver(const v1::Component& spec) {
-  return !spec.one_of().empty() && spec.ttl() > 0 && spec.hits() <= 0;
+  return !spec.one_of().empty() && spec.ttl() > 0 && !is_cache(spec);
 }
 
 // Requests go straight from their caller to an alternative, and pass no machine of this component.

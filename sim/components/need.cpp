@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "scenarios/model/caches.h"
 #include "scenarios/model/lost_replicas.h"
 #include "scenarios/model/needs.h"
 #include "sim/components/component.h"
@@ -40,7 +41,7 @@ Need::Need(Component& owner, Component& to, const v1::Need& spec)
   if (!is_called() && !spec.has_within()) observe_answers(*this, to, timeout());
   const v1::Component& there = to.spec();
   // That of a cache is the life of its entries.
-  const double ttl = spec.has_ttl() ? spec.ttl() : there.hits() > 0 ? 0 : there.ttl();
+  const double ttl = spec.has_ttl() ? spec.ttl() : is_cache(there) ? 0 : there.ttl();
   keeps_address_ = ttl > 0 && there.has_standby();
   is_named_ = world_.is_target(name());
   if (chokepoint::stays_with_lost(owner.spec(), spec, there)) lost_ = to.feature<StayingCallers>();
