@@ -95,22 +95,25 @@ void AnalyticModel::reset_backoff() {
   for (StationModel& model : models_) model.backoff = 0;
 }
 
-void AnalyticModel::classify(double now, bool may_grow, const IsQueueing& is_queueing) {
+void AnalyticModel::classify(double now, double grain, bool may_grow,
+                             const IsQueueing& is_queueing) {
   const std::vector<StationId>& reached = graph_.reached();
   ++round_;
+  count_held_up(grain);
   double all_users = 0;
   for (const FlowState& flow : flows_) all_users += flow.is_test ? 0 : flow.rate;
   for (auto id = reached.rbegin(); id != reached.rend(); ++id) {
     StationState& station = stations_[*id];
     StationModel& model = models_[*id];
-    if (!has_new_paths_ && is_as_before(*id)) continue;
+    const bool has_room = !may_flood(*id);
+    if (has_room && !has_new_paths_ && is_as_before(*id)) continue;
     model.is_touched = false;
     model.classified_in = round_;
     const bool was_uncongested = station.is_uncongested;
     const bool was_analytic = station.is_analytic;
     const bool may_return = now >= model.congested_until;
     station.is_uncongested =
-        (was_uncongested || may_return) && update_wait(*id) &&
+        has_room && (was_uncongested || may_return) && update_wait(*id) &&
         (was_analytic || !is_queueing(station, model.wait_moments.safe_bound()));
     station.is_analytic = station.is_uncongested && (was_analytic || (may_return && may_grow)) &&
                           update_response(*id, now);

@@ -2,6 +2,7 @@
 // The healthy part of a large system, computed instead of simulated. A station is analytic while
 // nothing fails in it or below it, it is far from all its limits, and it answers well within the
 // timeouts of its callers. A call to it draws a response time; its load is passed down as a sum.
+// It would serve a burst for free, so it must have room for all requests that are held up above it.
 // A cache may still be filling, because that only takes load away.
 
 #include <array>
@@ -25,7 +26,7 @@ class AnalyticModel {
   // Sets `is_uncongested` and `is_analytic`. `is_queueing`: whether simulated requests wait longer
   // than so many seconds.
   using IsQueueing = std::function<bool(const StationState&, double)>;
-  void classify(double now, bool may_grow, const IsQueueing& is_queueing);
+  void classify(double now, double grain, bool may_grow, const IsQueueing& is_queueing);
   // Its status has changed; some network delays have.
   void touch(StationId station) { models_[station].is_touched = true; }
   void touch_service(StationId station) {
@@ -77,6 +78,12 @@ class AnalyticModel {
     double sampled_mean = 0;          // of `response` when they were drawn
     double requests = 0;              // booked since then
   };
+  // Requests that wait above a station.
+  struct HeldUp {
+    double all = 0;
+    double at_once = 0;  // of those, the ones that no capacity above it would slow down
+    double rate = 0;     // at which the others can come, on top of its usual load
+  };
   struct StationModel {
     std::uint32_t first_node = 0;
     std::uint32_t end_node = 0;
@@ -95,6 +102,8 @@ class AnalyticModel {
     bool is_touched = false;
     bool has_breaker = false;         // in front of it
     std::uint64_t classified_in = 0;  // the last round that did not pass it over
+    double usual_response = 0;        // seconds without waits, on the fastest paths so far
+    HeldUp held_up = {};
     // Observed load.
     double observed_rate = 0;  // 0: no more than expected
     double observed_from = 0;
@@ -108,6 +117,12 @@ class AnalyticModel {
     std::uint32_t node;
     FlowId flow;
   };
+
+  // floods.cpp
+  void note_usual_responses();
+  void count_held_up(double grain);
+  HeldUp passed_on(StationId id, double grain) const;
+  bool may_flood(StationId id) const;
 
   void note_pressure(StationId id, double all_users);
   bool is_as_before(StationId id) const;

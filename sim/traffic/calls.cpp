@@ -384,6 +384,7 @@ void Engine::State::finish_request(std::uint32_t visit, bool is_ok) {
   if (is_ok) totals.response_times.add(now - done.asked, done.count);
   add_to_row(flow, done, is_ok);
   open_requests -= done.count;
+  flow.open -= done.count;
   if (done.window != window_number) open_before -= done.count;
   free_visit(visit);
 }
@@ -409,8 +410,10 @@ void Engine::State::add_to_row(FlowState& flow, const Visit& done, bool is_ok) c
   if (std::exchange(flow.last_made, made) != made) ++flow.row.packets;
   // What was asked before may be the rest of a packet that had both outcomes.
   if (made > flow.row.after) flow.row.known = std::min(flow.row.known, ends);
-  if (is_ok) flow.last_answer = ends;
-  flow.is_last_answer |= is_ok;
+  if (!is_ok) return;
+  flow.last_answer = ends;
+  flow.is_last_answer = true;
+  flow.silent_since = kNever;
 }
 
 }  // namespace chokepoint::sim::traffic

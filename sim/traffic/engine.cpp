@@ -192,6 +192,10 @@ void Engine::State::begin_request(std::uint32_t visit) {
   visits[visit].window = window_number;
   totals_of(visits[visit]).requests += visits[visit].count;
   open_requests += visits[visit].count;
+  FlowState& flow = flows[visits[visit].flow];
+  flow.open += visits[visit].count;
+  flow.silent_since = std::min(flow.silent_since, now);
+  requests_since_review += visits[visit].count;
   count_begun(visits[visit]);
   attempt(visit);
   if (is_exact) return;

@@ -19,6 +19,13 @@ constexpr double kFewRequests = 5;      // that a window needs of each flow
 constexpr double kRarely = .002;        // a smaller share is none
 constexpr double kShortestWindow = 1;   // seconds
 
+// Whether its requests already hang. Then an outage has begun, although none has failed yet.
+bool has_fallen_silent(const FlowState& flow, double now) {
+  const double silence = now - flow.silent_since;
+  const Distribution& usual = flow.totals.response_times;
+  return silence > kShortestWindow && (usual.count() <= 0 || silence > 2 * usual.quantile(.95));
+}
+
 }  // namespace
 
 void FlowTotals::add(const FlowTotals& other, double times) {
@@ -99,7 +106,8 @@ void Engine::State::expect_change(bool is_minor) {
     const auto block = static_cast<std::uint64_t>(reached * kPerSecond) << kBlocksForEach;
     for (StationState& station : stations) station.draws->jump(block);
     for (FlowState& flow : flows) {
-      if (std::exchange(flow.is_last_answer, false)) flow.last_answer = reached;
+      if (std::exchange(flow.is_last_answer, false) && !has_fallen_silent(flow, now))
+        flow.last_answer = reached;
       flow.arrivals->jump(block);
       flow.draws->jump(block);
       if (flow.gathering == kNone || flow.is_closed() || grain > 0 || arrivals == Arrivals::regular)

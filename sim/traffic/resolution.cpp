@@ -54,11 +54,12 @@ bool Engine::State::classify() {
   if (analytic) {
     // A new set of stations would restart the window.
     const bool may_grow = !coarse.is_on || packets_wanted <= 0;
-    analytic->classify(now, may_grow, [this](const StationState& station, double usual_wait) {
-      return std::ranges::any_of(station.pools, [&](const PoolState& pool) {
-        return pool.parked > 0 || wait_at(pool) > usual_wait + grain;
-      });
-    });
+    analytic->classify(now, grain, may_grow,
+                       [this](const StationState& station, double usual_wait) {
+                         return std::ranges::any_of(station.pools, [&](const PoolState& pool) {
+                           return pool.parked > 0 || wait_at(pool) > usual_wait + grain;
+                         });
+                       });
     std::vector<StationId> next;
     std::ranges::copy_if(graph->reached(), std::back_inserter(next),
                          [this](StationId id) { return !stations[id].is_analytic; });
@@ -142,8 +143,11 @@ void Engine::State::choose_grain() {
 void Engine::State::review_load() {
   constexpr double kEverySeconds = .5;
   constexpr double kEveryPackets = 40;
-  if (++packets_since_review < kEveryPackets || now < reviewed_at + kEverySeconds) return;
-  packets_since_review = 0;
+  ++packets_since_review;
+  // Computed stations get their load here. After so many large packets, it would come in peaks.
+  const double seen = analytic ? requests_since_review : packets_since_review;
+  if (seen < kEveryPackets || now < reviewed_at + kEverySeconds) return;
+  packets_since_review = requests_since_review = 0;
   reviewed_at = now;
   if (analytic) {
     analytic->book(now + skipped);

@@ -441,6 +441,7 @@ struct Engine::State {
   bool is_classified = false;
   double reviewed_at = 0;
   double packets_since_review = 0;
+  double requests_since_review = 0;
   CoarsePackets coarse;
   std::vector<StationTotals> merged_totals;  // what Engine::station returns
 

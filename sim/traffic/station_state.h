@@ -257,6 +257,7 @@ struct FlowState {
   double given_rate = 0;
   double rate = 0;  // in a closed loop: an estimate
   double turned_away = 0;
+  double open = 0;                  // requests, those that wait for a retry included
   std::uint32_t gathering = kNone;  // the packet that comes next
   double gathering_since = 0;
   std::optional<Stream> arrivals = {};  // of its own, so that they are the same whatever fails
@@ -271,12 +272,13 @@ struct FlowState {
     double share = 0;
   } reviewed = {};
   // When requests began to fail, or to succeed again; in outside time.
-  double last_answer = 0;       // or the first change after it
-  bool is_last_answer = false;  // nothing has changed after it
-  double last_failed = -1;      // when the last request that failed was made
-  double first_after_it = 0;    // when the first request that succeeded after it was made
-  double answered_again = 0;    // when its answer came
-  double last_made = -1;        // when the last request that ended was made
+  double last_answer = 0;        // or the first change after it
+  bool is_last_answer = false;   // nothing has changed after it
+  double silent_since = kNever;  // in the engine's time: when the first request after it began
+  double last_failed = -1;       // when the last request that failed was made
+  double first_after_it = 0;     // when the first request that succeeded after it was made
+  double answered_again = 0;     // when its answer came
+  double last_made = -1;         // when the last request that ended was made
 
   bool is_closed() const { return loop != nullptr && loop->is_closed; }
 };

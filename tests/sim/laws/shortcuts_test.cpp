@@ -1,0 +1,143 @@
+// The default run tells what the exact run tells, and what cannot matter changes no verdict.
+// CHOKEPOINT_DRAWN=5000 draws other designs than usual.
+#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
+#include <string>
+#include <vector>
+
+#include "analysis/judge/judgement.h"
+#include "analysis/run/judged_runs.h"
+#include "tests/sim/laws/drawn_outage.h"
+#include "tests/sim/simulate.h"
+
+namespace chokepoint::sim {
+namespace {
+
+constexpr std::uint64_t kReferenceRuns = 3;
+
+std::uint64_t first_drawn_outage() {
+  const char* first = std::getenv("CHOKEPOINT_DRAWN");
+  return first == nullptr ? 0 : std::strtoull(first, nullptr, 10);
+}
+
+v1::RunRecord run_in_child(const v1::Scenario& design, const RunOptions& options) {
+  const Result<v1::RunRecord> record = run_forked({{design, options}}, 1).front();
+  EXPECT_TRUE(record) << record.error().message;
+  return record ? *record : v1::RunRecord();
+}
+
+double seconds_down(const v1::RunRecord& record) {
+  double sum = 0;
+  for (const auto& outage : record.outages()) sum += outage.to_s() - outage.from_s();
+  return sum;
+}
+
+double allowed_error(double outage) { return std::max(15., .15 * outage); }
+
+// Runs of one design with the seeds 1 to 3. Each is made when it is first needed.
+class ReferenceRuns {
+ public:
+  ReferenceRuns(const v1::Scenario& design, bool are_exact)
+      : design_(design), are_exact_(are_exact) {}
+
+  const v1::RunRecord& with_seed(std::uint64_t seed) {
+    while (runs_.size() < seed)
+      runs_.push_back(run_in_child(design_, {.seed = runs_.size() + 1, .exact = are_exact_}));
+    return runs_[seed - 1];
+  }
+
+  bool all(const auto& is_true_of) {
+    for (std::uint64_t seed = 1; seed <= kReferenceRuns; ++seed) {
+      if (!is_true_of(with_seed(seed))) return false;
+    }
+    return true;
+  }
+
+  bool all_answer(v1::Answer answer) {
+    return all([&](const auto& run) { return judgement_of(design_, run, {}).answer() == answer; });
+  }
+
+ private:
+  const v1::Scenario& design_;
+  bool are_exact_;
+  std::vector<v1::RunRecord> runs_;
+};
+
+// As the command `run` judges it, with further seeds where chance may decide.
+bool holds_for_user(const v1::Scenario& design, v1::RunRecord record) {
+  *record.mutable_design() = design;
+  add_judgements({&record, 1}, {.tries_other_seeds = true, .tries_ends = false});
+  return record.judgement().answer() == v1::ANSWER_HOLDS;
+}
+
+void expect_agreement_with_exact_runs(std::uint64_t first, std::uint64_t count) {
+  std::uint64_t outages = 0;
+  std::uint64_t too_short = 0;
+  std::uint64_t too_long = 0;
+  for (std::uint64_t draw = first; draw < first + count; ++draw) {
+    const DrawnOutage drawn(draw);
+    SCOPED_TRACE(fmt::format("draw {}:\n{}", draw, drawn.text()));
+    v1::Scenario design = load(drawn.text());
+    ReferenceRuns exact(design, true);
+    const double expected = seconds_down(exact.with_seed(1));
+    outages += expected > 0 ? 1 : 0;
+    if (draw % 2 == 0 && expected > 0)  // a near miss
+      design.mutable_capabilities()->at("use").mutable_slo()->set_rto(.85 * expected);
+
+    const v1::RunRecord usual = run_in_child(design, {});
+    EXPECT_FALSE(judgement_of(design, usual, {}).answer() == v1::ANSWER_HOLDS &&
+                 exact.all_answer(v1::ANSWER_FAILS) && holds_for_user(design, usual))
+        << "it holds with " << seconds_down(usual) << " s instead of " << expected;
+
+    const auto differs = [&](double sign) {
+      return exact.all([&](const v1::RunRecord& run) {
+        return sign * (seconds_down(usual) - seconds_down(run)) > allowed_error(seconds_down(run));
+      });
+    };
+    if (!differs(-1) && !differs(1)) continue;
+    ++(differs(-1) ? too_short : too_long);
+    fmt::print(stderr, "Draw {} is down for {:.0f} s instead of {:.0f} s:\n{}", draw,
+               seconds_down(usual), expected, drawn.text());
+  }
+  fmt::print(stderr, "Of {} draws, {} have an outage. {} are too short, and {} too long.\n", count,
+             outages, too_short, too_long);
+  EXPECT_GE(3 * outages, count);
+  EXPECT_LE(50 * (too_short + too_long), count);  // 2 %
+}
+
+TEST(Shortcuts, TheDefaultRunAgreesWithExactRuns) {
+  expect_agreement_with_exact_runs(first_drawn_outage(), 100);
+}
+
+TEST(Shortcuts, TheDefaultRunAgreesWithExactRunsInFurtherDraws) {
+  expect_agreement_with_exact_runs(first_drawn_outage() + 100, 500);
+}
+
+// Names choose the random streams, so a verdict has changed only if it has with all three seeds.
+TEST(Shortcuts, WhatCannotMatterChangesNoVerdict) {
+  const std::uint64_t first = first_drawn_outage();
+  for (std::uint64_t draw = first; draw < first + 20; ++draw) {
+    const v1::Scenario design = load(DrawnOutage(draw).text());
+    ReferenceRuns plain(design, false);
+    const v1::Judgement judgement = judgement_of(design, plain.with_seed(1), {});
+    for (const Rewriting& rewriting : {Rewriting{.idle_components = 8},
+                                       {.has_other_names = true},
+                                       {.is_reversed = true},
+                                       {.more_minutes = 20},
+                                       {.zero = 1e-6}}) {
+      if (rewriting.more_minutes > 0 && judgement.harm().is_cut_off()) continue;
+      const DrawnOutage drawn(draw, rewriting);
+      const v1::Scenario rewritten = load(drawn.text());
+      const bool differs = ReferenceRuns(rewritten, false).all([&](const v1::RunRecord& run) {
+        return judgement_of(rewritten, run, {}).answer() != judgement.answer();
+      });
+      EXPECT_FALSE(differs && plain.all_answer(judgement.answer()))
+          << "draw " << draw << " is no longer " << v1::Answer_Name(judgement.answer()) << ":\n"
+          << drawn.text();
+    }
+  }
+}
+
+}  // namespace
+}  // namespace chokepoint::sim
