@@ -1,4 +1,7 @@
-"""Installs what the chosen tests need, runs them, and says what did not run. Other arguments go to ctest."""
+"""Installs what the chosen tests need, runs them, and says what did not run.
+
+A FOLDER, such as analysis or sim/laws, chooses the tests below tests/FOLDER. Other arguments go to ctest.
+"""
 
 import argparse
 import json
@@ -12,14 +15,42 @@ from collections import defaultdict
 from pathlib import Path
 from xml.etree import ElementTree
 
-INSTALLER = Path(__file__).resolve().parent / "apt/install.sh"
+ROOT = Path(__file__).resolve().parents[1]
+INSTALLER = ROOT / "tools/apt/install.sh"
 MAY_NOT_INSTALL = 77
-SLOWEST_SHOWN = 10
+QUICK_SECONDS = 3  # of processor time; a test that needs clearly more is `long`
 LONG_REASON = "./dev test-long runs the long tests"
+SYSTEM_REASON = "./dev test-system runs the tests that need root, Docker, Slurm or real servers"
+# A word after any other option of ctest is its value.
+CTEST_SWITCHES = {"-N", "-V", "-VV", "-Q", "--verbose", "--extra-verbose", "--quiet", "--progress", "--show-only",
+                  "--rerun-failed", "--stop-on-failure", "--output-on-failure", "--schedule-random"}
 # As in the test presets. tools/cmake/ChokepointTest.cmake explains the eight jobs and the labels.
-CTEST = ["ctest", "--parallel", "8", "--output-on-failure", "--no-tests=error"]
+CTEST = ["ctest", "--parallel", "8", "--output-on-failure", "--no-tests=error", "--no-label-summary"]
 # ./dev installs helm and kustomize there. The shell extends the PATH that sudo or --user has set.
-WITH_RENDERERS = ["sh", "-c", 'PATH="$0:$PATH" exec "$@"', str(INSTALLER.parents[2] / "build/render/bin")]
+WITH_RENDERERS = ["sh", "-c", 'PATH="$0:$PATH" exec "$@"', str(ROOT / "build/render/bin")]
+
+
+def split_folders(words: list[str]) -> tuple[list[Path], list[str]]:
+    """The folders that the words name, each beginning with tests/, and the words for ctest."""
+    folders, arguments = [], []
+    for before, word in zip(["", *words], words):
+        is_value = re.fullmatch(r"-[A-Za-z]{1,2}|--[a-z-]+", before) and before not in CTEST_SWITCHES
+        if is_value or word.startswith("-"):
+            arguments.append(word)
+            continue
+        named = Path(os.path.relpath((ROOT / word).resolve(), ROOT))
+        folder = named if named.is_relative_to("tests") else "tests" / named
+        if ".." in folder.parts or not (ROOT / folder).is_dir():
+            nearest = next(one for one in folder.parents if ".." not in one.parts and (ROOT / one).is_dir())
+            choices = [nearest, *sorted(one.relative_to(ROOT) for one in (ROOT / nearest).iterdir() if one.is_dir())]
+            sys.exit(f"dev: '{word}' is no folder of tests. Choose tests by name with -R, or one of these folders:\n  "
+                     + " ".join(str(one).removeprefix("tests/") for one in choices))
+        folders.append(folder)
+    return folders, arguments
+
+
+def build_targets(folders: list[Path]) -> list[str]:
+    return sorted({f"{Path(*folder.parts[:2])}/all" for folder in folders}) or ["all"]
 
 
 def make_test_folder(build: Path, name: str) -> Path:
@@ -62,7 +93,7 @@ def install(labels: list[str]) -> bool:
 
 def as_user(user: pwd.struct_passwd, folder: Path, home: Path) -> list[str]:
     """The prefix of a command that root runs as `user`, who gets `folder` and a new `home`."""
-    (home / ".gitconfig").write_text(f'[safe]\ndirectory = "{INSTALLER.parents[2]}"\n', encoding="utf-8")
+    (home / ".gitconfig").write_text(f'[safe]\ndirectory = "{ROOT}"\n', encoding="utf-8")
     subprocess.run(["chown", "-R", f"{user.pw_uid}:{user.pw_gid}", folder, home], check=True)
     return ["setpriv", f"--reuid={user.pw_uid}", f"--regid={user.pw_gid}", "--clear-groups",
             "env", "-i", f"HOME={home}", f"USER={user.pw_name}", "LANG=C.UTF-8", "PATH=/usr/local/bin:/usr/bin:/bin"]
@@ -77,68 +108,81 @@ def skipped_by_reason(report: Path) -> dict[str, list[str]]:
     return skipped
 
 
-def print_slowest(report: Path) -> None:
-    cases = ElementTree.parse(report).iterfind("testcase")
-    slowest = sorted(((float(case.attrib["time"]), case.attrib["name"]) for case in cases), reverse=True)[:SLOWEST_SHOWN]
-    print("\nThe slowest tests, which shared the cores with others:")
-    for seconds, name in slowest:
-        print(f"  {seconds:5.0f} s  {name}")
+def print_costly(times: Path) -> None:
+    """`times` has the lines of tools/test/timed.sh."""
+    lines = (line.split(" ", 1) for line in times.read_text(encoding="utf-8").splitlines())
+    tests = sorted(((int(hundredths) / 100, name) for hundredths, name in lines), reverse=True)
+    print(f"\nThe tests used {sum(seconds for seconds, _ in tests):.0f} s of processor time; see {os.path.relpath(times)}.")
+    if costly := [f"{seconds:6.1f} s  {name}" for seconds, name in tests if seconds > QUICK_SECONDS]:
+        print(f"These used over {QUICK_SECONDS} s:", *costly, sep="\n")
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(prog="./dev test", description=__doc__, allow_abbrev=False)
+    parser = argparse.ArgumentParser(prog="./dev test", usage="%(prog)s [FOLDER...] [OPTION...]", description=__doc__,
+                                     allow_abbrev=False)
     parser.add_argument("--build", type=Path, default="build/dev", help="the build folder")
     parser.add_argument("--long", action="store_true", help="the same as ./dev test-long")
+    parser.add_argument("--print-targets", action="store_true", help="only name what must be built first")
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--system", action="store_true", help="the same as ./dev test-system")
     mode.add_argument("--user", help="as root: run the tests as this user")
     options, arguments = parser.parse_known_args()
     if options.user and (os.geteuid() != 0 or options.user not in {user.pw_name for user in pwd.getpwall()}):
         parser.error("--user needs root and the name of an existing user")
+    folders, arguments = split_folders(arguments)
+    if options.print_targets:
+        print(*build_targets(folders))
+        return 0
 
     user = pwd.getpwnam(options.user) if options.user else None
     name = "system" if options.system else f"user-{user.pw_uid if user else os.geteuid()}"
     folder = make_test_folder(options.build.resolve(), name + ("-long" if options.long else ""))
+    if folders:
+        arguments += ["-L", f"^({'|'.join(map(str, folders))})(/|$)"]
     if options.long:
         arguments += ["-L", "^long$"]
     if options.system:
         arguments += ["-L", "^(system|root)$"]
     matching = labels_by_test(folder, arguments)
-    excluded = {} if options.system else {"system": "they need root, Docker, Slurm or real servers"}
+    excluded = {} if options.system else {"system": SYSTEM_REASON}
     if not options.system and not options.long:
-        excluded["long"] = LONG_REASON
+        is_named = not {"-R", "--tests-regex", "--rerun-failed"}.isdisjoint(arguments)
+        excluded["extended" if is_named else "long"] = LONG_REASON
     needed = sorted({label for labels in matching.values() if labels.isdisjoint(excluded)
                      for label in labels if label.startswith("apt-")})
     if "-N" not in arguments and not install(needed):
         excluded |= {label: f"packages of packages/apt/{label.removeprefix('apt-')}.txt are missing"
                      for label in needed if not install([label])}
 
-    report = folder / "junit.xml"
+    report, times = folder / "junit.xml", folder / "processor-times.txt"
     report.unlink(missing_ok=True)
+    times.unlink(missing_ok=True)
     with tempfile.TemporaryDirectory(prefix="chokepoint-home-") as home:
         prefix = as_user(user, folder, Path(home)) if user else []
         if options.system and os.geteuid() != 0:
             prefix = ["sudo"]
-        # Only the tests of chokepoint_share_runs use the cache of runs, which starts empty. Root needs none.
+        # Only the tests with SHARES_RUNS use the cache of runs, which starts empty. Root needs none.
         cache = [] if options.system else [f"XDG_CACHE_HOME={home}/.cache"]
         code = subprocess.run([*prefix, *WITH_RENDERERS, "env", "PYTHONDONTWRITEBYTECODE=1", "CHOKEPOINT_CACHE=off",
-                               *cache, *CTEST, "--output-junit", str(report),
+                               f"CHOKEPOINT_TEST_TIMES={times}", *cache, *CTEST, "--output-junit", str(report),
                                *excluding(arguments, list(excluded))], cwd=folder, check=False).returncode
 
-    if report.exists():
-        print_slowest(report)
+    if times.exists():
+        print_costly(times)
     skipped = skipped_by_reason(report) if report.exists() else {}
     for test, labels in matching.items():
         if reasons := [reason for label, reason in excluded.items() if label in labels]:
             skipped.setdefault(reasons[0], []).append(test)
-    long_tests = skipped.pop(LONG_REASON, [])
+    other_tiers = {reason: skipped.pop(reason) for reason in (LONG_REASON, SYSTEM_REASON) if reason in skipped}
     for reason, tests in skipped.items():
         print(f"\nSkipped {len(tests)}: {reason}", *sorted(tests), sep="\n  ")
-    if skipped and not options.system:
-        print("\n./dev test-system runs the tests that need root or servers.")
-    if long_tests:
-        print(f"Skipped {len(long_tests)}: {LONG_REASON}.")
-    print("The tests FAILED; see above." if code else "No test failed.")
+    print()
+    for reason, tests in other_tiers.items():
+        print(f"Skipped {len(tests)}: {reason}.")
+    if any(labels.isdisjoint(excluded) for labels in matching.values()):
+        print("The tests FAILED; see above." if code else "No test failed.")
+    else:
+        print("No test was chosen. Try another of the test commands, another name, or the folder above.")
     return code
 
 

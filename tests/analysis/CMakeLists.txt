@@ -1,10 +1,55 @@
-add_subdirectory(experiment)
-add_subdirectory(findings)
-add_subdirectory(judge)
-add_subdirectory(repeat)
-add_subdirectory(search)
-add_subdirectory(sweep)
-add_subdirectory(year)
-add_subdirectory(remedies)
-add_subdirectory(trust)
-add_subdirectory(bands)
+chokepoint_test_program(chokepoint::traffic chokepoint::sim chokepoint::solvers chokepoint::judge chokepoint::scenarios
+  chokepoint::analysis chokepoint_cli_testing)
+chokepoint_test_options(* LABELS sim)
+chokepoint_test_options(bands/* repeat/* LABELS unit)
+chokepoint_test_options(
+  DrawnStructures.LoseTheirFundsToTheCountedSetAndToNoSmallerOne
+  Edits/ShortenedGate.*
+  FailureSearch.FindsWhatTryingEverySetFinds
+  FindingFixes.LieOnTheChainsAndLessenTheHarmInDrawnDesigns
+  Fix.BreaksNoObjectiveThatHeldInDrawnDesigns
+  Laws.AllCommandsGiveTheSameVerdictForTheSameEvent
+  Laws.NoFixBreaksAnObjectiveThatHeld
+  Laws.OneMoreStatelessReplicaNeverFailsTheGate
+  Laws.RenamingAndReorderingChangeNoAnswerOfASearch
+  OutcomeLaws.ChainsAreStatedAndEndAtTheCapabilityOfTheirFinding
+  OutcomeLaws.PerfectWeakPartsLessenTheHarmOfALostPlace
+  OutcomeLaws.RewordingEverySentenceChangesNoDecision
+  OutcomeLaws.SearchAndRunGiveTheSameOfTheThreeAnswers
+  SearchCoverage.MissesNoSingleFailureThatARunFinds
+  Structure.IsWhatTheSimulatorDoes
+  LABELS draws)
+chokepoint_test_options(
+  Conditions.AHangingOptionalCallHoldsOnlyWithFewRetries
+  Conditions.ALongTtlOnlyHidesAFailure
+  Conditions.ARangeHoldsAtItsWorseEndAndFailsAtItsBetterOne
+  EventTable.AsksForAFailoverTimeOnlyIfItsDefaultDecides
+  EventTable.TheGateFailsWhenARowStopsHolding
+  FailureSearch.OneCapabilityHasTheResultsThatItHasAmongAll
+  Fix.CuresAnOverloadThatNoFailureCauses
+  Fix.EndsWithTheFewestReplicasThatGiveTheSameResult
+  Fix.FailsOverAsFastAsTheRtoRequires
+  Fix.GivesWhatMustRunOnceOnlyAFencedStandby
+  Focus.PlaysTheFirstFindingToItsEndOnAnyNumberOfWorkers
+  HardYears.FixedTimesMeetAsTheCalendarSays
+  Library/RecoveryStrategies.*
+  Losses.AFailoverThatSetsOffARetryStormIsNotItsCause
+  OfferedMoves.EachReduceTheHarmOfTheirFinding
+  OfferedMoves.FollowTheLoadBehindAColdCacheAndToAnAlternative
+  OfferedMoves.SizeHeadroomFromLoadAndCapacity
+  Review.RanksTheCauseOfEachIncidentAmongTheFirstThree
+  SameAnswer.ForTheLossOfAZone
+  Shards.ExplainTheirOutageAlsoAfterAShortOneOfAllUsers
+  Shards.GetRemediesThatFit
+  UnfinishedReview.BeginsWithWhatTheStructureProves
+  UnfinishedReview.IsTrueWhereverItIsCancelled
+  WorkLimits.DoNotDependOnRememberedRuns
+  Year.RarePeaksCount
+  Year.WhatIsLostOnlyAtPeaksCountsAsOftenAsThereArePeaks
+  Year.WhatStaysBrokenIsMissedInTheMorning
+  LABELS long)
+
+chokepoint_tests_need(chokepoint)
+chokepoint_script_test(Year.IntervalsContainClosedForms year/drawn_years.py ${program} --count 10 LABELS draws)
+chokepoint_script_test(Bands.MatchClosedForms bands/commands_test.py ${program} LABELS long)
+set_property(TEST Bands.MatchClosedForms APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/lab)

@@ -1,2 +1,2 @@
-chokepoint_tests(tests FILES atomic_file_test instant_test landlock_test user_text_test
-  LINKS chokepoint::scenarios chokepoint_cli_testing LABELS unit)
+chokepoint_test_program(chokepoint::scenarios chokepoint_cli_testing)
+chokepoint_test_options(* LABELS unit)

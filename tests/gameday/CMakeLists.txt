@@ -1,5 +1,6 @@
-include(baseline/tests.cmake)
-include(plan/tests.cmake)
-include(cluster/tests.cmake)
-include(compare/tests.cmake)
-include(measure/tests.cmake)
+chokepoint_test_program(chokepoint::gameday chokepoint::sim)
+chokepoint_test_options(* LABELS unit)
+chokepoint_test_options(calibrate/corrections_test.cpp LABELS sim)
+chokepoint_test_options(
+  PredictionVerdict.RarelyRejectsARightModel
+  LABELS long)

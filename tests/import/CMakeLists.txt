@@ -1,20 +1,13 @@
-add_subdirectory(manifests)
+chokepoint_test_program(chokepoint::import)
+chokepoint_test_options(* LABELS unit)
+chokepoint_test_options(
+  ImportAgain.KeepsAnyEdit
+  TerraformLimits.RefuseEndlessFiles
+  TerraformLimits.RefuseHugeValuesAndCycles
+  LABELS long)
 add_subdirectory(terraform)
-chokepoint_tests(tests LINKS chokepoint::import LABELS unit
-  FILES compose_test configuration_test diagram_test kubernetes_test
-        private_values_test
-        traces_test update_property_test update_test
-        architecture_test metrics_test provenance_test telemetry_test read_yaml_test diff_test call_list_test)
-chokepoint_tests(changes_tests LINKS chokepoint::import LABELS unit FILES changes_test)
-chokepoint_tests(cloud_tests LINKS chokepoint::import LABELS unit
-  FILES cloud_formats_test cloud_topology_test cloud_zones_test)
-
-chokepoint_tests(control_tests LINKS chokepoint::import LABELS unit
-  FILES discovery_test warp_route_test)
 
 add_executable(print_yaml print_yaml.cpp)
 target_link_libraries(print_yaml PRIVATE chokepoint::import chokepoint::warnings)
-find_program(SYSTEM_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
-add_test(NAME ReadYaml.GivesTheTreeOfPyYaml
-  COMMAND ${SYSTEM_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/yaml_comparison_test.py $<TARGET_FILE:print_yaml>)
-set_tests_properties(ReadYaml.GivesTheTreeOfPyYaml PROPERTIES LABELS unit PROCESSORS 3)
+chokepoint_test_headers(print_yaml)
+chokepoint_script_test(ReadYaml.GivesTheTreeOfPyYaml yaml_comparison_test.py $<TARGET_FILE:print_yaml> LABELS unit)

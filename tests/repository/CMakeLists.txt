@@ -1,1 +1,2 @@
-chokepoint_tests(tests FILES patches_test LINKS chokepoint::repository chokepoint_cli_testing LABELS unit)
+chokepoint_test_program(chokepoint::repository chokepoint_cli_testing)
+chokepoint_test_options(* LABELS unit)

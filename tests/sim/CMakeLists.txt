@@ -1,12 +1,34 @@
-chokepoint_tests(tests LINKS chokepoint::sim chokepoint::traffic LABELS sim TIMEOUT 180 FILES cases_test drawn_test recipes_test)
-chokepoint_test(child_limits_test LINKS chokepoint::sim LABELS unit)
-chokepoint_test(fields_test LINKS chokepoint::sim LABELS sim long TIMEOUT 180)
-chokepoint_long(EXTENDED Cases.EachGetsTheRightAnswerWithAnotherSeed Cases.NeedlessUpdatesChangeNothing
-  DrawnScenarios.RunToTheirEndAndGiveTheSameAgain)
-
-# One folder for each folder of sim/; each lists its own tests.
-file(GLOB folders CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */CMakeLists.txt)
-foreach(folder IN LISTS folders)
-  get_filename_component(name ${folder} DIRECTORY)
-  add_subdirectory(${name})
-endforeach()
+chokepoint_test_program(chokepoint::traffic chokepoint::sim chokepoint::statistics chokepoint::analysis)
+chokepoint_test_options(* LABELS sim)
+chokepoint_test_options(child_limits_test.cpp random/* statistics/* traffic/* LABELS unit)
+chokepoint_test_options(laws/heavy_traffic_test.cpp LABELS slow long)
+chokepoint_test_options(
+  Availability.OfTenMachinesIsBinomial
+  Cases.*
+  CommonCause.AHigherQuorumBuysLittleAgainstASharedCause
+  CommonCause.FourOfFiveFallOneByOne
+  CommonCause.TwoOfFiveFallOneByOne
+  KOfN.ThreeOfFiveAtNinetyPercent
+  Library.EveryPredictionIsMissedWhenItsMechanismIsChanged
+  Library.TheSameSeedGivesTheSameBytesOnAnyNumberOfWorkers
+  Overload.TheUsualAnswerIsThatOfExactTraffic
+  SingleReplicas.PacketsAgreeWithSingleRequests
+  drawn_test.cpp
+  fields_test.cpp
+  laws/equivalence_test.cpp
+  laws/shortcuts_test.cpp
+  LABELS draws)
+chokepoint_test_options(*InFurtherDraws Drawn/Equivalence.*/[6-9] Drawn/Equivalence.*/1? LABELS extended)
+chokepoint_test_options(
+  ColdCache.EndsALongOverloadWhenExactTrafficDoes
+  Engine/AtEachPace.WhereAdvanceStopsChangesNothing/Exact
+  Engine/AtEachPace.WhereAdvanceStopsChangesNothingForRareRequests/Exact
+  Jackson.TandemTakesTheSumOfItsStations
+  KOfN.TwoOfThreeAtNinetyPercent
+  Library.EveryDesignMeetsWhatItExpects
+  Library.ReplaysMeetWhatTheyExpectWithOtherSeeds
+  MM1.IntervalsCoverTheTruthAsOftenAsTheyClaim
+  MMc.WaitsAsErlangCSaysForOneServer
+  MMc.WaitsAsErlangCSaysForThreeServers
+  MetastableExperiment.StaysDownAfterTheStrongerTrigger
+  LABELS long)

@@ -1,5 +1,5 @@
 // Scenarios that nobody thought of. CHOKEPOINT_DRAWN=1000 draws others than usual.
-#include <unistd.h>
+#include <sys/resource.h>
 
 #include <cstdlib>
 
@@ -14,8 +14,8 @@ namespace {
 std::string complaint_about(std::uint64_t seed) {
   const DrawnScenario drawn(seed);
   const auto simulate = [&](std::size_t which) {
-    constexpr unsigned kLongest = 60;  // seconds
-    alarm(kLongest);
+    constexpr rlimit kProcessorSeconds = {.rlim_cur = 60, .rlim_max = 60};
+    setrlimit(RLIMIT_CPU, &kProcessorSeconds);
     const RunOptions options{
         .seed = seed, .at_random = seed % 2 == 0, .update_every = which == 0 ? 0 : 7.3};
     return run(drawn.scenario(), options).SerializeAsString();

@@ -253,9 +253,7 @@ def check_tests(root: Path, names):
         if name.parts[0] == "tests" and name.suffix == ".cpp":
             tests |= set(re.findall(r"^TEST(?:_F|_P)?\((\w+), (\w+)\)", text_of(root, name), re.M))
         elif name.parts[0] == "tests" and (name.name == "CMakeLists.txt" or name.suffix == ".cmake"):
-            tests |= set(re.findall(r"^add_test\(NAME (\w+)\.(\w+)", text_of(root, name), re.M))
-            for items, suite in re.findall(r"IN ITEMS ([\w ]+)\)\n +add_test\(NAME (\w+)\.\$", text_of(root, name)):
-                tests |= {(suite, item) for item in items.split()}
+            tests |= set(re.findall(r"^chokepoint_script_test\((\w+)\.(\w+)", text_of(root, name), re.M))
     for attempts in yaml.safe_load(text_of(root, guarantees)).values():
         for attempt in attempts:
             if tuple(attempt.get("test", "").split(".")) not in tests:

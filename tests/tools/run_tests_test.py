@@ -15,9 +15,9 @@ add_test(Browser /bin/true)
 add_test(Server /bin/true)
 add_test(Mount /bin/sh -c "echo skipped: cannot mount; exit 77")
 add_test(Sweep /bin/true)
-set_tests_properties(Sweep PROPERTIES LABELS long)
-set_tests_properties(Plain PROPERTIES LABELS unit)
-set_tests_properties(Browser PROPERTIES LABELS "slow;apt-browser")
+set_tests_properties(Sweep PROPERTIES LABELS "long;tests/sim")
+set_tests_properties(Plain PROPERTIES LABELS "unit;tests/sim/laws")
+set_tests_properties(Browser PROPERTIES LABELS "slow;apt-browser;tests/simple")
 set_tests_properties(Server PROPERTIES LABELS "system;apt-staging")
 set_tests_properties(Mount PROPERTIES LABELS root SKIP_RETURN_CODE 77)
 """
@@ -27,27 +27,54 @@ class RunTests(unittest.TestCase):
     def run_tests(self, *arguments, tests=TESTS, installer_code=0, code=0):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         folder.chmod(0o755)
-        shutil.copy(ROOT / "tools/run_tests.py", folder)
-        installer = folder / "apt/install.sh"
-        installer.parent.mkdir()
+        for name in ("tools/apt", "tests/sim/laws", "tests/simple"):
+            (folder / name).mkdir(parents=True)
+        shutil.copy(ROOT / "tools/run_tests.py", folder / "tools")
+        installer = folder / "tools/apt/install.sh"
         installer.write_text(f'#!/bin/sh\necho "installs [$*]"\nexit {installer_code}\n')
         installer.chmod(0o755)
         (folder / "CTestTestfile.cmake").write_text(tests)
-        done = subprocess.run([sys.executable, folder / "run_tests.py", "--build", folder, *arguments],
+        done = subprocess.run([sys.executable, folder / "tools/run_tests.py", "--build", folder, *arguments],
                               capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return done.stdout
+        return done.stdout + done.stderr
 
     def test_names_skipped_tests_with_their_reasons(self):
         output = self.run_tests()
         self.assertIn("installs [browser]", output)
         self.assertIn("Skipped 1: cannot mount\n  Mount\n", output)
-        self.assertIn("real servers\n  Server\n", output)
+        self.assertIn("Skipped 1: ./dev test-system", output)
         self.assertNotIn(": Server", output)
 
-    def test_lists_the_slowest_tests(self):
-        output = self.run_tests(tests="add_test(One /bin/true)\nadd_test(Two /bin/true)")
-        self.assertRegex(output, r"The slowest tests.*\n( +\d+ s  (One|Two)\n){2}")
+    def test_lists_the_costly_tests(self):
+        output = self.run_tests(tests="""add_test(One /bin/sh -c "echo 450 One >> $CHOKEPOINT_TEST_TIMES")
+                                         add_test(Two /bin/sh -c "echo 250 Two >> $CHOKEPOINT_TEST_TIMES")""")
+        self.assertRegex(output, r"used 7 s of processor time.*\n.*over 3 s:\n +4.5 s  One\n\n")
+
+    def test_the_timer_counts_child_processes_and_keeps_the_exit_code(self):
+        times = Path(self.enterContext(tempfile.TemporaryDirectory()), "times")
+        work = [sys.executable, "-c", "import time\nwhile time.process_time() < .13: pass"]
+        done = subprocess.run([ROOT / "tools/test/timed.sh", "A.b", "sh", "-c", '"$@"; exit 77', "sh", *work],
+                              env=os.environ | {"CHOKEPOINT_TEST_TIMES": str(times)}, check=False)
+        hundredths, name = times.read_text().split()
+        self.assertEqual((done.returncode, name), (77, "A.b"))
+        self.assertGreaterEqual(int(hundredths), 10)
+
+    def test_a_name_finds_a_long_test(self):
+        self.assertIn(": Sweep", self.run_tests("-R", "Sweep"))
+
+    def test_a_folder_chooses_the_tests_below_it(self):
+        for arguments in (["sim"], ["./tests/sim/laws/"], ["-j", "1", "-V", "sim"]):
+            output = self.run_tests(*arguments)
+            self.assertIn(": Plain", output)
+            self.assertNotRegex(output, ": (Browser|Mount|Sweep)")
+
+    def test_a_folder_builds_only_its_layer(self):
+        self.assertEqual(self.run_tests("--print-targets", "sim/laws", "-R", "simple"), "tests/sim/all\n")
+        self.assertEqual(self.run_tests("--print-targets", "-L", "sim"), "all\n")
+
+    def test_an_unknown_folder_gets_the_choices(self):
+        self.assertIn("sim sim/laws", self.run_tests("sim/world", code=1))
 
     def test_long_sweeps_have_their_own_command(self):
         usual, long = self.run_tests(), self.run_tests("--long")
@@ -70,7 +97,7 @@ class RunTests(unittest.TestCase):
     def test_fails_with_a_test_or_the_installer_or_without_tests(self):
         self.run_tests(tests="add_test(Wrong /bin/false)", code=8)
         self.run_tests(installer_code=100, code=100)
-        self.run_tests("-R", "Server", code=8)
+        self.assertIn("No test was chosen", self.run_tests("-R", "Server", code=8))
 
     @unittest.skipUnless(os.geteuid() == 0, "needs root")
     def test_system_tests_include_those_that_check_more_as_root(self):

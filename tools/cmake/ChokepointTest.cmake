@@ -1,103 +1,143 @@
-# chokepoint_tests(NAME FILES one_test other_test ... LINKS ... LABELS ...): one program of the files
-# given, each .cpp, and one ctest, and so one process, for each TEST in them. Paths are relative to
-# the CMakeLists.txt that calls. Of the test presets' eight jobs a test takes three, as each
-# that keeps a core busy does; those that wait for half of their time are PROCESSORS 2, and those that
-# do little else are PROCESSORS 1.
-# chokepoint_test(path/name_test ...): the same of one file.
+# Declares tests. Each folder directly below tests/ has one CMakeLists.txt, and at most one GoogleTest program.
 #
-# These labels tell ./dev how to run a test, also one of add_test:
-#   system    needs root or servers; only ./dev test-system runs it
-#   long      computes for about 15 s or more, such as a sweep over many seeds or scenarios; only ./dev test-long runs it
-#   extended  too slow for CI; must pass before a release
-#   root      checks more as root; ./dev test and ./dev test-system run it. Files that can skip a test get it by themselves.
+# These options apply to both kinds of tests:
+#   LABELS ...      see below
+#   PROCESSORS N    of ctest's eight jobs: 3 for a test that keeps a core busy (default), 2 for one that waits half of
+#                   its time, and 1 for one that does little else
+#   TIMEOUT S       only ends a test that hangs
+#   COST N          tests with a higher cost begin earlier
+#   RESOURCE_LOCK R tests with the same lock run in turn
+#   ALONE           the test bounds a real delay, so it is `long`, and no other test runs beside it
+#
+# These labels tell ./dev how to run a test. One without the first two belongs to the quick tier, ./dev test.
+#   system    needs root or servers; ./dev test-system runs it
+#   long      needs over about 3 s of processor time, a browser, Jupyter or a linter; ./dev test-long runs it
+#   draws     checks a law on many designs, and only computes, so CI runs it while other tests wait; implies `long`
+#   extended  further draws of such a law, which CI leaves out; implies `long`
+#   root      checks more as root, so ./dev test-system runs it too. C++ files that can skip a test get it by themselves.
 #   apt-NAME  needs the packages of packages/apt/NAME.txt
-include(GoogleTest)
-function(chokepoint_test path)
-  chokepoint_tests(${path} FILES ${path} ${ARGN})
-endfunction()
+# Each test also has its folder as a label, such as tests/sim/laws.
 
-function(chokepoint_tests name)
-  cmake_parse_arguments(ARG "" "TIMEOUT;PROCESSORS" "FILES;LINKS;LABELS" ${ARGN})
-  if(NOT ARG_TIMEOUT)
-    set(ARG_TIMEOUT 300)
+# Debian's Python has the modules of packages/apt, whatever `python3` is on the PATH.
+find_program(SYSTEM_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
+set(test_tools ${PROJECT_SOURCE_DIR}/tools/test)
+set(test_values PROCESSORS TIMEOUT COST RESOURCE_LOCK)
+set(test_defaults PROCESSORS 3 TIMEOUT 900)
+
+# Sets `labels` and `properties` for ctest from the options above, and `others` to the arguments before them.
+function(parse_test_options)
+  cmake_parse_arguments(ARG ALONE "${test_values}" LABELS ${ARGN})
+  set(labels ${ARG_LABELS})
+  if(draws IN_LIST labels OR extended IN_LIST labels)
+    list(APPEND labels long)
+    set(ARG_TIMEOUT 3600)  # they may get only idle time
   endif()
-  if(NOT ARG_PROCESSORS)
-    set(ARG_PROCESSORS 3)
-  endif()
-  if(CHOKEPOINT_SANITIZE)
+  if(ARG_TIMEOUT AND CHOKEPOINT_SANITIZE)
     math(EXPR ARG_TIMEOUT "${ARG_TIMEOUT} * 10")
   endif()
-  file(RELATIVE_PATH target ${PROJECT_SOURCE_DIR}/tests ${CMAKE_CURRENT_SOURCE_DIR}/${name})
-  string(REPLACE "/" "_" target ${target})
-  list(TRANSFORM ARG_FILES APPEND .cpp)
-  add_executable(${target} ${ARG_FILES})
-  target_link_libraries(${target} PRIVATE ${ARG_LINKS} chokepoint_test_paths GTest::gmock_main chokepoint::warnings)
-  if(CHOKEPOINT_PRECOMPILED_HEADERS)
-    target_link_libraries(${target} PRIVATE chokepoint::schema fmt::fmt)
-    target_precompile_headers(${target} REUSE_FROM chokepoint_test_headers)
-  endif()
-  # Discovery flattens a list, but ctest adds up repeated LABELS.
-  list(TRANSFORM ARG_LABELS PREPEND "LABELS;")
-  set(discovery DISCOVERY_TIMEOUT 30 PROPERTIES ${ARG_LABELS} TIMEOUT ${ARG_TIMEOUT} PROCESSORS ${ARG_PROCESSORS})
-  privileged_tests(privileged ${ARG_FILES})
-  if(privileged)
-    gtest_discover_tests(${target} TEST_FILTER "${privileged}" ${discovery} LABELS root)
-    gtest_discover_tests(${target} TEST_FILTER "-${privileged}" ${discovery})
-  else()
-    gtest_discover_tests(${target} ${discovery})
-  endif()
-endfunction()
-
-# Sets `result` to a GoogleTest filter for the suites of those files that can skip a test or ask who runs them.
-function(privileged_tests result)
-  set(patterns)
-  foreach(file IN LISTS ARGN)
-    file(STRINGS ${file} depends_on_privileges REGEX "GTEST_SKIP|MountingTest|geteuid")
-    if(depends_on_privileges)
-      file(READ ${file} text)
-      string(REGEX MATCHALL "\nTEST(_F|_P)?\\([A-Za-z0-9_]+" suites "${text}")
-      list(TRANSFORM suites REPLACE ".*\\((.*)" "\\1.*:*/\\1.*")
-      list(APPEND patterns ${suites})
+  set(properties)
+  foreach(name IN LISTS test_values)
+    if(ARG_${name})
+      list(APPEND properties ${name} ${ARG_${name}})
     endif()
   endforeach()
-  list(REMOVE_DUPLICATES patterns)
-  list(JOIN patterns ":" filter)
-  set(${result} "${filter}" PARENT_SCOPE)
-endfunction()
-
-# Sets a property of tests that the programs of the calling folder list only when they are built.
-function(set_discovered_property property value)
-  list(JOIN ARGN " " tests)
-  set(script ${CMAKE_CURRENT_BINARY_DIR}/${property}.cmake)
-  file(CONFIGURE OUTPUT ${script} CONTENT "set_tests_properties(${tests} PROPERTIES ${property} [[${value}]])\n")
-  set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${script})
-endfunction()
-
-# chokepoint_run_alone(Suite.Test ...): these tests of the calling folder bound a real delay, so no other test runs beside them.
-function(chokepoint_run_alone)
-  set_discovered_property(RUN_SERIAL TRUE ${ARGN})
-endfunction()
-
-# chokepoint_long([EXTENDED] Suite.Test ...): these tests of the calling folder get the label `long`, and maybe
-# `extended`. A call names either all such tests of GoogleTest programs, or tests that add_test has added.
-function(chokepoint_long)
-  cmake_parse_arguments(ARG EXTENDED "" "" ${ARGN})
-  set(tests ${ARG_UNPARSED_ARGUMENTS})
-  set(labels long)
-  if(ARG_EXTENDED)
-    list(APPEND labels extended)
+  if(ARG_ALONE)
+    list(APPEND properties RUN_SERIAL TRUE)
+    list(APPEND labels long)
   endif()
-  list(GET tests 0 first)
-  if(TEST ${first})
-    set_property(TEST ${tests} APPEND PROPERTY LABELS ${labels})
-    set_tests_properties(${tests} PROPERTIES PROCESSORS 3)
-  else()
-    set_discovered_property(LABELS "${labels}" ${tests})
+  set(others ${ARG_UNPARSED_ARGUMENTS})
+  return(PROPAGATE labels properties others)
+endfunction()
+
+# chokepoint_test_program(LIBRARY...): builds FOLDER_tests from each *_test.cpp in and below the calling folder.
+# Each TEST becomes one ctest, and so one process.
+function(chokepoint_test_program)
+  cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME folder)
+  set(target ${folder}_tests)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS *_test.cpp)
+  add_executable(${target} ${sources})
+  target_link_libraries(${target} PRIVATE ${ARGN} chokepoint_test_paths GTest::gmock_main chokepoint::warnings)
+  chokepoint_test_headers(${target})
+
+  set(stem ${CMAKE_CURRENT_BINARY_DIR}/${target})
+  file(GENERATE OUTPUT ${stem}.rules CONTENT "$<TARGET_PROPERTY:${target},TEST_RULES>")
+  add_custom_command(
+    OUTPUT ${stem}.cmake
+    COMMAND ${SYSTEM_PYTHON} ${test_tools}/discover.py ${PROJECT_SOURCE_DIR} $<TARGET_FILE:${target}> ${stem}.rules ${stem}.cmake
+    DEPENDS ${target} ${stem}.rules ${test_tools}/discover.py
+    COMMENT "Listing the tests of ${target}"
+    VERBATIM)
+  add_custom_target(${target}_list ALL DEPENDS ${stem}.cmake)
+  file(CONFIGURE OUTPUT ${stem}_if_built.cmake @ONLY CONTENT [[
+    include("@stem@.cmake" OPTIONAL RESULT_VARIABLE is_built)
+    if(NOT is_built)
+      add_test(@target@_NOT_BUILT false)
+    endif()
+  ]])
+  set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${stem}_if_built.cmake)
+  chokepoint_test_options(* ${test_defaults})
+endfunction()
+
+# chokepoint_test_options(PATTERN... OPTIONS): sets options of tests in the calling folder's program. A pattern matches
+# names or files, such as `Laws.*` or `search/*`, and must match a test. Labels add up; otherwise the last call wins.
+function(chokepoint_test_options)
+  cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME folder)
+  parse_test_options(${ARGN})
+  list(TRANSFORM labels PREPEND "LABELS ")
+  string(JOIN " " text ${properties} ${labels})
+  foreach(pattern IN LISTS others)
+    set_property(TARGET ${folder}_tests APPEND_STRING PROPERTY TEST_RULES "${pattern} ${text}\n")
+  endforeach()
+endfunction()
+
+# chokepoint_script_test(NAME FILE [ARGUMENT...] [SHARES_RUNS] [OWN_PIDS] OPTIONS): a script for Python or Node.js.
+# Its environment names the program in CHOKEPOINT, and the folder of all programs in CHOKEPOINT_BIN. Exit code 77
+# skips it. It has the label `e2e`, unless it has `unit`.
+#
+# With SHARES_RUNS, it uses the cache of runs, as users do. That is wrong if it compares two searches of one design, or
+# needs root. OWN_PIDS gives it a PID namespace, which ends all its processes with it.
+function(chokepoint_script_test name file)
+  cmake_parse_arguments(ARG "SHARES_RUNS;OWN_PIDS" "" "" ${ARGN})
+  parse_test_options(${test_defaults} ${ARG_UNPARSED_ARGUMENTS})
+  cmake_path(ABSOLUTE_PATH file NORMALIZE)
+  set(interpreter ${SYSTEM_PYTHON})
+  if(file MATCHES "\\.mjs$")
+    set(interpreter ${NODE} --test)
+  endif()
+  if(ARG_OWN_PIDS)
+    list(PREPEND interpreter unshare --pid --fork --kill-child --mount-proc)
+  endif()
+  add_test(NAME ${name} COMMAND ${test_tools}/timed.sh ${name} ${interpreter} ${file} ${others})
+
+  cmake_path(GET file PARENT_PATH folder)
+  cmake_path(IS_PREFIX CMAKE_CURRENT_SOURCE_DIR ${folder} is_below)
+  if(NOT is_below)
+    set(folder ${CMAKE_CURRENT_SOURCE_DIR})
+  endif()
+  cmake_path(RELATIVE_PATH folder BASE_DIRECTORY ${PROJECT_SOURCE_DIR})
+  list(APPEND labels ${folder})
+  if(NOT unit IN_LIST labels)
+    list(APPEND labels e2e)
+  endif()
+  set(environment CHOKEPOINT=$<TARGET_FILE:chokepoint> CHOKEPOINT_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
+                  PYTHONDONTWRITEBYTECODE=1 PYTHONNOUSERSITE=1)
+  set_tests_properties(${name} PROPERTIES LABELS "${labels}" ENVIRONMENT "${environment}" SKIP_RETURN_CODE 77 ${properties})
+  if(ARG_SHARES_RUNS)
+    set_tests_properties(${name} PROPERTIES ENVIRONMENT_MODIFICATION CHOKEPOINT_CACHE=unset:)
   endif()
 endfunction()
 
-# chokepoint_share_runs(TEST ...): these tests of add_test search the same designs many times, so they use the cache of
-# runs, as users do. Not for a test that compares two searches of one design, or that needs root.
-function(chokepoint_share_runs)
-  set_tests_properties(${ARGN} PROPERTIES ENVIRONMENT_MODIFICATION CHOKEPOINT_CACHE=unset:)
+# chokepoint_tests_need(TARGET...): the calling folder's tests start these programs, so ./dev test FOLDER builds them.
+function(chokepoint_tests_need)
+  cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME folder)
+  add_custom_target(${folder}_test_needs ALL)
+  add_dependencies(${folder}_test_needs ${ARGN})
+endfunction()
+
+# chokepoint_test_headers(TARGET): the target reuses the precompiled headers of tests.
+function(chokepoint_test_headers target)
+  if(CHOKEPOINT_PRECOMPILED_HEADERS)
+    target_link_libraries(${target} PRIVATE chokepoint::schema fmt::fmt GTest::gmock)
+    target_precompile_headers(${target} REUSE_FROM chokepoint_test_headers)
+  endif()
 endfunction()

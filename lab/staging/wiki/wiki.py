@@ -151,7 +151,7 @@ class Wiki:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--state", type=Path, default=HERE.parents[2] / "build/wiki", help="folder for its files (build/wiki)")
-    parser.add_argument("--bin", type=Path, default=HERE.parents[2] / "build/release/bin", help="folder with the programs")
+    parser.add_argument("--bin", type=Path, default=HERE.parents[2] / "build/dev/bin", help="folder with the programs")
     commands = parser.add_subparsers(dest="command", required=True)
     commands.add_parser("up", help="start the servers and the agents")
     commands.add_parser("status", help="check the servers, and name the primaries")

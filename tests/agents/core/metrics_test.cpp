@@ -5,7 +5,7 @@
 namespace chokepoint::agents {
 namespace {
 
-constexpr uid_t kUser = 12'345;  // nobody in particular
+constexpr uid_t kOtherUser = 12'345;  // nobody in particular
 
 // In a process of its own, as the core does it.
 bool writes(const fs::path& path) {
@@ -16,7 +16,7 @@ bool writes(const fs::path& path) {
   return status == 0;
 }
 
-std::string text_of(const fs::path& path) {
+std::string content_at(const fs::path& path) {
   std::ifstream file(path);
   return {std::istreambuf_iterator<char>(file), {}};
 }
@@ -27,7 +27,7 @@ class WriteMetrics : public testing::Test {
     if (::geteuid() != 0) GTEST_SKIP() << "only root can write where others cannot";
     ::chmod(host_.folder().c_str(), 0755);
     fs::create_directory(folder_);
-    ASSERT_EQ(::chown(folder_.c_str(), kUser, kUser), 0);
+    ASSERT_EQ(::chown(folder_.c_str(), kOtherUser, kOtherUser), 0);
     host_.write("secret", "root's own");
   }
 
@@ -41,8 +41,8 @@ TEST_F(WriteMetrics, ActsAsTheOwnerOfTheFolder) {
 
   struct stat status = {};
   ASSERT_EQ(::stat((folder_ / "a.prom").c_str(), &status), 0);
-  EXPECT_EQ(status.st_uid, kUser);
-  EXPECT_EQ(text_of(folder_ / "a.prom"), "metric 1\n");
+  EXPECT_EQ(status.st_uid, kOtherUser);
+  EXPECT_EQ(content_at(folder_ / "a.prom"), "metric 1\n");
 }
 
 TEST_F(WriteMetrics, FollowsNoLinkToAFileOfRoot) {
@@ -51,7 +51,7 @@ TEST_F(WriteMetrics, FollowsNoLinkToAFileOfRoot) {
 
   EXPECT_TRUE(writes(folder_ / "a.prom"));
 
-  EXPECT_EQ(text_of(secret_), "root's own");
+  EXPECT_EQ(content_at(secret_), "root's own");
   EXPECT_FALSE(fs::is_symlink(folder_ / "a.prom"));
 }
 

@@ -9,5 +9,3 @@ if(CHOKEPOINT_FUZZ)
   target_link_libraries(parse_fuzz
     PRIVATE chokepoint::agents chokepoint_proxy_messages chokepoint::warnings)
 endif()
-
-chokepoint_test(corpus_test LINKS chokepoint::agents chokepoint_proxy_messages LABELS unit)

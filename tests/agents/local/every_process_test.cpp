@@ -9,7 +9,7 @@
 namespace chokepoint::agents {
 namespace {
 
-const std::string kAgent = built_program("chokepoint-agent");
+const std::string kKilledAgent = built_program("chokepoint-agent");
 constexpr int kLives = 8;
 
 TEST(EveryFault, HasEachKindOfTheSchema) {
@@ -34,7 +34,7 @@ class EveryProcess : public testing::TestWithParam<std::string> {
     const int out = ::open((host.folder() / "out").c_str(), O_WRONLY | O_APPEND);
     ::dup2(out, 1);
     ::dup2(out, 2);
-    ::execl(kAgent.c_str(), "chokepoint-agent", command, "--config", config.c_str(), fault,
+    ::execl(kKilledAgent.c_str(), "chokepoint-agent", command, "--config", config.c_str(), fault,
             nullptr);
     ::_exit(127);
   }

@@ -1,4 +1,6 @@
 // The programs as they are run: commands, the agent that they start, and its guardian.
+#include <sstream>
+
 #include "agents/system/wait.h"
 #include "tests/agents/host.h"
 #include "tests/paths.h"
@@ -242,8 +244,9 @@ TEST_F(GuardianTest, IsReplacedWithItsCoreWhenNeitherAnswers) {
 // What has the rights speaks to no network.
 TEST(Programs, OfTheCoreUseNeitherGrpcNorOpenSsl) {
   const auto contains = [](const std::string& program, const std::string& words) {
-    std::ifstream file(program, std::ios::binary);
-    return std::string(std::istreambuf_iterator<char>(file), {}).find(words) != std::string::npos;
+    std::ostringstream bytes;
+    bytes << std::ifstream(program, std::ios::binary).rdbuf();
+    return bytes.str().find(words) != std::string::npos;
   };
   const std::string link = built_program("chokepoint-link");
   // A namespace of gRPC, which is linked statically, and a shared library.

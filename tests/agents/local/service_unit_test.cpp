@@ -11,14 +11,14 @@
 namespace chokepoint::agents {
 namespace {
 
-const std::string kAgent = built_program("chokepoint-agent");
+const std::string kUnitProgram = built_program("chokepoint-agent");
 
 // The unit that is installed, with the program and the configuration of the test.
 std::string unit_for(const fs::path& config) {
   std::ifstream file(source_path("agents/systemd/chokepoint-agent.service.in"));
   std::string unit{std::istreambuf_iterator<char>(file), {}};
   unit = std::regex_replace(unit, std::regex("=\\S*/chokepoint-agent "),
-                            std::string("=") + kAgent + " ");
+                            std::string("=") + kUnitProgram + " ");
   unit = std::regex_replace(unit, std::regex("/etc/chokepoint/agent.yaml"), config.string());
   // No other unit is there to depend on.
   return std::regex_replace(unit, std::regex("(After|Wants)=.*"), "DefaultDependencies=no");
@@ -60,8 +60,9 @@ TEST(ServiceUnit, LeavesTheAgentTheRightsThatEveryFaultNeeds) {
     if (fault.find("cgroup") != std::string::npos && !is_possible) continue;
     host.write("fault.yaml", "{duration: 100ms, " + fault + "}");
 
-    const Result<std::string> applied = output_of(
-        {kAgent, "apply", (host.folder() / "fault.yaml").string(), "--config", config.string()});
+    const Result<std::string> applied =
+        output_of({kUnitProgram, "apply", (host.folder() / "fault.yaml").string(), "--config",
+                   config.string()});
 
     EXPECT_TRUE(applied) << fault << ": " << applied.error().message;
     if (applied) ++worked;

@@ -20,13 +20,14 @@
 #include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
 #include "sim/results/stress.h"
+#include "tests/analysis/review.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
 namespace {
 
 // Two capabilities, whose paths share only the gateway and `shared`.
-constexpr const char* kShop = R"(
+constexpr const char* kTwoPathShop = R"(
 scenario: shop
 places: [eu/a, eu/b, eu/c]
 types: {service: {in: eu, replicas: 3, takes: 4ms, capacity: 250/s, threads: 100}}
@@ -49,8 +50,8 @@ struct Edit {
   std::string to;
 };
 
-v1::Scenario shop_with(const Edit& edit) {
-  std::string text = kShop;
+v1::Scenario edited_shop(const Edit& edit) {
+  std::string text = kTwoPathShop;
   const std::size_t at = text.find(edit.from);
   EXPECT_NE(at, std::string::npos) << edit.from;
   return load(text.replace(at, edit.from.size(), edit.to));
@@ -65,17 +66,11 @@ SearchOptions quick_options(std::uint64_t seed, std::shared_ptr<RunMemory> memor
           .memory = std::move(memory)};
 }
 
-v1::SearchReport searched(const v1::Scenario& design, const SearchOptions& options) {
-  Result<v1::SearchReport> report = search(design, options);
-  EXPECT_TRUE(report) << report.error().message;
-  return *std::move(report);
-}
-
 // The answers of both designs, and the findings with their state.
 std::set<std::string> verdict_of_gate(const v1::Scenario& before, const v1::Scenario& after,
                                       const SearchOptions& options) {
-  v1::SearchReport report = searched(after, options);
-  const SearchBaseline baseline{"old", searched(before, options), before};
+  v1::SearchReport report = review_of(after, options);
+  const SearchBaseline baseline{"old", review_of(before, options), before};
   EXPECT_TRUE(compare_with_baseline(after, baseline, options, report));
   std::set<std::string> lines = {fmt::format("{} regressions", report.baseline().regressions())};
   for (const v1::EventVerdict& row : report.events())
@@ -104,8 +99,8 @@ INSTANTIATE_TEST_SUITE_P(Edits, ShortenedGate, testing::Range(std::size_t{0}, kG
 TEST_P(ShortenedGate, GivesWhatTwoWholeSearchesGive) {
   const GateCase& one = kGateCases.at(GetParam());
   const std::uint64_t seed = 1 + GetParam();
-  const v1::Scenario before = load(kShop);
-  const v1::Scenario after = shop_with(one.edit);
+  const v1::Scenario before = load(kTwoPathShop);
+  const v1::Scenario after = edited_shop(one.edit);
   const auto memory = std::make_shared<RunMemory>();
 
   const std::set<std::string> whole = verdict_of_gate(before, after, quick_options(seed, nullptr));
@@ -123,9 +118,9 @@ std::set<std::string> reused_failures(const Edit& edit) {
        {candidate(kinds::kPlace, "eu/c"), candidate(kinds::kComponent, "orders-db"),
         candidate(kinds::kErrors, "orders"), candidate(kinds::kErrors, "files"),
         candidate(kinds::kSurge, "people")}) {
-    EXPECT_TRUE(try_failures(load(kShop), {{failure}}, options));
+    EXPECT_TRUE(try_failures(load(kTwoPathShop), {{failure}}, options));
     const std::uint64_t before = options.memory->reused();
-    EXPECT_TRUE(try_failures(shop_with(edit), {{failure}}, options));
+    EXPECT_TRUE(try_failures(edited_shop(edit), {{failure}}, options));
     if (options.memory->reused() > before) reused.insert(failure.name());
   }
   return reused;
@@ -145,7 +140,7 @@ TEST(RunMemory, RepeatsTheFailuresBelowAChangedTimeout) {
 
 TEST(RunMemory, RepeatsTheFailuresWhoseRetriesLoadAChangedComponent) {
   const Edit retries_of_users = {"rate: 300/s", "rate: 300/s, retries: 2"};
-  const v1::Scenario before = shop_with(retries_of_users);
+  const v1::Scenario before = edited_shop(retries_of_users);
   v1::Scenario after = before;
   after.mutable_components()->at("shared").set_threads(90);
   const SearchOptions options = quick_options(1, std::make_shared<RunMemory>());
@@ -171,7 +166,7 @@ TEST(RunMemory, RepeatsAllAfterAChangeThatShowsWithoutAFailure) {
 }
 
 TEST(RunMemory, RestoresOnlyWholeRunsOfTheSameVersion) {
-  const v1::Scenario design = load(kShop);
+  const v1::Scenario design = load(kTwoPathShop);
   const std::vector<ComponentStress> calm(design.components().size(), 0);
   v1::SearchRun run;
   run.set_longest_outage_s(7);
@@ -182,7 +177,7 @@ TEST(RunMemory, RestoresOnlyWholeRunsOfTheSameVersion) {
   const auto restored = [&](const std::string& stored, const std::string& version) {
     RunMemory memory;
     restore_runs(stored, version, memory);
-    DesignRuns& runs = memory.of(shop_with({"takes: 10s", "takes: 20s"}));
+    DesignRuns& runs = memory.of(edited_shop({"takes: 10s", "takes: 20s"}));
     runs.add_at_rest(calm);
     const KnownRun* found = runs.find("Trial");
     return found == nullptr ? "" : found->summary;

@@ -10,6 +10,7 @@
 #include "analysis/search/search.h"
 #include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
+#include "tests/analysis/review.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -17,7 +18,7 @@ namespace {
 
 using ::testing::HasSubstr;
 
-const SearchOptions kSingles{.max_failures = 1, .spare_runs = 0};
+const SearchOptions kSingles = single_failures(Asserted::findings);
 
 v1::Scenario store(const std::string& db, const std::string& slo, const std::string& rest = "") {
   return load(fmt::format(

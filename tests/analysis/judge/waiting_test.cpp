@@ -8,6 +8,7 @@
 #include "analysis/judge/loss.h"
 #include "analysis/run/judged_runs.h"
 #include "analysis/search/search.h"
+#include "tests/analysis/review.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -29,7 +30,7 @@ std::string with_worker(const std::string& web_needs, const std::string& receive
 }
 
 v1::Finding lost_zone_of(const std::string& text) {
-  const Result<v1::SearchReport> report = search(load(text), {.max_failures = 1, .spare_runs = 0});
+  const Result<v1::SearchReport> report = search(load(text), single_failures(Asserted::findings));
   EXPECT_TRUE(report) << report.error().message;
   if (!report) return {};
   const auto found = std::ranges::find(report->findings(), "place:r/a", &v1::Finding::id);

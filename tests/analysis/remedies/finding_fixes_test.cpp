@@ -20,6 +20,7 @@
 #include "analysis/trials/trials.h"
 #include "base/sorted.h"
 #include "tests/analysis/judge/drawn_design.h"
+#include "tests/analysis/review.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -34,7 +35,9 @@ using ::testing::Not;
 using ::testing::UnorderedElementsAre;
 
 SearchOptions quick_search() {
-  return {.max_failures = 1, .spare_runs = 0, .memory = std::make_shared<RunMemory>()};
+  SearchOptions options = single_failures(Asserted::findings);
+  options.memory = std::make_shared<RunMemory>();
+  return options;
 }
 
 Result<v1::Scenario> scenario_in(LoadResult loaded) {

@@ -15,6 +15,7 @@
 #include "analysis/search/trial_harms.h"
 #include "analysis/trials/trials.h"
 #include "scenarios/model/objectives.h"
+#include "tests/analysis/review.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -25,7 +26,7 @@ using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 using ::testing::Not;
 
-const SearchOptions kSingles = {.max_failures = 1, .spare_runs = 0};
+const SearchOptions kFixedFailures = single_failures(Asserted::findings);
 
 std::string shop_with(const std::string& components, const std::string& rate = "20/s",
                       const std::string& objectives = "") {
@@ -33,12 +34,6 @@ std::string shop_with(const std::string& components, const std::string& rate = "
       "scenario: shop\nplaces: [eu/a, eu/b, eu/c]\ncomponents: {{{}}}\n"
       "capabilities: {{buy: {{needs: web{}}}}}\nusers: {{people: {{rate: {}, uses: buy}}}}\n",
       components, objectives.empty() ? "" : ", slo: {target: 99%, " + objectives + "}", rate);
-}
-
-v1::SearchReport review_of(const v1::Scenario& design) {
-  Result<v1::SearchReport> report = search(design, kSingles);
-  EXPECT_TRUE(report) << report.error().message;
-  return report ? *std::move(report) : v1::SearchReport();
 }
 
 struct Fixed {
@@ -54,12 +49,12 @@ Fixed fix_of(const std::string& text) {
     return std::move(loaded.scenario);
   };
   const v1::Scenario design = load(text);
-  const Result<FixedDesign> fixed = fix_design(design, review_of(design), loader, kSingles);
+  const Result<FixedDesign> fixed = fix_design(design, review_of(design), loader, kFixedFailures);
   EXPECT_TRUE(fixed) << fixed.error().message;
   return fixed ? Fixed{load(text, {.overrides = fixed->overrides}), fixed->report} : Fixed();
 }
 
-std::set<std::string> ranked_ids(const v1::SearchReport& report) {
+std::set<std::string> ranked_finding_ids(const v1::SearchReport& report) {
   std::set<std::string> ids;
   for (const v1::Finding& finding : report.findings()) {
     if (!finding.is_inherent()) ids.insert(finding.id());
@@ -136,7 +131,8 @@ TEST(OfferedMoves, EachReduceTheHarmOfTheirFinding) {
         const Failures failures = equivalent_failures(
             design, {finding.failures().begin(), finding.failures().end()}, changed);
 
-        const Result<std::vector<v1::Harm>> harms = try_failures(changed, {failures}, kSingles);
+        const Result<std::vector<v1::Harm>> harms =
+            try_failures(changed, {failures}, kFixedFailures);
 
         ASSERT_TRUE(harms);
         EXPECT_LT(harm_total(harms->front()), .9 * harm_total(finding.harm()))
@@ -153,7 +149,7 @@ TEST(Fix, EndsWithTheFewestReplicasThatGiveTheSameResult) {
 
   // Twice the load is 92/s, and the calculated number with its margin is 11.
   EXPECT_EQ(fixed.design.components().at("web").replicas().least(), 10U);
-  EXPECT_THAT(ranked_ids(fixed.report), IsEmpty());
+  EXPECT_THAT(ranked_finding_ids(fixed.report), IsEmpty());
   EXPECT_EQ(fixed.report.fix().remedies(0).text(), "Run 10 replicas of web.");
 }
 
@@ -163,7 +159,7 @@ TEST(Fix, CuresAnOverloadThatNoFailureCauses) {
 
   // 29.5/s at 85 % of 10/s need four replicas.
   EXPECT_THAT(offered(review_of(load(text)), "nothing"), Contains("Run 4 replicas of web."));
-  EXPECT_THAT(ranked_ids(fix_of(text).report), Not(Contains("nothing")));
+  EXPECT_THAT(ranked_finding_ids(fix_of(text).report), Not(Contains("nothing")));
 }
 
 TEST(OfferedMoves, TakeAZoneWithSeveralHallsForAZone) {
@@ -183,7 +179,7 @@ TEST(Fix, FailsOverAsFastAsTheRtoRequires) {
 
   EXPECT_EQ(relaxed.design.components().at("db").standby().takes().to(), 30);
   EXPECT_EQ(strict.design.components().at("db").standby().takes().to(), 10);
-  EXPECT_THAT(ranked_ids(strict.report), IsEmpty());
+  EXPECT_THAT(ranked_finding_ids(strict.report), IsEmpty());
 }
 
 TEST(Fix, GivesABusyDatabaseAStandbyDespiteASmallerSideEffect) {

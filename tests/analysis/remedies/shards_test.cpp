@@ -11,6 +11,7 @@
 #include "analysis/record/findings.h"
 #include "analysis/search/search.h"
 #include "analysis/structure/structure.h"
+#include "tests/analysis/review.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -38,7 +39,7 @@ v1::Scenario cells_with(int size, const std::string& rest = "") {
 }
 
 v1::Finding finding_in(const v1::Scenario& design, const std::string& id) {
-  const Result<v1::SearchReport> report = search(design, {.max_failures = 1, .spare_runs = 0});
+  const Result<v1::SearchReport> report = search(design, single_failures(Asserted::findings));
   EXPECT_TRUE(report) << report.error().message;
   for (const v1::Finding& finding : report->findings()) {
     if (finding.id() == id) return finding;

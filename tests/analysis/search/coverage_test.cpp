@@ -13,6 +13,7 @@
 
 #include "analysis/search/search.h"
 #include "sim/random/stream.h"
+#include "tests/analysis/review.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -141,7 +142,7 @@ capabilities: {{browse: proxy, buy: proxy}}
 users: {{people: {{rate: 20/s, uses: [browse, buy]}}}}
 )",
                                                    field));
-    const Result<v1::SearchReport> report = search(scenario, {.max_failures = 1, .spare_runs = 0});
+    const Result<v1::SearchReport> report = search(scenario, single_failures(Asserted::findings));
     ASSERT_TRUE(report) << report.error().message;
     const auto stops_browse = [](const v1::Finding& finding) {
       return finding.failures(0).name() == "payment" &&
@@ -161,7 +162,7 @@ components: {a: {}, b: {}, c: {}, d: {}}
 capabilities: {use-a: a, use-b: b, use-c: c, use-d: d}
 users: {people: {rate: 100/s, uses: [use-a, use-b, use-c, use-d]}}
 )");
-  const Result<v1::SearchReport> report = search(scenario, {.max_failures = 1, .spare_runs = 0});
+  const Result<v1::SearchReport> report = search(scenario, single_failures(Asserted::findings));
   ASSERT_TRUE(report) << report.error().message;
   for (const std::string& failure : reported_singles(*report))
     EXPECT_FALSE(failure.starts_with("failing replica")) << failure;
@@ -178,7 +179,7 @@ TEST(SearchCoverage, MissesNoSingleFailureThatARunFinds) {
     if (!loaded.errors.empty() || loses_two_minutes(text)) continue;
     ++searched;
     const Result<v1::SearchReport> report =
-        search(loaded.scenario, {.max_failures = 1, .spare_runs = 0});
+        search(loaded.scenario, single_failures(Asserted::findings));
     ASSERT_TRUE(report) << report.error().message << "\n" << text;
     const std::set<std::string> reported = reported_singles(*report);
     for (const WrittenFailure& failure : all_single_failures(loaded.scenario)) {

@@ -16,6 +16,7 @@
 #include "analysis/review/event_table.h"
 #include "analysis/search/search.h"
 #include "scenarios/loader/library.h"
+#include "tests/analysis/review.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -25,7 +26,7 @@ using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 
-const SearchOptions kSinglesOnly = {.max_failures = 1, .spare_runs = 0};
+const SearchOptions kSinglesOnly = single_failures(Asserted::findings);
 
 // The restore takes 15 min + 4 h + 8 min for the copy + 2 min for the start.
 constexpr const char* kRestoreTeam =
@@ -44,12 +45,6 @@ capabilities: {{buy: {{needs: db, slo: {{target: 99%, {}}}}}}}
 {}
 )",
                           db, slo, rest));
-}
-
-v1::SearchReport review_of(const v1::Scenario& design) {
-  Result<v1::SearchReport> report = search(design, kSinglesOnly);
-  EXPECT_TRUE(report) << report.error().message;
-  return *std::move(report);
 }
 
 v1::EventVerdict row_for(const v1::SearchReport& report, std::string_view event = events::kData) {
@@ -216,8 +211,8 @@ class RecoveryStrategies : public ::testing::TestWithParam<RecoveryStrategy> {};
 
 TEST_P(RecoveryStrategies, DifferForALostRegionButNotForDestroyedData) {
   const RecoveryStrategy& strategy = GetParam();
-  const v1::SearchReport report =
-      review_of(load((*find_in_library("recovery"))->text, {.variant = strategy.variant}));
+  const v1::SearchReport report = review_of(
+      load((*find_in_library("recovery"))->text, {.variant = strategy.variant}), Asserted::rows);
 
   const v1::EventVerdict region = row_for(report, events::kRegion);
   EXPECT_EQ(region.answer(), strategy.longest_s > 3600 ? v1::ANSWER_FAILS : v1::ANSWER_HOLDS);

@@ -10,6 +10,7 @@
 #include "analysis/gate/baseline.h"
 #include "analysis/review/listing.h"
 #include "analysis/search/search.h"
+#include "tests/analysis/review.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -25,13 +26,6 @@ v1::Scenario three_zones(const std::string& components, const std::string& rest 
               "}\ncapabilities: {buy: {needs: web" +
               (slo.empty() ? "" : ", slo: {target: 99%, " + slo + "}") +
               "}}\nusers: {people: {rate: 20/s, uses: buy}}\n" + rest);
-}
-
-v1::SearchReport table_of(const v1::Scenario& design,
-                          const SearchOptions& options = {.max_failures = 1, .spare_runs = 0}) {
-  Result<v1::SearchReport> report = search(design, options);
-  EXPECT_TRUE(report) << report.error().message;
-  return *std::move(report);
 }
 
 v1::EventVerdict row(const v1::SearchReport& report, const char* event) {
@@ -53,10 +47,10 @@ MATCHER_P(Asks, question, "") {
 }
 
 TEST(EventTable, GivesTheRecoveryTimeAndLostWritesOfWhatHolds) {
-  const v1::SearchReport report =
-      table_of(three_zones("web: {in: eu, needs: db}, db: {type: database, in: eu/a, standby: {in: "
-                           "eu/b, takes: 100s, behind: 5s}}",
-                           "", "rto: 5min, rpo: 1min"));
+  const v1::SearchReport report = review_of(
+      three_zones("web: {in: eu, needs: db}, db: {type: database, in: eu/a, standby: {in: "
+                  "eu/b, takes: 100s, behind: 5s}}",
+                  "", "rto: 5min, rpo: 1min"));
   const v1::EventVerdict machine = row(report, "machine");
   EXPECT_THAT(machine, Holds());
   EXPECT_NEAR(machine.recovery_s(), 100 + 27, 15) << "detection takes 22 to 32 s";
@@ -67,7 +61,7 @@ TEST(EventTable, GivesTheRecoveryTimeAndLostWritesOfWhatHolds) {
 
 TEST(EventTable, ShowsOneCauseOnce) {
   const v1::SearchReport report =
-      table_of(three_zones("web: {in: eu, needs: db}, db: {type: database, in: eu/a}"));
+      review_of(three_zones("web: {in: eu, needs: db}, db: {type: database, in: eu/a}"));
   EXPECT_THAT(row(report, "machine"), Fails("db"));
   EXPECT_THAT(row(report, "zone"), Fails("db"));
   EXPECT_TRUE(row(report, "zone").until_repaired());
@@ -81,9 +75,9 @@ TEST(EventTable, ShowsOneCauseOnce) {
 
 TEST(EventTable, AsksForATimeoutOnlyIfItsDefaultDecides) {
   const auto dependency = [](const std::string& need) {
-    return row(
-        table_of(three_zones("web: {in: eu, needs: [tips: " + need + "]}, tips: {type: external}")),
-        "dependency");
+    return row(review_of(three_zones("web: {in: eu, needs: [tips: " + need +
+                                     "]}, tips: {type: external}")),
+               "dependency");
   };
   EXPECT_THAT(dependency("{optional: true}"), Asks("How long does web wait for tips?"));
   EXPECT_THAT(dependency("{optional: true, timeout: 1s}"), Holds());
@@ -93,7 +87,7 @@ TEST(EventTable, AsksForATimeoutOnlyIfItsDefaultDecides) {
 
 TEST(EventTable, AsksForAFailoverTimeOnlyIfItsDefaultDecides) {
   const auto machine = [](const std::string& standby, const std::string& slo) {
-    return row(table_of(three_zones(
+    return row(review_of(three_zones(
                    "web: {in: eu, needs: db}, db: {type: database, in: eu/a, standby: {in: eu/b" +
                        standby + "}}",
                    "", slo)),
@@ -109,7 +103,7 @@ TEST(EventTable, AsksForAFailoverTimeOnlyIfItsDefaultDecides) {
 
 TEST(EventTable, ShowsAnAssumptionOnlyWhereItCanChangeTheAnswer) {
   const auto assuming = [](const std::string& fields) {
-    return table_of(three_zones(
+    return review_of(three_zones(
         "web: {in: eu}", "assumptions: {x: {text: t, question: 'Is it so?', " + fields + "}}"));
   };
   const v1::SearchReport placed = assuming("topic: placement, about: web");
@@ -122,22 +116,23 @@ TEST(EventTable, ShowsAnAssumptionOnlyWhereItCanChangeTheAnswer) {
 }
 
 TEST(EventTable, AsksWhatTheDesignLeavesOut) {
-  const v1::SearchReport unplaced = table_of(three_zones("web: {}", "", "p95: 300ms"));
+  const v1::SearchReport unplaced =
+      review_of(three_zones("web: {}", "", "p95: 300ms"), Asserted::conditions);
   EXPECT_THAT(row(unplaced, "nothing"), Asks("State 'takes'"));
   EXPECT_THAT(row(unplaced, "machine"), Holds());
   EXPECT_THAT(row(unplaced, "zone"), Asks("does web run?"));
   ASSERT_EQ(row(unplaced, "traffic").conditions_size(), 1);
   EXPECT_EQ(row(unplaced, "traffic").conditions(0).path(), "components.web.capacity");
   const v1::SearchReport unused =
-      table_of(three_zones("web: {in: eu}, db: {in: eu/a}, jobs: {in: eu}"));
+      review_of(three_zones("web: {in: eu}, db: {in: eu/a}, jobs: {in: eu}"));
   EXPECT_THAT(row(unused, "machine"), Holds());
   EXPECT_THAT(row(unused, "zone"), Asks("need db?"));
-  EXPECT_THAT(row(table_of(three_zones("web: {in: eu}"), {.max_runs = 1}), "zone"),
+  EXPECT_THAT(row(review_of(three_zones("web: {in: eu}"), {.max_runs = 1}), "zone"),
               Asks("--max-runs"));
 }
 
 TEST(EventTable, RanksFactsAboveGuesses) {
-  const v1::SearchReport report = table_of(three_zones(
+  const v1::SearchReport report = review_of(three_zones(
       "web: {in: eu/a, needs: [auth, files: {calls: 5%}]}, auth: {in: eu, replicas: 1}, files: "
       "{in: eu/b, replicas: 1}",
       "assumptions: {zone: {text: t, about: eu/a, topic: placement, if_wrong: better, question: "
@@ -152,14 +147,14 @@ TEST(EventTable, RanksFactsAboveGuesses) {
 
 TEST(EventTable, RanksACoordinationServiceThatOthersShare) {
   const v1::SearchReport report =
-      table_of(three_zones("web: {in: eu, needs: [api, consul]}, api: {in: eu, needs: consul}, "
-                           "consul: {in: eu, replicas: 3, quorum: majority}"));
+      review_of(three_zones("web: {in: eu, needs: [api, consul]}, api: {in: eu, needs: consul}, "
+                            "consul: {in: eu, replicas: 3, quorum: majority}"));
   EXPECT_EQ(report.findings(0).id(), "shared:consul");
   EXPECT_THAT(row(report, "dependency"), Fails("buy needs consul"));
 }
 
 TEST(EventTable, ShowsCachesThatHangAlikeAsOneCause) {
-  const v1::SearchReport report = table_of(three_zones(
+  const v1::SearchReport report = review_of(three_zones(
       "web: {in: eu, needs: [one, two], timeout: 20s}, one: {type: cache, in: eu, replicas: 3}, "
       "two: {type: cache, in: eu, replicas: 3}"));
   EXPECT_THAT(report.headline(), HasSubstr("1 weakness:"));
@@ -168,8 +163,8 @@ TEST(EventTable, ShowsCachesThatHangAlikeAsOneCause) {
 
 TEST(EventTable, TakesNoRegionForAZone) {
   const auto in_regions = [](const std::string& places) {
-    return table_of(load("scenario: test\nplaces: [" + places +
-                         "]\ncomponents: {web: {in: us-east-1}}\ncapabilities: {buy: web}"));
+    return review_of(load("scenario: test\nplaces: [" + places +
+                          "]\ncomponents: {web: {in: us-east-1}}\ncapabilities: {buy: web}"));
   };
   const v1::SearchReport two = in_regions("us-east-1, us-west-2");
   EXPECT_THAT(row(two, "region"), Fails("us-east-1"));
@@ -178,11 +173,12 @@ TEST(EventTable, TakesNoRegionForAZone) {
 }
 
 TEST(EventTable, RanksAProvidersRouterAndEndlessWaits) {
-  EXPECT_EQ(table_of(three_zones("web: {type: external, one_of: [x, y]}, x: {in: eu}, y: {in: eu}"))
-                .findings(0)
-                .id(),
-            "component:web");
-  EXPECT_THAT(row(table_of(three_zones(
+  EXPECT_EQ(
+      review_of(three_zones("web: {type: external, one_of: [x, y]}, x: {in: eu}, y: {in: eu}"))
+          .findings(0)
+          .id(),
+      "component:web");
+  EXPECT_THAT(row(review_of(three_zones(
                       "web: {in: eu, threads: 40, timeout: 24h, needs: api}, api: {in: eu}")),
                   "dependency"),
               Fails("buy needs api"));
@@ -190,14 +186,14 @@ TEST(EventTable, RanksAProvidersRouterAndEndlessWaits) {
 
 TEST(EventTable, AsksAboutACacheInsteadOfBlamingItsDefaults) {
   const v1::SearchReport report =
-      table_of(three_zones("web: {in: eu, needs: hot}, hot: {type: cache, in: eu, replicas: 3, "
-                           "needs: db}, db: {in: eu}"));
+      review_of(three_zones("web: {in: eu, needs: hot}, hot: {type: cache, in: eu, replicas: 3, "
+                            "needs: db}, db: {in: eu}"));
   EXPECT_THAT(row(report, "dependency"), Asks("hot"));
   EXPECT_THAT(report.headline(), HasSubstr("No weakness is confirmed"));
 }
 
 TEST(EventTable, AnIdleTeamDoesNotEndErrors) {
-  const v1::SearchReport report = table_of(three_zones(
+  const v1::SearchReport report = review_of(three_zones(
       "web: {in: [eu/a, eu/b], capacity: 14/s, shed_above: 100ms}",
       "teams: {admins: {watches: {destroyed: web}, runbook: {restore: {takes: 1h, rebuild: web}}}}",
       "rto: 4h"));
@@ -206,7 +202,7 @@ TEST(EventTable, AnIdleTeamDoesNotEndErrors) {
 }
 
 TEST(EventTable, DoublesAllUsersAtOnce) {
-  const v1::SearchReport report = table_of(load(
+  const v1::SearchReport report = review_of(load(
       "scenario: test\ncomponents: {web: {replicas: 6, capacity: 29/s}}\ncapabilities: {buy: web}\n"
       "users: {eu: {rate: 50/s, uses: buy}, us: {rate: 50/s, uses: buy}}"));
   EXPECT_EQ(row(report, "traffic").answer(), v1::ANSWER_FAILS);
@@ -216,9 +212,9 @@ TEST(EventTable, DoublesAllUsersAtOnce) {
 
 TEST(EventTable, TheGateFailsWhenARowStopsHolding) {
   const auto regressions = [](const std::string& old, const std::string& now) {
-    v1::SearchReport report = table_of(three_zones(now));
+    v1::SearchReport report = review_of(three_zones(now));
     EXPECT_TRUE(compare_with_baseline(three_zones(now),
-                                      {"old", table_of(three_zones(old)), three_zones(old)},
+                                      {"old", review_of(three_zones(old)), three_zones(old)},
                                       {.max_failures = 1}, report));
     return report.baseline().regressions();
   };
@@ -231,13 +227,13 @@ TEST(EventTable, TheGateFailsWhenARowStopsHolding) {
 }
 
 TEST(EventTable, TriesABadVersionWhoseNextReleaseIsHoursAway) {
-  const v1::SearchReport report = table_of(three_zones(
+  const v1::SearchReport report = review_of(three_zones(
       "web: {in: eu, needs: rules}, rules: {type: config, rollout: {over: 2s, every: 3h}}"));
   EXPECT_THAT(row(report, "release"), Fails("not tried on a few replicas first"));
 }
 
 TEST(EventTable, KeepsAPossibleHangInSightBehindManagedServices) {
-  const v1::SearchReport report = table_of(three_zones(
+  const v1::SearchReport report = review_of(three_zones(
       "web: {in: eu, needs: [files, table, tips: {optional: true}]}, tips: {type: external}, "
       "files: {type: external, in: eu}, table: {type: external, in: eu}"));
   EXPECT_THAT(report.headline(), HasSubstr("1 weakness:"));
@@ -247,16 +243,16 @@ TEST(EventTable, KeepsAPossibleHangInSightBehindManagedServices) {
 TEST(EventTable, TheGateReportsANewUnknownAndPasses) {
   const v1::Scenario before = three_zones("web: {in: eu}");
   const v1::Scenario after = three_zones("web: {in: eu, needs: api}, api: {}");
-  v1::SearchReport report = table_of(after);
-  ASSERT_TRUE(
-      compare_with_baseline(after, {"old", table_of(before), before}, {.max_failures = 1}, report));
+  v1::SearchReport report = review_of(after);
+  ASSERT_TRUE(compare_with_baseline(after, {"old", review_of(before), before}, {.max_failures = 1},
+                                    report));
   EXPECT_EQ(report.baseline().regressions(), 0);
   EXPECT_THAT(report.baseline().new_unknowns(), ElementsAre("zone"));
   EXPECT_THAT(report.baseline().headline(), HasSubstr("unknown what happens when a zone is lost"));
 
-  v1::SearchReport same = table_of(after);
+  v1::SearchReport same = review_of(after);
   ASSERT_TRUE(
-      compare_with_baseline(after, {"old", table_of(after), after}, {.max_failures = 1}, same));
+      compare_with_baseline(after, {"old", review_of(after), after}, {.max_failures = 1}, same));
   EXPECT_THAT(same.baseline().new_unknowns(), IsEmpty());
 }
 

@@ -13,7 +13,7 @@
 namespace chokepoint::sim {
 namespace {
 
-constexpr const char* kBusyShop = R"(
+constexpr const char* kTightShop = R"(
 scenario: shop
 places: [a, b, c]
 components:
@@ -29,13 +29,13 @@ TEST(Focus, ARunThatEndsEarlyDoesNotExtendAFailover) {
   lost[0].set_kind("component");
   lost[0].set_name("db");
   const auto lost_seconds = [&](double spare_work) {
-    return try_failures(load(kBusyShop), {lost}, {}, spare_work)->front().capabilities(0).lost_s();
+    return try_failures(load(kTightShop), {lost}, {}, spare_work)->front().capabilities(0).lost_s();
   };
   EXPECT_NEAR(lost_seconds(1e-9), lost_seconds(kPlayToEnd), 5);
 }
 
 TEST(Focus, OnlyAWholeRunShowsThatNoGuessEndsAnOverload) {
-  const v1::Scenario design = load(kBusyShop);
+  const v1::Scenario design = load(kTightShop);
   const Failures zone = {candidate(kinds::kPlace, "c")};
   const OutcomeJudge judge(design);
   const SearchOptions options;
@@ -66,7 +66,7 @@ capabilities: {use: web}
 }
 
 TEST(Focus, PlaysTheFirstFindingToItsEndOnAnyNumberOfWorkers) {
-  const v1::Scenario design = load(kBusyShop);
+  const v1::Scenario design = load(kTightShop);
   const v1::SearchReport alone = *search(design, {.max_failures = 1});
   EXPECT_TRUE(alone.is_abridged());
   EXPECT_FALSE(alone.findings(0).harm().is_extrapolated());

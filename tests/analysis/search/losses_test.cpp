@@ -10,18 +10,13 @@
 #include "analysis/search/search.h"
 #include "analysis/words/cause_words.h"
 #include "analysis/words/doubt_words.h"
+#include "tests/analysis/review.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
 namespace {
 
 using ::testing::ElementsAre;
-
-v1::SearchReport review_of(const std::string& text) {
-  const Result<v1::SearchReport> report = search(load(text), {.max_failures = 1, .spare_runs = 0});
-  EXPECT_TRUE(report) << report.error().message;
-  return report ? *report : v1::SearchReport();
-}
 
 // `big` needs the provider `a`, and each of `small` the provider `b`.
 std::string first_provider(const std::string& big, const std::string& small, int parts,
@@ -33,11 +28,11 @@ std::string first_provider(const std::string& big, const std::string& small, int
     uses += (part > 0 ? ", small-" : "small-") + std::to_string(part);
   }
   const std::size_t comma = rates.find(',');
-  return review_of(
-             "scenario: s\ncomponents: {a: {type: external}, b: {type: external}}\n"
-             "capabilities: {" +
-             capabilities + "}\nusers: {x: {rate: " + rates.substr(0, comma) +
-             ", uses: big}, y: {rate: " + rates.substr(comma + 1) + ", uses: [" + uses + "]}}\n")
+  return review_of(load("scenario: s\ncomponents: {a: {type: external}, b: {type: external}}\n"
+                        "capabilities: {" +
+                        capabilities + "}\nusers: {x: {rate: " + rates.substr(0, comma) +
+                        ", uses: big}, y: {rate: " + rates.substr(comma + 1) + ", uses: [" + uses +
+                        "]}}\n"))
       .findings(0)
       .subject();
 }
@@ -55,12 +50,12 @@ TEST(Losses, TheBudgetDecidesThenMoneyThenRequestsHoweverACapabilityIsSplit) {
 }
 
 TEST(Losses, AreThoseOfHalfAnHour) {
-  const v1::Loss loss = review_of(
-                            "scenario: s\ncomponents: {pay: {type: external}}\n"
-                            "capabilities: {buy: {needs: pay, slo: 99.9%, value: 2EUR}}\n"
-                            "users: {x: {rate: 10/s, uses: buy}}\n")
-                            .findings(0)
-                            .loss();
+  const v1::Loss loss =
+      review_of(load("scenario: s\ncomponents: {pay: {type: external}}\n"
+                     "capabilities: {buy: {needs: pay, slo: 99.9%, value: 2EUR}}\n"
+                     "users: {x: {rate: 10/s, uses: buy}}\n"))
+          .findings(0)
+          .loss();
   EXPECT_NEAR(loss.budget_share(), 1800 / (.001 * 30 * 86400), .01);
   EXPECT_NEAR(loss.requests(), 18000, 200);
   EXPECT_NEAR(loss.money(), 36000, 400);
@@ -91,7 +86,7 @@ std::vector<std::string> subjects_of(const v1::Chain& chain) {
 }
 
 TEST(Losses, TheCauseIsThatOfTheCapabilityThatLosesMost) {
-  const v1::SearchReport report = review_of(kAlerts);
+  const v1::SearchReport report = review_of(load(kAlerts));
   const auto finding =
       std::ranges::find(report.findings(), "place:vendor/us-east-1", &v1::Finding::id);
   ASSERT_NE(finding, report.findings().end());
@@ -118,9 +113,9 @@ TEST(Losses, ARunBlamesTheProviderThatAQueueWaitsFor) {
 TEST(Losses, WorkThatWaitsUntilARepairFails) {
   const auto with_worker = [](const std::string& worker) {
     return review_of(
-        "scenario: s\nplaces: [a, b, c]\ncomponents:\n  web: {in: [a, b, c], needs: jobs}\n"
-        "  jobs: {type: queue, in: [a, b, c], replicas: 3, needs: worker}\n  worker: " +
-        worker + "\ncapabilities: {buy: web}\nusers: {x: {rate: 10/s, uses: buy}}\n");
+        load("scenario: s\nplaces: [a, b, c]\ncomponents:\n  web: {in: [a, b, c], needs: jobs}\n"
+             "  jobs: {type: queue, in: [a, b, c], replicas: 3, needs: worker}\n  worker: " +
+             worker + "\ncapabilities: {buy: web}\nusers: {x: {rate: 10/s, uses: buy}}\n"));
   };
   const v1::SearchReport single = with_worker("{in: a, replicas: 1}");
   EXPECT_EQ(row_of(single, "machine")->answer(), v1::ANSWER_FAILS);
@@ -135,7 +130,7 @@ TEST(Losses, WorkThatWaitsUntilARepairFails) {
 }
 
 TEST(Losses, HarmlessOutcomesAreKeptToo) {
-  const v1::SearchReport report = review_of(kAlerts);
+  const v1::SearchReport report = review_of(load(kAlerts));
   const auto lost_zone = std::ranges::find_if(report.outcomes(), [](const auto& one) {
     return one.failures(0).kind() == "place" && one.failures(0).name() == "own/europe/a";
   });
@@ -168,12 +163,12 @@ TEST(Words, EachFactAndEachUnknownHasASentence) {
 }
 
 TEST(Losses, AFailoverThatSetsOffARetryStormIsNotItsCause) {
-  const v1::SearchReport report = review_of(
-      "scenario: s\nplaces: [a, b]\ncomponents:\n"
-      "  api: {replicas: 2, capacity: 10/s, needs: db}\n"
-      "  db: {in: a, standby: {in: b, takes: 30s, sync: true, optional: true}}\n"
-      "capabilities: {buy: {needs: api, slo: {target: 99.9%, rto: 5min}}}\n"
-      "users: {x: {rate: 15/s, uses: buy, retries: 5, patience: 2s}}\n");
+  const v1::SearchReport report =
+      review_of(load("scenario: s\nplaces: [a, b]\ncomponents:\n"
+                     "  api: {replicas: 2, capacity: 10/s, needs: db}\n"
+                     "  db: {in: a, standby: {in: b, takes: 30s, sync: true, optional: true}}\n"
+                     "capabilities: {buy: {needs: api, slo: {target: 99.9%, rto: 5min}}}\n"
+                     "users: {x: {rate: 15/s, uses: buy, retries: 5, patience: 2s}}\n"));
   const auto finding = std::ranges::find(report.findings(), "place:a", &v1::Finding::id);
   ASSERT_NE(finding, report.findings().end());
   ASSERT_TRUE(finding->harm().outlasts_cause());

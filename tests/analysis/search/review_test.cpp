@@ -1,3 +1,5 @@
+#include "tests/analysis/review.h"
+
 #include <gmock/gmock.h>
 
 #include <map>
@@ -28,9 +30,7 @@ v1::Scenario design_with(const std::string& components, const std::string& rest 
 
 v1::SearchReport reviewed(const v1::Scenario& scenario,
                           const SearchOptions& options = {.spare_runs = 0}) {
-  Result<v1::SearchReport> report = search(scenario, options);
-  EXPECT_TRUE(report) << report.error().message;
-  return *std::move(report);
+  return review_of(scenario, options);
 }
 
 std::vector<std::string> ranked_ids(const v1::SearchReport& report) {
@@ -159,7 +159,8 @@ TEST(Review, RanksTheCauseOfEachIncidentAmongTheFirstThree) {
         load_scenario(source_path("scenarios/library/incidents/") + incident + ".yaml").scenario;
     design.clear_faults();
     design.clear_teams();  // their runbooks name the faults
-    std::vector<std::string> ids = ranked_ids(reviewed(design));
+    std::vector<std::string> ids =
+        ranked_ids(review_of(design, {.spare_runs = 0, .seeks_conditions = false}));
     ids.resize(3);
     EXPECT_THAT(ids, Contains(cause)) << incident;
   }

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "sim/random/stream.h"
+#include "tests/analysis/review.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -32,9 +33,7 @@ std::vector<Names> found(const v1::SearchReport& report, const std::string& capa
 
 v1::SearchReport searched(const std::string& text, SearchOptions options) {
   options.workers = 2;
-  Result<v1::SearchReport> report = search(load(text), options);
-  EXPECT_TRUE(report) << report.error().message;
-  return *std::move(report);
+  return review_of(load(text), options);
 }
 
 // The cache keeps requests away from a database that `buy` needs, too.

@@ -17,9 +17,9 @@ constexpr std::size_t kDesigns = 60;
 constexpr std::size_t kSets = 5;  // of each design
 
 // A few components, each of which may need those after it.
-class DrawnDesign {
+class BooleanDesign {
  public:
-  explicit DrawnDesign(std::uint64_t seed) : draws_(seed, 0, "test", "design") {
+  explicit BooleanDesign(std::uint64_t seed) : draws_(seed, 0, "test", "design") {
     constexpr int kComponents = 6;
     for (int number = 0; number < kComponents; ++number) {
       for (int after = number + 1; after < kComponents; ++after) later_.push_back(name(after));
@@ -107,7 +107,7 @@ TEST(Structure, IsWhatTheSimulatorDoes) {
   };
   std::vector<Trial> trials;
   for (std::uint64_t seed = 1; seed <= kDesigns; ++seed) {
-    DrawnDesign design(seed);
+    BooleanDesign design(seed);
     const v1::Scenario scenario = load(design.text());
     const std::vector<v1::Candidate> candidates = candidates_of(scenario);
     const Structure structure(scenario, "work", candidates);
@@ -136,7 +136,7 @@ TEST(Structure, IsWhatTheSimulatorDoes) {
     for (const v1::Candidate& one : trial.failures) failures += one.name() + " ";
     EXPECT_TRUE(last) << last.error().message;
     EXPECT_EQ(last && *last == "down", trial.is_down) << failures << "fail\n"
-                                                      << DrawnDesign(1 + index / kSets).text();
+                                                      << BooleanDesign(1 + index / kSets).text();
     down += trial.is_down ? 1 : 0;
     return true;
   });

@@ -24,7 +24,7 @@ using ::testing::Not;
 
 constexpr double kLittleWork = 1e-9;
 
-constexpr const char* kSlowFailover = R"(
+constexpr const char* kLateTakeover = R"(
 scenario: shop
 places: [a, b]
 components:
@@ -49,8 +49,8 @@ v1::SearchReport review(const std::string& text, double work_of_step,
 }
 
 TEST(WorkLimits, LeaveTheFindingWithoutItsFix) {
-  const v1::SearchReport whole = review(kSlowFailover, kWorkOfStep);
-  const v1::SearchReport cut = review(kSlowFailover, kLittleWork);
+  const v1::SearchReport whole = review(kLateTakeover, kWorkOfStep);
+  const v1::SearchReport cut = review(kLateTakeover, kLittleWork);
 
   ASSERT_THAT(whole.findings(0).fix().remedies(), Not(IsEmpty()));
   EXPECT_THAT(whole.overview().not_judged(), Not(HasSubstr("too long")));
@@ -62,16 +62,16 @@ TEST(WorkLimits, LeaveTheFindingWithoutItsFix) {
 
 TEST(WorkLimits, DoNotDependOnRememberedRuns) {
   const auto memory = std::make_shared<RunMemory>();
-  review(kSlowFailover, kWorkOfStep, memory);
+  review(kLateTakeover, kWorkOfStep, memory);
   for (const double work : {kLittleWork, .02, .1}) {
-    EXPECT_EQ(review(kSlowFailover, work, memory).DebugString(),
-              review(kSlowFailover, work).DebugString());
+    EXPECT_EQ(review(kLateTakeover, work, memory).DebugString(),
+              review(kLateTakeover, work).DebugString());
   }
 }
 
 TEST(WorkLimits, LetNoRowHoldWithoutItsConditions) {
-  const v1::SearchReport whole = review(kSlowFailover, kWorkOfStep);
-  const v1::SearchReport cut = review(kSlowFailover, 0);
+  const v1::SearchReport whole = review(kLateTakeover, kWorkOfStep);
+  const v1::SearchReport cut = review(kLateTakeover, 0);
 
   int dropped = 0;
   for (const v1::EventVerdict& row : cut.events()) {
@@ -134,7 +134,7 @@ TEST(WorkLimits, EndTheSearchForTheRemedyOfATheft) {
 }
 
 TEST(WorkLimits, LoadNoFurtherDesignOnceTheyAreReached) {
-  const v1::Scenario design = load_scenario_text(kSlowFailover, "test.yaml", {}).scenario;
+  const v1::Scenario design = load_scenario_text(kLateTakeover, "test.yaml", {}).scenario;
   int loads = 0;
   const DesignLoader loader = [&](const std::vector<std::string>&) -> Result<v1::Scenario> {
     ++loads;

@@ -18,7 +18,7 @@ constexpr const char* kDrawn =
     "variants: [base, same]\n"
     "draw: {repair: {set: faults.crash.for, range: 10s..50s}}\n";
 
-double outage_of(const v1::SweepShard& shard, const v1::SweepRun& run) {
+double outage_in_sweep(const v1::SweepShard& shard, const v1::SweepRun& run) {
   for (int i = 0; i < run.values_size(); ++i) {
     if (shard.measures(i).name() == "downtime") return run.values(i);
   }
@@ -37,8 +37,8 @@ TEST_F(RunShard, OfTheSameSeedDrawsTheSameInEachDesign) {
   std::set<double> different;
   for (int i = 0; i < 10; i += 2) {
     EXPECT_EQ(shard.runs(i).seed(), shard.runs(i + 1).seed());
-    EXPECT_EQ(outage_of(shard, shard.runs(i)), outage_of(shard, shard.runs(i + 1)));
-    different.insert(outage_of(shard, shard.runs(i)));
+    EXPECT_EQ(outage_in_sweep(shard, shard.runs(i)), outage_in_sweep(shard, shard.runs(i + 1)));
+    different.insert(outage_in_sweep(shard, shard.runs(i)));
   }
   EXPECT_EQ(different.size(), 5U);
 }
@@ -77,7 +77,7 @@ TEST_F(RunShard, OfValuesThatMakeNoScenarioSaysSoAndGoesOn) {
   int failed = 0;
   for (const v1::SweepRun& run : shard.runs()) {
     if (run.error().empty()) {
-      EXPECT_EQ(outage_of(shard, run), 60);
+      EXPECT_EQ(outage_in_sweep(shard, run), 60);
     } else {
       EXPECT_THAT(run.error(), HasSubstr("the scenario ends at 10 min"));
       ++failed;

@@ -7,6 +7,7 @@
 
 #include "analysis/gate/baseline.h"
 #include "analysis/search/search.h"
+#include "tests/analysis/review.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -20,9 +21,7 @@ v1::Scenario funds_design(const std::string& components, const std::string& rest
 }
 
 v1::SearchReport thefts_in(const std::string& components, const std::string& rest = "") {
-  Result<v1::SearchReport> report = search(funds_design(components, rest), {});
-  EXPECT_TRUE(report) << report.error().message;
-  return *std::move(report);
+  return review_of(funds_design(components, rest), SearchOptions());
 }
 
 std::vector<std::string> compromised(const v1::Finding& finding) {

@@ -55,7 +55,7 @@ class NodeLine final : public Line {
   std::vector<v1::ToAgent> orders;
 };
 
-class ClusterActions : public testing::Test {
+class ClusterActions : public ::testing::Test {
  protected:
   ClusterActions() {
     add("nodes", api_node("a1"));

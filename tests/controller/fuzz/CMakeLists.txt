@@ -10,5 +10,3 @@ if(CHOKEPOINT_FUZZ)
     target_link_libraries(${target} PRIVATE chokepoint::game_days chokepoint::warnings)
   endforeach()
 endif()
-
-chokepoint_tests(tests FILES corpus_test hostile_test LINKS chokepoint::game_days LABELS unit)

@@ -13,11 +13,9 @@
 #include "controller/identity/x509.h"
 #include "controller/pki/pki.h"
 #include "tests/cli/temporary_folder.h"
+#include "tests/controller/identity/certificates.h"
 
 namespace chokepoint::controller::testing {
-
-inline constexpr double kNow = 1'800'000'000;  // 2027-01-15T08:00:00Z
-inline constexpr double kDay = 86400;
 
 class PkiTest : public ::testing::Test {
  protected:

@@ -10,6 +10,3 @@ if(CHOKEPOINT_FUZZ)
     target_link_libraries(${target}_fuzz PRIVATE chokepoint::import chokepoint::warnings)
   endforeach()
 endif()
-
-chokepoint_test(corpus_test LINKS chokepoint::import LABELS unit)
-chokepoint_test(import_mutation_test LINKS chokepoint::import LABELS unit)

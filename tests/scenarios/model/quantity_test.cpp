@@ -17,7 +17,7 @@ double value_of(std::string_view text, v1::Unit unit) {
 }
 
 // Message and hint in one, for tests that look for words in either.
-std::string refusal_of(std::string_view text, v1::Unit unit) {
+std::string quantity_refusal(std::string_view text, v1::Unit unit) {
   const Result<Number> number = parse_quantity(text, unit);
   EXPECT_FALSE(number) << text;
   return number ? "" : number.error().message + " | " + number.error().hint;
@@ -40,16 +40,16 @@ TEST(Quantity, ReadsDurationsOfSeveralParts) {
 }
 
 TEST(Quantity, RefusesPartsThatDoNotGetSmaller) {
-  EXPECT_THAT(refusal_of("5m2h", v1::UNIT_DURATION), HasSubstr("units must get smaller"));
-  EXPECT_THAT(refusal_of("1h2h", v1::UNIT_DURATION), HasSubstr("units must get smaller"));
+  EXPECT_THAT(quantity_refusal("5m2h", v1::UNIT_DURATION), HasSubstr("units must get smaller"));
+  EXPECT_THAT(quantity_refusal("1h2h", v1::UNIT_DURATION), HasSubstr("units must get smaller"));
 }
 
 TEST(Quantity, RefusesAFractionBeforeTheLastPart) {
-  EXPECT_THAT(refusal_of("1.5h30m", v1::UNIT_DURATION), HasSubstr("not a duration"));
+  EXPECT_THAT(quantity_refusal("1.5h30m", v1::UNIT_DURATION), HasSubstr("not a duration"));
 }
 
 TEST(Quantity, RefusesAPartWithoutUnit) {
-  EXPECT_THAT(refusal_of("5h30", v1::UNIT_DURATION), HasSubstr("not a duration"));
+  EXPECT_THAT(quantity_refusal("5h30", v1::UNIT_DURATION), HasSubstr("not a duration"));
 }
 
 TEST(Quantity, ReadsSharesExactly) {
@@ -94,38 +94,38 @@ TEST(Quantity, KeepsTheUnitThatWasWrittenWhenAnyWillDo) {
 }
 
 TEST(Quantity, RefusesABareNumberAndShowsAnExample) {
-  EXPECT_EQ(refusal_of("5", v1::UNIT_DURATION),
+  EXPECT_EQ(quantity_refusal("5", v1::UNIT_DURATION),
             "'5' has no unit: a duration needs one | for example 30s");
-  EXPECT_EQ(refusal_of("0.7", v1::UNIT_RATIO),
+  EXPECT_EQ(quantity_refusal("0.7", v1::UNIT_RATIO),
             "'0.7' has no unit: a share needs one | for example 70%");
 }
 
 TEST(Quantity, NamesBothReadingsOfAnAmbiguousUnit) {
-  EXPECT_EQ(refusal_of("2Gb", v1::UNIT_BYTES),
+  EXPECT_EQ(quantity_refusal("2Gb", v1::UNIT_BYTES),
             "'2Gb' is ambiguous: bits or bytes? | write 2GB for bytes, 0.25GB for bits");
-  EXPECT_EQ(refusal_of("10Gb/s", v1::UNIT_BANDWIDTH),
+  EXPECT_EQ(quantity_refusal("10Gb/s", v1::UNIT_BANDWIDTH),
             "'10Gb/s' is ambiguous: bits or bytes? | write 10GB/s for bytes, 10Gbit/s for bits");
-  EXPECT_EQ(refusal_of("100Mbps", v1::UNIT_BANDWIDTH),
+  EXPECT_EQ(quantity_refusal("100Mbps", v1::UNIT_BANDWIDTH),
             "'100Mbps' is ambiguous: bits or bytes? | write 100MB/s for bytes, 100Mbit/s for bits");
-  EXPECT_EQ(refusal_of("64KB", v1::UNIT_BYTES),
+  EXPECT_EQ(quantity_refusal("64KB", v1::UNIT_BYTES),
             "'64KB' is ambiguous: 1000 or 1024 bytes? | write 64kB or 64KiB");
 }
 
 TEST(Quantity, SaysWhatAQuantityOfAnotherKindIs) {
-  EXPECT_EQ(refusal_of("5MB", v1::UNIT_DURATION),
+  EXPECT_EQ(quantity_refusal("5MB", v1::UNIT_DURATION),
             "'5MB' is a size in bytes, not a duration | for example 30s");
 }
 
 TEST(Quantity, OffersTheNearestUnit) {
-  EXPECT_THAT(refusal_of("5minn", v1::UNIT_DURATION), HasSubstr("did you mean 'min'?"));
-  EXPECT_THAT(refusal_of("40degF", v1::UNIT_TEMPERATURE), HasSubstr("did you mean 'degC'?"));
+  EXPECT_THAT(quantity_refusal("5minn", v1::UNIT_DURATION), HasSubstr("did you mean 'min'?"));
+  EXPECT_THAT(quantity_refusal("40degF", v1::UNIT_TEMPERATURE), HasSubstr("did you mean 'degC'?"));
 }
 
 TEST(Quantity, ShortensUnitsThatAreWrittenOut) {
-  EXPECT_THAT(refusal_of("5mins", v1::UNIT_DURATION), HasSubstr("write 5min"));
-  EXPECT_THAT(refusal_of("4 hours", v1::UNIT_DURATION), HasSubstr("write 4h"));
-  EXPECT_THAT(refusal_of("2 weeks", v1::UNIT_DURATION), HasSubstr("write 14d"));
-  EXPECT_THAT(refusal_of("30 EUR", v1::UNIT_MONEY), HasSubstr("write 30EUR"));
+  EXPECT_THAT(quantity_refusal("5mins", v1::UNIT_DURATION), HasSubstr("write 5min"));
+  EXPECT_THAT(quantity_refusal("4 hours", v1::UNIT_DURATION), HasSubstr("write 4h"));
+  EXPECT_THAT(quantity_refusal("2 weeks", v1::UNIT_DURATION), HasSubstr("write 14d"));
+  EXPECT_THAT(quantity_refusal("30 EUR", v1::UNIT_MONEY), HasSubstr("write 30EUR"));
 }
 
 TEST(Quantity, RefusesWhatIsNoFiniteNumber) {
@@ -136,9 +136,9 @@ TEST(Quantity, RefusesWhatIsNoFiniteNumber) {
 }
 
 TEST(Quantity, RefusesNegativeValuesOfWhatCannotBeNegative) {
-  EXPECT_THAT(refusal_of("-5s", v1::UNIT_DURATION), HasSubstr("is negative"));
-  EXPECT_THAT(refusal_of("-5%", v1::UNIT_RATIO), HasSubstr("is negative"));
-  EXPECT_THAT(refusal_of("-$5", v1::UNIT_MONEY), HasSubstr("not an amount"));
+  EXPECT_THAT(quantity_refusal("-5s", v1::UNIT_DURATION), HasSubstr("is negative"));
+  EXPECT_THAT(quantity_refusal("-5%", v1::UNIT_RATIO), HasSubstr("is negative"));
+  EXPECT_THAT(quantity_refusal("-$5", v1::UNIT_MONEY), HasSubstr("not an amount"));
 }
 
 TEST(Quantity, ReadsAPointAsDecimalSeparatorInEveryLocale) {

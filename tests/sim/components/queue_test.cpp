@@ -109,7 +109,7 @@ expect:
                      queue, fault, expect);
 }
 
-void expect_all_met(const v1::RunRecord& record) {
+void expect_queue_verdicts(const v1::RunRecord& record) {
   for (const v1::Verdict& verdict : record.verdicts()) {
     EXPECT_TRUE(verdict.met()) << verdict.name() << ": " << verdict.observed();
   }
@@ -121,7 +121,7 @@ TEST(Queue, AcceptsMessagesWhileNobodyGetsThem) {
   lag: {lag_peak: orders, is: 59min59s..60min1s}
   delivered: {from: {done: fault}, until: {drained: orders}, is: 59min59s..60min1s})"));
 
-  expect_all_met(record);
+  expect_queue_verdicts(record);
 }
 
 // It is 20 minutes behind from minute 30 on, and no longer from minute 110 on.
@@ -154,7 +154,7 @@ TEST(Queue, ForgetsWhatItHadWhenItIsEmptied) {
 teams:
   team: {watches: {done: fault}, detection: 10min, runbook: {shed: {empty: orders}}})"));
 
-  expect_all_met(record);
+  expect_queue_verdicts(record);
 }
 
 // Five times the usual messages come for two hours. Each worker does 30 per second.

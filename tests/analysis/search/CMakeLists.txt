@@ -1,3 +1,0 @@
-chokepoint_tests(tests FILES breaking_load_test candidates_test causes_test coverage_test data_loss_test event_table_test focus_test kinds_test losses_test ranges_test review_test search_test structure_oracle_test structure_test unfinished_test work_limits_test LINKS chokepoint::analysis LABELS sim TIMEOUT 900)
-chokepoint_long(Structure.IsWhatTheSimulatorDoes FailureSearch.FindsWhatTryingEverySetFinds
-  SearchCoverage.MissesNoSingleFailureThatARunFinds)

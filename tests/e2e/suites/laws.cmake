@@ -1,0 +1,24 @@
+# Laws of the review, on drawn designs and on the library. The first two numbers are the first seed and the count.
+set(examples starter shop card-payments invoices retry-storm recovery exchange)
+set(incidents may-2026 kelp drift bybit cloudflare dynamodb many-venues)
+
+# No single fault fails in `run` and passes the review.
+foreach(seed RANGE 21)
+  chokepoint_script_test(Review.MissesNoFaultOfDrawnDesigns/${seed} no_false_holds.py ${program} ${seed} 1 1000 LABELS draws)
+endforeach()
+chokepoint_script_test(Review.MissesNoFaultOfTheLibrary no_false_holds.py ${program} 0 0 60
+  first ${examples} recovery:warm-standby recovery:active-active ${incidents} LABELS extended)
+
+# `run` reproduces each statement of a first screen.
+chokepoint_script_test(Review.SaysWhatRunReproduces witnesses.py ${program} 0 5 first retry-storm SHARES_RUNS LABELS draws)
+chokepoint_script_test(Review.SaysWhatRunReproducesForDrawnDesigns witnesses.py ${program} 5 20 SHARES_RUNS LABELS extended)
+chokepoint_script_test(Review.SaysWhatRunReproducesForTheLibrary witnesses.py ${program} 0 0 ${examples} ${incidents}
+  SHARES_RUNS LABELS extended)
+
+chokepoint_script_test(Conditions.AgreeWithCompleteDesigns hide_and_seek.py ${program} 1 4 LABELS draws)
+chokepoint_script_test(Conditions.AgreeWithFurtherCompleteDesigns hide_and_seek.py ${program} 5 8 LABELS extended)
+
+chokepoint_script_test(FastSearch.AgreesWithTheExhaustiveOne fast_and_exhaustive.py ${program} 1 1
+  ${CMAKE_CURRENT_SOURCE_DIR}/tight_shop.yaml LABELS draws COST 100)
+chokepoint_script_test(FastSearch.AgreesWithTheExhaustiveOneInFurtherDraws fast_and_exhaustive.py ${program} 2 3
+  ${PROJECT_SOURCE_DIR}/lab/bench/designs/clinic.yaml LABELS extended)  # so costly that its JSON is abridged too

@@ -1,1 +1,0 @@
-set_property(TEST Packages.AreInstalledUsedAndRemoved APPEND PROPERTY LABELS apt-package)

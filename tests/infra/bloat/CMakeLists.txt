@@ -1,1 +1,0 @@
-chokepoint_test(room_test LINKS chokepoint::bloat LABELS unit)

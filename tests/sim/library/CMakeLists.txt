@@ -1,2 +1,0 @@
-chokepoint_test(library_test LINKS chokepoint::sim LABELS sim TIMEOUT 400)
-chokepoint_long(Library.EveryPredictionIsMissedWhenItsMechanismIsChanged Library.TheSameSeedGivesTheSameBytesOnAnyNumberOfWorkers)

@@ -1,1 +1,0 @@
-chokepoint_test(stream_test LINKS chokepoint::traffic LABELS unit)

@@ -1,0 +1,79 @@
+"""Writes one ctest for each test of a GoogleTest program.
+
+Unlike CMake's gtest_discover_tests, it knows the file of each test, so that the tests of one program can differ in
+their properties. tools/cmake/ChokepointTest.cmake calls it, and explains the rules.
+"""
+
+import argparse
+import json
+import re
+import subprocess
+import sys
+import tempfile
+from fnmatch import fnmatchcase
+from functools import cache
+from pathlib import Path
+from typing import Iterator, NamedTuple
+
+TIMER = Path(__file__).resolve().with_name("timed.sh")
+
+
+class Test(NamedTuple):
+    name: str
+    file: Path  # relative to the checkout
+
+    def matches(self, pattern: str) -> bool:
+        return fnmatchcase(self.name, pattern) or fnmatchcase("/".join(self.file.parts[2:]), pattern)
+
+
+class Rule(NamedTuple):
+    pattern: str
+    properties: str  # as for set_tests_properties
+
+
+def list_tests(program: Path, checkout: Path) -> list[Test]:
+    with tempfile.NamedTemporaryFile(suffix=".json") as listing:
+        subprocess.run([str(program), "--gtest_list_tests", f"--gtest_output=json:{listing.name}"],
+                       stdout=subprocess.DEVNULL, check=True)
+        suites = json.loads(listing.read().decode(errors="replace"))["testsuites"]
+
+    def in_checkout(file: str) -> Path:
+        # A compiler may name a file by its absolute path, or relative to the build folder or the checkout.
+        return Path(re.sub(r"^(\.\.?/)+", "", file.removeprefix(f"{checkout}/")))
+
+    return [Test(f"{suite['name']}.{test['name']}", in_checkout(test["file"])) for suite in suites for test in suite["testsuite"]]
+
+
+@cache
+def depends_on_privileges(file: Path) -> bool:
+    return bool(re.search("GTEST_SKIP|MountingTest|geteuid", file.read_text(encoding="utf-8")))
+
+
+def ctest_lines(test: Test, program: Path, checkout: Path, rules: list[Rule]) -> Iterator[str]:
+    name = f"[=[{test.name}]=]"
+    properties = [f"LABELS {test.file.parent}", r"SKIP_REGULAR_EXPRESSION [=[\[  SKIPPED \]]=]",
+                  *(rule.properties for rule in rules if test.matches(rule.pattern))]
+    if depends_on_privileges(checkout / test.file):
+        properties.append("LABELS root")
+    yield f"add_test({name} [=[{TIMER}]=] {name} [=[{program}]=] [=[--gtest_filter={test.name}]=])\n"
+    yield f"set_tests_properties({name} PROPERTIES {' '.join(properties)})\n"
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("checkout", type=Path)
+    parser.add_argument("program", type=Path)
+    parser.add_argument("rules", type=Path, help="each line has a pattern, and the properties of the tests that it matches")
+    parser.add_argument("output", type=Path)
+    options = parser.parse_args()
+    rules = [Rule(*line.split(" ", 1)) for line in options.rules.read_text(encoding="utf-8").splitlines()]
+    tests = list_tests(options.program, options.checkout)
+    for rule in rules:
+        if not any(test.matches(rule.pattern) for test in tests):
+            sys.exit(f"{options.program.name} has no test or file '{rule.pattern}'; correct that in its CMakeLists.txt")
+    lines = [line for test in tests for line in ctest_lines(test, options.program, options.checkout, rules)]
+    options.output.write_text("".join(lines), encoding="utf-8")
+
+
+if __name__ == "__main__":
+    main()
