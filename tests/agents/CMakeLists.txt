@@ -1,5 +1,6 @@
 # The agents' half. Each test makes its own folder, processes and network namespace.
-chokepoint_test_program(chokepoint::agent_core chokepoint::services chokepoint::grpc chokepoint_proxy_messages chokepoint_runtime)
+chokepoint_test_program(chokepoint::agent_core chokepoint::services chokepoint::grpc chokepoint_proxy_messages chokepoint_runtime
+  chokepoint_cli_testing)
 chokepoint_tests_need(chokepoint-agent)
 chokepoint_test_options(core/* faults/* fuzz/* journal/* proxy/* system/* targets/*
   local/core_test.cpp local/crash_sweep_test.cpp local/mutation_test.cpp local/refusals_test.cpp LABELS unit)

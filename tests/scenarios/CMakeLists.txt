@@ -3,6 +3,7 @@ chokepoint_test_options(* LABELS unit)
 chokepoint_test_options(loader/limits_test.cpp LABELS slow)
 chokepoint_test_options(
   ImportMutations.AreImportedOrRefused
+  LargeScenario.OfAHundredThousandLinesLoads
   LABELS long)
 add_subdirectory(fuzz)
 

@@ -28,7 +28,9 @@ chokepoint_test_options(
   Library.EveryDesignMeetsWhatItExpects
   Library.ReplaysMeetWhatTheyExpectWithOtherSeeds
   MM1.IntervalsCoverTheTruthAsOftenAsTheyClaim
+  MMc.WaitsAsErlangCSaysForEightServers
   MMc.WaitsAsErlangCSaysForOneServer
+  MMc.WaitsAsErlangCSaysForTenServers
   MMc.WaitsAsErlangCSaysForThreeServers
   MetastableExperiment.StaysDownAfterTheStrongerTrigger
   LABELS long)

@@ -11,6 +11,7 @@
 
 #include "agents/system/process.h"
 #include "runtime.pb.h"
+#include "tests/cli/temporary_folder.h"
 
 namespace chokepoint::agents {
 namespace {
@@ -31,7 +32,8 @@ class Runtime final : public grpc::CallbackGenericService {
   Runtime& operator=(const Runtime&) = delete;
 
   static std::string path() {
-    return std::filesystem::temp_directory_path() / ("runtime-" + std::to_string(::getpid()));
+    static const cli::testing::TemporaryFolder folder;
+    return folder / "runtime";
   }
   // Answers and questions by method.
   std::map<std::string, std::string> answers;

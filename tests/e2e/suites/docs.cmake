@@ -6,13 +6,13 @@ endfunction()
 foreach(name IN ITEMS
     caches calls cloud compare-designs concentration export findings flaws gate-designs gate-rules glossary import
     import-diagrams import-manifests import-traces import-units json large-designs objectives outages patch pull-requests
-    recipes report repository run search stories studio sweeps troubleshooting trust unknown write-faults year)
+    recipes repository run search stories studio sweeps troubleshooting trust unknown write-faults year)
   page_test(docs/${name}.md SHARES_RUNS)
 endforeach()
-foreach(name IN ITEMS failures first-design fix-design)
+foreach(name IN ITEMS failures first-design fix-design report)
   page_test(docs/${name}.md SHARES_RUNS LABELS long)
 endforeach()
-page_test(README.md SHARES_RUNS)
+page_test(README.md SHARES_RUNS LABELS long)
 page_test(agents/README.md LABELS root PROCESSORS 1)
 page_test(docs/certificates.md LABELS root PROCESSORS 1)
 page_test(docs/first-game-day.md LABELS long root PROCESSORS 1 RESOURCE_LOCK other-row)
