@@ -40,10 +40,6 @@ def figures_of(record: dict, recovery_start: int) -> figures.Figures:
     return figures.from_samples(samples, recovery_start)
 
 
-def simulate(program: str, scenario: Path, recovery_start: int, seed: int, *options: str) -> figures.Figures:
-    return figures_of(records_of(program, scenario, range(seed, seed + 1), *options)[0], recovery_start)
-
-
 def simulate_seeds(program: str, case: Case, seeds: range) -> list[figures.Figures]:
     records = records_of(program, case.scenario, seeds, *HALF_SECOND_SAMPLES)
     return [figures_of(record, case.recovery_start()) for record in records[:len(seeds)]]

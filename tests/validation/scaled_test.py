@@ -1,13 +1,16 @@
-"""At 100 times the size, requests travel in packets. The figures must still agree with those of --exact."""
-import os
+"""At 100 times the size, requests travel in packets. The figures must still agree with those of --exact.
+Usage: scaled_test.py PLAIN_RUN"""
+import json
 import re
+import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
 
 from validation import figures, report
 from validation.case import all_cases
-from validation.prediction import SEEDS, simulate
+from validation.prediction import SEEDS, figures_of
 
 SIZES = re.compile(r"\d+(?=/s\b)|\b(?:threads|backlog|queue_limit|burst|clients|crashes_above|at_least): \d+")
 # The timing of health checks decides these runs, so single seeds differ widely at any size.
@@ -25,6 +28,11 @@ def scaled(scenario):
     return SIZES.sub(lambda size: re.sub(r"\d+", lambda number: str(100 * int(number[0])), size[0]), larger_default)
 
 
+def simulate(scenario, recovery_start, seed, *flags):
+    samples = json.loads(subprocess.check_output([sys.argv[1], scenario, str(seed), *flags]))
+    return figures_of({"samples": samples}, recovery_start)
+
+
 class Scaled(unittest.TestCase):
     def test_only_sizes_grow(self):
         self.assertEqual(scaled("rate: 3/s, threads: 4, backlog: 0, replicas: 3, takes: 5s"),
@@ -35,7 +43,7 @@ class Scaled(unittest.TestCase):
             with self.subTest(name), tempfile.TemporaryDirectory() as folder:
                 file = Path(folder, "scenario.yaml")
                 file.write_text(scaled(case.scenario.read_text()))
-                run = os.environ["CHOKEPOINT"], file, case.recovery_start()
+                run = file, case.recovery_start()
                 seeds = SEEDS if name in SEED_DEPENDENT else [1]
                 default = figures.median([simulate(*run, seed) for seed in seeds])
                 exact = figures.collect([simulate(*run, seed, "--exact") for seed in seeds])
@@ -44,4 +52,4 @@ class Scaled(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    unittest.main(argv=sys.argv[:1])
