@@ -48,6 +48,17 @@ class DrawnScenario {
   using Field = google::protobuf::FieldDescriptor;
   using Message = google::protobuf::Descriptor;
 
+  // No file can write `is_cache`. Each further drawn field gives all seeds other designs.
+  static bool is_drawn(const Field& field) { return field.name() != "is_cache"; }
+
+  static std::vector<const Field*> drawn_fields(const Message& type) {
+    std::vector<const Field*> fields;
+    for (int i = 0; i < type.field_count(); ++i) {
+      if (is_drawn(*type.field(i))) fields.push_back(type.field(i));
+    }
+    return fields;
+  }
+
   void change(int attempts, const Accepts& accepts) {
     ScenarioFile file(text_, "drawn");
     scenario_ = file.load({}).scenario;
@@ -82,8 +93,7 @@ class DrawnScenario {
       const bool has_names = field->is_map() || name_field_of(field) != nullptr;
       if (has_names && !is_known(path)) return path + "=" + message(*type);
       if (type == nullptr || (!has_names && is_likely(.5))) return path + "=" + values(*field);
-      field = type->field(
-          static_cast<int>(draws_.below(static_cast<std::uint64_t>(type->field_count()))));
+      field = any(drawn_fields(*type));
       path += "." + field->name();
     }
   }
@@ -111,9 +121,10 @@ class DrawnScenario {
       chosen[oneof] = oneof->field(
           static_cast<int>(draws_.below(static_cast<std::uint64_t>(oneof->field_count()))));
     }
-    const double chance = depth > 3 ? 0 : 2. / type.field_count();
+    const double chance = depth > 3 ? 0 : 2. / static_cast<double>(drawn_fields(type).size());
     std::vector<std::string> fields;
     for (int i = 0; i < type.field_count(); ++i) {
+      if (!is_drawn(*type.field(i))) continue;
       const Field& field = *type.field(i);
       const auto* oneof = oneof_of(&field);
       const bool is_there = oneof != nullptr ? chosen[oneof] == &field
