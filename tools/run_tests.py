@@ -43,7 +43,7 @@ def split_folders(words: list[str]) -> tuple[list[Path], list[str]]:
         if ".." in folder.parts or not (ROOT / folder).is_dir():
             nearest = next(one for one in folder.parents if ".." not in one.parts and (ROOT / one).is_dir())
             choices = [nearest, *sorted(one.relative_to(ROOT) for one in (ROOT / nearest).iterdir() if one.is_dir())]
-            sys.exit(f"dev: '{word}' is no folder of tests. Choose tests by name with -R, or one of these folders:\n  "
+            sys.exit(f"dev: '{word}' is not a test folder. Choose tests by name with -R, or one of these folders:\n  "
                      + " ".join(str(one).removeprefix("tests/") for one in choices))
         folders.append(folder)
     return folders, arguments

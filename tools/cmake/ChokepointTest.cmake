@@ -7,7 +7,7 @@
 #   TIMEOUT S       only ends a test that hangs
 #   COST N          tests with a higher cost begin earlier
 #   RESOURCE_LOCK R tests with the same lock run in turn
-#   ALONE           the test bounds a real delay, so it is `long`, and no other test runs beside it
+#   ALONE           for a timing-sensitive test: it runs serially, and gets the label `long`
 #
 # These labels tell ./dev how to run a test. One without the first two belongs to the quick tier, ./dev test.
 #   system    needs root or servers; ./dev test-system runs it

@@ -70,7 +70,7 @@ def main() -> None:
     tests = list_tests(options.program, options.checkout)
     for rule in rules:
         if not any(test.matches(rule.pattern) for test in tests):
-            sys.exit(f"{options.program.name} has no test or file '{rule.pattern}'; correct that in its CMakeLists.txt")
+            sys.exit(f"'{rule.pattern}' matches no test or file in {options.program.name}; fix the pattern in CMakeLists.txt")
     lines = [line for test in tests for line in ctest_lines(test, options.program, options.checkout, rules)]
     options.output.write_text("".join(lines), encoding="utf-8")
 
