@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 """Prints a page of the manual from the schema. It needs protoc and Python's protobuf.
 
-    docs/schema_pages.py json > docs/json.md
-    docs/schema_pages.py flaws > docs/flaws.md
+    docs/schema_pages.py json > docs/reference/json.md
+    docs/schema_pages.py flaws > docs/reference/flaws.md
 """
 
 import pathlib
@@ -42,9 +42,9 @@ COMMANDS = [
 ]
 # Files that people write, and types that another page explains.
 ELSEWHERE = {
-    "Scenario": "a [scenario](reference.md)",
+    "Scenario": "a [scenario](language.md)",
     "Deployment": "a deployment (`chokepoint explain deployment`)",
-    "Sweep": "a [sweep](sweeps.md)",
+    "Sweep": "a [sweep](../designs/sweeps.md)",
     "Flaw": "a [flaw](flaws.md)",
 }
 SCALARS = {
@@ -70,7 +70,7 @@ place:zone-a
 - Whole numbers of 64 bits, such as `seed`, are printed as text.
 - Later versions [only add keys](compatibility.md). This page leaves out those that remain only for older scripts.
 
-`docs/schema_pages.py` generates this page from the [schema](../scenarios/schema/chokepoint/v1).
+`docs/schema_pages.py` generates this page from the [schema](../../scenarios/schema/chokepoint/v1).
 
 | command | prints |
 |---|---|"""
@@ -78,7 +78,7 @@ place:zone-a
 FLAWS_INTRODUCTION = """\
 # Flaws
 
-A flaw is the kind of a finding's [cause](search.md#causes). Scripts find it in [JSON](json.md#cause):
+A flaw is the kind of a finding's [cause](../designs/search.md#causes). Scripts find it in [JSON](json.md#cause):
 
 ```console
 $ chokepoint search first.yaml --json | grep -o 'FLAW_[A-Z_]*' | head -1

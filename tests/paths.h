@@ -3,7 +3,7 @@
 
 #include <string>
 
-// A file or folder of the checkout, such as "docs/reference.md".
+// A file or folder of the checkout, such as "docs/reference/language.md".
 std::string source_path(const std::string& path);
 
 // A program of this build, such as "chokepoint-agent".

@@ -5,7 +5,7 @@ import os
 import platform
 from pathlib import Path
 
-PAGE = Path(__file__).resolve().parents[2] / "docs/PERFORMANCE.md"
+PAGE = Path(__file__).resolve().parents[2] / "docs/concepts/performance.md"
 TABLES = PAGE.parent / "performance"
 COLUMNS = ("measured", "Chokepoint", "compared with")
 

@@ -19,7 +19,7 @@
 
 namespace chokepoint {
 
-std::string_view glossary();  // docs/glossary.md, as it was when this was built
+std::string_view glossary();  // docs/reference/glossary.md, as it was when this was built
 
 namespace {
 
@@ -90,7 +90,7 @@ std::string as_field_name(std::string_view term) {
   return name;
 }
 
-// The row of docs/glossary.md for a term; empty if there is none.
+// The row of docs/reference/glossary.md for a term; empty if there is none.
 std::string term_text(std::string_view word) {
   const std::string_view all = glossary();
   const std::string wanted = as_field_name(fmt::format(", {}, ", word));

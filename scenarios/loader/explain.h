@@ -20,7 +20,7 @@ Result<std::string> explain(std::string_view path);
 // The same, only in this kind of file.
 Result<std::string> explain(std::string_view path, const FileKind& kind);
 
-// The whole reference as a Markdown page: docs/reference.md.
+// The whole reference as a Markdown page: docs/reference/language.md.
 std::string reference_page();
 
 }  // namespace chokepoint

@@ -1,5 +1,5 @@
 #pragma once
-// The version of everything that the programs store. See docs/compatibility.md.
+// The version of everything that the programs store. See docs/reference/compatibility.md.
 
 #include <cstdint>
 #include <string>

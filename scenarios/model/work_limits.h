@@ -1,6 +1,7 @@
 #pragma once
-// Limits on the work that a scenario may cause. docs/commands.md states each one, and a test
-// compares that page with this file. They are doubles because estimates can overflow any integer.
+// Limits on the work that a scenario may cause. docs/reference/commands.md states each one, and a
+// test compares that page with this file. They are doubles because estimates can overflow any
+// integer.
 
 #include <string>
 #include <string_view>

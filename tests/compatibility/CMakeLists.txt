@@ -1,4 +1,4 @@
-# The two promises of docs/compatibility.md. The tests compare the programs with the baselines in released/, so they need
+# The two promises of docs/reference/compatibility.md. The tests compare the programs with the baselines in released/, so they need
 # no git history. Never write a baseline again. For a release, add the output of interface.py and an archive of files
 # that the release stored. From 0.3 on, outputs.txt has the command of each result, and the drafts have a user's edits.
 # 0.4.tar.xz is from shortly before the release, and 0.4-final.tar.xz from the released build.

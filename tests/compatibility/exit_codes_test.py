@@ -1,4 +1,4 @@
-"""The exit codes of docs/commands.md, as version 0.4 has them. A code may change only if it contradicted the manual.
+"""The exit codes of docs/reference/commands.md, as version 0.4 has them. A code may change only if it contradicted the manual.
 
 tests/cli/exit_test.cpp has those of `gameday run` for each end of a game day, and tests/e2e/gameday_run_test.py plays some.
 """

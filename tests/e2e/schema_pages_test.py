@@ -1,4 +1,4 @@
-"""docs/json.md and docs/flaws.md are what docs/schema_pages.py prints, and the program prints the keys that they list.
+"""json.md and flaws.md are what docs/schema_pages.py prints, and the program prints the keys that they list.
 
 Usage: schema_pages_test.py PROGRAM
 """
@@ -11,6 +11,7 @@ import sys
 import unittest
 
 DOCS = pathlib.Path(__file__).resolve().parents[2] / "docs"
+PAGES = DOCS / "reference"
 PROGRAM = sys.argv.pop(1)
 EXAMPLES = {
     "search": "search first",
@@ -33,11 +34,11 @@ def output_of(*command):
 class SchemaPages(unittest.TestCase):
     def test_the_pages_are_current(self):
         for name in ("json", "flaws"):
-            is_current = output_of(sys.executable, DOCS / "schema_pages.py", name) == (DOCS / f"{name}.md").read_text()
-            self.assertTrue(is_current, f"run docs/schema_pages.py {name} > docs/{name}.md")
+            is_current = output_of(sys.executable, DOCS / "schema_pages.py", name) == (PAGES / f"{name}.md").read_text()
+            self.assertTrue(is_current, f"run docs/schema_pages.py {name} > docs/reference/{name}.md")
 
     def test_each_command_prints_the_type_that_the_page_names(self):
-        page = (DOCS / "json.md").read_text()
+        page = (PAGES / "json.md").read_text()
         for command, example in EXAMPLES.items():
             with self.subTest(command):
                 is_list, name = re.search(rf"^\| `{command}` \| (list of )?\[(\w+)\]", page, re.M).groups()

@@ -176,7 +176,7 @@ def check_name(name: Path):
 
 
 def forbidden_words(root: Path):
-    glossary = root / "docs" / "glossary.md"
+    glossary = root / "docs/reference/glossary.md"
     words = set()
     if glossary.exists():
         for row in glossary.read_text(encoding="utf-8").splitlines():
@@ -296,10 +296,10 @@ def check_notebook(name: Path, text: str):
 
 def check_first_scenario(root: Path):
     """The scenario of the first tutorial is a file of the library, to the letter."""
-    page, first = root / "docs/first-design.md", root / "scenarios/library/examples/first.yaml"
+    page, first = root / "docs/start/first-design.md", root / "scenarios/library/examples/first.yaml"
     if page.exists() and first.exists():
         if f"```yaml\n{first.read_text(encoding='utf-8')}```" not in page.read_text(encoding="utf-8"):
-            yield "docs/first-design.md: its first scenario is not scenarios/library/examples/first.yaml"
+            yield "docs/start/first-design.md: its first scenario is not scenarios/library/examples/first.yaml"
 
 
 def merged(base, over):

@@ -87,7 +87,7 @@ class Tidy(unittest.TestCase):
 
     def test_refuses_the_words_that_the_glossary_replaces(self):
         glossary = "| use | for | not |\n|---|---|---|\n| target | what is hit | victim |\n"
-        self.expect({"docs/glossary.md": glossary, "sim/a.cpp": "// the victim\n"}, "'victim'")
+        self.expect({"docs/reference/glossary.md": glossary, "sim/a.cpp": "// the victim\n"}, "'victim'")
 
     def test_refuses_paths_of_one_machine(self):
         self.expect({"sim/a.cpp": '// see /root' + '/x\n'}, "one machine")
@@ -136,9 +136,10 @@ class Tidy(unittest.TestCase):
         self.expect({"notebooks/a.ipynb": json.dumps({"cells": [cell]})}, "output")
 
     def test_refuses_a_tutorial_whose_first_scenario_differs_from_the_file(self):
-        tree = {"README.md": "[tutorial](docs/first-design.md)\n", "docs/first-design.md": "```yaml\nscenario: second\n```\n",
+        tree = {"README.md": "[tutorial](docs/start/first-design.md)\n",
+                "docs/start/first-design.md": "```yaml\nscenario: second\n```\n",
                 "scenarios/library/examples/first.yaml": "scenario: first\n"}
-        self.expect(tree, "docs/first-design.md: its first scenario")
+        self.expect(tree, "docs/start/first-design.md: its first scenario")
 
     def incident(self, text):
         return {"scenarios/library/incidents/a.yaml": text}

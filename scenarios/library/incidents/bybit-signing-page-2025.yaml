@@ -2,7 +2,7 @@
 #
 # The theft from Bybit's cold wallet through the page on which its signers approved transfers, 21 February 2025.
 #
-# Grades as in docs/evidence.md: A operator or on-chain data, B one retelling, C press, D derived, G guess.
+# Grades as in docs/concepts/evidence.md: A operator or on-chain data, B one retelling, C press, D derived, G guess.
 # Keys such as [BY] cite the `sources` at the end.
 # We read the opening of each page, and the forensic reports only in these retellings.
 #

@@ -2,7 +2,7 @@
 #
 # The oversized feature file in Cloudflare's network, and the sites behind it, 18 November 2025.
 #
-# Grades as in docs/evidence.md: A operator's account, B one retelling, C press, D derived, G guess.
+# Grades as in docs/concepts/evidence.md: A operator's account, B one retelling, C press, D derived, G guess.
 # Keys such as [CFB] cite the `sources` at the end.
 #
 # The file usually lists about 60 features, and its readers accept 200 (A [TE]). The bad ones had more than 200.

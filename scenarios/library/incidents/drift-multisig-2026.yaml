@@ -2,7 +2,7 @@
 #
 # The drain of Drift Protocol through its council's multisig, 1 April 2026.
 #
-# Grades as in docs/evidence.md: A operator or on-chain data, B one retelling, C press, D derived, G guess.
+# Grades as in docs/concepts/evidence.md: A operator or on-chain data, B one retelling, C press, D derived, G guess.
 # Keys such as [RS] cite the `sources` at the end.
 #
 # The stolen amount and its time are given. The model shows only which rule would have stopped the theft.

@@ -2,7 +2,7 @@
 #
 # The empty DNS record of DynamoDB in us-east-1, and what each repair set off, 20 October 2025.
 #
-# Grades as in docs/evidence.md: A operator's account, B one retelling, C press, D derived, G guess.
+# Grades as in docs/concepts/evidence.md: A operator's account, B one retelling, C press, D derived, G guess.
 # Keys such as [AWS] cite the `sources` at the end.
 #
 # The sizes of all components are guesses, chosen so that the three phases appear.

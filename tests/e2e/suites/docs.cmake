@@ -4,22 +4,26 @@ function(page_test page)
 endfunction()
 
 foreach(name IN ITEMS
-    bad-days caches calls cloud compare-designs concentration export findings flaws gate-designs gate-rules glossary import
-    import-diagrams import-manifests import-traces import-units json large-designs objectives outages patch pull-requests
-    recipes repository run search stories studio sweeps troubleshooting trust unknown write-faults year)
+    concepts/objectives concepts/unknown designs/bad-days designs/caches designs/compare-designs designs/concentration
+    designs/findings designs/large-designs designs/outages designs/recipes designs/run designs/search designs/stories
+    designs/studio designs/sweeps designs/trust designs/write-faults designs/year game-days/export reference/flaws
+    reference/glossary reference/json repositories/calls repositories/cloud repositories/gate-designs repositories/gate-rules
+    repositories/import repositories/import-diagrams repositories/import-manifests repositories/import-traces
+    repositories/import-units repositories/patch repositories/pull-requests repositories/review start/troubleshooting)
   page_test(docs/${name}.md SHARES_RUNS)
 endforeach()
-foreach(name IN ITEMS failures first-design fix-design report)
+foreach(name IN ITEMS
+    concepts/failures designs/fix-design designs/report start/first-design)
   page_test(docs/${name}.md SHARES_RUNS LABELS long)
 endforeach()
 page_test(README.md SHARES_RUNS LABELS long)
 page_test(agents/README.md LABELS root PROCESSORS 1)
-page_test(docs/certificates.md LABELS root PROCESSORS 1)
-page_test(docs/first-game-day.md LABELS long root PROCESSORS 1 RESOURCE_LOCK other-row)
+page_test(docs/game-days/certificates.md LABELS root PROCESSORS 1)
+page_test(docs/start/first-game-day.md LABELS long root PROCESSORS 1 RESOURCE_LOCK other-row)
 
 # Each of these pages uses the records of those before it.
 chokepoint_script_test(Docs.ShowWhatGameDaysPrint page_test.py ${bin}
-  docs/gameday-faults.md docs/guards.md docs/gamedays.md docs/verdicts.md docs/calibration.md docs/gameday-setup.md
+  docs/game-days/faults.md docs/game-days/guards.md docs/game-days/play.md docs/game-days/verdicts.md docs/game-days/calibration.md docs/game-days/hosts.md
   LABELS long PROCESSORS 4 COST 300)
 
 chokepoint_script_test(Docs.ListTheKeysAndFlawsOfTheSchema schema_pages_test.py ${program} SHARES_RUNS)

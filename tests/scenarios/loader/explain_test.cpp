@@ -16,7 +16,7 @@ using ::testing::HasSubstr;
 using ::testing::Not;
 using ::testing::StartsWith;
 
-const std::string kReference = source_path("docs/reference.md");
+const std::string kReference = source_path("docs/reference/language.md");
 
 TEST(Explain, ReferenceIsTheCommittedPage) {
   if (std::getenv("CHOKEPOINT_UPDATE_GOLDEN") != nullptr) {
@@ -28,7 +28,7 @@ TEST(Explain, ReferenceIsTheCommittedPage) {
 
   // EXPECT_EQ would print both pages.
   EXPECT_TRUE(reference_page() == committed.str())
-      << "run chokepoint explain --all > docs/reference.md, and read the difference";
+      << "run chokepoint explain --all > docs/reference/language.md, and read the difference";
 }
 
 TEST(Explain, SaysWhatAFieldAcceptsAndItsDefault) {
