@@ -185,6 +185,11 @@ def filled(text: str) -> str:
     return text
 
 
+def says_the_same(one: str, other: str) -> bool:
+    """Whether two sentences are equal, if "its standby" counts as "the standby"."""
+    return filled(one).replace(" its ", " the ") == filled(other).replace(" its ", " the ")
+
+
 def flaw_sentences() -> dict[str, list[str]]:
     """By flaw: its sentence as a fact of the structure, and one for each field that can have it."""
     sentences = {flaw: [text] for flaw, text in WITHOUT_SENTENCE.items()}
@@ -194,7 +199,8 @@ def flaw_sentences() -> dict[str, list[str]]:
     for file in sorted(SCHEMA.rglob("*.proto")):
         for field, options in re.findall(r"(\w+) = \d+ \[(.*?)\];", file.read_text(encoding="utf-8"), re.S):
             for text, flaw in re.findall(r'text: "([^"]*)", flaw: "(\w+)"', options):
-                sentences.setdefault(flaw, []).append(f"{text} (`{field}`)")
+                others = [other for other in sentences.get(flaw, []) if not says_the_same(other, text)]
+                sentences[flaw] = [*others, f"{text} (`{field}`)"]
     return {flaw: [filled(text) for text in texts] for flaw, texts in sentences.items()}
 
 

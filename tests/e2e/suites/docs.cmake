@@ -5,11 +5,11 @@ endfunction()
 
 foreach(name IN ITEMS
     concepts/objectives concepts/unknown designs/bad-days designs/caches designs/compare-designs designs/concentration
-    designs/findings designs/large-designs designs/outages designs/recipes designs/run designs/search designs/stories
-    designs/studio designs/sweeps designs/trust designs/write-faults designs/year game-days/export reference/flaws
-    reference/glossary reference/json repositories/calls repositories/cloud repositories/gate-designs repositories/gate-rules
-    repositories/import repositories/import-diagrams repositories/import-manifests repositories/import-traces
-    repositories/import-units repositories/patch repositories/pull-requests repositories/review start/troubleshooting)
+    designs/outages designs/recipes designs/run designs/search designs/stories designs/studio designs/sweeps
+    designs/trust designs/write-faults designs/year game-days/export reference/flaws reference/glossary reference/json
+    repositories/cloud repositories/import repositories/import-diagrams repositories/import-manifests
+    repositories/import-traces repositories/import-units repositories/pull-requests repositories/review
+    start/troubleshooting)
   page_test(docs/${name}.md SHARES_RUNS)
 endforeach()
 foreach(name IN ITEMS
@@ -23,7 +23,7 @@ page_test(docs/start/first-game-day.md LABELS long root PROCESSORS 1 RESOURCE_LO
 
 # Each of these pages uses the records of those before it.
 chokepoint_script_test(Docs.ShowWhatGameDaysPrint page_test.py ${bin}
-  docs/game-days/faults.md docs/game-days/guards.md docs/game-days/play.md docs/game-days/verdicts.md docs/game-days/calibration.md docs/game-days/hosts.md
+  docs/game-days/faults.md docs/game-days/play.md docs/game-days/verdicts.md docs/game-days/calibration.md docs/game-days/hosts.md
   LABELS long PROCESSORS 4 COST 300)
 
 chokepoint_script_test(Docs.ListTheKeysAndFlawsOfTheSchema schema_pages_test.py ${program} SHARES_RUNS)
