@@ -4,6 +4,8 @@ import type { Concentration as Result, ProviderEffect, ProviderReach } from '../
 import { Caveats } from './Caveats.tsx';
 
 const MOST_PROVIDERS = 12;
+/** The library's example. A result has the name of its scenario, but not its description. */
+const INVENTED_MARKET = 'one-provider-many-venues';
 
 /** The class of a cell, its sign, and what both mean. */
 const MARKS = {
@@ -50,15 +52,30 @@ function Ranking({ providers, systems }: { providers: ProviderReach[]; systems: 
   );
 }
 
+/** The arrows move by one cell, and Home and End to the ends of the row. */
+function move_focus(event: KeyboardEvent, row: number, column: number, columns: number): void {
+  const goals: Record<string, [number, number] | undefined> = {
+    ArrowUp: [row - 1, column], ArrowDown: [row + 1, column], ArrowLeft: [row, column - 1], ArrowRight: [row, column + 1],
+    Home: [row, 0], End: [row, columns - 1],
+  };
+  const goal = goals[event.key];
+  if (!goal || event.altKey || event.ctrlKey || event.metaKey) return;
+  event.preventDefault();
+  const cell = (event.currentTarget as HTMLElement).closest('tbody')?.rows[goal[0]]?.querySelectorAll('button')[goal[1]];
+  cell?.focus({ preventScroll: true });
+  cell?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+}
+
 function Matrix({ result, providers }: { result: Result; providers: ProviderReach[] }) {
   const [chosen, choose] = useState<[ProviderReach, number]>();
   const effect = chosen && chosen[0].effects[chosen[1]];
+  const tab_stop = effect ?? providers[0].effects[0];
   return (
     <div>
       <h3>Which provider stops which system</h3>
-      <p class="soft">Choose a cell to see what happens, and the command that repeats it.</p>
-      <div class="concentration-matrix" role="region" aria-label="Systems and providers" tabIndex={0}>
-        <table>
+      <p class="soft">Choose a cell to see what happens, and the command that repeats it. The arrow keys move between cells.</p>
+      <div class="concentration-matrix">
+        <table role="grid" aria-label="Systems and providers">
           <thead>
             <tr>
               <th scope="col">system</th>
@@ -69,13 +86,19 @@ function Matrix({ result, providers }: { result: Result; providers: ProviderReac
             {result.systems.map(({ name, title }, row) => (
               <tr key={name}>
                 <th scope="row">{title}</th>
-                {providers.map((provider) => {
+                {providers.map((provider, column) => {
                   const one = provider.effects[row];
                   const [style, sign] = mark_of(one);
                   const label = `${title}, if ${provider.name} fails: ${one.text}`;
                   return (
                     <td key={`${provider.kind} ${provider.name}`}>
-                      <button type="button" class={style} title={label} aria-label={label} aria-pressed={one === effect} onClick={() => choose([provider, row])}>{sign}</button>
+                      <button
+                        type="button" class={style} title={label} aria-label={label} aria-pressed={one === effect}
+                        tabIndex={one === tab_stop ? 0 : -1}
+                        onClick={() => choose([provider, row])}
+                        onFocus={(event) => event.currentTarget.matches(':focus-visible') && choose([provider, row])}
+                        onKeyDown={(event) => move_focus(event, row, column, providers.length)}
+                      >{sign}</button>
                     </td>
                   );
                 })}
@@ -105,6 +128,7 @@ export function Concentration({ result, leads }: { result: Result; leads: boolea
     <section class="concentration">
       {leads && <p class="soft">Concentration of {result.title}, found by simulation</p>}
       {leads ? <h1 class="title">{result.headline}</h1> : <h2>Which provider matters most? {result.headline}</h2>}
+      {result.title === INVENTED_MARKET && <p>These venues and their providers are invented.</p>}
       {leads && <h2>How many systems stop if one provider fails</h2>}
       <Legend providers={providers} />
       <Ranking providers={providers} systems={result.systems.length} />

@@ -193,3 +193,12 @@ test('everybody can use it, in both themes', { skip }, async () => {
   }
   assert.deepEqual(errors, []);
 });
+
+test('the editor says how the keyboard leaves it', { skip }, async () => {
+  await page.locator('.cm-content').focus();
+  await page.getByText('press Escape and then Tab').waitFor(wait);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Tab');
+  assert.equal(await page.locator('.editor:focus-within').count(), 0);
+  assert.equal(await text_now(), original);
+});

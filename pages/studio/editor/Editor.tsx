@@ -39,7 +39,7 @@ export function make_editor({ text, guide, write }: EditorOptions): EditorView {
       extensions: [
         EditorView.cspNonce.of(nonce),
         EditorState.lineSeparator.of(line_ends(text)),
-        EditorView.contentAttributes.of({ 'aria-label': 'Scenario', spellcheck: 'false', tabindex: '0' }),
+        EditorView.contentAttributes.of({ 'aria-label': 'Scenario', 'aria-describedby': 'editor-keys', spellcheck: 'false', tabindex: '0' }),
         EditorView.lineWrapping,
         lineNumbers(),
         highlightActiveLineGutter(),
@@ -102,8 +102,12 @@ export function show_mistakes(view: EditorView, mistakes: readonly Mistake[]): v
 export function Editor({ view }: { view: EditorView }) {
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    place.current!.append(view.dom);
+    place.current!.prepend(view.dom);
     view.requestMeasure();
   }, [view]);
-  return <div class="editor" ref={place} />;
+  return (
+    <div class="editor" ref={place}>
+      <small id="editor-keys">Tab indents. To leave the editor, press Escape and then Tab.</small>
+    </div>
+  );
 }
