@@ -19,6 +19,8 @@ A scenario is a file, or a name that `chokepoint library` lists. This module sta
 from __future__ import annotations
 
 import atexit
+import difflib
+import functools
 import io
 import json
 import os
@@ -37,6 +39,7 @@ _REPOSITORY = pathlib.Path(__file__).resolve().parent.parent
 _LIBRARIES = [_REPOSITORY / "scenarios/library", pathlib.Path("/usr/share/doc/chokepoint/examples")]
 _MET = (0,)
 _MET_OR_MISSED = (0, 1)
+_MET_OR_REFUSED = (0, 2)
 _SOME_WITHOUT_RESULT = (0, 3)
 _MEASURES_OF_0_1 = {"members_off_mean": "replicas_off_mean", "members_off_peak": "replicas_off_peak",
                     "lowest_stake": "lowest_turnout"}
@@ -70,11 +73,19 @@ class Run:
         return f"Run of {self.record['scenario']}. Try .expectations(), .events, or .measure('outage', CAPABILITY)."
 
     def measure(self, name, subject):
-        """One measure in its base unit (seconds, shares, US dollars), or None if it has no meaning in this run."""
+        """One measure in its base unit (seconds, shares, US dollars), or None if it has no meaning in this run.
+
+        An unknown measure raises ChokepointError. An unknown subject only warns, because another variant may have it.
+        """
         name = _MEASURES_OF_0_1.get(name, name)
         for measure in self.record["measures"]:
             if (measure["name"], measure["subject"]) == (name, subject):
                 return measure["value"]
+        names, subjects = ({measure[key] for measure in self.record["measures"]} for key in ("name", "subject"))
+        if name not in names and not _is_measure(name):
+            raise ChokepointError(f"there is no measure '{name}'; {_suggestion(name, names)}")
+        if subject not in subjects:
+            warnings.warn(f"this run measures nothing of '{subject}'; {_suggestion(subject, subjects)}", stacklevel=2)
         return None
 
     def column(self, metric, subject):
@@ -122,10 +133,12 @@ def library(name):
 
 
 def simulate(scenario=None, variant=None, seed=1, *, fault: str | Sequence[str] | None = None,
-             failure: str | Sequence[str] | None = None, finding: str | int | None = None, **changes):
+             failure: str | Sequence[str] | None = None, finding: str | int | None = None,
+             changes: Mapping[str, object] | None = None, **more_changes):
     """Runs one design of a scenario: its name, its file, or its text. Changes name single values by their path:
 
-    simulate(path, **{"faults.chillers-fail.at": "3min"})
+    simulate(path, changes={"faults.chillers-fail.at": "3min"})
+    simulate(path, horizon="1h")      other keywords are changes too
 
     It plays the faults that have a time, and gives a NoFaultWarning if none happens. Or it plays one of:
 
@@ -133,6 +146,7 @@ def simulate(scenario=None, variant=None, seed=1, *, fault: str | Sequence[str] 
     failure="place:zone-a"    `failures` of a row of findings() or concentration_effects()
     finding=1                 the `number` or `id` of a row of findings()
     """
+    changes = {**(changes or {}), **more_changes}
     if scenario is None:
         if "path" not in changes:
             raise TypeError("simulate() needs a scenario")
@@ -170,11 +184,12 @@ def search(path, variant=None, changes=None, **options):
     return pd.DataFrame(rows, columns=["capability", "failures", "longest_outage_s", "is_lasting", "runs_down", "cause"])
 
 
-def count(scenario, variant=None, **changes):
+def count(scenario, variant=None, *, changes: Mapping[str, object] | None = None, **more_changes):
     """The fewest compromises that take the funds, one row per vault. The scenario is a name, a file, or its text.
 
     `compromises` is empty where no theft is known, and above `at_least` where an authority is unknown.
     """
+    changes = {**(changes or {}), **more_changes}
     with tempfile.TemporaryDirectory() as folder:
         (report,) = json.loads(_call(["search", _as_file(scenario, folder), "--json", *_options(variant, changes)], _MET))
     rows = [{"vault": vault["vault"],
@@ -308,6 +323,16 @@ def import_system(*files, out):
 def explain(path):
     """What the reference says about a field of scenarios, such as components.NAME.needs.NAME."""
     return _call(["explain", _operand(path)], _MET)
+
+
+@functools.cache
+def _is_measure(name: str) -> bool:
+    return f"{name}: measure of " in _call(["explain", _operand(name)], _MET_OR_REFUSED)
+
+
+def _suggestion(word: object, known: set[str]) -> str:
+    close = difflib.get_close_matches(str(word), known, n=1)
+    return f"did you mean '{close[0]}'?" if close else f"this run has {', '.join(sorted(known))}"
 
 
 def _as_file(scenario, folder):

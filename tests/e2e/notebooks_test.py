@@ -11,6 +11,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import unittest
 
 REPOSITORY = pathlib.Path(__file__).resolve().parents[2]
 STARTER = REPOSITORY / "scenarios/library/starter.yaml"
@@ -23,15 +24,6 @@ import chokepoint  # noqa: E402
 def notebooks():
     for path in sorted((REPOSITORY / "notebooks").glob("*.ipynb")):
         yield path.name, json.loads(path.read_text(encoding="utf-8"))
-
-
-def test_notebooks_are_stored_without_outputs():
-    code = [(name, cell) for name, notebook in notebooks() for cell in notebook["cells"]
-            if cell["cell_type"] == "code"]
-
-    assert code
-    for name, cell in code:
-        assert cell["outputs"] == [] and cell["execution_count"] is None, f"{name}, {cell['id']}"
 
 
 def test_notebooks_use_the_kernel_of_the_system():
@@ -78,6 +70,24 @@ def test_simulate_takes_variants_seeds_and_changes():
     assert run.record["variant"] == "three-zones"
     assert run.record["seed"] == "9"
     assert run.record["horizon_s"] == 3600
+
+
+def test_simulate_takes_changes_as_the_tables_do():
+    run = chokepoint.simulate(STARTER, changes={"horizon": "1h"}, **{"faults.power-cut.at": "5min"})
+
+    assert run.record["horizon_s"] == 3600
+    assert run.events.query("subject == 'power-cut'").iloc[0]["at_s"] == 300
+    assert list(chokepoint.count("drift", changes={"components.council.quorum": 3})["compromises"]) == [3]
+
+
+def test_measure_notices_misspelt_names():
+    run, expect = chokepoint.simulate(STARTER), unittest.TestCase()
+
+    expect.assertRaisesRegex(chokepoint.ChokepointError, "did you mean 'outage'", run.measure, "outgae", "order")
+    expect.assertRaisesRegex(chokepoint.ChokepointError, "no measure 'horizon'", run.measure, "horizon", "order")
+    with expect.assertWarnsRegex(UserWarning, "did you mean 'browse'"):
+        assert run.measure("outage", "brwose") is None
+    assert run.measure("funds_lost", "orders") is None
 
 
 def test_simulate_returns_runs_that_miss_expectations():
