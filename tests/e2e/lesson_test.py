@@ -2,22 +2,23 @@
 """Runs one lesson, and answers its questions as the page for teachers says. Usage: lesson_test.py NOTEBOOK
 
 The table in notebooks/teachers.md has a right and a wrong answer for each question. The check must agree with it. It must also
-say what to write instead of nonsense, and the code that the lesson suggests at its end must run.
+say what to write instead of nonsense, and the code that the lesson suggests at its end must run. The stored outputs must have
+the same text as those of this run.
 """
 
-import contextlib
-import io
+import difflib
 import json
 import os
 import pathlib
 import re
 import sys
 
-import matplotlib
 import matplotlib.pyplot as plt
 import numpy as np
 
-matplotlib.use("agg")
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools"))
+from renew import outputs_of, text_of  # noqa: E402
+
 NOTEBOOK = pathlib.Path(sys.argv[1]).resolve()
 sys.path.insert(0, str(NOTEBOOK.parent))
 os.chdir(NOTEBOOK.parent)
@@ -39,27 +40,32 @@ def check_pictures():
             assert np.nanmax(line.get_ydata()) <= axes.get_ylim()[1], f"{axes.get_title()}: {line.get_label()}"
 
 
+def check_stored(cell: dict, said: str) -> None:
+    """Spaces do not count, because versions of pandas align tables differently."""
+    stored = text_of(cell["outputs"])
+    changes = "\n".join(difflib.unified_diff(stored.splitlines(), said.splitlines(), "stored", "now", lineterm=""))
+    assert stored.split() == said.split(), f"{NOTEBOOK.name}, {cell['id']}: the output is stale; run ./dev renew\n{changes}"
+
+
 def main():
     notebook = json.loads(NOTEBOOK.read_text(encoding="utf-8"))["cells"]
-    cells = {cell["id"]: "".join(cell["source"]) for cell in notebook if cell["cell_type"] == "code"}
+    cells = {cell["id"]: cell for cell in notebook if cell["cell_type"] == "code"}
     names = {}
 
     def run(identifier):
-        said = io.StringIO()
-        with contextlib.redirect_stdout(said):
-            exec(compile(cells[identifier], f"{NOTEBOOK.name}, {identifier}", "exec"), names)
-        return said.getvalue()
+        return text_of(outputs_of(cells[identifier], names))
 
     expected = answers()
     questions = [identifier.removeprefix("question-") for identifier in cells if identifier.startswith("question-")]
     assert questions and questions == sorted(expected), f"teachers.md answers {sorted(expected)}, not {questions}"
     for identifier in cells:
         said = run(identifier)
+        check_stored(cells[identifier], said)
         if not identifier.startswith("check-"):
             continue
         number = identifier.removeprefix("check-")
         assert "Replace None" in said, f"{identifier}: the stored question has an answer"
-        variable = re.match(r"\w+", cells[f"question-{number}"])[0]
+        variable = re.match(r"\w+", "".join(cells[f"question-{number}"]["source"]))[0]
         for answer, verdict in zip(expected[number], ("Right.", "Wrong.")):
             names[variable] = eval(answer, names)
             said = run(identifier)

@@ -13,7 +13,8 @@ const folder = mkdtempSync(join(tmpdir(), 'chokepoint-site-'));
 const site = join(folder, 'out');
 let browser;
 
-const cell = (cell_type, source) => ({ cell_type, id: cell_type, metadata: {}, source, ...(cell_type === 'code' && { outputs: [], execution_count: null }) });
+const outputs = [{ output_type: 'stream', name: 'stdout', text: 'a stored output' }];
+const cell = (cell_type, source) => ({ cell_type, id: cell_type, metadata: {}, source, ...(cell_type === 'code' && { outputs, execution_count: 1 }) });
 const notebook = {
   cells: [
     cell('markdown', '# A table and a diagram'),
@@ -75,6 +76,7 @@ test('the notebook is run: it shows its table and its diagram', options, async (
   const { page } = await open(browser, pathToFileURL(join(site, 'notebook.html')).href);
   assert.equal(await page.title(), 'A table and a diagram');
   assert.ok(await page.locator('img').evaluate((image) => image.naturalWidth > 100));
+  assert.doesNotMatch(await page.locator('main').innerText(), /a stored output/);
   assert.equal(await page.locator('tbody tr').count(), 1);
   await page.close();
 });

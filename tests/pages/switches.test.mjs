@@ -1,12 +1,13 @@
 // The switches of a report in a real browser. CHOKEPOINT is the path of the program.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { has_browser, has_no_sideways_scrolling, is_accessible, launch, open } from './browser.mjs';
+import { text_down_to } from './picture.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'chokepoint-switches-'));
 const options = { skip: (!has_browser && 'Chromium is missing') || (!process.env.CHOKEPOINT && 'CHOKEPOINT names no program') };
@@ -45,6 +46,15 @@ test('the page of an incident opens with its story, and has neither review nor v
   const { stories } = JSON.parse(await page.locator('#report').textContent());
   assert.ok(JSON.stringify(stories).length < 50_000, 'the combinations add little to the page');
   assert.deepEqual(complaints, []);
+  await page.close();
+});
+
+test("the README's picture has the words and figures of the page", options, async () => {
+  const { page } = await open(browser, may.href);
+  const pictured = readFileSync(new URL('../../docs/pictures/may-2026.txt', import.meta.url), 'utf8');
+  const now = await text_down_to(page, '.switchboard');
+  const letters = (text) => text.replace(/\s/g, '');
+  assert.equal(letters(now), letters(pictured), `docs/pictures/may-2026.png is stale; run ./dev renew. The page now says:\n${now}`);
   await page.close();
 });
 

@@ -79,9 +79,11 @@ def files(root: Path):
 
 def text_of(root: Path, name: Path) -> str:
     try:
-        return (root / name).read_text(encoding="utf-8")
+        text = (root / name).read_text(encoding="utf-8")
     except UnicodeDecodeError:
         return ""
+    # An encoded picture can contain any word by chance.
+    return re.sub(r'(?<="image/png": ")[^"]*', "", text) if name.suffix == ".ipynb" else text
 
 
 def layer_of(path: Path):
@@ -290,8 +292,15 @@ def check_notebook(name: Path, text: str):
         yield f"{name}: not a notebook"
         return
     for number, cell in enumerate(cells):
-        if cell.get("outputs") or cell.get("execution_count"):
-            yield f"{name}: cell {number} is stored with its output"
+        if cell["cell_type"] != "code":
+            continue
+        said = ["".join(output.get("text", "")) for output in cell["outputs"]]
+        is_withheld = all(text.startswith(("Replace None", "This output shows an answer")) for text in said)
+        may_answer = cell.get("id", "").startswith("check-") or "shows-answer" in cell.get("metadata", {}).get("tags", [])
+        if not cell["execution_count"]:
+            yield f"{name}: cell {number} is stored without its output: run ./dev renew"
+        elif may_answer and not is_withheld:
+            yield f"{name}: cell {number} gives away an answer: run ./dev renew"
 
 
 def check_first_scenario(root: Path):

@@ -131,9 +131,19 @@ class Tidy(unittest.TestCase):
     def test_refuses_a_page_that_only_redirects(self):
         self.expect({"README.md": "# A\n", "docs/a.md": "Moved to [the README](../README.md#a).\n"}, "no other page links")
 
-    def test_refuses_notebooks_with_outputs(self):
-        cell = {"cell_type": "code", "outputs": [{}], "execution_count": 1, "source": ""}
-        self.expect({"notebooks/a.ipynb": json.dumps({"cells": [cell]})}, "output")
+    def notebook(self, **fields):
+        cell = {"cell_type": "code", "outputs": [], "execution_count": 1, "source": ""} | fields
+        return {"notebooks/a.ipynb": json.dumps({"cells": [cell]})}
+
+    def test_refuses_notebooks_without_outputs(self):
+        self.expect(self.notebook(execution_count=None), "without its output: run ./dev renew")
+
+    def test_refuses_outputs_that_show_answers(self):
+        self.expect(self.notebook(id="check-1", outputs=[{"text": ["Right."]}]), "gives away")
+        self.expect(self.notebook(metadata={"tags": ["shows-answer"]}, outputs=[{"data": {}}]), "gives away")
+
+    def test_reads_no_words_in_the_pictures_of_notebooks(self):
+        self.assertEqual(self.complaints(self.notebook(outputs=[{"data": {"image/png": "iVB+XXX/a"}}])), [])
 
     def test_refuses_a_tutorial_whose_first_scenario_differs_from_the_file(self):
         tree = {"README.md": "[tutorial](docs/start/first-design.md)\n",
