@@ -228,6 +228,11 @@ bool AnalyticModel::update_response(StationId id, double now) {
   const double room = std::min(station.spec.crashes_above,
                                station.spec.concurrency_limit * servers / station.spec.servers);
   const double rate = model.rate * model.share;
+  // A computed station has idle servers when it is simulated again. A burst would then wait less,
+  // by the work that was really under way.
+  constexpr double kMostLostWork = .05;  // seconds for each server
+  const double service = model.wait_inputs[2];
+  if (rate * service / servers * service > kMostLostWork) return false;
   // Simulated requests may still hold its threads.
   const double stuck = station.is_analytic ? 0 : held_up_in(id, 0) * model.share;
   for (std::uint32_t index = model.first_node; index < model.end_node; ++index) {

@@ -174,8 +174,7 @@ class Queue : public Feature {
     now.attempts = is_held_back ? attempts * component_.offered() * taking /
                                       static_cast<double>(backlogs_.size())
                                 : now.delivers;
-    if (sends_requests_ && attempts > 0 && is_behind(0))
-      now.consumers = consumers(is_held_back && delivers <= comes);
+    if (sends_requests_ && attempts > 0 && is_behind(0)) now.consumers = consumers();
     tell_observers();
     const double share = accepting / static_cast<double>(backlogs_.size());
     now.status.silence = partitions_.silence();
@@ -225,8 +224,8 @@ class Queue : public Feature {
   }
 
   // A backlog fills all threads of the receivers. It includes the messages that they have not
-  // finished, so a small one fills only some, unless the traffic shows that they cannot keep up.
-  std::optional<Consumers> consumers(bool are_overloaded) {
+  // finished, so a small one fills only some.
+  std::optional<Consumers> consumers() {
     constexpr double kFetchTime = .01;  // between two messages, as a share of the time for one
     const double offered = component_.offered();
     const std::optional<Receivers::Threads> threads =
@@ -239,7 +238,7 @@ class Queue : public Feature {
     for (std::size_t group = 0; group < backlogs_.size(); ++group) {
       if (!partitions_.take_messages(group)) continue;
       ++taking;
-      if (spare <= 0 || are_overloaded) continue;
+      if (spare <= 0) continue;
       Backlog& backlog = backlogs_[group];
       const CurveStep size = backlog.size_in_steps(component_.now(), 1 / offered, spare);
       const bool is_empty = backlog.is_empty(component_.now());

@@ -126,6 +126,31 @@ TEST(Shortcuts, ALuckyFirstSeedDoesNotHold) {
   EXPECT_FALSE(holds_for_user(design, run_in_child(design, {})));
 }
 
+// Half of the origin's slow servers are busy when the burst of misses arrives.
+TEST(Shortcuts, ABurstWaitsForTheWorkThatIsUnderWay) {
+  const v1::Scenario design = load(R"(
+scenario: flush
+horizon: 40s
+components:
+  cache: {replicas: 1, takes: 1ms, hits: 90%, ttl: 1h, coalesce: true, warm_up: 1850ms, needs: origin}
+  origin: {replicas: 1, takes: 250ms..750ms, capacity: 12/s}
+capabilities: {read: cache}
+users: {clients: {rate: 60/s, uses: read, patience: 30s}}
+faults: {flush: {at: 20s, empty: cache}}
+)");
+  const auto mean_p95 = [&](bool exact) {
+    constexpr int kSeeds = 30;
+    double sum = 0;
+    for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
+      const v1::RunRecord record = run_in_child(design, {.seed = seed, .exact = exact});
+      for (const v1::Measure& one : record.measures())
+        sum += one.subject() == "read" && one.name() == "response_p95" ? one.value() : 0;
+    }
+    return sum / kSeeds;
+  };
+  EXPECT_NEAR(mean_p95(false) / mean_p95(true), 1, .05);
+}
+
 TEST(Shortcuts, AnEndlessFaultOfAQueueIsNoBetterThanALongOne) {
   for (const std::string length : {"for: 2h, ", ""}) {
     const v1::Scenario design = load(R"(
