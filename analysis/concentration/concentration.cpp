@@ -321,8 +321,22 @@ Result<v1::Concentration> concentration_of(const std::vector<SourcedDesign>& des
   add_providers(subjects, result);
   result.set_title(designs.size() == 1 ? designs.front().design.scenario()
                                        : fmt::format("{} designs", designs.size()));
+  if (designs.size() == 1 && !designs.front().design.about().empty()) {
+    const std::string& about = designs.front().design.about();
+    const std::size_t stop = about.find(". ");  // after its first sentence
+    result.add_notes(stop == std::string::npos ? about : about.substr(0, stop + 1));
+  }
   describe_concentration(gaps_of(subjects, unit), result);
   return result;
+}
+
+bool is_known_as(const v1::ProviderReach& provider, const std::string& name) {
+  if (provider.name() == name || provider.name() == site_path(name)) return true;
+  const std::string failure = failure_name(candidate(kinds::kComponent, name));
+  return provider.kind() == provider_kinds::kVendor &&
+         std::ranges::any_of(provider.effects(), [&](const Effect& one) {
+           return one.through().empty() && std::ranges::count(one.failures(), failure) > 0;
+         });
 }
 
 }  // namespace chokepoint::sim

@@ -28,4 +28,8 @@ Result<v1::Concentration> concentration_of(const std::vector<SourcedDesign>& des
                                            SystemUnit unit, const SearchOptions& options,
                                            const std::function<void(std::size_t)>& on_design = {});
 
+// Whether this is the provider's name, another spelling of its place, or the name of the vendor's
+// component in one of the designs.
+bool is_known_as(const v1::ProviderReach& provider, const std::string& name);
+
 }  // namespace chokepoint::sim

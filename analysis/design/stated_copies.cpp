@@ -163,7 +163,14 @@ std::vector<v1::SourceLine> count_lines(const v1::Scenario& design, const std::s
       !design.components().at(name).external() && !asks_for_copies(design, name);
   for (const char* field : fields | std::views::take(is_lone_machine ? 2 : fields.size())) {
     std::vector<v1::SourceLine> lines = quotable_lines(design, name, field);
-    if (!lines.empty() && !lines.front().is_guess()) return lines;
+    if (lines.empty() || lines.front().is_guess()) continue;
+    // An input without a value, such as one of the lists of a `for_each`, shows no count.
+    if (is_lone_machine && lines.size() > 1) {
+      lines.erase(lines.begin(), std::ranges::find_if(lines, [](const v1::SourceLine& line) {
+                    return !line.value().empty() || !line.meaning().empty();
+                  }));
+    }
+    if (!lines.empty()) return lines;
   }
   return {definition_of(design, name)};
 }

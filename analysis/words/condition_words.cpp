@@ -36,7 +36,7 @@ std::string short_path(const std::string& path) { return path.substr(path.find('
 
 std::string better_end_words(const v1::Scenario& design, const v1::Precondition& condition) {
   const v1::Topic topic = design.assumptions().at(condition.assumption()).topic();
-  if (topic == v1::TOPIC_PLACEMENT) return "{subject} also runs in another zone";
+  if (topic == v1::TOPIC_PLACEMENT) return "{subject} also runs outside the lost place";
   if (topic == v1::TOPIC_REPLICAS) return "{subject} has a second copy that takes over in time";
   if (condition.subject().empty()) return "no request needs the assumed calls";
   return condition.subject().find('/') == std::string::npos ? "no request needs {subject}"

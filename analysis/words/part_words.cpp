@@ -117,8 +117,9 @@ std::string flawed_text(const v1::Scenario& design, const RankedPart& ranked) {
 // The first of these moves that the owner's format has words for.
 std::string words_for(const v1::Scenario& design, const std::string& name,
                       std::initializer_list<const char*> moves, unsigned replicas) {
+  constexpr unsigned kUsualZones = 3;  // of a region
   const Placeholders values = {{"$replicas", std::to_string(replicas)},
-                               {"$zones", std::to_string(replicas)},
+                               {"$zones", std::to_string(std::min(replicas, kUsualZones))},
                                {"$unavailable", "0"},
                                {"$surge", "1"}};
   for (const char* move : moves) {

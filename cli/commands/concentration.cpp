@@ -7,7 +7,6 @@
 #include <set>
 #include <thread>
 
-#include "analysis/concentration/place_names.h"
 #include "base/atomic_file.h"
 #include "base/shell.h"
 #include "cli/files/output_guard.h"
@@ -121,7 +120,7 @@ Result<std::string> screen_of(const v1::Concentration& result,
   std::vector<std::string> names;
   for (const v1::ProviderReach& one : result.providers()) {
     names.push_back(one.name());
-    if (one.name() == arguments.provider || one.name() == sim::site_path(arguments.provider))
+    if (sim::is_known_as(one, arguments.provider))
       text += (text.empty() ? "" : "\n") + provider_text(result, one, arguments.shows_all, colour);
   }
   if (!text.empty()) return text;

@@ -49,7 +49,10 @@ std::optional<Origin> RevisionPair::switch_of(const Declaration& old) const {
   const auto is_sibling = [&](const Declaration& one) {
     return one.scope == gone->scope && without_index(one.key) == without_index(gone->key);
   };
-  if (std::ranges::any_of(after.declarations, is_sibling)) return std::nullopt;
+  const bool is_filtered = std::ranges::any_of(after.filtered_keys, [&](const std::string& key) {
+    return gone->label.ends_with("[\"" + key + "\"]");
+  });
+  if (!is_filtered && std::ranges::any_of(after.declarations, is_sibling)) return std::nullopt;
   for (const std::string& key : gone->made_by) {
     const Declaration* call = matching.find_old(key, old.scope);
     const Declaration* now = call == nullptr ? nullptr : matching.successor(*call);
@@ -95,6 +98,14 @@ std::vector<Change*> in_trial_order(std::vector<Change>& changes) {
   std::ranges::stable_sort(order, {},
                            [&](Change* one) { return counts[&one->edits.front().owner()]; });
   return order;
+}
+
+void add_switched_off(const std::string& component, const Origin& origin, const Origin& line,
+                      const std::string& name, const std::string& before, Change& change) {
+  change.result.mutable_location()->set_file(line.file);
+  change.result.mutable_location()->set_line(line.line);
+  add_protection(component, {line.file, 0, origin.resource, origin.type}, name, {.text = before},
+                 {.text = "0", .failure = "Terraform destroys all of them."}, true, change);
 }
 
 void add_protection(const std::string& component, const Origin& origin, const std::string& name,

@@ -41,7 +41,8 @@ struct RevisionPair {
   // or module whose arguments have one of its names.
   bool may_have_moved(const Declaration& old) const;
   // What has switched this removed Terraform resource off: a `count` or `for_each` that leaves its
-  // block or module no instance, or the call of a published module. Nothing if its block is gone.
+  // block or module no instance, a loop that filters out its key, or the call of a published
+  // module. Nothing if its block is gone.
   std::optional<Origin> switch_of(const Declaration& old) const;
   // The folder of a file of the old or the new revision, from the top of that revision.
   std::string folder_of(const std::string& file, bool is_old) const;
@@ -61,11 +62,16 @@ std::set<std::string> identities_of(const Declaration& declaration);
 void add_protection(const std::string& component, const Origin& origin, const std::string& name,
                     const Level& before, const Level& after, bool is_worse, Change& change);
 
+// Fails a change whose `line` leaves the component no instance; see RevisionPair::switch_of.
+void add_switched_off(const std::string& component, const Origin& origin, const Origin& line,
+                      const std::string& name, const std::string& before, Change& change);
+
 // These add the protections that the changes raise or lower: those of the parts, and those of
 // `settings` and `removals` in settings.yaml. The last two skip a change that already has one.
 void add_part_changes(const RevisionPair& pair, const Parts& old_parts, const Parts& new_parts,
                       const ModelTrials& trials, std::vector<Change>& changes);
-void add_named_settings(const Parts& new_parts, std::vector<Change>& changes);
+void add_named_settings(const RevisionPair& pair, const Parts& new_parts,
+                        std::vector<Change>& changes);
 void add_removals(const RevisionPair& pair, const Parts& old_parts, std::vector<Change>& changes);
 
 }  // namespace chokepoint::import::changes

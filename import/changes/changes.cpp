@@ -90,7 +90,7 @@ class Classifier {
       }
     }
     absorb_into_arguments();
-    add_named_settings(new_parts, changes_);
+    add_named_settings(pair_, new_parts, changes_);
     for (Change& change : changes_) {
       if (!change.is_absorbed) settle_class(change);
     }

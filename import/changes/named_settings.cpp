@@ -186,12 +186,38 @@ class SettingJudge {
   std::map<std::pair<const Declaration*, const Json*>, bool> moves_;  // by owner and row
 };
 
+// A resource or module that is switched off loses the replicas that its settings name.
+void judge_switched_off(const RevisionPair& pair, Change& change) {
+  const Edit& edit = change.edits.front();
+  if (edit.after != nullptr || edit.before == nullptr || change.is_irrelevant ||
+      change.removes_part || !change.result.protections().empty())
+    return;
+  const Declaration& old = *edit.before;
+  const bool is_modelled = matches(text(settings_table("modelled")), old.type);
+  any_field(old.value, "", [&](const std::string& field, const Json& value) {
+    for (const Json& row : settings_table("settings")) {
+      if (text(row["name"]) != kReplicas || !applies(row, old, field, is_modelled)) continue;
+      const std::optional<Level> level = level_in_row(row, value);
+      if (!level || level->value == 0) continue;
+      if (const std::optional<Origin> line = pair.switch_of(old)) {
+        add_switched_off(cloud::without_keys(old.label), old.origin, *line, kReplicas, level->text,
+                         change);
+      }
+      return true;
+    }
+    return false;
+  });
+}
+
 }  // namespace
 
-void add_named_settings(const Parts& new_parts, std::vector<Change>& changes) {
+void add_named_settings(const RevisionPair& pair, const Parts& new_parts,
+                        std::vector<Change>& changes) {
   SettingJudge judge(new_parts);
   for (Change& change : changes) {
-    if (!change.is_absorbed) judge.judge(change);
+    if (change.is_absorbed) continue;
+    judge.judge(change);
+    judge_switched_off(pair, change);
   }
 }
 

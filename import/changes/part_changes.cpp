@@ -297,14 +297,12 @@ class PartJudge {
       if (!line) continue;
       Change& change = *removal->second.front();
       if (has_worse_protection(change)) return true;
-      change.result.mutable_location()->set_file(line->file);
-      change.result.mutable_location()->set_line(line->line);
       // The model of a database cluster has one replica, however many instances stand by.
       const bool counts_instances = name == kReplicas && old.providers.contains(name);
-      add_protection(old.name, {line->file, 0, old.origin.resource, old.origin.type}, name,
-                     {.text = counts_instances ? std::to_string(old.providers.at(name).size())
-                                               : level->second.text},
-                     {.text = "0", .failure = "Terraform destroys all of them."}, true, change);
+      add_switched_off(
+          old.name, old.origin, *line, name,
+          counts_instances ? std::to_string(old.providers.at(name).size()) : level->second.text,
+          change);
       return true;
     }
     return false;

@@ -447,6 +447,7 @@ void list_terraform(terraform::Evaluation& evaluation,
   revision.references.clear();
   revision.released.clear();
   revision.counts.clear();
+  revision.filtered_keys = evaluation.evaluator.filtered_keys;
   revision.inputs.resources = resources;
   SourceLister(evaluation, is_secret, revision).list(instances, resources);
   list_module_references(evaluation, instances, revision);

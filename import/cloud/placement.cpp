@@ -382,7 +382,8 @@ class Placer {
     }
     if (machines == 1) {
       // More tasks help only with more machines.
-      Lines lines = node_.hosts.front()->component.fields["replicas"].lines;
+      Lines lines = meaning(node_.hosts.front()->component.fields["replicas"].lines,
+                            "the machines of its cluster");
       if (!lines.empty() && !lines.front().slot.file.empty()) append_lines(lines, size.lines);
       size.lines = std::move(lines);
     }

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -63,6 +64,8 @@ class Evaluator {
   void move_to(const Position& position) { position_ = position; }
 
   Sources sources = {};
+  // The keys, texts and `name` attributes of the entries that the `if` of a loop has left out.
+  std::set<std::string> filtered_keys = {};
 
  private:
   Value computed_from(const Value& result, const Expression& expression,

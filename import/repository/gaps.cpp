@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <functional>
 #include <map>
 
@@ -56,6 +57,19 @@ std::string hint_of(const std::vector<std::string>& steps) {
                      can_export ? std::string("\nor ") + kExportCluster : "");
 }
 
+// Two files of one folder are both named, without that folder.
+std::string gaps_title(const std::vector<std::string>& texts) {
+  const auto subject = [&](std::size_t at) { return texts[at].substr(0, texts[at].find(" (")); };
+  if (texts.size() == 1) return subject(0);
+  const std::filesystem::path first = subject(0);
+  const std::filesystem::path second = subject(1);
+  if (!first.has_parent_path() || !first.has_extension() ||
+      first.parent_path() != second.parent_path())
+    return fmt::format("{} with {} more", subject(0), texts.size() - 1);
+  return fmt::format("{}, {}{}", first.filename().string(), second.filename().string(),
+                     texts.size() > 2 ? fmt::format(" with {} more", texts.size() - 2) : "");
+}
+
 }  // namespace
 
 Status check_coverage(const std::vector<Gap>& gaps, std::size_t read, const std::string& folder,
@@ -90,12 +104,9 @@ Status check_coverage(const std::vector<Gap>& gaps, std::size_t read, const std:
 }
 
 void report_gaps(const std::vector<Gap>& gaps, Facts& facts) {
-  for (const GapGroup& group : group_gaps(gaps)) {
-    const std::string& first = group.texts.front();
+  for (const GapGroup& group : group_gaps(gaps))
     facts.add_unread("not read: " + abridged(group.texts), group.next_step).title =
-        first.substr(0, first.find(" (")) +
-        (group.texts.size() > 1 ? fmt::format(" with {} more", group.texts.size() - 1) : "");
-  }
+        gaps_title(group.texts);
   std::vector<std::string> harmless;
   for (const Gap& gap : gaps) {
     if (gap.is_harmless) harmless.push_back(gap.text);

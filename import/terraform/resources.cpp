@@ -228,6 +228,7 @@ class ResourceWriter {
     const Value region = instance.provider_setting("region");
     if (region.kind() == Value::Kind::string) resource.region = region.text();
     resource.has_own_provider = has_own_provider(instance);
+    if (resource.has_own_provider && region.is_unknown()) resource.region = cloud::kUnknownRegion;
     if (!resource.is_data) note_open_values(id, instance, region);
   }
 

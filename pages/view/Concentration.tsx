@@ -4,8 +4,6 @@ import type { Concentration as Result, ProviderEffect, ProviderReach } from '../
 import { Caveats } from './Caveats.tsx';
 
 const MOST_PROVIDERS = 12;
-/** The library's example. A result has the name of its scenario, but not its description. */
-const INVENTED_MARKET = 'one-provider-many-venues';
 
 /** The class of a cell, its sign, and what both mean. */
 const MARKS = {
@@ -128,7 +126,6 @@ export function Concentration({ result, leads }: { result: Result; leads: boolea
     <section class="concentration">
       {leads && <p class="soft">Concentration of {result.title}, found by simulation</p>}
       {leads ? <h1 class="title">{result.headline}</h1> : <h2>Which provider matters most? {result.headline}</h2>}
-      {result.title === INVENTED_MARKET && <p>These venues and their providers are invented.</p>}
       {leads && <h2>How many systems stop if one provider fails</h2>}
       <Legend providers={providers} />
       <Ranking providers={providers} systems={result.systems.length} />

@@ -43,6 +43,12 @@ class Flaws(Repository):
             self.assertRegex(" ".join(self.chokepoint("search", "draft.yaml").stdout.split()),
                              r"\d\. If .* This assumes a call to orders-db that no file shows")
 
+    def test_a_machine_is_not_explained_by_the_list_of_another(self):
+        self.files(main_tf='locals {\n  signers = ["signer"]\n  relays = ["relay"]\n}\n'
+                           'module "node" {\n  source = "./node"\n  for_each = toset(concat(local.signers, local.relays))\n}\n',
+                   node__main_tf='resource "google_compute_instance" "this" {\n  zone = "us-east5-a"\n}\n')
+        self.assertRegex(self.screen(), r"node-relay [^:]*node/main.tf:1 ")
+
     def test_facts_about_operators(self):
         for text, single in ((custom("mongodbcommunity.mongodb.com/v1", "MongoDBCommunity",
                                      "{members: 1, arbiters: 2}"), "store"),
@@ -121,6 +127,12 @@ class Choice(Repository):
                            'resource "aws_acm_certificate" "site" { provider = aws.edge }\n')
         self.assertIn("in: [aws/unknown-region/", self.chokepoint("import", "repo").stdout)
 
+    def test_an_alias_with_an_open_region_lends_none_of_its_zones(self):
+        self.files(main_tf='variable "far" {}\nprovider "aws" {\n  alias = "far"\n  region = var.far\n}\n'
+                           'resource "aws_db_instance" "orders" {}\n'
+                           'resource "aws_instance" "spare" {\n  provider = aws.far\n  availability_zone = "us-west-2a"\n}\n')
+        self.assertIn("in: [aws/unknown-region/", self.chokepoint("import", "repo").stdout)
+
 
 class Gate(Repository):
     def change(self, **contents):
@@ -140,6 +152,19 @@ class Gate(Repository):
         self.assertRegex(self.change(main_tf=base), "^0 ")
         self.files(main_tf=base + module(1), orders__main_tf=NETWORK.partition("\n")[2] + service("api", 3))
         self.assertRegex(self.change(main_tf=base + module(0)), "^1 .*replicas 3 → 0")
+
+    def test_a_filter_that_drops_a_count_of_zero_fails_and_a_removed_entry_passes(self):
+        def services(counts):
+            return (NETWORK + f"locals {{\n  running = {{for name, count in {counts}: name => count if count > 0}}\n}}\n"
+                    + service("app", "each.value", "  for_each = local.running\n"))
+        for counts, result in (("{web = 3, cart = 0}", "^1 .*replicas 3 → 0"), ("{web = 3}", "^0 ")):
+            self.files(main_tf=services("{web = 3, cart = 3}"))
+            self.assertRegex(self.change(main_tf=services(counts)), result)
+
+    def test_zero_fails_for_a_type_that_is_not_modelled(self):
+        text = NETWORK + service("web", 2) + 'resource "kubernetes_deployment" "api" {\n  count = 1\n  spec { replicas = 3 }\n}\n'
+        self.files(main_tf=text)
+        self.assertRegex(self.change(main_tf=text.replace("  count = 1", "  count = 0")), "^1 .*api: replicas 3 → 0")
 
     def test_zero_fails_in_a_published_module_and_in_a_managed_cache(self):
         text = SOUND_CLOUD + ('resource "aws_elasticache_replication_group" "carts" {\n  num_cache_clusters = 3\n'
@@ -209,6 +234,17 @@ class Providers(Repository):
         text = workload("web", 2, "{name: REDIS_HOST, value: redis}, {name: DB_URL, value: 'postgres://pg.hosted.com/x'}")
         self.files(a__app_yaml=text, b__app_yaml=text)
         self.assertEqual(self.counts(), {"pg-hosted-com": (2, 0), "redis in repo/a": (1, 0), "redis in repo/b": (1, 0)})
+
+    def test_a_vendor_can_be_asked_for_by_its_component(self):
+        self.files(main_tf=SOUND_CLOUD.replace('"DB_HOST", value = aws_db_instance.ledger.address',
+                                               '"STRIPE_URL", value = "https://api.stripe.com"'))
+        self.assertIn("api-stripe-com", self.chokepoint("concentration", "repo", "--provider", "api-stripe").stdout)
+
+    def test_two_providers_may_have_regions_of_one_name(self):
+        for name in ("north", "south"):
+            self.write(name + ".yaml", {"scenario": name, "places": {name: {"level": "provider"}, name + "/us-east-1": {}},
+                                        "components": {"web": {"in": name + "/us-east-1"}}, "capabilities": {"use": "web"}})
+        self.assertEqual(set(self.counts("north.yaml", "south.yaml").values()), {(1, 0)})
 
     def test_all_spellings_of_a_zone_are_one_place(self):
         for name, place in (("a", "eu-west-1a"), ("b", "eu-west-1/a"), ("c", "aws/eu-west-1/eu-west-1a")):

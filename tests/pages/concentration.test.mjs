@@ -46,6 +46,6 @@ test('the matrix explains a cell, is one tab stop, follows the arrows, fits a ph
     assert.doesNotMatch(await page.locator('main').innerText(), /invented/);
     execFileSync(process.env.CHOKEPOINT, ['concentration', 'many-venues', '-o', 'page.html'], { cwd: folder, stdio: 'ignore' });
     await page.reload();
-    assert.match(await page.locator('main').innerText(), /of 20 systems\.\s+These venues and their providers are invented/);
+    assert.match(await page.locator('main').innerText(), /twenty invented venues/i);
   });
 });

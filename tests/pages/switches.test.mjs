@@ -99,7 +99,7 @@ test('the page of many venues counts them on each bad day, and offers no other f
   for (const [width, theme] of [[1280, 'light'], [390, 'dark']]) {
     const { page, complaints } = await open(browser, url.href, { width, theme });
     assert.match(await page.locator('h1').innerText(), /7 of 20 venues stop\./);
-    assert.match(await page.locator('.account-about').innerText(), /^This is a simulation\. In a made-up market/);
+    assert.match(await page.locator('.account-about').innerText(), /^This is a simulation\. In a market .* twenty invented venues/);
     assert.doesNotMatch(await page.locator('main').innerText(), /As it was|would have helped/);
     await toggle(page, 'A second cloud').check();
     await page.locator('.gain', { hasText: 'down for less than 1 min are not counted' }).waitFor();

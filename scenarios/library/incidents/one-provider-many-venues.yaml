@@ -14,7 +14,7 @@ scenario: one-provider-many-venues
 title: One cloud region stops many venues at once
 incident: true
 about: >-
-  In a made-up market for stocks, currencies, bonds, cards and coins, twenty venues share only a few providers. A CDN
+  In a market for stocks, currencies, bonds, cards and coins, twenty invented venues share only a few providers. A CDN
   delivers their web pages, and an RPC provider connects them to a blockchain. When one cloud region fails, nearly twice
   as many venues stop as run there. When the largest CDN fails, four fifths stop.
 horizon: 3h
