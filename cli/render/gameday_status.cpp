@@ -19,6 +19,7 @@
 #include "gameday/plan/states.h"
 #include "gameday/plan/watch.h"
 #include "gameday/words/phrases.h"
+#include "gameday/words/plan_briefing.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -155,8 +156,8 @@ std::vector<std::string> GameDayNews::since_last(const v1::GameDayStatus& status
   add_injections(status, lines);
   for (const v1::PlannedWork& one : status.due()) {
     add(fmt::format("work {} {}", one.by(), one.action()),
-        fmt::format("manual step, due at {}: {}, {}", clock_of(one.to_s()), one.by(),
-                    one.action()));
+        fmt::format("manual step, due at {}: {}", clock_of(one.to_s()),
+                    controller::words::manual_step_text(one)));
   }
   if (status.state() != v1::GAME_DAY_STATE_STEADYING) add_capabilities(status, colour, lines);
   if (status.recovery().is_watching()) add("users", controller::text_of(status.recovery()));

@@ -305,7 +305,8 @@ Result<std::string> report_page(v1::Report report) {
       data += c;
     }
   }
-  return filled(*frame, {{"{{TITLE}}", in_html(report.title())}, {"{{REPORT}}", std::move(data)}});
+  const std::string first_line = report.title().substr(0, report.title().find('\n'));
+  return filled(*frame, {{"{{TITLE}}", in_html(first_line)}, {"{{REPORT}}", std::move(data)}});
 }
 
 }  // namespace chokepoint::cli

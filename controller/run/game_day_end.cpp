@@ -86,9 +86,8 @@ std::optional<v1::Aftermath> GameDay::await_staging() {
   };
   const std::chrono::duration<double> tick(kTick);
   while (true) {
-    auto after = std::async(std::launch::async, [this] {
-      return survey_staging(registry_, deployment_to_survey(plan_));
-    });
+    auto after =
+        std::async(std::launch::async, [this] { return survey_staging(registry_, plan_); });
     while (after.wait_for(tick) != std::future_status::ready) keep_probing();
     v1::Aftermath aftermath = compare_surveys(before_, after.get());
     if (aftermath.not_back().empty() || now_s() >= until_s) return aftermath;

@@ -40,8 +40,8 @@ bool GameDay::has_baseline() {
 bool GameDay::has_survey() {
   if (trial_) return true;
   const auto failure = [this] { return std::ranges::find(before_, "", &v1::SurveyedPart::name); };
-  before_ = survey_staging(registry_, deployment_to_survey(plan_));
-  if (failure() != before_.end()) before_ = survey_staging(registry_, deployment_to_survey(plan_));
+  before_ = survey_staging(registry_, plan_);
+  if (failure() != before_.end()) before_ = survey_staging(registry_, plan_);
   zero_ = Clock::now() + clock_span(plan_.deployment().guards().steady_before());
   if (failure() != before_.end())
     return refuse(

@@ -88,8 +88,7 @@ std::optional<v1::SurveyedPart> unless_back(const v1::SurveyedPart& before,
   return part;
 }
 
-}  // namespace
-
+// The plan's deployment without the components that people rebuild: their old members stay gone.
 v1::Deployment deployment_to_survey(const v1::GameDayPlan& plan) {
   constexpr std::string_view kRebuild = "{rebuild: ";
   v1::Deployment deployment = plan.deployment();
@@ -101,7 +100,10 @@ v1::Deployment deployment_to_survey(const v1::GameDayPlan& plan) {
   return deployment;
 }
 
-Survey survey_staging(Registry& registry, const v1::Deployment& deployment) {
+}  // namespace
+
+Survey survey_staging(Registry& registry, const v1::GameDayPlan& plan) {
+  const v1::Deployment deployment = deployment_to_survey(plan);
   const unsigned turn = std::random_device()();
   std::vector<std::pair<std::string, v1::ToAgent>> orders;
   for (auto& [agent, survey] : survey_orders(deployment)) {

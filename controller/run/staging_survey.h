@@ -14,12 +14,9 @@ namespace chokepoint::controller {
 
 using Survey = std::vector<v1::SurveyedPart>;
 
-// The plan's deployment without the components that people rebuild: their old members stay gone.
-v1::Deployment deployment_to_survey(const v1::GameDayPlan& plan);
-
-// Asks the agents of the deployment, and waits for them. An agent that gives no answer has one part
+// Asks the agents of the plan, and waits for them. An agent that gives no answer has one part
 // without a name, whose problem says why.
-Survey survey_staging(Registry& registry, const v1::Deployment& deployment);
+Survey survey_staging(Registry& registry, const v1::GameDayPlan& plan);
 // Those that it leaves out: they are not connected, or of version 0.6 or earlier.
 std::vector<std::string> unsurveyed_agents(const Registry& registry,
                                            const v1::Deployment& deployment);

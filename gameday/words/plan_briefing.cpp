@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <regex>
 #include <set>
 #include <vector>
 
@@ -175,7 +176,7 @@ Items manual_steps(const v1::GameDayPlan& plan) {
     const std::string from = moment(one.from_s());
     const std::string to = moment(one.to_s());
     const std::string when = from == to ? "at " + to : fmt::format("from {} to {}", from, to);
-    items.push_back(item(fmt::format("{}, {}: {}", when, one.by(), one.action())));
+    items.push_back(item(fmt::format("{}: {}", when, manual_step_text(one))));
   }
   return items;
 }
@@ -233,6 +234,13 @@ std::string objective_text(const v1::PlannedObjective& objective) {
   if (!bounds.has_least() && !bounds.has_most()) return objective.name();
   return fmt::format("{} ({})", objective.name(),
                      readable_text(in_words(bounds, objective.unit())));
+}
+
+std::string manual_step_text(const v1::PlannedWork& step) {
+  static const std::regex kSyntax(R"([{}\[\]:"]|,(?= \w+:))");
+  const std::size_t slash = step.by().find('/');
+  return std::regex_replace(step.action(), kSyntax, "") +
+         (slash == std::string::npos ? "" : " (" + step.by().substr(0, slash) + ")");
 }
 
 v1::Briefing plan_briefing(const v1::GameDayPlan& plan, const std::string& abort) {

@@ -11,6 +11,9 @@ namespace chokepoint::controller::words {
 // "rto of buy (at most 2 s)".
 std::string objective_text(const v1::PlannedObjective& objective);
 
+// "rebuild book in zone-b (engineers)".
+std::string manual_step_text(const v1::PlannedWork& step);
+
 // What will be hit and spared, what users should see, and what stops it. `abort` is how a person
 // does that, such as "Ctrl-C".
 v1::Briefing plan_briefing(const v1::GameDayPlan& plan, const std::string& abort);

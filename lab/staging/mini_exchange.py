@@ -126,7 +126,7 @@ def show(options, state, members, took):
                  ("" if options.without_agents else "; the controller, port 7443"))
     for host, told in servers.hosts_of(members).items():
         lines.append(f"  {host:5} {address(host):12} {'; '.join(told) or 'nothing but an agent'}")
-    lines += [
+    hints = [
         "",
         f"Outages as users see them:  {command(options, 'watch')}",
         f"A command on a host:        {command(options, 'exec')} {HOSTS[0]} ip addr",
@@ -138,7 +138,7 @@ def show(options, state, members, took):
            f"Watch and stop it:          {command(options, 'page')}"]),
         f"The end:                    {command(options, 'down')}",
     ]
-    print("\n".join(lines), flush=True)
+    print("\n".join(lines + ([""] if options.no_hints else hints)), flush=True)
 
 
 def command(options, verb):
@@ -249,6 +249,7 @@ def parse(arguments):
     made.add_argument("--deployment", type=pathlib.Path, default=DEPLOYMENT,
                       help="says which hosts hold the members of the order book")
     made.add_argument("--book", help="the order book's name there, if several components have processes")
+    made.add_argument("--no-hints", action="store_true", help="do not list the commands to try")
     made.add_argument("--pre-vote", action="store_true",
                       help="members of the order book ask before they stand for election (off in etcd 3.4 by default)")
     made.add_argument("--without-agents", action="store_true", help="servers only")

@@ -1,45 +1,49 @@
 #!/usr/bin/python3
 """Game days on the exchange to practise on, one after the other: staging up, plan, start, watch, compare, down. Ends with
 a table of predicted and observed outages. Exit code: 0 if all predictions are met, otherwise that of the first that is not.
+
+`may-2026` alone plays both of its designs, and writes their records and one page to build/may-2026-real.
 """
 
 import argparse
 import contextlib
 import json
 import pathlib
+import shutil
 import subprocess
 import sys
 import tempfile
+import textwrap
+
+import yaml
 
 sys.dont_write_bytecode = True  # as in mini_exchange.py
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 GAMEDAYS = ROOT / "scenarios/library/gamedays"
 DEPLOYMENTS = ROOT / "scenarios/deployments"
-MAY = ROOT / "scenarios/library/incidents/coinbase-use1-az4-2026.yaml"
+MAY = ROOT / "lab/staging/may-2026.yaml"
+MAY_RECORDS = ROOT / "build/may-2026-real"
 
-# name -> scenario, variant, deployment, pace, what `mini_exchange.py up` is told besides
+# name -> scenario, variant, deployment, what `mini_exchange.py up` is told besides
 PLAYS = {
-    "zone-loss": (GAMEDAYS / "zone-loss.yaml", "base", "mini-exchange", "1x", []),
-    "zone-loss-balanced": (GAMEDAYS / "zone-loss.yaml", "balanced", "mini-exchange-balanced", "1x", ["--pre-vote"]),
-    "zone-loss-cut": (GAMEDAYS / "zone-loss.yaml", "balanced-cut", "mini-exchange-balanced", "1x", []),
-    "slow-zone": (GAMEDAYS / "slow-zone.yaml", "base", "mini-exchange", "1x", []),
-    "slow-zone-balanced": (GAMEDAYS / "slow-zone.yaml", "balanced", "mini-exchange-balanced", "1x", []),
-    "config-bloat": (GAMEDAYS / "config-bloat.yaml", "base", "mini-exchange-edge", "1x", []),
-    "rebuild": (GAMEDAYS / "rebuild.yaml", "base", "mini-exchange", "1x", []),
-    "may-2026": (MAY, "base", "may-2026-on-mini-exchange", "120x", []),
-    "may-2026-three-zones": (MAY, "three-zones", "may-2026-three-zones-on-mini-exchange", "120x", ["--pre-vote"]),
+    "zone-loss": (GAMEDAYS / "zone-loss.yaml", "base", "mini-exchange", []),
+    "zone-loss-balanced": (GAMEDAYS / "zone-loss.yaml", "balanced", "mini-exchange-balanced", ["--pre-vote"]),
+    "zone-loss-cut": (GAMEDAYS / "zone-loss.yaml", "balanced-cut", "mini-exchange-balanced", []),
+    "slow-zone": (GAMEDAYS / "slow-zone.yaml", "base", "mini-exchange", []),
+    "slow-zone-balanced": (GAMEDAYS / "slow-zone.yaml", "balanced", "mini-exchange-balanced", []),
+    "config-bloat": (GAMEDAYS / "config-bloat.yaml", "base", "mini-exchange-edge", []),
+    "rebuild": (GAMEDAYS / "rebuild.yaml", "base", "mini-exchange", []),
+    "may-2026": (MAY, "base", "may-2026-on-mini-exchange", []),
+    "may-2026-three-zones": (MAY, "three-zones", "may-2026-three-zones-on-mini-exchange", ["--pre-vote"]),
 }
-# The exchange has no event log, so only the loss of the engine is played, and the published times do not apply.
-WITHOUT_EVENT_LOG = ["--set", "components.gateway.needs.account-views=null",
-                     "--set", "components.continuous-trading.needs.quotes=null", "--set", "expect=null"]
 USUAL = ["zone-loss", "zone-loss-balanced"]
 
 
 class Play:
     def __init__(self, name, options, folder):
         self.name, self.bin, self.seeds = name, options.bin, options.seeds
-        self.scenario, self.variant, deployment, self.pace, self.more = PLAYS[name]
+        self.scenario, self.variant, deployment, self.more = PLAYS[name]
         self.scenario, self.variant = options.scenario or self.scenario, options.variant or self.variant
         self.deployment = DEPLOYMENTS / f"{deployment}.yaml"
         self.state = pathlib.Path(folder) / f"{name}-staging"
@@ -78,15 +82,14 @@ class Play:
 
     def run(self):
         """The exit code of the game day."""
-        print(f"\n=== {self.name}: {self.scenario.stem}, {self.variant}, on {self.deployment.stem}", flush=True)
+        print(f"\n=== {self.name}: the design {self.variant} of {self.scenario.name}", flush=True)
         planned = subprocess.run(
             [str(self.bin / "chokepoint"), "gameday", "plan", str(self.scenario), "--deployment", str(self.deployment),
-             "--variant", self.variant, "--pace", self.pace, "--seeds", str(self.seeds), "--out", str(self.plan),
-             *(WITHOUT_EVENT_LOG if self.scenario == MAY else [])],
-            check=False)
+             "--variant", self.variant, "--seeds", str(self.seeds), "--out", str(self.plan)],
+            stdout=subprocess.DEVNULL, check=False)  # `gameday start` prints the plan
         if planned.returncode != 0:
             return planned.returncode
-        code = self.staging("up", "--deployment", str(self.deployment), *self.more)
+        code = self.staging("up", "--deployment", str(self.deployment), "--no-hints", *self.more)
         if code != 0:
             return code
         try:
@@ -113,6 +116,17 @@ class Play:
         ]
 
 
+def write_page(plays, title, options):
+    """Writes one report of the game days that have a record, and returns the exit code of that command."""
+    records = [play.record for play in plays if (play.record / "record.json").exists()]
+    if not records:
+        return 0
+    print(flush=True)
+    page = pathlib.Path(options.out) / "report.html"
+    return subprocess.run([options.bin / "chokepoint", "report", *records, "--title", title, "--out", page],
+                          check=False).returncode
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="NAME", help=f"{', '.join(PLAYS)}, or all ({' '.join(USUAL)})")
@@ -128,6 +142,13 @@ def main():
     unknown = [name for name in names if name not in PLAYS]
     if unknown:
         parser.error(f"no such game day: {unknown[0]}")
+    may = yaml.safe_load(MAY.read_text()) if names == ["may-2026"] else None
+    if may:
+        names.append("may-2026-three-zones")
+        if not options.out:
+            options.out = MAY_RECORDS
+            shutil.rmtree(MAY_RECORDS, ignore_errors=True)
+        print(textwrap.fill(f"{may['title']}, in about six minutes. {may['about']}", 100))
     with tempfile.TemporaryDirectory(prefix="chokepoint-play-") as folder:
         plays = [Play(name, options, folder) for name in names]
         codes = [play.run() for play in plays]
@@ -138,6 +159,9 @@ def main():
     print()
     for row in rows:
         print("  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip())
+    print("A prediction allows for the time between two tests of a probe.")
+    if may:
+        codes.append(write_page(plays, f"{may['title']}\n{may['about']}", options))
     return next((code for code in codes if code != 0), 0)
 
 

@@ -96,14 +96,14 @@ class Team:
         begun = self.day.now()
         action = yaml.safe_load(step["action"])
         kind, target = next(iter(action.items()))
-        said = f"{step['by']}: {step['action']}"
+        said = f"{kind} {target}" + (f" in {', '.join(action['in'])}" if "in" in action else "")
         if kind in ("close", "open") and "trade" in action["for"]:
             self.closed ^= {target}
             self.turn(not self.closed)
         elif kind == "rebuild" and target in self.plan["deployment"]["components"] and "share" not in action:
             self.book.rebuild(self.hosts(action))
         else:
-            say(begun, f"not possible here, do it by hand: {said}")
+            say(begun, f"not possible here, do it by hand: {step['action']}")
             return
         took, planned = self.day.now() - begun, step["to_s"] - step["from_s"]
         say(self.day.now(), said + (f"; took {took:.1f} s of {planned:.1f} s" if planned > 0 else ""))

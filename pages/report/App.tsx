@@ -165,6 +165,12 @@ function OnRequest({ report }: { report: AssessedReport }) {
   );
 }
 
+/** The lines after the first are an introduction. */
+function Title({ text }: { text: string }) {
+  const [title, ...paragraphs] = text.split('\n');
+  return <><h1 class="title">{title}</h1>{paragraphs.map((one) => <p key={one} class="day-reason">{one}</p>)}</>;
+}
+
 export function App({ report }: { report: AssessedReport }) {
   const scenarios = useMemo(() => by_scenario(report.runs), [report]);
   const lone_searches = report.searches.filter((search) => !report.runs.some((run) => run.scenario === search.scenario));
@@ -175,7 +181,7 @@ export function App({ report }: { report: AssessedReport }) {
   const table_leads = scenarios.length === 0 && has_table(lone_reviews[0] ?? []) && report.title === lone_searches[0].scenario;
   return (
     <main>
-      {scenarios.length === 0 && !table_leads && report.concentrations.length === 0 && <h1 class="title">{report.title || 'Chokepoint'}</h1>}
+      {scenarios.length === 0 && !table_leads && report.concentrations.length === 0 && <Title text={report.title || 'Chokepoint'} />}
       {report.design_tables.map((table, i) => <DesignTable key={i} table={table} />)}
       {scenarios.map((records) => (
         <ScenarioPart key={records[0]!.scenario} report={report} records={records} />

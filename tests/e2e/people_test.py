@@ -28,8 +28,9 @@ class People(unittest.TestCase):
              "--out", str(folder)], capture_output=True, text=True, check=False)
         said = done.stdout + done.stderr
         self.assertEqual(done.returncode, 0, said)
-        self.assertRegex(said, r"team: team/rebuild: \{rebuild: book, in: \[zone-b\]\}; took [0-9.]+ s of 13.0 s")
-        self.assertEqual(re.findall(r"team: market: \{(\w+): market, for: \[trade\]\}", said), ["close", "open"])
+        self.assertRegex(said, r"team: rebuild book in zone-b; took [0-9.]+ s of 13.0 s")
+        self.assertEqual(re.findall(r"team: (\w+) market", said), ["close", "open"])
+        self.assertIn("s: close market for trade", said)
         record = json.loads((folder / "rebuild/record.json").read_text())
         self.assertEqual(record["game_day"]["prediction"]["result"], "RESULT_MET")
         down = [one for one in record["intervals"] if one["subject"] == "trade" and one["state"] == "down"]
