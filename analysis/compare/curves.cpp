@@ -14,8 +14,9 @@ struct CurveKind {
   const char* title;
   v1::Unit unit;
 };
-constexpr std::array<CurveKind, 3> kCurveKinds = {
+constexpr std::array<CurveKind, 4> kCurveKinds = {
     {{"requested", "requests of users", v1::UNIT_RATE},
+     {"retried", "retries of users", v1::UNIT_RATE},
      {"failed", "requests that fail", v1::UNIT_RATE},
      {"response_p50_s", "median response time", v1::UNIT_DURATION}}};
 

@@ -57,7 +57,7 @@ class RunJudge {
   }
 
  private:
-  bool is_behind_at(const std::string& queue, double time) const {
+  bool is_behind_or_lost_at(const std::string& queue, double time) const {
     return std::ranges::any_of(record_.intervals(), [&](const v1::Interval& interval) {
       // A queue that is down for good never delivers what it holds.
       const bool is_lost = interval.state() == "down" && time >= record_.horizon_s();
@@ -95,7 +95,7 @@ class RunJudge {
     for (const v1::Measure& delay : record_.measures()) {
       const std::string& queue = delay.subject();
       if (delay.name() != findings::kMessageDelay || usual_.late_queues.contains(queue)) continue;
-      const bool is_open_ended = run_.stopped_at && is_behind_at(queue, *run_.stopped_at);
+      const bool is_open_ended = run_.stopped_at && is_behind_or_lost_at(queue, *run_.stopped_at);
       if (delay.value() <= (is_open_ended ? kDefaultRto : kDefaultWithin)) continue;
       for (const std::string& name : sorted_names(run_.design.capabilities())) {
         if (!is_judged(name, options_) || !sends_work_to(queue, name) ||

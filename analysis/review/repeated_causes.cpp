@@ -95,6 +95,31 @@ void mark_wider_failures(const v1::Scenario& scenario, std::vector<RankedFinding
   }
 }
 
+// Points the finding, and those that repeat it, to the finding with the id `first`.
+void mark_as_repeat(const v1::Finding& finding, const std::string& first,
+                    std::vector<RankedFinding>& findings) {
+  for (RankedFinding& other : findings) {
+    if (&other.finding == &finding || other.finding.same_cause_as() == finding.id())
+      other.finding.set_same_cause_as(first);
+  }
+}
+
+// Heat takes the racks of a place, so the loss of that place is no second weakness.
+void mark_overheated_places(const v1::Scenario& scenario, std::vector<RankedFinding>& findings) {
+  std::map<std::string, std::string> overheated;  // the id of the fault's finding, by place
+  for (RankedFinding& ranked : findings) {
+    const v1::Finding& finding = ranked.finding;
+    if (!finding.same_cause_as().empty()) continue;
+    const auto fault = scenario.faults().find(finding.subject());
+    if (finding.kind() == weaknesses::kFault && fault != scenario.faults().end()) {
+      for (const std::string& place : fault->second.hot().of())
+        overheated.try_emplace(place, finding.id());
+    } else if (finding.kind() == weaknesses::kPlace && overheated.contains(finding.subject())) {
+      mark_as_repeat(finding, overheated.at(finding.subject()), findings);
+    }
+  }
+}
+
 void mark_equal_patterns(const v1::Scenario& scenario, std::vector<RankedFinding>& findings) {
   std::map<Pattern, std::vector<const v1::Finding*>> first_with;
   for (RankedFinding& ranked : findings) {
@@ -109,10 +134,7 @@ void mark_equal_patterns(const v1::Scenario& scenario, std::vector<RankedFinding
       earlier.push_back(&finding);
       continue;
     }
-    for (RankedFinding& other : findings) {
-      if (&other == &ranked || other.finding.same_cause_as() == finding.id())
-        other.finding.set_same_cause_as((*first)->id());
-    }
+    mark_as_repeat(finding, (*first)->id(), findings);
   }
 }
 
@@ -120,6 +142,7 @@ void mark_equal_patterns(const v1::Scenario& scenario, std::vector<RankedFinding
 
 void mark_repeated_causes(const v1::Scenario& scenario, std::vector<RankedFinding>& findings) {
   mark_wider_failures(scenario, findings);
+  mark_overheated_places(scenario, findings);
   mark_equal_patterns(scenario, findings);
   std::ranges::stable_sort(findings, {}, [](const RankedFinding& one) {
     return std::tuple(one.finding.is_inherent(), !one.finding.same_cause_as().empty(),

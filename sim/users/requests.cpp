@@ -277,6 +277,14 @@ void Requests::sample(bool with_components) {
                                                     : total.failed - last.failed;
     world_.recorder.column("capability", name, "failed",
                            failed_probes_.contains(name) ? take_expected_failures(name) : failed);
+    const auto has_retries = [this](traffic::FlowId id) {
+      const auto users = world_.scenario.users().find(flows_[id].users);
+      return users != world_.scenario.users().end() && users->second.retries().attempts() > 0;
+    };
+    if (std::ranges::any_of(flows_of(name), has_retries)) {
+      const double retried = (total.attempts - last.attempts) - (total.requests - last.requests);
+      world_.recorder.column("capability", name, "retried", std::max(0.0, retried));
+    }
     add_response_times("capability", name, total.response_times, last.response_times);
     last = total;
   }
