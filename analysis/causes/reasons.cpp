@@ -10,6 +10,7 @@
 #include "analysis/design/symptoms.h"
 #include "analysis/words/cause_words.h"
 #include "analysis/words/outcome_words.h"
+#include "analysis/words/titles.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/model/origins.h"
 
@@ -113,7 +114,7 @@ v1::Reason reason_of(const v1::Scenario& design, const v1::Finding& finding, con
   const SuspectLine& line = tried.line;
   v1::Reason reason;
   reason.set_text(fmt::format(fmt::runtime(line.neutral->text()),
-                              fmt::arg("subject", line.cause.subject()),
+                              fmt::arg("subject", component_title(design, line.cause.subject())),
                               fmt::arg("other", line.cause.other())));
   reason.set_written(line.stated->written);
   if (line.stated->file.empty()) {

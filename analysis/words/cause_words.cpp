@@ -195,7 +195,7 @@ std::string chain_sentence(const v1::Scenario& design, const v1::Chain& chain) {
                                 only_sends  ? "sends work to"
                                 : is_shared ? "counts on"
                                             : relation_verb(link->relation()),
-                                cause.subject(),
+                                component_title(design, cause.subject()),
                                 passed.empty() ? "" : " (through " + short_list(passed, 2) + ")"));
     passed.clear();
   }

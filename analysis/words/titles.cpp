@@ -34,6 +34,14 @@ std::string failure_verb(const v1::Scenario& scenario, const v1::Candidate& fail
   return lends ? "accepts worthless collateral" : std::string(kind_of(failure).verb);
 }
 
+// Such a check sends a real request, so it sees the errors of an alternative.
+bool is_checked_deeply(const v1::Scenario& scenario, const std::string& name) {
+  return std::ranges::any_of(scenario.components(), [&](const auto& caller) {
+    return caller.second.health_check().deep() &&
+           std::ranges::count(caller.second.one_of(), name, &v1::Choice::name) > 0;
+  });
+}
+
 // "one replica of web returns errors but passes its checks". The first failure sets the subject.
 std::string gray_title(const v1::Scenario& scenario, const Failures& failures) {
   // In the order of GrayRole.
@@ -47,10 +55,12 @@ std::string gray_title(const v1::Scenario& scenario, const Failures& failures) {
     names.insert(role == GrayRole::zone ? one.name() : owner_of(scenario, one.name()));
     verbs.insert(std::string(kind_of(one).verb));
   }
-  return fmt::format("{}{} {}{} but passes its checks",
-                     kSubjects.at(static_cast<std::size_t>(role)),
+  const char* checks = is_checked_deeply(scenario, failures.front().name()) ? ""
+                       : verbs.size() > 1 ? ", but passes its checks"
+                                          : " but passes its checks";
+  return fmt::format("{}{} {}{}", kSubjects.at(static_cast<std::size_t>(role)),
                      any_of_list({names.begin(), names.end()}),
-                     any_of_list({verbs.rbegin(), verbs.rend()}), verbs.size() > 1 ? "," : "");
+                     any_of_list({verbs.rbegin(), verbs.rend()}), checks);
 }
 
 // "a and b are compromised while c is down". Impairments come last in a set.
@@ -89,6 +99,11 @@ std::string capability_title(const v1::Scenario& scenario, const std::string& na
   const bool may_be_sentence =
       title.find(' ') != std::string::npos && title.front() >= 'A' && title.front() <= 'Z';
   return may_be_sentence ? '"' + title + '"' : title;
+}
+
+std::string component_title(const v1::Scenario& scenario, const std::string& name) {
+  const std::string title = stories::title_in(scenario.components(), name);
+  return title.starts_with("the ") ? title : name;
 }
 
 std::string title_of(const v1::Scenario& scenario, const std::vector<Failures>& sets) {

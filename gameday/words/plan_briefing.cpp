@@ -238,9 +238,9 @@ std::string objective_text(const v1::PlannedObjective& objective) {
 
 std::string manual_step_text(const v1::PlannedWork& step) {
   static const std::regex kSyntax(R"([{}\[\]:"]|,(?= \w+:))");
-  const std::size_t slash = step.by().find('/');
+  const bool is_of_team = step.by().find('/') != std::string::npos;
   return std::regex_replace(step.action(), kSyntax, "") +
-         (slash == std::string::npos ? "" : " (" + step.by().substr(0, slash) + ")");
+         (is_of_team ? " (" + step.by() + ")" : "");
 }
 
 v1::Briefing plan_briefing(const v1::GameDayPlan& plan, const std::string& abort) {

@@ -11,7 +11,7 @@ namespace chokepoint::controller::words {
 // "rto of buy (at most 2 s)".
 std::string objective_text(const v1::PlannedObjective& objective);
 
-// "rebuild book in zone-b (engineers)".
+// "rebuild book in zone-b (engineers/rebuild)".
 std::string manual_step_text(const v1::PlannedWork& step);
 
 // What will be hit and spared, what users should see, and what stops it. `abort` is how a person

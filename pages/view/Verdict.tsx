@@ -34,7 +34,7 @@ function Because({ record }: { record: AssessedRun }) {
   if (first && chokepoints.length === 1) {
     return (
       <>
-        Root cause: <mark>{places.get(first.subject) ?? first.subject}</mark>
+        {first.state === 'deceived' ? 'Deceived first' : 'Root cause'}: <mark>{places.get(first.subject) ?? first.subject}</mark>
         {fate(record, first)}.{' '}
       </>
     );

@@ -69,6 +69,11 @@ class Demo(Stories):
                      "misses the published 28 minutes until the halt\\.$"):
             self.assertRegex(prose, part)
 
+    def test_the_review_lists_the_hall_once_and_uses_titles(self):
+        text = " ".join(self.chokepoint("search", "may-2026").stdout.split())
+        self.assertIn("1. If the cooling fails in one hall", text)
+        self.assertNotRegex(text, "hall-1 is lost|cancel-only")
+
     def test_another_night_is_no_remedy(self):
         text = self.output("compare", "may-2026", "--story", "--variant", "base", "--variant", "drawn-racks")
         self.assertRegex(text, r"With other faults:\s+another night")

@@ -151,6 +151,25 @@ faults: {flush: {at: 20s, empty: cache}}
   EXPECT_NEAR(mean_p95(false) / mean_p95(true), 1, .05);
 }
 
+// The crash fails a few deliveries, and leaves 20 messages for 128 threads.
+TEST(Shortcuts, ASmallBacklogFillsFewThreadsInExactRuns) {
+  const v1::Scenario design = load(R"(
+scenario: restart
+horizon: 1min
+components:
+  jobs: {replicas: 1, queue: {copies: 1}, takes: 1ms, timeout: 30min, needs: worker}
+  worker: {replicas: 1, startup: 500ms, takes: 50ms, threads: 128, timeout: 10min, needs: db}
+  db: {replicas: 1, takes: 200ms, capacity: 20/s}
+capabilities: {read: db, upload: jobs}
+users:
+  readers: {rate: 6/s, uses: read, patience: 3s}
+  senders: {rate: 8/s, uses: upload}
+faults: {restart: {at: 20s, for: 2s, down: worker}}
+)");
+  for (std::uint64_t seed = 1; seed <= 10; ++seed)
+    EXPECT_EQ(seconds_down(run_in_child(design, {.seed = seed, .exact = true})), 0) << seed;
+}
+
 TEST(Shortcuts, AnEndlessFaultOfAQueueIsNoBetterThanALongOne) {
   for (const std::string length : {"for: 2h, ", ""}) {
     const v1::Scenario design = load(R"(
