@@ -62,6 +62,21 @@ bool is_bucket_steady(const StationState& station, const StationTotals& seen, do
          station.tokens_used <= kFewTokens + 3 * station.rate_limit * grain;
 }
 
+// Whether a station gets more requests than it can serve, and still answers each in time. Its
+// queue then grows until some fail, even if chance hides that growth in every window.
+bool must_overflow(const StationState& station, const auto& seen, double seconds,
+                   double offered_rate) {
+  if (seen.totals.refused + seen.totals.wasted > 0) return false;
+  double capacity = 0;
+  for (std::size_t number = 0; number < station.pools.size(); ++number) {
+    const PoolState& pool = station.pools[number];
+    if (pool.replicas <= 0) continue;
+    if (seen.pools[number].started <= kBusyPool * pool.rate * seconds) return false;
+    capacity += pool.rate;
+  }
+  return capacity > 0 && offered_rate * station.status.answers() > capacity * (1 + kRounding);
+}
+
 }  // namespace
 
 bool Engine::State::is_over_budget() const {
@@ -270,6 +285,10 @@ bool Engine::State::look_alike(const Totals& before, const Totals& after) const 
     const double faster = loop.is_closed ? pace_in(loop, after) / pace_in(loop, before) : 1;
     if (!is_same(requests, faster * requests, kNever)) return false;
   }
+  const bool is_demand_met = std::ranges::none_of(loops, &LoopState::is_closed) &&
+                             std::ranges::all_of(after.flows, [](const FlowTotals& flow) {
+                               return flow.failed <= kSameCount * flow.requests;
+                             });
   for (std::uint32_t id = 0; id < flows.size(); ++id) {
     const FlowTotals& a = before.flows[id];
     const FlowTotals& b = after.flows[id];
@@ -298,6 +317,9 @@ bool Engine::State::look_alike(const Totals& before, const Totals& after) const 
                                  is_same(a.wasted * longer, b.wasted, requests);
     if (!has_same_counts && !is_relaxed && !station.is_uncongested) return false;
     if (!is_cache_steady(station, after.stations[index].cache, std::min(before.time, after.time)))
+      return false;
+    if (is_demand_met &&
+        must_overflow(station, after.stations[index], after.time, graph->rate(simulated[index])))
       return false;
     if (!is_bucket_steady(station, b, after.time, grain)) return false;
     for (std::size_t number = 0; number < station.pools.size(); ++number) {

@@ -151,6 +151,20 @@ faults: {flush: {at: 20s, empty: cache}}
   EXPECT_NEAR(mean_p95(false) / mean_p95(true), 1, .05);
 }
 
+// The queue grows by 0.4 requests per second, so the wait reaches a minute after about 4.2 hours.
+TEST(Shortcuts, AQueueThatGrowsSlowlyOverflows) {
+  const v1::Scenario design = load(R"(
+scenario: creep
+horizon: 9h
+components: {web: {replicas: 1, takes: 10ms, capacity: 100/s}}
+capabilities: {use: web}
+users: {all: {rate: 80/s, uses: use, patience: 60s}}
+faults: {peak: {at: 60s, for: 8h, busy: all, by: 1.255x}}
+)");
+  for (std::uint64_t seed = 1; seed <= 3; ++seed)
+    EXPECT_GT(seconds_down(run_in_child(design, {.seed = seed})), 3600) << seed;
+}
+
 // The crash fails a few deliveries, and leaves 20 messages for 128 threads.
 TEST(Shortcuts, ASmallBacklogFillsFewThreadsInExactRuns) {
   const v1::Scenario design = load(R"(
