@@ -60,11 +60,6 @@ void add_zone_paths(const v1::Scenario& design, ZonePaths& zones) {
 
 std::string shared_path(const v1::Scenario& design, const std::string& place,
                         const ZonePaths& zones) {
-  // Another provider may name its regions as a large cloud does.
-  const auto top = design.places().find(place.substr(0, place.find('/')));
-  if (top != design.places().end() && top->second.level() == v1::LEVEL_PROVIDER &&
-      site_of(top->first).provider.empty())
-    return place;
   for (std::string zone = place; !zone.empty(); zone = parent_place(zone)) {
     const auto known = zones.find(site_path(zone));
     if (known == zones.end()) continue;
@@ -73,7 +68,12 @@ std::string shared_path(const v1::Scenario& design, const std::string& place,
     const std::string path = has_id ? path_with_id(zone, spec->second.zone_id()) : known->second;
     if (!path.empty()) return path + place.substr(zone.size());
   }
-  return site_path(place);
+  // Another provider may name its regions as a large cloud does.
+  const auto top = design.places().find(place.substr(0, place.find('/')));
+  const bool is_other_provider = top != design.places().end() &&
+                                 top->second.level() == v1::LEVEL_PROVIDER &&
+                                 site_of(top->first).provider.empty();
+  return is_other_provider ? place : site_path(place);
 }
 
 std::string stated_part(const v1::Scenario& design, const std::string& place) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <tuple>
 
@@ -95,31 +96,6 @@ void mark_wider_failures(const v1::Scenario& scenario, std::vector<RankedFinding
   }
 }
 
-// Points the finding, and those that repeat it, to the finding with the id `first`.
-void mark_as_repeat(const v1::Finding& finding, const std::string& first,
-                    std::vector<RankedFinding>& findings) {
-  for (RankedFinding& other : findings) {
-    if (&other.finding == &finding || other.finding.same_cause_as() == finding.id())
-      other.finding.set_same_cause_as(first);
-  }
-}
-
-// Heat takes the racks of a place, so the loss of that place is no second weakness.
-void mark_overheated_places(const v1::Scenario& scenario, std::vector<RankedFinding>& findings) {
-  std::map<std::string, std::string> overheated;  // the id of the fault's finding, by place
-  for (RankedFinding& ranked : findings) {
-    const v1::Finding& finding = ranked.finding;
-    if (!finding.same_cause_as().empty()) continue;
-    const auto fault = scenario.faults().find(finding.subject());
-    if (finding.kind() == weaknesses::kFault && fault != scenario.faults().end()) {
-      for (const std::string& place : fault->second.hot().of())
-        overheated.try_emplace(place, finding.id());
-    } else if (finding.kind() == weaknesses::kPlace && overheated.contains(finding.subject())) {
-      mark_as_repeat(finding, overheated.at(finding.subject()), findings);
-    }
-  }
-}
-
 void mark_equal_patterns(const v1::Scenario& scenario, std::vector<RankedFinding>& findings) {
   std::map<Pattern, std::vector<const v1::Finding*>> first_with;
   for (RankedFinding& ranked : findings) {
@@ -134,20 +110,50 @@ void mark_equal_patterns(const v1::Scenario& scenario, std::vector<RankedFinding
       earlier.push_back(&finding);
       continue;
     }
-    mark_as_repeat(finding, (*first)->id(), findings);
+    for (RankedFinding& other : findings) {
+      if (&other == &ranked || other.finding.same_cause_as() == finding.id())
+        other.finding.set_same_cause_as((*first)->id());
+    }
   }
+}
+
+bool harms_all_of(const v1::Finding& wider, const v1::Finding& other) {
+  return std::ranges::all_of(other.harm().capabilities(), [&](const v1::CapabilityHarm& one) {
+    return std::ranges::count(wider.harm().capabilities(), one.capability(),
+                              &v1::CapabilityHarm::capability) > 0;
+  });
+}
+
+// The ids of lost places whose harm an earlier finding already shows as that of overheating. They
+// stay weaknesses of their own, because the heat may spare some racks.
+std::set<std::string> overheated_places(const v1::Scenario& scenario,
+                                        const std::vector<RankedFinding>& findings) {
+  std::map<std::string, const v1::Finding*> heat;  // by place
+  std::set<std::string> ids;
+  for (const RankedFinding& ranked : findings) {
+    const v1::Finding& one = ranked.finding;
+    if (!one.same_cause_as().empty()) continue;
+    if (one.kind() == weaknesses::kFault && scenario.faults().contains(one.subject())) {
+      for (const std::string& place : scenario.faults().at(one.subject()).hot().of())
+        heat.try_emplace(place, &one);
+    } else if (one.kind() == weaknesses::kPlace && heat.contains(one.subject()) &&
+               harms_all_of(*heat.at(one.subject()), one)) {
+      ids.insert(one.id());
+    }
+  }
+  return ids;
 }
 
 }  // namespace
 
 void mark_repeated_causes(const v1::Scenario& scenario, std::vector<RankedFinding>& findings) {
   mark_wider_failures(scenario, findings);
-  mark_overheated_places(scenario, findings);
   mark_equal_patterns(scenario, findings);
-  std::ranges::stable_sort(findings, {}, [](const RankedFinding& one) {
+  const std::set<std::string> overheated = overheated_places(scenario, findings);
+  std::ranges::stable_sort(findings, {}, [&](const RankedFinding& one) {
     return std::tuple(one.finding.is_inherent(), !one.finding.same_cause_as().empty(),
                       one.lead != nullptr && one.lead->exposure.is_bystander,
-                      one.finding.has_doubt());
+                      one.finding.has_doubt(), overheated.contains(one.finding.id()));
   });
 }
 

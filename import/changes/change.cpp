@@ -35,6 +35,19 @@ bool RevisionPair::may_have_moved(const Declaration& old) const {
   });
 }
 
+bool RevisionPair::is_filtered_out(const Declaration& old) const {
+  const std::size_t open = old.label.rfind("[\"");
+  if (open == std::string::npos || !old.label.ends_with("\"]")) return false;
+  const std::string index = old.label.substr(open);
+  const auto times_in = [key = index.substr(2, index.size() - 4)](const Revision& revision) {
+    return revision.filtered_keys.contains(key) ? revision.filtered_keys.at(key) : 0;
+  };
+  return times_in(after) > times_in(before) &&
+         std::ranges::none_of(after.declarations, [&](const Declaration& one) {
+           return one.type == old.type && one.label.ends_with(index) && matching.is_added(one);
+         });
+}
+
 std::optional<Origin> RevisionPair::switch_of(const Declaration& old) const {
   if (old.form != Form::terraform || is_released(old, after) || may_have_moved(old))
     return std::nullopt;
@@ -49,10 +62,8 @@ std::optional<Origin> RevisionPair::switch_of(const Declaration& old) const {
   const auto is_sibling = [&](const Declaration& one) {
     return one.scope == gone->scope && without_index(one.key) == without_index(gone->key);
   };
-  const bool is_filtered = std::ranges::any_of(after.filtered_keys, [&](const std::string& key) {
-    return gone->label.ends_with("[\"" + key + "\"]");
-  });
-  if (!is_filtered && std::ranges::any_of(after.declarations, is_sibling)) return std::nullopt;
+  if (!is_filtered_out(*gone) && std::ranges::any_of(after.declarations, is_sibling))
+    return std::nullopt;
   for (const std::string& key : gone->made_by) {
     const Declaration* call = matching.find_old(key, old.scope);
     const Declaration* now = call == nullptr ? nullptr : matching.successor(*call);

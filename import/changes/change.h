@@ -52,6 +52,9 @@ struct RevisionPair {
   const Matching matching;
 
  private:
+  // A loop newly leaves out the key of this instance, and no other block gains that key.
+  bool is_filtered_out(const Declaration& old) const;
+
   std::multimap<std::string, const Declaration*> new_gaps_;  // by folder
 };
 

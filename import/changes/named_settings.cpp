@@ -186,27 +186,36 @@ class SettingJudge {
   std::map<std::pair<const Declaration*, const Json*>, bool> moves_;  // by owner and row
 };
 
-// A resource or module that is switched off loses the replicas that its settings name.
+// The first count above zero that a setting names; zero without one.
+Level named_replicas(const Declaration& owner) {
+  const bool is_modelled = matches(text(settings_table("modelled")), owner.type);
+  Level replicas;
+  any_field(owner.value, "", [&](const std::string& field, const Json& value) {
+    return std::ranges::any_of(settings_table("settings"), [&](const Json& row) {
+      if (text(row["name"]) == kReplicas && applies(row, owner, field, is_modelled))
+        replicas = level_in_row(row, value).value_or(Level());
+      return replicas.value > 0;
+    });
+  });
+  return replicas;
+}
+
+// A resource or module that is switched off loses its replicas, unless a twin is switched on.
 void judge_switched_off(const RevisionPair& pair, Change& change) {
   const Edit& edit = change.edits.front();
-  if (edit.after != nullptr || edit.before == nullptr || change.is_irrelevant ||
-      change.removes_part || !change.result.protections().empty())
+  if (edit.after != nullptr || edit.before == nullptr || edit.before->form != Form::terraform ||
+      change.is_irrelevant || change.removes_part || !change.result.protections().empty())
     return;
   const Declaration& old = *edit.before;
-  const bool is_modelled = matches(text(settings_table("modelled")), old.type);
-  any_field(old.value, "", [&](const std::string& field, const Json& value) {
-    for (const Json& row : settings_table("settings")) {
-      if (text(row["name"]) != kReplicas || !applies(row, old, field, is_modelled)) continue;
-      const std::optional<Level> level = level_in_row(row, value);
-      if (!level || level->value == 0) continue;
-      if (const std::optional<Origin> line = pair.switch_of(old)) {
-        add_switched_off(cloud::without_keys(old.label), old.origin, *line, kReplicas, level->text,
-                         change);
-      }
-      return true;
-    }
-    return false;
-  });
+  const Level replicas = named_replicas(old);
+  const std::optional<Origin> line = replicas.value > 0 ? pair.switch_of(old) : std::nullopt;
+  const auto is_twin = [&](const Declaration& one) {  // its type may end with a version
+    return one.scope == old.scope && one.type.starts_with(old.type) &&
+           pair.matching.is_added(one) && named_replicas(one).value >= replicas.value;
+  };
+  if (!line || std::ranges::any_of(pair.after.declarations, is_twin)) return;
+  add_switched_off(old.label.ends_with("[0]") ? cloud::without_keys(old.label) : old.label,
+                   old.origin, *line, kReplicas, replicas.text, change);
 }
 
 }  // namespace

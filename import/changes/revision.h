@@ -95,7 +95,7 @@ struct Revision {
       {};  // addresses that Terraform moves or forgets, with their data
   // The `count` or `for_each` of Terraform's blocks, by TYPE.NAME or module.NAME.
   std::multimap<std::string, Origin> counts = {};
-  std::set<std::string> filtered_keys = {};  // see hcl::Evaluator
+  std::map<std::string, int> filtered_keys = {};  // see hcl::Evaluator
   Inputs inputs = {};
   std::vector<Declaration> declarations = {};
   std::vector<Reference> references = {};

@@ -137,7 +137,7 @@ settings:
       *.default*replicacount|*.replicationfactor|*.replicated.size|*.instances|*.instancecount|*.desiredcount|*.clustersize|*.nodecount|\
       *.minsize|*.mincapacity|*.mincount|*.minnodes|*.minnodecount|*.numcacheclusters|*.numbercacheclusters|*.numcachenodes|\
       *.desiredsize|*.desiredcapacity|*.mininstances|*.mininstancecount|*.dedicatedmastercount",
-     except: '*scalingconfiguration.mincapacity|*serverless*.mincapacity'}
+     except: '*scalingconfiguration.mincapacity|*serverless*.mincapacity|*reserv*.instancecount'}
   - {name: replicas, count: true, unread: true, keeps_default: true,
      field: '*.replsets.size|*.pxc.size|*.haproxy.size|*.proxysql.size|*.mongos.size|*.configrs.size|*.cluster.size|*.members'}
   - {name: choice of zones, field: '*.nodeselector.topologykubernetesiozone', absent: true, unread: true}

@@ -471,10 +471,7 @@ Value Evaluator::loop(const Expression& expression, const Scope& scope) {
     if (condition.is_unknown()) {
       doubts.push_back(condition);
     } else if (!condition.as_bool()) {
-      const bool is_record = value.has_members() && value.lazy() == nullptr;
-      for (const Value& one : {key, is_record ? value.find("name").value_or(key) : value}) {
-        if (one.kind() == Value::Kind::string) filtered_keys.insert(one.text());
-      }
+      note_filtered(expression, key, value, inner);
       continue;
     }
     const Value name =

@@ -64,8 +64,8 @@ class Evaluator {
   void move_to(const Position& position) { position_ = position; }
 
   Sources sources = {};
-  // The keys, texts and `name` attributes of the entries that the `if` of a loop has left out.
-  std::set<std::string> filtered_keys = {};
+  // How often the `if` of a loop has left out an entry with this key, text or `name`.
+  std::map<std::string, int> filtered_keys = {};
 
  private:
   Value computed_from(const Value& result, const Expression& expression,
@@ -82,6 +82,8 @@ class Evaluator {
   Value operation(const Expression& expression, const Scope& scope);
   Value conditional(const Expression& expression, const Scope& scope);
   Value loop(const Expression& expression, const Scope& scope);
+  void note_filtered(const Expression& loop, const Value& key, const Value& value,
+                     const Scope& scope);
 
   Position position_ = {};
   std::size_t steps_ = 0;
@@ -90,6 +92,7 @@ class Evaluator {
   int depth_ = 0;
   // The last collection and result of each splat: all instances of a block repeat the same one.
   std::map<const Expression*, std::pair<Value, Value>> splats_ = {};
+  std::set<const Expression*> loops_with_guarded_keys_ = {};
 };
 
 }  // namespace chokepoint::import::hcl

@@ -155,7 +155,8 @@ class Gate(Repository):
 
     def test_a_filter_that_drops_a_count_of_zero_fails_and_a_removed_entry_passes(self):
         def services(counts):
-            return (NETWORK + f"locals {{\n  running = {{for name, count in {counts}: name => count if count > 0}}\n}}\n"
+            return (NETWORK + f"locals {{\n  running = {{for name, count in {counts}: upper(name) => count if count > 0}}\n}}\n"
+                    + 'resource "aws_ecr_repository" "r" { for_each = toset([for one in ["CART"]: one if false]) }\n'
                     + service("app", "each.value", "  for_each = local.running\n"))
         for counts, result in (("{web = 3, cart = 0}", "^1 .*replicas 3 → 0"), ("{web = 3}", "^0 ")):
             self.files(main_tf=services("{web = 3, cart = 3}"))
@@ -165,6 +166,9 @@ class Gate(Repository):
         text = NETWORK + service("web", 2) + 'resource "kubernetes_deployment" "api" {\n  count = 1\n  spec { replicas = 3 }\n}\n'
         self.files(main_tf=text)
         self.assertRegex(self.change(main_tf=text.replace("  count = 1", "  count = 0")), "^1 .*api: replicas 3 → 0")
+        self.files(main_tf=text)
+        twin = 'resource "kubernetes_deployment_v1" "green" {\n  spec { replicas = 3 }\n}\n'
+        self.assertRegex(self.change(main_tf=text.replace("  count = 1", "  count = 0") + twin), "^0 ")
 
     def test_zero_fails_in_a_published_module_and_in_a_managed_cache(self):
         text = SOUND_CLOUD + ('resource "aws_elasticache_replication_group" "carts" {\n  num_cache_clusters = 3\n'

@@ -74,6 +74,16 @@ class Demo(Stories):
         self.assertIn("1. If the cooling fails in one hall", text)
         self.assertNotRegex(text, "hall-1 is lost|cancel-only")
 
+    def test_a_hall_stays_listed_if_the_heat_spares_its_servers(self):
+        cooling = {"heating": "5degC/min", "settling": "30min", "trip": {"mean": "40degC", "deviation": "1degC"}}
+        self.write("hot.yaml", {
+            "scenario": "hot", "horizon": "3h", "capabilities": {"browse": "web", "buy": "pay"},
+            "places": {"a": {"cooling": cooling},
+                       "b": {"cooling": cooling | {"trip_of": {"pay/0": "200degC", "pay/1": "200degC"}}}},
+            "components": {"web": {"in": "a", "replicas": 2}, "pay": {"in": "b", "replicas": 2}},
+            "faults": {"heat": {"at": "1min", "for": "2h", "hot": ["a", "b"]}}})
+        self.assertIn("If b is lost, buy stops", self.chokepoint("search", "hot.yaml").stdout)
+
     def test_another_night_is_no_remedy(self):
         text = self.output("compare", "may-2026", "--story", "--variant", "base", "--variant", "drawn-racks")
         self.assertRegex(text, r"With other faults:\s+another night")
