@@ -16,3 +16,6 @@ list(REMOVE_ITEM analysis_sources ${judge_sources} ${solver_sources})
 set_target_properties(chokepoint_analysis PROPERTIES SOURCES "${analysis_sources}")
 embed(chokepoint_analysis ${CMAKE_CURRENT_SOURCE_DIR}/outages/outages.yaml outage_catalog_text)
 embed(chokepoint_analysis ${CMAKE_CURRENT_SOURCE_DIR}/remedies/source_words.yaml remedy_source_words)
+# A search spends under 3 % of its time here, so the release saves size instead.
+target_compile_options(chokepoint_analysis PRIVATE $<$<CONFIG:Release>:-Os>
+  "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:Clang>>:SHELL:-Xclang -fno-validate-pch>")

@@ -205,8 +205,11 @@ void GameDayNews::add_capabilities(const v1::GameDayStatus& status, Colour colou
     const bool is_calm =
         status.at_s() >= harm.seen_s + kCalmFor || controller::is_final(status.state());
     if (now == harm.told || (now < harm.told && !is_calm)) continue;
+    Cell state = capability_state(one);
+    // The line comes late, so that it does not flicker.
+    if (state.tone == Tone::good && !controller::is_final(status.state()))
+      state.text += fmt::format(" for {:.0f} s or more", kCalmFor);
     harm.told = now;
-    const Cell state = capability_state(one);
     names[{state.text, state.tone}].push_back(one.capability());
   }
   for (const auto& [state, some] : names)

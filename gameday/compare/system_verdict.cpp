@@ -125,7 +125,7 @@ std::vector<v1::OpenPoint> spared_parts(const v1::RunRecord& record) {
         points.push_back(open_point(spared.text(), spared.cure()));
       } else if (users_waited_for(extent.fault(), record)) {
         points.push_back(
-            open_point("Tests failed until the fault ended. " + spared.text(), spared.cure()));
+            open_point("Tests still failed when the fault ended. " + spared.text(), spared.cure()));
       }
     }
   }

@@ -209,7 +209,8 @@ Items stops(const v1::GameDayPlan& plan, const std::string& abort) {
 Items plan_warnings(const v1::GameDayPlan& plan) {
   Items items;
   for (const std::string& warning : plan.warnings()) {
-    items.push_back(is_about_restart(warning, plan.extents())
+    // A killed pod returns at once, which often costs the verdict.
+    items.push_back(!plan.deployment().has_cluster() && is_about_restart(warning, plan.extents())
                         ? detail(warning)
                         : item(warning, v1::Briefing::TONE_DOUBTFUL));
   }

@@ -208,7 +208,11 @@ Items verdict_items(const Stated& verdict, const v1::Judgement& system) {
 void add_other_verdicts(const v1::Comparison& comparison, v1::Briefing& briefing) {
   if (!comparison.has_prediction()) return;
   const v1::Judgement& system = comparison.judgement();
-  add_part("objectives", 1, verdict_items(comparison.objectives(), system), briefing);
+  Items objectives = verdict_items(comparison.objectives(), system);
+  // A missed p95 must not hide a missed rto.
+  if (comparison.objectives().result() == Stated::RESULT_MISSED && objectives.size() > 1)
+    objectives[1].set_is_detail(false);
+  add_part("objectives", 1, std::move(objectives), briefing);
   add_part("prediction", 1, verdict_items(comparison.prediction(), system), briefing);
   if (!comparison.has_prediction_as_written()) return;
   const Stated& written = comparison.prediction_as_written();

@@ -105,11 +105,12 @@ export function fault_spans(record: RunRecord | undefined, end_s: number): Span[
 
 const MOST_CHARTS = 2;
 
-/** The capabilities with most failures come first. */
+/** The capabilities with most failures come first, and then the slowest. */
 function Charts({ record, comparison: { capabilities, horizon_s } }: { record: RunRecord | undefined; comparison: Comparison }) {
   const failures = (one: ComparedCapability) => one.observed_service.reduce((sum, { failed }) => sum + failed, 0);
+  const waits = (one: ComparedCapability) => one.observed_service.reduce((sum, { response_s }) => sum + response_s, 0);
   const faults = fault_spans(record, horizon_s);
-  const charts = capabilities.filter((one) => one.observed_service.length > 0).sort((a, b) => failures(b) - failures(a)).map((one) => (
+  const charts = capabilities.filter((one) => one.observed_service.length > 0).sort((a, b) => failures(b) - failures(a) || waits(b) - waits(a)).map((one) => (
     <figure key={one.capability} class="day-chart">
       <figcaption>{one.capability}</figcaption>
       <ServiceChart predicted={one.predicted_service} observed={one.observed_service} faults={faults} horizon_s={horizon_s} />
