@@ -5,6 +5,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <filesystem>
 #include <fstream>
@@ -50,6 +51,12 @@ void read_users(std::istream& status, v1::ProcessSettings& settings) {
 template <class Value>
 void write_to(const std::string& path, const Value& value) {
   std::ofstream(path) << value << std::flush;
+}
+
+bool are_own_groups(const std::vector<gid_t>& groups) {
+  std::vector<gid_t> own(groups.size());
+  const int count = static_cast<int>(own.size());
+  return ::getgroups(count, own.data()) == count && std::ranges::is_permutation(own, groups);
 }
 
 }  // namespace
@@ -101,7 +108,8 @@ int take_on(const v1::ProcessSettings& settings) {
   }
   const bool is_same = settings.user() == ::geteuid() && settings.group() == ::getegid();
   const std::vector<gid_t> groups(settings.groups().begin(), settings.groups().end());
-  if ((!is_same || ::geteuid() == 0) &&  // otherwise we could not change the groups either
+  // An ordinary user cannot set groups, and neither can the root of most user namespaces.
+  if ((!is_same || (::geteuid() == 0 && !are_own_groups(groups))) &&
       (::setgroups(groups.size(), groups.data()) != 0 ||
        ::setresgid(settings.group(), settings.group(), settings.group()) != 0 ||
        ::setresuid(settings.user(), settings.user(), settings.user()) != 0)) {

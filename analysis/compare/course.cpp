@@ -9,6 +9,7 @@
 #include <map>
 #include <set>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 #include "analysis/record/census.h"
@@ -227,17 +228,22 @@ std::vector<std::string> causes_of(const Run& run, const std::string& capability
   const auto is_component = [&](std::uint32_t link) {
     return outage->links(static_cast<int>(link)).scope() == "component";
   };
-  std::set<std::pair<double, std::string>> ranked;
+  const auto is_titled = [&](std::uint32_t link) {
+    return is_component(link) &&
+           has_title(components, outage->links(static_cast<int>(link)).subject());
+  };
+  std::set<std::tuple<bool, double, std::string>> ranked;
   for (const v1::Link& link : outage->links()) {
     const bool is_followed = has_titles ? has_title(components, link.subject())
                                         : std::ranges::none_of(link.causes(), is_component);
     if (link.scope() != "component" || !is_followed) continue;
-    ranked.emplace(-time_within(broken_spans(run, "component", link.subject()), *outage),
+    ranked.emplace(std::ranges::any_of(link.causes(), is_titled),
+                   -time_within(broken_spans(run, "component", link.subject()), *outage),
                    link.subject());
   }
   std::vector<std::string> names;
   names.reserve(ranked.size());
-  for (const auto& [time, name] : ranked) names.push_back(name);
+  for (const auto& [is_effect, time, name] : ranked) names.push_back(name);
   return names;
 }
 

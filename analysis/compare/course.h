@@ -14,7 +14,7 @@
 namespace chokepoint::stories {
 
 // The followed components that take part in the capability's longest outage. The one that is broken
-// for most of that time comes first.
+// for most of that time comes first, unless another of them has broken it.
 std::vector<std::string> causes_of(const Run& run, const std::string& capability);
 
 // How the faults reach the members of a census that stop: "4 directly, 2 through the stablecoin".

@@ -224,6 +224,21 @@ void add_once(const std::string& name, google::protobuf::RepeatedPtrField<std::s
   if (!name.empty() && std::ranges::find(names, name) == names.end()) *names.Add() = name;
 }
 
+// A link has its worst state. This renames each that was overloaded for most of its time.
+v1::Outage with_long_overloads(v1::Outage outage, const v1::RunRecord& record) {
+  for (v1::Link& link : *outage.mutable_links()) {
+    if (link.scope() != "component" || link.state() != "down") continue;
+    double overloaded_s = 0;
+    for (const v1::Interval& one : record.intervals()) {
+      if (one.subject() != link.subject() || one.state() != "overloaded") continue;
+      overloaded_s +=
+          std::max(0.0, std::min(one.to_s(), link.to_s()) - std::max(one.from_s(), link.from_s()));
+    }
+    if (2 * overloaded_s > link.to_s() - link.from_s()) link.set_state("overloaded");
+  }
+  return outage;
+}
+
 // Capabilities that are down for the same reason share one explanation.
 void explain(const v1::Outage& outage, const v1::RunRecord& record, const sim::Relations& relations,
              v1::RunFindings& found) {
@@ -232,7 +247,8 @@ void explain(const v1::Outage& outage, const v1::RunRecord& record, const sim::R
   next.set_from_s(first_from(outage, record));
   if (std::optional<v1::Chain> links = sim::chain_along(way, relations, outage.capability()))
     *next.mutable_links() = *std::move(links);
-  next.set_chain(chain(way, next.links()));
+  const v1::Outage named = with_long_overloads(outage, record);
+  next.set_chain(chain(way_to(*named.links().rbegin(), named), next.links()));
   if (next.chain().empty()) next.set_chain(faults_during(outage, record));
   const Way trigger = at_first(way, outage, found.min_outage_s());
   if (!trigger.empty()) next.set_trigger("at first because of " + chain(trigger));

@@ -3,11 +3,14 @@
 scenario: may-2026-engine
 title: May 2026 on real servers
 about: >-
-  Five real etcd members stand for Coinbase's matching engine. This plays only its part of the night, from 01:29 UTC, when three
-  of its five servers were lost in one hall. The heat and the event log are left out. The loss of the quorum, the elections
-  and the rebuild are real. The times of the repair are scripted: one second stands for two minutes, so the engine is due back
-  within 79 s (04:06), and trading after 190 s (07:49).
-  Then the same members stand in three zones, and lose all that the hall holds.
+  Five real etcd members stand for Coinbase's matching engine. First they share one hall, and three are lost, as at 01:29 UTC.
+  Then the same members stand in three zones, and the two in that hall are lost.
+
+  The loss of the quorum, the elections and the rebuild are real. The times of the repair are scripted: one second stands for
+  two minutes, so the engine is due back within 79 s (04:06), and trading after 190 s (07:49).
+
+  This plays only the engine's part of the night, without the heat and the event log. Three zones save the engine, but in the
+  whole replay, trading still waits for the event log.
 horizon: 225s
 places:
   internet: {racks: 1}
@@ -20,13 +23,14 @@ components:
     replicas: 1
     capacity: 500/s # G
     takes: 2ms # G
-    needs: [matching-engine: {only_for: trade, timeout: 2s, connect_timeout: 200ms, retries: 2}]
+    needs: [matching-engine: {timeout: 2s, connect_timeout: 200ms, retries: 2}]
   matching-engine:
     in: use1-az4/hall-1
     replicas: 5
     spread: pack
     takes: 0s # in addition to the commit
     quorum: {election: 1s..2s}
+    health_check: {every: 500ms, misses: 2, connect_timeout: 200ms, timeout: 700ms}
     restarts: false
     startup: 1s # G
     data: 1MB # G
@@ -39,11 +43,10 @@ components:
     startup: 42s # 06:25 to 07:49
 capabilities:
   trade: {needs: [edge, market], title: trading}
-  view: {needs: edge, title: viewing} # any member answers, with or without a quorum
 users:
-  traders: {rate: 4/s, uses: {trade: 50%, view: 50%}} # the probes
+  traders: {rate: 4/s, uses: trade} # the probe
 faults:
-  hall-lost: {at: 15s, down: matching-engine, in: use1-az4/hall-1, share: 60%}
+  engine-in-one-hall: {at: 15s, down: matching-engine, in: use1-az4/hall-1, share: 60%}
 teams:
   engineers:
     watches: {down: matching-engine, for: 5s}
@@ -57,4 +60,6 @@ variants:
     horizon: 90s
     components:
       matching-engine: {in: [use1-az4/hall-1, use1-az1, use1-az6], spread: rack}
-    faults: {hall-lost: {share: 100%}}
+    faults:
+      engine-in-one-hall: null
+      engine-in-three-zones: {at: 15s, down: matching-engine, in: use1-az4/hall-1}

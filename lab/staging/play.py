@@ -116,6 +116,16 @@ class Play:
         ]
 
 
+def print_table(plays):
+    rows = [("game day", "capability", "predicted outage, s", "observed, s", "")]
+    for play in plays:
+        rows += play.rows()
+    widths = [max(len(row[column]) for row in rows) for column in range(5)]
+    print()
+    for row in rows:
+        print("  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip())
+
+
 def write_page(plays, title, options):
     """Writes one report of the game days that have a record, and returns the exit code of that command."""
     records = [play.record for play in plays if (play.record / "record.json").exists()]
@@ -148,20 +158,15 @@ def main():
         if not options.out:
             options.out = MAY_RECORDS
             shutil.rmtree(MAY_RECORDS, ignore_errors=True)
-        print(textwrap.fill(f"{may['title']}, in about six minutes. {may['about']}", 100))
+        paragraphs = [f"{may['title']}, in about six minutes", *may["about"].splitlines()]
+        print("\n\n".join(textwrap.fill(one, 100) for one in paragraphs))
     with tempfile.TemporaryDirectory(prefix="chokepoint-play-") as folder:
         plays = [Play(name, options, folder) for name in names]
         codes = [play.run() for play in plays]
-        rows = [("game day", "capability", "predicted outage, s", "observed, s", "")]
-        for play in plays:
-            rows += play.rows()
-    widths = [max(len(row[column]) for row in rows) for column in range(5)]
-    print()
-    for row in rows:
-        print("  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip())
-    print("A prediction allows for the time between two tests of a probe.")
-    if may:
-        codes.append(write_page(plays, f"{may['title']}\n{may['about']}", options))
+        if may:
+            codes.append(write_page(plays, f"{may['title']}\n{may['about']}", options))
+        else:
+            print_table(plays)
     return next((code for code in codes if code != 0), 0)
 
 

@@ -86,7 +86,7 @@ class Team:
         try:
             for step in sorted(self.plan["work"], key=lambda one: one["from_s"]):
                 if not self.day.wait_until(step["from_s"]):
-                    say(self.day.now(), "the game day is over; the remaining steps are not done")
+                    say(self.day.now(), "the game day is over; the market opens, and the remaining steps are not done")
                     return
                 self.do(step)
         finally:

@@ -39,7 +39,7 @@ export function Account({ story, design, leads, prefix }: { story: Story; design
   return (
     <div class="account">
       <section>
-        {leads && has_date(story.start) && <p class="page-head">{date_and_time(story.start, story.harm_at_s ?? story.moments[0]?.at_s)}</p>}
+        {leads && has_date(story.start) && <p class="page-head">{date_and_time(story.start, 60 * Math.round((story.harm_at_s ?? story.moments[0]?.at_s ?? 0) / 60))}</p>}
         <Title>
           {story.title && <span class="account-title">{story.title.replace(/([^.!?])$/, '$1.')} </span>}
           <Sentence statement={story.designs[0].result} currency={story.currency} />

@@ -168,7 +168,7 @@ function OnRequest({ report }: { report: AssessedReport }) {
 /** The lines after the first are an introduction. */
 function Title({ text }: { text: string }) {
   const [title, ...paragraphs] = text.split('\n');
-  return <><h1 class="title">{title}</h1>{paragraphs.map((one) => <p key={one} class="day-reason">{one}</p>)}</>;
+  return <><h1 class="title">{title}</h1>{paragraphs.map((one) => <p key={one} class="account-about">{one}</p>)}</>;
 }
 
 export function App({ report }: { report: AssessedReport }) {

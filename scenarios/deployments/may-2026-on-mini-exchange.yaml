@@ -13,8 +13,7 @@ components:
       - {agent: a2, process: engine-3}
       - {agent: a2, process: engine-4}
 probes:
-  trade: {every: 500ms}
-  view: {every: 500ms}
+  trade: {every: 250ms}
 budget:
   trade: {outage: 4min}
-guards: {outside_band: 30s, never_down: [view], watch_after: 130s}
+guards: {outside_band: 30s, watch_after: 130s}

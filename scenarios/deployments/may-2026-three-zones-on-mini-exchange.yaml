@@ -13,8 +13,7 @@ components:
       - {agent: a2, process: engine-3}
       - {agent: b2, process: engine-4}
 probes:
-  trade: {every: 500ms}
-  view: {every: 500ms}
+  trade: {every: 250ms}
 budget:
   trade: {outage: 1min}
-guards: {outside_band: 10s, never_down: [view]}
+guards: {outside_band: 10s}

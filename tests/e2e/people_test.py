@@ -38,6 +38,15 @@ class People(unittest.TestCase):
         self.assertGreater(down[0]["to_s"], 32, down)
         self.assertLess(down[0]["to_s"], ZONE_IS_BACK, down)
 
+    def test_the_plans_of_may_2026_have_the_published_times(self):
+        def plan(variant, deployment):
+            return json.loads(subprocess.check_output(
+                [BIN / "chokepoint", "gameday", "plan", ROOT / "lab/staging/may-2026.yaml", "--variant", variant, "--json",
+                 "--deployment", ROOT / f"scenarios/deployments/{deployment}-on-mini-exchange.yaml"]))
+        hall, zones = plan("base", "may-2026"), plan("three-zones", "may-2026-three-zones")
+        self.assertEqual([round(step["to_s"]) - 15 for step in hall["work"]], [5, 79, 190])
+        self.assertEqual((len(hall["injections"]), len(zones["injections"]), zones["work"]), (3, 2, []))
+
 
 if __name__ == "__main__":
     skip_without_staging()

@@ -63,7 +63,7 @@ class Demo(Stories):
         self.assertNotRegex(text, "(?i)seed|expectation|verdict|fails for")
         prose = " ".join(text.split())
         for part in ("23:48 The event log loses servers .* Trading stops\\.\\* 01:29 The matching engine",
-                     "07:49 Trading is back",
+                     "07:49 Trading is back", "still waits for the matching engine",
                      "repairing only one gains little", r"\(part of Coinbase's plan\), trading still waits for the event log",
                      r"Assumed: Trading needs the event log.* would give 1 h 3\d min instead of 7 h 51 min",
                      "misses the published 28 minutes until the halt\\.$"):
@@ -83,6 +83,14 @@ class Demo(Stories):
             "components": {"web": {"in": "a", "replicas": 2}, "pay": {"in": "b", "replicas": 2}},
             "faults": {"heat": {"at": "1min", "for": "2h", "hot": ["a", "b"]}}})
         self.assertIn("If b is lost, buy stops", self.chokepoint("search", "hot.yaml").stdout)
+
+    def test_a_short_failover_does_not_hide_a_long_overload(self):
+        self.write("clinic.yaml", {
+            "scenario": "clinic", "horizon": "20min", "places": ["a", "b"], "capabilities": {"view": "api"},
+            "components": {"api": {"in": ["a", "b"], "replicas": 2, "capacity": "100/s", "needs": "db"},
+                           "db": {"type": "database", "in": "a", "standby": {"in": "b", "takes": "30s"}}},
+            "users": {"all": {"rate": "140/s", "uses": "view"}}, "faults": {"lost": {"at": "1min", "for": "10min", "down": "a"}}})
+        self.assertIn("lost → a → api (overloaded)", self.chokepoint("run", "clinic.yaml").stdout)
 
     def test_another_night_is_no_remedy(self):
         text = self.output("compare", "may-2026", "--story", "--variant", "base", "--variant", "drawn-racks")
