@@ -55,7 +55,9 @@ std::string gray_title(const v1::Scenario& scenario, const Failures& failures) {
     names.insert(role == GrayRole::zone ? one.name() : owner_of(scenario, one.name()));
     verbs.insert(std::string(kind_of(one).verb));
   }
-  const char* checks = is_checked_deeply(scenario, failures.front().name()) ? ""
+  const bool is_noticed =
+      verbs.contains("returns errors") && is_checked_deeply(scenario, failures.front().name());
+  const char* checks = is_noticed         ? ""
                        : verbs.size() > 1 ? ", but passes its checks"
                                           : " but passes its checks";
   return fmt::format("{}{} {}{}", kSubjects.at(static_cast<std::size_t>(role)),

@@ -1,6 +1,7 @@
 // Records what the `if` of a loop leaves out, so that the gate can tell an entry that is switched
 // off from one that is removed.
 #include "import/hcl/evaluator.h"
+#include "import/hcl/limits.h"
 
 namespace chokepoint::import::hcl {
 

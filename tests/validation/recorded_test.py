@@ -1,4 +1,4 @@
-"""Compares the program, lab/validation/results.csv and docs/concepts/evidence.md with the recorded measurements. Starts no servers."""
+"""Compares the program, lab/validation/results.csv and evidence.md with the recorded measurements. Starts no servers."""
 import csv
 import io
 import os
