@@ -66,6 +66,7 @@ class AnalyticModel {
   void end_skip(double time);
   double skipped_rate(StationId station) const;  // of the requests of users, while time is skipped
   double arrived(StationId station, double time) const;
+  double users_arrived(StationId station, double time) const;  // computed or simulated
   void add_to(StationTotals& totals, StationId station, double time) const;
 
  private:

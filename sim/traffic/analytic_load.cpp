@@ -121,6 +121,11 @@ double AnalyticModel::skipped_rate(StationId station) const {
   return rate;
 }
 
+double AnalyticModel::users_arrived(StationId station, double time) const {
+  const double skipped = skip_rates_.empty() ? 0 : skipped_rate(station) * (time - booked_until_);
+  return users_arrived(station) + skipped;
+}
+
 double AnalyticModel::arrived(StationId station, double time) const {
   const StationModel& model = models_[station];
   double arrived = model.booked.all;

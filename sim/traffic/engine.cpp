@@ -410,6 +410,11 @@ StationLoad Engine::load(StationId station) const {
           .wasted = totals.wasted};
 }
 
+double Engine::users_arrived(StationId station) const {
+  return state_->analytic ? state_->analytic->users_arrived(station, now())
+                          : state_->stations[station].totals.of_users.arrived;
+}
+
 double Engine::rate_limited(StationId station) const {
   return state_->stations[station].rate_limited;
 }

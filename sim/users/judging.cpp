@@ -60,6 +60,7 @@ void Requests::judge_all() {
   const traffic::Engine::Steady steady = engine_->steady();
   const bool is_strain_known = look_for_strain(steady.since);
   bool is_known = steady.until > world_.now() && is_strain_known;
+  is_known &= measure_inflows(steady.since);
   for (const auto& [name, capability] : capabilities_) {
     capability->judge(seen_of(name));
     capability->look_for_causes();
@@ -110,6 +111,7 @@ void Requests::keep_judging() {
   }
   for (const auto& [name, capability] : capabilities_) capability->start_window(seen_of(name));
   start_strain_window();
+  for (Sent& queue : sent_) queue.inflow.start_window(now, inflow_totals(queue));
   judge_at(now + kStep);
 }
 

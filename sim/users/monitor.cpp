@@ -146,6 +146,38 @@ void Requests::measure_deliveries(Delivery& delivery) {
   queue.set_measured(measured);
 }
 
+QueueInflow::Totals Requests::inflow_totals(const Sent& queue) const {
+  QueueInflow::Totals totals{.arrived = engine_->users_arrived(stations_.at(queue.component))};
+  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
+    const traffic::FlowTotals& flow = engine_->flow(id);
+    totals.expected += queue.per_request[id] * flow.requests;
+    totals.at_risk += queue.per_request[id] * (flow.rejected + flow.timed_out);
+  }
+  return totals;
+}
+
+// Returns whether the inflow of every queue is known for the steady traffic.
+bool Requests::measure_inflows(double steady_since) {
+  bool are_known = true;
+  for (Sent& queue : sent_) {
+    if (queue.usual <= 0 || queue.component->spec().queue().has_inflow()) continue;
+    const QueueInflow::Totals totals = inflow_totals(queue);
+    queue.inflow.measure(world_.now(), totals, queue.component->works() >= 1);
+    are_known &= queue.inflow.is_known_since(steady_since, totals.at_risk);
+  }
+  set_surges();
+  return are_known;
+}
+
+void Requests::set_surges() {
+  for (const Sent& queue : sent_) {
+    if (queue.usual <= 0) continue;
+    // A full queue stays full while its callers hold back, for example behind a breaker.
+    const bool is_full = queue.component->ability().status.impossible > 0;
+    queue.component->set_surge((is_full ? 1 : queue.inflow.level()) * rate_of(queue) / queue.usual);
+  }
+}
+
 // Clients that wait longer cause fewer messages. Quick errors cause no more than usual.
 void Requests::measure_pace() {
   bool has_changed = false;

@@ -141,9 +141,7 @@ void Requests::set_rates() {
     gone.rate = goes;
   }
   set_clients();
-  for (const Sent& sent : sent_) {
-    if (sent.usual > 0) sent.component->set_surge(rate_of(sent) / sent.usual);
-  }
+  set_surges();
   keep_judging();
 }
 

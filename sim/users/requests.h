@@ -17,6 +17,7 @@
 #include "sim/components/component.h"
 #include "sim/traffic/engine.h"
 #include "sim/users/capability.h"
+#include "sim/users/queue_inflow.h"
 
 namespace chokepoint::sim {
 
@@ -109,6 +110,7 @@ class Requests {
     // second when autoscalers last looked.
     std::vector<double> calls = {};
     double delivered = 0;
+    QueueInflow inflow = {};
   };
 
   // The messages of a queue as requests, where they compete with those of users.
@@ -155,6 +157,9 @@ class Requests {
   void start_window(Delivery& delivery) const;
   void measure_deliveries(Delivery& delivery);
   void measure_pace();
+  QueueInflow::Totals inflow_totals(const Sent& queue) const;
+  bool measure_inflows(double steady_since);
+  void set_surges();
 
   // feedback.cpp
   void take_feedback(Node& node);
