@@ -108,6 +108,16 @@ class Lint(unittest.TestCase):
             with mock.patch.object(Path, "cwd", return_value=Path(checkout)):
                 self.assertEqual(in_order(["/usr/include/x.h", f"{checkout}/y.h"]), [f"{checkout}/y.h", "/usr/include/x.h"])
 
+    def test_an_edit_during_a_check_discards_only_the_results_for_that_file(self):
+        with mock.patch.dict(os.environ, XDG_CACHE_HOME=str(self.root / "other-cache")):
+            cache = runpy.run_path(str(ROOT / "tools/lint/clean_inputs.py"))
+        for name in ("kept.h", "edited.h"):
+            self.write(name, "")
+        keys = [cache["key_of"]([], [str(self.root / name)]) for name in ("kept.h", "edited.h")]
+        os.utime(self.root / "edited.h", (0, 0))
+        cache["remember"](keys)
+        self.assertEqual([cache["is_clean"](key) for key in keys], [True, False])
+
     def test_a_missing_file_is_an_error(self):
         self.lint(2, "base/nothing.h")
 

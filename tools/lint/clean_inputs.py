@@ -11,6 +11,7 @@ from typing import Iterable
 FOLDER = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "chokepoint/lint")
 KEPT_SECONDS = 30 * 24 * 3600
 HASHED: dict[str, int | None] = {}  # when each hashed file was last modified
+INPUTS: dict[str, list[str]] = {}  # the files of each key
 
 
 def modified_at(path: str) -> int | None:
@@ -29,10 +30,12 @@ def in_order(words: Iterable[str]) -> list[str]:
     return sorted(words, key=lambda word: word.replace(checkout, "."))
 
 
-def key_of(words: Iterable[str], files: Iterable[str]) -> str:
+def key_of(words: Iterable[str], files: list[str]) -> str:
     """A hash of the words, and of the files' names and contents. The checkout's own path does not count."""
     text = "\0".join([*words, *(f"{file}\0{file_hash(file)}" for file in files)])
-    return hashlib.sha256(text.replace(str(Path.cwd()), ".").encode()).hexdigest()
+    key = hashlib.sha256(text.replace(str(Path.cwd()), ".").encode()).hexdigest()
+    INPUTS[key] = files
+    return key
 
 
 def is_clean(key: str) -> bool:
@@ -44,13 +47,13 @@ def is_clean(key: str) -> bool:
 
 
 def remember(keys: Iterable[str]) -> None:
-    """Does nothing once a file has changed since it was hashed, because the linter may have read the other content."""
-    if any(modified_at(path) != then for path, then in HASHED.items()):
-        return
+    """Leaves out a key whose files have changed since they were hashed: the linter may have read the other content."""
+    changed = {path for path, then in HASHED.items() if modified_at(path) != then}
     with suppress(OSError):  # without a cache, the next run only takes longer
         FOLDER.mkdir(parents=True, exist_ok=True)
         for key in keys:
-            (FOLDER / key).touch()
+            if changed.isdisjoint(INPUTS[key]):
+                (FOLDER / key).touch()
 
 
 def forget_unused() -> None:
