@@ -4,6 +4,7 @@
   debian12   a clone, built with GCC and installed to a prefix, runs after the clone is deleted; so do its packages elsewhere
   debian13   the same on Debian 13
   readme     ./dev demo and ./dev test, by a user with sudo on Debian 12
+  demo13     ./dev demo, by such a user on Debian 13
 """
 
 import argparse
@@ -115,13 +116,13 @@ def check_release(name, suite, options):
     other.run("chokepoint-controller --version; chokepoint-agent --version")
 
 
-def check_readme(options):
-    root = Root("readme", "bookworm", options.keep)
+def check_readme(name, suite, commands, options):
+    root = Root(name, suite, options.keep)
     root.install("git sudo")
     (root / "etc/sudoers.d/tester").write_text(
         f'Defaults env_keep += "http_proxy https_proxy no_proxy"\n{USER} ALL=(ALL) NOPASSWD: ALL\n')
     clone = clone_into(root, options.host_cache)
-    for command in options.commands or ["./dev demo", "./dev test"]:
+    for command in options.commands or commands:
         start = time.monotonic()
         root.run(f"cd {shlex.quote(str(clone))}; {command}")
         say(f"{command} took {time.monotonic() - start:.0f} s")
@@ -129,7 +130,9 @@ def check_readme(options):
 
 def main():
     parts = {"archive": check_archive, "debian12": partial(check_release, "debian12", "bookworm"),
-             "debian13": partial(check_release, "debian13", "trixie"), "readme": check_readme}
+             "debian13": partial(check_release, "debian13", "trixie"),
+             "readme": partial(check_readme, "readme", "bookworm", ["./dev demo", "./dev test"]),
+             "demo13": partial(check_readme, "demo13", "trixie", ["./dev demo"])}
     parser = argparse.ArgumentParser(prog="./dev portability", description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("parts", nargs="*", metavar="PART", help="all, if none is named")
