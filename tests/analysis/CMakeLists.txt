@@ -1,5 +1,6 @@
 chokepoint_test_program(chokepoint::traffic chokepoint::sim chokepoint::solvers chokepoint::judge chokepoint::scenarios
   chokepoint::analysis chokepoint_cli_testing)
+chokepoint_optimized_first(analysis_tests)
 chokepoint_test_options(* LABELS sim)
 chokepoint_test_options(bands/* repeat/* LABELS unit)
 chokepoint_test_options(

@@ -44,7 +44,8 @@ class Checkout:
             file.write_text(content.replace("ROOT", str(self.root / "outside")), encoding="utf-8")
 
     def run(self, *words, **environment):
-        done = subprocess.run([PROGRAM, *words], cwd=self.folder, env={"PATH": os.environ["PATH"]} | environment, text=True,
+        usual = {"PATH": os.environ["PATH"], "CHOKEPOINT_CACHE": str(self.root.parent / "runs")}
+        done = subprocess.run([PROGRAM, *words], cwd=self.folder, env=usual | environment, text=True,
                               capture_output=True, timeout=120, check=False)
         assert done.returncode in (0, 2, 3), done.stderr
         return done

@@ -1,4 +1,5 @@
 chokepoint_test_program(chokepoint::traffic chokepoint::sim chokepoint::statistics chokepoint::analysis)
+chokepoint_optimized_first(sim_tests)
 chokepoint_test_options(* LABELS sim)
 chokepoint_test_options(child_limits_test.cpp random/* statistics/* traffic/* LABELS unit)
 chokepoint_test_options(laws/heavy_traffic_test.cpp LABELS slow long)
