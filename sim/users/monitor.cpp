@@ -146,35 +146,31 @@ void Requests::measure_deliveries(Delivery& delivery) {
   queue.set_measured(measured);
 }
 
-QueueInflow::Totals Requests::inflow_totals(const Sent& queue) const {
-  QueueInflow::Totals totals{.arrived = engine_->users_arrived(stations_.at(queue.component))};
+QueueInflow::Counts Requests::inflow_counts(const Sent& queue) const {
+  if (queue.component->spec().queue().has_inflow()) return {};  // it depends on no request
+  QueueInflow::Counts counts{.arrived = engine_->users_arrived(stations_.at(queue.component))};
   for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
     const traffic::FlowTotals& flow = engine_->flow(id);
-    totals.expected += queue.per_request[id] * flow.requests;
-    totals.at_risk += queue.per_request[id] * (flow.rejected + flow.timed_out);
+    counts.failed += queue.per_request[id] * (flow.rejected + flow.timed_out);
+    counts.open += queue.per_request[id] * (flow.requests - flow.succeeded - flow.failed);
   }
-  return totals;
+  return counts;
 }
 
 // Returns whether the inflow of every queue is known for the steady traffic.
 bool Requests::measure_inflows(double steady_since) {
-  bool are_known = true;
-  for (Sent& queue : sent_) {
-    if (queue.usual <= 0 || queue.component->spec().queue().has_inflow()) continue;
-    const QueueInflow::Totals totals = inflow_totals(queue);
-    queue.inflow.measure(world_.now(), totals, queue.component->works() >= 1);
-    are_known &= queue.inflow.is_known_since(steady_since, totals.at_risk);
-  }
+  for (Sent& queue : sent_) queue.inflow.measure(world_.now(), inflow_counts(queue));
   set_surges();
-  return are_known;
+  return std::ranges::all_of(
+      sent_, [&](const Sent& queue) { return queue.inflow.is_known_since(steady_since); });
 }
 
 void Requests::set_surges() {
-  for (const Sent& queue : sent_) {
+  for (Sent& queue : sent_) {
     if (queue.usual <= 0) continue;
     // A full queue stays full while its callers hold back, for example behind a breaker.
-    const bool is_full = queue.component->ability().status.impossible > 0;
-    queue.component->set_surge((is_full ? 1 : queue.inflow.level()) * rate_of(queue) / queue.usual);
+    if (queue.component->ability().status.impossible > 0) queue.inflow.reset();
+    queue.component->set_surge(queue.inflow.follow(world_.now(), rate_of(queue)) / queue.usual);
   }
 }
 

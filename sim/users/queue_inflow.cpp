@@ -9,41 +9,101 @@ namespace {
 constexpr double kShortestInflowWindow = 5;   // seconds
 constexpr double kLongestInflowWindow = 600;  // seconds
 constexpr double kEnoughMessages = 20;
+constexpr double kNoMessage = 1e-3;  // skipped time counts fractions of messages
 
 // Three standard deviations of a Poisson count, and at least 5 %, because packets add noise.
-double noise_of_count(double count) { return std::max(3 * std::sqrt(count), .05 * count); }
+double noise_of_count(double count) {
+  return std::max({3 * std::sqrt(count), .05 * count, kNoMessage});
+}
+
+// Adds one standard deviation.
+double share_at_most(double arrived, double demanded) {
+  const double high = arrived > kNoMessage ? arrived + std::sqrt(arrived) : 0;
+  return high < demanded ? high / demanded : 1;
+}
 
 }  // namespace
 
-void QueueInflow::start_window(double now, const Totals& totals) {
-  since_ = now;
-  before_ = totals;
+void QueueInflow::advance(double now) {
+  const double seconds = now - now_.time;
+  now_.time = now;
+  now_.demanded += demand_ * seconds;
+  now_.passed += passed_rate_ * seconds;
+  withheld_ += (demand_ - passed_rate_) * seconds;
+  late_ = std::max(0.0, late_ - late_rate_ * seconds);
 }
 
-void QueueInflow::measure(double now, const Totals& totals, bool queue_works) {
-  const double expected = totals.expected - before_.expected;
-  const double at_risk = totals.at_risk - before_.at_risk;
-  const double arrived = std::max(0.0, totals.arrived - before_.arrived);
-  const double window = expected < kEnoughMessages ? kLongestInflowWindow : kShortestInflowWindow;
-  if (now < since_ + window) return;
-  measured_from_ = since_;
-  start_window(now, totals);
+double QueueInflow::follow(double now, double demand) {
+  advance(now);
+  demand_ = demand;
+  passed_rate_ = share_ * demand;
+  late_rate_ = late_ > kNoMessage ? late_ / std::max(1.0, late_until_ - now) : 0;
+  return passed_rate_ + late_rate_;
+}
 
-  const double assumed = level_ * expected;
-  missing_ = std::max(0.0, missing_ + expected - assumed);
-  const double noise = noise_of_count(expected);
-  if (queue_works && expected > 0 && arrived > expected + noise) {
-    level_ = 1 + std::min(missing_, arrived - expected) / expected;
-  } else if (std::min(at_risk, expected - arrived) <= noise) {
-    level_ = 1;
-  } else if (arrived <= 0 || std::abs(arrived - assumed) > noise_of_count(assumed)) {
-    level_ = (arrived + std::sqrt(arrived)) / expected;
+void QueueInflow::measure(double now, const Counts& counts) {
+  advance(now);
+  now_.counts = counts;
+  add_late_messages();
+  adjust_share();
+  last_look_ = now_;
+}
+
+// A difference adds up until chance cannot explain it. Only an excess is made up for.
+void QueueInflow::add_late_messages() {
+  const double passed = now_.passed - balanced_.passed;
+  const double excess = now_.counts.arrived - balanced_.counts.arrived - passed;
+  if (withheld_ > 0 && std::abs(excess) <= noise_of_count(passed + kEnoughMessages)) return;
+  if (withheld_ > 0 && excess > 0) {
+    const double added = std::min(excess, withheld_);
+    late_ += added;
+    withheld_ -= added;
+    late_until_ = now_.time + kShortestInflowWindow;
   }
+  balanced_ = now_;
 }
 
-bool QueueInflow::is_known_since(double time, double at_risk) const {
-  if (level_ > 1) return false;
-  return measured_from_ >= time || (level_ == 1 && at_risk <= before_.at_risk);
+// The share rises at once, and falls at the end of a window.
+void QueueInflow::adjust_share() {
+  const double demanded = now_.demanded - window_.demanded;
+  const double passed = now_.passed - window_.passed;
+  const double arrived = now_.counts.arrived - window_.counts.arrived;
+  if (share_ < 1 && arrived > passed + noise_of_count(passed)) {
+    share_ = std::max(share_, share_at_most(now_.counts.arrived - last_look_.counts.arrived,
+                                            now_.demanded - last_look_.demanded));
+    measured_from_ = -1;
+    window_ = now_;
+    return;
+  }
+  const double length = demanded < kEnoughMessages ? kLongestInflowWindow : kShortestInflowWindow;
+  if (now_.time < window_.time + length) return;
+  const double failed = now_.counts.failed - window_.counts.failed;
+  const double noise = noise_of_count(demanded);
+  // Requests that still wait will leave their messages.
+  const double kept = std::max(arrived, demanded - failed - noise);
+  if (std::min(failed, demanded - arrived) <= noise) {
+    share_ = 1;
+  } else if (kept <= kNoMessage || kept < passed - noise_of_count(passed)) {
+    share_ = share_at_most(kept, demanded);
+  }
+  measured_from_ = window_.time;
+  window_ = now_;
+}
+
+void QueueInflow::wake(double now, const Counts& counts) {
+  measure(now, counts);
+  window_ = balanced_ = now_;
+  if (share_ == 1) withheld_ = std::min(withheld_, counts.open);
+}
+
+void QueueInflow::reset() {
+  share_ = 1;
+  withheld_ = late_ = 0;
+}
+
+bool QueueInflow::is_known_since(double time) const {
+  if (late_ > kNoMessage) return false;
+  return measured_from_ >= time || (share_ == 1 && now_.counts.failed <= window_.counts.failed);
 }
 
 }  // namespace chokepoint::sim

@@ -1,33 +1,52 @@
 #pragma once
-// How many of the messages that users' requests would cause really reach a queue. A request that
-// fails earlier leaves none. One that is retried or served late leaves its message then.
+// The rate at which messages reach a queue. It is the users' demand, less the requests that
+// fail before their call. Within the noise, it is rather too high, and messages that arrive
+// after all are added late.
 
 namespace chokepoint::sim {
 
 class QueueInflow {
  public:
   // Messages since the start of the run.
-  struct Totals {
-    double expected = 0;  // if every request reached the queue
-    double at_risk = 0;   // those of failed attempts
+  struct Counts {
     double arrived = 0;
+    double failed = 0;  // those of failed attempts, whether or not they arrived
+    double open = 0;    // those of the requests that wait or retry now
   };
 
-  // A multiple of the expected messages. Within the noise, it is rather too high.
-  double level() const { return level_; }
-
-  void start_window(double now, const Totals& totals);
-  // Ends the window, once it is long enough. `queue_works`: no arrival is a retry after an
-  // error of the queue itself.
-  void measure(double now, const Totals& totals, bool queue_works);
-  // Whether the level stays right while traffic goes on as it has since `time`.
-  bool is_known_since(double time, double at_risk) const;
+  // Takes the demand from now on, and returns the inflow. Both are in messages per second.
+  double follow(double now, double demand);
+  void measure(double now, const Counts& counts);
+  // Ends a time of steady traffic, whose counts would hide the change that follows.
+  void wake(double now, const Counts& counts);
+  // Returns to the whole demand.
+  void reset();
+  // Whether the inflow stays right while traffic goes on as it has since `time`.
+  bool is_known_since(double time) const;
 
  private:
-  double level_ = 1;
-  double missing_ = 0;  // messages that may still arrive late
-  double since_ = 0;
-  Totals before_;
+  struct Totals {
+    double time = 0;
+    double demanded = 0;
+    double passed = 0;  // to the backlog, without late messages
+    Counts counts = {};
+  };
+
+  void advance(double now);
+  void add_late_messages();
+  void adjust_share();
+
+  double demand_ = 0;
+  double share_ = 1;        // of the demand
+  double passed_rate_ = 0;  // as follow() last said
+  double late_rate_ = 0;
+  double withheld_ = 0;  // messages that may still arrive
+  double late_ = 0;      // messages that have arrived, and that the backlog still lacks
+  double late_until_ = 0;
+  Totals now_;
+  Totals last_look_;
+  Totals window_;              // at its start
+  Totals balanced_;            // when the backlog last had all that had arrived
   double measured_from_ = -1;  // start of the last whole window
 };
 

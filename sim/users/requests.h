@@ -157,7 +157,7 @@ class Requests {
   void start_window(Delivery& delivery) const;
   void measure_deliveries(Delivery& delivery);
   void measure_pace();
-  QueueInflow::Totals inflow_totals(const Sent& queue) const;
+  QueueInflow::Counts inflow_counts(const Sent& queue) const;
   bool measure_inflows(double steady_since);
   void set_surges();
 
