@@ -30,8 +30,10 @@ Tone status_tone(const TableCell& cell) {
 
 // "unknown [1] 45 s".
 std::string status_and_harm(const TableCell& cell) {
+  // "holds 40 min" would seem to say for how long it holds.
+  const char* link = cell.status() == TableCell::STATUS_HOLDS ? "; harm: " : " ";
   return cell.status_text() + (cell.note() > 0 ? fmt::format(" [{}]", cell.note()) : "") +
-         (cell.harm_text().empty() ? "" : " " + cell.harm_text());
+         (cell.harm_text().empty() ? "" : link + cell.harm_text());
 }
 
 // Where no choice does harm, none is the worst.

@@ -210,8 +210,9 @@ void add_other_verdicts(const v1::Comparison& comparison, v1::Briefing& briefing
   const v1::Judgement& system = comparison.judgement();
   Items objectives = verdict_items(comparison.objectives(), system);
   // A missed p95 must not hide a missed rto.
-  if (comparison.objectives().result() == Stated::RESULT_MISSED && objectives.size() > 1)
-    objectives[1].set_is_detail(false);
+  if (comparison.objectives().result() == Stated::RESULT_MISSED) {
+    for (Item& one : objectives) one.set_is_detail(false);
+  }
   add_part("objectives", 1, std::move(objectives), briefing);
   add_part("prediction", 1, verdict_items(comparison.prediction(), system), briefing);
   if (!comparison.has_prediction_as_written()) return;

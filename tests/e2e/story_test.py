@@ -129,6 +129,12 @@ class AnyScenario(Stories):
                       switches={"more": {"change": {"components": {"web": {"replicas": 3}}}}})
         self.assertIn("'expect' is not checked", self.chokepoint("run", "shop.yaml", "--variant", "base+more").stderr)
 
+    def test_the_samples_count_the_retries_of_users(self):
+        self.scenario(users={"people": {"rate": "20/s", "uses": "buy", "retries": 2}})
+        columns = self.data("run", "shop.yaml")["samples"]["columns"]
+        sums = {one["metric"]: sum(one["values"]) for one in columns if one["subject"] == "buy"}
+        self.assertAlmostEqual(sums["retried"] / sums["failed"], 2, delta=.05)
+
     def test_two_overlapping_failures_give_the_lesson(self):
         self.scenario(**TWO_FAILURES)
         text = self.prose("compare", "shop.yaml", "--story")
