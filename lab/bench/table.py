@@ -6,7 +6,7 @@ import platform
 from pathlib import Path
 
 PAGE = Path(__file__).resolve().parents[2] / "docs/concepts/performance.md"
-TABLES = PAGE.parent / "performance"
+TABLES = PAGE.parents[1] / "performance"
 COLUMNS = ("measured", "Chokepoint", "compared with")
 
 
