@@ -112,6 +112,7 @@ void Requests::keep_judging() {
   for (const auto& [name, capability] : capabilities_) capability->start_window(seen_of(name));
   start_strain_window();
   for (Sent& queue : sent_) queue.inflow.wake(now, inflow_counts(queue));
+  set_surges();
   judge_at(now + kStep);
 }
 

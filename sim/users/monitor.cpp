@@ -168,9 +168,9 @@ bool Requests::measure_inflows(double steady_since) {
 void Requests::set_surges() {
   for (Sent& queue : sent_) {
     if (queue.usual <= 0) continue;
-    // A full queue stays full while its callers hold back, for example behind a breaker.
-    if (queue.component->ability().status.impossible > 0) queue.inflow.reset();
-    queue.component->set_surge(queue.inflow.follow(world_.now(), rate_of(queue)) / queue.usual);
+    const bool is_full = queue.component->ability().status.impossible > 0;
+    const double inflow = queue.inflow.follow(world_.now(), rate_of(queue), is_full);
+    queue.component->set_surge(inflow / queue.usual);
   }
 }
 

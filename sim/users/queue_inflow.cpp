@@ -28,22 +28,28 @@ void QueueInflow::advance(double now) {
   const double seconds = now - now_.time;
   now_.time = now;
   now_.demanded += demand_ * seconds;
-  now_.passed += passed_rate_ * seconds;
-  withheld_ += (demand_ - passed_rate_) * seconds;
+  now_.passed += share_ * demand_ * seconds;
+  withheld_ += (1 - share_) * demand_ * seconds;
   late_ = std::max(0.0, late_ - late_rate_ * seconds);
 }
 
-double QueueInflow::follow(double now, double demand) {
-  advance(now);
+// A repeated call changes nothing, not even the rounding.
+double QueueInflow::follow(double now, double demand, bool is_full) {
+  if (demand != demand_ || is_full != is_full_) advance(now);
   demand_ = demand;
-  passed_rate_ = share_ * demand;
-  late_rate_ = late_ > kNoMessage ? late_ / std::max(1.0, late_until_ - now) : 0;
-  return passed_rate_ + late_rate_;
+  is_full_ = is_full;
+  // A full queue stays full while its callers hold back, for example behind a breaker.
+  if (is_full) {
+    share_ = 1;
+    withheld_ = late_ = late_rate_ = 0;
+  }
+  return share_ * demand + late_rate_;
 }
 
 void QueueInflow::measure(double now, const Counts& counts) {
   advance(now);
   now_.counts = counts;
+  if (late_ <= kNoMessage) late_rate_ = 0;
   add_late_messages();
   adjust_share();
   last_look_ = now_;
@@ -58,7 +64,7 @@ void QueueInflow::add_late_messages() {
     const double added = std::min(excess, withheld_);
     late_ += added;
     withheld_ -= added;
-    late_until_ = now_.time + kShortestInflowWindow;
+    late_rate_ = late_ / kShortestInflowWindow;
   }
   balanced_ = now_;
 }
@@ -96,13 +102,8 @@ void QueueInflow::wake(double now, const Counts& counts) {
   if (share_ == 1) withheld_ = std::min(withheld_, counts.open);
 }
 
-void QueueInflow::reset() {
-  share_ = 1;
-  withheld_ = late_ = 0;
-}
-
 bool QueueInflow::is_known_since(double time) const {
-  if (late_ > kNoMessage) return false;
+  if (late_rate_ > 0) return false;
   return measured_from_ >= time || (share_ == 1 && now_.counts.failed <= window_.counts.failed);
 }
 

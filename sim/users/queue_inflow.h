@@ -15,12 +15,11 @@ class QueueInflow {
   };
 
   // Takes the demand from now on, and returns the inflow. Both are in messages per second.
-  double follow(double now, double demand);
+  double follow(double now, double demand, bool is_full);
+  // This and wake() can change the inflow, so call follow() after them.
   void measure(double now, const Counts& counts);
   // Ends a time of steady traffic, whose counts would hide the change that follows.
   void wake(double now, const Counts& counts);
-  // Returns to the whole demand.
-  void reset();
   // Whether the inflow stays right while traffic goes on as it has since `time`.
   bool is_known_since(double time) const;
 
@@ -37,12 +36,11 @@ class QueueInflow {
   void adjust_share();
 
   double demand_ = 0;
-  double share_ = 1;        // of the demand
-  double passed_rate_ = 0;  // as follow() last said
+  double share_ = 1;  // of the demand
+  bool is_full_ = false;
   double late_rate_ = 0;
   double withheld_ = 0;  // messages that may still arrive
   double late_ = 0;      // messages that have arrived, and that the backlog still lacks
-  double late_until_ = 0;
   Totals now_;
   Totals last_look_;
   Totals window_;              // at its start

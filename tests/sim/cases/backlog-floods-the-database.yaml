@@ -20,5 +20,5 @@ teams:
       resume: {after: limit, restart: jobs}
 expect:
   users-suffer: {outage: order, is: 10min..11min}
-  # No delivery succeeds during the overload, so 46 minutes of messages at 30/s drain at 20/s.
-  drains: {from: {done: on-call/resume}, until: {drained: jobs}, is: 65min..73min}
+  # No message comes or goes during the overload, so 35.5 minutes of messages at 30/s drain at 20/s.
+  drains: {from: {done: on-call/resume}, until: {drained: jobs}, is: 50min..56min}

@@ -10,6 +10,6 @@ capabilities: {order: web, send: jobs}
 users: {people: {uses: order, rate: 1/s}}
 faults:
   loss: {at: 1min, for: 29min, down: worker}
-  errors: {at: 1min, for: 5min, down: db}
+  errors: {at: 1min, for: 5min, failing: db}
   sale: {at: 6min, for: 4s, busy: people, by: 1000x}
 expect: {stopped: {outage: send, is: 1425s..1440s}}
