@@ -10,4 +10,4 @@ if(CHOKEPOINT_QUICK)
 endif()
 
 # Logging of the daemons.
-chokepoint_layer(daemon PRIVATE chokepoint::base fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json FOLDERS daemon)
+chokepoint_layer(daemon LIGHT PRIVATE chokepoint::base fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json FOLDERS daemon)

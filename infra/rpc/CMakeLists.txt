@@ -1,3 +1,3 @@
 # gRPC credentials and status codes, shared by the controller, the agents and the command line.
 find_package(OpenSSL REQUIRED)
-chokepoint_layer(services PUBLIC chokepoint::scenarios chokepoint_calls PRIVATE fmt::fmt OpenSSL::Crypto)
+chokepoint_layer(services LIGHT PUBLIC chokepoint::scenarios chokepoint_calls PRIVATE fmt::fmt OpenSSL::Crypto)
