@@ -2,6 +2,8 @@
 // A Connection over Asio. Only the listener includes this.
 
 #include <array>
+#include <utility>
+// With GCC, Asio 1.74 needs that header first.
 #include <atomic>
 #include <boost/asio.hpp>
 #include <boost/asio/ssl.hpp>
