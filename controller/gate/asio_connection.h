@@ -1,14 +1,13 @@
 #pragma once
 // A Connection over Asio. Only the listener includes this.
 
-#include <array>
 #include <utility>
 // With GCC, Asio 1.74 needs that header first.
+#include <array>
 #include <atomic>
 #include <boost/asio.hpp>
 #include <boost/asio/ssl.hpp>
 #include <optional>
-#include <utility>
 
 #include "controller/gate/connection.h"
 
