@@ -27,13 +27,10 @@ std::string unit_for(const fs::path& config) {
 // Process 1 decides what the files of the host are: here, this test in a namespace of its own.
 TEST(ServiceUnit, LeavesTheAgentTheRightsThatEveryFaultNeeds) {
   if (::getpid() != 1) {
-    const Result<std::string> inside =
-        output_of({"/usr/bin/unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc",
-                   own_program().string(), "--gtest_filter=ServiceUnit.*"});
-    if (!inside && ::geteuid() != 0) GTEST_SKIP() << "only root can start an agent as a service";
-    ASSERT_TRUE(inside) << inside.error().message;
-    std::printf("%s\n", inside->c_str());
-    return;
+    if (::geteuid() != 0) GTEST_SKIP() << "only root can start an agent as a service";
+    ::execl("/usr/bin/unshare", "unshare", "--mount", "--pid", "--fork", "--kill-child",
+            "--mount-proc", own_program().c_str(), "--gtest_filter=ServiceUnit.*", nullptr);
+    FAIL() << "unshare did not start";
   }
   ASSERT_TRUE(enter_own_network());
   Host host;
