@@ -39,7 +39,7 @@ bool names_compose_file(const std::string& path) {
   const Result<std::unique_ptr<std::istream>> file = open_file(path);
   if (!file) return false;
   const DecodedInput decoded(**file);
-  return RE2::PartialMatch(decoded.head(), kKey);
+  return RE2::PartialMatch(std::string(decoded.head()), kKey);
 }
 
 // The files after --values and --var-file. Their paths may also start at a named folder.
