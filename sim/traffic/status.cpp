@@ -82,7 +82,7 @@ void Engine::State::set_status(StationId id, const Status& status) {
       "shares of the requests add up to at most all");
   StationState& station = stations[id];
   // Earlier lookups must not fill a cache that this status empties.
-  if (analytic && station.cache) analytic->book(now + skipped);
+  if (analytic && station.cache && station.is_reached) analytic->book(now + skipped);
   const Status old = std::exchange(station.status, status);
   if (graph) graph->touch();
   if (analytic) analytic->touch(id);

@@ -19,7 +19,9 @@ chokepoint_test_options(
   laws/equivalence_test.cpp
   laws/shortcuts_test.cpp
   LABELS draws)
-chokepoint_test_options(*InFurtherDraws Drawn/Equivalence.*/[6-9] Drawn/Equivalence.*/1? LABELS extended)
+# CI keeps the unused components of draw 11: their zone is lost while a computed cache fills.
+chokepoint_test_options(*InFurtherDraws Drawn/Equivalence.*/[6-9] Drawn/Equivalence.*/1[02-9] Drawn/Equivalence.[A-T]*/11
+  LABELS extended)
 chokepoint_test_options(
   ColdCache.EndsALongOverloadWhenExactTrafficDoes
   Engine/AtEachPace.WhereAdvanceStopsChangesNothing/Exact

@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cstring>
 #include <set>
 #include <string>
 #include <vector>
@@ -25,6 +26,11 @@ class DrawnCompany {
   // A component near the entry.
   const std::string& target() const { return target_; }
 
+  bool has_breakers() const { return components_.find(kBreaker) != std::string::npos; }
+  void remove_breakers() {
+    while (has_breakers()) components_.erase(components_.find(kBreaker), std::strlen(kBreaker));
+  }
+
   // The fault lasts from minute 1 to minute 3.
   std::string text(const std::string& fault, const std::string& more_components = "") const {
     return fmt::format(R"(
@@ -40,6 +46,8 @@ faults: {{trouble: {{at: 1min, for: 2min, {}}}}}
   }
 
  private:
+  static constexpr const char* kBreaker = ", breaker: {}";
+
   template <class Value>
   Value one_of(std::initializer_list<Value> values) {
     return values.begin()[draws_.below(values.size())];
@@ -64,7 +72,7 @@ faults: {{trouble: {{at: 1min, for: 2min, {}}}}}
     fields += one_of({"", "", "", ", health_check: {queued: true, hits: 2}",
                       ", health_check: {restarts: true}"});
     fields += one_of({"", "", "", ", retries: 1", ", retries: {attempts: 2, deadline: 1500ms}",
-                      ", retries: {attempts: 1, errors: false, budget: 20%}", ", breaker: {}"});
+                      ", retries: {attempts: 1, errors: false, budget: 20%}", kBreaker});
     if (is_cache) {
       fields += ", hits: 80%, ttl: 1min, warm_up: 10s";
       fields += one_of({"", ", coalesce: true", ", stale_if_error: 30s"});

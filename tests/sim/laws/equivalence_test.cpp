@@ -42,6 +42,24 @@ TEST_P(Equivalence, ACutEqualsAnEndlessDelay) {
 
   EXPECT_LT(failed_share(cut, 0, 60), .01);
   EXPECT_NEAR(failed_share(cut), failed_share(play("slow: a, towards: b, by: 10min")), kFivePoints);
+}
+
+// Chance decides whether a breaker opens once more, which can cost a whole cool-down. So with
+// breakers, the means of several seeds must agree; without them, single runs must.
+TEST_P(Equivalence, AnIsolatedZoneEqualsAnEndlesslySlowOne) {
+  constexpr std::uint64_t kSeeds = 8;
+  const auto mean = [this](const std::string& fault) {
+    double sum = 0;
+    for (std::uint64_t seed = 1; seed <= kSeeds; ++seed)
+      sum += failed_share(play(fault, {.seed = seed, .samples_components = false}));
+    return sum / kSeeds;
+  };
+
+  if (company_.has_breakers()) {
+    EXPECT_NEAR(mean("cut_off: a"), mean("slow: a, by: 1h"), kFivePoints)
+        << company_.text("cut_off: a");
+  }
+  company_.remove_breakers();
   EXPECT_NEAR(failed_share(play("cut_off: a")), failed_share(play("slow: a, by: 1h")), kFivePoints)
       << company_.text("cut_off: a");
 }
