@@ -33,6 +33,15 @@ bool has_long_enough_outage(const v1::CapabilityHarm& harm) {
   return harm.outage_s() > (harm.has_rto_s() ? harm.rto_s() : kDefaultRto);
 }
 
+// Whether a run without faults could change this answer, which was found without one.
+bool rests_on_usual(const v1::Judgement& judgement) {
+  if (judgement.faults().empty() || judgement.answer() == v1::ANSWER_HOLDS) return false;
+  v1::Harm of_data = judgement.harm();
+  of_data.clear_capabilities();
+  return !is_harmful(of_data) &&
+         std::ranges::none_of(judgement.harm().capabilities(), has_long_enough_outage);
+}
+
 // Whether a run without faults could change the answer or its reason.
 bool needs_calm_run(const v1::RunRecord& record) {
   const v1::Judgement& judgement = record.judgement();
@@ -273,14 +282,6 @@ void judge_with_exact_run(const OutcomeJudge& judge, v1::RunRecord& record,
 }
 
 }  // namespace
-
-bool rests_on_usual(const v1::Judgement& judgement) {
-  if (judgement.faults().empty() || judgement.answer() == v1::ANSWER_HOLDS) return false;
-  v1::Harm of_data = judgement.harm();
-  of_data.clear_capabilities();
-  return !is_harmful(of_data) &&
-         std::ranges::none_of(judgement.harm().capabilities(), has_long_enough_outage);
-}
 
 void add_judgements(std::span<v1::RunRecord> records, const JudgingOptions& options) {
   std::optional<OutcomeJudge> judge;

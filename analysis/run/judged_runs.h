@@ -33,7 +33,4 @@ void add_judgements(std::span<v1::RunRecord> records, const JudgingOptions& opti
 // faults, which may have ended before the peak.
 v1::Judgement judge_at_peak(const v1::RunRecord& calm);
 
-// Whether a run without faults could change this answer, which was found without one.
-bool rests_on_usual(const v1::Judgement& judgement);
-
 }  // namespace chokepoint::sim

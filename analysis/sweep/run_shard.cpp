@@ -1,20 +1,17 @@
 #include "analysis/sweep/run_shard.h"
 
 #include <algorithm>
-#include <functional>
 #include <limits>
 #include <map>
 #include <tuple>
 #include <utility>
-#include <vector>
 
-#include "analysis/judge/judgement.h"
 #include "analysis/judge/objectives.h"
 #include "analysis/record/no_fault.h"
 #include "analysis/run/judged_runs.h"
-#include "analysis/run/run_outcome.h"
 #include "base/assert.h"
 #include "scenarios/loader/sweep_points.h"
+#include "sim/child_status.h"
 #include "sim/in_children.h"
 #include "sim/random/stream.h"
 #include "sim/run.h"
@@ -26,6 +23,7 @@ namespace {
 void keep(const v1::RunRecord& record, v1::SweepShard& shard) {
   v1::SweepRun& run = *shard.mutable_runs(0);
   run.set_fingerprint(record.fingerprint());
+  run.set_answer(record.judgement().answer());
   run.set_has_no_fault(findings::has_no_fault(record));
   for (const v1::Measure& measure : record.measures()) {
     v1::SweepMeasure& column = *shard.add_measures();
@@ -87,39 +85,27 @@ class Columns {
   std::map<std::string, int> expectations_;
 };
 
-// These answers need a run without faults, and a process can run only one. Repeating the first run
-// costs time, but keeps its record out of this process.
-void add_missing_answers(const std::function<LoadResult(const v1::SweepRun&)>& design_of,
-                         unsigned workers, v1::SweepShard& shard) {
-  std::vector<v1::SweepRun*> open;
-  for (v1::SweepRun& run : *shard.mutable_runs()) {
-    if (run.error().empty() && run.answer() == v1::ANSWER_UNSPECIFIED) open.push_back(&run);
-  }
-  const auto work = [&](std::size_t index) {
-    const Job job{design_of(*open[index]).scenario, {.seed = open[index]->seed()}};
-    Result<v1::RunRecord> record = std::move(run_forked({job}, 1).front());
-    if (!record) return std::string();
-    *record->mutable_design() = job.scenario;
-    add_judgements({&*record, 1}, {.tries_ends = false});
-    v1::FaultResult judged;
-    judged.set_answer(record->judgement().answer());
-    *judged.mutable_verdicts() = record->verdicts();
-    return judged.SerializeAsString();
+Error error_of_child(const Result<std::string>& bytes) {
+  return bytes ? Error{.message = "left no readable result"} : bytes.error();
+}
+
+// A verdict can need further runs, and a process can make only one. So the first is forked too.
+Result<v1::RunRecord> judged_run(const LoadResult& loaded, std::uint64_t seed) {
+  if (!loaded.errors.empty()) return loaded.errors.front();
+  Result<v1::RunRecord> record = v1::RunRecord();
+  const auto work = [&](std::size_t /*index*/) {
+    return run(loaded.scenario, {.seed = seed, .digest = loaded.digest}).SerializeAsString();
   };
-  const auto collect = [&](std::size_t index, const Result<std::string>& bytes) {
-    v1::SweepRun& run = *open[index];
-    v1::FaultResult judged;
-    const bool is_judged = bytes && !bytes->empty() && judged.ParseFromString(*bytes);
-    run.set_answer(is_judged ? judged.answer() : v1::ANSWER_UNKNOWN);
-    for (int column = 0; column < run.verdicts_size(); ++column) {
-      const auto row =
-          std::ranges::find(judged.verdicts(), shard.expectations(column), &v1::Verdict::name);
-      if (row != judged.verdicts().end() && row->met())
-        run.set_verdicts(column, v1::SWEEP_VERDICT_MET);
-    }
+  const auto parse = [&](std::size_t /*index*/, const Result<std::string>& bytes) {
+    if (!bytes || !record->ParseFromString(*bytes)) record = error_of_child(bytes);
     return true;
   };
-  if (!open.empty()) in_children(open.size(), workers, work, collect);
+  in_children(1, 1, work, parse,
+              [](const WorkProgress& now) { report_clock(now.simulated_s, now.horizon_s); });
+  if (!record) return record;
+  *record->mutable_design() = loaded.scenario;
+  add_judgements({&*record, 1});
+  return record;
 }
 
 }  // namespace
@@ -151,16 +137,10 @@ v1::SweepShard run_shard(const v1::Sweep& sweep, const std::string& digest, Scen
   const auto work = [&](std::size_t index) {
     v1::SweepShard alone = new_run(index);
     v1::SweepRun& run = *alone.mutable_runs(0);
-    const LoadResult loaded = design_of(run);
-    if (loaded.errors.empty()) {
-      v1::RunRecord record =
-          sim::run(loaded.scenario, {.seed = run.seed(), .digest = loaded.digest});
-      *record.mutable_design() = loaded.scenario;
-      set_judgement(outcome_of_run(loaded.scenario, record, {}), record);
-      keep(record, alone);
-      if (!rests_on_usual(record.judgement())) run.set_answer(record.judgement().answer());
+    if (const Result<v1::RunRecord> record = judged_run(design_of(run), run.seed())) {
+      keep(*record, alone);
     } else {
-      run.set_error(loaded.errors.front().message);
+      run.set_error(record.error().message);
     }
     return alone.SerializeAsString();
   };
@@ -174,13 +154,12 @@ v1::SweepShard run_shard(const v1::Sweep& sweep, const std::string& digest, Scen
     v1::SweepShard alone;
     if (!bytes || !alone.ParseFromString(*bytes) || alone.runs_size() != 1) {
       alone = new_run(index);
-      alone.mutable_runs(0)->set_error(bytes ? "left no readable result" : bytes.error().message);
+      alone.mutable_runs(0)->set_error(error_of_child(bytes).message);
     }
     columns.add(alone);
     return true;
   };
   in_children(count, options.workers, work, collect, options.progress);
-  add_missing_answers(design_of, options.workers, result);
   return result;
 }
 

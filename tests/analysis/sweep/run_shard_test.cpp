@@ -87,6 +87,24 @@ TEST_F(RunShard, OfValuesThatMakeNoScenarioSaysSoAndGoesOn) {
   EXPECT_LT(failed, 17);
 }
 
+// An unstated failover takes 10 s to 2 min, so the two middle objectives depend on it.
+TEST_F(RunShard, AnswersUnknownWhereAnUnstatedValueDecides) {
+  write("crash.yaml", R"(scenario: crash
+horizon: 10min
+places: [a, b]
+components: {web: {in: a, replicas: 1, standby: {in: b, sync: true, optional: true}}}
+capabilities: {read: {needs: web, slo: {target: 99%, rto: 1min}}}
+faults: {crash: {at: 1min, for: 8min, down: a}}
+)");
+  const v1::SweepShard shard = shard_of(load(
+      "runs: 1\nvary: {rto: {set: capabilities.read.slo.rto, values: [2s, 1min, 2min, 6min]}}\n"));
+
+  std::vector<v1::Answer> answers;
+  for (const v1::SweepRun& run : shard.runs()) answers.push_back(run.answer());
+  EXPECT_THAT(answers, testing::ElementsAre(v1::ANSWER_FAILS, v1::ANSWER_UNKNOWN,
+                                            v1::ANSWER_UNKNOWN, v1::ANSWER_HOLDS));
+}
+
 TEST(DrawnShare, OfOneNameDoesNotDependOnOthersAndIsUniform) {
   double sum = 0;
   for (std::uint64_t seed = 1; seed <= 2000; ++seed) {
