@@ -23,6 +23,7 @@
 #include "cli/terminal/watching.h"
 #include "controller/record/witnessed_result.h"
 #include "gameday/compare/verdicts.h"
+#include "gameday/plan/moved_primaries.h"
 #include "gameday/plan/sha256.h"
 #include "gameday/plan/states.h"
 #include "scenarios/loader/digest.h"
@@ -186,6 +187,10 @@ Exit gameday_start(const GameDayArguments& arguments, const Io& io) {
   request.set_scenario_sha256(controller::sha256(bytes_of(design.scenario)));
   request.set_deployment_sha256(controller::sha256(*deployment));
   return with_controller(arguments, io, [&](ControllerClient& client) {
+    const Status unmoved = controller::check_primaries(
+        plan->deployment(), design.scenario,
+        [&](const std::string& command) { return client.locate_primary(command); });
+    if (!unmoved) return fail(io, unmoved.error());
     const Result<v1::SubmitReply> submitted = client.submit(*plan);
     if (!submitted) return fail(io, submitted.error());
     const bool has_details = arguments.output == Output::details;

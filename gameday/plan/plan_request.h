@@ -57,10 +57,12 @@ struct PlanSimulator {
   std::function<std::vector<v1::PlannedRate>(const v1::Scenario&, double)> rates;
 };
 
+using LocatePrimary = std::function<Result<v1::LocatePrimaryReply>(const std::string& command)>;
+
 // Calls to a controller, as in game_days.proto.
 struct StagingQueries {
   std::function<Result<v1::AgentsReply>()> agents;
-  std::function<Result<v1::LocatePrimaryReply>(const std::string&)> locate_primary;
+  LocatePrimary locate_primary;
 };
 
 }  // namespace chokepoint::controller

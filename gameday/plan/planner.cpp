@@ -18,6 +18,7 @@
 #include "gameday/plan/bindings.h"
 #include "gameday/plan/derive_deployment.h"
 #include "gameday/plan/make_plan.h"
+#include "gameday/plan/moved_primaries.h"
 #include "gameday/plan/objectives.h"
 #include "gameday/plan/reduce.h"
 #include "gameday/plan/schedule.h"
@@ -199,12 +200,10 @@ Errors GameDayPlanner::bind(const Result<StagingQueries>& client) {
   for (const std::string& component : sorted_names(bound_.deployment.components())) {
     const std::string& command = bound_.deployment.components().at(component).primary();
     if (command.empty()) continue;
-    if (const auto located = client->locate_primary(command)) {
-      primaries_[component] = located->agent();
+    if (const auto located = agent_of_primary(component, command, client->locate_primary)) {
+      primaries_[component] = *located;
     } else {
       errors.push_back(located.error());
-      errors.back().message =
-          fmt::format("cannot locate the primary of {}: {}", component, errors.back().message);
     }
   }
   return errors.empty() ? complete() : errors;

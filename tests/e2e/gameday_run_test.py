@@ -209,6 +209,21 @@ class Run(PatientShop):
         self.assertGreater(outages[0], 5)
         self.assertEqual(outages[1], 0)
 
+    def test_starts_a_plan_only_if_it_has_the_primary_where_it_is(self):
+        self.write("scenario.yaml", SCENARIO.replace("replicas: 1,", "replicas: 1, standby: there,"))
+        self.write("pair.yaml", GUARDS + "deployment: pair\nprobes: {buy: {}}\ncomponents: {shop: {primary: locate, "
+                   "members: [{agent: old, process: shop}], standby: {agent: host, process: shop}}}\n")
+        plan = ["plan", "scenario.yaml", "--deployment", "pair.yaml", "--seeds", "2", "--out"]
+        without_controller = [self.bin / "chokepoint", "gameday", *plan, "old.json", "--setup", "nowhere"]
+        for command in (without_controller, self.command(*plan, "new.json")):
+            done = self.finish(command)
+            self.assertEqual(done.returncode, 0, done.stderr)
+
+        refused = self.finish(self.command("start", "old.json"))
+        self.assertNotEqual(refused.returncode, 0)
+        self.assertIn("the primary of shop is on host, but the plan has it on old", refused.stderr)
+        self.assertIn("it has begun", self.finish(self.command("start", "new.json")).stderr)
+
 
 if __name__ == "__main__":
     Shop.bin = pathlib.Path(sys.argv[1]).resolve()
