@@ -39,6 +39,7 @@ struct Measured {
   double usable = 1;                   // the same with the stale ones
   double failed = 0;                   // share of its requests that get an error which it holds
   double delivery_limit = kNever;      // of a queue, as a multiple of its usual inflow
+  double room = kNever;                // the same, where full queues behind it set the limit
   bool operator==(const Measured&) const = default;
 };
 

@@ -415,6 +415,11 @@ double Engine::users_arrived(StationId station) const {
                           : state_->stations[station].totals.of_users.arrived;
 }
 
+double Engine::users_served(StationId station) const {
+  const Counts& simulated = state_->stations[station].totals.of_users;
+  return users_arrived(station) - (simulated.arrived - simulated.served);
+}
+
 double Engine::rate_limited(StationId station) const {
   return state_->stations[station].rate_limited;
 }

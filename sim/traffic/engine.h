@@ -164,6 +164,7 @@ class Engine {
   double queue_length(StationId station) const;  // waiting now
   StationLoad load(StationId station) const;
   double users_arrived(StationId station) const;  // since the start, without flows that only test
+  double users_served(StationId station) const;   // likewise
   Pressure pressure(StationId station) const;
   void read_pools(StationId station, std::vector<PoolLoad>& loads) const;
   double rate_limited(StationId station) const;  // simulated requests since the start

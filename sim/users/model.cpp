@@ -383,69 +383,38 @@ void Requests::add_entries(traffic::Model& model) {
 // What autoscalers and queues have to know before the first request comes: how many replicas are
 // there at the start, and how many messages are usual.
 void Requests::tell_first_load(traffic::Model& model) {
-  std::vector<traffic::Status> statuses(model.stations.size());
-  for (const auto& [component, station] : stations_)
-    statuses[station] = component->ability().status;
-  for (const Picker& picker : pickers_) statuses[picker.station] = picker.status();
-  const std::vector<traffic::StationId> order = traffic::in_call_order(model);
-  for (const auto& [name, component] : components_.all()) {
-    const v1::Component& spec = component->spec();
-    if (spec.has_queue() || spec.hits() > 0 || has_ramp(world_.scenario, name))
-      sent_.push_back({.component = component.get()});
-  }
-  // How often each station is called, if these are called so often.
-  const auto follow = [&](std::vector<double> calls, traffic::FlowId flow) {
-    for (const traffic::StationId id : order) {
-      const traffic::Station& station = model.stations[id];
-      for (std::size_t number = 0; number < station.calls.size(); ++number) {
-        const traffic::Call& call = station.calls[number];
-        if (!call.is_for(flow)) continue;
-        const auto& routes = statuses[id].routes;
-        const double usual = station.picks_one && number > 0 ? 0 : 1;
-        const double share = station.picks_one && number < routes.size() ? routes[number] : usual;
-        calls[call.to] += calls[id] * (1 - statuses[id].hits) * share * call.per_request;
-      }
-    }
-    return calls;
-  };
-  std::vector<double> arriving(model.stations.size(), 0);
+  paths_ = CallPaths(model);
+  for (const Node& node : nodes_) set_paths(*node.component, node.station);
+  for (const Picker& picker : pickers_) paths_.set(picker.station, picker.status().routes, 0);
+  std::vector<double> arriving(model.stations.size(), 0);  // at the start
+  std::vector<double> usual(model.stations.size(), 0);     // from users
   for (traffic::FlowId flow = 0; flow < flows_.size(); ++flow) {
     const auto users = world_.scenario.users().find(flows_[flow].users);
-    const double level =
-        users == world_.scenario.users().end() ? 1 : level_at(users->second.demand(), demand_from_);
-    std::vector<double> calls(model.stations.size(), 0);  // for each of its requests
-    calls[model.flows[flow].entry] = 1;
-    calls = follow(std::move(calls), flow);
-    for (const traffic::StationId id : order) {
+    const bool is_probe = users == world_.scenario.users().end();
+    const double level = is_probe ? 1 : level_at(users->second.demand(), demand_from_);
+    const std::vector<double> calls = paths_.of_request(flow);
+    for (std::size_t id = 0; id < calls.size(); ++id) {
       arriving[id] += flows_[flow].nominal_rate * level * calls[id];
-    }
-    for (Sent& sent : sent_) {
-      const bool is_probe = flows_[flow].users.empty();
-      sent.per_request.push_back(is_probe ? 0 : calls[stations_.at(sent.component)]);
-      sent.usual += flows_[flow].nominal_rate * sent.per_request.back();
+      usual[id] += is_probe ? 0 : flows_[flow].nominal_rate * calls[id];
     }
   }
-  const auto nobody = static_cast<traffic::FlowId>(flows_.size());
-  for (Sent& queue : sent_) {
-    queue.calls.resize(model.stations.size(), 0);
-    if (!queue.component->spec().has_queue()) continue;
-    for (const auto& need : queue.component->needs()) {
-      if (need->is_called()) queue.calls[stations_.at(&need->to())] += need->spec().calls();
-    }
-    queue.calls = follow(std::move(queue.calls), nobody);
-    for (const traffic::StationId id : order) {
-      arriving[id] += queue.calls[id] * arriving[stations_.at(queue.component)];
-    }
+  add_queues(usual);
+  for (const Sent& queue : sent_) {
+    usual[queue.station] = queue.usual;
+    for (std::size_t id = 0; id < arriving.size(); ++id)
+      arriving[id] += queue.calls[id] * arriving[queue.station];
   }
   for (const Load& load : loads_)
     load.component->expect_load(arriving[stations_.at(load.component)]);
-  for (const Sent& sent : sent_) {
-    sent.component->set_usual_rate(sent.usual);
-    model.stations[stations_.at(sent.component)].cache = sent.component->station().cache;
+  for (const auto& [name, component] : components_.all()) {
+    const v1::Component& spec = component->spec();
+    if (!spec.has_queue() && spec.hits() <= 0 && !has_ramp(world_.scenario, name)) continue;
+    const traffic::StationId station = stations_.at(component.get());
+    component->set_usual_rate(usual[station]);
+    model.stations[station].cache = component->station().cache;
   }
-  std::erase_if(sent_, [](const Sent& sent) { return !sent.component->spec().has_queue(); });
   for (Sent& queue : sent_) {
-    queue.component->set_offered(queue.usual);
+    queue.component->set_offered(queue.unit);
     add_deliveries(model, queue);
   }
 }
@@ -461,12 +430,12 @@ void Requests::add_deliveries(traffic::Model& model, Sent& queue) {
     return queue.calls[node.station] > 0 &&
            (is_hurt || (is_limited && asked_.contains(node.component)));
   };
-  if (queue.usual <= 0 || std::ranges::none_of(nodes_, is_contested)) return;
+  if (queue.unit <= 0 || std::ranges::none_of(nodes_, is_contested)) return;
   const std::string name = queue.component->name() + "/deliveries";
   const auto id = static_cast<traffic::StationId>(model.stations.size());
   traffic::Station& station = model.stations.emplace_back(traffic::instant_station(name));
   for (const auto& feature : queue.component->features()) feature->describe_deliveries(station);
-  station.backlog = kBuffered + queue.usual;
+  station.backlog = kBuffered + queue.unit;
   for (const auto& need : queue.component->needs()) {
     if (!need->is_called() || !need->spec().only_for().empty()) continue;
     traffic::Call call = to_call(queue.component->spec(), need->spec());

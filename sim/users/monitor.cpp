@@ -146,34 +146,6 @@ void Requests::measure_deliveries(Delivery& delivery) {
   queue.set_measured(measured);
 }
 
-QueueInflow::Counts Requests::inflow_counts(const Sent& queue) const {
-  if (queue.component->spec().queue().has_inflow()) return {};  // it depends on no request
-  QueueInflow::Counts counts{.arrived = engine_->users_arrived(stations_.at(queue.component))};
-  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
-    const traffic::FlowTotals& flow = engine_->flow(id);
-    counts.failed += queue.per_request[id] * (flow.rejected + flow.timed_out);
-    counts.open += queue.per_request[id] * (flow.requests - flow.succeeded - flow.failed);
-  }
-  return counts;
-}
-
-// Returns whether the inflow of every queue is known for the steady traffic.
-bool Requests::measure_inflows(double steady_since) {
-  for (Sent& queue : sent_) queue.inflow.measure(world_.now(), inflow_counts(queue));
-  set_surges();
-  return std::ranges::all_of(
-      sent_, [&](const Sent& queue) { return queue.inflow.is_known_since(steady_since); });
-}
-
-void Requests::set_surges() {
-  for (Sent& queue : sent_) {
-    if (queue.usual <= 0) continue;
-    const bool is_full = queue.component->ability().status.impossible > 0;
-    const double inflow = queue.inflow.follow(world_.now(), rate_of(queue), is_full);
-    queue.component->set_surge(inflow / queue.usual);
-  }
-}
-
 // Clients that wait longer cause fewer messages. Quick errors cause no more than usual.
 void Requests::measure_pace() {
   bool has_changed = false;

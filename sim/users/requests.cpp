@@ -61,6 +61,7 @@ void Requests::start() {
 }
 
 void Requests::push() {
+  connect_queues();
   set_rates();
   set_delays();
   for (Node& node : nodes_) {
@@ -158,16 +159,6 @@ void Requests::set_clients() {
   }
 }
 
-double Requests::rate_of(const Sent& sent) const {
-  double rate = 0;
-  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
-    const auto waiting = waiting_users_.find(flows_[id].users);
-    const double pace = waiting == waiting_users_.end() ? 1 : waiting->second.pace;
-    rate += sent.per_request[id] * engine_->rate(id) * pace;
-  }
-  return rate;
-}
-
 // Returns the requests so far. Windows begin at the same times whether or not autoscalers have
 // rested, and the traffic of a rest was steady.
 double Requests::look_at(Load& load, double window_from) const {
@@ -196,7 +187,8 @@ void Requests::tell_load() {
     for (const Sent& queue : sent_) {
       // Waiting messages keep one receiver from being scaled to zero.
       const double waiting = load.component->spec().replicas().least() == 0 ? kRounding : 0;
-      messages += std::max(queue.delivered, waiting * queue.usual) * queue.calls[load.station];
+      const double comes = std::max(queue.usual, queue.unit * queue.component->surge());
+      messages += std::max(queue.delivered, waiting * comes) * queue.calls[load.station];
     }
     load.component->set_offered((arrived - load.arrived) / lasts + messages);
   }

@@ -11,11 +11,13 @@
 #include <span>
 #include <string>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "chokepoint/v1/scenario.pb.h"
 #include "sim/components/component.h"
 #include "sim/traffic/engine.h"
+#include "sim/users/call_paths.h"
 #include "sim/users/capability.h"
 #include "sim/users/queue_inflow.h"
 
@@ -101,12 +103,27 @@ class Requests {
               .fallbacks = own.fallbacks};
     }
   };
-  // What users make callers send to a queue, if nothing fails.
+  // A queue whose receivers send messages to another one.
+  struct Source {
+    std::size_t queue;     // in sent_
+    double calls = 0;      // for each of its messages
+    bool waits = false;    // its deliveries fail while the other one is full
+    double offers = 0;     // deliveries per second
+    double room = kNever;  // deliveries per second that the other one allows
+  };
+  // What callers send to a queue, if nothing fails.
   struct Sent {
     Component* component;
-    std::vector<double> per_request = {};  // by flow
-    double usual = 0;                      // per second
-    // Of a queue: calls that each message leads to, by station, and how many were delivered per
+    traffic::StationId station;
+    double usual = 0;  // per second
+    double unit = 0;   // `usual`, or for a fallback its inflow once it has taken over
+    std::vector<double> per_request = {};       // by flow
+    std::vector<double> most_per_request = {};  // with any routes and hits
+    std::vector<traffic::StationId> callers = {};
+    std::vector<Source> sources = {};
+    double held_until = 0;                                       // see follow_sources()
+    std::vector<std::pair<const Need*, double>> receivers = {};  // with their calls per message
+    // Calls that each message leads to, by station, and how many were delivered per
     // second when autoscalers last looked.
     std::vector<double> calls = {};
     double delivered = 0;
@@ -157,8 +174,19 @@ class Requests {
   void start_window(Delivery& delivery) const;
   void measure_deliveries(Delivery& delivery);
   void measure_pace();
+
+  // queues.cpp
+  bool set_paths(const Component& component, traffic::StationId station);
+  std::vector<double> calls_of_message(const Sent& queue, CallPaths::Counted counted) const;
+  void add_queues(const std::vector<double>& usual);
+  void set_usual_inflows();
+  void follow_paths_to_queues();
+  void update_paths_to_queues();
+  double rate_of(const Sent& sent) const;
   QueueInflow::Counts inflow_counts(const Sent& queue) const;
   bool measure_inflows(double steady_since);
+  void follow_sources(Sent& queue);
+  void connect_queues();
   void set_surges();
 
   // feedback.cpp
@@ -204,7 +232,6 @@ class Requests {
   void follow_demand(const std::string& users);
   void set_rates();
   void set_clients();
-  double rate_of(const Sent& sent) const;
   void tell_load();
   void tell_load_at(double time);
   void keep_telling_load();
@@ -261,7 +288,9 @@ class Requests {
   };
   double look_at(Load& load, double window_from) const;
   std::vector<Load> loads_;  // of those that follow theirs
-  std::vector<Sent> sent_;
+  CallPaths paths_;
+  std::set<traffic::StationId> callers_of_queues_;
+  std::vector<Sent> sent_;  // sources first
   double next_load_ = kNever;
   double next_judging_ = kNever;
   double strain_since_ = 0;

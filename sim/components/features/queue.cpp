@@ -145,7 +145,8 @@ class Queue : public Feature {
     const double left = content_.left_in(component_);
     if (left < 1) component_.lose_data((1 - left) * latest(time));
     const double attempts = std::min(receivers_.take(), allowed());
-    const double delivers = std::min(attempts, component_.measured().delivery_limit);
+    const Measured& measured = component_.measured();
+    const double delivers = std::min({attempts, measured.delivery_limit, measured.room});
     const double comes = component_.surge();
     double taking = 0;     // groups that take messages
     double accepting = 0;  // of these, without what is too much for full ones
@@ -186,9 +187,10 @@ class Queue : public Feature {
     Causes failing;
     now.status.failing = partitions_.errors(failing);
     if (now.status.failing > 0) now.limit(share * (1 - now.status.failing), failing);
-    if (is_any_full || (share >= 1 && is_behind(0) && delivers <= 1)) receivers_.add_to(now.causes);
+    const bool catches_up = delivers > std::max(1.0, comes);
+    if (is_any_full || (share >= 1 && is_behind(0) && !catches_up)) receivers_.add_to(now.causes);
     if (is_any_full && share <= 0) now.doing = "full";
-    if (share >= 1 && is_behind(0)) now.doing = delivers > 1 ? "draining" : "behind";
+    if (share >= 1 && is_behind(0)) now.doing = catches_up ? "draining" : "behind";
     if (share >= 1 && component_.has(v1::STATE_PAUSED)) now.doing = "paused";
     component_.obstruct("drain",
                         now.doing == "draining" ? troubles_of_needs(component_) : Causes());

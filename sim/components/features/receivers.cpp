@@ -90,7 +90,8 @@ Delivery delivery_of(const Need& need) {
           .succeeds = times.answered()};
 }
 
-// With `only_for`, a receiver gets only the messages of those capabilities.
+}  // namespace
+
 double calls_per_message(const Component& queue, const v1::Need& need) {
   if (need.only_for().empty()) return need.calls();
   const v1::Scenario& design = queue.world().scenario;
@@ -108,8 +109,6 @@ double calls_per_message(const Component& queue, const v1::Need& need) {
   }
   return messages > 0 ? calls / messages : 0;
 }
-
-}  // namespace
 
 Receivers::Receivers(Component& queue) : queue_(queue) {
   observe_answers(queue, Queues::ignored);

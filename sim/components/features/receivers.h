@@ -8,6 +8,9 @@
 
 namespace chokepoint::sim {
 
+// With `only_for`, a receiver gets only the messages of those capabilities.
+double calls_per_message(const Component& queue, const v1::Need& need);
+
 class Receivers {
  public:
   // Those that the queue needs. From now on, it is updated when one of them changes, or anything

@@ -1,0 +1,15 @@
+# It gets all 100 messages per second, so it is full at minute 10.
+scenario: queue-fills-as-a-fallback
+horizon: 30min
+components:
+  web: {one_of: [db, jobs]}
+  db: {}
+  jobs: {type: queue, queue: {max_length: 30000}, needs: worker}
+  worker: {startup: 0s}
+capabilities: {order: web, send: jobs}
+users: {people: {uses: order, rate: 100/s}}
+faults:
+  crash: {at: 1min, for: 29min, down: db}
+  loss: {at: 5min, for: 25min, down: worker}
+expect:
+  stopped: {outage: send, is: 1190s..1210s}
