@@ -25,6 +25,7 @@
 #include "gameday/cluster/cluster_deployment.h"
 #include "gameday/compare/verdicts.h"
 #include "gameday/plan/make_plan.h"
+#include "gameday/plan/moved_primaries.h"
 #include "gameday/plan/size_search.h"
 
 namespace chokepoint::cli {
@@ -205,6 +206,10 @@ class GameDayRun {
       if (!limit) return fail(io_, limit.error());
       (void)print(io_.err, controller::text_of(*limit) + "\n");
     }
+    const Status unmoved = controller::check_primaries(
+        plan_.deployment(), planner_.scenario(),
+        [&](const std::string& command) { return client.locate_primary(command); });
+    if (!unmoved) return player_.refuse({unmoved.error()});
     const Result<std::string> id = player_.start(client, plan_);
     if (!id) return player_.refuse({id.error()});
     std::vector<v1::GameDayNote> notes;

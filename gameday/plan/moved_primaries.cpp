@@ -5,7 +5,6 @@
 #include <string>
 
 #include "base/sorted.h"
-#include "gameday/plan/differences.h"
 
 namespace chokepoint::controller {
 
@@ -24,7 +23,7 @@ Status check_primaries(const v1::Deployment& deployment, const v1::Scenario& des
     const v1::ComponentBinding& binding = deployment.components().at(name);
     const auto spec = design.components().find(name);
     if (binding.primary().empty() || binding.members().empty() ||
-        spec == design.components().end() || !has_primary(spec->second))
+        spec == design.components().end() || spec->second.has_quorum())
       continue;
     const Result<std::string> agent = agent_of_primary(name, binding.primary(), locate);
     if (!agent) return agent.error();
