@@ -46,6 +46,7 @@ double own_capacity(const Component& component) {
 
 // The same for all that it calls; `grown`: when autoscalers have started all that they may.
 double capacity_behind(const Component& component, bool grown, Known& known) {
+  if (component.spec().has_queue()) return kNever;  // it delivers later
   const auto before = known.find(&component);
   if (before != known.end()) return before->second;
   double most = kNever;
