@@ -392,8 +392,10 @@ void Component::set_offered(double per_second) {
   if (matters) world_.touch(*this);
 }
 
-void Component::set_surge(double times) {
-  if (std::exchange(surge_, times) != times) world_.touch(*this);
+void Component::set_surge(double times, double added) {
+  if (surge_ != times || added_surge_ != added) world_.touch(*this);
+  surge_ = times;
+  added_surge_ = added;
 }
 
 traffic::Station Component::station() const {

@@ -146,7 +146,9 @@ class Component : public Entity {
   void set_usual_rate(double per_second) { usual_rate_ = per_second; }
   // How many times as many requests as usual are sent to a queue now.
   double surge() const { return surge_; }
-  void set_surge(double times);
+  // The part of it that failovers, cold caches, retries and other queues add.
+  double added_surge() const { return added_surge_; }
+  void set_surge(double times, double added);
   const Measured& measured() const { return measured_; }
   void set_measured(const Measured& measured);
   Congestion congestion(std::size_t pool) const {
@@ -196,6 +198,7 @@ class Component : public Entity {
   double offered_ = 0;
   double usual_rate_ = 0;
   double surge_ = 1;
+  double added_surge_ = 0;
   double strain_ = 0;
   bool is_backlogged_ = false;
   Causes causes_of_strain_;

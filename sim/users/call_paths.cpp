@@ -21,29 +21,49 @@ bool CallPaths::set(traffic::StationId station, const std::vector<double>& route
   return true;
 }
 
-std::vector<double> CallPaths::follow(std::vector<double> calls, traffic::FlowId flow,
-                                      Counted counted) const {
-  const bool follows_routes = counted == Counted::all || counted == Counted::required;
+double CallPaths::Station::route(std::size_t call) const {
+  if (picks_one && call < routes.size()) return routes[call];
+  return picks_one && call > 0 ? 0 : 1;
+}
+
+std::vector<double> CallPaths::follow(std::vector<double> calls, traffic::FlowId flow) const {
   for (const traffic::StationId id : order_) {
-    if (calls[id] <= 0) continue;
     const Station& station = stations_[id];
-    const double misses = counted == Counted::possible ? 1 : 1 - station.hits;
-    for (std::size_t number = 0; number < station.calls.size(); ++number) {
+    for (std::size_t number = 0; calls[id] > 0 && number < station.calls.size(); ++number) {
       const traffic::Call& call = station.calls[number];
-      if (!call.is_for(flow) || (call.optional && counted == Counted::required)) continue;
-      const double first = number == 0 ? 1 : 0;
-      const double route = number < station.routes.size() ? station.routes[number] : first;
-      const double share = station.picks_one && follows_routes ? route : 1;
-      calls[call.to] += calls[id] * misses * share * call.per_request;
+      if (call.is_for(flow))
+        calls[call.to] += calls[id] * (1 - station.hits) * station.route(number) * call.per_request;
     }
   }
   return calls;
 }
 
-std::vector<double> CallPaths::of_request(traffic::FlowId flow, Counted counted) const {
+std::vector<double> CallPaths::calls_to(traffic::StationId target, traffic::FlowId flow,
+                                        Counted counted) const {
+  std::vector<double> calls(stations_.size(), 0);
+  calls[target] = 1;
+  for (auto id = std::find(order_.rbegin(), order_.rend(), target) + 1; id != order_.rend(); ++id) {
+    const Station& station = stations_[*id];
+    double routed = 0;
+    double most = 0;
+    for (std::size_t number = 0; number < station.calls.size(); ++number) {
+      const traffic::Call& call = station.calls[number];
+      if (calls[call.to] <= 0 || !call.is_for(flow)) continue;
+      if (call.optional && counted == Counted::required) continue;
+      routed += station.route(number) * call.per_request * calls[call.to];
+      most = std::max(most, call.per_request * calls[call.to]);
+    }
+    if (counted == Counted::fallback && routed <= 0) routed = most;
+    calls[*id] =
+        counted == Counted::possible ? std::max(routed, most) : (1 - station.hits) * routed;
+  }
+  return calls;
+}
+
+std::vector<double> CallPaths::of_request(traffic::FlowId flow) const {
   std::vector<double> calls(stations_.size(), 0);
   calls[entries_[flow]] = 1;
-  return follow(std::move(calls), flow, counted);
+  return follow(std::move(calls), flow);
 }
 
 std::vector<traffic::StationId> CallPaths::callers_of(traffic::StationId station) const {

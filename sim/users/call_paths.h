@@ -12,8 +12,8 @@ class CallPaths {
   enum class Counted {
     all,
     required,  // without optional calls
-    possible,  // as if each alternative got all requests, and no cache had hits
-    fallback,  // the same, but with the hits
+    fallback,  // where the routes avoid the station, as if they had switched to it
+    possible,  // with any routes, and without hits
   };
 
   CallPaths() = default;
@@ -22,10 +22,13 @@ class CallPaths {
   // Returns whether that is a change.
   bool set(traffic::StationId station, const std::vector<double>& routes, double hits);
   // `calls` has the direct calls of each station. The result adds those that follow from them.
-  std::vector<double> follow(std::vector<double> calls, traffic::FlowId flow,
-                             Counted counted = Counted::all) const;
+  std::vector<double> follow(std::vector<double> calls, traffic::FlowId flow) const;
+  // How often one visit of each station calls `target`.
+  std::vector<double> calls_to(traffic::StationId target, traffic::FlowId flow,
+                               Counted counted) const;
+  traffic::StationId entry_of(traffic::FlowId flow) const { return entries_[flow]; }
   // The calls of each station for one request.
-  std::vector<double> of_request(traffic::FlowId flow, Counted counted = Counted::all) const;
+  std::vector<double> of_request(traffic::FlowId flow) const;
   // Its direct and indirect callers.
   std::vector<traffic::StationId> callers_of(traffic::StationId station) const;
 
@@ -35,6 +38,8 @@ class CallPaths {
     bool picks_one;
     std::vector<double> routes = {};
     double hits = 0;
+
+    double route(std::size_t call) const;
   };
 
   std::vector<Station> stations_;

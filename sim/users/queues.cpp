@@ -14,6 +14,10 @@ using Counted = CallPaths::Counted;
 
 bool is_full_queue(const Component& queue) { return queue.ability().status.impossible > 0; }
 
+double total_of(const std::vector<double>& values) {
+  return std::accumulate(values.begin(), values.end(), 0.0);
+}
+
 // The most that each gets under max-min fairness; infinity if there is enough for all.
 double fair_share(double total, std::vector<double> wanted) {
   std::ranges::sort(wanted, std::greater());
@@ -34,80 +38,94 @@ bool Requests::set_paths(const Component& component, traffic::StationId station)
   return paths_.set(station, now.status.routes, passes_on ? now.hits : component.spec().hits());
 }
 
-// The calls of each station for one delivered message.
-std::vector<double> Requests::calls_of_message(const Sent& queue, Counted counted) const {
-  std::vector<double> calls(queue.calls.size(), 0);
-  for (const auto& [need, times] : queue.receivers) {
-    if (counted != Counted::required || !need->spec().optional())
-      calls[stations_.at(&need->to())] += times;
+// The messages for `to` that one delivery of `from` causes on average, by flow. A queue does not
+// wait for an optional receiver, so that one passes on only what it can do.
+std::vector<double> Requests::forwarded(const Sent& from, const Sent& to, Counted counted) const {
+  std::vector<double> messages(flows_.size(), 0);
+  const double rate = std::max(from.unit, from.component->ability().delivers);
+  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
+    if (from.by_flow[id] <= 0) continue;
+    const std::vector<double> calls = paths_.calls_to(to.station, id, counted);
+    for (const auto& [need, times] : from.receivers) {
+      const bool is_optional = need->spec().optional();
+      if (is_optional && counted == Counted::required) continue;
+      const double most = is_optional ? receiving_capacity(need->to()) / rate : kNever;
+      messages[id] += std::min(times, most) * calls[stations_.at(&need->to())];
+    }
+    messages[id] *= from.by_flow[id] / total_of(from.by_flow);
   }
-  const auto nobody = static_cast<traffic::FlowId>(flows_.size());
-  return paths_.follow(std::move(calls), nobody, counted);
+  return messages;
 }
 
 // `usual` has the users' calls per second of each station.
 void Requests::add_queues(const std::vector<double>& usual) {
   std::vector<Sent> queues;
-  std::vector<std::vector<double>> reaches;
   for (const auto& [name, component] : components_.all()) {
     if (!component->spec().has_queue()) continue;
     const traffic::StationId station = stations_.at(component.get());
     Sent queue{.component = component.get(), .station = station, .usual = usual[station]};
     queue.callers = paths_.callers_of(station);
     callers_of_queues_.insert(queue.callers.begin(), queue.callers.end());
+    std::vector<double> calls(usual.size(), 0);
     for (const auto& need : component->needs()) {
-      if (need->is_called())
-        queue.receivers.emplace_back(need.get(), calls_per_message(*component, need->spec()));
+      if (!need->is_called()) continue;
+      queue.receivers.emplace_back(need.get(), calls_per_message(*component, need->spec()));
+      calls[stations_.at(&need->to())] += queue.receivers.back().second;
     }
-    queue.calls.resize(usual.size());
-    queue.calls = calls_of_message(queue, Counted::all);
-    reaches.push_back(calls_of_message(queue, Counted::possible));
+    const auto nobody = static_cast<traffic::FlowId>(flows_.size());
+    queue.calls = paths_.follow(std::move(calls), nobody);
     queues.push_back(std::move(queue));
   }
-  std::map<std::size_t, std::size_t> positions;  // in sent_
-  const std::function<std::size_t(std::size_t)> add = [&](std::size_t number) {
-    if (positions.contains(number)) return positions.at(number);
-    for (std::size_t other = 0; other < queues.size(); ++other) {
-      if (reaches[other][queues[number].station] > 0)
-        queues[number].sources.push_back({.queue = add(other)});
+  std::map<traffic::StationId, std::size_t> positions;  // in sent_
+  const std::function<std::size_t(Sent&)> add = [&](Sent& queue) {
+    if (positions.contains(queue.station)) return positions.at(queue.station);
+    const auto leads_here = [&](const auto& receiver) {
+      const traffic::StationId id = stations_.at(&receiver.first->to());
+      return id == queue.station || std::ranges::count(queue.callers, id) > 0;
+    };
+    for (Sent& other : queues) {
+      if (std::ranges::none_of(other.receivers, leads_here)) continue;
+      const std::size_t position = add(other);
+      if (sent_[position].unit > 0) queue.sources.push_back({.queue = position});
     }
-    sent_.push_back(queues[number]);
-    return positions[number] = sent_.size() - 1;
+    set_usual_inflow(queue);
+    sent_.push_back(queue);
+    return positions[queue.station] = sent_.size() - 1;
   };
-  for (std::size_t number = 0; number < queues.size(); ++number) add(number);
-  if (sent_.empty()) return;
-  follow_paths_to_queues();
-  set_usual_inflows();
+  for (Sent& queue : queues) add(queue);
+  if (!sent_.empty()) follow_paths_to_queues();
+  for (Sent& queue : sent_) queue.usual_per_request = queue.per_request;
 }
 
-void Requests::set_usual_inflows() {
+void Requests::set_usual_inflow(Sent& queue) const {
   for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
-    const std::vector<double> possible = paths_.of_request(id, Counted::possible);
-    const std::vector<double> as_fallback = paths_.of_request(id, Counted::fallback);
-    const bool is_probe = flows_[id].users.empty();
-    for (Sent& queue : sent_) {
-      queue.most_per_request.push_back(is_probe ? 0 : possible[queue.station]);
-      queue.unit += is_probe ? 0 : flows_[id].nominal_rate * as_fallback[queue.station];
-    }
+    const auto calls = [&](Counted counted) {
+      if (flows_[id].users.empty()) return 0.0;
+      return paths_.calls_to(queue.station, id, counted)[paths_.entry_of(id)];
+    };
+    queue.most_per_request.push_back(calls(Counted::possible));
+    queue.by_flow.push_back(flows_[id].nominal_rate * calls(Counted::fallback));
   }
-  for (Sent& queue : sent_) {
-    std::erase_if(queue.sources, [this](const Source& one) { return sent_[one.queue].unit <= 0; });
-    for (const Source& source : queue.sources) {
-      const Sent& from = sent_[source.queue];
-      queue.usual += from.usual * source.calls;
-      queue.unit += from.unit * calls_of_message(from, Counted::fallback)[queue.station];
-    }
-    if (queue.usual > 0 || queue.component->spec().queue().has_inflow()) queue.unit = queue.usual;
+  for (const Source& source : queue.sources) {
+    const Sent& from = sent_[source.queue];
+    queue.usual += from.usual * total_of(forwarded(from, queue, Counted::all));
+    const std::vector<double> as_fallback = forwarded(from, queue, Counted::fallback);
+    for (std::size_t id = 0; id < flows_.size(); ++id)
+      queue.by_flow[id] += from.unit * as_fallback[id];
   }
+  const bool is_fallback = queue.usual <= 0 && !queue.component->spec().queue().has_inflow();
+  queue.unit = is_fallback ? total_of(queue.by_flow) : queue.usual;
+}
+
+void Requests::follow_paths(Source& source, const Sent& queue) const {
+  source.calls = total_of(forwarded(sent_[source.queue], queue, Counted::all));
+  source.waits = total_of(forwarded(sent_[source.queue], queue, Counted::required)) > 0;
 }
 
 void Requests::follow_paths_to_queues() {
   for (Sent& queue : sent_) {
     queue.per_request.assign(flows_.size(), 0);
-    for (Source& source : queue.sources) {
-      source.calls = calls_of_message(sent_[source.queue], Counted::all)[queue.station];
-      source.waits = calls_of_message(sent_[source.queue], Counted::required)[queue.station] > 0;
-    }
+    for (Source& source : queue.sources) follow_paths(source, queue);
   }
   for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
     if (flows_[id].users.empty()) continue;
@@ -126,15 +144,22 @@ void Requests::update_paths_to_queues() {
     if (callers_of_queues_.contains(picker.station))
       has_changed |= paths_.set(picker.station, picker.component->ability().status.routes, 0);
   }
-  if (has_changed) follow_paths_to_queues();
+  if (has_changed) return follow_paths_to_queues();
+  const auto is_optional = [](const auto& receiver) { return receiver.first->spec().optional(); };
+  for (Sent& queue : sent_) {
+    for (Source& source : queue.sources) {
+      if (std::ranges::any_of(sent_[source.queue].receivers, is_optional))
+        follow_paths(source, queue);
+    }
+  }
 }
 
-double Requests::rate_of(const Sent& sent) const {
+double Requests::rate_of(const std::vector<double>& per_request) const {
   double rate = 0;
   for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
     const auto waiting = waiting_users_.find(flows_[id].users);
     const double pace = waiting == waiting_users_.end() ? 1 : waiting->second.pace;
-    rate += sent.per_request[id] * engine_->rate(id) * pace;
+    rate += per_request[id] * engine_->rate(id) * pace;
   }
   return rate;
 }
@@ -183,8 +208,7 @@ void Requests::follow_sources(Sent& queue) {
     const bool wants_more = delivers(source) >= (1 - kRounding) * source.room;
     wanted.push_back(wants_more ? kNever : delivers(source) * source.calls);
   }
-  const bool is_released = world_.now() >= queue.held_until &&
-                           std::accumulate(wanted.begin(), wanted.end(), 0.0) < kAllRoom * room;
+  const bool is_released = world_.now() >= queue.held_until && total_of(wanted) < kAllRoom * room;
   if (is_released) {
     queue.held_until = world_.now() + kPause;
     world_.kernel.at(queue.held_until, [this] {
@@ -223,10 +247,12 @@ void Requests::set_surges() {
     const bool is_full = is_full_queue(*queue.component);
     const traffic::Status& status = queue.component->ability().status;
     const double accepts = (1 - status.errors - status.silence) * (1 - status.impossible);
-    double inflow =
-        queue.inflow.follow(world_.now(), rate_of(queue), {.is_full = is_full, .accepts = accepts});
+    double inflow = queue.inflow.follow(world_.now(), rate_of(queue.per_request),
+                                        {.is_full = is_full, .accepts = accepts});
     for (const Source& source : queue.sources) inflow += source.offers * source.calls;
-    queue.component->set_surge(inflow / queue.unit);
+    const double by_usual_paths = std::max(queue.unit, rate_of(queue.usual_per_request));
+    queue.component->set_surge(inflow / queue.unit,
+                               std::max(0.0, inflow - by_usual_paths) / queue.unit);
   }
 }
 

@@ -117,8 +117,10 @@ class Requests {
     traffic::StationId station;
     double usual = 0;  // per second
     double unit = 0;   // `usual`, or for a fallback its inflow once it has taken over
-    std::vector<double> per_request = {};       // by flow
+    std::vector<double> per_request = {};  // by flow
+    std::vector<double> usual_per_request = {};
     std::vector<double> most_per_request = {};  // with any routes and hits
+    std::vector<double> by_flow = {};           // messages per second, as for `unit`
     std::vector<traffic::StationId> callers = {};
     std::vector<Source> sources = {};
     double held_until = 0;                                       // see follow_sources()
@@ -177,12 +179,13 @@ class Requests {
 
   // queues.cpp
   bool set_paths(const Component& component, traffic::StationId station);
-  std::vector<double> calls_of_message(const Sent& queue, CallPaths::Counted counted) const;
+  std::vector<double> forwarded(const Sent& from, const Sent& to, CallPaths::Counted counted) const;
   void add_queues(const std::vector<double>& usual);
-  void set_usual_inflows();
+  void set_usual_inflow(Sent& queue) const;
+  void follow_paths(Source& source, const Sent& queue) const;
   void follow_paths_to_queues();
   void update_paths_to_queues();
-  double rate_of(const Sent& sent) const;
+  double rate_of(const std::vector<double>& per_request) const;
   QueueInflow::Counts inflow_counts(const Sent& queue) const;
   bool measure_inflows(double steady_since);
   void follow_sources(Sent& queue);

@@ -158,10 +158,10 @@ class Queue : public Feature {
       if (spec_.has_max_length()) backlog.set_limit(spec_.max_length() / component_.offered());
       if (left < 1) backlog.lose(time, 1 - left);
       // While it is full, it accepts only as much as it delivers.
-      const bool is_full = takes && delivers < comes && backlog.is_full(time);
+      const bool is_full = takes && (delivers <= 0 || delivers < comes) && backlog.is_full(time);
       const double accepts = !takes ? 0 : is_full ? delivers : comes;
       taking += takes ? 1 : 0;
-      accepting += !takes ? 0 : is_full ? delivers / comes : 1;
+      accepting += !takes ? 0 : is_full ? delivers / std::max(comes, kRounding) : 1;
       is_any_full |= is_full;
       // A request that gets an error leaves no message. What comes without requests waits outside.
       if (!spec_.has_inflow()) backlog.receive(time, component_.offered() > 0 ? accepts : comes);

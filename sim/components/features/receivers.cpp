@@ -13,7 +13,8 @@
 namespace chokepoint::sim {
 namespace {
 
-constexpr double kUsualMost = 2;  // of receivers whose capacity is not known
+// Of receivers whose capacity is not known, as a multiple of the usual inflow.
+double assumed_most(const Component& queue) { return 2 + queue.added_surge(); }
 
 using Known = std::map<const Component*, double>;
 
@@ -111,6 +112,10 @@ double calls_per_message(const Component& queue, const v1::Need& need) {
   return messages > 0 ? calls / messages : 0;
 }
 
+double receiving_capacity(const Component& receiver) {
+  return receiver.ability().status.servers > 0 ? capacity_of(receiver) : 0;
+}
+
 Receivers::Receivers(Component& queue) : queue_(queue) {
   observe_answers(queue, Queues::ignored);
   for (const auto& need : queue.needs()) {
@@ -157,13 +162,13 @@ double Receivers::take(const Receiver& receiver) const {
   const double most = spec.has_catches_up() ? spec.catches_up() * left : kNever;
   const double calls = queue_.offered() * receiver.calls;  // per second
   if (rate < kNever && calls > 0) return std::min(most, rate / calls);
-  return most < kNever ? most : kUsualMost * left;
+  return most < kNever ? most : assumed_most(queue_) * left;
 }
 
 double Receivers::take() const {
   const v1::Queue& spec = queue_.spec().queue();
   double least = spec.has_catches_up() ? spec.catches_up()
-                 : receivers_.empty()  ? kUsualMost
+                 : receivers_.empty()  ? assumed_most(queue_)
                                        : kNever;
   for (const Receiver& receiver : receivers_) least = std::min(least, take(receiver));
   return least;

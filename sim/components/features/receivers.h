@@ -11,6 +11,9 @@ namespace chokepoint::sim {
 // With `only_for`, a receiver gets only the messages of those capabilities.
 double calls_per_message(const Component& queue, const v1::Need& need);
 
+// Messages per second that it and its needs can do now.
+double receiving_capacity(const Component& receiver);
+
 class Receivers {
  public:
   // Those that the queue needs. From now on, it is updated when one of them changes, or anything
