@@ -216,7 +216,7 @@ void Requests::follow_sources(Sent& queue) {
       push();
     });
   }
-  const double share = fair_share(room, std::move(wanted));
+  const double share = std::min(room, fair_share(room, std::move(wanted)));
   for (Source& source : queue.sources) {
     source.room = is_held(source) ? share / source.calls : kNever;
     if (!is_held(source) || is_released) source.offers = delivers(source);

@@ -53,8 +53,12 @@ class Backlog {
   // `seconds` must be more than 0.
   bool is_late(double now, double seconds) { return late_at(now).is_at_least(seconds, now); }
 
-  // As many messages wait as usually come in `limit` seconds.
-  bool is_full(double now) { return size_at(now).is_at_least(limit_, now); }
+  // As many messages wait as usually come in `limit` seconds, also at the moment when they begin to
+  // drain.
+  bool is_full(double now) {
+    const Line& line = size_at(now);
+    return line.is_at_least(limit_, now) || line.at(now) >= limit_;
+  }
 
   bool is_empty(double now) {
     const Line& line = late_at(now);

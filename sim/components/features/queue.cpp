@@ -187,10 +187,9 @@ class Queue : public Feature {
     Causes failing;
     now.status.failing = partitions_.errors(failing);
     if (now.status.failing > 0) now.limit(share * (1 - now.status.failing), failing);
-    const bool catches_up = delivers > std::max(1.0, comes);
-    if (is_any_full || (share >= 1 && is_behind(0) && !catches_up)) receivers_.add_to(now.causes);
+    if (is_any_full || (share >= 1 && is_behind(0) && delivers <= 1)) receivers_.add_to(now.causes);
     if (is_any_full && share <= 0) now.doing = "full";
-    if (share >= 1 && is_behind(0)) now.doing = catches_up ? "draining" : "behind";
+    if (share >= 1 && is_behind(0)) now.doing = delivers > 1 ? "draining" : "behind";
     if (share >= 1 && component_.has(v1::STATE_PAUSED)) now.doing = "paused";
     component_.obstruct("drain",
                         now.doing == "draining" ? troubles_of_needs(component_) : Causes());

@@ -136,6 +136,11 @@ Receivers::Receivers(Component& queue) : queue_(queue) {
   }
 }
 
+// The refusals of a full queue behind the receivers already count in Measured::room.
+double Receivers::unless_held_back(double succeeds) const {
+  return succeeds > 0 && queue_.measured().room < kNever ? 1 : succeeds;
+}
+
 // While it waits for an answer, a receiver can work on a few other messages, and on no more.
 double Receivers::rate(const Receiver& receiver) const {
   const Component& to = receiver.need->to();
@@ -143,13 +148,13 @@ double Receivers::rate(const Receiver& receiver) const {
   if (time == kNever) return 0;
   if (receiver.at_once == kNever) return to.ability().status.servers > 0 ? capacity_of(to) : kNever;
   const double left = to.ability().status.servers / receiver.usual_servers;
-  return std::min(1.0, succeeds / share_to_running(to)) *
+  return unless_held_back(std::min(1.0, succeeds / share_to_running(to))) *
          std::min(capacity_of(to), left * receiver.at_once / time);
 }
 
 // The share of its usual ability that it has at this rate.
-double Receivers::share_left(const Receiver& receiver, double rate) {
-  const double works = receiver.need->works();
+double Receivers::share_left(const Receiver& receiver, double rate) const {
+  const double works = unless_held_back(receiver.need->works());
   return rate < kNever && receiver.usual_rate < kNever ? std::min(works, rate / receiver.usual_rate)
                                                        : works;
 }

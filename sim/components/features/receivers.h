@@ -45,7 +45,8 @@ class Receivers {
   };
   double rate(const Receiver& receiver) const;
   double take(const Receiver& receiver) const;
-  static double share_left(const Receiver& receiver, double rate);
+  double share_left(const Receiver& receiver, double rate) const;
+  double unless_held_back(double succeeds) const;
 
   Component& queue_;
   std::vector<Receiver> receivers_;
