@@ -104,7 +104,7 @@ void QueueInflow::adjust_share() {
   window_ = now_;
 }
 
-// The messages of requests that only waited are no repeats, and neither are refused ones.
+// Estimates the rate of duplicate messages from retries. Delayed and refused messages are excluded.
 void QueueInflow::adjust_repeats() {
   const double seconds = now_.accepting - window_.accepting;
   const double repeated = now_.counts.repeated - window_.counts.repeated;

@@ -31,7 +31,7 @@ double fair_share(double total, std::vector<double> wanted) {
 
 }  // namespace
 
-// A cache that is down passes nothing on, although it has no hits.
+// A failed cache keeps its usual hit ratio here, because its requests fail instead of missing.
 bool Requests::set_paths(const Component& component, traffic::StationId station) {
   const Ability& now = component.ability();
   const bool passes_on = now.works > 0 || component.spec().fail_open();
