@@ -33,7 +33,7 @@ std::string key_of_run(const v1::Scenario& scenario, const RunOptions& options) 
                samples_components, demand_from, update_every, variant, overrides, digest, stop,
                sampler, on_work, on_stress] = options;
   const auto& [check_every, time_limit, extended_limit, on_recovery, linger, outage_limits,
-               spare_work, on_limit] = stop;
+               spare_work, on_limit, most_work] = stop;
   return fmt::format("{}",
                      std::tuple(seed, fault_seed.value_or(seed), replication, exact, measures_waits,
                                 at_random, most_samples, samples_components, demand_from,
@@ -87,7 +87,7 @@ v1::RunRecord stored_or_simulated(const v1::Scenario& scenario, const RunOptions
       run.failing_shares = std::move(shares);
     };
     run.record = simulate(watched);
-    g_record_store->save(key, encode_finished(run));
+    if (run.work <= options.stop.most_work) g_record_store->save(key, encode_finished(run));
   }
   if (run.has_recovered && options.stop.on_recovery) options.stop.on_recovery();
   if (run.has_met_limit && options.stop.on_limit) options.stop.on_limit(run.failing_shares);

@@ -12,6 +12,7 @@
 #include "base/result.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
+#include "sim/limits.h"
 #include "sim/results/stress.h"
 #include "sim/work_progress.h"
 #include "sim/world/sampler.h"
@@ -39,6 +40,9 @@ struct StopRule {
   double spare_work = 0;
   // Called if a limit ends it, with the share of each capability's latest requests that failed.
   std::function<void(std::map<std::string, double>)> on_limit = {};
+  // A run that needs more work is abandoned. RunOptions::on_work then reports more than this, and
+  // the record is meaningless.
+  double most_work = kNever;
 };
 
 struct RunOptions {

@@ -4,13 +4,16 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <iterator>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "analysis/causes/line_trials.h"
 #include "analysis/causes/reasons.h"
 #include "analysis/causes/suspects.h"
+#include "analysis/experiment/speculation.h"
 #include "analysis/fix/finding_fixes.h"
 #include "analysis/judge/harm.h"
 #include "analysis/outcomes/design_view.h"
@@ -33,6 +36,13 @@ bool can_be_played(const v1::Finding& finding) {
   return finding.number() > 0 && !finding.is_inherent() && !finding.has_theft();
 }
 
+// The search has only calculated its harm.
+bool needs_play(const v1::Finding& finding) {
+  const v1::Harm& harm = finding.harm();
+  return (harm.is_estimate() || harm.is_extrapolated()) && can_be_played(finding) &&
+         is_harmful(harm);
+}
+
 class Explainer {
  public:
   Explainer(const WrittenDesign& written, SearchOptions options, Explained extent,
@@ -41,27 +51,17 @@ class Explainer {
 
   Status explain() {
     const FindingList first = first_findings(report_);
-    for (const FindingList& shown : {first, questioned_findings(report_)}) {
-      for (const v1::Finding* finding : shown) {
-        if (Status done = play(own(finding)); !done) return done;
-      }
-    }
-    for (const v1::Finding* finding : first) {
-      if (Status done = add_causes(own(finding)); !done) return done;
-      if (extent_ != Explained::causes && !is_service_outage(*finding)) {
-        if (Status done = fix(own(finding)); !done) return done;
-      }
-      if (extent_ == Explained::first_screen && has_tested_change(*finding)) return Ok{};
-    }
+    FindingList shown = first;
+    std::ranges::copy(questioned_findings(report_), std::back_inserter(shown));
+    std::erase_if(shown, [](const v1::Finding* finding) { return !needs_play(*finding); });
+    if (Status done = for_each(shown, &Explainer::play); !done) return done;
+    if (Status done = for_each(first, &Explainer::add_causes_and_fix); !done) return done;
     if (extent_ == Explained::first_screen || report_.has_baseline()) return Ok{};
-    for (const v1::Finding* finding : numbered_findings(report_)) {
-      if (finding->number() > kFindingsWithCauses || std::ranges::count(first, finding) > 0)
-        continue;
-      const auto play_later = [this](v1::Finding& one) { return play(one); };
-      if (Status done = within(cause_budget_, own(finding), play_later); !done) return done;
-      if (Status done = add_causes(own(finding)); !done) return done;
-    }
-    return Ok{};
+    FindingList later = numbered_findings(report_);
+    std::erase_if(later, [&](const v1::Finding* finding) {
+      return finding->number() > kFindingsWithCauses || std::ranges::count(first, finding) > 0;
+    });
+    return for_each(later, &Explainer::play_and_add_causes);
   }
 
   void tell_bounded_steps() {
@@ -78,10 +78,16 @@ class Explainer {
                : *std::ranges::find_if(*report_.mutable_unconfirmed(), is_it);
   }
 
-  // The summary gets the figures of a whole run, where the search has only calculated them.
+  Status for_each(const FindingList& findings, Status (Explainer::*step)(v1::Finding&)) {
+    return for_each_speculatively(
+        findings.size(), options_.speculating_workers(),
+        [&](std::size_t index) { return (this->*step)(own(findings[index])); },
+        [this] { return is_screen_full_; });
+  }
+
+  // The summary gets the figures of a whole run.
   Status play(v1::Finding& finding) {
-    const bool is_played = !finding.harm().is_estimate() && !finding.harm().is_extrapolated();
-    if (is_played || !can_be_played(finding) || !is_harmful(finding.harm())) return Ok{};
+    if (!needs_play(finding)) return Ok{};
     const Result<v1::Harm> harm = played_harm(trials_, finding);
     if (!harm) return harm.error();
     finding.set_summary(summary_of_run(written_.design, finding, *harm) +
@@ -107,36 +113,58 @@ class Explainer {
     return Ok{};
   }
 
-  // The finding stays as it is, unless the step has made all its runs.
-  Status within(WorkBudget& budget, v1::Finding& finding,
-                const std::function<Status(v1::Finding&)>& step) {
+  // Returns whether the step has made all its runs.
+  Result<bool> within(WorkBudget& budget, const std::function<Status()>& step) {
     const std::uint64_t refusals = budget.refusals();
-    v1::Finding changed = finding;
     options_.budget = &budget;
-    Status done = step(changed);
+    const Status done = step();
     options_.budget = nullptr;
     // A run that was not made looks like a design that is not viable.
     if (options_.is_cancelled && options_.is_cancelled())
       return Error{.code = Code::timed_out, .message = "the runs were cancelled"};
-    if (budget.refusals() > refusals) return Ok{};
-    if (done) finding = std::move(changed);
+    if (budget.refusals() > refusals) return false;
+    return done ? Result<bool>(true) : done.error();
+  }
+
+  // The finding keeps what was proved before a limit.
+  Status try_causes(v1::Finding& finding, Status (Explainer::*step)(v1::Finding&)) {
+    const Result<bool> is_whole = within(cause_budget_, [&] { return (this->*step)(finding); });
+    return is_whole ? Status(Ok{}) : is_whole.error();
+  }
+
+  Status play_and_add_causes(v1::Finding& finding) {
+    const Status done = try_causes(finding, &Explainer::play);
+    return done ? try_causes(finding, &Explainer::confirm_causes) : done;
+  }
+
+  // The causes seldom change the moves of a fix, so its runs can begin before they are known.
+  Status add_causes_and_fix(v1::Finding& finding) {
+    const bool seeks_fix = extent_ != Explained::causes;
+    const auto add_fix = [&] { return is_service_outage(finding) ? Status(Ok{}) : fix(finding); };
+    const Speculation early_fix(seeks_fix ? options_.speculating_workers() : 1,
+                                [&] { std::ignore = add_fix(); });
+    Status done = try_causes(finding, &Explainer::confirm_causes);
+    if (done && seeks_fix) done = add_fix();
+    is_screen_full_ = extent_ == Explained::first_screen && has_tested_change(finding);
     return done;
   }
 
-  Status add_causes(v1::Finding& finding) {
-    return within(cause_budget_, finding, [this](v1::Finding& one) { return confirm_causes(one); });
-  }
-
+  // Half of a fix proves nothing, so the finding gets all or none of it.
   Status fix(v1::Finding& finding) {
-    return within(fix_budget_, finding, [this](v1::Finding& one) {
-      return add_finding_fix(written_.design, written_.load, options_, trials_, report_, one);
+    v1::Finding fixed = finding;
+    const Result<bool> is_whole = within(fix_budget_, [&] {
+      return add_finding_fix(written_.design, written_.load, options_, trials_, report_, fixed);
     });
+    if (!is_whole) return is_whole.error();
+    if (*is_whole) finding = std::move(fixed);
+    return Ok{};
   }
 
   const WrittenDesign& written_;
   SearchOptions options_;
   const Explained extent_;
   v1::SearchReport& report_;
+  bool is_screen_full_ = false;  // it explains only one finding
   WorkBudget cause_budget_{options_.work_of_step *
                            (extent_ == Explained::first_screen ? kShareOfFirstScreen : 1)};
   WorkBudget fix_budget_{options_.work_of_step};

@@ -25,7 +25,8 @@ Result<v1::Harm> played_harm(MoveTrials& trials, const v1::Finding& finding);
 Result<bool> are_waits_refuted(MoveTrials& trials, const v1::Finding& finding);
 
 // The causes come first, and of them the one that leaves least harm. A line is left out if its
-// neutral value makes the design invalid, or worse while nothing fails.
+// neutral value makes the design invalid, or worse while nothing fails. If the trials are
+// cancelled or reach their limit of work, only the causes that were proved by then are returned.
 Result<std::vector<TriedLine>> try_lines(MoveTrials& trials, const v1::Finding& finding,
                                          const std::vector<SuspectLine>& suspects);
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "analysis/experiment/run_memory.h"
+#include "analysis/experiment/work_budget.h"
 #include "base/result.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
@@ -66,6 +67,9 @@ struct Experiments {
   // After `fewest` runs, the batch ends once their work reaches `budget`. Known runs count too.
   std::size_t fewest = 0;
   double budget = std::numeric_limits<double>::infinity();
+  // Optional: each run spends it. The first one that exceeds it is abandoned, and ends the batch
+  // with Code::timed_out.
+  WorkBudget* limit = nullptr;
   IsCancelled is_cancelled = {};  // ends the batch with Code::timed_out
 };
 

@@ -7,10 +7,21 @@
 #include "scenarios/model/canonical_bytes.h"
 
 namespace chokepoint::sim {
+namespace {
+
+std::string key_of_abandoned(const std::string& key) { return "abandoned " + key; }
+
+}  // namespace
+
+std::string DesignRuns::checksum() const {
+  std::string bytes = design_.frame;
+  for (const auto& [name, component] : design_.components) bytes += name + checksum_of(component);
+  return checksum_of(bytes);
+}
 
 // The cache comes last, in the place of a new run. So its content changes no result.
-const KnownRun* DesignRuns::find(const std::string& key) {
-  if (const auto own = runs_.find(key); own != runs_.end()) return &own->second;
+std::optional<KnownRun> DesignRuns::find(const std::string& key) {
+  if (const auto own = runs_.find(key); own != runs_.end()) return own->second;
   for (const auto& [other, change] : earlier_) {
     const auto found = other->runs_.find(key);
     if (at_rest_.empty() || found == other->runs_.end() || change.reaches(found->second.stress) ||
@@ -18,10 +29,11 @@ const KnownRun* DesignRuns::find(const std::string& key) {
       continue;
     ++reused_;
     taken_over_.insert(key);
-    return &add(key, found->second);
+    add(key, found->second);
+    return found->second;
   }
   const v1::StoredRun* cached = find_cached(key);
-  return cached == nullptr ? nullptr : &add(key, known_run(*cached));
+  return cached == nullptr ? std::nullopt : std::optional(known_run(*cached));
 }
 
 const v1::StoredRun* DesignRuns::find_cached(const std::string& key) const {
@@ -51,8 +63,17 @@ void DesignRuns::add_alias(const std::string& alias, const std::string& key) {
     taken_over_.insert(alias);
 }
 
-const KnownRun& DesignRuns::add(const std::string& key, KnownRun run) {
-  return runs_.insert({key, std::move(run)}).first->second;
+void DesignRuns::add(const std::string& key, const KnownRun& run) { runs_.try_emplace(key, run); }
+
+void DesignRuns::add_abandoned(const std::string& key, double work) {
+  if (work > least_work(key)) abandoned_[key_of_abandoned(key)] = work;
+}
+
+double DesignRuns::least_work(const std::string& key) const {
+  if (const auto own = abandoned_.find(key_of_abandoned(key)); own != abandoned_.end())
+    return own->second;
+  const auto cached = own_cached_runs().find(key_of_abandoned(key));
+  return cached == own_cached_runs().end() ? 0 : cached->second.result().work();
 }
 
 // The first run gives the response times.
@@ -98,29 +119,38 @@ const std::map<std::string, v1::StoredRun>& DesignRuns::own_cached_runs() const 
   return !cached_.empty() && cached_.front().second.is_empty() ? cached_.front().first->runs : none;
 }
 
-bool DesignRuns::is_unsaved(const std::string& key) const {
-  return !own_cached_runs().contains(key) && !taken_over_.contains(key);
+std::vector<v1::StoredRun> DesignRuns::unsaved_runs() const {
+  std::vector<v1::StoredRun> unsaved;
+  for (const auto& [key, run] : runs_) {
+    if (!own_cached_runs().contains(key) && !taken_over_.contains(key))
+      unsaved.push_back(stored_run(key, run));
+  }
+  for (const auto& [key, work] : abandoned_) {
+    unsaved.emplace_back().set_key(key);
+    unsaved.back().mutable_result()->set_work(work);
+  }
+  return unsaved;
 }
 
 RunMemory::~RunMemory() {
   constexpr double kWorthSaving = .5;  // see RunOptions::on_work
   if (!cache_) return;
   double work = 0;
-  for (const auto& [bytes, design] : by_bytes_) {
-    for (const auto& [key, run] : design->runs_) work += design->is_unsaved(key) ? run.work : 0;
-  }
-  if (work < kWorthSaving) return;
   std::vector<v1::StoredRuns> files;
   for (const auto& [bytes, design] : by_bytes_) {
     v1::StoredRuns file;
-    for (const auto& [key, run] : design->runs_) {
-      if (design->is_unsaved(key)) *file.add_runs() = stored_run(key, run);
+    for (v1::StoredRun& run : design->unsaved_runs()) {
+      work += run.result().work();
+      *file.add_runs() = std::move(run);
     }
     if (file.runs().empty()) continue;
-    for (const auto& [key, run] : design->own_cached_runs()) *file.add_runs() = run;
+    for (const auto& [key, run] : design->own_cached_runs()) {
+      if (!design->abandoned_.contains(key)) *file.add_runs() = run;
+    }
     *file.mutable_design() = design->design();
     files.push_back(std::move(file));
   }
+  if (work < kWorthSaving) return;
   // The latest files are read first, so those with most runs come last.
   std::ranges::sort(files, {}, &v1::StoredRuns::runs_size);
   for (v1::StoredRuns& file : files) cache_->write(std::move(file));

@@ -21,8 +21,8 @@
 namespace chokepoint::sim {
 
 struct KnownRun {
-  std::string summary;
-  std::vector<ComponentStress> stress;
+  std::string summary = {};
+  std::vector<ComponentStress> stress = {};
   double work = 0;  // see RunOptions::on_work
 };
 
@@ -32,12 +32,18 @@ class DesignRuns {
   explicit DesignRuns(v1::Scenario design) : design_(std::move(design)) {}
 
   const v1::Scenario& design() const { return design_.design; }
+  std::string checksum() const;  // of the design
   const std::map<std::string, KnownRun>& runs() const { return runs_; }
   std::uint64_t reused() const { return reused_; }  // of other designs
 
-  // Null if it must be simulated. Other designs count once both have a run without failures.
-  const KnownRun* find(const std::string& key);
-  const KnownRun& add(const std::string& key, KnownRun run);
+  // Nothing if it must be simulated. Other designs count once both have a run without failures.
+  std::optional<KnownRun> find(const std::string& key);
+  // Call it also for a run that was found. Keeps the first run of each key.
+  void add(const std::string& key, const KnownRun& run);
+  // The run with this key had not ended within a limit, after so much work.
+  void add_abandoned(const std::string& key, double work);
+  // What such a run is known to need; 0 if nothing is known.
+  double least_work(const std::string& key) const;
   // The known run with this key also answers for `alias`.
   void add_alias(const std::string& alias, const std::string& key);
 
@@ -58,11 +64,12 @@ class DesignRuns {
 
   const v1::StoredRun* find_cached(const std::string& key) const;
   const std::map<std::string, v1::StoredRun>& own_cached_runs() const;
-  // Whether the cache should get the run with this key.
-  bool is_unsaved(const std::string& key) const;
+  // The runs that the cache should get.
+  std::vector<v1::StoredRun> unsaved_runs() const;
 
   ComparedDesign design_;
   std::map<std::string, KnownRun> runs_;
+  std::map<std::string, double> abandoned_;  // their work, by their key in the cache
   std::vector<ComponentStress> at_rest_;
   std::vector<std::pair<const DesignRuns*, DesignChange>> earlier_;
   std::vector<std::pair<const Cached*, DesignChange>> cached_;

@@ -37,6 +37,8 @@ class MoveTrials {
   MoveTrials(const v1::Scenario& base, const DesignLoader& load, const SearchOptions& options)
       : base_(base), load_(load), options_(options) {}
 
+  unsigned workers() const { return options_.speculating_workers(); }
+
   // Runs the original design without failures; call it first.
   Status start();
 
@@ -56,6 +58,8 @@ class MoveTrials {
 
   // Whether the design is valid and, while nothing fails, serves its users as well as the original.
   bool is_viable(const IdSet& chosen);
+  // Code::timed_out if `is_viable` has said no because its run was cancelled or refused.
+  Status check_finished(const IdSet& chosen) const;
 
   // The objectives that are missed although nothing fails. The design must be viable.
   v1::Harm harm_at_rest(const IdSet& chosen);

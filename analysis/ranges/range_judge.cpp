@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "analysis/experiment/speculation.h"
 #include "analysis/failures/gray_failures.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/open_points.h"
@@ -180,14 +181,16 @@ std::optional<Setting> RangeJudge::find_better_values(const Outcome& outcome) {
 }
 
 void RangeJudge::decide_harmful(const std::vector<Outcome*>& outcomes) {
-  for (Outcome* outcome : outcomes) {
-    Judged& judged = judged_.at(outcome);
-    judged.holds_at = find_better_values(*outcome);
-    if (!judged.holds_at || outcome->doubt) continue;
-    set_doubt(*outcome, *std::ranges::find_if(judged.open, [&](std::size_t one) {
-      return judged.holds_at->contains(one);
-    }));
-  }
+  std::ignore = for_each_speculatively(outcomes.size(), workers_, [&](std::size_t index) -> Status {
+    Outcome& outcome = *outcomes[index];
+    Judged& judged = judged_.at(&outcome);
+    judged.holds_at = find_better_values(outcome);
+    if (!judged.holds_at || outcome.doubt) return Ok{};
+    set_doubt(outcome, *std::ranges::find_if(judged.open, [&](std::size_t one) {
+                return judged.holds_at->contains(one);
+              }));
+    return Ok{};
+  });
 }
 
 // Absent if no guess can change its answer, or give it a condition.

@@ -22,13 +22,15 @@ namespace chokepoint::sim {
 // Keeps references to its arguments, and pointers to the outcomes.
 class RangeJudge {
  public:
-  // While `are_runs_costly`, `decide` does not seek the one field that decides.
+  // While `are_runs_costly`, `decide` does not seek the one field that decides. With several
+  // `workers`, it tries the probes of later outcomes in a Speculation.
   RangeJudge(const DesignView& view, const TryProbes& try_probes,
-             std::function<bool()> are_runs_costly = {})
+             std::function<bool()> are_runs_costly = {}, unsigned workers = 1)
       : view_(view),
         guesses_(view),
         try_probes_(try_probes),
-        are_runs_costly_(std::move(are_runs_costly)) {}
+        are_runs_costly_(std::move(are_runs_costly)),
+        workers_(workers) {}
 
   // Makes the answer unknown where an open question decides it. Usual preconditions can only keep
   // an answer from being "fails".
@@ -81,6 +83,7 @@ class RangeJudge {
   const Guesses guesses_;
   const TryProbes& try_probes_;
   std::function<bool()> are_runs_costly_;
+  unsigned workers_;
   std::map<const Outcome*, Judged> judged_;
   std::vector<TurningPoint> known_;  // the latest first
   std::size_t probes_ = 0;           // that sought turning points

@@ -28,9 +28,9 @@ namespace {
 constexpr double kMostWorkOfOneRun = 1;
 constexpr double kWorkOfConditions = 3;
 
-// Calls `on_work` for each run.
+// Calls `on_work` for each run, and abandons those that the budget would refuse.
 std::vector<bool> holds_in_runs(const Job& job, const Usual& usual,
-                                const std::vector<Probe>& probes,
+                                const std::vector<Probe>& probes, const WorkBudget& budget,
                                 const std::function<void(double)>& on_work) {
   std::vector<bool> answers(probes.size());
   const auto work = [&](std::size_t index) {
@@ -40,8 +40,10 @@ std::vector<bool> holds_in_runs(const Job& job, const Usual& usual,
     options.samples_components = false;
     options.stop.outage_limits = outage_limits(design, {});
     options.on_work = [&done](double amount) { done = amount; };
+    options.stop.most_work = budget.left();
+    const v1::RunRecord record = run(design, options);
     const bool holds =
-        judgement_of(design, run(design, options), usual).answer() == v1::ANSWER_HOLDS;
+        done <= budget.left() && judgement_of(design, record, usual).answer() == v1::ANSWER_HOLDS;
     return fmt::format("{:d} {}", holds, done);
   };
   in_children(probes.size(), 1, work, [&](std::size_t index, const Result<std::string>& text) {
@@ -70,9 +72,9 @@ void judge_ends(const Job& job, const OutcomeJudge& judge, const v1::RunRecord& 
   WorkBudget budget(std::numeric_limits<double>::infinity());  // the verdict needs all its runs
   const TryProbes try_probes = [&](const std::vector<Probe>& probes) {
     if (!budget.allows_more()) return std::vector<bool>(probes.size());
-    return holds_in_runs(job, usual, probes, [&](double work) {
+    return holds_in_runs(job, usual, probes, budget, [&](double work) {
       most_work = std::max(most_work, work);
-      budget.spend(work);
+      budget.accepts_run(work);
     });
   };
   const auto are_runs_costly = [&] { return most_work > kMostWorkOfOneRun; };

@@ -1,8 +1,10 @@
 #include "analysis/trials/failure_runs.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
+#include "analysis/experiment/speculation.h"
 #include "analysis/judge/harm.h"
 #include "analysis/trials/data_loss.h"
 
@@ -169,6 +171,8 @@ Status FailureRuns::run_needed(bool may_end_early) {
 Status FailureRuns::run_required() {
   if (Status up = runner_.run_baseline(); !up) return up;
   plan();
+  const Speculation loads(space_.options.speculating_workers(),
+                          [this] { std::ignore = breaking_load(space_, runner_); });
   if (Status done = run_needed(true); !done) return done;
   const std::vector<Indices> targeted = targeted_sets(space_);
   pairs_left_out_ = targeted.size() - std::min<std::uint64_t>(targeted.size(), runner_.sets_left());

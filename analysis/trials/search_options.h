@@ -65,6 +65,8 @@ struct SearchOptions {
   // A limit on the runs says by itself how much work the user wants.
   bool saves_work() const { return !is_exhaustive && max_runs == 0; }
   bool serves_first_screen() const { return saves_work() && depth == SearchDepth::first_screen; }
+  // For a Speculation. Without a memory, runs have no keys by which they could be shared.
+  unsigned speculating_workers() const { return memory ? workers : 1; }
 
   JudgeOptions judge_options() const {
     return {capabilities, min_outage, judges_objectives, judges_waiting && judges_objectives};

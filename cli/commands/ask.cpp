@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <thread>
 
 #include "base/escape.h"
+#include "base/processors.h"
 #include "sim/run.h"
 
 namespace chokepoint::cli {
@@ -71,8 +71,7 @@ std::vector<Weighed> weigh(const ScenarioSource& source,
     changes.insert(changes.end(), question->answer.begin(), question->answer.end());
     if (add_job(changes)) after[question] = jobs.size() - 1;
   }
-  const auto records =
-      sim::run_forked(jobs, std::max(1U, std::thread::hardware_concurrency()), progress);
+  const auto records = sim::run_forked(jobs, usable_processors(), progress);
   std::vector<Weighed> weighed;
   for (const auto& [question, job] : after) {
     const auto& without = records[before.at(question->fault)];

@@ -4,10 +4,10 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <thread>
 
 #include "analysis/days/worst_case.h"
 #include "base/escape.h"
+#include "base/processors.h"
 #include "cli/commands/search.h"
 #include "cli/terminal/progress.h"
 #include "import/files/file_kind.h"
@@ -47,11 +47,9 @@ Finding<sim::DayCase> announce_day(const ScenarioSource& source, const Selection
   const Result<sim::Day> day = sim::day_named(days.value, request.day);
   if (!day) return day.error();
   Progress progress(io.err, "targets of the day");
-  const Result<sim::WorstCase> worst =
-      sim::worst_case_of(*day, loaded.scenario, design_loader(source, selection), request.seed,
-                         {.exact = request.exact,
-                          .workers = std::max(1U, std::thread::hardware_concurrency()),
-                          .progress = progress.callback()});
+  const Result<sim::WorstCase> worst = sim::worst_case_of(
+      *day, loaded.scenario, design_loader(source, selection), request.seed,
+      {.exact = request.exact, .workers = usable_processors(), .progress = progress.callback()});
   progress.clear();
   if (!worst) {
     Error error = worst.error();

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 #include <set>
-#include <thread>
 
 #include "analysis/run/run_bands.h"
 #include "base/atomic_file.h"
+#include "base/processors.h"
 #include "cli/files/game_day_files.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/record_folders.h"
@@ -234,7 +234,7 @@ class Calibration {
     }
     std::vector<Runs> all(designs.size());
     std::size_t number = 0;
-    const unsigned workers = std::max(1U, std::thread::hardware_concurrency());
+    const unsigned workers = usable_processors();
     for (Result<v1::RunRecord>& record : sim::run_forked(jobs, workers, progress_.callback())) {
       if (!record) return record.error();
       all[number++ / arguments_.seeds].push_back(*std::move(record));

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <thread>
 #include <utility>
 
 #include "analysis/compare/bad_days.h"
@@ -15,6 +14,7 @@
 #include "analysis/judge/objectives.h"
 #include "analysis/record/no_fault.h"
 #include "analysis/run/judged_runs.h"
+#include "base/processors.h"
 #include "cli/commands/compare_days.h"
 #include "cli/commands/compare_reviews.h"
 #include "cli/files/example_faults.h"
@@ -44,7 +44,7 @@ namespace {
 
 using Records = std::vector<v1::RunRecord>;
 
-unsigned compare_workers() { return std::max(1U, std::thread::hardware_concurrency()); }
+unsigned compare_workers() { return usable_processors(); }
 
 // Runs to do, and the commands that repeat them.
 struct DesignRuns {

@@ -6,12 +6,12 @@
 #include <algorithm>
 #include <deque>
 #include <filesystem>
-#include <thread>
 #include <utility>
 
 #include "analysis/days/design_table.h"
 #include "analysis/days/worst_case.h"
 #include "base/atomic_file.h"
+#include "base/processors.h"
 #include "cli/commands/bad_days.h"
 #include "cli/commands/search.h"
 #include "cli/render/design_table.h"
@@ -151,8 +151,7 @@ Finding<v1::DesignTable> table_of_days(const DesignSources& sources,
     for (const DesignColumn& one : designs.value) {
       Result<sim::WorstCase> worst = sim::worst_case_of(
           day, one.scenario, design_loader(*one.source, one.selection), arguments.seed,
-          {.workers = std::max(1U, std::thread::hardware_concurrency()),
-           .progress = progress.callback()});
+          {.workers = usable_processors(), .progress = progress.callback()});
       if (worst) {
         worst->record.set_reproduce(reproduce_command({.file = one.source->name(),
                                                        .variant = one.selection.variant,

@@ -5,9 +5,9 @@
 
 #include <algorithm>
 #include <set>
-#include <thread>
 
 #include "base/atomic_file.h"
+#include "base/processors.h"
 #include "base/shell.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/scenario_source.h"
@@ -77,9 +77,8 @@ Finding<std::vector<sim::SourcedDesign>> load_designs(const ConcentrationArgumen
 Result<v1::Concentration> play(const std::vector<sim::SourcedDesign>& designs, sim::SystemUnit unit,
                                std::uint64_t seed, const Io& io) {
   Progress progress(io.err, "failures of providers");
-  const sim::SearchOptions options{.seed = seed,
-                                   .workers = std::max(1U, std::thread::hardware_concurrency()),
-                                   .memory = memory_with_cache()};
+  const sim::SearchOptions options{
+      .seed = seed, .workers = usable_processors(), .memory = memory_with_cache()};
   return sim::concentration_of(designs, unit, options, [&](std::size_t done) {
     progress.show({.done = done, .total = designs.size(), .unit = "designs"});
   });

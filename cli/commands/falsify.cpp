@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <thread>
 #include <vector>
 
+#include "base/processors.h"
 #include "base/sorted.h"
 #include "cli/render/table.h"
 #include "cli/terminal/fail.h"
@@ -50,7 +50,7 @@ Exit falsify(const ScenarioSource& source, const Io& io) {
     }
   }
 
-  const unsigned workers = std::max(1U, std::thread::hardware_concurrency());
+  const unsigned workers = usable_processors();
   const auto records = sim::run_forked(jobs, workers, Progress(io.err).callback());
   for (const auto& record : records) {
     if (!record) return fail(io, record.error());

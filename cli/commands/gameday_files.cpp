@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
-#include <thread>
 #include <utility>
 #include <vector>
 
 #include "analysis/failures/failures.h"
 #include "analysis/repeat/named_failures.h"
 #include "analysis/run/run_bands.h"
+#include "base/processors.h"
 #include "base/sorted.h"
 #include "cli/commands/run_finding.h"
 #include "cli/remote/controller_client.h"
@@ -65,7 +65,7 @@ Result<std::vector<v1::RunRecord>> run_predictions(const controller::PredictingR
                                                            .digest = runs.loaded.digest}});
     if (runs.check_recovery_every > 0) job.options.stop.check_every = runs.check_recovery_every;
   }
-  const unsigned workers = std::max(1U, std::thread::hardware_concurrency());
+  const unsigned workers = usable_processors();
   std::vector<v1::RunRecord> records;
   Progress progress(io.err);
   for (Result<v1::RunRecord>& record : sim::run_forked(jobs, workers, progress.callback())) {

@@ -7,7 +7,6 @@
 #include <deque>
 #include <filesystem>
 #include <map>
-#include <thread>
 
 #include "analysis/compare/story.h"
 #include "analysis/experiment/draws.h"
@@ -19,6 +18,7 @@
 #include "analysis/run/run_bands.h"
 #include "base/atomic_file.h"
 #include "base/escape.h"
+#include "base/processors.h"
 #include "cli/commands/compare.h"
 #include "cli/commands/compare_days.h"
 #include "cli/commands/concentration.h"
@@ -74,7 +74,7 @@ std::string worst_fault(const v1::YearReport& report) {
   return worst == lost.end() ? "" : worst->first;
 }
 
-unsigned report_workers() { return std::max(1U, std::thread::hardware_concurrency()); }
+unsigned report_workers() { return usable_processors(); }
 
 void add_seed_warning(const v1::RunRecord& run, v1::Report& report, const Io& io) {
   if (sim::draw_of_run(run.design(), false).empty()) return;

@@ -7,7 +7,6 @@
 #include <functional>
 #include <optional>
 #include <span>
-#include <thread>
 
 #include "analysis/experiment/draws.h"
 #include "analysis/experiment/seed_check.h"
@@ -18,6 +17,7 @@
 #include "analysis/repeat/repeat.h"
 #include "analysis/run/judged_runs.h"
 #include "analysis/run/run_bands.h"
+#include "base/processors.h"
 #include "base/shell.h"
 #include "base/sorted.h"
 #include "cli/commands/bad_days.h"
@@ -64,7 +64,7 @@ void judge_records(std::span<v1::RunRecord> records, const RunArguments& argumen
       records.size() == 1 && arguments.tries_other_seeds && !arguments.at_random;
   Progress progress(io.err, "runs for the verdict");
   sim::add_judgements(records, {.exact = arguments.exact,
-                                .workers = std::max(1U, std::thread::hardware_concurrency()),
+                                .workers = usable_processors(),
                                 .progress = progress.callback(),
                                 .tries_other_seeds = tries_other_seeds});
 }
@@ -73,10 +73,8 @@ void judge_records(std::span<v1::RunRecord> records, const RunArguments& argumen
 std::vector<v1::RunRecord> add_bands(const sim::Job& job, std::span<v1::RunRecord> records,
                                      const RunArguments& arguments, const Io& io) {
   Progress progress(io.err, "ends of the ranges");
-  Result<std::vector<v1::RunRecord>> ends =
-      bands::add_run_bands(job, records,
-                           {.workers = std::max(1U, std::thread::hardware_concurrency()),
-                            .progress = progress.callback()});
+  Result<std::vector<v1::RunRecord>> ends = bands::add_run_bands(
+      job, records, {.workers = usable_processors(), .progress = progress.callback()});
   progress.clear();
   if (!ends) {
     spdlog::warn("the result has no bands: {}", ends.error().message);
@@ -183,7 +181,7 @@ Exit run_seeds(const LoadResult& loaded, const RunArguments& arguments,
     return job;
   };
   std::vector<v1::RunRecord> records;
-  const unsigned workers = std::max(1U, std::thread::hardware_concurrency());
+  const unsigned workers = usable_processors();
   const auto keep = [&](std::size_t /*index*/, v1::RunRecord record) {
     RunArguments one = arguments;
     one.seed = record.seed();
@@ -204,8 +202,7 @@ Result<sim::CheckedRun> run_one_seed(const sim::Job& job, const RunArguments& ar
   Progress progress(io.err);
   if (arguments.tries_other_seeds && arguments.output != Output::json &&
       !sim::draw_of_run(job.scenario, job.options.at_random).empty()) {
-    return sim::run_and_check_seeds(job, std::max(1U, std::thread::hardware_concurrency()),
-                                    progress.callback());
+    return sim::run_and_check_seeds(job, usable_processors(), progress.callback());
   }
   auto records = sim::run_forked({job}, 1, progress.callback());
   if (!records.front()) return records.front().error();
@@ -268,7 +265,7 @@ struct Replayed {
 Result<Replayed> replay(const v1::Scenario& design, const RunArguments& arguments, const Io& io) {
   Progress progress(io.err);
   sim::ReplayOptions options{.seed = arguments.seed,
-                             .workers = std::max(1U, std::thread::hardware_concurrency()),
+                             .workers = usable_processors(),
                              .progress = progress.callback(),
                              .in_my_region = arguments.in_my_region,
                              .exact = arguments.exact};

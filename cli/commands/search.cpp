@@ -7,7 +7,6 @@
 #include <chrono>
 #include <limits>
 #include <optional>
-#include <thread>
 #include <utility>
 
 #include "analysis/design/protections.h"
@@ -19,6 +18,7 @@
 #include "analysis/words/overview.h"
 #include "analysis/words/part_words.h"
 #include "base/build_id.h"
+#include "base/processors.h"
 #include "cli/commands/search_baseline.h"
 #include "cli/commands/search_fix.h"
 #include "cli/commands/search_outputs.h"
@@ -170,7 +170,7 @@ Result<sim::SearchOptions> search_options_of(const SearchArguments& arguments,
       .seed = arguments.seed,
       .seeds = arguments.seeds,
       .max_runs = arguments.max_runs,
-      .workers = std::max(1U, std::thread::hardware_concurrency()),
+      .workers = usable_processors(),
       .progress = progress,
       .memory = arguments.memory,
       // These two show or cure every finding.

@@ -7,10 +7,10 @@
 #include <chrono>
 #include <cmath>
 #include <filesystem>
-#include <thread>
 
 #include "analysis/sweep/run_shard.h"
 #include "analysis/sweep/summary.h"
+#include "base/processors.h"
 #include "base/shell.h"
 #include "cli/files/scenario_source.h"
 #include "cli/files/sweep_folder.h"
@@ -33,8 +33,7 @@ std::string count(std::uint64_t number, const std::string& noun) {
 }
 
 unsigned workers_of(const SweepArguments& arguments) {
-  return arguments.workers > 0 ? arguments.workers
-                               : std::max(1U, std::thread::hardware_concurrency());
+  return arguments.workers > 0 ? arguments.workers : usable_processors();
 }
 
 Exit show(const SweepFolder& folder, const SweepArguments& arguments, const Io& io) {

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <memory>
-#include <thread>
 
 #include "analysis/experiment/run_memory.h"
 #include "analysis/year/verdict.h"
 #include "analysis/year/year.h"
 #include "analysis/year/year_bands.h"
 #include "analysis/year/year_guesses.h"
+#include "base/processors.h"
 #include "cli/files/scenario_source.h"
 #include "cli/render/json.h"
 #include "cli/render/year.h"
@@ -32,7 +32,7 @@ Finding<v1::YearReport> year_of_designs(const ScenarioSource& source,
     Progress progress(io.err, "year of " + (variant.empty() ? "base" : variant));
     const sim::YearOptions options{.first_seed = arguments.seed,
                                    .seeds = arguments.seeds,
-                                   .workers = std::max(1U, std::thread::hardware_concurrency()),
+                                   .workers = usable_processors(),
                                    .progress = progress.callback(),
                                    .memory = memory};
     Result<v1::YearOfDesign> design = sim::year_of(loaded.scenario, options);

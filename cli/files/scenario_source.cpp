@@ -7,10 +7,10 @@
 #include <algorithm>
 #include <filesystem>
 #include <sstream>
-#include <thread>
 
 #include "analysis/compare/worst_target.h"
 #include "base/escape.h"
+#include "base/processors.h"
 #include "base/shell.h"
 #include "base/sorted.h"
 #include "base/utf16.h"
@@ -222,8 +222,8 @@ LoadResult ScenarioSource::hit_worst_targets(LoadResult loaded, Selection& selec
     const v1::Fault& fault = loaded.scenario.faults().at(name);
     const std::string open = sim::open_target_of(fault);
     if (open.empty() || !fault.has_at() || fault.has_every()) continue;
-    const Result<std::string> worst = sim::worst_target(
-        loaded.scenario, name, seed, std::max(1U, std::thread::hardware_concurrency()));
+    const Result<std::string> worst =
+        sim::worst_target(loaded.scenario, name, seed, usable_processors());
     if (!worst) loaded.errors.push_back(worst.error());
     if (!worst || worst->empty()) continue;
     const v1::Fault chosen = sim::with_choice(fault, *worst);

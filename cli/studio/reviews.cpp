@@ -1,11 +1,11 @@
 #include "cli/studio/reviews.h"
 
 #include <algorithm>
-#include <thread>
 #include <utility>
 
 #include "analysis/search/search.h"
 #include "analysis/search/staged_progress.h"
+#include "base/processors.h"
 #include "cli/commands/search.h"
 #include "cli/files/scenario_source.h"
 #include "cli/files/user_cache.h"
@@ -30,7 +30,7 @@ Result<v1::SearchReport> studio_review(const v1::StudioSearch& question, const s
   if (!question.capability().empty()) options.capabilities = {question.capability()};
   options.max_failures = std::clamp(question.max_failures(), 1U, 8U);
   // One core is left for the runs of the picture.
-  options.workers = std::max(2U, std::thread::hardware_concurrency()) - 1;
+  options.workers = std::max(2U, usable_processors()) - 1;
   options.memory = memory_with_cache();
   sim::StagedProgress stages(options.progress);
   options.progress = stages.callback();

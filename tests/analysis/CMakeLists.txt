@@ -44,7 +44,8 @@ chokepoint_test_options(
   Shards.GetRemediesThatFit
   UnfinishedReview.BeginsWithWhatTheStructureProves
   UnfinishedReview.IsTrueWhereverItIsCancelled
-  WorkLimits.DoNotDependOnRememberedRuns
+  WorkLimits.DoNotDependOn*
+  WorkLimits.KeepTheCausesThatWereProvedBeforeThem
   Year.RarePeaksCount
   Year.WhatIsLostOnlyAtPeaksCountsAsOftenAsThereArePeaks
   Year.WhatStaysBrokenIsMissedInTheMorning

@@ -179,8 +179,7 @@ TEST(RunMemory, RestoresOnlyWholeRunsOfTheSameVersion) {
     restore_runs(stored, version, memory);
     DesignRuns& runs = memory.of(edited_shop({"takes: 10s", "takes: 20s"}));
     runs.add_at_rest(calm);
-    const KnownRun* found = runs.find("Trial");
-    return found == nullptr ? "" : found->summary;
+    return runs.find("Trial").value_or(KnownRun()).summary;
   };
   std::string damaged = text;
   damaged[text.size() / 2] = damaged[text.size() / 2] == 'A' ? 'B' : 'A';

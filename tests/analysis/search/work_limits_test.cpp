@@ -35,13 +35,15 @@ users: {people: {rate: 5/s, uses: buy}}
 )";
 
 v1::SearchReport review(const std::string& text, double work_of_step,
-                        const std::shared_ptr<RunMemory>& memory = std::make_shared<RunMemory>()) {
+                        const std::shared_ptr<RunMemory>& memory = std::make_shared<RunMemory>(),
+                        unsigned workers = 1) {
   const DesignLoader loader = [&](const std::vector<std::string>& changes) -> Result<v1::Scenario> {
     LoadResult loaded = load_scenario_text(text, "test.yaml", {.overrides = changes});
     if (!loaded.errors.empty()) return loaded.errors.front();
     return loaded.scenario;
   };
-  const SearchOptions options{.max_failures = 1, .memory = memory, .work_of_step = work_of_step};
+  const SearchOptions options{
+      .max_failures = 1, .workers = workers, .memory = memory, .work_of_step = work_of_step};
   const v1::Scenario design = *loader({});
   v1::SearchReport report = *search(design, options);
   EXPECT_TRUE(explain_findings({design, loader, {}}, options, Explained::first_findings, report));
@@ -67,6 +69,70 @@ TEST(WorkLimits, DoNotDependOnRememberedRuns) {
     EXPECT_EQ(review(kLateTakeover, work, memory).DebugString(),
               review(kLateTakeover, work).DebugString());
   }
+}
+
+// Several lines are suspects, and each needs its own trials.
+constexpr const char* kSeveralSuspects = R"(
+scenario: shop
+places: [a, b]
+components:
+  web: {in: [a, b], replicas: 4, timeout: 1s, retries: 1, needs: [db: {ttl: 20min}]}
+  db: {type: database, in: a, capacity: 100/s, standby: {in: b, takes: 1min}}
+capabilities: {buy: {needs: web, slo: {target: 99.9%, rto: 5min}}}
+users: {people: {rate: 5/s, uses: buy}}
+)";
+
+TEST(WorkLimits, DoNotDependOnTheNumberOfWorkers) {
+  for (const double work : {.03, .1, kWorkOfStep}) {
+    EXPECT_EQ(review(kSeveralSuspects, work, std::make_shared<RunMemory>(), 8).DebugString(),
+              review(kSeveralSuspects, work).DebugString());
+  }
+}
+
+TEST(WorkLimits, KeepTheCausesThatWereProvedBeforeThem) {
+  const auto memory = std::make_shared<RunMemory>();
+  const auto lines_of = [](const v1::SearchReport& report) {
+    return std::ranges::count_if(report.findings(0).causes(),
+                                 [](const v1::Cause& one) { return !one.path().empty(); });
+  };
+  ASSERT_GT(lines_of(review(kSeveralSuspects, kWorkOfStep, memory)), 0);
+  ASSERT_EQ(lines_of(review(kSeveralSuspects, kLittleWork, memory)), 0);
+
+  // The least work that shows a cause does not suffice to try all lines.
+  v1::SearchReport report;
+  for (double work = .02; report.findings().empty() || lines_of(report) == 0; work += .01)
+    report = review(kSeveralSuspects, work, memory);
+  EXPECT_THAT(report.overview().not_judged(), HasSubstr("causes"));
+}
+
+// To its end, this run would simulate 860 million requests.
+TEST(WorkLimits, EndARunInItsMiddleAndRememberThat) {
+  v1::Scenario design = load(kLateTakeover, {.overrides = {"users.people.rate=10000/s"}});
+  design.set_horizon(86400);
+  RunMemory memory;
+  DesignRuns& known = memory.of(design);
+  const auto refusals_within = [&](double work) {
+    WorkBudget budget(work);
+    const Status done = run_experiments({.count = 1,
+                                         .job_at =
+                                             [&](std::size_t) {
+                                               return Job{design, {.exact = true}};
+                                             },
+                                         .known = &known,
+                                         .key_at = [](std::size_t) { return "day"; },
+                                         .limit = &budget},
+                                        [](std::size_t, const ExperimentResult&) { return Ok{}; });
+    EXPECT_FALSE(done);
+    return budget.refusals();
+  };
+
+  EXPECT_EQ(refusals_within(.1), 1);
+  EXPECT_NEAR(known.least_work("day"), .15, .05);
+  EXPECT_FALSE(known.find("day"));
+  EXPECT_EQ(refusals_within(.3), 1);
+  EXPECT_NEAR(known.least_work("day"), .35, .05);
+  design.set_horizon(1);  // a new run would fit
+  EXPECT_EQ(refusals_within(.2), 1);
 }
 
 TEST(WorkLimits, LetNoRowHoldWithoutItsConditions) {
