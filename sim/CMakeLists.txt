@@ -24,6 +24,10 @@ add_library(chokepoint::sim ALIAS chokepoint_sim)
 target_include_directories(chokepoint_sim PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(chokepoint_sim
   PUBLIC chokepoint::scenarios chokepoint::zones
-  PRIVATE chokepoint::statistics chokepoint::traffic PkgConfig::SIMGRID fmt::fmt chokepoint::re2
-          chokepoint::warnings)
+  PRIVATE chokepoint::statistics PkgConfig::SIMGRID fmt::fmt chokepoint::re2 chokepoint::warnings
+  INTERFACE $<LINK_ONLY:chokepoint::traffic>)  # so the training of a profile can link another engine
 chokepoint_quick(chokepoint_sim BUSY)
+
+if(CHOKEPOINT_PGO)
+  include(${PROJECT_SOURCE_DIR}/tools/pgo/Training.cmake)
+endif()

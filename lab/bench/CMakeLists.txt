@@ -14,6 +14,9 @@ add_executable(bench_ns3_mm10 peers/ns3_mm10.cpp)
 set_target_properties(bench_ns3_mm10 PROPERTIES CXX_STANDARD 17)  # its headers are not C++20
 target_link_libraries(bench_ns3_mm10 PRIVATE ${NS3_CORE})
 
+add_executable(bench_chain peers/chain.cpp)
+target_link_libraries(bench_chain PRIVATE chokepoint::warnings)
+
 find_package(benchmark REQUIRED)
 add_executable(bench_traffic traffic_bench.cpp)
 target_link_libraries(bench_traffic PRIVATE chokepoint::traffic benchmark::benchmark_main chokepoint::warnings)

@@ -94,6 +94,20 @@ def report_rows(programs: list[Path], design: str, folder: str) -> list[list[str
             for title in (f"`report {design}`", "- again, from the cache")]
 
 
+def workers_row(program: Path, designs: list[str]) -> Row:
+    """The program has one worker for each processor that it may use."""
+    allowed = sorted(os.sched_getaffinity(0))
+    seconds = [0.0, 0.0]
+    for design in designs:
+        for index, processors in enumerate((allowed[:1], allowed[:2])):
+            os.sched_setaffinity(0, processors)
+            start = time.monotonic()
+            run_once(program, ["search", design])
+            seconds[index] += time.monotonic() - start
+    os.sched_setaffinity(0, allowed)
+    return f"{len(designs)} designs, wall time", f"one worker {seconds[0]:.0f} s; two {seconds[1] / seconds[0]:.2f} of that"
+
+
 def table_row(program: Path, designs: list[str], runs: int) -> Row:
     (table,) = costs_of([program], [["compare", *designs, "--against", "bad-days"]], runs)
     (searches,) = costs_of([program], [["search", design] for design in designs], runs)
@@ -136,6 +150,7 @@ def workloads(program: Path, folder: str, is_small: bool) -> Iterator[tuple[str,
     title, design = ("`first`", "first") if is_small else (f"{few} components", write_system(folder, few))
     yield f"`report`, {title}", [["report", design, "--out", f"{folder}/report.html"]]
     if not is_small:
+        yield "`search`, `delivery`", [["search", str(ROOT / "lab/bench/designs/delivery.yaml")]]
         yield f"`search`, {some} components", [["search", write_system(folder, some)]]
         yield "- 10,000 requests/s", [["search", write_system(folder, some, 10_000)]]
         yield f"`search`, {many:,} components", [["search", write_system(folder, many)]]
@@ -174,6 +189,9 @@ def main() -> None:
         publish("analyses", rows, options.runs, options.build, options.write, ("measured", "cost", "last release")[:len(rows[0])])
         _, some, many = SMALL_SIZES if options.small else SIZES
         changes = dict(list(CHANGES.items())[:1]) if options.small else CHANGES
+        written = [str(ROOT / f"lab/bench/designs/{name}.yaml") for name in ("clinic", "tickets")]
+        searched = ["first"] if options.small else ["shop", *written, write_system(folder, some)]
+        publish("workers", [workers_row(program, searched)], 1, options.build, options.write, ("`search`", "time"))
         waits = [*warm_rows(program, str(shutil.copy(SMALL_DESIGN, folder)) if options.small else write_system(folder, some),
                             changes),
                  (f"first rows of {many:,} components, wall time",

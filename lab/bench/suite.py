@@ -9,7 +9,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 DEV, RELEASE = ROOT / "build/dev", ROOT / "build/release"
-LAST_RELEASE = "807c7ddb"
+LAST_RELEASE = "2bee7128"
 REAL_INPUTS = ("CHOKEPOINT_GRAPH", "CHOKEPOINT_SYSTEMS", "CHOKEPOINT_VAULTS")
 
 Command = list[str | Path]
@@ -44,6 +44,7 @@ def whole_commands(options: argparse.Namespace) -> list[Command]:
         ["gate.py", "--build", release, *write],
         ["concentration.py", "--build", release, *write],
         ["run.py", "--build", release, *repeated],
+        ["visits.py", "--build", release, *repeated],
         ["cloud_import.py", release / "bin/chokepoint"],
     ]
 
@@ -59,6 +60,7 @@ def small_commands() -> list[Command]:
         ["gate.py", "--build", DEV, "--small"],
         ["concentration.py", "--build", DEV, "--small"],
         ["run.py", *once],
+        ["visits.py", *once],
         ["cloud_import.py", *imports],
         ["terraform_import.py", *imports],
         ["yaml_import.py", program, "--no-goal"],
