@@ -13,6 +13,7 @@
 #include "analysis/record/plain_words.h"
 #include "analysis/record/reading.h"
 #include "scenarios/model/defects.h"
+#include "scenarios/model/open_caches.h"
 #include "scenarios/model/price.h"
 
 namespace chokepoint::sim {
@@ -204,7 +205,17 @@ void DesignTableBuilder::note_untried_events() {
     table_.add_remarks(fmt::format("No day tries {}.", findings::listed(events, "or")));
 }
 
+void DesignTableBuilder::note_open_caches() {
+  for (const v1::Scenario& design : designs_) {
+    for (const OpenCache& cache : open_caches(design)) {
+      const std::string remark = stories::as_sentence(cache.warning() + "; " + cache.hint());
+      if (std::ranges::count(table_.remarks(), remark) == 0) table_.add_remarks(remark);
+    }
+  }
+}
+
 v1::DesignTable DesignTableBuilder::finish() && {
+  note_open_caches();
   // The notes of days that have no row on a screen come last.
   for (const bool has_row : {true, false}) {
     for (const auto& [at, note] : notes_) {

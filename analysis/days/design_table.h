@@ -46,6 +46,7 @@ class DesignTableBuilder {
   v1::DesignTable finish() &&;
 
  private:
+  void note_open_caches();
   v1::TableCell& cell_at(Position at) {
     return *table_.mutable_days(at.day)->mutable_cells(at.design);
   }

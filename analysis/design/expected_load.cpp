@@ -12,6 +12,7 @@
 #include "analysis/design/design_edit.h"
 #include "analysis/design/place_choice.h"
 #include "base/sorted.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/calls.h"
 #include "scenarios/model/need_graph.h"
 #include "scenarios/model/needs.h"
@@ -147,7 +148,10 @@ class RequestFlow {
     }
     std::map<const Vertex*, NumberByName> choices;
     return graph_.visits(entries, [&](const Vertex& caller, const NeedGraph::Edge& edge) {
-      const double misses = misses_[static_cast<std::size_t>(&caller - graph_.vertices.data())];
+      const double misses =
+          may_hit(*caller.spec, capability)
+              ? misses_[static_cast<std::size_t>(&caller - graph_.vertices.data())]
+              : 1;
       if (edge.need != nullptr) return misses * calls_per_request(*edge.need, capability);
       const auto [shares, is_new] = choices.try_emplace(&caller);
       if (is_new) shares->second = shares_of_choices(*caller.spec);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "analysis/failures/gray_failures.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/calls.h"
 #include "scenarios/model/http_errors.h"
 #include "scenarios/model/needs.h"
@@ -90,7 +91,7 @@ class GrayPaths {
       return std::pow(share, std::floor(calls)) * (1 - (calls - std::floor(calls)) * (1 - share));
     };
     if (is_share_) return {repeated(one.right), repeated(one.right)};
-    if (need.optional() || need.has_share() || need.has_within()) return {};
+    if (need.optional() || need.has_share() || only_reads_queue(need)) return {};
     const bool times_out = delay_ > 0 && delay_ >= timeout;
     const double fails = 1 - (times_out ? one.in_time : one.right);
     double left = fails;
@@ -129,7 +130,7 @@ class GrayPaths {
     known_[name] = {};  // needs for starting can form a circle
     const v1::Component& spec = scenario_.components().at(name);
     const GrayCalls needs = of_needs(spec);
-    const double hits = is_share_ ? 0 : spec.hits();
+    const double hits = is_share_ ? 0 : hits_of(spec, capability_);
     const double spared = 1 - hit(name, spec);
     return known_[name] = {(delay_ > 0 ? 1 : spared) * (hits + (1 - hits) * needs.right),
                            spared * (hits + (1 - hits) * needs.in_time)};

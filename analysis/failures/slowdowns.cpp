@@ -32,7 +32,7 @@ double room_of(const v1::Component& spec) {
 }
 
 bool waits_for_answers(const v1::Component& caller, const v1::Need& need) {
-  return !caller.has_queue() && !need.has_share() && !need.has_within() &&
+  return !caller.has_queue() && !need.has_share() && !only_reads_queue(need) &&
          !is_only_for_startup(need);
 }
 

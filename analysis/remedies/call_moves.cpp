@@ -169,8 +169,7 @@ std::optional<int> blocking_need(const MoveSite& site) {
   for (int index = 0; index < site.spec.needs_size(); ++index) {
     const v1::Need& need = site.spec.needs(index);
     const v1::Component& callee = site.scenario.components().at(need.name());
-    const bool is_call =
-        callee.called() && !is_only_for_startup(need) && !need.has_share() && !need.has_within();
+    const bool is_call = is_called(callee, need);
     const bool shares_threads = (site.spec.has_threads() || is_hurt_by_waits(site.spec)) &&
                                 (!need.only_for().empty() || need.calls() < 1);
     if (!is_call || is_call_pool(callee) ||

@@ -99,7 +99,7 @@ std::vector<std::string> callers_of(const std::string& callee, const Lessons& le
       const v1::Component& spec = scenario.components().at(name);
       const auto need = std::ranges::find(spec.needs(), callee, &v1::Need::name);
       if (need != spec.needs().end() && is_for(*need, capability) && !spec.has_queue() &&
-          !need->has_share() && !need->has_within()) {
+          !need->has_share() && !only_reads_queue(*need)) {
         callers.insert(name);
       }
     }

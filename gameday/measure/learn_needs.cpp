@@ -167,7 +167,7 @@ class ComponentNeeds {
       const std::string front = front_of(model_.scenario(), capability);
       const auto& direct = model_.scenario().capabilities().at(capability).needs();
       const auto need = std::ranges::find(direct, name_, &v1::Need::name);
-      if (need == direct.end() || need->has_share() || need->has_within() || front == name_ ||
+      if (need == direct.end() || need->has_share() || only_reads_queue(*need) || front == name_ ||
           lessons_.staging.round_trips(front, capability).value_or(0) <= 0) {
         continue;
       }

@@ -75,6 +75,10 @@ constexpr std::string_view kMakeMembersComponents =
     "the members do the work: write it in components that have their names";
 constexpr std::string_view kAddReplicas = "if machines of its own choose, write 'replicas: 2'";
 constexpr std::string_view kRemoveField = "leave it out";
+constexpr std::string_view kHasNoCalls =
+    "has no calls to act on, because the need only has to work";
+constexpr std::string_view kWhatCallsNeed =
+    "calls need 'called: true' at both ends, and no 'share' or 'only_for: startup'";
 
 // The first rule that holds for a field counts.
 constexpr IgnoredWhen kIgnoredInComponents[] = {
@@ -223,7 +227,7 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
      "write the cache and the queue as two components"},
     {"errors_drop_stale", [](const FieldOwner& c) { return c.spec.stale_while_revalidate() <= 0; },
      "changes nothing without 'stale_while_revalidate'", kRemoveField},
-    {"warm_up", [](const FieldOwner& c) { return !is_cache(c.spec); },
+    {"warm_up hits_for", [](const FieldOwner& c) { return !is_cache(c.spec); },
      "changes nothing without 'hits'", "write its share of hits: 'hits: 90%'"},
     {"hits warm_up coalesce stale_if_error stale_while_revalidate cancel_on_abort "
      "errors_drop_stale",
@@ -260,12 +264,12 @@ constexpr IgnoredWhen kIgnoredInNeeds[] = {
      [](const FieldOwner& c) { return c.spec.has_queue(); },
      "does not end or order a delivery, because a queue repeats it until it succeeds",
      kRemoveField},
-    {"timeout", [](const FieldOwner& c) { return c.need->has_within(); },
-     "changes nothing beside 'within'", kRemoveField},
-    {"retries breaker calls parallel connect_timeout",
-     [](const FieldOwner& c) { return !c.calls(*c.need); },
-     "has no calls to act on, because the need only has to work",
-     "calls need 'called: true' at both ends, and no 'share', 'within' or 'only_for: startup'"},
+    {"timeout", [](const FieldOwner& c) { return only_reads_queue(*c.need); },
+     "changes nothing for a need that sends no messages", kRemoveField},
+    {"calls", [](const FieldOwner& c) { return !c.calls(*c.need) && !only_reads_queue(*c.need); },
+     kHasNoCalls, kWhatCallsNeed},
+    {"retries breaker parallel connect_timeout",
+     [](const FieldOwner& c) { return !c.calls(*c.need); }, kHasNoCalls, kWhatCallsNeed},
     {"connections",
      [](const FieldOwner& c) {
        const v1::Component& callee = c.scenario.components().at(c.need->name());
@@ -304,7 +308,9 @@ constexpr IgnoredWhen kIgnoredInNeeds[] = {
 };
 
 constexpr IgnoredWhen kIgnoredInCapabilities[] = {
-    {"only_for timeout retries breaker calls parallel connect_timeout ttl connections leaves_after "
+    {"calls", [](const FieldOwner& c) { return !only_reads_queue(*c.need); },
+     "does not apply to the need of a capability", "write it at a component that calls this one"},
+    {"only_for timeout retries breaker parallel connect_timeout ttl connections leaves_after "
      "returns_after",
      [](const FieldOwner&) { return true; }, "does not apply to the need of a capability",
      "write it at a component that calls this one; users have 'patience' and 'retries'"},

@@ -11,6 +11,7 @@
 #include "base/sorted.h"
 #include "scenarios/model/health_checks.h"
 #include "scenarios/model/needs.h"
+#include "scenarios/model/open_caches.h"
 #include "scenarios/model/pilot_light.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/readable.h"
@@ -127,6 +128,8 @@ class Remarks {
         }),
         "no users send messages, so 'max_length' is never reached: {}",
         "write how long it takes to fill: 'full_after: 1h'");
+    for (const OpenCache& cache : open_caches(scenario_))
+      add_at("components", cache.name, cache.warning(), cache.hint());
     answers_not_kept();
     late_answers();
     crossed_timeouts();

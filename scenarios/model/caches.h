@@ -1,6 +1,9 @@
 #pragma once
 // Which components are caches, and how long their entries live.
 
+#include <algorithm>
+#include <string_view>
+
 #include "chokepoint/v1/component.pb.h"
 
 namespace chokepoint {
@@ -9,6 +12,15 @@ inline constexpr double kUsualLife = 3600;  // seconds; the types `cache` and `c
 
 // A cache stays one when its `hits` are 0%.
 inline bool is_cache(const v1::Component& spec) { return spec.hits() > 0 || spec.is_cache(); }
+
+// Whether its cache may answer requests for the capability.
+inline bool may_hit(const v1::Component& cache, std::string_view capability) {
+  return cache.hits_for().empty() || std::ranges::count(cache.hits_for(), capability) > 0;
+}
+
+inline double hits_of(const v1::Component& cache, std::string_view capability) {
+  return may_hit(cache, capability) ? cache.hits() : 0;
+}
 
 inline double life_of_entries(const v1::Component& cache) {
   return cache.ttl() > 0 ? cache.ttl() : kUsualLife;

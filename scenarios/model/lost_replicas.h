@@ -31,8 +31,7 @@ inline bool redirects_callers(const v1::Component& spec) {
 // A queue does not call: its receivers fetch the messages.
 inline bool can_stay_with_lost(const v1::Component& caller, const v1::Need& need,
                                const v1::Component& callee) {
-  return redirects_callers(callee) && !caller.has_queue() && !need.has_share() &&
-         !need.has_within() && !is_only_for_startup(need);
+  return redirects_callers(callee) && !caller.has_queue() && is_called(callee, need);
 }
 
 inline bool stays_with_lost(const v1::Component& caller, const v1::Need& need,

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/sorted.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/calls.h"
 #include "scenarios/model/needs.h"
 
@@ -81,10 +82,10 @@ std::vector<double> NeedGraph::visits(const std::vector<double>& entries,
 
 std::vector<double> NeedGraph::usual_visits(const v1::Scenario& scenario,
                                             const std::string& capability) const {
-  return visits(entries_of(scenario.capabilities().at(capability)),
-                [&](const Vertex& caller, const Edge& edge) {
-                  return (1 - caller.spec->hits()) * calls_per_miss(caller, edge, capability);
-                });
+  return visits(entries_of(scenario.capabilities().at(capability)), [&](const Vertex& caller,
+                                                                        const Edge& edge) {
+    return (1 - hits_of(*caller.spec, capability)) * calls_per_miss(caller, edge, capability);
+  });
 }
 
 double calls_per_miss(const NeedGraph::Vertex& caller, const NeedGraph::Edge& edge,

@@ -79,7 +79,8 @@ std::set<std::string> needed_for(const std::string& capability, const v1::Scenar
 }
 
 bool is_called(const v1::Component& callee, const v1::Need& need) {
-  return callee.called() && !need.has_share() && !need.has_within() && !is_only_for_startup(need);
+  return callee.called() && !need.has_share() && !only_reads_queue(need) &&
+         !is_only_for_startup(need);
 }
 
 }  // namespace chokepoint

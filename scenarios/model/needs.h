@@ -36,6 +36,11 @@ std::vector<std::string> observed_by(const v1::Component& component);
 // need to start is among them.
 std::set<std::string> needed_for(const std::string& capability, const v1::Scenario& scenario);
 
+// It limits the wait in a queue, and sends no messages there.
+inline bool only_reads_queue(const v1::Need& need) {
+  return need.has_within() && need.calls() <= 0;
+}
+
 // Whether requests wait for it. Otherwise it only has to be there.
 bool is_called(const v1::Component& callee, const v1::Need& need);
 

@@ -69,6 +69,8 @@ struct ReplacementPace {
 };
 
 inline ReplacementPace release_pace(const v1::Component& spec, std::size_t replicas) {
+  // A second copy must not start beside it.
+  if (spec.singleton() && !spec.has_standby() && replicas == 1) return {.unavailable = 1};
   v1::Quantity quarter;
   quarter.set_value(.25);
   quarter.set_unit(v1::UNIT_RATIO);

@@ -73,9 +73,7 @@ inline bool is_singled_out(const v1::Scenario& scenario, const v1::Component& sp
 inline std::set<std::string> with_single_replicas(const v1::Scenario& scenario) {
   std::set<std::string> names = partly_frozen(scenario);
   const auto add_if_called = [&](const v1::Need& need) {
-    if (scenario.components().at(need.name()).called() && !need.has_share() && !need.has_within() &&
-        !is_only_for_startup(need))
-      names.insert(need.name());
+    if (is_called(scenario.components().at(need.name()), need)) names.insert(need.name());
   };
   for (const auto& [name, spec] : scenario.components()) {
     if (spec.has_ejects() || spec.has_crashes_above() || is_singled_out(scenario, spec))

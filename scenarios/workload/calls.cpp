@@ -5,6 +5,7 @@
 #include <map>
 
 #include "base/sorted.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/shards.h"
 #include "scenarios/model/work_limits.h"
@@ -29,7 +30,7 @@ std::vector<double> required_visits(const v1::Scenario& scenario, const NeedGrap
                                     const std::string& capability) {
   return graph.visits(graph.entries_of(scenario.capabilities().at(capability)),
                       [&](const Vertex& caller, const Edge& edge) {
-                        return (1 - caller.spec->hits()) *
+                        return (1 - hits_of(*caller.spec, capability)) *
                                required_calls_per_miss(graph, caller, edge, capability);
                       });
 }
@@ -69,7 +70,8 @@ VisitCost cost_of(const Vertex& caller, const std::string& capability,
     if (!is_parallel && below.seconds > timeout) calls = std::min(1.0, calls);
     cost.calls += calls * (1 + below.calls);
     if (!is_parallel)
-      cost.seconds += calls * (1 - caller.spec->hits()) * std::min(below.seconds, timeout);
+      cost.seconds +=
+          calls * (1 - hits_of(*caller.spec, capability)) * std::min(below.seconds, timeout);
     if (below.seconds <= 0 && (!is_parallel || calls <= 1))
       cost.instant_calls += calls * (1 + below.instant_calls);
     if (edge.need == nullptr || edge.need->optional()) continue;

@@ -6,12 +6,9 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "base/sorted.h"
-#include "scenarios/model/lost_replicas.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/replicas.h"
-#include "scenarios/model/single_replicas.h"
 #include "sim/components/features.h"
 #include "sim/components/features/answers.h"
 #include "sim/components/loops.h"
@@ -240,7 +237,43 @@ void Component::start() {
     if (is_only_for_startup(need))
       needs_.push_back(std::make_unique<Need>(*this, all_.find(need.name()), need));
   }
+  find_checkers();
   for (const auto& feature : features_) feature->start();
+}
+
+// A kubelet checks from the replica's own node. Users, queues, and callers that can fail over to
+// another place check from outside.
+void Component::find_checkers() {
+  if (replicas_.empty() || spec_.in().empty() || spec_.has_scheduling() ||
+      spec_.health_check().has_node_grace())
+    return;
+  std::set<const Component*> seen;
+  for (std::vector<const Component*> open = {this}; !open.empty();) {
+    const std::string& callee = open.back()->name();
+    open.pop_back();
+    for (const Component* caller : all_.callers_of(callee)) {
+      if (!seen.insert(caller).second) continue;
+      const v1::Component& spec = caller->spec();
+      if (is_direct_choice(spec)) {
+        open.push_back(caller);
+      } else if (spec.in().empty() || spec.has_standby() || spec.has_queue() || is_regional(spec)) {
+        checkers_.push_back(nullptr);
+      } else {
+        for (const auto& replica : caller->replicas()) checkers_.push_back(replica->rack());
+      }
+    }
+  }
+  const auto is_entry = [&](const auto& entry) {
+    return std::ranges::count(entry.second.needs(), name(), &v1::Need::name) > 0;
+  };
+  if (std::ranges::any_of(world_.scenario.capabilities(), is_entry)) checkers_.push_back(nullptr);
+  std::set<const Place*> known;  // one rack stands for its place
+  std::erase_if(checkers_, [&](const Rack* rack) {
+    return !known.insert(rack == nullptr ? nullptr : &rack->place()).second;
+  });
+  for (const Rack* rack : checkers_) {
+    if (rack != nullptr) observe(places().find(rack->place().name()));
+  }
 }
 
 void Component::refresh() {
@@ -386,16 +419,7 @@ void Component::expect_load(double per_second) {
 
 void Component::set_offered(double per_second) {
   const double before = std::exchange(offered_, per_second);
-  const bool matters = spec_.has_queue()
-                           ? before != per_second
-                           : replicas_for(spec_, before) != replicas_for(spec_, per_second);
-  if (matters) world_.touch(*this);
-}
-
-void Component::set_surge(double times, double added) {
-  if (surge_ != times || added_surge_ != added) world_.touch(*this);
-  surge_ = times;
-  added_surge_ = added;
+  if (replicas_for(spec_, before) != replicas_for(spec_, per_second)) world_.touch(*this);
 }
 
 traffic::Station Component::station() const {
@@ -445,45 +469,6 @@ std::size_t replicas_for(const v1::Component& spec, double offered) {
                                             : 0;
   return static_cast<std::size_t>(
       std::clamp<double>(needed, spec.replicas().least(), spec.replicas().most()));
-}
-
-Components::Components(World& world, Places& places)
-    : world_(world), places_(places), single_(with_single_replicas(world.scenario)) {
-  const auto& specs = world.scenario.components();
-  for (const std::string& name : world.scenario.other_software()) software(name);
-  for (const std::string& name : sorted_names(specs)) {
-    software(specs.at(name).software());
-    for (const v1::Party& member : specs.at(name).members()) software(member.software());
-    follows_lies_ |= specs.at(name).has_funds() || !specs.at(name).members().empty();
-    for (const v1::Need& need : specs.at(name).needs()) {
-      if (stays_with_lost(specs.at(name), need, specs.at(need.name())))
-        stays_[need.name()].insert(stay_of(need));
-    }
-  }
-  for (const auto& [name, fault] : world.scenario.faults()) follows_lies_ |= fault.has_lying();
-  for (const std::string& name : in_order_of_needs(world.scenario)) {
-    by_name_[name] = std::make_unique<Component>(world, *this, name, specs.at(name));
-  }
-  for (const auto& [name, component] : by_name_) component->start();
-}
-
-Component& Components::find(const std::string& name) const {
-  const auto found = by_name_.find(name);
-  CHOKEPOINT_ASSERT(found != by_name_.end(), "the loader accepts only components that exist");
-  return *found->second;
-}
-
-const std::set<Stay>& Components::stays_with(const std::string& name) const {
-  static const std::set<Stay> none;
-  const auto found = stays_.find(name);
-  return found == stays_.end() ? none : found->second;
-}
-
-std::vector<Entity*> Components::software(const std::string& name) {
-  if (name.empty()) return {};
-  std::unique_ptr<Entity>& found = software_[name];
-  if (found == nullptr) found = std::make_unique<Entity>(world_, name);
-  return {found.get()};
 }
 
 }  // namespace chokepoint::sim

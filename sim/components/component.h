@@ -38,8 +38,6 @@ struct Measured {
   double fresh = 1;                    // share of the entries of a cache
   double usable = 1;                   // the same with the stale ones
   double failed = 0;                   // share of its requests that get an error which it holds
-  double delivery_limit = kNever;      // of a queue, as a multiple of its usual inflow
-  double room = kNever;                // the same, where full queues behind it set the limit
   bool operator==(const Measured&) const = default;
 };
 
@@ -107,6 +105,10 @@ class Component : public Entity {
   Rack* free_rack(const std::vector<std::string>& in);
   const std::vector<std::unique_ptr<Need>>& needs() const { return needs_; }
 
+  // The racks of the components that call it, where its health checks start. Empty: they start
+  // outside all places.
+  const std::vector<const Rack*>& checkers() const { return checkers_; }
+
   // Whether it may start: it has what it needs for that, and it restarts by itself, is new, or
   // people restart it.
   bool may_start(bool is_new = false) const;
@@ -144,11 +146,6 @@ class Component : public Entity {
   // ramp.
   double usual_rate() const { return usual_rate_; }
   void set_usual_rate(double per_second) { usual_rate_ = per_second; }
-  // How many times as many requests as usual are sent to a queue now.
-  double surge() const { return surge_; }
-  // The part of it that failovers, cold caches, retries and other queues add.
-  double added_surge() const { return added_surge_; }
-  void set_surge(double times, double added);
   const Measured& measured() const { return measured_; }
   void set_measured(const Measured& measured);
   Congestion congestion(std::size_t pool) const {
@@ -181,6 +178,7 @@ class Component : public Entity {
 
  private:
   void place_replicas();
+  void find_checkers();
   void refresh();
   void note_obstacles_to_start(bool is_halted);
 
@@ -192,13 +190,12 @@ class Component : public Entity {
   std::vector<std::unique_ptr<Need>> needs_;
   std::vector<std::unique_ptr<Replica>> replicas_;
   std::vector<std::unique_ptr<Replica>> retired_;
+  std::vector<const Rack*> checkers_;
   std::size_t wanted_replicas_ = 0;
   std::vector<std::unique_ptr<Feature>> features_;
   Ability ability_;
   double offered_ = 0;
   double usual_rate_ = 0;
-  double surge_ = 1;
-  double added_surge_ = 0;
   double strain_ = 0;
   bool is_backlogged_ = false;
   Causes causes_of_strain_;
@@ -235,6 +232,8 @@ class Components {
   bool has_single_replicas(const std::string& name) const { return single_.contains(name); }
   // Those of the callers that stay with its lost replicas.
   const std::set<Stay>& stays_with(const std::string& name) const;
+  // Those that call it, or have it as an alternative.
+  const std::vector<Component*>& callers_of(const std::string& name) const;
   // Whether a lie can have consequences in this scenario.
   bool follows_lies() const { return follows_lies_; }
   // What some components and members run; a fault hits all of them. Without a name: nothing.
@@ -245,6 +244,7 @@ class Components {
   Places& places_;
   std::set<std::string> single_;                 // those with single replicas
   std::map<std::string, std::set<Stay>> stays_;  // by callee
+  std::map<std::string, std::vector<Component*>> callers_;
   bool follows_lies_ = false;
   std::map<std::string, std::unique_ptr<Entity>> software_;
   std::map<std::string, std::unique_ptr<Component>> by_name_;

@@ -19,28 +19,18 @@ class Component;
 class Rack;
 class Replica;
 
-// The threads of the receivers of a queue, while they work off a backlog.
-struct Consumers {
-  traffic::Clients threads;  // that have a message
-  bool are_all = true;       // false: the backlog is too small for all
-  bool operator==(const Consumers&) const = default;
-};
-
 // What a component can do at the moment. Its features refine this one after the other.
 struct Ability {
   double works = 1;  // share of it, 0..1
   traffic::Status status = {.servers = traffic::kUnlimited};
   std::string doing = {};         // when that is neither up nor down: electing, halted, starting
   Causes causes = {};             // why it does not work fully
-  double delivers = 0;            // messages per second that a queue sends on
-  double attempts = 0;            // the same with those that its receivers cannot take
   double hits = 0;                // share of the requests that its cache answers now
   double chosen = 1;              // share of the requests that its alternatives can do
   double misdirected = 0;         // share of the requests that go to lost replicas needlessly
   double commit_time = 0;         // seconds that a write waits for a synchronous standby
   bool has_slow_standby = false;  // a fault delays a synchronous standby
   bool is_ejected = false;        // callers have ejected all replicas that serve
-  std::optional<Consumers> consumers = {};  // absent: messages come at the rate `attempts`
   double relayed_lies = 0;  // share of the requests that get a lie of a need or an alternative
   bool operator==(const Ability&) const = default;
 
@@ -88,8 +78,6 @@ class Feature {
   virtual void start() {}
   // What requests meet there, before the first one comes.
   virtual void describe(traffic::Station& /*station*/) const {}
-  // The same for the messages that a queue sends on. Called only if they become requests.
-  virtual void describe_deliveries(traffic::Station& /*station*/) {}
   // Whether the component is in this state; nothing: this feature cannot tell.
   virtual std::optional<bool> is(v1::State /*state*/, double /*amount*/) const { return {}; }
   // Where those are who answer requests; false: this feature cannot tell.

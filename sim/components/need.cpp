@@ -62,6 +62,8 @@ Need::Need(Component& owner, Component& to, const v1::Need& spec)
 
 bool Need::is_called() const { return chokepoint::is_called(to_.spec(), spec_); }
 
+bool Need::is_late() const { return spec_.has_within() && !is_bypassed() && met(to_, spec_) <= 0; }
+
 bool Need::is_for_startup() const { return is_only_for_startup(spec_); }
 
 double Need::timeout() const { return timeout_of(owner_.spec(), spec_); }
@@ -109,6 +111,7 @@ double Need::look() {
   const bool is_cut = spared(v1::STATE_DOWN) * spared(v1::STATE_CUT_OFF) < 1;
   const bool is_estimated = !is_called() && !spec_.has_within() && !is_cut;
   double works = met(to_, spec_, is_estimated ? answered_share(*this) : 1);
+  if (is_called() && spec_.has_within()) works = std::min(works, to_.gives());
   if (falls_back()) works = std::max(works, works_with_fallbacks(*this));
   // Who has a valid answer needs no new one. Where only some get one, the others soon ask again.
   if (memory_ && !keeps_address_) {

@@ -28,6 +28,8 @@ class Need : public Entity {
   Component& to() const { return to_; }
   // Requests are sent for it. Otherwise it only has to be met.
   bool is_called() const;
+  // The messages of its queue wait for longer than its `within`.
+  bool is_late() const;
   // Nothing works without it: it is not optional, and not only for some.
   bool is_vital() const { return !spec_.optional() && spec_.only_for().empty(); }
   // Only replicas that start ask it.

@@ -340,6 +340,8 @@ Causes Replica::causes_of_misses() const {
   Causes causes = causes_of(v1::STATE_SLOW);
   if (is_frozen_) causes.add(causes_of(v1::STATE_CUT_OFF));
   causes.add(component_.places().slow_between({nullptr}, {rack_}));
+  if (causes.empty() && is_serving())
+    causes.add(component_.places().slow_between(component_.checkers(), {rack_}));
   if (component_.spec().health_check().deep()) {
     if (errors() > 0) causes.add(causes_of_errors());
     for (const auto& need : component_.needs()) causes.add(need->delays(rack_));
@@ -348,12 +350,29 @@ Causes Replica::causes_of_misses() const {
   return causes;
 }
 
+// Callers in several places may disagree. Then the view from outside decides, so that a slow zone
+// loses its own replicas, and not those of the others.
+double Replica::round_trip_of_checks() const {
+  const Places& places = component_.places();
+  const bool is_deep = component_.spec().health_check().deep();
+  const auto round_trip = [&](const Rack* from) {
+    if (!places.reachable(from, rack_)) return kNever;
+    return 2 * (is_deep ? places.delay(from, rack_) : places.visible_delay(from, rack_));
+  };
+  double shortest = kNever;
+  double longest = -1;
+  for (const Rack* from : component_.checkers()) {
+    if (!places.has_delays() || (from != nullptr && !from->is_in_reach())) continue;
+    shortest = std::min(shortest, round_trip(from));
+    longest = std::max(longest, round_trip(from));
+  }
+  return longest < 0 ? round_trip(nullptr) : std::clamp(round_trip(nullptr), shortest, longest);
+}
+
 double Replica::answer_time() const {
   if (!is_serving()) return kNever;
   const v1::HealthCheck& check = component_.spec().health_check();
-  const Places& places = component_.places();
-  const double path =
-      2 * (check.deep() ? places.delay(nullptr, rack_) : places.visible_delay(nullptr, rack_));
+  const double path = round_trip_of_checks();
   return check.has_connect_timeout() && path > check.connect_timeout() ? kNever
                                                                        : path + local_answer_time();
 }

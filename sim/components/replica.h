@@ -124,6 +124,7 @@ class Replica : public Part {
   void publish() override;
 
  private:
+  double round_trip_of_checks() const;
   double local_answer_time() const;
   void crash(const Causes& why, double ago);
   bool backs_off();

@@ -64,9 +64,8 @@ class AnalyticModel {
   // In the whole skip, caches that fill pass on as many calls as they will at this time.
   void average_caches_at(double time);
   void end_skip(double time);
-  double skipped_rate(StationId station) const;  // of the requests of users, while time is skipped
+  double skipped_lookups(StationId cache) const;  // of users, per second, while time is skipped
   double arrived(StationId station, double time) const;
-  double users_arrived(StationId station, double time) const;  // computed or simulated
   void add_to(StationTotals& totals, StationId station, double time) const;
 
  private:
@@ -80,6 +79,7 @@ class AnalyticModel {
   };
   struct NodeModel {
     Moments response = {};
+    double unqueued = 0;               // its mean without waits for servers
     std::vector<double> samples = {};  // of the response time
     Distribution distribution = {};    // of the samples
     double sampled_mean = 0;           // of `response` when they were drawn

@@ -32,7 +32,7 @@ void AnalyticModel::pass_down(std::vector<Amount>& amounts, std::optional<double
     if (amounts[index].all <= 0) continue;
     const CallGraph::Node& node = graph_.nodes()[index];
     double misses = node.misses;
-    if (caches_at && is_filling(node.station)) {
+    if (caches_at && node.is_cached && is_filling(node.station)) {
       const StationState& station = stations_[node.station];
       misses = 1 - station.hits_when(station.cache->level_at(*caches_at).fresh);
     }
@@ -49,8 +49,9 @@ void AnalyticModel::book(double time) {
     if (!is_filling(id)) continue;
     CacheState& cache = *stations_[id].cache;
     cache.advance(time);
-    for (std::uint32_t node = models_[id].first_node; node < models_[id].end_node; ++node)
-      cache.fill_by(pending_[node].of_users);
+    for (std::uint32_t node = models_[id].first_node; node < models_[id].end_node; ++node) {
+      if (graph_.nodes()[node].is_cached) cache.fill_by(pending_[node].of_users);
+    }
   }
   if (!std::exchange(has_pending_, false) && skipped <= 0) return;
   for (std::size_t node = 0; node < nodes_.size(); ++node) {
@@ -114,16 +115,11 @@ void AnalyticModel::end_skip(double time) {
   for (const StationId id : graph_.reached()) models_[id].arrived_before += users_arrived(id);
 }
 
-double AnalyticModel::skipped_rate(StationId station) const {
+double AnalyticModel::skipped_lookups(StationId station) const {
   double rate = 0;
   for (std::uint32_t node = models_[station].first_node; node < models_[station].end_node; ++node)
-    rate += skip_rates_[node].of_users;
+    rate += graph_.nodes()[node].is_cached ? skip_rates_[node].of_users : 0;
   return rate;
-}
-
-double AnalyticModel::users_arrived(StationId station, double time) const {
-  const double skipped = skip_rates_.empty() ? 0 : skipped_rate(station) * (time - booked_until_);
-  return users_arrived(station) + skipped;
 }
 
 double AnalyticModel::arrived(StationId station, double time) const {

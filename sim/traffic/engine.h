@@ -144,6 +144,17 @@ class Engine {
   void set_entry_delays(FlowId flow, const std::vector<PathDelay>& delays);
   void set_stranded(StationId station, std::uint32_t call, const Stranded& stranded);
 
+  // While a call or an entry is late, its requests go on as usual, and nobody retries them. But
+  // their users count them as failed, unless a call on the way is optional.
+  void set_late(StationId station, std::uint32_t call, bool is_late);
+  void set_late_entry(FlowId flow, bool is_late);
+
+  void set_queue(QueueId queue, const QueueStatus& status);
+  void lose_messages(QueueId queue, double share);  // of those that wait, the oldest first
+  QueueLevel queue_level(QueueId queue) const;
+  // While traffic is steady: when its lag may next pass so many seconds, either way.
+  double next_lag_crossing(QueueId queue, double seconds) const;
+
   // Changes of the settings. They apply to the attempts that begin from now on.
   void set_call(StationId station, std::uint32_t call, double timeout, const Retry& retry);
   void set_retry(FlowId flow, const Retry& retry);
@@ -163,8 +174,6 @@ class Engine {
   const StationTotals& station(StationId station) const;
   double queue_length(StationId station) const;  // waiting now
   StationLoad load(StationId station) const;
-  double users_arrived(StationId station) const;  // since the start, without flows that only test
-  double users_served(StationId station) const;   // likewise
   Pressure pressure(StationId station) const;
   void read_pools(StationId station, std::vector<PoolLoad>& loads) const;
   double rate_limited(StationId station) const;  // simulated requests since the start

@@ -52,7 +52,8 @@ void AnalyticModel::count_held_up(double grain) {
     // A request inside is also open above, unless its caller has left, so the two do not add up.
     const double requests = std::max(models_[id].held_up, held_up_in(id, grain));
     if (requests <= 0) continue;
-    const double misses = requests * (1 - stations_[id].hits());
+    const double misses =
+        stations_[id].spec.uncached.empty() ? requests * (1 - stations_[id].hits()) : requests;
     for (const CallSite& site : stations_[id].calls)
       models_[site.spec.to].held_up += misses * site.spec.per_request;
   }

@@ -14,11 +14,10 @@
 #include "scenarios/model/http_errors.h"
 #include "sim/limits.h"
 #include "sim/traffic/cache_life.h"
+#include "sim/traffic/queue_model.h"
 
 namespace chokepoint::sim::traffic {
 
-using StationId = std::uint32_t;
-using FlowId = std::uint32_t;
 using LoopId = std::uint32_t;
 inline constexpr double kUnlimited = 1e9;  // servers: more than anybody keeps busy
 
@@ -68,6 +67,7 @@ struct Call {
   bool is_verified = false;        // a lie counts as an error
   // It continues the attempt of its caller, which therefore gets its result unchanged.
   bool is_relayed = false;
+  bool is_fetched = false;  // by a consumer of a queue: only a running replica gets it
   bool is_for(FlowId flow) const {
     return only_for.empty() || std::ranges::find(only_for, flow) != only_for.end();
   }
@@ -209,9 +209,10 @@ struct Station {
       false;  // the limit is on all that came in the last `burst` / `rate_limit` seconds
   bool least_connections = false;  // false: round robin
   std::optional<CacheSpec> cache = {};
-  double monitored_wait = 0;     // the longest wait that a health check compares with
-  double shed_above = kNever;    // refuse what would wait longer
-  std::vector<Call> calls = {};  // in this order; must not form a cycle
+  std::vector<FlowId> uncached = {};  // flows whose requests always make the calls
+  double monitored_wait = 0;          // the longest wait that a health check compares with
+  double shed_above = kNever;         // refuse what would wait longer
+  std::vector<Call> calls = {};       // in this order; must not form a cycle
   // Makes only one of its calls for each request: the first, until Status::routes says otherwise.
   bool picks_one = false;
   // Then callers remember which, so a retry leads there again, until the shares change.
@@ -225,12 +226,15 @@ struct Station {
   // Callers that find no replica make its calls themselves. They wait so long for a silent one.
   bool fails_open = false;
   double bypass_after = kNever;
+
+  bool caches(FlowId flow) const { return std::ranges::find(uncached, flow) == uncached.end(); }
 };
 
 struct Flow {
   std::string name;  // names its random streams
   StationId entry = 0;
-  double usual_rate = 0;  // decides how exactly it is simulated
+  double usual_rate = 0;    // decides how exactly it is simulated
+  double nominal_rate = 0;  // without peaks and surges
   double patience = kNever;
   Retry retry = {};
   bool is_test = false;      // nobody's requests: made to see whether they succeed
@@ -257,7 +261,8 @@ struct Model {
   std::vector<Flow> flows;
   // Groups of flows that the same clients may send. A flow is in one at most; none is empty.
   std::vector<std::vector<FlowId>> loops = {};
-  bool exact = false;  // every request travels alone, and no time is skipped
+  std::vector<Queue> queues = {};  // each after those whose deliveries lead to it
+  bool exact = false;              // every request travels alone, and no time is skipped
   Arrivals arrivals = Arrivals::poisson;
   bool measures_waits = true;  // false: a wait must be known only as a part of the response time
   bool judges_tails = false;   // an objective limits a percentile of the response times

@@ -5,6 +5,13 @@
 
 namespace chokepoint::sim::traffic {
 
+void Engine::State::set_late(CallSite& site, bool is_late) {
+  if (is_late == site.is_late) return;
+  expect_change();
+  if (analytic) analytic->touch_paths();
+  site.is_late = is_late;
+}
+
 void Engine::set_call(StationId station, std::uint32_t call, double timeout, const Retry& retry) {
   CallSite& site = state_->stations[station].calls.at(call);
   state_->expect_change();

@@ -18,8 +18,10 @@ inline constexpr std::uint16_t kNoShard = 0xffff;
 enum class Step : std::uint8_t {
   none,
   gathered,
-  flushed,  // sent off early, because the rate has changed; or sent by a closed loop
-  turn,     // of a closed loop, to send its next packet
+  flushed,   // sent off early, because the rate has changed; or sent by a closed loop
+  turn,      // of a closed loop, to send its next packet
+  produced,  // the next messages that come without a request
+  fetch,     // consumers look for messages
   attempt,
   resent,  // after a cut
   arrival,
@@ -88,6 +90,8 @@ struct alignas(64) Visit {
   bool has_replica = false;    // its caller has chosen `pool`, a single replica
   bool has_missed = false;     // the cache of its station
   bool is_background = false;  // nobody has asked for it: it revalidates an entry
+  bool is_overdue = false;     // a delivery that has failed by its timeout, but is still worked on
+  bool is_spoiled = false;     // it has left a message in a queue that is too late
   bool is_early = false;  // came before its time, to be seen: counts for windows only (leaps.cpp)
 
   // Nothing is done for it any more: only its deadline can end it.

@@ -9,42 +9,28 @@ namespace chokepoint::sim {
 
 class CallPaths {
  public:
-  enum class Counted {
-    all,
-    required,  // without optional calls
-    fallback,  // where the routes avoid the station, as if they had switched to it
-    possible,  // with any routes, and without hits
-  };
-
-  CallPaths() = default;
+  // Keeps a reference to the model.
   explicit CallPaths(const traffic::Model& model);
 
-  // Returns whether that is a change.
-  bool set(traffic::StationId station, const std::vector<double>& routes, double hits);
-  // `calls` has the direct calls of each station. The result adds those that follow from them.
-  std::vector<double> follow(std::vector<double> calls, traffic::FlowId flow) const;
-  // How often one visit of each station calls `target`.
-  std::vector<double> calls_to(traffic::StationId target, traffic::FlowId flow,
-                               Counted counted) const;
-  traffic::StationId entry_of(traffic::FlowId flow) const { return entries_[flow]; }
+  void set(traffic::StationId station, const std::vector<double>& routes, double hits);
   // The calls of each station for one request.
   std::vector<double> of_request(traffic::FlowId flow) const;
-  // Its direct and indirect callers.
-  std::vector<traffic::StationId> callers_of(traffic::StationId station) const;
+  // Messages per second for a feed of the queue, at these rates of the flows. `as_fallback`: where
+  // the routes avoid the queue, as if they had switched to it.
+  double messages(const traffic::Queue& queue, const traffic::Feed& feed,
+                  const std::vector<double>& rates, bool as_fallback) const;
+  // Sets the rates of the deliveries from those of the other flows.
+  void add_deliveries(std::vector<double>& rates) const;
 
  private:
-  struct Station {
-    std::vector<traffic::Call> calls;
-    bool picks_one;
-    std::vector<double> routes = {};
-    double hits = 0;
+  double route(traffic::StationId station, std::size_t call) const;
+  double misses(traffic::StationId station, traffic::FlowId flow) const;
+  double calls_to(traffic::StationId target, traffic::FlowId flow, bool as_fallback) const;
 
-    double route(std::size_t call) const;
-  };
-
-  std::vector<Station> stations_;
+  const traffic::Model& model_;
   std::vector<traffic::StationId> order_;    // callers first
-  std::vector<traffic::StationId> entries_;  // by flow
+  std::vector<std::vector<double>> routes_;  // by station
+  std::vector<double> hits_;
 };
 
 }  // namespace chokepoint::sim

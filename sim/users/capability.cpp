@@ -9,6 +9,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "scenarios/model/caches.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/user_share.h"
 #include "sim/components/component.h"
@@ -224,23 +225,25 @@ Causes Capability::find_causes() const {
   std::vector<std::pair<const Component*, const Need*>> calls;
   std::unordered_set<const Component*> seen;
   // `reached_by`: share of the requests that come that far, and are not answered from memory.
-  const std::function<void(const Component&, double, bool)> look =
-      [&](const Component& component, double reached_by, bool is_explained) {
-        if (!seen.insert(&component).second) return;
-        const double fails = component.fails();
-        const double share = fails <= 0 || harms_itself(component) ? 0 : reached_by * fails;
-        if (share > 0 && !is_explained) harms.push_back({&component, share});
-        for (const auto& need : component.needs()) {
-          if (!is_for(need->spec(), name()) || (need->spec().optional() && !need->is_deceived()))
-            continue;
-          look(need->to(), reached_by * (1 - component.ability().hits),
-               need->spec().only_for().empty() && (is_explained || share > 0));
-          calls.emplace_back(&component, need.get());
-        }
-        for (const v1::Choice& choice : component.spec().one_of()) {
-          look(component.others().find(choice.name()), reached_by, is_explained || share > 0);
-        }
-      };
+  const std::function<void(const Component&, double, bool)> look = [&](const Component& component,
+                                                                       double reached_by,
+                                                                       bool is_explained) {
+    if (!seen.insert(&component).second) return;
+    const double fails = component.fails();
+    const double share = fails <= 0 || harms_itself(component) ? 0 : reached_by * fails;
+    if (share > 0 && !is_explained) harms.push_back({&component, share});
+    for (const auto& need : component.needs()) {
+      if (!is_for(need->spec(), name()) || (need->spec().optional() && !need->is_deceived()))
+        continue;
+      look(need->to(),
+           reached_by * (1 - (may_hit(component.spec(), name()) ? component.ability().hits : 0)),
+           need->spec().only_for().empty() && (is_explained || share > 0));
+      calls.emplace_back(&component, need.get());
+    }
+    for (const v1::Choice& choice : component.spec().one_of()) {
+      look(component.others().find(choice.name()), reached_by, is_explained || share > 0);
+    }
+  };
   for (const Component* need : needs_) look(*need, 1, false);
   Causes late;  // queues that are too far behind
   for (std::size_t index = 0; index < needs_.size(); ++index) {

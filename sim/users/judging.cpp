@@ -60,7 +60,6 @@ void Requests::judge_all() {
   const traffic::Engine::Steady steady = engine_->steady();
   const bool is_strain_known = look_for_strain(steady.since);
   bool is_known = steady.until > world_.now() && is_strain_known;
-  is_known &= measure_inflows(steady.since);
   for (const auto& [name, capability] : capabilities_) {
     capability->judge(seen_of(name));
     capability->look_for_causes();
@@ -103,6 +102,7 @@ void Requests::judge_at(double time) {
 // Something may have changed: looks soon, also if the judging rested.
 void Requests::keep_judging() {
   keep_telling_load();
+  keep_watching_queues();
   const double now = world_.now();
   if (engine_->steady().until <= now) monitor_at(now + kStep);
   if (capabilities_.empty() || next_judging_ <= next_step(now, *engine_) ||
@@ -111,8 +111,6 @@ void Requests::keep_judging() {
   }
   for (const auto& [name, capability] : capabilities_) capability->start_window(seen_of(name));
   start_strain_window();
-  for (Sent& queue : sent_) queue.inflow.wake(now, inflow_counts(queue));
-  set_surges();
   judge_at(now + kStep);
 }
 

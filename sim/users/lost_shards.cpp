@@ -77,7 +77,7 @@ LostShards::LostShards(World& world, const Components& components, Entity& capab
   }
   for (const v1::Need& need : spec.needs()) {
     Component& entry = components.find(need.name());
-    if (!entry.spec().called() || need.has_share() || need.has_within()) continue;
+    if (!is_called(entry.spec(), need) || (need.has_within() && main_users.first <= 0)) continue;
     entries_.push_back(&entry);
     observe_answers(capability, entry, 0);
   }

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "base/sorted.h"
+#include "scenarios/model/caches.h"
 #include "scenarios/model/deliveries.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/replicas.h"
@@ -9,7 +10,6 @@
 #include "sim/users/demand.h"
 #include "sim/users/requests.h"
 #include "sim/users/required_calls.h"
-#include "sim/world/curve.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -54,12 +54,20 @@ traffic::Retry to_retry(const v1::Retry& retry, double sticky) {
           .statuses = {retry.statuses().begin(), retry.statuses().end()}};
 }
 
-traffic::Call to_call(const v1::Component& owner, const v1::Need& need) {
+traffic::Call to_call(const v1::Component& owner, const v1::Need& need, const Component& to) {
   traffic::Call call{.timeout = timeout_of(owner, need),
                      .per_request = need.calls(),
                      .parallel = need.parallel(),
                      .optional = need.optional(),
                      .is_verified = need.verified()};
+  if (owner.has_queue()) {                   // it repeats a delivery until that succeeds
+    constexpr double kUnusualDelivery = 10;  // times the usual one
+    return {.timeout = std::max(call.timeout, kAckTimeout + kUnusualDelivery * to.usual_response()),
+            .per_request = call.per_request,
+            .notices_crashes = true,  // a broker takes back the messages of a closed connection
+            .is_verified = call.is_verified,
+            .is_fetched = true};
+  }
   if (need.has_connect_timeout()) call.connect_timeout = need.connect_timeout();
   if (need.has_retries() || owner.has_retries()) {
     call.retry = to_retry(need.has_retries() ? need.retries() : owner.retries(), kStickyCalls);
@@ -75,7 +83,7 @@ traffic::Call to_call(const v1::Component& owner, const v1::Need& need) {
                                     .trials = breaker.trials(),
                                     .callers = std::max(1U, breaker.callers())};
   }
-  if (!owner.has_queue()) call.connections = need.connections();
+  call.connections = need.connections();
   if (need.has_ttl()) call.connection_age = std::max(need.ttl(), kShortestConnection);
   return call;
 }
@@ -96,14 +104,6 @@ double longest_wait_for(const v1::Scenario& scenario, const std::string& name, d
   return longest > 0 ? longest : otherwise;
 }
 
-bool has_ramp(const v1::Scenario& scenario, const std::string& name) {
-  return std::ranges::any_of(scenario.teams(), [&](const auto& team) {
-    return std::ranges::any_of(team.second.runbook(), [&](const auto& step) {
-      return step.second.has_ramp() && step.second.throttle() == name;
-    });
-  });
-}
-
 }  // namespace
 
 traffic::Model Requests::build() {
@@ -115,8 +115,10 @@ traffic::Model Requests::build() {
     model.stations.push_back(component->station());
   }
   add_flows(model);
+  add_queues(model);
   double longest = 0;  // that anybody waits
-  for (const traffic::Flow& flow : model.flows) longest = std::max(longest, flow.patience);
+  for (traffic::FlowId id = 0; id < flows_.size(); ++id)
+    longest = std::max(longest, model.flows[id].patience);
   for (const auto& [name, component] : components_.all()) {
     longest = std::max(longest, component->spec().timeout());
   }
@@ -124,7 +126,9 @@ traffic::Model Requests::build() {
     if (!component->spec().has_queue()) add_calls(model, *component);
     if (component->spec().one_of_size() > 0) add_choices(model, *component, longest);
   }
+  add_deliveries(model);
   add_entries(model);
+  add_cached_flows(model);
   return model;
 }
 
@@ -152,7 +156,7 @@ void Requests::reconfigure(const v1::Step& step) {
     const auto need = std::ranges::find(spec.needs(), site.to->name(), &v1::Need::name);
     if (site.from != &component || need == spec.needs().end()) continue;
     // The station of a need only passes each attempt on.
-    const traffic::Call call = to_call(spec, *need);
+    const traffic::Call call = to_call(spec, *need, *site.to);
     engine_->set_call(site.station, site.number, call.timeout,
                       site.station == station ? call.retry : traffic::Retry());
   }
@@ -167,7 +171,7 @@ void Requests::add_flows(traffic::Model& model) {
     if (!users.elsewhere().capability().empty())
       shares.try_emplace(users.elsewhere().capability(), 0);
     if (users.has_clients()) {
-      waiting_users_[name] = {.loop = static_cast<traffic::LoopId>(model.loops.size())};
+      waiting_users_[name] = static_cast<traffic::LoopId>(model.loops.size());
       model.loops.emplace_back();
     }
     for (const auto& [capability, share] : shares) {
@@ -205,12 +209,14 @@ void Requests::add_flow(traffic::Model& model, const Flow& flow, double patience
   traffic::Flow made{.name = flow.users + "/" + flow.capability,
                      .entry = kDoor,
                      .usual_rate = flow.nominal_rate * std::max(1.0, peaks),
+                     .nominal_rate = flow.nominal_rate,
                      .patience = patience,
                      .is_test = flow.users.empty()};
   if (retry != nullptr) made.retry = to_retry(*retry, kStickyUsers);
   model.flows.push_back(made);
   flows_by_capability_[flow.capability].push_back(static_cast<traffic::FlowId>(flows_.size()));
   flows_.push_back(flow);
+  capability_of_.push_back(flow.capability);
 }
 
 // The needs of a component that are called, each for the flows that it is for. One that a fault or
@@ -221,45 +227,60 @@ void Requests::add_calls(traffic::Model& model, const Component& component) {
     if (need->is_called()) needs.push_back(need.get());
   }
   std::ranges::stable_partition(needs, [](const Need* need) { return !need->spec().parallel(); });
-  for (Need* need : needs) {
-    const std::vector<traffic::Call> calls = calls_of(component, *need);
-    if (calls.empty()) continue;
-    const traffic::StationId station = stations_.at(&component);
-    for (std::size_t more = 0; need->stays_with_lost() && more < calls.size(); ++more) {
-      const std::size_t number = model.stations[station].calls.size() + more;
-      staying_calls_.push_back({need, station, static_cast<std::uint32_t>(number)});
-    }
-    if (!need->has_own_state()) {
-      for (const traffic::Call& call : calls) {
-        add_call(model, station, &component, need->to(), call);
-      }
-      continue;
-    }
-    const auto between = static_cast<traffic::StationId>(model.stations.size());
-    model.stations.push_back(traffic::instant_station(need->name()));
-    connections_.push_back({.need = need, .station = between});
-    add_call(model, between, &component, need->to(),
-             {.timeout = calls.front().timeout,
-              .connections = calls.front().connections,
-              .connection_age = calls.front().connection_age,
-              .is_relayed = true});
-    for (traffic::Call call : calls) {
-      call.to = between;
-      const auto number = static_cast<std::uint32_t>(model.stations[station].calls.size());
-      call_sites_.push_back({&component, &need->to(), station, number, true});
-      model.stations[station].calls.push_back(std::move(call));
+  for (Need* need : needs) add_calls_of(model, stations_.at(&component), *need);
+}
+
+void Requests::add_calls_of(traffic::Model& model, traffic::StationId station, Need& need) {
+  const Component& component = need.owner();
+  const std::vector<traffic::Call> calls = calls_of(component, need);
+  if (calls.empty()) return;
+  for (std::size_t more = 0; more < calls.size(); ++more) {
+    const auto number = static_cast<std::uint32_t>(model.stations[station].calls.size() + more);
+    if (need.stays_with_lost()) staying_calls_.push_back({&need, station, number});
+    if (need.spec().has_within())
+      limited_calls_.push_back({[&need] { return need.is_late(); }, station, number});
+  }
+  if (!need.has_own_state()) {
+    for (const traffic::Call& call : calls) add_call(model, station, &component, need.to(), call);
+    return;
+  }
+  const auto between = static_cast<traffic::StationId>(model.stations.size());
+  model.stations.push_back(traffic::instant_station(need.name()));
+  connections_.push_back({.need = &need, .station = between});
+  add_call(model, between, &component, need.to(),
+           {.timeout = calls.front().timeout,
+            .notices_crashes = calls.front().notices_crashes,
+            .connections = calls.front().connections,
+            .connection_age = calls.front().connection_age,
+            .is_relayed = true,
+            .is_fetched = calls.front().is_fetched});
+  for (traffic::Call call : calls) {
+    call.to = between;
+    const auto number = static_cast<std::uint32_t>(model.stations[station].calls.size());
+    call_sites_.push_back({&component, &need.to(), station, number, true});
+    model.stations[station].calls.push_back(std::move(call));
+  }
+}
+
+void Requests::add_cached_flows(traffic::Model& model) const {
+  for (const Node& node : nodes_) {
+    for (traffic::FlowId id = 0; id < capability_of_.size(); ++id) {
+      if (!may_hit(node.component->spec(), capability_of_[id]))
+        model.stations[node.station].uncached.push_back(id);
     }
   }
 }
 
 // What a request makes of the need: one entry for each number of calls.
 std::vector<traffic::Call> Requests::calls_of(const Component& component, const Need& need) const {
-  const traffic::Call usual = to_call(component.spec(), need.spec());
+  const traffic::Call usual = to_call(component.spec(), need.spec(), need.to());
   if (need.spec().only_for().empty()) return {usual};
   std::map<double, std::vector<traffic::FlowId>> flows_by_calls;
   for (const v1::OnlyFor& only : need.spec().only_for()) {
-    for (const traffic::FlowId id : flows_of(only.name()))
-      flows_by_calls[only.has_calls() ? only.calls() : usual.per_request].push_back(id);
+    for (traffic::FlowId id = 0; id < capability_of_.size(); ++id) {
+      if (capability_of_[id] == only.name())
+        flows_by_calls[only.has_calls() ? only.calls() : usual.per_request].push_back(id);
+    }
   }
   std::vector<traffic::Call> calls;
   for (auto& [per_request, flows] : flows_by_calls) {
@@ -338,6 +359,7 @@ void Requests::add_entries(traffic::Model& model) {
     Flow& flow = flows_[id];
     const v1::Capability& capability = capabilities_.at(flow.capability)->spec();
     std::vector<const v1::Need*> asked;
+    std::vector<const v1::Need*> limited;  // its requests leave messages there
     for (const v1::Need& need : capability.needs()) {
       Component& component = components_.find(need.name());
       flow.reaches.merge(led_to(flow.capability, component));
@@ -345,14 +367,20 @@ void Requests::add_entries(traffic::Model& model) {
         return other.name() != need.name() &&
                led_to(flow.capability, components_.find(other.name())).contains(&component);
       });
-      const bool is_called = component.spec().called() && !need.has_share() && !need.has_within();
+      // A capability without users sends no messages: it only watches the wait.
+      const bool has_users =
+          std::ranges::any_of(flows_of(flow.capability),
+                              [this](traffic::FlowId one) { return !flows_[one].users.empty(); });
+      const bool is_called =
+          chokepoint::is_called(component.spec(), need) && (!need.has_within() || has_users);
       // The capability needs it even if its caller could do without.
       const bool is_bypassed =
           is_led_to && !need.optional() &&
           std::ranges::none_of(capability.needs(), [&](const v1::Need& other) {
             return requires_call(components_.find(other.name()), component, flow.capability);
           });
-      if (!is_called || is_bypassed) {
+      if (is_called && need.has_within()) limited.push_back(&need);
+      if (!is_called || (is_bypassed && !need.has_within())) {
         const double patience = model.flows[id].patience;
         if (!need.has_within())
           observe_answers(*capabilities_.at(flow.capability), component, patience);
@@ -365,6 +393,13 @@ void Requests::add_entries(traffic::Model& model) {
       asked_.merge(led_to(flow.capability, component));
     }
     add_gates(flow);
+    if (!limited.empty()) {
+      flow.is_late = [this, limited] {
+        return std::ranges::any_of(limited, [this](const v1::Need* need) {
+          return met(components_.find(need->name()), *need) <= 0;
+        });
+      };
+    }
     if (asked.size() == 1) {
       flow.entry = &components_.find(asked.front()->name());
       model.flows[id].entry = stations_.at(flow.entry);
@@ -378,77 +413,6 @@ void Requests::add_entries(traffic::Model& model) {
           {.timeout = model.flows[id].patience, .only_for = {id}, .is_verified = need->verified()});
     }
   }
-}
-
-// What autoscalers and queues have to know before the first request comes: how many replicas are
-// there at the start, and how many messages are usual.
-void Requests::tell_first_load(traffic::Model& model) {
-  paths_ = CallPaths(model);
-  for (const Node& node : nodes_) set_paths(*node.component, node.station);
-  for (const Picker& picker : pickers_) paths_.set(picker.station, picker.status().routes, 0);
-  std::vector<double> arriving(model.stations.size(), 0);  // at the start
-  std::vector<double> usual(model.stations.size(), 0);     // from users
-  for (traffic::FlowId flow = 0; flow < flows_.size(); ++flow) {
-    const auto users = world_.scenario.users().find(flows_[flow].users);
-    const bool is_probe = users == world_.scenario.users().end();
-    const double level = is_probe ? 1 : level_at(users->second.demand(), demand_from_);
-    const std::vector<double> calls = paths_.of_request(flow);
-    for (std::size_t id = 0; id < calls.size(); ++id) {
-      arriving[id] += flows_[flow].nominal_rate * level * calls[id];
-      usual[id] += is_probe ? 0 : flows_[flow].nominal_rate * calls[id];
-    }
-  }
-  add_queues(usual);
-  for (const Sent& queue : sent_) {
-    usual[queue.station] = queue.usual;
-    for (std::size_t id = 0; id < arriving.size(); ++id)
-      arriving[id] += queue.calls[id] * arriving[queue.station];
-  }
-  for (const Load& load : loads_)
-    load.component->expect_load(arriving[stations_.at(load.component)]);
-  for (const auto& [name, component] : components_.all()) {
-    const v1::Component& spec = component->spec();
-    if (!spec.has_queue() && spec.hits() <= 0 && !has_ramp(world_.scenario, name)) continue;
-    const traffic::StationId station = stations_.at(component.get());
-    component->set_usual_rate(usual[station]);
-    model.stations[station].cache = component->station().cache;
-  }
-  for (Sent& queue : sent_) {
-    queue.component->set_offered(queue.unit);
-    add_deliveries(model, queue);
-  }
-}
-
-// Messages become requests if they need a limited component that users need too, or one whose
-// replicas they can crash or eject.
-void Requests::add_deliveries(traffic::Model& model, Sent& queue) {
-  constexpr double kBuffered = 100;  // messages, besides those of one second
-  const auto is_contested = [&](const Node& node) {
-    const v1::Component& spec = node.component->spec();
-    const bool is_limited = spec.has_capacity() || spec.has_threads() || spec.has_rate_limit();
-    const bool is_hurt = spec.has_crashes_above() || spec.has_ejects();
-    return queue.calls[node.station] > 0 &&
-           (is_hurt || (is_limited && asked_.contains(node.component)));
-  };
-  if (queue.unit <= 0 || std::ranges::none_of(nodes_, is_contested)) return;
-  const std::string name = queue.component->name() + "/deliveries";
-  const auto id = static_cast<traffic::StationId>(model.stations.size());
-  traffic::Station& station = model.stations.emplace_back(traffic::instant_station(name));
-  for (const auto& feature : queue.component->features()) feature->describe_deliveries(station);
-  station.backlog = kBuffered + queue.unit;
-  for (const auto& need : queue.component->needs()) {
-    if (!need->is_called() || !need->spec().only_for().empty()) continue;
-    traffic::Call call = to_call(queue.component->spec(), need->spec());
-    call.timeout = std::max(call.timeout, kAckTimeout + 10 * need->to().usual_response());
-    call.parallel = true;
-    call.notices_crashes = true;  // a broker takes back the messages of a closed connection
-    add_call(model, id, queue.component, need->to(), call);
-  }
-  const auto flow = static_cast<traffic::FlowId>(model.flows.size());
-  deliveries_.push_back({queue.component, flow, static_cast<traffic::LoopId>(model.loops.size())});
-  model.loops.push_back({flow});
-  model.flows.push_back({.name = name, .entry = id, .usual_rate = queue.usual});
-  std::ranges::fill(queue.calls, 0);  // autoscalers count them as requests
 }
 
 // Needs that are not called, and count only for some capabilities.

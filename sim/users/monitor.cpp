@@ -1,5 +1,5 @@
-// Tells components what their requests meet: waits, refusals, the level of a cache, and how many
-// messages receivers take. Values are rounded, so that steady traffic changes nothing.
+// Tells components what their requests meet: waits, refusals, and the level of a cache. Values are
+// rounded, so that steady traffic changes nothing.
 #include <algorithm>
 #include <cmath>
 
@@ -28,9 +28,7 @@ double rounded_level(double share) {
 }  // namespace
 
 void Requests::monitor_at(double time) {
-  const bool needs_pace = !waiting_users_.empty() && !sent_.empty();
-  if (time >= next_monitoring_ || (monitored_.empty() && deliveries_.empty() && !needs_pace))
-    return;
+  if (time >= next_monitoring_ || monitored_.empty()) return;
   next_monitoring_ = time;
   world_.kernel.at(time, [this, time] {
     if (time == next_monitoring_) monitor();
@@ -57,11 +55,6 @@ void Requests::monitor() {
     next = std::min(next, now + level.changes_in);
     node->component->set_measured(measured);
   }
-  for (Delivery& delivery : deliveries_) {
-    measure_deliveries(delivery);
-    if (delivery.measured_from < steady.since) next = now;
-  }
-  if (!sent_.empty()) measure_pace();
   monitor_at(std::max(next, now + kPollEvery));
 }
 
@@ -106,56 +99,6 @@ void Requests::measure_pools(Node& node, bool is_last_look) {
   const bool needs_causes = !loads.empty() && checks_wait(node.component->spec());
   measured.causes = needs_causes ? causes_of_strain(*node.component, {}) : Causes();
   node.component->set_measured(measured);
-}
-
-void Requests::start_window(Delivery& delivery) const {
-  delivery.since = world_.now();
-  delivery.succeeded = engine_->flow(delivery.flow).succeeded;
-  delivery.failed = engine_->flow(delivery.flow).failed;
-}
-
-// While deliveries fail, or all threads of the receivers are busy, the queue loses only the
-// messages that succeed.
-void Requests::measure_deliveries(Delivery& delivery) {
-  constexpr double kLongestDeliveryWindow = 60;  // seconds
-  const double seconds = world_.now() - delivery.since;
-  if (seconds < kShareWindow) return;
-  const traffic::FlowTotals& totals = engine_->flow(delivery.flow);
-  const double succeeded = totals.succeeded - delivery.succeeded;
-  const double failed = totals.failed - delivery.failed;
-  Component& queue = *delivery.queue;
-  Measured measured = queue.measured();
-  const bool fails = rounded_share(failed / std::max(kEnoughRequests, succeeded + failed)) > 0;
-  const double expected = seconds * queue.ability().attempts;
-  // Chance alone must not slow down the queue.
-  const double noise = measured.delivery_limit < kNever ? 0 : 2 * std::sqrt(expected);
-  const bool are_slow = succeeded + noise < expected && rounded_share(1 - succeeded / expected) > 0;
-  const bool is_clear =
-      fails || (succeeded >= kEnoughRequests && (are_slow || measured.delivery_limit < kNever));
-  if (delivery.fills_threads && !is_clear && seconds < kLongestDeliveryWindow) return;
-  delivery.measured_from = delivery.since;
-  start_window(delivery);
-  const double delivered = succeeded / seconds / queue.offered();
-  if (fails) {
-    measured.delivery_limit = rounded_share(delivered);
-  } else if (delivery.fills_threads) {
-    measured.delivery_limit = are_slow ? delivered : kNever;
-  } else if (!queue.ability().consumers || measured.delivery_limit <= queue.surge()) {
-    measured.delivery_limit = kNever;  // the rest of a backlog keeps its pace
-  }
-  queue.set_measured(measured);
-}
-
-// Clients that wait longer cause fewer messages. Quick errors cause no more than usual.
-void Requests::measure_pace() {
-  bool has_changed = false;
-  for (auto& [name, group] : waiting_users_) {
-    const double pace = std::min(1.0, engine_->pace(group.loop));
-    if (std::abs(pace - group.pace) <= group.pace / kShareSteps) continue;
-    group.pace = rounded_share(pace) >= 1 ? 1 : pace;
-    has_changed = true;
-  }
-  if (has_changed) set_rates();
 }
 
 }  // namespace chokepoint::sim

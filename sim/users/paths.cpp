@@ -62,6 +62,15 @@ std::vector<traffic::PathDelay> relayed(const Places& places,
   return paths;
 }
 
+// A consumer behind a cut fetches nothing, so the others get all messages.
+void drop_cut_paths(std::vector<traffic::PathDelay>& paths) {
+  double open = 0;
+  for (const traffic::PathDelay& path : paths) open += path.round_trip < kNever ? path.share : 0;
+  const auto is_cut = [](const traffic::PathDelay& path) { return path.round_trip == kNever; };
+  if (open <= 0 || std::erase_if(paths, is_cut) == 0) return;
+  for (traffic::PathDelay& path : paths) path.share /= open;
+}
+
 }  // namespace
 
 // Without a proxy, alternatives are called from where their callers are.
@@ -105,8 +114,10 @@ void Requests::set_delays() {
       set_segments(*node);
   }
   for (const CallSite& site : call_sites_) {
-    if (const auto found = paths(site.from, *site.to, site.is_relayed))
-      engine_->set_call_delays(site.station, site.number, *found);
+    auto found = paths(site.from, *site.to, site.is_relayed);
+    if (!found) continue;
+    if (site.from != nullptr && site.from->spec().has_queue()) drop_cut_paths(*found);
+    engine_->set_call_delays(site.station, site.number, *found);
   }
   for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
     if (flows_[id].entry == nullptr) continue;

@@ -1,258 +1,211 @@
-// Tells queues how many messages come: from users, and from the receivers of other queues.
+// Connects the queues to the traffic engine: whose messages each consumer gets, what it can take,
+// and when the backlogs are looked at.
 #include <algorithm>
-#include <functional>
-#include <numeric>
+#include <cmath>
+#include <map>
+#include <ranges>
+#include <set>
+#include <string>
 #include <utility>
+#include <vector>
 
-#include "sim/components/features/receivers.h"
+#include "scenarios/model/needs.h"
+#include "scenarios/model/reachable.h"
+#include "sim/components/order.h"
+#include "sim/users/call_paths.h"
 #include "sim/users/requests.h"
 
 namespace chokepoint::sim {
 namespace {
 
-using Counted = CallPaths::Counted;
+constexpr double kWatchEvery = 1;  // seconds
 
-bool is_full_queue(const Component& queue) { return queue.ability().status.impossible > 0; }
-
-double total_of(const std::vector<double>& values) {
-  return std::accumulate(values.begin(), values.end(), 0.0);
-}
-
-// The most that each gets under max-min fairness; infinity if there is enough for all.
-double fair_share(double total, std::vector<double> wanted) {
-  std::ranges::sort(wanted, std::greater());
-  for (; !wanted.empty(); wanted.pop_back()) {
-    const double share = total / static_cast<double>(wanted.size());
-    if (wanted.back() > share) return share;
-    total -= wanted.back();
+// The capabilities whose messages cause other calls than the rest, here or in later queues.
+std::set<std::string> capabilities_told_apart(const v1::Scenario& scenario,
+                                              const std::string& queue) {
+  std::set<std::string> names;
+  const auto next = [](const std::string& /*name*/, const v1::Component& spec) {
+    return needed_to_run(spec);
+  };
+  for (const std::string& name : reachable(scenario, {queue}, next)) {
+    const v1::Component& spec = scenario.components().at(name);
+    names.insert(spec.hits_for().begin(), spec.hits_for().end());
+    for (const v1::Need& need : spec.needs()) {
+      for (const v1::OnlyFor& only : need.only_for()) names.insert(only.name());
+    }
   }
-  return kNever;
+  return names;
 }
 
 }  // namespace
 
-// A failed cache keeps its usual hit ratio here, because its requests fail instead of missing.
-bool Requests::set_paths(const Component& component, traffic::StationId station) {
-  const Ability& now = component.ability();
-  const bool passes_on = now.works > 0 || component.spec().fail_open();
-  return paths_.set(station, now.status.routes, passes_on ? now.hits : component.spec().hits());
-}
-
-// The messages for `to` that one delivery of `from` causes on average, by flow. A queue does not
-// wait for an optional receiver, so that one passes on only what it can do.
-std::vector<double> Requests::forwarded(const Sent& from, const Sent& to, Counted counted) const {
-  std::vector<double> messages(flows_.size(), 0);
-  const double rate = std::max(from.unit, from.component->ability().delivers);
-  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
-    if (from.by_flow[id] <= 0) continue;
-    const std::vector<double> calls = paths_.calls_to(to.station, id, counted);
-    for (const auto& [need, times] : from.receivers) {
-      const bool is_optional = need->spec().optional();
-      if (is_optional && counted == Counted::required) continue;
-      const double most = is_optional ? receiving_capacity(need->to()) / rate : kNever;
-      messages[id] += std::min(times, most) * calls[stations_.at(&need->to())];
-    }
-    messages[id] *= from.by_flow[id] / total_of(from.by_flow);
+// Adds the flows of deliveries. Calls name the flows that they are for, so they follow later.
+void Requests::add_queues(traffic::Model& model) {
+  std::vector<std::set<const Component*>> reached(flows_.size());  // by flow
+  for (const std::string& name : std::views::reverse(in_order_of_needs(world_.scenario))) {
+    Component& component = components_.find(name);
+    if (auto* feature = component.feature<Queue>()) queues_.push_back({&component, feature});
   }
-  return messages;
-}
-
-// `usual` has the users' calls per second of each station.
-void Requests::add_queues(const std::vector<double>& usual) {
-  std::vector<Sent> queues;
-  for (const auto& [name, component] : components_.all()) {
-    if (!component->spec().has_queue()) continue;
-    const traffic::StationId station = stations_.at(component.get());
-    Sent queue{.component = component.get(), .station = station, .usual = usual[station]};
-    queue.callers = paths_.callers_of(station);
-    callers_of_queues_.insert(queue.callers.begin(), queue.callers.end());
-    std::vector<double> calls(usual.size(), 0);
-    for (const auto& need : component->needs()) {
-      if (!need->is_called()) continue;
-      queue.receivers.emplace_back(need.get(), calls_per_message(*component, need->spec()));
-      calls[stations_.at(&need->to())] += queue.receivers.back().second;
-    }
-    const auto nobody = static_cast<traffic::FlowId>(flows_.size());
-    queue.calls = paths_.follow(std::move(calls), nobody);
-    queues.push_back(std::move(queue));
-  }
-  std::map<traffic::StationId, std::size_t> positions;  // in sent_
-  const std::function<std::size_t(Sent&)> add = [&](Sent& queue) {
-    if (positions.contains(queue.station)) return positions.at(queue.station);
-    const auto leads_here = [&](const auto& receiver) {
-      const traffic::StationId id = stations_.at(&receiver.first->to());
-      return id == queue.station || std::ranges::count(queue.callers, id) > 0;
-    };
-    for (Sent& other : queues) {
-      if (std::ranges::none_of(other.receivers, leads_here)) continue;
-      const std::size_t position = add(other);
-      if (sent_[position].unit > 0) queue.sources.push_back({.queue = position});
-    }
-    set_usual_inflow(queue);
-    sent_.push_back(queue);
-    return positions[queue.station] = sent_.size() - 1;
-  };
-  for (Sent& queue : queues) add(queue);
-  if (!sent_.empty()) follow_paths_to_queues();
-  for (Sent& queue : sent_) queue.usual_per_request = queue.per_request;
-}
-
-void Requests::set_usual_inflow(Sent& queue) const {
-  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
-    const auto calls = [&](Counted counted) {
-      if (flows_[id].users.empty()) return 0.0;
-      return paths_.calls_to(queue.station, id, counted)[paths_.entry_of(id)];
-    };
-    queue.most_per_request.push_back(calls(Counted::possible));
-    queue.by_flow.push_back(flows_[id].nominal_rate * calls(Counted::fallback));
-  }
-  for (const Source& source : queue.sources) {
-    const Sent& from = sent_[source.queue];
-    queue.usual += from.usual * total_of(forwarded(from, queue, Counted::all));
-    const std::vector<double> as_fallback = forwarded(from, queue, Counted::fallback);
-    for (std::size_t id = 0; id < flows_.size(); ++id)
-      queue.by_flow[id] += from.unit * as_fallback[id];
-  }
-  const bool is_fallback = queue.usual <= 0 && !queue.component->spec().queue().has_inflow();
-  queue.unit = is_fallback ? total_of(queue.by_flow) : queue.usual;
-}
-
-void Requests::follow_paths(Source& source, const Sent& queue) const {
-  source.calls = total_of(forwarded(sent_[source.queue], queue, Counted::all));
-  source.waits = total_of(forwarded(sent_[source.queue], queue, Counted::required)) > 0;
-}
-
-void Requests::follow_paths_to_queues() {
-  for (Sent& queue : sent_) {
-    queue.per_request.assign(flows_.size(), 0);
-    for (Source& source : queue.sources) follow_paths(source, queue);
-  }
-  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
+  for (traffic::FlowId id = 0; id < flows_.size() && !queues_.empty(); ++id) {
     if (flows_[id].users.empty()) continue;
-    const std::vector<double> calls = paths_.of_request(id);
-    for (Sent& queue : sent_) queue.per_request[id] = calls[queue.station];
+    for (const v1::Need& need : capabilities_.at(flows_[id].capability)->spec().needs())
+      reached[id].merge(led_to(flows_[id].capability, components_.find(need.name())));
   }
+  for (MessageQueue& queue : queues_) add_feeds(model, queue, reached);
 }
 
-// Failovers and cold caches change how many requests reach a queue.
-void Requests::update_paths_to_queues() {
-  bool has_changed = false;
-  for (const traffic::StationId id : callers_of_queues_) {
-    if (id > 0 && id <= nodes_.size()) has_changed |= set_paths(*nodes_[id - 1].component, id);
+// One feed for each consumer and each kind of message. `reached` gets the components that the
+// requests of each new flow may come to.
+void Requests::add_feeds(traffic::Model& model, MessageQueue& queue,
+                         std::vector<std::set<const Component*>>& reached) {
+  const std::string& name = queue.component->name();
+  const std::set<std::string> told_apart = capabilities_told_apart(world_.scenario, name);
+  std::map<std::string, std::vector<traffic::FlowId>> senders;  // by capability
+  for (traffic::FlowId id = 0; id < reached.size(); ++id) {
+    if (reached[id].contains(queue.component))
+      senders[told_apart.contains(capability_of_[id]) ? capability_of_[id] : ""].push_back(id);
   }
-  for (const Picker& picker : pickers_) {
-    if (callers_of_queues_.contains(picker.station))
-      has_changed |= paths_.set(picker.station, picker.component->ability().status.routes, 0);
-  }
-  if (has_changed) return follow_paths_to_queues();
-  const auto is_optional = [](const auto& receiver) { return receiver.first->spec().optional(); };
-  for (Sent& queue : sent_) {
-    for (Source& source : queue.sources) {
-      if (std::ranges::any_of(sent_[source.queue].receivers, is_optional))
-        follow_paths(source, queue);
+  if (senders.empty()) senders[""];
+  traffic::Queue& made = model.queues.emplace_back();
+  made.station = stations_.at(queue.component);
+  for (const Consumers::Subscriber& consumer : queue.feature->consumers().all()) {
+    const Need* need = consumer.need;
+    const std::string entry = (need != nullptr ? need->name() : name) + "/deliveries";
+    const auto number = static_cast<std::uint32_t>(queue.entries.size());
+    queue.entries.push_back(static_cast<traffic::StationId>(model.stations.size()));
+    model.stations.push_back(traffic::instant_station(entry));
+    for (const auto& [capability, flows] : senders) {
+      const bool is_for_it = need != nullptr && is_for(need->spec(), capability);
+      made.feeds.push_back(
+          {.flow = static_cast<traffic::FlowId>(model.flows.size()),
+           .senders = flows,
+           .consumer = number,
+           .is_required = need == nullptr || (is_for_it && !need->spec().optional()),
+           .usual_time = consumer.usual_time});
+      model.flows.push_back({.name = entry + "/" + capability, .entry = queue.entries.back()});
+      capability_of_.push_back(capability);
+      reached.push_back(is_for_it ? led_to(capability, need->to()) : std::set<const Component*>());
+      queue.reaches.insert(reached.back().begin(), reached.back().end());
     }
   }
 }
 
-double Requests::rate_of(const std::vector<double>& per_request) const {
-  double rate = 0;
+void Requests::add_deliveries(traffic::Model& model) {
+  for (const MessageQueue& queue : queues_) {
+    for (std::size_t number = 0; number < queue.entries.size(); ++number) {
+      if (Need* need = queue.feature->consumers().all()[number].need)
+        add_calls_of(model, queue.entries[number], *need);
+    }
+  }
+}
+
+// Gives each queue its usual inflow, from these `rates` of the users. For a fallback, that is what
+// it gets once it has taken over.
+void Requests::connect_queues(traffic::Model& model, const CallPaths& paths,
+                              std::vector<double> rates) {
+  std::vector<double> fallback_rates = rates;
+  std::map<std::pair<const Component*, const Component*>, std::uint32_t> groups;
+  for (traffic::QueueId id = 0; id < queues_.size(); ++id) {
+    traffic::Queue& queue = model.queues[id];
+    Queue& feature = *queues_[id].feature;
+    const v1::Queue& spec = queues_[id].component->spec().queue();
+    // Each consumer has feeds for all messages.
+    const auto consumers = static_cast<double>(queues_[id].entries.size());
+    double as_fallback = 0;
+    for (const traffic::Feed& feed : queue.feeds) {
+      rates[feed.flow] = paths.messages(queue, feed, rates, false);
+      fallback_rates[feed.flow] = paths.messages(queue, feed, fallback_rates, true);
+      queue.usual_rate += rates[feed.flow] / consumers;
+      as_fallback += fallback_rates[feed.flow] / consumers;
+    }
+    const bool is_fallback = queue.usual_rate <= 0 && !spec.has_inflow();
+    if (is_fallback) queue.usual_rate = as_fallback;
+    const bool is_assumed = queue.usual_rate <= 0;
+    if (is_assumed) queue.usual_rate = feature.consumers().assumed_inflow();
+    queue.has_producer = is_assumed || spec.has_inflow();
+    if (spec.has_full_after()) queue.max_length = spec.full_after() * queue.usual_rate;
+    if (spec.has_max_length() && !is_assumed) queue.max_length = spec.max_length();
+    for (traffic::Feed& feed : queue.feeds) {
+      if (!is_fallback) fallback_rates[feed.flow] = rates[feed.flow];
+      feed.usual_rate = is_assumed
+                            ? queue.usual_rate * consumers / static_cast<double>(queue.feeds.size())
+                            : fallback_rates[feed.flow];
+      model.flows[feed.flow].is_test = is_assumed;
+      // Assumed messages take no slots from real ones, and neither do those that a consumer skips.
+      const Need* need = feature.consumers().all()[feed.consumer].need;
+      const bool is_shared =
+          need != nullptr && !is_assumed && is_for(need->spec(), capability_of_[feed.flow]);
+      const std::pair owner(is_shared ? nullptr : queues_[id].component,
+                            need != nullptr ? &need->to() : nullptr);
+      feed.group = groups.try_emplace(owner, groups.size()).first->second;
+    }
+    feature.connect({.usual_rate = queue.usual_rate,
+                     .is_inflow_assumed = is_assumed,
+                     .level =
+                         [this, id] {
+                           if (engine_ == nullptr) return traffic::QueueLevel();
+                           advance();
+                           return engine_->queue_level(id);
+                         },
+                     .lose = [this, id](double share) { engine_->lose_messages(id, share); }});
+  }
+}
+
+// Messages keep their consumers from being scaled to zero, where they would fetch none.
+bool Requests::gets_messages(const Component& component) const {
+  return std::ranges::any_of(
+      queues_, [&](const MessageQueue& queue) { return queue.reaches.contains(&component); });
+}
+
+void Requests::push_queues() {
+  for (traffic::QueueId id = 0; id < queues_.size(); ++id)
+    engine_->set_queue(id, queues_[id].feature->status());
+  for (const LimitedCall& call : limited_calls_)
+    engine_->set_late(call.station, call.number, call.is_late());
   for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
-    const auto waiting = waiting_users_.find(flows_[id].users);
-    const double pace = waiting == waiting_users_.end() ? 1 : waiting->second.pace;
-    rate += per_request[id] * engine_->rate(id) * pace;
-  }
-  return rate;
-}
-
-QueueInflow::Counts Requests::inflow_counts(const Sent& queue) const {
-  if (queue.component->spec().queue().has_inflow()) return {};  // it depends on no request
-  if (std::ranges::none_of(queue.most_per_request, [](double calls) { return calls > 0; }))
-    return {};
-  QueueInflow::Counts counts{.arrived = engine_->users_arrived(queue.station),
-                             .served = engine_->users_served(queue.station)};
-  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
-    const traffic::FlowTotals& flow = engine_->flow(id);
-    counts.failed += queue.most_per_request[id] * (flow.rejected + flow.timed_out);
-    counts.open += queue.most_per_request[id] * (flow.requests - flow.succeeded - flow.failed);
-  }
-  for (const traffic::StationId id : queue.callers) counts.repeated += engine_->load(id).retried;
-  counts.repeated *= std::max(1.0, std::ranges::max(queue.most_per_request));
-  return counts;
-}
-
-// Returns whether the inflow of every queue is known for the steady traffic.
-bool Requests::measure_inflows(double steady_since) {
-  for (Sent& queue : sent_) queue.inflow.measure(world_.now(), inflow_counts(queue));
-  set_surges();
-  return std::ranges::all_of(
-      sent_, [&](const Sent& queue) { return queue.inflow.is_known_since(steady_since); });
-}
-
-// The sources of a full queue share what it accepts from them. Their offers stay, and keep it full,
-// until they leave room unused. The full queue itself may be the reason for that, so without a
-// pause, it could be full and not full by turns while no time passes.
-void Requests::follow_sources(Sent& queue) {
-  constexpr double kPause = 5;  // seconds
-  constexpr double kAllRoom = .99;
-  const auto is_held = [&](const Source& one) {
-    return one.waits && is_full_queue(*queue.component);
-  };
-  const auto delivers = [this](const Source& one) {
-    return sent_[one.queue].component->ability().delivers;
-  };
-  double room = 0;  // messages per second
-  std::vector<double> wanted;
-  for (const Source& source : queue.sources) {
-    if (!is_held(source)) continue;
-    room += (1 - queue.component->ability().status.impossible) * source.offers * source.calls;
-    const bool wants_more = delivers(source) >= (1 - kRounding) * source.room;
-    wanted.push_back(wants_more ? kNever : delivers(source) * source.calls);
-  }
-  const bool is_released = world_.now() >= queue.held_until && total_of(wanted) < kAllRoom * room;
-  if (is_released) {
-    queue.held_until = world_.now() + kPause;
-    world_.kernel.at(queue.held_until, [this] {
-      advance();
-      push();
-    });
-  }
-  const double share = std::min(room, fair_share(room, std::move(wanted)));
-  for (Source& source : queue.sources) {
-    source.room = is_held(source) ? share / source.calls : kNever;
-    if (!is_held(source) || is_released) source.offers = delivers(source);
+    if (flows_[id].is_late) engine_->set_late_entry(id, flows_[id].is_late());
   }
 }
 
-// All components must be up to date.
-void Requests::connect_queues() {
-  update_paths_to_queues();
-  std::vector<double> rooms(sent_.size(), kNever);
-  for (Sent& queue : sent_) {
-    follow_sources(queue);
-    for (const Source& source : queue.sources)
-      rooms[source.queue] = std::min(rooms[source.queue], source.room);
+// Looks each second. While traffic is steady, it rests until a lag passes a limit.
+void Requests::watch_queues() {
+  advance();
+  const double now = world_.now();
+  const traffic::Engine::Steady steady = engine_->steady();
+  bool is_known = steady.until > now;
+  for (const MessageQueue& queue : queues_) {
+    queue.feature->observe();
+    is_known &= queue.feature->watch().is_known_since(steady.since);
   }
-  for (std::size_t number = 0; number < sent_.size(); ++number) {
-    const Sent& queue = sent_[number];
-    if (queue.unit <= 0) continue;
-    Measured measured = queue.component->measured();
-    measured.room = rooms[number] / queue.unit;
-    queue.component->set_measured(measured);
-  }
+  are_queues_resting_ = is_known;
+  next_queue_watch_ = kNever;
+  watch_queues_at(is_known ? steady.until : kWatchEvery * std::floor(now / kWatchEvery + 1));
+  keep_watching_queues();
 }
 
-void Requests::set_surges() {
-  for (Sent& queue : sent_) {
-    if (queue.unit <= 0) continue;
-    const bool is_full = is_full_queue(*queue.component);
-    const traffic::Status& status = queue.component->ability().status;
-    const double accepts = (1 - status.errors - status.silence) * (1 - status.impossible);
-    double inflow = queue.inflow.follow(world_.now(), rate_of(queue.per_request),
-                                        {.is_full = is_full, .accepts = accepts});
-    for (const Source& source : queue.sources) inflow += source.offers * source.calls;
-    const double by_usual_paths = std::max(queue.unit, rate_of(queue.usual_per_request));
-    queue.component->set_surge(inflow / queue.unit,
-                               std::max(0.0, inflow - by_usual_paths) / queue.unit);
+void Requests::watch_queues_at(double time) {
+  if (time >= next_queue_watch_) return;
+  next_queue_watch_ = time;
+  world_.kernel.at(time, [this, time] {
+    if (time == next_queue_watch_) watch_queues();
+  });
+}
+
+// Something may have changed, such as the limits that somebody watches.
+void Requests::keep_watching_queues() {
+  constexpr double kSoon = 1e-3;  // seconds
+  if (queues_.empty()) return;
+  const double now = world_.now();
+  if (engine_->steady().until <= now) {
+    if (std::exchange(are_queues_resting_, false)) {
+      for (const MessageQueue& queue : queues_) queue.feature->start_window();
+    }
+    watch_queues_at(kWatchEvery * std::floor(now / kWatchEvery + 1));
+    return;
+  }
+  for (traffic::QueueId id = 0; id < queues_.size(); ++id) {
+    for (const double lag : queues_[id].feature->watch().turning_lags())
+      watch_queues_at(engine_->next_lag_crossing(id, lag) + kSoon);
   }
 }
 

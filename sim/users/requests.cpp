@@ -61,7 +61,6 @@ void Requests::start() {
 }
 
 void Requests::push() {
-  connect_queues();
   set_rates();
   set_delays();
   for (Node& node : nodes_) {
@@ -71,17 +70,15 @@ void Requests::push() {
     // A cache changes with time also where no request comes.
     if (node.component->spec().hits() > 0 && status != engine_->status(node.station))
       monitor_at(world_.now() + 1);
-    engine_->set_status(node.station, status);
+    if (!node.component->spec().has_queue()) {
+      engine_->set_status(node.station, status);
+      continue;
+    }
+    traffic::Status with_room = status;
+    with_room.impossible = 0;  // the engine knows itself which messages find the queue full
+    engine_->set_status(node.station, with_room);
   }
-  for (Delivery& delivery : deliveries_) {
-    const Ability& queue = delivery.queue->ability();
-    engine_->set_rate(delivery.flow, queue.attempts);
-    engine_->set_clients(delivery.loop,
-                         queue.consumers ? std::optional(queue.consumers->threads) : std::nullopt);
-    const bool fills_threads = queue.consumers && queue.consumers->are_all;
-    if (std::exchange(delivery.fills_threads, fills_threads) != fills_threads)
-      start_window(delivery);
-  }
+  push_queues();
   for (const Picker& picker : pickers_) engine_->set_status(picker.station, picker.status());
   for (const Connection& connection : connections_) {
     engine_->set_status(connection.station, connection.need->status());
@@ -142,20 +139,18 @@ void Requests::set_rates() {
     gone.rate = goes;
   }
   set_clients();
-  set_surges();
   keep_judging();
 }
 
 // Whatever changes the rate of other users changes the number of clients.
 void Requests::set_clients() {
-  for (const auto& [name, group] : waiting_users_) {
+  for (const auto& [name, loop] : waiting_users_) {
     double rate = 0;
     for (traffic::FlowId id = 0; id < flows_.size(); ++id)
       rate += flows_[id].users == name ? engine_->rate(id) : 0;
     const v1::Users& users = world_.scenario.users().at(name);
-    engine_->set_clients(
-        group.loop,
-        traffic::Clients{.count = users.clients() * (rate / users.rate()), .think = users.think()});
+    engine_->set_clients(loop, traffic::Clients{.count = users.clients() * (rate / users.rate()),
+                                                .think = users.think()});
   }
 }
 
@@ -177,20 +172,13 @@ double Requests::look_at(Load& load, double window_from) const {
 void Requests::tell_load() {
   advance();
   const double now = world_.now();
-  for (Sent& queue : sent_) queue.delivered = queue.component->ability().delivers;
   const double window_from = last_multiple(kLoadWindow, now - kLoadEvery);
   for (Load& load : loads_) {
     const double arrived = look_at(load, window_from);
     const double lasts = now - load.since;
     if (lasts < kLoadEvery) continue;
-    double messages = 0;
-    for (const Sent& queue : sent_) {
-      // Waiting messages keep one receiver from being scaled to zero.
-      const double waiting = load.component->spec().replicas().least() == 0 ? kRounding : 0;
-      const double comes = std::max(queue.usual, queue.unit * queue.component->surge());
-      messages += std::max(queue.delivered, waiting * comes) * queue.calls[load.station];
-    }
-    load.component->set_offered((arrived - load.arrived) / lasts + messages);
+    load.component->set_offered(
+        std::max((arrived - load.arrived) / lasts, gets_messages(*load.component) ? kRounding : 0));
   }
   const traffic::Engine::Steady steady = engine_->steady();
   const double rests_until = steady.since <= window_from ? std::min(steady.until, now + 3600) : now;
@@ -207,11 +195,8 @@ void Requests::tell_load_at(double time) {
 // Something may have changed: looks soon, also if it rested.
 void Requests::keep_telling_load() {
   const double now = world_.now();
-  const bool is_steady = std::ranges::all_of(sent_, [](const Sent& queue) {
-    return queue.delivered == queue.component->ability().delivers;
-  });
   if (next_load_ == kNever || next_load_ <= now + kLoadEvery) return;
-  if (is_steady && engine_->steady().until > now) return;
+  if (engine_->steady().until > now) return;
   for (Load& load : loads_) look_at(load, last_multiple(kLoadWindow, now));
   tell_load_at(last_multiple(kLoadEvery, now + kLoadEvery));
 }

@@ -16,12 +16,13 @@
 
 #include "chokepoint/v1/scenario.pb.h"
 #include "sim/components/component.h"
+#include "sim/components/features/queue.h"
 #include "sim/traffic/engine.h"
-#include "sim/users/call_paths.h"
 #include "sim/users/capability.h"
-#include "sim/users/queue_inflow.h"
 
 namespace chokepoint::sim {
+
+class CallPaths;
 
 class Requests {
  public:
@@ -70,6 +71,7 @@ class Requests {
     std::vector<std::function<double()>> gates = {};  // how far needs are met that are not called
     const Component* entry = nullptr;                 // null: it asks several
     std::set<const Component*> reaches = {};          // that its requests may come to
+    std::function<bool()> is_late = {};               // a queue that it sends to, by `within`
     double failed_before = 0;                         // the strain window
   };
   // A call of a component, by its number among the station's.
@@ -103,50 +105,18 @@ class Requests {
               .fallbacks = own.fallbacks};
     }
   };
-  // A queue whose receivers send messages to another one.
-  struct Source {
-    std::size_t queue;     // in sent_
-    double calls = 0;      // for each of its messages
-    bool waits = false;    // its deliveries fail while the other one is full
-    double offers = 0;     // deliveries per second
-    double room = kNever;  // deliveries per second that the other one allows
-  };
-  // What callers send to a queue, if nothing fails.
-  struct Sent {
-    Component* component;
+  // A call of a need with `within`.
+  struct LimitedCall {
+    std::function<bool()> is_late;
     traffic::StationId station;
-    double usual = 0;  // per second
-    double unit = 0;   // `usual`, or for a fallback its inflow once it has taken over
-    std::vector<double> per_request = {};  // by flow
-    std::vector<double> usual_per_request = {};
-    std::vector<double> most_per_request = {};  // with any routes and hits
-    std::vector<double> by_flow = {};           // messages per second, as for `unit`
-    std::vector<traffic::StationId> callers = {};
-    std::vector<Source> sources = {};
-    double held_until = 0;                                       // see follow_sources()
-    std::vector<std::pair<const Need*, double>> receivers = {};  // with their calls per message
-    // Calls that each message leads to, by station, and how many were delivered per
-    // second when autoscalers last looked.
-    std::vector<double> calls = {};
-    double delivered = 0;
-    QueueInflow inflow = {};
+    std::uint32_t number;
   };
-
-  // The messages of a queue as requests, where they compete with those of users.
-  struct Delivery {
-    Component* queue;
-    traffic::FlowId flow;
-    traffic::LoopId loop;
-    double since = 0;  // start of the window
-    double succeeded = 0;
-    double failed = 0;
-    bool fills_threads = false;  // a backlog keeps all threads of the receivers busy
-    double measured_from = -1;   // start of the last whole window
-  };
-  // A group of users that has `clients`.
-  struct WaitingUsers {
-    traffic::LoopId loop;
-    double pace = 1;  // share of its usual requests that it has sent lately, at most 1
+  // Its position is its number in the engine.
+  struct MessageQueue {
+    Component* component;
+    Queue* feature;
+    std::set<const Component*> reaches = {};       // that its deliveries may come to
+    std::vector<traffic::StationId> entries = {};  // where they begin, by consumer
   };
   // A component with its station.
   struct Node {
@@ -173,24 +143,18 @@ class Requests {
   void monitor();
   void monitor_at(double time);
   void measure_pools(Node& node, bool is_last_look);
-  void start_window(Delivery& delivery) const;
-  void measure_deliveries(Delivery& delivery);
-  void measure_pace();
 
   // queues.cpp
-  bool set_paths(const Component& component, traffic::StationId station);
-  std::vector<double> forwarded(const Sent& from, const Sent& to, CallPaths::Counted counted) const;
-  void add_queues(const std::vector<double>& usual);
-  void set_usual_inflow(Sent& queue) const;
-  void follow_paths(Source& source, const Sent& queue) const;
-  void follow_paths_to_queues();
-  void update_paths_to_queues();
-  double rate_of(const std::vector<double>& per_request) const;
-  QueueInflow::Counts inflow_counts(const Sent& queue) const;
-  bool measure_inflows(double steady_since);
-  void follow_sources(Sent& queue);
-  void connect_queues();
-  void set_surges();
+  void add_queues(traffic::Model& model);
+  void add_feeds(traffic::Model& model, MessageQueue& queue,
+                 std::vector<std::set<const Component*>>& reached);
+  void add_deliveries(traffic::Model& model);
+  void connect_queues(traffic::Model& model, const CallPaths& paths, std::vector<double> rates);
+  bool gets_messages(const Component& component) const;
+  void push_queues();
+  void watch_queues();
+  void watch_queues_at(double time);
+  void keep_watching_queues();
 
   // feedback.cpp
   void take_feedback(Node& node);
@@ -202,11 +166,12 @@ class Requests {
   std::vector<const Rack*> calls_from(const Component* caller) const;
 
   // model.cpp
-  void add_deliveries(traffic::Model& model, Sent& queue);
   traffic::Model build();
   void add_flows(traffic::Model& model);
   void add_flow(traffic::Model& model, const Flow& flow, double patience, const v1::Retry* retry);
   void add_calls(traffic::Model& model, const Component& component);
+  void add_calls_of(traffic::Model& model, traffic::StationId station, Need& need);
+  void add_cached_flows(traffic::Model& model) const;
   std::vector<traffic::Call> calls_of(const Component& component, const Need& need) const;
   void add_choices(traffic::Model& model, const Component& component, double longest);
   void add_entries(traffic::Model& model);
@@ -214,6 +179,8 @@ class Requests {
                 const Component& to, const traffic::Call& call);
   std::set<const Component*> led_to(const std::string& capability, const Component& from) const;
   void add_gates(Flow& flow) const;
+
+  // first_load.cpp
   void tell_first_load(traffic::Model& model);
 
   // strain.cpp
@@ -250,14 +217,16 @@ class Requests {
   // Buffers of measure_pools.
   std::vector<traffic::PoolLoad> polled_pools_;
   std::vector<Congestion> polled_congestion_;
-  std::vector<Delivery> deliveries_;
-  std::map<std::string, WaitingUsers> waiting_users_;  // by group
+  std::map<std::string, traffic::LoopId> waiting_users_;  // the groups with `clients`
   double next_monitoring_ = kNever;
   std::uint64_t places_version_ = 0;
   std::vector<Connection> connections_;
   std::vector<StayingCall> staying_calls_;
   std::vector<Picker> pickers_;
-  std::vector<Flow> flows_;
+  std::vector<LimitedCall> limited_calls_;
+  std::vector<Flow> flows_;  // the first of the engine; those of deliveries follow
+  // By flow of the engine. Empty for deliveries whose capability changes no call.
+  std::vector<std::string> capability_of_;
   std::unordered_map<std::string, std::vector<traffic::FlowId>> flows_by_capability_;
   std::vector<CallSite> call_sites_;
   // A fault of the scenario does. No version of a component shows that.
@@ -290,10 +259,10 @@ class Requests {
     double looked_at = 0;
   };
   double look_at(Load& load, double window_from) const;
-  std::vector<Load> loads_;  // of those that follow theirs
-  CallPaths paths_;
-  std::set<traffic::StationId> callers_of_queues_;
-  std::vector<Sent> sent_;  // sources first
+  std::vector<Load> loads_;           // of those that follow theirs
+  std::vector<MessageQueue> queues_;  // each after those that lead to it
+  double next_queue_watch_ = kNever;
+  bool are_queues_resting_ = false;  // because traffic is steady
   double next_load_ = kNever;
   double next_judging_ = kNever;
   double strain_since_ = 0;

@@ -131,14 +131,9 @@ Causes Requests::causes_of_strain(const Component& component,
       causes.add(drained_places(components_.find(other.name())));
     }
   }
-  for (const Delivery& delivery : deliveries_) {  // a queue that catches up
-    const Component& queue = *delivery.queue;
-    const auto leads_here = [&](const auto& need) {
-      return led_to("", need->to()).contains(&component);
-    };
-    if (queue.ability().attempts > queue.offered() * queue.surge() + kRounding &&
-        std::ranges::any_of(queue.needs(), leads_here))
-      causes.add(queue.name());
+  for (const MessageQueue& queue : queues_) {
+    if (queue.feature->is_catching_up() && queue.reaches.contains(&component))
+      causes.add(queue.component->name());
   }
   const Effect* throttle = component.newest(v1::STATE_THROTTLED);
   if (throttle != nullptr && !component.is_backlogged()) causes.add(throttle->why());

@@ -17,10 +17,12 @@ chokepoint_test_options(
   drawn_test.cpp
   fields_test.cpp
   laws/equivalence_test.cpp
+  laws/messages_test.cpp
   laws/shortcuts_test.cpp
   LABELS draws)
 # CI keeps the unused components of draw 11: their zone is lost while a computed cache fills.
 chokepoint_test_options(*InFurtherDraws Drawn/Equivalence.*/[6-9] Drawn/Equivalence.*/1[02-9] Drawn/Equivalence.[A-T]*/11
+  Drawn/Messages.*/[1-3][0-9]
   LABELS extended)
 chokepoint_test_options(
   ColdCache.EndsALongOverloadWhenExactTrafficDoes
@@ -37,3 +39,11 @@ chokepoint_test_options(
   MMc.WaitsAsErlangCSaysForThreeServers
   MetastableExperiment.StaysDownAfterTheStrongerTrigger
   LABELS long)
+
+# The reference simulator shares no code with the product.
+add_executable(reference_simulator reference/reference.cpp)
+target_compile_options(reference_simulator PRIVATE -O2)
+chokepoint_tests_need(chokepoint reference_simulator)
+set(pipelines reference/pipelines.py ${program} $<TARGET_FILE:reference_simulator>)
+chokepoint_script_test(Pipelines.AgreeWithTheReference ${pipelines} --count 40 LABELS draws)
+chokepoint_script_test(Pipelines.AgreeWithTheReferenceInFurtherDraws ${pipelines} --first 41 --count 200 LABELS extended)

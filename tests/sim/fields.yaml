@@ -85,7 +85,7 @@ component:
   in: {value: zone-a, in: [zone, left]}
   one_place: {value: true, in: zone, with: {in: [zone-a, zone-b], replicas: 2}}
   replicas: {value: 1, in: first}
-  singleton: {is_read_by: the remedies}
+  singleton: {is_read_by: the remedies and releases}
   load: {value: 10%, in: rush, with: {replicas: 2..20, capacity: 10/s, startup: 5s}}
   spread: {value: pack, in: racks, with: {in: zone-a, replicas: 3}}
   scheduling: {value: {node: node-7}, in: node}
@@ -131,6 +131,7 @@ component:
   renew: {value: 5s, in: [crash, left], with: {ttl: 1min}}
   negative_ttl: {value: 2min, in: [crash, store], with: {ttl: 20s}}
   hits: {value: 80%, in: store, with: *calls}
+  hits_for: {value: [rest], in: store, with: {hits: 80%, needs: {store: {}}}}
   warm_up: {value: 10s, in: [flush, store], with: &cache {hits: 80%, ttl: 30s, needs: {store: {}}}}
   fail_open: {value: true, in: crash}
   bypass_after: {value: 2s, in: cut, with: {fail_open: true}}

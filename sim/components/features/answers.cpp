@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "scenarios/model/caches.h"
 #include "scenarios/model/calls.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/replicas.h"
@@ -169,8 +170,10 @@ class Estimator {
     }
     if (!component.spec().one_of().empty()) in_turn = in_turn.then(chosen(component, from));
     ResponseTimes calls;
-    calls.add(ResponseTimes::fixed(0), component.ability().hits);
-    calls.add(in_turn.then(together), 1 - component.ability().hits);
+    const bool is_cached = capability_.empty() || may_hit(component.spec(), capability_);
+    const double hits = is_cached ? component.ability().hits : 0;
+    calls.add(ResponseTimes::fixed(0), hits);
+    calls.add(in_turn.then(together), 1 - hits);
     return own(component).then(calls);
   }
 

@@ -383,6 +383,7 @@ class Election : public Feature {
     now.status.servers = is_led() ? servers : 0;
     if (is_led()) {  // followers forward requests to it
       const Replica& leader = voters_.replica(term_->leader());
+      if (spec_.leader_only()) now.status.errors = now.status.silence = 0;
       // The quorum works, but callers ask a lost replica until their health checks remove it.
       now.misdirected = spec.called() ? now.status.errors + now.status.silence : 0;
       if (now.misdirected > 0) now.causes.add(voters_.causes());
@@ -395,7 +396,8 @@ class Election : public Feature {
     const bool is_electing = !term_ && !voters_.candidates().empty();
     if (!term_) now.doing = is_electing ? "electing" : "no quorum";
     if (component_.replicas_on() == 0) return;  // then no replica accepts requests
-    if (is_electing) return;                    // requests wait at the replicas that are left
+    if (is_electing && spec_.leader_only()) now.status.errors = now.status.silence = 0;
+    if (is_electing) return;  // requests wait at their clients, or at the replicas that are left
     now.status.errors = 0;
     now.status.silence = 1;
   }

@@ -80,6 +80,7 @@ class LossTracker : public StayingCallers {
       if (loss->was_leader && spec.has_quorum()) return all_stranded(loss->is_silent);
       known += loss->replica->is_left_out() ? 1 : 0;
     }
+    if (spec.quorum().leader_only()) return {};
     const double writes = spec.has_quorum() ? 0 : spec.writes();
     traffic::Stranded stranded;
     for (const Loss* loss : kept) {

@@ -1,0 +1,138 @@
+#include "sim/traffic/feed_state.h"
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <utility>
+
+namespace chokepoint::sim::traffic {
+
+void DeliveryCounts::add(const DeliveryCounts& other, double times) {
+  seconds += times * other.seconds;
+  open_seconds += times * other.open_seconds;
+  blocked_seconds += times * other.blocked_seconds;
+}
+
+double FeedState::waiting() const {
+  double sum = 0;
+  for (const Lane& lane : lanes) sum += lane.waiting();
+  return sum;
+}
+
+double FeedState::share_with_leader() const {
+  double share = 0;
+  for (const Lane& lane : lanes) share += lane.has_leader ? lane.share : 0;
+  return share;
+}
+
+// A pace limits the work on a backlog. Messages that come in bursts by chance should not wait for
+// it.
+double FeedState::burst_seconds(const Lane& lane, double grain) const {
+  constexpr double kBurstMessages = 10;
+  return std::max({1.0, 2 * grain, kBurstMessages / (pace * lane.share)});
+}
+
+double FeedState::ready_at(const Lane& lane, double grain) const {
+  return std::max(paused_until, lane.due_at - burst_seconds(lane, grain));
+}
+
+void FeedState::use_pace(Lane& lane, double count, double now) const {
+  lane.due_at = std::max(lane.due_at, now) + count / (pace * lane.share);
+}
+
+void FeedState::drop_burst(double now, double grain) {
+  for (Lane& lane : lanes) {
+    lane.due_at = can_fetch() && lane.waiting() > 0 ? now + burst_seconds(lane, grain) : 0;
+  }
+}
+
+Lane& FeedState::lane_for(double count, bool is_produced) {
+  if (lanes.size() == 1) return lanes.front();
+  const double all = is_produced ? 0 : share_with_leader();
+  Lane* next = &lanes.front();
+  double most = -kNever;
+  for (Lane& lane : lanes) {
+    if (all > 0 && !lane.has_leader) continue;
+    lane.credit += count * lane.share / (all > 0 ? all : 1);
+    if (lane.credit <= most) continue;
+    most = lane.credit;
+    next = &lane;
+  }
+  next->credit -= count;
+  return *next;
+}
+
+void FeedState::end_deliveries(double count, bool is_ok, double outside_time) {
+  if (is_ok) delivered += count;
+  for (std::size_t turn = 0; count > 0 && turn < lanes.size(); ++turn) {
+    next_ended = (next_ended + 1) % lanes.size();
+    Lane& lane = lanes[next_ended];
+    const double ended = std::min(count, lane.open);
+    lane.open -= ended;
+    count -= ended;
+    if (!is_ok || ended <= 0) continue;
+    oldest_seen = std::max(oldest_seen, lane.backlog.age(outside_time));
+    lane.backlog.remove(ended);
+  }
+}
+
+void FeedState::merge_calm_lanes() {
+  std::vector<Lane> kept;
+  std::vector<std::uint32_t> moved;  // by old lane
+  std::optional<std::uint32_t> calm;
+  for (Lane& lane : lanes) {
+    const bool is_calm = lane.has_leader && lane.waiting() <= 0;
+    if (is_calm && calm) {
+      kept[*calm].share += lane.share;
+      kept[*calm].open += lane.open;
+      kept[*calm].backlog.merge(lane.backlog);
+      moved.push_back(*calm);
+      continue;
+    }
+    moved.push_back(static_cast<std::uint32_t>(kept.size()));
+    if (is_calm) calm = moved.back();
+    kept.push_back(std::move(lane));
+  }
+  lanes = std::move(kept);
+  for (std::uint32_t& lane : lane_of) lane = moved[lane];
+}
+
+// The partitions of a lane that gain or lose their leader form a new one.
+void FeedState::set_partitions(const std::vector<bool>& has_leader) {
+  lane_of.resize(has_leader.size());
+  merge_calm_lanes();
+  const double each = 1 / static_cast<double>(has_leader.size());
+  for (std::size_t number = lanes.size(); number-- > 0;) {
+    std::vector<std::size_t> changed;
+    for (std::size_t partition = 0; partition < lane_of.size(); ++partition) {
+      if (lane_of[partition] == number && has_leader[partition] != lanes[number].has_leader)
+        changed.push_back(partition);
+    }
+    Lane& old = lanes[number];
+    const double share = each * static_cast<double>(changed.size());
+    if (share >= old.share - each / 2) {
+      old.has_leader = !old.has_leader;
+    } else if (share > 0) {
+      Lane part{.share = share,
+                .has_leader = !old.has_leader,
+                .backlog = old.backlog.split(std::round(old.waiting() * share / old.share)),
+                .pass = old.pass,
+                .waits_since = old.waits_since};
+      old.share -= share;
+      for (const std::size_t partition : changed)
+        lane_of[partition] = static_cast<std::uint32_t>(lanes.size());
+      lanes.push_back(std::move(part));
+    }
+  }
+}
+
+void FeedState::lose(double share, double outside_time) {
+  for (Lane& lane : lanes) {
+    const double count = std::round(share * lane.waiting());
+    oldest_seen = std::max(oldest_seen, lane.backlog.age(outside_time));
+    lane.backlog.remove(count);
+    lost += count;
+  }
+}
+
+}  // namespace chokepoint::sim::traffic

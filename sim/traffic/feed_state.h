@@ -1,0 +1,95 @@
+#pragma once
+// The backlog of one feed (queue_model.h), with the limits on the pace of its deliveries.
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "sim/traffic/backlog.h"
+#include "sim/traffic/queue_model.h"
+
+namespace chokepoint::sim::traffic {
+
+// Partitions that have had a leader at the same times. Usually all are in one lane.
+struct Lane {
+  double share = 1;  // of the partitions
+  bool has_leader = true;
+  Backlog backlog = {};    // with the messages of open deliveries
+  double open = 0;         // deliveries
+  double credit = 0;       // of the weighted round robin that spreads new messages
+  double pass = 0;         // of the stride scheduling in its group; the lowest is fetched first
+  double due_at = 0;       // of the generic cell rate algorithm that paces its deliveries
+  double waits_since = 0;  // a message has waited all the time since then
+  double carry = 0;        // the fraction of a message that skipped time has left
+  // While time is skipped.
+  BacklogDrift drift = {};
+  bool keeps_up = true;  // then its backlog stays as it is
+
+  double waiting() const { return backlog.size() - open; }
+};
+
+// Of simulated deliveries.
+struct DeliveryCounts {
+  double seconds = 0;          // that those took which have ended
+  double open_seconds = 0;     // the integral of the open ones
+  double blocked_seconds = 0;  // in which its group had no free slot for it
+  void add(const DeliveryCounts& other, double times);
+};
+
+struct FeedState {
+  Feed spec;
+  QueueId queue = 0;
+  std::vector<bool> is_sender = {};  // by flow
+  Consumer consumer = {};
+  std::vector<Lane> lanes = {Lane()};
+  std::vector<std::uint32_t> lane_of = {};  // by partition
+  std::size_t next_ended = 0;               // the lane whose delivery ends next
+  double fraction = .5;                     // of a message, from computed requests
+
+  // By the call graph, at the last review.
+  double inflow = 0;  // messages per second
+  double pace = 0;    // the most deliveries per second
+  bool is_backlogged = false;
+  bool passes_new_messages = false;  // unpaced, unless others wait
+
+  double paused_until = 0;  // because many deliveries have failed
+  double open = 0;
+  DeliveryCounts counts = {};
+  DeliveryCounts reviewed = {};  // at `reviewed_at`
+  double reviewed_at = 0;
+  double reviewed_share = 0;  // of the partitions, with a leader
+  double reviewed_slots = 0;
+  double filled_slots_at = -1;  // the last review after a time with few free slots
+
+  // With skipped time, up to the start of the present leap.
+  double accepted = 0;
+  double delivered = 0;
+  double lost = 0;
+  double attempts = 0;
+  double oldest_seen = 0;       // seconds
+  double mean_time = 0;         // of a delivery, while time is skipped
+  double skipped_attempts = 0;  // per second
+
+  bool can_fetch() const { return consumer.slots > 0 && pace > 0; }
+  double waiting() const;  // in all lanes
+  double share_with_leader() const;
+  // When the lane's pace allows its next delivery.
+  double ready_at(const Lane& lane, double grain) const;
+  void use_pace(Lane& lane, double count, double now) const;
+  // A backlog is worked off at the pace itself, without a first burst.
+  void drop_burst(double now, double grain);
+
+  // The lane that gets the next messages. A producer's also wait for a partition without a leader.
+  Lane& lane_for(double count, bool is_produced);
+  // Deliveries are anonymous: a success removes the oldest message of a lane with an open one.
+  void end_deliveries(double count, bool is_ok, double outside_time);
+  void set_partitions(const std::vector<bool>& has_leader);
+  // Drops this share of the waiting messages, the oldest first.
+  void lose(double share, double outside_time);
+
+ private:
+  double burst_seconds(const Lane& lane, double grain) const;
+  void merge_calm_lanes();
+};
+
+}  // namespace chokepoint::sim::traffic

@@ -1,0 +1,71 @@
+#pragma once
+// What the traffic engine is told about message queues, and what it tells about them. Plain data.
+//
+// A request that a queue's station serves adds a message. A free consumer fetches it, and that
+// delivery is an ordinary request of a flow of its own. Only a success removes the message.
+
+#include <cstdint>
+#include <vector>
+
+#include "sim/limits.h"
+
+namespace chokepoint::sim::traffic {
+
+using StationId = std::uint32_t;
+using FlowId = std::uint32_t;
+using QueueId = std::uint32_t;
+
+// The messages of some senders, for one consumer. It has a backlog of its own.
+struct Feed {
+  FlowId flow = 0;              // of its deliveries
+  std::vector<FlowId> senders;  // whose requests leave these messages
+  std::uint32_t consumer = 0;   // its position in QueueStatus::consumers
+  std::uint32_t group = 0;      // feeds with the same number take turns at the consumer's slots
+  bool is_required = true;      // false: its backlog makes the queue neither late nor full
+  double usual_rate = 0;        // messages per second
+  double usual_time = 0;        // seconds for one delivery
+};
+
+struct Queue {
+  StationId station = 0;
+  std::vector<Feed> feeds = {};
+  double usual_rate = 0;       // messages per second, > 0
+  double max_length = kNever;  // messages that wait for one consumer
+  // Messages come at QueueStatus::produced, and requests add none.
+  bool has_producer = false;
+};
+
+// What a consumer can take from one queue now.
+struct Consumer {
+  double slots = 0;                 // deliveries at once
+  double most_per_second = kNever;  // deliveries
+  // Where nothing is known about its capacity: the share that runs. It then takes twice the usual
+  // messages, and those that other routes, cold caches or other queues add.
+  double assumed_share = kNever;
+  bool operator==(const Consumer&) const = default;
+};
+
+struct QueueStatus {
+  std::vector<bool> has_leader = {true};  // by partition; one without delivers nothing
+  std::vector<Consumer> consumers = {};
+  double produced = 0;  // messages per second
+  bool operator==(const QueueStatus&) const = default;
+};
+
+// The state of a queue. Counts are since the start, and for its slowest required consumer.
+struct QueueLevel {
+  double lag = 0;  // the age of the oldest undelivered message, less the usual time; seconds
+  double lag_peak = 0;
+  double waiting = 0;      // messages that no consumer has fetched
+  double undelivered = 0;  // the same with the open deliveries
+  double accepted = 0;
+  double delivered = 0;
+  double lost = 0;
+  // For all consumers.
+  double offered = 0;   // messages, with the refused ones
+  double refused = 0;   // because it was full
+  double attempts = 0;  // deliveries begun by the busiest consumer
+  double room = kNever;
+};
+
+}  // namespace chokepoint::sim::traffic
