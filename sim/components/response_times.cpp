@@ -90,6 +90,14 @@ double ResponseTimes::mean() const {
   return answered() > 0 ? sum / answered() : kNever;
 }
 
+double ResponseTimes::deviation() const {
+  if (answered() <= 0) return 0;
+  const double center = mean();
+  double sum = 0;
+  for (const Point& point : points_) sum += point.share * std::pow(point.seconds - center, 2);
+  return std::sqrt(sum / answered());
+}
+
 double ResponseTimes::median() const {
   double share = 0;
   for (const Point& point : points_) {

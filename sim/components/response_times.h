@@ -23,7 +23,8 @@ class ResponseTimes {
   // Seconds; infinity if there are too few answers for it.
   double mean() const;
   double median() const;
-  double longest() const;  // 0 if there is no answer
+  double longest() const;    // 0 if there is no answer
+  double deviation() const;  // the standard one; the same
 
  private:
   struct Point {

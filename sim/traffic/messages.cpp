@@ -16,6 +16,19 @@ struct ReadyLane {
   Lane* lane = nullptr;
 };
 
+// A queue gives a consumer its oldest message, whatever feed that is in.
+ReadyLane oldest_beside(ReadyLane next, const ConsumerGroup& group, double now, double grain) {
+  if (next.feed->lanes.size() > 1) return next;
+  for (FeedState* feed : group.feeds) {
+    Lane& lane = feed->lanes.front();
+    const bool is_ready = feed->queue == next.feed->queue && feed->lanes.size() == 1 &&
+                          feed->can_fetch() && lane.has_leader && lane.waiting() > 0 &&
+                          feed->ready_at(lane, grain) <= now;
+    if (is_ready && lane.backlog.age(now) > next.lane->backlog.age(now)) next = {feed, &lane};
+  }
+  return next;
+}
+
 }  // namespace
 
 void Engine::State::add_queues(std::vector<Queue> specs) {
@@ -176,12 +189,18 @@ void Engine::State::fetch(ConsumerGroup& group) {
       if (earliest < kNever) fetch_at(group, earliest);
       return review_without_requests();
     }
-    deliver(group, *next.feed, *next.lane);
+    constexpr double kLeastWeight = .01;  // for messages that usually do not come
+    const double weight = next.feed->spec.usual_rate / queues[next.feed->queue].spec.usual_rate;
+    const ReadyLane oldest =
+        is_computed(*next.feed) ? next : oldest_beside(next, group, now, grain);
+    group.pass = next.lane->pass;
+    next.lane->pass += deliver(group, *oldest.feed, *oldest.lane) /
+                       (next.lane->share * std::max(kLeastWeight, weight));
   }
 }
 
-void Engine::State::deliver(ConsumerGroup& group, FeedState& feed, Lane& lane) {
-  constexpr double kLeastWeight = .01;  // for messages that usually do not come
+// Returns how many messages it has fetched.
+double Engine::State::deliver(ConsumerGroup& group, FeedState& feed, Lane& lane) {
   const double rate = flows[feed.spec.flow].given_rate;
   double count = std::min(lane.waiting(), std::max(1.0, std::floor(rate * lane.share * grain)));
   if (count > 1 && !is_computed(feed)) {
@@ -191,9 +210,6 @@ void Engine::State::deliver(ConsumerGroup& group, FeedState& feed, Lane& lane) {
   }
   if (!returned[feed.spec.flow].empty())
     count = std::min(count, returned[feed.spec.flow].front().count);
-  const double weight = feed.spec.usual_rate / queues[feed.queue].spec.usual_rate;
-  group.pass = lane.pass;
-  lane.pass += count / (lane.share * std::max(kLeastWeight, weight));
   feed.use_pace(lane, count, now);
   group.count_until(now);
   group.open += count;
@@ -204,6 +220,7 @@ void Engine::State::deliver(ConsumerGroup& group, FeedState& feed, Lane& lane) {
   const std::uint32_t delivery = make_request(feed.spec.flow, count, count > 1 ? count / rate : 0);
   recall_facts(delivery);
   begin_request(delivery);
+  return count;
 }
 
 // A message that has failed at its shard goes there again, so it can block all slots.

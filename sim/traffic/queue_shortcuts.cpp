@@ -31,6 +31,15 @@ double success_in(const FlowTotals& seen) {
   return ended > 0 ? seen.succeeded / ended : 1;
 }
 
+// The feed's part of a pace that is stated for its consumer. What the inflow leaves goes to the
+// backlogs, by their size. The other arguments are sums over the consumer's feeds.
+double share_of_pace(const FeedState& feed, double usual_rate, double inflow, double waiting) {
+  const double pace = feed.consumer.most_per_second;
+  if (feed.is_backlogged && waiting > 0 && pace > inflow && pace < kNever)
+    return (feed.inflow + (pace - inflow) * feed.waiting() / waiting) / pace;
+  return std::max(feed.spec.usual_rate / usual_rate, feed.inflow / std::max(inflow, usual_rate));
+}
+
 // Spreads the inflow and the most deliveries per second over the lanes. Returns the deliveries.
 double plan_lanes(FeedState& feed, double inflow, bool is_produced, double most, double success,
                   double window_from) {
@@ -76,6 +85,7 @@ void Engine::State::review_queues() {
   for (QueueId id = 0; id < queues.size(); ++id) {
     QueueState& queue = queues[id];
     std::vector<double> inflows(queue.status.consumers.size());
+    std::vector<double> waiting(inflows.size());
     for (FeedState& feed : queue.feeds) {
       const double usual_share = feed.spec.usual_rate / queue.spec.usual_rate;
       double& unsurged = nominal[feed.spec.flow] = 0;
@@ -87,10 +97,12 @@ void Engine::State::review_queues() {
         unsurged += messages * nominal[sender];
       }
       inflows[feed.spec.consumer] += feed.inflow;
+      waiting[feed.spec.consumer] += feed.waiting();
     }
     for (FeedState& feed : queue.feeds) {
-      const double all = std::max(inflows[feed.spec.consumer], queue.spec.usual_rate);
-      review_feed(feed, std::max(feed.spec.usual_rate / queue.spec.usual_rate, feed.inflow / all),
+      const std::uint32_t consumer = feed.spec.consumer;
+      review_feed(feed,
+                  share_of_pace(feed, queue.spec.usual_rate, inflows[consumer], waiting[consumer]),
                   nominal[feed.spec.flow]);
       if (feed.is_backlogged) nominal[feed.spec.flow] = flows[feed.spec.flow].given_rate;
     }
@@ -106,7 +118,7 @@ void Engine::State::review_queues() {
   for (const ConsumerGroup& group : consumer_groups) review_slots(group);
 }
 
-// `share`: of the messages of its queue. `unsurged`: its inflow without surges of users.
+// `share`: of a stated pace. `unsurged`: its inflow without surges of users.
 void Engine::State::review_feed(FeedState& feed, double share, double unsurged) {
   constexpr double kBusySlots = .3;  // share of the time
   const Consumer& consumer = feed.consumer;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <tuple>
+#include <utility>
 
 namespace chokepoint::sim {
 namespace {
@@ -37,7 +38,8 @@ std::vector<double> BacklogWatch::turning_lags() const {
 
 // The trend turns when chance cannot explain the change.
 void BacklogWatch::follow_trend(const traffic::QueueLevel& level) {
-  const double noise = 1 + 3 * std::sqrt(accepted_ * kBacklogWindow);
+  constexpr double kFewMessages = 10;
+  const double noise = kFewMessages + 3 * std::sqrt(accepted_ * kBacklogWindow);
   const double size = level.undelivered;
   if (!is_behind_ || (is_draining_ ? size > turned_at_ + noise : size < turned_at_ - noise)) {
     is_draining_ = is_behind_ && !is_draining_;
@@ -51,12 +53,18 @@ void BacklogWatch::follow_refusals(double now, const traffic::QueueLevel& level)
   constexpr double kEnoughMessages = 20;
   constexpr double kLongestWindow = 60;  // seconds
   constexpr double kSteps = 20;
+  const traffic::QueueLevel last = std::exchange(last_, level);
+  if (refused_share_ >= 1 && (level.delivered > last.delivered || level.room > 0)) {
+    const double came = level.offered - last.offered;
+    const double share = came >= kEnoughMessages ? (level.refused - last.refused) / came : 0;
+    refused_share_ = std::floor(share * kSteps) / kSteps;
+    return start_window(now, level);
+  }
   const double seconds = now - window_from_;
   const double offered = level.offered - window_.offered;
   const double refused = level.refused - window_.refused;
   const bool is_stuck = level.room <= 0 && level.delivered <= window_.delivered;
   if (is_stuck && (seconds >= kBacklogWindow || attempts_ <= 0)) refused_share_ = 1;
-  if (refused_share_ >= 1 && level.room > 0 && refused <= 0) refused_share_ = 0;
   if (seconds < (refused > 0 && offered < kEnoughMessages ? kLongestWindow : kBacklogWindow))
     return;
   if (!is_stuck) {
@@ -73,7 +81,7 @@ void BacklogWatch::follow_refusals(double now, const traffic::QueueLevel& level)
 
 void BacklogWatch::start_window(double now, const traffic::QueueLevel& level) {
   window_from_ = now;
-  window_ = level;
+  window_ = last_ = level;
 }
 
 bool BacklogWatch::delivers_more_than(double usual_rate) const {

@@ -45,6 +45,7 @@ class BacklogWatch {
   bool is_draining_ = false;
   double turned_at_ = 0;  // the most undelivered messages since it grows, or the fewest
   double refused_share_ = 0;
+  traffic::QueueLevel last_;  // that was observed
   double window_from_ = 0;
   traffic::QueueLevel window_;  // at its start
   double measured_from_ = 0;    // start of the last whole window

@@ -41,15 +41,16 @@ double capacity_behind(const Component& component, KnownCapacities& known) {
   return known[&component] = most;
 }
 
-// The messages under way that keep the slowest part of a consumer busy (Little's law). Those that
-// are not at its own workers vary by chance, so they get a margin.
+// The messages under way that keep the slowest part of a consumer busy (Little's law). Where times
+// vary, so do those that are not at its own workers, and they get a margin.
 double slots_for_capacity(const Consumers::Subscriber& one, double replicas) {
   const v1::Component& spec = one.need->to().spec();
   const double own = spec.has_capacity() ? replicas * spec.capacity() : kNever;
   const double busy = std::min(own, one.capacity_behind) * one.usual_time;
   if (busy == kNever) return kNever;
   const double at_workers = own <= one.capacity_behind ? replicas * workers_of(spec) : 0;
-  return std::ceil(busy + 2 * std::sqrt(std::max(0.0, busy - at_workers - kRounding)) - 1e-3);
+  const double margin = 2 * one.variation * std::sqrt(std::max(0.0, busy - at_workers));
+  return std::ceil(busy + margin - 1e-3);
 }
 
 }  // namespace
@@ -60,15 +61,15 @@ Consumers::Consumers(Component& queue) : queue_(queue) {
   for (const auto& need : queue.needs()) {
     if (!need->is_called()) continue;
     const Component& to = need->to();
-    const double answers_after =
-        response_times(*need, queue.answers_from(), Queues::ignored).mean();
-    const double time = std::isfinite(answers_after) ? answers_after : mean_of(to.spec().takes());
+    const ResponseTimes times = response_times(*need, queue.answers_from(), Queues::ignored);
+    const double time = std::isfinite(times.mean()) ? times.mean() : mean_of(to.spec().takes());
     all_.push_back(
         {.need = need.get(),
          .usual_time = std::max({kShortestDelivery, work_of(to), time}),
+         .variation = time > 0 ? std::min(1.0, times.deviation() / time) : 0,
          .capacity_behind = to.spec().has_queue() ? kNever : capacity_behind(to, known)});
   }
-  if (all_.empty()) all_.push_back({nullptr, kShortestDelivery, kNever});
+  if (all_.empty()) all_.push_back({nullptr, kShortestDelivery, 0, kNever});
 }
 
 double Consumers::catches_up() const {

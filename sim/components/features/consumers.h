@@ -14,6 +14,7 @@ class Consumers {
   struct Subscriber {
     Need* need;         // null for a queue that delivers to nobody
     double usual_time;  // seconds for one message, without waits
+    double variation;   // the standard deviation of that time, as a share of it
     // Messages per second that its dependencies can do, with all replicas of their autoscalers.
     double capacity_behind;
   };

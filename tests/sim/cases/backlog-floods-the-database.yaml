@@ -5,7 +5,7 @@ horizon: 3h
 components:
   web: {needs: [db, jobs]}
   jobs: {type: queue, needs: worker}
-  worker: {capacity: 500/s, needs: db}
+  worker: {capacity: 500/s, threads: 400, needs: db}
   db: {replicas: 1, capacity: 100/s, queue_limit: 500}
 capabilities: {order: web}
 users: {buyers: {rate: 30/s, uses: order}}

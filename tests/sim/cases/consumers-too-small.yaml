@@ -4,7 +4,7 @@ horizon: 1h
 components:
   log: {type: queue, needs: workers}
   workers: {capacity: 20/s}
-capabilities: {send: log, follow: {needs: {log: {within: 5min}}}}
+capabilities: {send: log, follow: {needs: {log: {within: 5min, calls: 0%}}}}
 users: {senders: {rate: 80/s, uses: send}, readers: {rate: 10/s, uses: follow}}
 expect:
   accepts: {outage: send, is: 0s}

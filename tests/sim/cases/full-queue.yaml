@@ -10,6 +10,8 @@ faults:
   crash: {at: 10min, for: 1h, down: mailer}
   slow: {at: 3h, for: 3h, slow: mailer, by: 3x}
 expect:
-  full: {from: {started: crash}, until: {down: order}, is: 30min..30min15s}
+  # 1,800 random arrivals take 30 minutes, with a standard deviation of 42 s.
+  full: {from: {started: crash}, until: {down: order}, is: 28min..32min15s}
   works-again: {from: {done: crash}, until: {up: order}, is: 0s..15s}
-  refuses-some: {from: {started: slow}, until: {degraded: order}, is: 90min..92min}
+  # At a third of the inflow, that deviation is 220 s.
+  refuses-some: {from: {started: slow}, until: {degraded: order}, is: 79min..103min}

@@ -7,4 +7,4 @@ users: {shoppers: {rate: 10/s, uses: order}}
 faults:
   stuck: {at: 10min, for: 1h, down: worker}
   purge: {at: 40min, empty: broker}
-expect: {half-an-hour: {data_lost: broker, is: 30min}}
+expect: {half-an-hour: {data_lost: broker, is: 29min59s..30min}} # since the first of them came

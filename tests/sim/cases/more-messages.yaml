@@ -4,7 +4,7 @@ horizon: 12h
 components:
   log: {type: queue, needs: workers}
   workers: {capacity: 100/s}
-capabilities: {send: log, follow: {needs: {log: {within: 5min}}}}
+capabilities: {send: log, follow: {needs: {log: {within: 5min, calls: 0%}}}}
 users: {senders: {rate: 160/s, uses: send}, readers: {rate: 10/s, uses: follow}}
 faults: {surge: {at: 1h, for: 2h, busy: senders, by: 3x}}
 expect:

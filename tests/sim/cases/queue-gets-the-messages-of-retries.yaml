@@ -11,4 +11,4 @@ users: {people: {rate: 100/s, uses: order, retries: {attempts: 20, backoff: 30s,
 faults:
   errors: {at: 1min, for: 3min, down: db}
   loss: {at: 2min, for: 10min, down: worker}
-expect: {full: {outage: send, is: 230s..255s}}
+expect: {full: {until: {down: send}, is: 470s..495s}}

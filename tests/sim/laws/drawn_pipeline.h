@@ -41,7 +41,7 @@ class DrawnPipeline {
                                         : "provider",
           is_limited ? ", crashes_above: 1000000" : "");
     }
-    if (rewriting.has_single_choice) components += "  choice: {one_of: [provider]}\n";
+    if (rewriting.has_single_choice) components += "  choice: {one_of: [provider], takes: 0ms}\n";
     const std::string worker = fmt::format("w{}", draws_.below(queues_));
     const std::string fault = pick<std::string>(
         {"down: " + worker, "share: 80%, failing: " + worker, "by: 5x, slow: " + worker,

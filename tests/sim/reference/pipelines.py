@@ -339,7 +339,7 @@ def scenario_need(need: Need) -> Fields:
 def scenario_component(node: Node) -> Fields:
     if node.kind == "choice":
         return stated({"one_of": {need.target.name: stated({"share": need.share and percent(need.share)}) for need in node.needs},
-                       "shard_size": int(node.sharded), "health_check": not node.sharded and HEALTH_CHECK})
+                       "takes": "0s", "shard_size": int(node.sharded), "health_check": not node.sharded and HEALTH_CHECK})
     common = {"replicas": node.replicas, "startup": duration(node.startup),
               **({"health_check": HEALTH_CHECK} if node.replicas > 1 else {}),  # callers keep calling an only replica
               "takes": {"mean": duration(node.takes)} if node.exponential else duration(node.takes)}
