@@ -15,6 +15,7 @@
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/objectives.h"
+#include "scenarios/model/reachable.h"
 #include "scenarios/model/user_share.h"
 
 namespace chokepoint::sim {
@@ -79,7 +80,16 @@ class RunJudge {
       };
       return is_judged(entry.first, options_) &&
              (std::ranges::any_of(entry.second.needs(), limits_wait) ||
-              std::ranges::any_of(needed_for(entry.first, run_.design), has_limit));
+              std::ranges::any_of(before_queues(entry.second), has_limit));
+    });
+  }
+
+  // The components whose failure the capability's users meet at once.
+  std::vector<std::string> before_queues(const v1::Capability& capability) const {
+    std::vector<std::string> entries;
+    for (const v1::Need& need : capability.needs()) entries.push_back(need.name());
+    return reachable(run_.design, entries, [](const std::string&, const v1::Component& spec) {
+      return spec.has_queue() ? std::vector<std::string>() : needed_to_run(spec);
     });
   }
 
@@ -96,7 +106,9 @@ class RunJudge {
       const std::string& queue = delay.subject();
       if (delay.name() != findings::kMessageDelay || usual_.late_queues.contains(queue)) continue;
       const bool is_open_ended = run_.stopped_at && is_behind_or_lost_at(queue, *run_.stopped_at);
-      if (delay.value() <= (is_open_ended ? kDefaultRto : kDefaultWithin)) continue;
+      // A `within` behind another queue fails no request, so it is judged here.
+      const double limit = shortest_within(run_.design, queue).value_or(kDefaultWithin);
+      if (delay.value() <= (is_open_ended ? kDefaultRto : limit)) continue;
       for (const std::string& name : sorted_names(run_.design.capabilities())) {
         if (!is_judged(name, options_) || !sends_work_to(queue, name) ||
             has_stated_wait(name, queue))

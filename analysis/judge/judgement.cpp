@@ -12,6 +12,7 @@
 #include "analysis/judge/harm.h"
 #include "analysis/judge/loss.h"
 #include "analysis/judge/objectives.h"
+#include "analysis/judge/open_points.h"
 #include "analysis/judge/planned_work.h"
 #include "analysis/record/findings.h"
 #include "analysis/record/reading.h"
@@ -90,6 +91,11 @@ std::vector<std::string> broken_objectives(const v1::Scenario& design, const v1:
   }
   if (!failing.empty())
     broken.push_back("the default limit on failed requests for " + short_list(failing, 2));
+  std::erase_if(late, [&](const std::string& queue) {
+    const std::optional<double> within = shortest_within(design, queue);
+    if (within) broken.push_back(objective_with_limit("within", queue, *within));
+    return within.has_value();
+  });
   if (!late.empty()) {
     broken.push_back(fmt::format("the default limit on waiting work ({}) in {}",
                                  findings::length_of(kDefaultWithin),

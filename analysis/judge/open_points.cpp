@@ -98,6 +98,17 @@ bool states_message_delay(const v1::Scenario& design, const std::string& queue) 
          std::ranges::any_of(design.capabilities(), limits_delay);
 }
 
+std::optional<double> shortest_within(const v1::Scenario& design, const std::string& queue) {
+  std::optional<double> shortest;
+  for (const auto& [name, spec] : design.components()) {
+    for (const v1::Need& need : spec.needs()) {
+      if (need.name() == queue && need.within() > 0 && !need.optional())
+        shortest = std::min(shortest.value_or(need.within()), need.within());
+    }
+  }
+  return shortest;
+}
+
 bool is_hosted(const v1::Component& spec) {
   return spec.called() && !spec.external() && has_replicas(spec) && !spec.has_funds() &&
          !spec.has_lending();

@@ -1,6 +1,7 @@
 #pragma once
 // What a design assumes, and what it leaves to defaults.
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -30,6 +31,8 @@ bool is_about_waiting(const v1::Scenario& design, const v1::Doubt& point);
 
 // Whether a need says with `within` how late the queue's messages may be.
 bool states_message_delay(const v1::Scenario& design, const std::string& queue);
+// Among the required needs of components; seconds.
+std::optional<double> shortest_within(const v1::Scenario& design, const std::string& queue);
 
 // The user runs the component on machines, and it serves requests.
 bool is_hosted(const v1::Component& spec);

@@ -215,7 +215,7 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
      "it is for the calls to its 'needs'; to limit the wait for it, write it at its caller"},
     {"timeout",
      [](const FieldOwner& c) { return c.spec.has_queue() && c.spec.timeout() <= kAckTimeout; },
-     "is shorter than a queue waits for its receivers", kRemoveField},
+     "is shorter than a queue waits for its consumers", kRemoveField},
     {"retries breaker", [](const FieldOwner& c) { return c.spec.has_queue(); },
      "does not end a delivery, because a queue repeats it until it succeeds", kRemoveField},
     {"retries breaker", [](const FieldOwner& c) { return !c.calls_any(); },
@@ -259,7 +259,7 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
 constexpr IgnoredWhen kIgnoredInNeeds[] = {
     {"timeout",
      [](const FieldOwner& c) { return c.spec.has_queue() && c.need->timeout() <= kAckTimeout; },
-     "is shorter than a queue waits for its receivers", kRemoveField},
+     "is shorter than a queue waits for its consumers", kRemoveField},
     {"retries breaker parallel connect_timeout",
      [](const FieldOwner& c) { return c.spec.has_queue(); },
      "does not end or order a delivery, because a queue repeats it until it succeeds",

@@ -241,41 +241,6 @@ void Component::start() {
   for (const auto& feature : features_) feature->start();
 }
 
-// A kubelet checks from the replica's own node. Users, queues, and callers that can fail over to
-// another place check from outside.
-void Component::find_checkers() {
-  if (replicas_.empty() || spec_.in().empty() || spec_.has_scheduling() ||
-      spec_.health_check().has_node_grace())
-    return;
-  std::set<const Component*> seen;
-  for (std::vector<const Component*> open = {this}; !open.empty();) {
-    const std::string& callee = open.back()->name();
-    open.pop_back();
-    for (const Component* caller : all_.callers_of(callee)) {
-      if (!seen.insert(caller).second) continue;
-      const v1::Component& spec = caller->spec();
-      if (is_direct_choice(spec)) {
-        open.push_back(caller);
-      } else if (spec.in().empty() || spec.has_standby() || spec.has_queue() || is_regional(spec)) {
-        checkers_.push_back(nullptr);
-      } else {
-        for (const auto& replica : caller->replicas()) checkers_.push_back(replica->rack());
-      }
-    }
-  }
-  const auto is_entry = [&](const auto& entry) {
-    return std::ranges::count(entry.second.needs(), name(), &v1::Need::name) > 0;
-  };
-  if (std::ranges::any_of(world_.scenario.capabilities(), is_entry)) checkers_.push_back(nullptr);
-  std::set<const Place*> known;  // one rack stands for its place
-  std::erase_if(checkers_, [&](const Rack* rack) {
-    return !known.insert(rack == nullptr ? nullptr : &rack->place()).second;
-  });
-  for (const Rack* rack : checkers_) {
-    if (rack != nullptr) observe(places().find(rack->place().name()));
-  }
-}
-
 void Component::refresh() {
   Ability now;
   obstacles_to_start_ = {};

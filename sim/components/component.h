@@ -108,6 +108,8 @@ class Component : public Entity {
   // The racks of the components that call it, where its health checks start. Empty: they start
   // outside all places.
   const std::vector<const Rack*>& checkers() const { return checkers_; }
+  // Only queues give it work, so no balancer can keep a running replica from it.
+  bool only_fetches() const { return only_fetches_; }
 
   // Whether it may start: it has what it needs for that, and it restarts by itself, is new, or
   // people restart it.
@@ -191,6 +193,7 @@ class Component : public Entity {
   std::vector<std::unique_ptr<Replica>> replicas_;
   std::vector<std::unique_ptr<Replica>> retired_;
   std::vector<const Rack*> checkers_;
+  bool only_fetches_ = false;
   std::size_t wanted_replicas_ = 0;
   std::vector<std::unique_ptr<Feature>> features_;
   Ability ability_;
@@ -234,6 +237,8 @@ class Components {
   const std::set<Stay>& stays_with(const std::string& name) const;
   // Those that call it, or have it as an alternative.
   const std::vector<Component*>& callers_of(const std::string& name) const;
+  // Requests of users per second while nothing fails, by the design alone.
+  double usual_load(const std::string& name);
   // Whether a lie can have consequences in this scenario.
   bool follows_lies() const { return follows_lies_; }
   // What some components and members run; a fault hits all of them. Without a name: nothing.
@@ -245,6 +250,7 @@ class Components {
   std::set<std::string> single_;                 // those with single replicas
   std::map<std::string, std::set<Stay>> stays_;  // by callee
   std::map<std::string, std::vector<Component*>> callers_;
+  std::map<std::string, double> usual_loads_;  // once one is asked for
   bool follows_lies_ = false;
   std::map<std::string, std::unique_ptr<Entity>> software_;
   std::map<std::string, std::unique_ptr<Component>> by_name_;

@@ -6,7 +6,9 @@
 #include "base/assert.h"
 #include "base/sorted.h"
 #include "scenarios/model/lost_replicas.h"
+#include "scenarios/model/need_graph.h"
 #include "scenarios/model/single_replicas.h"
+#include "scenarios/model/usage.h"
 #include "sim/components/component.h"
 #include "sim/components/order.h"
 
@@ -43,6 +45,20 @@ const std::vector<Component*>& Components::callers_of(const std::string& name) c
   static const std::vector<Component*> none;
   const auto found = callers_.find(name);
   return found == callers_.end() ? none : found->second;
+}
+
+double Components::usual_load(const std::string& name) {
+  if (!usual_loads_.empty()) return usual_loads_[name];
+  const NeedGraph graph(world_.scenario);
+  for (const std::string& group : sorted_names(world_.scenario.users())) {
+    const v1::Users& users = world_.scenario.users().at(group);
+    for (const auto& [capability, share] : shares_of(users)) {
+      const std::vector<double> visits = graph.usual_visits(world_.scenario, capability);
+      for (std::size_t vertex = 0; vertex < visits.size(); ++vertex)
+        usual_loads_[graph.vertices[vertex].name] += users.rate() * share * visits[vertex];
+    }
+  }
+  return usual_loads_[name];
 }
 
 Component& Components::find(const std::string& name) const {

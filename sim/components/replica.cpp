@@ -316,7 +316,9 @@ void Replica::check_health() {
   const bool is_single = component_.replicas().size() < 2 && !checks_remove_only_replica(spec);
   const bool is_alone = (is_single || has_plain_shards(spec)) && !replaces_replicas(spec);
   const bool seems_ready = is_new_ && !waits_for_readiness(spec) && is_powered();
-  const bool answers = (time <= check.timeout() && !is_overloaded_) || is_alone || seems_ready;
+  const bool fetches = component_.only_fetches() && is_serving() && !is_frozen_;
+  const bool answers =
+      (time <= check.timeout() && !is_overloaded_) || is_alone || seems_ready || fetches;
   const bool is_missing = !answers && !is_left_out_;
   const bool is_unchecked = has_lost_its_checker();
   if (grace_.rings(*this, is_missing && is_unchecked, [&] { return node_grace(); })) {
@@ -326,7 +328,9 @@ void Replica::check_health() {
     is_left_out_ = true;
     if (is_overloaded_ && !check.restarts()) note_removal_loop(component_);
   }
-  const auto until_back = [&] { return until_next() + (check.hits() - 1) * check.every(); };
+  const auto until_back = [&] {
+    return fetches ? 0 : until_next() + (check.hits() - 1) * check.every();
+  };
   if (answered_.rings(*this, answers && is_left_out_, until_back)) is_left_out_ = false;
   // A liveness probe runs on the replica's host, so it does not see the network.
   const bool hangs =

@@ -25,6 +25,18 @@ double FeedState::share_with_leader() const {
   return share;
 }
 
+double FeedState::share_that_delivers() const {
+  double share = 0;
+  for (const Lane& lane : lanes) share += lane.delivers ? lane.share : 0;
+  return share;
+}
+
+double FeedState::age_in(const Lane& lane, double outside_time) const {
+  const double age = lane.backlog.age(outside_time);
+  const bool is_by_chance = lane.waiting() <= 0 && !has_failed && age <= spec.longest_time;
+  return is_by_chance ? std::min(age, spec.usual_time) : age;
+}
+
 // A pace limits the work on a backlog. Messages that come in bursts by chance should not wait for
 // it.
 double FeedState::burst_seconds(const Lane& lane, double grain) const {
@@ -68,12 +80,13 @@ void FeedState::end_deliveries(double count, bool is_ok, double outside_time) {
     next_ended = (next_ended + 1) % lanes.size();
     Lane& lane = lanes[next_ended];
     const double ended = std::min(count, lane.open);
+    if (ended <= 0) continue;
+    oldest_seen = std::max(oldest_seen, age_in(lane, outside_time));
     lane.open -= ended;
     count -= ended;
-    if (!is_ok || ended <= 0) continue;
-    oldest_seen = std::max(oldest_seen, lane.backlog.age(outside_time));
-    lane.backlog.remove(ended);
+    if (is_ok) lane.backlog.remove(ended);
   }
+  has_failed = !is_ok;
 }
 
 void FeedState::merge_calm_lanes() {
@@ -81,7 +94,7 @@ void FeedState::merge_calm_lanes() {
   std::vector<std::uint32_t> moved;  // by old lane
   std::optional<std::uint32_t> calm;
   for (Lane& lane : lanes) {
-    const bool is_calm = lane.has_leader && lane.waiting() <= 0;
+    const bool is_calm = lane.delivers && lane.waiting() <= 0;
     if (is_calm && calm) {
       kept[*calm].share += lane.share;
       kept[*calm].open += lane.open;
@@ -97,24 +110,37 @@ void FeedState::merge_calm_lanes() {
   for (std::uint32_t& lane : lane_of) lane = moved[lane];
 }
 
-// The partitions of a lane that gain or lose their leader form a new one.
 void FeedState::set_partitions(const std::vector<bool>& has_leader) {
   lane_of.resize(has_leader.size());
   merge_calm_lanes();
-  const double each = 1 / static_cast<double>(has_leader.size());
+  for (const auto& [leads, delivers] : {std::pair(false, false), {true, false}, {true, true}}) {
+    std::vector<bool> is_so(has_leader.size());
+    for (std::size_t partition = 0; partition < is_so.size(); ++partition) {
+      const bool is_reached = consumer.is_cut_off.empty() || !consumer.is_cut_off[partition];
+      is_so[partition] = has_leader[partition] == leads && (leads && is_reached) == delivers;
+    }
+    move_partitions(is_so, leads, delivers);
+  }
+}
+
+// Gives these partitions a state. Those of one lane that had another one form a new lane.
+void FeedState::move_partitions(const std::vector<bool>& is_moved, bool has_leader, bool delivers) {
+  const double each = 1 / static_cast<double>(is_moved.size());
   for (std::size_t number = lanes.size(); number-- > 0;) {
+    if (lanes[number].has_leader == has_leader && lanes[number].delivers == delivers) continue;
     std::vector<std::size_t> changed;
     for (std::size_t partition = 0; partition < lane_of.size(); ++partition) {
-      if (lane_of[partition] == number && has_leader[partition] != lanes[number].has_leader)
-        changed.push_back(partition);
+      if (lane_of[partition] == number && is_moved[partition]) changed.push_back(partition);
     }
     Lane& old = lanes[number];
     const double share = each * static_cast<double>(changed.size());
     if (share >= old.share - each / 2) {
-      old.has_leader = !old.has_leader;
+      old.has_leader = has_leader;
+      old.delivers = delivers;
     } else if (share > 0) {
       Lane part{.share = share,
-                .has_leader = !old.has_leader,
+                .has_leader = has_leader,
+                .delivers = delivers,
                 .backlog = old.backlog.split(std::round(old.waiting() * share / old.share)),
                 .pass = old.pass,
                 .waits_since = old.waits_since};
@@ -129,7 +155,7 @@ void FeedState::set_partitions(const std::vector<bool>& has_leader) {
 void FeedState::lose(double share, double outside_time) {
   for (Lane& lane : lanes) {
     const double count = std::round(share * lane.waiting());
-    oldest_seen = std::max(oldest_seen, lane.backlog.age(outside_time));
+    oldest_seen = std::max(oldest_seen, age_in(lane, outside_time));
     lane.backlog.remove(count);
     lost += count;
   }

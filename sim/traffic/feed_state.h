@@ -10,10 +10,11 @@
 
 namespace chokepoint::sim::traffic {
 
-// Partitions that have had a leader at the same times. Usually all are in one lane.
+// Partitions that have delivered at the same times. Usually all are in one lane.
 struct Lane {
   double share = 1;  // of the partitions
   bool has_leader = true;
+  bool delivers = true;    // it has a leader that the consumer reaches
   Backlog backlog = {};    // with the messages of open deliveries
   double open = 0;         // deliveries
   double credit = 0;       // of the weighted round robin that spreads new messages
@@ -52,12 +53,13 @@ struct FeedState {
   bool is_backlogged = false;
   bool passes_new_messages = false;  // unpaced, unless others wait
 
+  bool has_failed = false;  // the last delivery
   double paused_until = 0;  // because many deliveries have failed
   double open = 0;
   DeliveryCounts counts = {};
   DeliveryCounts reviewed = {};  // at `reviewed_at`
   double reviewed_at = 0;
-  double reviewed_share = 0;  // of the partitions, with a leader
+  double reviewed_share = 0;  // of the partitions that deliver
   double reviewed_slots = 0;
   double filled_slots_at = -1;  // the last review after a time with few free slots
 
@@ -73,6 +75,9 @@ struct FeedState {
   bool can_fetch() const { return consumer.slots > 0 && pace > 0; }
   double waiting() const;  // in all lanes
   double share_with_leader() const;
+  double share_that_delivers() const;
+  // Of the lane's oldest message. A first delivery that takes long by chance counts as a usual one.
+  double age_in(const Lane& lane, double outside_time) const;
   // When the lane's pace allows its next delivery.
   double ready_at(const Lane& lane, double grain) const;
   void use_pace(Lane& lane, double count, double now) const;
@@ -90,6 +95,7 @@ struct FeedState {
  private:
   double burst_seconds(const Lane& lane, double grain) const;
   void merge_calm_lanes();
+  void move_partitions(const std::vector<bool>& is_moved, bool has_leader, bool delivers);
 };
 
 }  // namespace chokepoint::sim::traffic

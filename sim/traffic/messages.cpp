@@ -22,7 +22,7 @@ ReadyLane oldest_beside(ReadyLane next, const ConsumerGroup& group, double now, 
   for (FeedState* feed : group.feeds) {
     Lane& lane = feed->lanes.front();
     const bool is_ready = feed->queue == next.feed->queue && feed->lanes.size() == 1 &&
-                          feed->can_fetch() && lane.has_leader && lane.waiting() > 0 &&
+                          feed->can_fetch() && lane.delivers && lane.waiting() > 0 &&
                           feed->ready_at(lane, grain) <= now;
     if (is_ready && lane.backlog.age(now) > next.lane->backlog.age(now)) next = {feed, &lane};
   }
@@ -147,7 +147,7 @@ void Engine::State::add_messages(FeedState& feed, double count) {
     if (feed.passes_new_messages) lane.due_at = 0;
   }
   // A computed consumer has room, and never fails. Its delivery needs no event.
-  if (is_first && lane.has_leader && feed.can_fetch() && is_computed(feed) &&
+  if (is_first && lane.delivers && feed.can_fetch() && is_computed(feed) &&
       feed.ready_at(lane, grain) <= now) {
     feed.use_pace(lane, count, now);
     feed.attempts += count;
@@ -178,7 +178,7 @@ void Engine::State::fetch(ConsumerGroup& group) {
       if (!feed->can_fetch() || (group.open >= feed->consumer.slots && !is_computed(*feed)))
         continue;
       for (Lane& lane : feed->lanes) {
-        if (!lane.has_leader || lane.waiting() <= 0) continue;
+        if (!lane.delivers || lane.waiting() <= 0) continue;
         const double ready_at = feed->ready_at(lane, grain);
         earliest = std::min(earliest, ready_at);
         if (ready_at <= now && (next.lane == nullptr || lane.pass < next.lane->pass))

@@ -24,6 +24,7 @@ struct Feed {
   bool is_required = true;      // false: its backlog makes the queue neither late nor full
   double usual_rate = 0;        // messages per second
   double usual_time = 0;        // seconds for one delivery
+  double longest_time = 0;      // that chance explains
 };
 
 struct Queue {
@@ -42,6 +43,7 @@ struct Consumer {
   // Where nothing is known about its capacity: the share that runs. It then takes twice the usual
   // messages, and those that other routes, cold caches or other queues add.
   double assumed_share = kNever;
+  std::vector<bool> is_cut_off = {};  // from the leader, by partition; empty: from none
   bool operator==(const Consumer&) const = default;
 };
 

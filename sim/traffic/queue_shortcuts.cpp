@@ -22,7 +22,7 @@ bool has_waited_since(const Lane& lane, double time) {
 
 bool has_backlog_since(const FeedState& feed, double time) {
   return std::ranges::any_of(feed.lanes, [time](const Lane& lane) {
-    return lane.has_leader && has_waited_since(lane, time);
+    return lane.delivers && has_waited_since(lane, time);
   });
 }
 
@@ -50,7 +50,7 @@ double plan_lanes(FeedState& feed, double inflow, bool is_produced, double most,
   double behind = 0;  // share of the partitions
   for (Lane& lane : feed.lanes) {
     const double in = lane.has_leader || is_produced ? inflow * lane.share / taking : 0;
-    const bool is_able = lane.has_leader && feed.can_fetch();
+    const bool is_able = lane.delivers && feed.can_fetch();
     lane.keeps_up = is_able && !is_overloaded && !has_waited_since(lane, window_from) &&
                     success > 0 && (!is_paced || in <= success * feed.pace * lane.share);
     lane.drift.in = in;
@@ -60,7 +60,7 @@ double plan_lanes(FeedState& feed, double inflow, bool is_produced, double most,
   }
   const double spare = std::max(0.0, most - attempts);
   for (Lane& lane : feed.lanes) {
-    if (lane.keeps_up || !lane.has_leader || !feed.can_fetch()) continue;
+    if (lane.keeps_up || !lane.delivers || !feed.can_fetch()) continue;
     const double own = lane.share * std::min(feed.pace, spare / behind);
     if (lane.backlog.size() <= 0 && lane.drift.in <= 0) continue;
     lane.drift.out = own * success;
@@ -128,10 +128,10 @@ void Engine::State::review_feed(FeedState& feed, double share, double unsurged) 
   const double assumed = consumer.assumed_share < kNever
                              ? consumer.assumed_share * (usual + std::max(usual, unsurged))
                              : kNever;
-  const bool could_fetch = feed.can_fetch() && feed.share_with_leader() == feed.reviewed_share &&
+  const bool could_fetch = feed.can_fetch() && feed.share_that_delivers() == feed.reviewed_share &&
                            consumer.slots == feed.reviewed_slots;
   const double old_pace = std::exchange(feed.pace, std::min(stated, assumed));
-  feed.reviewed_share = feed.share_with_leader();
+  feed.reviewed_share = feed.share_that_delivers();
   feed.reviewed_slots = consumer.slots;
   feed.passes_new_messages = assumed <= stated && feed.inflow <= assumed * (1 + kRounding);
   ConsumerGroup& group = consumer_groups[feed.spec.group];
@@ -156,14 +156,17 @@ void Engine::State::review_feed(FeedState& feed, double share, double unsurged) 
   flow.fills_slots = feed.filled_slots_at > upset.time;
 }
 
-// Deliveries are computed only while they leave slots free.
+// Deliveries are computed only while they leave slots free, and take about their usual time.
 void Engine::State::review_slots(const ConsumerGroup& group) {
   constexpr double kMostUsed = .9;
+  constexpr double kSlowestComputed = 1.5;
   double rate = 0;
   for (const FeedState* feed : group.feeds) rate += flows[feed->spec.flow].given_rate;
   for (const FeedState* feed : group.feeds) {
     const StationId id = flows[feed->spec.flow].entry.spec.to;
-    const double longest = rate > 0 ? kMostUsed * feed->consumer.slots / rate : kNever;
+    const double unnoticed = kSlowestComputed * feed->spec.usual_time + 1;
+    const double longest =
+        rate > 0 ? std::min(unnoticed, kMostUsed * feed->consumer.slots / rate) : kNever;
     if (std::exchange(stations[id].longest_delivery, longest) != longest && analytic)
       analytic->touch(id);
   }
@@ -209,8 +212,7 @@ bool Engine::State::are_queues_alike(const Totals& before, const Totals& after) 
     for (const FeedState& feed : queues[id].feeds) {
       // A backlog has just begun, and may still end by chance.
       const auto is_young = [&](const Lane& lane) {
-        return lane.has_leader && feed.can_fetch() &&
-               has_waited_since(lane, now - after.time / 2) &&
+        return lane.delivers && feed.can_fetch() && has_waited_since(lane, now - after.time / 2) &&
                !has_waited_since(lane, now - after.time - earlier);
       };
       if (std::ranges::any_of(feed.lanes, is_young)) return false;
@@ -356,6 +358,13 @@ bool Engine::State::are_backlogs_uncertain(const Leap& planned) const {
   return false;
 }
 
+// Whether no backlog puts load on a station, so that the end of one changes nothing else.
+bool Engine::State::are_messages_assumed() const {
+  return std::ranges::all_of(flows, [this](const FlowState& flow) {
+    return flow.feed == nullptr || (flow.is_test && is_computed(*flow.feed));
+  });
+}
+
 void Engine::State::end_queue_leap(double time) {
   const double seconds = time - leap->from;
   for (QueueState& queue : queues) {
@@ -371,7 +380,9 @@ void Engine::State::end_queue_leap(double time) {
           lane.backlog.postpone(seconds);
         } else {
           feed.oldest_seen = std::max(feed.oldest_seen, lane.backlog.highest_age(lane.drift, time));
-          removed = std::min(std::round(seconds * lane.drift.out), lane.waiting() + added);
+          removed = std::round(seconds * lane.drift.out);
+          const double there = lane.waiting() + added;
+          if (removed > 0 && removed + 1 >= there) removed = there;  // the rest is from rounding
           lane.backlog.add(added, leap->from, time);
           lane.backlog.remove(removed);
         }

@@ -21,9 +21,9 @@ void add_feed(const FeedState& feed, double time, std::optional<double> skipped,
     level.accepted += seconds * lane.drift.in;
     level.delivered += seconds * lane.drift.out;
     if (!skipped) {
-      oldest = std::max(oldest, lane.backlog.age(time));
+      oldest = std::max(oldest, feed.age_in(lane, time));
     } else if (lane.keeps_up) {  // the wait of one moment must not stand for all the time
-      oldest = std::max(oldest, std::min(feed.mean_time, lane.backlog.age(lane.drift.from)));
+      oldest = std::max(oldest, std::min(feed.mean_time, feed.age_in(lane, lane.drift.from)));
     } else {
       oldest = std::max(oldest, lane.backlog.age_at(lane.drift, time));
       peak = std::max(peak, lane.backlog.highest_age(lane.drift, time));
@@ -47,11 +47,10 @@ void QueueCounts::add(const QueueCounts& other, double times) {
 }
 
 double QueueState::room_for(std::uint32_t consumer) const {
-  double share = 1;
+  double share = 0;
   double waiting = 0;
   for (const FeedState& feed : feeds) {
-    if (feed.spec.consumer != consumer) continue;
-    if (!feed.spec.is_required) return kNever;
+    if (feed.spec.consumer != consumer || !feed.spec.is_required) continue;
     share = spec.has_producer ? 1 : feed.share_with_leader();
     for (const Lane& lane : feed.lanes)
       waiting += lane.has_leader || spec.has_producer ? lane.waiting() : 0;

@@ -1,8 +1,8 @@
 #pragma once
-// A visit is one attempt of a packet of requests at a call: on its way to
-// a station, in it, or on its way back. Visits form a tree from the user's attempt down to the
-// calls that are being made; all visits of a tree have the same number of requests. When some of
-// them meet another fate than the rest, the whole tree is divided (visits.cpp).
+// A visit is one attempt of a packet of requests at a call: on its way to a station, in it, or on
+// its way back. Visits form a tree from the user's attempt down to the calls that are being made;
+// all visits of a tree have the same number of requests. When some of them meet another fate than
+// the rest, the whole tree is divided (visits.cpp).
 //
 //   user's attempt at `gateway` --calls--> `shop` --calls--> `database`, `payment`
 
@@ -62,7 +62,7 @@ struct alignas(64) Visit {
   bool holds_thread = false;
 
   std::uint64_t known = 0;  // facts of a user's attempt: see StationState::fact_bits
-  double span = 0;          // seconds from the first of them to the last; all times are the last's
+  double span = 0;          // seconds from its first request to its last; all times are the last's
   double asked = 0;         // first attempt
   double sent = 0;          // this attempt
   double starts = 0;        // its own work

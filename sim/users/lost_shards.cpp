@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/model/caches.h"
 #include "scenarios/model/calls.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/replicas.h"
@@ -102,7 +103,8 @@ const LostShards::Hits& LostShards::hits_at(const Component& component, const Wa
   const v1::Component& spec = component.spec();
   Hits hits;
   const bool answers_alone =
-      spec.has_queue() || spec.has_leases() || component.ability().hits >= Capability::kDownBelow;
+      spec.has_queue() || spec.has_leases() ||
+      (may_hit(spec, capability_) && component.ability().hits >= Capability::kDownBelow);
   if (!answers_alone) {
     Way onward = way;
     if (!is_direct_choice(spec)) onward.from = component.answers_from();

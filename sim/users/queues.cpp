@@ -81,7 +81,8 @@ void Requests::add_feeds(traffic::Model& model, MessageQueue& queue,
            .senders = flows,
            .consumer = number,
            .is_required = need == nullptr || (is_for_it && !need->spec().optional()),
-           .usual_time = consumer.usual_time});
+           .usual_time = consumer.usual_time,
+           .longest_time = consumer.longest_time()});
       model.flows.push_back({.name = entry + "/" + capability, .entry = queue.entries.back()});
       capability_of_.push_back(capability);
       reached.push_back(is_for_it ? led_to(capability, need->to()) : std::set<const Component*>());
@@ -104,6 +105,12 @@ void Requests::add_deliveries(traffic::Model& model) {
 void Requests::connect_queues(traffic::Model& model, const CallPaths& paths,
                               std::vector<double> rates) {
   std::vector<double> fallback_rates = rates;
+  for (traffic::FlowId id = 0; id < flows_.size(); ++id) {
+    if (flows_[id].users.empty()) continue;
+    const v1::Users& users = world_.scenario.users().at(flows_[id].users);
+    if (users.has_elsewhere() && users.elsewhere().capability() == flows_[id].capability)
+      fallback_rates[id] += users.rate() * users.elsewhere().share();
+  }
   std::map<std::pair<const Component*, const Component*>, std::uint32_t> groups;
   for (traffic::QueueId id = 0; id < queues_.size(); ++id) {
     traffic::Queue& queue = model.queues[id];

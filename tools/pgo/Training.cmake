@@ -47,7 +47,14 @@ training_run(exact lab/bench/designs/clinic.yaml --exact horizon=10min
              "faults={late: {at: 8min, slow: postgres, by: 500ms}}")
 
 set(profile ${CMAKE_BINARY_DIR}/pgo/traffic.profdata)
-add_custom_command(OUTPUT ${profile} COMMAND ${LLVM_PROFDATA} merge -o ${profile} ${raw_profiles} DEPENDS ${raw_profiles} VERBATIM)
+# Clang does not list the profile among the dependencies of an object, but it lists this empty header.
+set(stamp ${CMAKE_BINARY_DIR}/pgo/trained.h)
+add_custom_command(
+  OUTPUT ${profile} ${stamp}
+  COMMAND ${LLVM_PROFDATA} merge -o ${profile} ${raw_profiles}
+  COMMAND ${CMAKE_COMMAND} -E touch ${stamp}
+  DEPENDS ${raw_profiles}
+  VERBATIM)
 add_custom_target(pgo_profile DEPENDS ${profile})
 add_dependencies(chokepoint_traffic pgo_profile)
-target_compile_options(chokepoint_traffic PRIVATE -fprofile-use=${profile} ${same_names})
+target_compile_options(chokepoint_traffic PRIVATE -fprofile-use=${profile} ${same_names} "SHELL:-Xclang -include -Xclang ${stamp}")

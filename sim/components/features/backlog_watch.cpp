@@ -56,7 +56,8 @@ void BacklogWatch::follow_refusals(double now, const traffic::QueueLevel& level)
   const traffic::QueueLevel last = std::exchange(last_, level);
   if (refused_share_ >= 1 && (level.delivered > last.delivered || level.room > 0)) {
     const double came = level.offered - last.offered;
-    const double share = came >= kEnoughMessages ? (level.refused - last.refused) / came : 0;
+    const bool stays_full = level.room <= 0 && came >= kEnoughMessages;
+    const double share = stays_full ? (level.refused - last.refused) / came : 0;
     refused_share_ = std::floor(share * kSteps) / kSteps;
     return start_window(now, level);
   }

@@ -31,6 +31,14 @@ class Partitions {
   // Its leader is on, and enough copies are in sync.
   bool take_messages(std::size_t group) const { return can_lead(replica(leaders_[group]), group); }
 
+  // By group, also where the leader is lost.
+  std::vector<const Rack*> racks_of_leaders() const {
+    std::vector<const Rack*> racks;
+    racks.reserve(groups());
+    for (const std::size_t leader : leaders_) racks.push_back(replica(leader).rack());
+    return racks;
+  }
+
   // Share of the messages that get no answer, because their leader is cut off.
   double silence() const {
     const auto is_cut_off = [this](std::size_t leader) { return replica(leader).is_cut_off(); };

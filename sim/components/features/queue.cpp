@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "sim/components/features.h"
 #include "sim/components/features/answers.h"
@@ -11,11 +12,16 @@ namespace {
 
 constexpr double kHalfDate = 5e-7;  // seconds; dates are whole microseconds
 
-// Single deliveries take longer than usual by chance.
+// Messages also wait by chance, for a few deliveries.
 double noticed_lag_of(const Consumers& consumers) {
-  constexpr double kUnusualDelivery = 10;  // times the usual one
-  const auto slowest = std::ranges::max(consumers.all(), {}, &Consumers::Subscriber::usual_time);
-  return std::max(1.0, kUnusualDelivery * slowest.usual_time);
+  constexpr double kDeliveries = 10;
+  constexpr double kAlwaysNoticed = 60;  // seconds
+  double slowest = 0;
+  for (const Consumers::Subscriber& one : consumers.all()) {
+    if (one.need == nullptr || !one.need->spec().optional())
+      slowest = std::max(slowest, one.usual_time);
+  }
+  return std::clamp(kDeliveries * slowest, 1.0, kAlwaysNoticed);
 }
 
 }  // namespace
@@ -55,7 +61,8 @@ void Queue::follow_inflow() {
   if (!spec_.has_inflow() && !messages_.is_inflow_assumed) return;
   if (component_.now() >= inflow_.ends - kRounding)
     inflow_ = step_from(spec_.inflow(), component_.now());
-  status_.produced = messages_.usual_rate * std::max(0.0, inflow_.level);
+  const double produced = messages_.usual_rate * std::max(0.0, inflow_.level);
+  if (std::exchange(status_.produced, produced) != produced) component_.changed();
   component_.update_at(inflow_.ends);
 }
 
@@ -67,7 +74,8 @@ double Queue::leaderless_for() const {
 void Queue::refine(Ability& now) {
   const double leading = follow_leaders();
   follow_inflow();
-  status_.consumers = consumers_.status(messages_.usual_rate, messages_.is_inflow_assumed);
+  status_.consumers = consumers_.status(partitions_.racks_of_leaders(), messages_.usual_rate,
+                                        messages_.is_inflow_assumed);
   if (const double left = content_.left_in(component_); left < 1) {
     const double lag = messages_.level().lag;
     if (lag >= watch_.noticed_lag()) component_.lose_data((1 - left) * lag);

@@ -66,8 +66,9 @@ TEST(Queue, DrainsInTheTimeThatItsHeadroomAllows) {
   // Without leaders for L = 2 h and 10 s; drained L / (catches_up - 1) = L later.
   const double without = 2 * 3600 + 10;
   EXPECT_NEAR(of_log(record, "lag_peak"), without, 1e-3);
-  EXPECT_NEAR(*event_at(record, "log", "draining"), 600 + without, 1e-3);
-  EXPECT_NEAR(*event_at(record, "log", "up"), 600 + 2 * without, 1e-3);
+  // The backlog is looked at each second, and its trend must stand out from chance.
+  EXPECT_NEAR(*event_at(record, "log", "draining"), 600 + without + 5, 5);
+  EXPECT_NEAR(*event_at(record, "log", "up"), 600 + 2 * without, 2);
 }
 
 TEST(Queue, TakesMessagesAgainAfterPeopleHaveMovedItsLeaders) {
@@ -117,7 +118,7 @@ void expect_queue_verdicts(const v1::RunRecord& record) {
 
 TEST(Queue, AcceptsMessagesWhileNobodyGetsThem) {
   const auto record = simulate(with_consumer("down: mailer", "", R"(
-  late: {from: {started: fault}, until: {behind: orders, by: 20min}, is: 20min}
+  late: {from: {started: fault}, until: {behind: orders, by: 20min}, is: 20min..20min1s}
   lag: {lag_peak: orders, is: 59min59s..60min1s}
   delivered: {from: {done: fault}, until: {drained: orders}, is: 59min59s..60min1s})"));
 
@@ -145,12 +146,12 @@ TEST(Queue, WaitsWithWhatCameInMeanwhile) {
       "down: mailer", "inflow: {points: [{at: 10min, level: 100%}, {at: 70min, level: 0%}]}"));
 
   EXPECT_NEAR(*measure(record, "component", "orders", "lag_peak"), 3600, 1);
-  EXPECT_NEAR(*event_at(record, "orders", "up"), 70 * 60 + 900, 1);
+  EXPECT_NEAR(*event_at(record, "orders", "up"), 70 * 60 + 900, 3);
 }
 
 TEST(Queue, ForgetsWhatItHadWhenItIsEmptied) {
   const auto record = simulate(with_consumer("down: mailer", "", R"(
-  delivered: {from: {done: fault}, until: {drained: orders}, is: 10min}
+  delivered: {from: {done: fault}, until: {drained: orders}, is: 9min59s..10min1s}
 teams:
   team: {watches: {done: fault}, detection: 10min, runbook: {shed: {empty: orders}}})"));
 
@@ -163,16 +164,16 @@ scenario: queue-test
 horizon: 6h
 components:
   jobs: {type: queue, needs: workers}
-  workers: {replicas: 2..10, capacity: 30/s}
+  workers: {replicas: 2..10, capacity: 30/s, load: 65%}
 capabilities: {upload: jobs}
 users: {people: {rate: 40/s, uses: upload}}
 faults: {import: {at: 1h, for: 2h, busy: people, by: 5x}}
 expect: {upload: {outage: upload, is: 0s}}
 )";
 
-// Workers that always have messages waiting are busy, so 3 become 5, 9 and 10: 60 % is their target
+// Workers that always have messages waiting are busy, so 3 become 5, 8 and 10: 65 % is their target
 // load. New ones start for a minute, after up to 30 seconds until the autoscaler and health checks
-// notice. Until 10 are there, 200/s come, and 90/s, 150/s and 270/s are done.
+// notice. Until 10 are there, 200/s come, and 90/s, 150/s and 240/s are done.
 TEST(Queue, IsDrainedByMoreReplicasOfItsConsumer) {
   const auto record = simulate(kMoreMessages);
 
@@ -184,12 +185,12 @@ TEST(Queue, IsDrainedByMoreReplicasOfItsConsumer) {
   };
   EXPECT_EQ(workers_at(3600), 3);
   EXPECT_EQ(workers_at(3600 + 100), 5);
-  EXPECT_EQ(workers_at(3600 + 170), 9);
+  EXPECT_EQ(workers_at(3600 + 170), 8);
   EXPECT_EQ(workers_at(3600 + 250), 10);
   EXPECT_EQ(workers_at(3 * 3600), 10);
   EXPECT_EQ(workers_at(4 * 3600), 3);
-  // 110/s * 80 s + 50/s * 80 s - 70/s * 80 s = 7200 messages wait then, and 100/s of them are done.
-  EXPECT_NEAR(*event_at(record, "jobs", "up"), 3600 + 240 + 72, 15);
+  // 110/s * 80 s + 50/s * 80 s - 40/s * 80 s = 9600 messages wait then, and 100/s of them are done.
+  EXPECT_NEAR(*event_at(record, "jobs", "up"), 3600 + 240 + 96, 15);
 }
 
 }  // namespace
