@@ -185,7 +185,7 @@ TEST(Queue, IsDrainedByMoreReplicasOfItsConsumer) {
   };
   EXPECT_EQ(workers_at(3600), 3);
   EXPECT_EQ(workers_at(3600 + 100), 5);
-  EXPECT_EQ(workers_at(3600 + 170), 8);
+  EXPECT_EQ(workers_at(3600 + 200), 8);  // the load is a mean over a minute, so the eighth is late
   EXPECT_EQ(workers_at(3600 + 250), 10);
   EXPECT_EQ(workers_at(3 * 3600), 10);
   EXPECT_EQ(workers_at(4 * 3600), 3);

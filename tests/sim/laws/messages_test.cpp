@@ -50,12 +50,11 @@ TEST_P(Messages, AcceptedOnesAreDeliveredLostOrWaiting) {
                   delivered + of_queue(record, number, "messages_lost") +
                       of_queue(record, number, "messages_waiting"),
                   1);  // the measures are rounded
-      // The next stage counts for itself.
-      if (number + 1 < pipeline_.queues()) {
-        EXPECT_GE(of_queue(record, number + 1, "messages_accepted"), .98 * delivered);
-      } else {
-        EXPECT_GE(measure(record, "component", "provider", "arrived"), .98 * delivered);
-      }
+      // The next stage counts for itself. Skipped time extrapolates its count from a sample.
+      const double received = number + 1 < pipeline_.queues()
+                                  ? of_queue(record, number + 1, "messages_accepted")
+                                  : *measure(record, "component", "provider", "arrived");
+      EXPECT_GE(received, (is_exact ? 1 : .95) * delivered);
     }
     const double sent = *measure(record, "capability", "send", "requested") -
                         *measure(record, "capability", "send", "failed");

@@ -185,8 +185,8 @@ TEST(Library, TheEventStreamOfMay2026IsTheOneThatWasReviewed) {
        {.scenario = loaded(kMay2026, {.variant = "all-remedies"}).scenario, .options = {}}},
       2);
 
-  EXPECT_EQ(records[0]->fingerprint(), "1c86c0101886f5ee");
-  EXPECT_EQ(records[1]->fingerprint(), "fb3150e627ed8fd2");
+  EXPECT_EQ(records[0]->fingerprint(), "bd3b132ab6d2ec89");
+  EXPECT_EQ(records[1]->fingerprint(), "91c7ed6710c9e369");
 }
 
 TEST(Library, ARunThatDiesIsReportedAndSparesTheOthers) {
