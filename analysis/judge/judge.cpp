@@ -105,7 +105,8 @@ class RunJudge {
     for (const v1::Measure& delay : record_.measures()) {
       const std::string& queue = delay.subject();
       if (delay.name() != findings::kMessageDelay || usual_.late_queues.contains(queue)) continue;
-      const bool is_open_ended = run_.stopped_at && is_behind_or_lost_at(queue, *run_.stopped_at);
+      const bool is_open_ended =
+          run_.stopped_at && !run_.is_surge && is_behind_or_lost_at(queue, *run_.stopped_at);
       // A `within` behind another queue fails no request, so it is judged here.
       const double limit = shortest_within(run_.design, queue).value_or(kDefaultWithin);
       if (delay.value() <= (is_open_ended ? kDefaultRto : limit)) continue;

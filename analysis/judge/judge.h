@@ -33,6 +33,9 @@ struct JudgedRun {
   std::optional<double> stopped_at = {};
   // The run ended before the system had recovered.
   bool is_cut_off = false;
+  // Only surges were played. They pass without a repair, so work that waits for their end is late
+  // by no more than that.
+  bool is_surge = false;
 };
 
 struct JudgeOptions {

@@ -166,11 +166,12 @@ v1::SearchRun TrialRunner::judge(const Trial& trial, const Job& job,
   const bool is_at_rest = trial.failures.empty();
   JudgeOptions judging = options_.judge_options();
   judging.reads_rto &= !is_at_rest;  // an rto excuses no harm that nothing has caused
+  const auto is_surge = [](const v1::Candidate& one) { return one.kind() == kinds::kSurge; };
   const JudgedRun judged{job.scenario, record,
                          destroys_data(trial.failures)
                              ? end_without_restore(trial.failures.front().name(), record)
                              : stopped_at(trial),
-                         result.is_cut_off};
+                         result.is_cut_off, std::ranges::all_of(trial.failures, is_surge)};
   const Usual usual = is_at_rest ? Usual() : usual_in(job.scenario, baseline_);
   v1::RunFindings found = findings::assess(record);
   if (found.lost_funds() > 0) {  // only the design says which debt passes on the loss of a theft

@@ -316,7 +316,9 @@ void Replica::check_health() {
   const bool is_single = component_.replicas().size() < 2 && !checks_remove_only_replica(spec);
   const bool is_alone = (is_single || has_plain_shards(spec)) && !replaces_replicas(spec);
   const bool seems_ready = is_new_ && !waits_for_readiness(spec) && is_powered();
-  const bool fetches = component_.only_fetches() && is_serving() && !is_frozen_;
+  constexpr double kSessionTimeout = 30;  // seconds in which a broker must hear from a consumer
+  const bool fetches = component_.only_fetches() && is_serving() && !is_frozen_ &&
+                       round_trip_of_checks() < kSessionTimeout;
   const bool answers =
       (time <= check.timeout() && !is_overloaded_) || is_alone || seems_ready || fetches;
   const bool is_missing = !answers && !is_left_out_;

@@ -187,7 +187,9 @@ std::vector<traffic::Consumer> Consumers::status(const std::vector<const Rack*>&
       const bool is_whole = to.spec().has_quorum() || to.replicas().empty();
       const auto usual =
           static_cast<double>(is_whole ? 1 : std::max(1U, to.spec().replicas().least()));
-      share *= std::min(1.0, replicas / usual);
+      // A replica that gives only errors fetches too, and its failures count against the pace.
+      const double sound = 1 - to.ability().status.faulty;
+      share *= std::min(1.0, replicas / (sound > kRounding ? sound : 1) / usual);
       consumer.slots = to.spec().has_threads() ? std::ceil(replicas * to.spec().threads())
                                                : slots_for_capacity(one, replicas);
     }
