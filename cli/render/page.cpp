@@ -180,10 +180,10 @@ constexpr std::array<std::string_view, 5> kMostlyEmptyFields = {
     R"("path":"","subject":"","unit":"UNIT_NONE","of_peak":false,"is_usual":false,)"
     R"("is_stated":false,"is_simulated":false,"assumption":"",)"};
 
-std::string without_fields(std::string_view json, std::string_view fields) {
+std::string replaced(std::string_view json, std::string_view fields, std::string_view by) {
   std::string shorter;
   for (std::size_t at = json.find(fields); at != std::string_view::npos; at = json.find(fields)) {
-    shorter += json.substr(0, at);
+    shorter.append(json.substr(0, at)).append(by);
     json.remove_prefix(at + fields.size());
   }
   return shorter.append(json);
@@ -296,7 +296,8 @@ Result<std::string> report_page(v1::Report report) {
       drop_unshown(compared);
   }
   std::string json = json_text(report);
-  for (const std::string_view fields : kMostlyEmptyFields) json = without_fields(json, fields);
+  for (const std::string_view fields : kMostlyEmptyFields) json = replaced(json, fields, "");
+  json = replaced(json, R"(,"cause":"","rack":)", R"(,"rack":)");
   std::string data;
   for (const char c : json + "\n") {
     if (c == '<') {

@@ -2,16 +2,12 @@
 
 import json
 import os
-import subprocess
-import sys
 import unittest
-from pathlib import Path
 from unittest import mock
 
 from workspace import Workspace
 
 ZONES = ["a", "b", "c"]
-SYSTEMS = Path(__file__).resolve().parents[2] / "lab/bench/systems.py"
 SINGLES = ("--max-failures", "1", "--json")
 
 
@@ -72,17 +68,20 @@ class TurningPointsOfARun(Workspace):
     def judgement(self, *words):
         return json.loads(self.chokepoint("run", *words, "--json").stdout)["judgement"]
 
-    def test_are_given_if_they_are_cheap(self):
+    def write_open_failover(self, **more):
         self.scenario(places=ZONES, faults={"lost": {"at": "5min", "for": "30min", "down": "a"}},
                       components={"web": {"in": ZONES, "replicas": 3, "needs": "db"},
-                                  "db": {"type": "database", "in": "a", "standby": {"in": "b"}}})
+                                  "db": {"type": "database", "in": "a", "standby": {"in": "b"}}}, **more)
+
+    def test_are_given_if_they_are_cheap(self):
+        self.write_open_failover()
         judgement = self.judgement("shop.yaml")
         self.assertIn("components.db.standby.takes", [one["path"] for one in judgement["conditions"]])
         self.assertNotIn("turning points", judgement["reason"])
 
     def test_are_left_out_beyond_their_limit(self):
-        (self.folder / "large.yaml").write_bytes(subprocess.check_output([sys.executable, SYSTEMS, "30"]))
-        judgement = self.judgement("large.yaml", "--fault", "zone-lost")
+        self.write_open_failover(capabilities={"buy": "web"}, users={"people": {"rate": "1000/s", "uses": "buy"}})
+        judgement = self.judgement("shop.yaml", "--exact")
         self.assertEqual((judgement["answer"], judgement["conditions"]), ("ANSWER_UNKNOWN", []))
         self.assertIn("Other values may decide instead; turning points take too long", judgement["reason"])
 

@@ -172,7 +172,9 @@ class AnyScenario(Stories):
         (self.folder / "shop.yaml").write_text(re.sub(r'"title": "[^"]*",|"incident": true', lambda found: (
             '"incident": false' if "incident" in found[0] else ""), (self.folder / "shop.yaml").read_text()))
         self.assertEqual(self.data("run", "shop.yaml")["digest"], worded["digest"])
-        self.assertEqual(self.data("run", "may-2026")["digest"], "3244b0993efab827")  # as in version 0.4
+        replay = (ROOT / "scenarios/library/incidents/coinbase-use1-az4-2026.yaml").read_text()
+        (self.folder / "may.yaml").write_text(replay.replace(", calls: 0%", ""))  # its only other change since version 0.4
+        self.assertEqual(self.data("run", "may.yaml")["digest"], "3244b0993efab827")
 
 
 class Endings(Stories):

@@ -76,8 +76,8 @@ constexpr const char* kSeveralSuspects = R"(
 scenario: shop
 places: [a, b]
 components:
-  web: {in: [a, b], replicas: 4, timeout: 1s, retries: 1, needs: [db: {ttl: 20min}]}
-  db: {type: database, in: a, capacity: 100/s, standby: {in: b, takes: 1min}}
+  web: {in: [a, b], replicas: 4, timeout: 1s, retries: 1, needs: db}
+  db: {type: database, in: a, standby: {in: b, takes: 4min}, health_check: {every: 1min, misses: 3}}
 capabilities: {buy: {needs: web, slo: {target: 99.9%, rto: 5min}}}
 users: {people: {rate: 5/s, uses: buy}}
 )";
