@@ -222,7 +222,12 @@ constexpr IgnoredWhen kIgnoredInComponents[] = {
      "has no calls to act on", "it is for the calls to its 'needs'; write it at the caller"},
     {"restore", [](const FieldOwner& c) { return c.spec.has_queue(); },
      "does not apply to a queue, whose data no fault destroys", kRemoveField},
-    {"warm_up coalesce stale_if_error stale_while_revalidate cancel_on_abort errors_drop_stale",
+    {"writes", [](const FieldOwner& c) { return c.spec.has_queue(); },
+     "does not apply to a queue, whose partitions have leaders of their own", kRemoveField},
+    {"hits_for", [](const FieldOwner& c) { return c.has_members() || !c.spec.called(); },
+     "does not apply to a component that gets no requests", kRemoveField},
+    {"warm_up hits_for coalesce stale_if_error stale_while_revalidate cancel_on_abort "
+     "errors_drop_stale",
      [](const FieldOwner& c) { return c.spec.has_queue(); }, "does not apply to a queue",
      "write the cache and the queue as two components"},
     {"errors_drop_stale", [](const FieldOwner& c) { return c.spec.stale_while_revalidate() <= 0; },
@@ -308,6 +313,9 @@ constexpr IgnoredWhen kIgnoredInNeeds[] = {
 };
 
 constexpr IgnoredWhen kIgnoredInCapabilities[] = {
+    {"within",
+     [](const FieldOwner& c) { return !c.scenario.components().at(c.need->name()).has_queue(); },
+     "applies only to a queue", "write it in the need that names the queue"},
     {"calls", [](const FieldOwner& c) { return !only_reads_queue(*c.need); },
      "does not apply to the need of a capability", "write it at a component that calls this one"},
     {"only_for timeout retries breaker parallel connect_timeout ttl connections leaves_after "

@@ -80,6 +80,11 @@ void BacklogWatch::follow_refusals(double now, const traffic::QueueLevel& level)
   start_window(now, level);
 }
 
+void BacklogWatch::expect_drain(const traffic::QueueLevel& level) {
+  is_draining_ = is_behind_;
+  turned_at_ = level.undelivered;
+}
+
 void BacklogWatch::start_window(double now, const traffic::QueueLevel& level) {
   window_from_ = now;
   window_ = last_ = level;

@@ -17,6 +17,8 @@ class BacklogWatch {
   bool observe(double now, const traffic::QueueLevel& level);
   // Call it when traffic stops being steady, so that the counts of that time hide no change.
   void start_window(double now, const traffic::QueueLevel& level);
+  // Partitions deliver again, so a backlog counts as draining until it grows.
+  void expect_drain(const traffic::QueueLevel& level);
   // Whether the states stay right while traffic goes on as it has since then.
   bool is_known_since(double time) const { return measured_from_ >= time || !is_behind_; }
 

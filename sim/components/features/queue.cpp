@@ -53,6 +53,9 @@ double Queue::follow_leaders() {
     leaderless_since_[group] = has_leader ? kNever : std::min(now, leaderless_since_[group]);
   }
   if (status_.has_leader != before) component_.changed();
+  if (watch_.is_behind() &&
+      std::ranges::count(status_.has_leader, true) > std::ranges::count(before, true))
+    watch_.expect_drain(messages_.level());
   return static_cast<double>(std::ranges::count(status_.has_leader, true)) /
          static_cast<double>(partitions_.groups());
 }

@@ -66,9 +66,8 @@ TEST(Queue, DrainsInTheTimeThatItsHeadroomAllows) {
   // Without leaders for L = 2 h and 10 s; drained L / (catches_up - 1) = L later.
   const double without = 2 * 3600 + 10;
   EXPECT_NEAR(of_log(record, "lag_peak"), without, 1e-3);
-  // The backlog is looked at each second, and its trend must stand out from chance.
-  EXPECT_NEAR(*event_at(record, "log", "draining"), 600 + without + 5, 5);
-  EXPECT_NEAR(*event_at(record, "log", "up"), 600 + 2 * without, 2);
+  EXPECT_NEAR(*event_at(record, "log", "draining"), 600 + without, 1e-3);
+  EXPECT_NEAR(*event_at(record, "log", "up"), 600 + 2 * without, 2);  // a lag of 1 s is none
 }
 
 TEST(Queue, TakesMessagesAgainAfterPeopleHaveMovedItsLeaders) {

@@ -185,8 +185,8 @@ TEST(Library, TheEventStreamOfMay2026IsTheOneThatWasReviewed) {
        {.scenario = loaded(kMay2026, {.variant = "all-remedies"}).scenario, .options = {}}},
       2);
 
-  EXPECT_EQ(records[0]->fingerprint(), "bd3b132ab6d2ec89");
-  EXPECT_EQ(records[1]->fingerprint(), "91c7ed6710c9e369");
+  EXPECT_EQ(records[0]->fingerprint(), "d8bf9ddce365f84a");
+  EXPECT_EQ(records[1]->fingerprint(), "c2b879d3c17bc485");
 }
 
 TEST(Library, ARunThatDiesIsReportedAndSparesTheOthers) {
