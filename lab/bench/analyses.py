@@ -191,11 +191,11 @@ def main() -> None:
         changes = dict(list(CHANGES.items())[:1]) if options.small else CHANGES
         written = [str(ROOT / f"lab/bench/designs/{name}.yaml") for name in ("clinic", "tickets")]
         searched = ["first"] if options.small else ["shop", *written, write_system(folder, some)]
-        publish("workers", [workers_row(program, searched)], 1, options.build, options.write, ("`search`", "time"))
         waits = [*warm_rows(program, str(shutil.copy(SMALL_DESIGN, folder)) if options.small else write_system(folder, some),
                             changes),
                  (f"first rows of {many:,} components, wall time",
-                  f"{seconds_to_first_rows(program, write_system(folder, many)):.1f} s")]
+                  f"{seconds_to_first_rows(program, write_system(folder, many)):.1f} s"),
+                 workers_row(program, searched)]
     publish("waits", waits, 1, options.build, options.write, ("`search`", "time"))
 
 
