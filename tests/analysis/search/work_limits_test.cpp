@@ -46,7 +46,9 @@ v1::SearchReport review(const std::string& text, double work_of_step,
       .max_failures = 1, .workers = workers, .memory = memory, .work_of_step = work_of_step};
   const v1::Scenario design = *loader({});
   v1::SearchReport report = *search(design, options);
-  EXPECT_TRUE(explain_findings({design, loader, {}}, options, Explained::first_findings, report));
+  const StatedValues stated = ScenarioFile(text, "test.yaml").stated_values({});
+  EXPECT_TRUE(
+      explain_findings({design, loader, stated}, options, Explained::first_findings, report));
   return report;
 }
 
