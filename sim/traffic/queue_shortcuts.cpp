@@ -365,8 +365,8 @@ bool Engine::State::are_messages_assumed() const {
   });
 }
 
-void Engine::State::end_queue_leap(double time) {
-  const double seconds = time - leap->from;
+void Engine::State::end_queue_leap(double from, double time) {
+  const double seconds = time - from;
   for (QueueState& queue : queues) {
     queue.offered += seconds * queue.skipped_offers;
     queue.refused += seconds * queue.skipped_refusals;
@@ -383,7 +383,7 @@ void Engine::State::end_queue_leap(double time) {
           removed = std::round(seconds * lane.drift.out);
           const double there = lane.waiting() + added;
           if (removed > 0 && removed + 1 >= there) removed = there;  // the rest is from rounding
-          lane.backlog.add(added, leap->from, time);
+          lane.backlog.add(added, from, time);
           lane.backlog.remove(removed);
         }
         feed.accepted += added;

@@ -53,11 +53,11 @@ TEST_P(Messages, AcceptedOnesAreDeliveredLostOrWaiting) {
       // The next stage counts for itself. Skipped time extrapolates its count from a sample.
       const double received = number + 1 < pipeline_.queues()
                                   ? of_queue(record, number + 1, "messages_accepted")
-                                  : *measure(record, "component", "provider", "arrived");
+                                  : measure(record, "component", "provider", "arrived").value_or(0);
       EXPECT_GE(received, (is_exact ? 1 : .95) * delivered);
     }
-    const double sent = *measure(record, "capability", "send", "requested") -
-                        *measure(record, "capability", "send", "failed");
+    const double sent = measure(record, "capability", "send", "requested").value_or(0) -
+                        measure(record, "capability", "send", "failed").value_or(0);
     EXPECT_NEAR(of_queue(record, 0, "messages_accepted"), sent, .02 * sent);
   }
 }
