@@ -27,21 +27,6 @@ struct FinishedRun {
   std::map<std::string, double> failing_shares;
 };
 
-// The bindings make a new option a compile error here.
-std::string key_of_run(const v1::Scenario& scenario, const RunOptions& options) {
-  const auto& [seed, fault_seed, replication, exact, measures_waits, at_random, most_samples,
-               samples_components, demand_from, update_every, variant, overrides, digest, stop,
-               sampler, on_work, on_stress] = options;
-  const auto& [check_every, time_limit, extended_limit, on_recovery, linger, outage_limits,
-               spare_work, on_limit, most_work] = stop;
-  return fmt::format("{}",
-                     std::tuple(seed, fault_seed.value_or(seed), replication, exact, measures_waits,
-                                at_random, most_samples, samples_components, demand_from,
-                                update_every, variant, overrides, digest, check_every, time_limit,
-                                extended_limit, linger, outage_limits, spare_work)) +
-         canonical_bytes(scenario);
-}
-
 std::string encode_finished(const FinishedRun& run) {
   std::ostringstream bytes;
   bytes.precision(std::numeric_limits<double>::max_digits10);
@@ -63,6 +48,21 @@ bool decode_finished(std::string text, FinishedRun& run) {
 }
 
 }  // namespace
+
+// The bindings make a new option a compile error here.
+std::string key_of_run(const v1::Scenario& scenario, const RunOptions& options) {
+  const auto& [seed, fault_seed, replication, exact, measures_waits, at_random, most_samples,
+               samples_components, demand_from, update_every, variant, overrides, digest, stop,
+               sampler, on_work, on_stress] = options;
+  const auto& [check_every, time_limit, extended_limit, on_recovery, linger, outage_limits,
+               spare_work, on_limit, most_work] = stop;
+  return fmt::format("{}",
+                     std::tuple(seed, fault_seed.value_or(seed), replication, exact, measures_waits,
+                                at_random, most_samples, samples_components, demand_from,
+                                update_every, variant, overrides, digest, check_every, time_limit,
+                                extended_limit, linger, outage_limits, spare_work)) +
+         canonical_bytes(scenario);
+}
 
 RecordStore::RecordStore() {
   CHOKEPOINT_ASSERT(g_record_store == nullptr, "there is one store of records at a time");

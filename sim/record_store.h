@@ -22,6 +22,9 @@ class RecordStore {
   virtual void save(const std::string& key, const std::string& bytes) const = 0;
 };
 
+// All that decides the record of a run without a sampler.
+std::string key_of_run(const v1::Scenario& scenario, const RunOptions& options);
+
 // Calls `simulate` unless the store has the run. Either way, the options get their callbacks.
 v1::RunRecord stored_or_simulated(const v1::Scenario& scenario, const RunOptions& options,
                                   const std::function<v1::RunRecord(const RunOptions&)>& simulate);

@@ -231,7 +231,9 @@ Status check_limits(const v1::AgentConfig& config, const v1::PrimitiveFault& fau
         .code = Code::denied,
         .message = fmt::format("{} is longer than this agent allows ({})",
                                exact_duration(fault.duration()), exact_duration(config.longest())),
-        .hint = "see 'longest' in its configuration; nothing was changed"};
+        .hint =
+            "shorten the fault with --for or 'duration', or see 'longest' in its configuration; "
+            "nothing was changed"};
   }
   if (Status within = check_limits_of(target_of(fault), config, fault); !within) return within;
   // What takes memory from a control group takes it from the host, too.

@@ -24,12 +24,25 @@
 namespace chokepoint::sim {
 namespace {
 
-constexpr std::size_t kMostDayCases = 300;
+// One choice for each target of the day.
+struct DayCase {
+  std::vector<std::string> overrides = {};
+  std::vector<std::string> faults = {};  // their names
+  std::string target = {};               // the choices, for readers
+};
+
+struct DayCases {
+  std::vector<DayCase> all = {};  // empty if no phase finds a target
+  bool lacks_first_phase = false;
+  // What the design lacks for a target: "component with 'type: cdn'".
+  std::vector<std::string> missing = {};
+  bool is_complete = true;  // false: there were too many choices
+};
 
 using SelectorScope = TargetSelector::Scope;
 using TargetChoice = std::map<TargetSelector, std::vector<DayTarget>>;
 
-// The ways to choose `count` targets, or all if there are fewer. It stops beyond kMostDayCases.
+// The ways to choose `count` targets, or all if there are fewer. It stops beyond kMostCases.
 std::vector<std::vector<DayTarget>> subsets_of(const std::vector<DayTarget>& targets,
                                                std::size_t count) {
   std::vector<int> is_chosen(targets.size());
@@ -40,7 +53,7 @@ std::vector<std::vector<DayTarget>> subsets_of(const std::vector<DayTarget>& tar
     for (std::size_t index = 0; index < targets.size(); ++index) {
       if (is_chosen[index] != 0) subset.push_back(targets[index]);
     }
-  } while (subsets.size() <= kMostDayCases && std::ranges::prev_permutation(is_chosen).found);
+  } while (subsets.size() <= kMostCases && std::ranges::prev_permutation(is_chosen).found);
   return subsets;
 }
 
@@ -124,7 +137,7 @@ class DayCaseMaker {
                });
       });
       for (std::vector<DayTarget>& subset : subsets_of(open, count)) {
-        if (longer.size() == kMostDayCases) {
+        if (longer.size() == kMostCases) {
           cases_.is_complete = false;
           return longer;
         }
@@ -233,8 +246,30 @@ class DayCaseMaker {
 
 }  // namespace
 
-DayCases cases_of(const Day& day, const v1::Scenario& design) {
-  return DayCaseMaker(day, design).make();
+Event bad_day(Day day) {
+  return [day = std::move(day)](const Design& design) -> Result<EventCases> {
+    const DayCases written = DayCaseMaker(day, design.scenario).make();
+    const std::vector<std::string>& missing = written.missing;
+    const Error no_target{
+        .code = Code::not_found,
+        .message = "the design has no " + (missing.empty() ? "target" : missing.front())};
+    EventCases cases;
+    if (written.lacks_first_phase) cases.gap = no_target;
+    if (!written.is_complete) cases.gap = too_many_cases(written.all.size());
+    for (const DayCase& one : written.all) {
+      if (Result<Job> job = design.job_with(one.overrides)) {
+        cases.all.push_back({*std::move(job), one.target, one.faults});
+      } else {
+        cases.gap = Error{.message = job.error().message, .hint = job.error().hint};
+      }
+    }
+    if (cases.all.empty()) return written.all.empty() ? no_target : cases.gap.value_or(no_target);
+    if (!missing.empty()) {
+      cases.omission = fmt::format("A part of the day is left out, because the design has no {}.",
+                                   findings::listed(missing, "or"));
+    }
+    return cases;
+  };
 }
 
 }  // namespace chokepoint::sim

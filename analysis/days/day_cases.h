@@ -6,24 +6,12 @@
 #include <vector>
 
 #include "analysis/days/day.h"
+#include "analysis/play/event.h"
 
 namespace chokepoint::sim {
 
-// One choice for each target of the day.
-struct DayCase {
-  std::vector<std::string> overrides = {};
-  std::vector<std::string> faults = {};  // their names
-  std::string target = {};               // the choices, for readers
-};
-
-struct DayCases {
-  std::vector<DayCase> all = {};  // empty if no phase finds a target
-  bool lacks_first_phase = false;
-  // What the design lacks for a target: "component with 'type: cdn'".
-  std::vector<std::string> missing = {};
-  bool is_complete = true;  // false: there were too many choices
-};
-
-DayCases cases_of(const Day& day, const v1::Scenario& design);
+// Each choice of targets is a case. A day without phases is the run without faults. Errors:
+// not_found if the first phase finds no target, and others if a case cannot be played.
+Event bad_day(Day day);
 
 }  // namespace chokepoint::sim

@@ -214,7 +214,7 @@ void DesignTableBuilder::note_open_caches() {
   }
 }
 
-v1::DesignTable DesignTableBuilder::finish() && {
+v1::DesignTable DesignTableBuilder::finish(std::size_t days_left) && {
   note_open_caches();
   // The notes of days that have no row on a screen come last.
   for (const bool has_row : {true, false}) {
@@ -231,6 +231,11 @@ v1::DesignTable DesignTableBuilder::finish() && {
   }
   add_legend(table_);
   table_.set_headline(table_headline(table_));
+  if (days_left > 0) {
+    table_.set_days_left(static_cast<std::uint32_t>(days_left));
+    table_.set_headline(fmt::format("Unfinished: {} more {} not played. So far: {}", days_left,
+                                    days_left > 1 ? "days were" : "day was", table_.headline()));
+  }
   return std::move(table_);
 }
 

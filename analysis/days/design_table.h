@@ -43,7 +43,8 @@ class DesignTableBuilder {
   // After the last day of a whole file of bad days.
   void note_untried_events();
 
-  v1::DesignTable finish() &&;
+  // `days_left` have no row, because the work was cancelled.
+  v1::DesignTable finish(std::size_t days_left = 0) &&;
 
  private:
   void note_open_caches();

@@ -70,7 +70,7 @@ bool has_target_kind(const v1::Scenario& design, const std::string& name, Target
   return kind == TargetKind::service && runs_on_machines(spec) && !spec.external();
 }
 
-bool only_delays(const v1::Component& spec) {
+bool only_holds_back(const v1::Component& spec) {
   return spec.members().empty() && spec.timelock() > 0 && !trusted_components(spec).empty();
 }
 
@@ -81,7 +81,7 @@ std::set<std::string> signing_components(const v1::Scenario& design) {
   for (std::vector<std::string> open(names.begin(), names.end()); !open.empty();) {
     const v1::Component& spec = design.components().at(open.back());
     open.pop_back();
-    if (!only_delays(spec)) continue;
+    if (!only_holds_back(spec)) continue;
     for (const std::string& other : trusted_components(spec)) {
       if (names.insert(other).second) open.push_back(other);
     }
@@ -98,7 +98,7 @@ std::vector<DayTarget> trusted_parties(const v1::Scenario& design, bool are_sign
   for (const std::string& name : behind_guarded_vaults(design)) {
     const v1::Component& spec = design.components().at(name);
     if (signing.contains(name) != are_signers || (spec.has_funds() && !are_signers)) continue;
-    if (spec.members().empty() && !only_delays(spec)) targets.push_back({name, {name}});
+    if (spec.members().empty() && !only_holds_back(spec)) targets.push_back({name, {name}});
     std::map<std::string, std::size_t> alike;
     for (v1::Party member : spec.members()) {
       const std::string seat = name + "/" + member.name();

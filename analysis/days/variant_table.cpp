@@ -5,6 +5,7 @@
 
 #include "analysis/compare/designs.h"
 #include "analysis/judge/harm.h"
+#include "analysis/record/no_fault.h"
 #include "sim/places/open_targets.h"
 #include "sim/world/states.h"
 
@@ -18,6 +19,19 @@ VariantTable::VariantTable(const std::string& file, const std::vector<v1::RunRec
     order_.insert(run.variant().empty() ? order_.begin() : order_.end(), designs_.size());
     designs_.push_back(run.design());
   }
+}
+
+std::vector<VariantTable::Cell> VariantTable::cells_of_recurring_faults() const {
+  std::vector<Cell> cells;
+  std::map<std::string, std::size_t> rows;  // by fault
+  for (const std::size_t design : order_) {
+    for (const std::string& fault : findings::untimed_faults(designs_[design])) {
+      rows.try_emplace(fault, rows.size());
+      cells.push_back({fault, design});
+    }
+  }
+  std::ranges::stable_sort(cells, {}, [&](const Cell& cell) { return rows.at(cell.fault); });
+  return cells;
 }
 
 void VariantTable::add(const std::string& day, int design, const v1::RunRecord& run) {

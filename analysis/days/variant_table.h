@@ -18,13 +18,22 @@ class VariantTable {
   // The order in which designs must be added: the base comes first.
   const std::vector<std::size_t>& order() const { return order_; }
 
+  struct Cell {
+    std::string fault;
+    std::size_t design = 0;
+  };
+  // Each fault without a time, in each design that has it. Those of one fault follow one another.
+  std::vector<Cell> cells_of_recurring_faults() const;
+
   void add_calm(const std::vector<v1::RunRecord>& runs, const std::vector<v1::Judgement>& at_peak) {
     builder_.add_calm(runs, at_peak);
   }
   // The first run of a day says which faults the day has.
   void add(const std::string& day, int design, const v1::RunRecord& run);
 
-  v1::DesignTable finish() && { return std::move(builder_).finish(); }
+  v1::DesignTable finish(std::size_t days_left = 0) && {
+    return std::move(builder_).finish(days_left);
+  }
 
  private:
   struct Row {

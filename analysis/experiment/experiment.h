@@ -70,7 +70,8 @@ struct Experiments {
   // Optional: each run spends it. The first one that exceeds it is abandoned, and ends the batch
   // with Code::timed_out.
   WorkBudget* limit = nullptr;
-  IsCancelled is_cancelled = {};  // ends the batch with Code::timed_out
+  IsCancelled is_cancelled = {};         // ends the batch with Code::timed_out
+  std::function<bool()> is_enough = {};  // optional: after `fewest` runs, it ends the batch too
 };
 
 // Calls `on_result` in the order of the indices, on any number of workers. Stops at the first

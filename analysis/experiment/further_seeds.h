@@ -1,45 +1,47 @@
 #pragma once
-// How often a run is repeated with the next seeds, by every command that does so on its own.
+// How often a run is repeated with the next seeds. One run cannot show that a design holds: the
+// phase of a health check, a drawn duration or the timing of requests may have been kind to it. 20
+// runs miss a fault that shows in one run of five once in 87 times.
 
-#include <algorithm>
 #include <cstddef>
-#include <cstdint>
+#include <functional>
+#include <span>
 
 #include "analysis/experiment/experiment.h"
+#include "analysis/judge/risk.h"
 
 namespace chokepoint::sim {
-
-// What other seeds can show.
-enum class SeedQuestion : std::uint8_t {
-  collapse,   // that a design which holds with one seed collapses with another
-  frequency,  // how often a design collapses that fails anyway
-  spread,     // that draws, such as a placement, change the figures
-};
 
 inline constexpr std::size_t kFewestFurtherSeeds = 4;
 inline constexpr std::size_t kMostFurtherSeeds = 19;
 
-// For all further runs together. See RunOptions::on_work.
-constexpr double seed_budget(SeedQuestion question) {
-  if (question == SeedQuestion::collapse) return 3;
-  return question == SeedQuestion::spread ? 1.5 : .5;
-}
+// All budgets are work, as RunOptions::on_work counts it.
+// Once the cases of one event have spent this, only those near a limit get further seeds.
+inline constexpr double kRoutineSeedWorkOfEvent = 4;
 
-// Whether the fewest further runs fit into the budget.
-constexpr bool can_afford_seeds(SeedQuestion question, double work_of_first) {
-  return kFewestFurtherSeeds * work_of_first <= seed_budget(question);
-}
+struct SeedEvidence {
+  SeedOutcome first;
+  double work = 0;  // of that run
+  bool has_draws = false;
+  bool is_frugal = false;  // only a run near a limit is repeated
+  // Optional. Makes one run, so it is asked only where the seeds cost more than that.
+  std::function<bool()> fails_with_more_load = {};
+};
 
-// A batch with only its size and budget. It makes the fewest runs, and more while the budget lasts.
-// `work_of_first` is 0 if it is unknown.
-inline Experiments further_seeds(SeedQuestion question, double work_of_first = 0) {
-  const double budget = seed_budget(question);
-  const auto fit =
-      static_cast<std::size_t>(budget / std::max(work_of_first, budget / (kMostFurtherSeeds + 1)));
-  return {.count = std::clamp(fit, kFewestFurtherSeeds, kMostFurtherSeeds),
-          .job_at = {},
-          .fewest = kFewestFurtherSeeds,
-          .budget = budget};
-}
+// Whether a run that holds is so close to a limit that another seed may well cross it.
+bool is_near_limit(const SeedOutcome& run);
+
+// For the further runs that the verdict needs; may be 0.
+double seed_budget(const SeedEvidence& evidence);
+
+// Whether the runs so far agree, and lie so far from the limit that more would agree too. Only for
+// results that vary smoothly with the seed.
+bool are_settled(std::span<const SeedOutcome> runs);
+
+// For those that only show how far the figures vary; may be 0.
+double spread_budget(double work_of_first);
+
+// A batch with only its size and budget. Without a budget it is empty.
+Experiments further_seeds(double budget, double work_of_first);
 
 }  // namespace chokepoint::sim

@@ -102,23 +102,22 @@ void RunCache::shrink() const {
   }
 }
 
-std::filesystem::path CachedRecords::file_of(const std::string& key) const {
-  return cache_.folder_ /
-         (checksum_of("records " + cache_.version_) + "-" + checksum_of(key) + ".runs");
+std::filesystem::path RunCache::file_of(const std::string& key) const {
+  return folder_ / (checksum_of("records " + version_) + "-" + checksum_of(key) + ".runs");
 }
 
 // A file holds a checksum, a line break and the bytes.
-std::optional<std::string> CachedRecords::load(const std::string& key) const {
+std::optional<std::string> RunCache::load(const std::string& key) const {
   const std::filesystem::path file = file_of(key);
-  const std::string text = cache_.read_bytes(file);
+  const std::string text = read_bytes(file);
   std::string bytes = text.substr(text.find('\n') + 1);
-  if (!text.starts_with(checksum_of(cache_.version_ + key + bytes))) return std::nullopt;
+  if (!text.starts_with(checksum_of(version_ + key + bytes))) return std::nullopt;
   mark_as_used(file);
   return bytes;
 }
 
-void CachedRecords::save(const std::string& key, const std::string& bytes) const {
-  cache_.write_bytes(file_of(key), checksum_of(cache_.version_ + key + bytes) + "\n" + bytes);
+void RunCache::save(const std::string& key, const std::string& bytes) const {
+  write_bytes(file_of(key), checksum_of(version_ + key + bytes) + "\n" + bytes);
 }
 
 }  // namespace chokepoint::sim

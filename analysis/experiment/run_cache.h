@@ -30,16 +30,18 @@ class RunCache {
 
   // Replaces the file of the design.
   void write(v1::StoredRuns runs) const;
+  // Any other result, in a file of its own. `load` returns exactly the saved bytes, or nothing.
+  std::optional<std::string> load(const std::string& key) const;
+  void save(const std::string& key, const std::string& bytes) const;
   // Removes the files that were unused for longest, until the others fit.
   void shrink() const;
 
  private:
-  friend class CachedRecords;
-
   std::string read_bytes(const std::filesystem::path& file) const;
   void write_bytes(const std::filesystem::path& file, const std::string& bytes) const;
   std::string prefix_of(const v1::Scenario& design) const;
   std::filesystem::path file_of(const v1::Scenario& design) const;
+  std::filesystem::path file_of(const std::string& key) const;
 
   std::filesystem::path folder_;
   std::string version_;
@@ -52,12 +54,14 @@ class CachedRecords : public RecordStore {
   explicit CachedRecords(RunCache cache) : cache_(std::move(cache)) {}
   ~CachedRecords() override { cache_.shrink(); }
 
-  std::optional<std::string> load(const std::string& key) const override;
-  void save(const std::string& key, const std::string& bytes) const override;
+  std::optional<std::string> load(const std::string& key) const override {
+    return cache_.load(key);
+  }
+  void save(const std::string& key, const std::string& bytes) const override {
+    cache_.save(key, bytes);
+  }
 
  private:
-  std::filesystem::path file_of(const std::string& key) const;
-
   RunCache cache_;
 };
 

@@ -10,6 +10,7 @@
 #include "scenarios/model/any_target.h"
 #include "scenarios/model/example_fault.h"
 #include "scenarios/model/names.h"
+#include "sim/places/open_targets.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -51,19 +52,28 @@ void add_component(const v1::Scenario& scenario, const std::string& name, int mo
   }
 }
 
-// Whether the fault only takes down one of the candidates, all of it, or any zone or machine.
+// Whether the fault only takes down all of one target.
+bool is_plain_loss(const v1::Fault& fault) {
+  return fault.down().of_size() == 1 && fault.share() >= 1 && fault.in().empty() &&
+         fault.chance() >= 1 && fault.fades_over() <= 0;
+}
+
 // A component's only replica is all of it.
+bool is_target_of(const v1::Scenario& scenario, const std::string& target,
+                  const v1::Candidate& crash) {
+  const auto spec = scenario.components().find(crash.name());
+  return crash.name() == target ||
+         (target == crash.name() + "/0" && spec != scenario.components().end() &&
+          spec->second.replicas().most() == 1);
+}
+
+// Whether the fault only takes down one of the candidates, or any zone or machine.
 bool is_among(const v1::Scenario& scenario, const v1::Fault& fault,
               const std::vector<v1::Candidate>& candidates) {
-  if (fault.down().of_size() != 1 || fault.share() < 1 || !fault.in().empty() || fault.chance() < 1)
-    return false;
-  const std::string& target = fault.down().of(0);
-  return std::ranges::any_of(candidates, [&](const v1::Candidate& one) {
-    if (one.name() == target || is_any_target(target)) return true;
-    const auto spec = scenario.components().find(one.name());
-    return target == one.name() + "/0" && spec != scenario.components().end() &&
-           spec->second.replicas().most() == 1;
-  });
+  return is_plain_loss(fault) && std::ranges::any_of(candidates, [&](const v1::Candidate& one) {
+           return is_any_target(fault.down().of(0)) ||
+                  is_target_of(scenario, fault.down().of(0), one);
+         });
 }
 
 }  // namespace
@@ -104,6 +114,27 @@ std::vector<v1::Candidate> candidates_of(const v1::Scenario& scenario) {
   }
   candidates.insert(candidates.end(), faults.begin(), faults.end());
   return candidates;
+}
+
+std::vector<std::pair<std::string, std::string>> faults_like(const v1::Scenario& scenario,
+                                                             const v1::Candidate& failure) {
+  std::vector<std::pair<std::string, std::string>> found;
+  const bool is_replica = failure.kind() == kinds::kReplica;
+  if (!is_crash(failure) && !is_replica) return found;
+  for (const std::string& name : sorted_names(scenario.faults())) {
+    const v1::Fault& fault = scenario.faults().at(name);
+    const v1::DrawnDuration& lasts = fault.for_();
+    const bool is_usual = lasts.from() == kFailureLasts && lasts.to() == kFailureLasts;
+    if (!is_plain_loss(fault) || !fault.has_for_() || is_usual || fault.has_when() ||
+        is_example_fault(scenario, name))
+      continue;
+    if (!is_replica && is_target_of(scenario, fault.down().of(0), failure))
+      found.emplace_back(name, "");
+    for (const std::string& choice : distinct_choices_of(scenario, fault)) {
+      if (is_target_of(scenario, choice, failure)) found.emplace_back(name, choice);
+    }
+  }
+  return found;
 }
 
 v1::Scenario with_failures(const v1::Scenario& scenario,

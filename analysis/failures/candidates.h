@@ -2,6 +2,7 @@
 // What may fail as a whole in a scenario, and the scenario in which some of it does.
 
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "analysis/failures/failures.h"
@@ -15,6 +16,11 @@ namespace chokepoint::sim {
 // candidates: they are defects of the design, and stay in it. Nor are faults that only take down
 // one of the others.
 std::vector<v1::Candidate> candidates_of(const v1::Scenario& scenario);
+
+// The faults of the scenario for which this failure stands, and that state another length than it
+// has. Each comes with its choice for `any zone` or `any machine`, or an empty text.
+std::vector<std::pair<std::string, std::string>> faults_like(const v1::Scenario& scenario,
+                                                             const v1::Candidate& failure);
 
 // The scenario in which only these fail, when all is steady: for so many seconds, or for good.
 // Faults of the scenario last as long as they say, if they do. Expects nothing, and has no horizon.

@@ -7,9 +7,7 @@
 
 #include "base/sorted.h"
 #include "scenarios/model/caches.h"
-#include "scenarios/model/lost_replicas.h"
 #include "scenarios/model/needs.h"
-#include "scenarios/model/pilot_light.h"
 #include "scenarios/model/reachable.h"
 #include "scenarios/model/signers.h"
 #include "scenarios/workload/workload.h"
@@ -69,26 +67,6 @@ unsigned global_mechanisms(const v1::Scenario& scenario) {
 
 }  // namespace
 
-unsigned mechanisms_of(const v1::Component& spec) {
-  unsigned found = 0;
-  if (spec.has_capacity() || spec.has_threads() || spec.has_rate_limit())
-    found |= mechanisms::kLimits;
-  if (spec.has_retries() || spec.has_breaker()) found |= mechanisms::kWaiting;
-  if (spec.has_standby() || spec.has_quorum() || spec.writes() > 0 || spec.fail_open() ||
-      !spec.one_of().empty() || !spec.members().empty() || spec.has_shard_size()) {
-    found |= mechanisms::kFailover;
-  }
-  if (is_cache(spec) || spec.ttl() > 0 || spec.has_queue() || !spec.called())
-    found |= mechanisms::kBuffers;
-  if (spec.has_halts_after() || !spec.restarts() || spec.has_leases() || spec.has_backup() ||
-      spec.no_backup() || starts_without_replicas(spec) || spec.health_check().deep() ||
-      spec.health_check().restarts()) {
-    found |= mechanisms::kRecovery;
-  }
-  if (spec.has_ejects() || spec.has_crashes_above()) found |= mechanisms::kFeedback;
-  return found;
-}
-
 Dependencies::Dependencies(const v1::Scenario& scenario) : scenario_(&scenario) {
   std::set<std::string> used;
   for (const auto& [name, spec] : scenario.components()) {
@@ -147,13 +125,8 @@ void Dependencies::pass_down(const v1::Scenario& scenario, const std::string& na
 void Dependencies::add_need(const v1::Scenario& scenario, const v1::Need& need, double grace) {
   const v1::Component& spec = scenario.components().at(need.name());
   Node& node = nodes_.at(need.name());
-  if (need.optional() || need.has_retries() || need.has_breaker())
-    node.upstream |= mechanisms::kWaiting;
+  node.upstream |= mechanisms_of(need);
   node.is_optional |= need.optional();
-  if (need.has_share() || (need.leaves_after() > 0 && redirects_callers(spec)))
-    node.upstream |= mechanisms::kFailover;
-  if (need.has_ttl()) node.upstream |= mechanisms::kBuffers;
-  if (need.has_connections()) node.upstream |= mechanisms::kFeedback;
   const double ttl = need.has_connections()             ? 0
                      : need.has_ttl() || is_cache(spec) ? need.ttl()
                                                         : spec.ttl();

@@ -6,22 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "analysis/failures/mechanisms.h"
 #include "chokepoint/v1/scenario.pb.h"
 
 namespace chokepoint::sim {
-
-// Mechanisms whose effect only a simulation shows, as bits.
-namespace mechanisms {
-inline constexpr unsigned kLimits = 1U;     // capacity, threads, rate limits
-inline constexpr unsigned kWaiting = 2U;    // optional needs, retries, breakers
-inline constexpr unsigned kFailover = 4U;   // standbys, quorums, alternatives, shares, shards
-inline constexpr unsigned kBuffers = 8U;    // caches, ttls, queues
-inline constexpr unsigned kRecovery = 16U;  // halts, manual or blocked starts, triggers, teams
-inline constexpr unsigned kFeedback = 32U;  // ejection, lack of memory, kept connections
-}  // namespace mechanisms
-
-// The mechanisms of the component itself.
-unsigned mechanisms_of(const v1::Component& spec);
 
 class Dependencies {
  public:

@@ -403,8 +403,7 @@ class FixSearch {
   // They come first if the moves change their harm, and otherwise last.
   void add_own_faults(v1::Fix& fix) {
     const std::size_t trial = trials_.add_trial({});
-    add_outcome(fmt::format("the scenario's own faults, worst of {} seeds", kOwnFaultSeeds), trial,
-                fix);
+    add_outcome("the scenario's own faults", trial, fix);
     if (excess({}, chosen_, trial) <= 0 && excess(chosen_, {}, trial) <= 0) return;
     auto& outcomes = *fix.mutable_outcomes();
     std::rotate(outcomes.pointer_begin(), outcomes.pointer_end() - 1, outcomes.pointer_end());

@@ -12,15 +12,13 @@
 
 #include "analysis/failures/failure_sets.h"
 #include "analysis/judge/judge.h"
+#include "analysis/play/event.h"
 #include "analysis/remedies/remedies.h"
 #include "analysis/search/search.h"
 #include "analysis/trials/trials.h"
 #include "base/result.h"
 
 namespace chokepoint::sim {
-
-// Loads the design with these further changes, written as for --set.
-using DesignLoader = std::function<Result<v1::Scenario>(const std::vector<std::string>&)>;
 
 // Numbers of moves, or of trials.
 using IdSet = std::set<std::size_t>;

@@ -9,6 +9,8 @@
 #include "analysis/judge/judgement.h"
 #include "analysis/judge/loss.h"
 #include "analysis/judge/objectives.h"
+#include "analysis/play/own_faults.h"
+#include "analysis/play/play.h"
 #include "base/sorted.h"
 #include "scenarios/model/example_fault.h"
 #include "sim/random/stream.h"
@@ -29,49 +31,39 @@ bool is_active_at(const v1::Fault& fault, double time) {
   return fault.at() <= time && (!fault.has_for_() || time < fault.at() + mean_of(fault.for_()));
 }
 
-void keep_worst_harm(const v1::Harm& harm, v1::Harm& worst) {
-  for (const v1::CapabilityHarm& one : harm.capabilities()) {
-    auto& known = *worst.mutable_capabilities();
-    const auto old = std::ranges::find(known, one.capability(), &v1::CapabilityHarm::capability);
-    if (old == known.end()) {
-      *known.Add() = one;
-    } else if (weight_of_harm(one) > weight_of_harm(*old)) {
-      *old = one;
-    }
+// The run behind the verdict, which may have another seed than the first.
+Result<v1::RunRecord> worst_run(const v1::Scenario& design, const SearchOptions& options) {
+  const Effort effort{.tries_ends = false,
+                      .workers = options.workers,
+                      .progress = options.progress,
+                      .is_cancelled = options.is_cancelled};
+  Result<Played> played = play({design, {.seed = options.seed}}, own_faults(), effort);
+  if (played && played->worst().record.judgement().harm().has_risk()) {
+    Job job = played->worst().job;
+    job.options.seed = played->worst().record.judgement().harm().risk().seed();
+    played = play({job.scenario, job.options}, as_drawn(), effort.for_figures());
   }
-  worst.set_lost_money(std::max(worst.lost_money(), harm.lost_money()));
-  worst.set_lost_writes_s(std::max(worst.lost_writes_s(), harm.lost_writes_s()));
-  worst.set_loses_all_data(worst.loses_all_data() || harm.loses_all_data());
-  worst.set_blocks_drain(worst.blocks_drain() || harm.blocks_drain());
-  worst.set_split_brain_s(std::max(worst.split_brain_s(), harm.split_brain_s()));
-  worst.set_outlasts_cause(worst.outlasts_cause() || harm.outlasts_cause());
+  if (!played) return played.error();
+  return std::move(played->worst().record);
 }
 
 }  // namespace
 
 Result<OwnFaultsResult> run_own_faults(const v1::Scenario& design, const Usual& usual,
                                        const SearchOptions& options) {
-  OwnFaultsResult result;
-  const JudgeOptions judged{.capabilities = options.capabilities,
-                            .default_rto = options.min_outage};
-  const auto job_at = [&](std::size_t index) {
-    return Job{.scenario = design, .options = {.seed = options.seed + index, .most_samples = 20}};
-  };
-  const auto collect = [&](std::size_t, v1::RunRecord record) {
-    *record.mutable_design() = design;
-    set_judgement(judgement_of(design, record, usual), record);
-    keep_worst_harm(judge_run({.design = design, .record = record}, usual, judged), result.harm);
-    for (const v1::Verdict& verdict : record.verdicts()) {
-      if (!verdict.met()) result.missed.insert(verdict.name());
-    }
-    for (const v1::Interval& interval : record.intervals()) {
-      if (interval.scope() == "component" && interval.state() == "overloaded")
-        result.overloaded.insert(interval.subject());
-    }
-    return Ok{};
-  };
-  const Status done = run_each(kOwnFaultSeeds, options.workers, job_at, collect, options.progress);
-  if (!done) return done.error();
+  Result<v1::RunRecord> record = worst_run(design, options);
+  if (!record) return record.error();
+  set_judgement(judgement_of(record->design(), *record, usual), *record);
+  OwnFaultsResult result{
+      .harm = judge_run({.design = record->design(), .record = *record}, usual,
+                        {.capabilities = options.capabilities, .default_rto = options.min_outage})};
+  for (const v1::Verdict& verdict : record->verdicts()) {
+    if (!verdict.met()) result.missed.insert(verdict.name());
+  }
+  for (const v1::Interval& interval : record->intervals()) {
+    if (interval.scope() == "component" && interval.state() == "overloaded")
+      result.overloaded.insert(interval.subject());
+  }
   Losses(design).sort(result.harm);
   describe_harm(result.harm, design.currency());
   return result;

@@ -13,11 +13,9 @@
 
 namespace chokepoint::sim {
 
-inline constexpr unsigned kOwnFaultSeeds = 5;
-
-// All of it with any seed.
+// Of the worst target and seed.
 struct OwnFaultsResult {
-  v1::Harm harm = {};                     // the worst for each capability
+  v1::Harm harm = {};
   std::set<std::string> missed = {};      // expectations and objectives
   std::set<std::string> overloaded = {};  // components
 };

@@ -119,10 +119,10 @@ std::string brief_harm(const v1::Harm& harm, const v1::Scenario& design, double 
   }
   if (harm.split_brain_s() > 0) parts.emplace_back("split brain");
   if (harm.blocks_drain()) parts.emplace_back("blocked drain");
-  if (harm.has_risk())
-    parts.push_back(
-        fmt::format("{} of {} runs end badly", harm.risk().bad_runs(), harm.risk().runs()));
-  return fmt::format("{}", fmt::join(parts, ", "));
+  const std::string text = fmt::format("{}", fmt::join(parts, ", "));
+  if (!harm.has_risk()) return text;
+  return fmt::format("{} in {} of {} runs", text.empty() ? "collapses" : text,
+                     harm.risk().bad_runs(), harm.risk().runs());
 }
 
 void describe_harm(v1::Harm& harm, const std::string& currency, std::string_view open_end) {
@@ -140,7 +140,7 @@ void describe_harm(v1::Harm& harm, const std::string& currency, std::string_view
   if (harm.split_brain_s() > 0) parts.emplace_back("Two copies accept writes (split brain)");
   if (harm.blocks_drain()) parts.emplace_back("Blocks the drain, and so upgrades of nodes");
   if (parts.empty()) parts.emplace_back("Does no harm");
-  if (harm.has_risk()) parts.push_back(risk_sentence(harm.risk()));
+  if (harm.has_risk()) parts.push_back(risk_sentence(harm));
   harm.set_text(fmt::format("{}.", fmt::join(parts, ". ")));
 }
 

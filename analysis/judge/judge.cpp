@@ -1,6 +1,7 @@
 #include "analysis/judge/judge.h"
 
 #include <algorithm>
+#include <cmath>
 #include <string_view>
 
 #include "analysis/judge/harm.h"
@@ -57,7 +58,47 @@ class RunJudge {
     return harm;
   }
 
+  double share_of_limit(const v1::RunFindings& found) const {
+    constexpr double kSteepness = 4;
+    double share = 0;
+    for (const v1::CapabilityImpact& impact : found.capabilities()) {
+      const std::string& name = impact.capability();
+      const auto spec = run_.design.capabilities().find(name);
+      if (!is_judged(name, options_) || spec == run_.design.capabilities().end()) continue;
+      const v1::Slo& slo = spec->second.slo();
+      const double lost_s = impact.lost_s() - usual_failed_share(name) * record_.horizon_s();
+      const double rto = stated_rto(run_.design, name, options_).value_or(options_.default_rto);
+      share = std::max(share, std::max(impact.longest_outage_s(), lost_s) / std::max(1.0, rto));
+      if (slo.rpo() > 0) share = std::max(share, found.lost_writes_s() / slo.rpo());
+      if (slo.has_p95() && !usual_.slow_p95_s.contains(name))
+        share = std::max(share, std::pow(largest_p95(record_, name) / slo.p95(), kSteepness));
+    }
+    for (const v1::Measure& delay : record_.measures()) {
+      if (delay.name() == findings::kMessageDelay && !is_usual_delay(delay))
+        share = std::max(share, delay.value() / longest_wait_in(delay.subject()));
+    }
+    return share;
+  }
+
  private:
+  double usual_failed_share(const std::string& capability) const {
+    const auto share = usual_.failed_shares.find(capability);
+    return share == usual_.failed_shares.end() ? 0 : share->second;
+  }
+
+  // A backlog that grows without a fault is later in a longer run.
+  bool is_usual_delay(const v1::Measure& delay) const {
+    const auto usual = usual_.queue_delays_s.find(delay.subject());
+    return usual != usual_.queue_delays_s.end() &&
+           delay.value() <=
+               kClearFactor * usual->second * std::max(1.0, record_.horizon_s() / usual_.length_s);
+  }
+
+  // A `within` behind another queue fails no request, so it is judged here.
+  double longest_wait_in(const std::string& queue) const {
+    return shortest_within(run_.design, queue).value_or(kDefaultWithin);
+  }
+
   bool is_behind_or_lost_at(const std::string& queue, double time) const {
     return std::ranges::any_of(record_.intervals(), [&](const v1::Interval& interval) {
       // A queue that is down for good never delivers what it holds.
@@ -100,19 +141,19 @@ class RunJudge {
            (receivers.empty() || std::ranges::any_of(receivers, takes_it));
   }
 
-  // Adds queue delay as harm, unless the capability already has a long or open-ended harm.
+  // Adds queue delay as harm, unless the capability already has a long or open-ended harm. A
+  // backlog that grows until a repair exceeds any `within` at last.
   void add_waiting_work(v1::Harm& harm) const {
+    const bool is_unharmed = harm.capabilities().empty();
     for (const v1::Measure& delay : record_.measures()) {
       const std::string& queue = delay.subject();
-      if (delay.name() != findings::kMessageDelay || usual_.late_queues.contains(queue)) continue;
+      if (delay.name() != findings::kMessageDelay || is_usual_delay(delay)) continue;
       const bool is_open_ended =
           run_.stopped_at && !run_.is_surge && is_behind_or_lost_at(queue, *run_.stopped_at);
-      // A `within` behind another queue fails no request, so it is judged here.
-      const double limit = shortest_within(run_.design, queue).value_or(kDefaultWithin);
-      if (delay.value() <= (is_open_ended ? kDefaultRto : limit)) continue;
+      if (delay.value() <= (is_open_ended ? kDefaultRto : longest_wait_in(queue))) continue;
       for (const std::string& name : sorted_names(run_.design.capabilities())) {
         if (!is_judged(name, options_) || !sends_work_to(queue, name) ||
-            has_stated_wait(name, queue))
+            (has_stated_wait(name, queue) && !(is_open_ended && is_unharmed)))
           continue;
         auto& all = *harm.mutable_capabilities();
         const auto known = std::ranges::find(all, name, &v1::CapabilityHarm::capability);
@@ -237,8 +278,7 @@ class RunJudge {
 
   v1::CapabilityHarm harm_to(const v1::CapabilityImpact& impact) const {
     const std::string& name = impact.capability();
-    const auto share = usual_.failed_shares.find(name);
-    const double usual_share = share == usual_.failed_shares.end() ? 0 : share->second;
+    const double usual_share = usual_failed_share(name);
     const double anyway = usual_share * record_.horizon_s();
     const double impaired = time_impaired(name, 0, record_.horizon_s());
     const double lost_in_outages = impact.outage_s() * users_hit(impact);
@@ -274,8 +314,12 @@ class RunJudge {
       harm.set_until_repaired(is_open_ended);
       if (rto) harm.set_rto_s(*rto);
     }
-    const std::optional<double> slow = slow_p95(name);
-    if (slow && !usual_.too_slow.contains(name)) {
+    std::optional<double> slow = slow_p95(name);
+    if (const auto usual = usual_.slow_p95_s.find(name); slow && usual != usual_.slow_p95_s.end()) {
+      slow = largest_p95(record_, name);
+      if (*slow <= kClearFactor * usual->second) slow.reset();
+    }
+    if (slow) {
       harm.set_is_too_slow(true);
       harm.set_p95_s(*slow);
     }
@@ -317,17 +361,18 @@ bool is_judged(const std::string& capability, const JudgeOptions& options) {
 }
 
 Usual usual_of(const v1::Scenario& design, const v1::RunRecord& calm) {
-  Usual usual;
+  Usual usual{.length_s = calm.horizon_s()};
   for (const v1::Measure& measure : calm.measures()) {
     if (measure.name() == findings::kMessageDelay && measure.value() > kDefaultRto)
-      usual.late_queues.insert(measure.subject());
+      usual.queue_delays_s[measure.subject()] = measure.value();
     if (measure.scope() != "capability" || measure.name() != "success_ratio") continue;
     const std::string& name = measure.subject();
     const double share = 1 - measure.value();
     // In a long run, even a small share adds up to harm.
     if (share > kRareErrorShare || share * calm.horizon_s() > kSustainedErrorShare * kFailureLasts)
       usual.failed_shares[name] = share;
-    if (missed_by_measure(design, calm, "p95", name)) usual.too_slow.insert(name);
+    if (missed_by_measure(design, calm, "p95", name))
+      usual.slow_p95_s[name] = largest_p95(calm, name);
   }
   return usual;
 }
@@ -341,6 +386,11 @@ v1::Harm judge_run(const JudgedRun& run, const v1::RunFindings& found, const Usu
   v1::Harm harm = RunJudge(run, usual, options_for_run(run, options)).judge(found);
   harm.set_blocks_drain(has_blocked_drain(run));
   return harm;
+}
+
+double share_of_limit(const JudgedRun& run, const v1::RunFindings& found, const Usual& usual,
+                      const JudgeOptions& options) {
+  return RunJudge(run, usual, options_for_run(run, options)).share_of_limit(found);
 }
 
 double strictest_rto(const v1::Scenario& design, const JudgeOptions& options) {

@@ -16,11 +16,12 @@
 
 namespace chokepoint::sim {
 
-// What happens without the event, by capability.
+// What happens without the event, by capability. It excuses only as much harm.
 struct Usual {
   std::map<std::string, double> failed_shares = {};
-  std::set<std::string> too_slow = {};
-  std::set<std::string> late_queues = {};  // by component
+  std::map<std::string, double> slow_p95_s = {};      // only where it misses the objective
+  std::map<std::string, double> queue_delays_s = {};  // by component; only long ones
+  double length_s = 0;                                // of the run that has shown them
 };
 
 Usual usual_of(const v1::Scenario& design, const v1::RunRecord& calm);
@@ -54,6 +55,11 @@ v1::Harm judge_run(const JudgedRun& run, const Usual& usual, const JudgeOptions&
 // The same, for a caller that already has `found`, the result of findings::assess for the record.
 v1::Harm judge_run(const JudgedRun& run, const v1::RunFindings& found, const Usual& usual,
                    const JudgeOptions& options = {});
+
+// How much of its tightest objective the run uses up: 1 is the limit. Slow answers count only when
+// they come close, because they vary little between seeds.
+double share_of_limit(const JudgedRun& run, const v1::RunFindings& found, const Usual& usual,
+                      const JudgeOptions& options = {});
 
 // The strictest `rto` of the judged capabilities, stated or default.
 double strictest_rto(const v1::Scenario& design, const JudgeOptions& options);

@@ -10,13 +10,13 @@
 #include "analysis/judge/judge.h"
 #include "analysis/judge/judgement.h"
 #include "analysis/record/reading.h"
+#include "analysis/record/stored_words.h"
 #include "base/sorted.h"
 #include "scenarios/model/bounds.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/objectives.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/user_share.h"
-#include "sim/components/data_events.h"
 #include "sim/results/shard_outages.h"
 
 namespace chokepoint::sim {
@@ -41,8 +41,9 @@ std::string unmeasured_loss(const v1::RunRecord& record, const v1::Scenario& sce
   for (const v1::Event& event : record.events()) {
     const std::string& name = event.subject();
     if (!needed.contains(name)) continue;
-    if (event.text() == kDataGone) return fmt::format("total ('{}' has no backup)", name);
-    const bool needs_backup = event.text() == kRestored || event.text() == kDataDestroyed;
+    const v1::DataEvent what = data_event_of(event);
+    if (what == v1::DATA_EVENT_GONE) return fmt::format("total ('{}' has no backup)", name);
+    const bool needs_backup = what == v1::DATA_EVENT_RESTORED || what == v1::DATA_EVENT_DESTROYED;
     if (unknown.empty() && needs_backup && !scenario.components().at(name).has_backup())
       unknown = fmt::format("unknown ('{}' does not say how old its 'backup' is)", name);
   }
@@ -160,6 +161,12 @@ std::optional<v1::Verdict> objective_row(const v1::Scenario& design, const v1::R
                                          const std::string& capability) {
   std::optional<v1::Verdict> row = measured_row(design, record, objective, capability);
   const v1::Harm& all = judgement.harm();
+  if (row && row->met() && objective == "rpo" && all.has_risk() &&
+      all.lost_writes_s() > design.capabilities().at(capability).slo().rpo() &&
+      largest_measure(record, "data_lost", needed_for(capability, design))) {
+    row->set_met(false);
+    row->set_observed(findings::length_of(all.lost_writes_s()) + " with some seeds");
+  }
   const auto harm =
       std::ranges::find(all.capabilities(), capability, &v1::CapabilityHarm::capability);
   if (!row || !row->met() || harm == all.capabilities().end()) return row;

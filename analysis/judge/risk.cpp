@@ -1,7 +1,6 @@
 // After a collapse in some of the runs, the answer is at best unknown, unless even the slowest
-// recovery takes under a quarter of the `rto`. A failure that breaks the objectives anyway is
-// repeated only if that is cheap, and by a search only if it is a fault of the scenario. The
-// further runs are never exact.
+// recovery takes under a quarter of the `rto`.
+
 #include "analysis/judge/risk.h"
 
 #include <fmt/format.h>
@@ -12,6 +11,8 @@
 #include <tuple>
 #include <vector>
 
+#include "analysis/judge/harm.h"
+#include "analysis/record/findings.h"
 #include "analysis/record/thresholds.h"
 
 namespace chokepoint::sim {
@@ -31,7 +32,8 @@ std::optional<v1::Risk> risk_by(std::span<const SeedOutcome> outcomes, const IsB
   risk.set_runs(static_cast<std::uint32_t>(outcomes.size()));
   risk.set_bad_runs(static_cast<std::uint32_t>(bad));
   const auto worst = std::ranges::max_element(outcomes, {}, [&](const SeedOutcome& one) {
-    return std::tuple(is_bad(one), !one.holds, one.aftermath_s);
+    return std::tuple(is_bad(one), !one.holds, one.has_feedback ? one.aftermath_s : 0,
+                      one.share_of_limit);
   });
   risk.set_seed(worst->seed);
   return risk;
@@ -51,6 +53,26 @@ std::optional<v1::Risk> risk_of_collapse(std::span<const SeedOutcome> outcomes) 
   std::optional<v1::Risk> risk = risk_by(decided, has_collapsed);
   if (risk) risk->set_is_collapse(true);
   return risk;
+}
+
+// Harm of another kind, such as lost funds, is beyond any limit.
+double share_with(const v1::Harm& harm, double share_of_limit) {
+  const bool is_unmeasured =
+      share_of_limit < 1 ||
+      std::ranges::any_of(harm.capabilities(), &v1::CapabilityHarm::until_repaired);
+  return is_harmful(harm) && is_unmeasured ? std::numeric_limits<double>::infinity()
+                                           : share_of_limit;
+}
+
+const char* missed_objective(const v1::Harm& harm) {
+  const auto has = [&](const auto& is_missed) {
+    return std::ranges::any_of(harm.capabilities(), is_missed);
+  };
+  if (harm.lost_money() > 0) return "loses funds";
+  if (has([](const auto& one) { return one.has_rto_s() || one.outage_s() > kDefaultRto; }))
+    return "misses its rto";
+  if (has(&v1::CapabilityHarm::is_too_slow)) return "misses its p95";
+  return harm.lost_writes_s() > 0 ? "misses its rpo" : "misses its objectives";
 }
 
 }  // namespace
@@ -88,6 +110,44 @@ double aftermath_of(const v1::Scenario& design, const v1::RunRecord& record) {
   return std::max(0.0, impaired_until - end_of_faults(design, record));
 }
 
+SeedOutcome seed_outcome_of(const v1::RunRecord& record, const v1::Judgement& judgement,
+                            const Usual& usual) {
+  const v1::Scenario& design = record.design();
+  const v1::RunFindings found = findings::assess(record);
+  const auto is_retried_overload = [](const v1::Interval& interval) {
+    return interval.state() == "overloaded" && interval.cause() == "retries";
+  };
+  const v1::Harm& harm = judgement.harm();
+  return {.seed = record.seed(),
+          .holds = !is_harmful(harm),
+          .aftermath_s = aftermath_of(design, record),
+          .is_cut_off =
+              harm.is_cut_off() || std::ranges::any_of(record.outages(), &v1::Outage::is_lasting),
+          .share_of_limit = share_with(harm, share_of_limit({design, record}, found, usual)),
+          .has_failed_requests = has_failed_requests(found),
+          .has_feedback = has_feedback(design, record),
+          .has_retried_overload = std::ranges::any_of(record.intervals(), is_retried_overload)};
+}
+
+SeedOutcome seed_outcome_of(const v1::SearchRun& run, std::uint64_t seed) {
+  return {.seed = seed,
+          .holds = !is_harmful(run.harm()),
+          .aftermath_s = run.aftermath_s(),
+          .is_cut_off = run.harm().is_cut_off(),
+          .share_of_limit = share_with(run.harm(), run.share_of_limit()),
+          .has_failed_requests = run.has_failed_requests(),
+          .has_feedback = run.has_feedback()};
+}
+
+bool has_failed_requests(const v1::RunFindings& found) {
+  return std::ranges::any_of(found.capabilities(),
+                             [](const v1::CapabilityImpact& one) { return one.lost_s() > 0; });
+}
+
+std::uint64_t harshest_seed(std::span<const SeedOutcome> outcomes) {
+  return std::ranges::max_element(outcomes, {}, &SeedOutcome::share_of_limit)->seed;
+}
+
 std::optional<v1::Risk> risk_of(std::span<const SeedOutcome> outcomes, const v1::Scenario& design) {
   const auto is_safe = [&](const SeedOutcome& one) {
     return one.holds && std::ranges::all_of(design.capabilities(), [&](const auto& entry) {
@@ -96,32 +156,29 @@ std::optional<v1::Risk> risk_of(std::span<const SeedOutcome> outcomes, const v1:
            });
   };
   if (std::ranges::all_of(outcomes, is_safe)) return std::nullopt;
-  if (std::optional<v1::Risk> collapse = risk_of_collapse(outcomes)) return collapse;
+  if (std::ranges::any_of(outcomes, &SeedOutcome::has_feedback)) {
+    if (std::optional<v1::Risk> collapse = risk_of_collapse(outcomes)) return collapse;
+  }
   return risk_by(outcomes, [](const SeedOutcome& one) { return !one.holds; });
 }
 
 std::optional<v1::Risk> risk_of(std::span<const v1::RunRecord> records) {
   std::vector<SeedOutcome> outcomes;
-  bool is_fed_back = false;
-  for (const v1::RunRecord& record : records) {
-    is_fed_back = is_fed_back || has_feedback(record.design(), record);
-    const bool is_cut_off = record.judgement().harm().is_cut_off() ||
-                            std::ranges::any_of(record.outages(), &v1::Outage::is_lasting);
-    outcomes.push_back({record.seed(), record.judgement().answer() == v1::ANSWER_HOLDS,
-                        aftermath_of(record.design(), record), is_cut_off});
-  }
-  return is_fed_back ? risk_of(outcomes, records.front().design()) : std::nullopt;
+  for (const v1::RunRecord& record : records)
+    outcomes.push_back(seed_outcome_of(record, record.judgement(), {}));
+  return risk_of(outcomes, records.front().design());
 }
 
-std::string risk_clause(const v1::Risk& risk) {
-  return fmt::format("{}in {} of {} runs", risk.is_collapse() ? "collapses " : "", risk.bad_runs(),
+std::string risk_clause(const v1::Harm& harm) {
+  const v1::Risk& risk = harm.risk();
+  return fmt::format("{} in {} of {} runs",
+                     risk.is_collapse() ? "collapses" : missed_objective(harm), risk.bad_runs(),
                      risk.runs());
 }
 
-std::string risk_sentence(const v1::Risk& risk) {
-  return fmt::format("Chance decides: it {} in {} of {} runs, and {} in the others",
-                     risk.is_collapse() ? "collapses" : "does not hold", risk.bad_runs(),
-                     risk.runs(), risk.is_collapse() ? "recovers" : "holds");
+std::string risk_sentence(const v1::Harm& harm) {
+  return fmt::format("Chance decides: it {}, and {} in the others", risk_clause(harm),
+                     harm.risk().is_collapse() ? "recovers" : "holds");
 }
 
 }  // namespace chokepoint::sim

@@ -112,6 +112,30 @@ TimeSpan span_of_faults(const v1::RunRecord& record) {
   return {span->from_s - kSlowRecovery, span->to_s + kSlowRecovery};
 }
 
+double largest_p95(const v1::RunRecord& record, const std::string& capability) {
+  constexpr double kEnoughAnswers = 200;  // ten of them lie beyond the percentile
+  const auto answers = samples_of(record, capability, "succeeded");
+  const auto tails = samples_of(record, capability, "response_p95_s");
+  double largest = 0;
+  for (const v1::Measure& measure : record.measures()) {
+    if (measure.scope() == "capability" && measure.subject() == capability &&
+        measure.name() == "response_p95")
+      largest = measure.value();
+  }
+  // Where answers are few, neighbouring samples are averaged.
+  double count = 0;
+  double sum = 0;
+  for (std::size_t i = 0; i < std::min(answers.size(), tails.size()); ++i) {
+    if (answers[i] <= 0) continue;
+    count += answers[i];
+    sum += answers[i] * tails[i];
+    if (count < kEnoughAnswers) continue;
+    largest = std::max(largest, sum / count);
+    count = sum = 0;
+  }
+  return largest;
+}
+
 double failed_share_in(const v1::RunRecord& record, const std::string& capability, TimeSpan span) {
   const auto requested = samples_of(record, capability, "requested");
   const auto failed = samples_of(record, capability, "failed");

@@ -27,6 +27,9 @@ std::optional<double> missed_p95_in(const v1::RunRecord& record, const std::stri
 std::optional<double> missed_p95(const v1::RunRecord& record, const std::string& capability,
                                  double limit_s, const v1::RunRecord& faults);
 
+// The largest p95 of any sample that has enough answers for one, or else that of the whole run.
+double largest_p95(const v1::RunRecord& record, const std::string& capability);
+
 // The share of the requests that fail in the samples that begin in this time.
 double failed_share_in(const v1::RunRecord& record, const std::string& capability, TimeSpan span);
 

@@ -93,6 +93,7 @@ Job outage_job(const v1::Scenario& design, const v1::RealOutage& outage, const E
   job.options.demand_from =
       period < kYear ? offset - period * std::floor(offset / period) : demand_from_for_peak(design);
   job.options.stop.time_limit = kWarmUp + outage_length(outage) + kRecoveryLimit;
+  job.options.stop.extended_limit = kLongestExperiment;
   return job;
 }
 

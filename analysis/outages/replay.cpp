@@ -12,26 +12,17 @@
 #include "analysis/judge/harm.h"
 #include "analysis/judge/judge.h"
 #include "analysis/judge/judgement.h"
-#include "analysis/judge/objectives.h"
+#include "analysis/judge/risk.h"
 #include "analysis/outages/catalog.h"
 #include "analysis/outages/exposure.h"
 #include "analysis/outages/outage_job.h"
+#include "analysis/play/play.h"
 #include "analysis/record/findings.h"
 #include "analysis/record/reading.h"
-#include "analysis/run/run_ends.h"
-#include "analysis/run/run_outcome.h"
 #include "analysis/words/doubt_words.h"
 
 namespace chokepoint::sim {
 namespace {
-
-RunRank rank_of_case(const v1::OutageCase& played) {
-  const v1::OutageVerdict verdict = played.verdict();
-  return rank_of_run(verdict == v1::OUTAGE_VERDICT_HARMED     ? v1::ANSWER_FAILS
-                     : verdict == v1::OUTAGE_VERDICT_SURVIVES ? v1::ANSWER_HOLDS
-                                                              : v1::ANSWER_UNKNOWN,
-                     played.harm());
-}
 
 std::string harm_text(const v1::RunFindings& found, bool is_harmed) {
   std::string text = found.headline().text();
@@ -67,8 +58,8 @@ void add_once(std::vector<std::string>& notes, const std::string& note) {
   if (!note.empty() && std::ranges::count(notes, note) == 0) notes.push_back(note);
 }
 
-v1::OutageCase judge_case(const ExposureCase& hit, const Job& job, ExperimentResult& result,
-                          const Usual& usual, CaseNotes& notes) {
+v1::OutageCase describe_case(const ExposureCase& hit, const v1::RunRecord& record,
+                             CaseNotes& notes) {
   v1::OutageCase played;
   played.set_where(hit.where);
   std::set<std::string> names;
@@ -76,15 +67,9 @@ v1::OutageCase judge_case(const ExposureCase& hit, const Job& job, ExperimentRes
     for (const auto& [name, share] : targets) names.insert(name);
   }
   played.mutable_targets()->Add(names.begin(), names.end());
-  const v1::RunRecord& record = result.record;
   const v1::RunFindings found = findings::assess(record);
-  const OutcomeJudge judge(job.scenario);
-  v1::Judgement judgement =
-      outcome_of_run(judge, record, judgement_of(record.design(), record, usual));
-  judge_ends(job, judge, record, usual, false, judgement);
-  set_judgement(judgement, result.record);
+  const v1::Judgement& judgement = record.judgement();
   v1::Harm& harm = *played.mutable_harm() = judgement.harm();
-  if (result.is_cut_off && !harm.capabilities().empty()) harm.set_is_cut_off(true);
   const bool is_harmed = judgement.answer() == v1::ANSWER_FAILS;
   if (is_harmed) {
     played.set_verdict(v1::OUTAGE_VERDICT_HARMED);
@@ -98,10 +83,14 @@ v1::OutageCase judge_case(const ExposureCase& hit, const Job& job, ExperimentRes
     add_once(notes.open_points,
              needs_reason ? judgement.reason() : open_point_of(record.design(), judgement.doubt()));
   }
-  const bool is_as_usual = !is_harmed && !usual.failed_shares.empty() &&
+  // Only the run without the outage has excused its errors.
+  const bool is_as_usual = !is_harmful(harm) &&
+                           is_harmful(judgement_of(record.design(), record, {}).harm()) &&
                            found.longest_outage_s() <= kDefaultRto && found.lost_writes_s() <= 0;
-  harm.set_text(is_as_usual ? "Requests fail about as often as without the outage."
-                            : harm_text(found, is_harmed));
+  std::string text = is_as_usual ? "Requests fail about as often as without the outage."
+                                 : harm_text(found, is_harmed);
+  if (harm.has_risk()) text += " " + risk_sentence(harm) + ".";
+  harm.set_text(text);
   add_tolerated_harm(found, harm);
   return played;
 }
@@ -166,48 +155,35 @@ std::string outages_headline(const v1::OutageReport& report) {
                      unknown > 0 ? fmt::format(" The result is unknown for {}.", unknown) : "");
 }
 
-// The same hours without the outage.
-Job calm_job(const v1::Scenario& scenario, const v1::RealOutage& outage,
-             const ReplayOptions& options) {
-  constexpr double kOneDay = 86400;  // of demand
-  ExposureCase spared;
-  spared.targets.resize(static_cast<std::size_t>(outage.phases_size()));
-  Job job = outage_job(scenario, outage, spared);
-  job.scenario.set_horizon(kWarmUp + std::min(outage_length(outage), kOneDay));
-  job.options.stop.time_limit = 0;
-  job.options.seed = options.seed;
-  job.options.exact = options.exact;
-  return job;
+// Each place that the outage may have hit is a case.
+Event real_outage(const v1::RealOutage& outage, const OutageExposure& exposure) {
+  return [&](const Design& design) -> Result<EventCases> {
+    EventCases cases;
+    for (const ExposureCase& hit : exposure.cases) {
+      Job job = outage_job(design.scenario, outage, hit);
+      job.options.seed = design.options.seed;
+      job.options.exact = design.options.exact;
+      cases.all.push_back({std::move(job), hit.where});
+    }
+    return cases;
+  };
 }
 
 Status play_cases(const v1::Scenario& scenario, const OutageExposure& exposure,
                   const ReplayOptions& options, v1::OutageReplay& replay, CaseNotes& notes) {
   if (exposure.cases.empty()) return Ok{};
-  Usual usual;
-  const Status calm = run_experiments(
-      {1, [&](std::size_t) { return calm_job(scenario, replay.outage(), options); }},
-      [&](std::size_t, const ExperimentResult& result) -> Status {
-        usual = usual_of(scenario, result.record);
-        return Ok{};
-      });
-  if (!calm) return calm.error();
-  const auto job_at = [&](std::size_t index) {
-    Job job = outage_job(scenario, replay.outage(), exposure.cases[index]);
-    job.options.seed = options.seed;
-    job.options.exact = options.exact;
-    return job;
-  };
-  const auto on_result = [&](std::size_t index, ExperimentResult result) -> Status {
-    *result.record.mutable_design() = job_at(index).scenario;
-    v1::OutageCase played = judge_case(exposure.cases[index], job_at(index), result, usual, notes);
-    const bool is_worst = index == 0 || rank_of_case(played) > rank_of_case(replay.cases(0));
-    if (options.on_run) options.on_run({std::move(result.record), job_at(index).options}, is_worst);
-    *replay.add_cases() = std::move(played);
-    std::ranges::stable_sort(*replay.mutable_cases(), std::greater<>(), rank_of_case);
-    return Ok{};
-  };
-  return run_experiments({exposure.cases.size(), job_at, options.workers, options.progress},
-                         on_result);
+  Effort effort = options.effort;
+  effort.judges_each_case = true;
+  effort.seeks_conditions = false;
+  Result<Played> played = play({scenario, {.seed = options.seed, .exact = options.exact}},
+                               real_outage(replay.outage(), exposure), effort);
+  if (!played) return played.error();
+  for (PlayedCase& one : played->cases) {
+    *replay.add_cases() = describe_case(exposure.cases[one.index], one.record, notes);
+    if (options.on_run)
+      options.on_run({std::move(one.record), one.job.options}, &one == &played->worst());
+  }
+  return Ok{};
 }
 
 }  // namespace

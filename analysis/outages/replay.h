@@ -6,22 +6,21 @@
 #include <vector>
 
 #include "analysis/experiment/event_run.h"
+#include "analysis/play/event.h"
 #include "base/result.h"
 #include "chokepoint/v1/outage.pb.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
-#include "sim/work_progress.h"
 
 namespace chokepoint::sim {
 
 struct ReplayOptions {
   std::uint64_t seed = 1;
-  unsigned workers = 1;
-  OnProgress progress = {};
+  Effort effort = {};
   std::vector<v1::RealOutage> outages = {};  // empty: the whole catalog
   bool in_my_region = false;                 // as if they had happened in the design's regions
   bool exact = false;                        // see RunOptions
-  // Gets the judged run of each case, and whether it is the worst of its outage so far.
+  // Gets the judged run of each case, and whether it is the worst of its outage.
   std::function<void(const EventRun&, bool)> on_run = {};
 };
 

@@ -123,20 +123,22 @@ void observe_chains(const v1::Scenario& design, const v1::RunRecord& record, v1:
 }  // namespace
 
 Usual usual_in(const v1::Scenario& design, const v1::SearchRun& calm) {
-  Usual usual{.failed_shares = {calm.failed_shares().begin(), calm.failed_shares().end()}};
-  for (const v1::CapabilityHarm& one : calm.harm().capabilities()) {
-    if (one.is_too_slow()) usual.too_slow.insert(one.capability());
-  }
+  Usual usual{.failed_shares = {calm.failed_shares().begin(), calm.failed_shares().end()},
+              .slow_p95_s = {calm.slow_p95_s().begin(), calm.slow_p95_s().end()},
+              .length_s = calm.horizon_s()};
   for (const v1::SearchComponent& seen : calm.components()) {
     const auto spec = design.components().find(seen.name());
     if (seen.impaired_until_s() > 0 && spec != design.components().end() &&
         spec->second.has_queue() && calm.message_delay_s() > 0)
-      usual.late_queues.insert(seen.name());
+      usual.queue_delays_s[seen.name()] = calm.message_delay_s();
   }
   return usual;
 }
 
 void observe_load(const v1::Scenario& design, const v1::RunRecord& record, v1::SearchRun& run) {
+  run.set_horizon_s(record.horizon_s());
+  for (const auto& [name, seconds] : usual_of(design, record).slow_p95_s)
+    (*run.mutable_slow_p95_s())[name] = seconds;
   std::map<std::string, double> rates;
   std::map<std::string, double> responses;
   for (const v1::Measure& measure : record.measures()) {

@@ -5,6 +5,7 @@
 // - Callers that may bypass a cache too late, or not when it returns errors: a dependency.
 // - No `rollout` while other components have one: releases.
 // - No `backup`, restore or `rpo`: destroyed data.
+// - No `capacity`: a surge to more than twice the peak.
 // - The default number of `racks`: a machine, if replicas must share a rack.
 // - Errors below 1 % at the peak that exceed the `target`: "nothing fails".
 // - An assumed `capacity` of needs whose callers state no `crashes_above`: a dependency and
@@ -29,6 +30,7 @@
 #include "analysis/judge/open_points.h"
 #include "analysis/outcomes/destroyed_data.h"
 #include "analysis/outcomes/gray_flaws.h"
+#include "analysis/outcomes/surges.h"
 #include "analysis/record/zones.h"
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
@@ -256,6 +258,7 @@ std::optional<v1::Doubt> OpenQuestions::about_success(const Outcome& outcome) co
     if (!is_about_waiting(design_, point) && concerns(point, outcome)) return point;
   }
   if (std::optional<v1::Doubt> doubt = about_run(outcome)) return doubt;
+  if (std::optional<v1::Doubt> doubt = doubt_about_surge(view_, outcome.failures)) return doubt;
   const auto makes_requests_wait = [&](const v1::Doubt& point, const v1::Candidate& effect) {
     const auto is_waited_for = [&](const std::string& need) {
       const std::string callee = callee_in(design_, need);

@@ -130,6 +130,14 @@ v1::ValueRange plausible_range(const FieldDescriptor* field, v1::Unit unit) {
   return range;
 }
 
+bool only_delays(const v1::Scenario& design, const Failures& failures) {
+  return std::ranges::all_of(failures, [&](const v1::Candidate& one) {
+    const auto fault = design.faults().find(one.name());
+    return one.kind() == kinds::kFault && fault != design.faults().end() &&
+           fault->second.has_slow();
+  });
+}
+
 std::map<std::string, double> worse_stated_values(const v1::Scenario& design) {
   std::map<std::string, double> values;
   for (const v1::ValueRange& range : design.ranges()) {
@@ -283,7 +291,14 @@ std::set<std::string> Guesses::hit_by(const v1::Candidate& effect, const v1::Har
   return hit;
 }
 
+const Guess* Guesses::find(const std::string& path) const {
+  const auto found =
+      std::ranges::find_if(all_, [&](const Guess& one) { return one.range.path() == path; });
+  return found == all_.end() ? nullptr : &*found;
+}
+
 std::vector<std::size_t> Guesses::on_paths(const Outcome& outcome) const {
+  const bool is_delay = only_delays(view_.design, outcome.failures);
   std::set<std::size_t> found(always_.begin(), always_.end());
   for (const v1::Candidate& effect : outcome.effects) {
     const std::string_view event =
@@ -296,7 +311,9 @@ std::vector<std::size_t> Guesses::on_paths(const Outcome& outcome) const {
     const auto add = [&](const auto& by_name, const std::string& name) {
       for (auto [at, end] = by_name.equal_range(name); at != end; ++at) {
         const Guess& guess = all_[at->second];
-        if (sets_wait(guess) && is_place_event(event) && !silent.contains(guess.callee)) continue;
+        if (sets_wait(guess) && is_place_event(event) && !is_delay &&
+            !silent.contains(guess.callee))
+          continue;
         if (acts_in(guess, event) || (is_load && acts_in(guess, events::kTraffic)))
           found.insert(at->second);
       }

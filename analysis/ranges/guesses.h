@@ -48,6 +48,8 @@ class Guesses {
 
   const Guess& operator[](std::size_t index) const { return all_[index]; }
 
+  // Null if the value at this path is no guess.
+  const Guess* find(const std::string& path) const;
   // Those on the paths from the failures to users, the most important first. Unstated capacities
   // are not among them: see headroom.h.
   std::vector<std::size_t> on_paths(const Outcome& outcome) const;
@@ -68,6 +70,9 @@ class Guesses {
   std::multimap<std::string, std::size_t> of_component_;
   std::multimap<std::string, std::size_t> of_calls_to_;
 };
+
+// Whether the failures are faults that only slow something down. Callers that wait get an answer.
+bool only_delays(const v1::Scenario& design, const Failures& failures);
 
 // The worse end of each stated range, by path. Skips two-sided risks and usual preconditions.
 std::map<std::string, double> worse_stated_values(const v1::Scenario& design);

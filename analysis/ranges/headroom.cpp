@@ -189,6 +189,7 @@ std::vector<v1::Precondition> Headroom::conditions_of(const Limits& limits,
     one.set_is_usual(rule_of(field).plausible().is_usual());
     *one.mutable_range() = range;
     one.set_is_simulated(is_simulated);
+    if (is_simulated) one.set_least_value(per_replica_.at(name) / one.at_most());
   }
   std::ranges::stable_sort(conditions, {}, [&](const v1::Precondition& one) {
     return std::pair(one.at_most(), -rates_.at(one.subject()));

@@ -1,5 +1,9 @@
 #include "analysis/ranges/probe.h"
 
+#include <algorithm>
+#include <cmath>
+
+#include "analysis/failures/mechanisms.h"
 #include "scenarios/loader/value_paths.h"
 #include "scenarios/workload/workload.h"
 
@@ -9,6 +13,23 @@ v1::Scenario with_values(v1::Scenario design, const std::map<std::string, double
   for (const auto& [path, value] : values) set_number(design, path, value);
   if (!values.empty()) set_usual_rates(design);
   return design;
+}
+
+std::map<std::string, double> heavier_load(const v1::Scenario& design) {
+  constexpr double kFactor = 1.1;
+  const auto has_limit = [](const auto& entry) {
+    return (mechanisms_of(entry.second) & (mechanisms::kLimits | mechanisms::kFeedback)) != 0;
+  };
+  std::map<std::string, double> values;
+  if (std::ranges::none_of(design.components(), has_limit)) return values;
+  for (const auto& [name, users] : design.users()) {
+    if (users.has_clients()) {
+      values["users." + name + ".clients"] = std::ceil(kFactor * users.clients());
+    } else {
+      values["users." + name + ".rate"] = kFactor * users.rate();
+    }
+  }
+  return values;
 }
 
 std::map<std::string, double> outage_limits(const v1::Scenario& design,

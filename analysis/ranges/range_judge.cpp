@@ -45,7 +45,9 @@ bool asks_for_times(const DesignView& view, const Outcome& outcome) {
 // No default makes up for a missing copy, and a collapse may stay away by luck.
 bool is_beyond_defaults(const DesignView& view, const Outcome& outcome) {
   const v1::Harm& harm = outcome.harm;
-  if (harm.has_risk() || harm.outlasts_cause() || harm.lost_money() > 0) return true;
+  if (harm.lost_money() > 0) return true;
+  if (only_delays(view.design, outcome.failures)) return false;
+  if (harm.risk().is_collapse() || harm.outlasts_cause()) return true;
   // The flaws of a gray failure say whether a guess is its cause.
   if (std::ranges::any_of(outcome.effects, is_gray)) return !outcome.doubt;
   const auto lacks_copy = [](const v1::Cause& cause) {
@@ -71,6 +73,7 @@ bool is_beyond_defaults(const DesignView& view, const Outcome& outcome) {
 
 Probe RangeJudge::probe_of(const Outcome& outcome, const Setting& setting) const {
   Probe probe{.failures = outcome.failures};
+  if (outcome.run->has_harshest_seed()) probe.seed = outcome.run->harshest_seed();
   for (const auto& [index, value] : setting) probe.values[guesses_[index].range.path()] = value;
   return probe;
 }

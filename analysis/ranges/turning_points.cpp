@@ -41,12 +41,22 @@ class TurningSearch {
     for (const Group& group : deciding | std::views::reverse) bisect(group);
   }
 
-  // Takes back what the upper ends have changed in these guesses.
+  // Takes back what the upper ends have changed in these guesses. Those whose higher value makes up
+  // for another guess, as a long timeout does for a slow check, keep it.
   void reset(const Group& open, const Setting& start) {
-    for (const std::size_t one : open) {
-      point_.erase(one);
-      if (start.contains(one)) point_[one] = start.at(one);
-    }
+    const auto starts_of = [&](const Group& group) {
+      Setting values;
+      for (const std::size_t one : group)
+        values[one] = start.contains(one) ? start.at(one) : guesses_[one].plain;
+      return values;
+    };
+    const auto is_moved = [&](const auto& one) { return value_of(one.first) != one.second; };
+    const auto try_reset = [&](const Group& group) {
+      const Setting values = starts_of(group);
+      return std::ranges::none_of(values, is_moved) || try_moving(values);
+    };
+    if (try_reset(open)) return;
+    for (const Group& group : by_field(guesses_, open)) try_reset(group);
   }
 
   // Its lower end, while the others stay at their upper ones.

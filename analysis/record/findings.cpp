@@ -16,7 +16,6 @@
 #include "analysis/record/no_verdict.h"
 #include "analysis/record/statements.h"
 #include "analysis/record/thresholds.h"
-#include "sim/components/data_events.h"
 
 namespace chokepoint::findings {
 namespace {
@@ -49,7 +48,7 @@ void add_totals(const v1::RunRecord& record, v1::RunFindings& found) {
   found.set_cost_label(labels.empty() ? kCostLabel : fmt::format("{}", fmt::join(labels, " and ")));
   found.set_lost_funds(lost_funds_of(record));
   found.set_lost_writes_s(maximum_of(record, kLostWrites));
-  for (const std::string& name : components_with_event(record, sim::kDataGone))
+  for (const std::string& name : components_with_event(record, v1::DATA_EVENT_GONE))
     found.add_without_data(name);
   found.set_split_brain_s(maximum_of(record, kSplitBrain));
   const double delay = maximum_of(record, kMessageDelay);

@@ -16,8 +16,8 @@
 #include "analysis/record/no_fault.h"
 #include "analysis/record/reading.h"
 #include "analysis/record/sentence.h"
+#include "analysis/record/stored_words.h"
 #include "scenarios/model/user_share.h"
-#include "sim/components/data_events.h"
 
 namespace chokepoint::findings {
 namespace {
@@ -204,7 +204,7 @@ void state_unmeasured_losses(const v1::RunRecord& record, const v1::RunFindings&
   };
   state({found.without_data().begin(), found.without_data().end()},
         "All data of {} is lost for good, because there is no backup.");
-  std::vector<std::string> unknown = components_with_event(record, sim::kDataDestroyed);
+  std::vector<std::string> unknown = components_with_event(record, v1::DATA_EVENT_DESTROYED);
   std::erase_if(unknown, [&](const std::string& name) {
     const auto spec = record.design().components().find(name);
     return spec == record.design().components().end() || spec->second.has_backup();
@@ -311,11 +311,10 @@ Statement all_clear(const v1::RunRecord& record, const v1::RunFindings& found) {
 
 }  // namespace
 
-std::vector<std::string> components_with_event(const v1::RunRecord& record, std::string_view text) {
+std::vector<std::string> components_with_event(const v1::RunRecord& record, v1::DataEvent what) {
   std::set<std::string> names;
   for (const v1::Event& event : record.events()) {
-    if (event.kind() == v1::EVENT_KIND_COMPONENT && event.text() == text)
-      names.insert(event.subject());
+    if (sim::data_event_of(event) == what) names.insert(event.subject());
   }
   return {names.begin(), names.end()};
 }

@@ -15,8 +15,8 @@ inline constexpr std::string_view kLostWrites = "data_lost";
 inline constexpr std::string_view kSplitBrain = "split_brain";
 inline constexpr std::string_view kMessageDelay = "lag_peak";
 
-// The components for which the run has an event with this text, sorted.
-std::vector<std::string> components_with_event(const v1::RunRecord& record, std::string_view text);
+// The components for which the run has this event, sorted.
+std::vector<std::string> components_with_event(const v1::RunRecord& record, v1::DataEvent what);
 
 // Stolen money or bad debt, as opposed to the value of failed requests.
 bool is_lost_funds(const v1::Cost& cost);

@@ -34,6 +34,14 @@ void add_missing_types(v1::SearchReport& report) {
   for (v1::Finding& finding : *report.mutable_unconfirmed()) add_missing_types(finding);
 }
 
+v1::DataEvent data_event_of(const v1::Event& event) {
+  if (event.has_data() || event.kind() != v1::EVENT_KIND_COMPONENT) return event.data();
+  if (event.text() == "its data is destroyed") return v1::DATA_EVENT_DESTROYED;
+  if (event.text() == "restored from a backup") return v1::DATA_EVENT_RESTORED;
+  return event.text() == "its data is lost for good" ? v1::DATA_EVENT_GONE
+                                                     : v1::DATA_EVENT_UNSPECIFIED;
+}
+
 bool presumes_callers(const v1::Assumption& assumption, const std::string& store) {
   return assumption.topic() == v1::TOPIC_REMARK &&
          assumption.text().starts_with(std::string(kUnknownCallers) + store + ";");

@@ -12,10 +12,10 @@
 #include "analysis/judge/harm.h"
 #include "analysis/judge/judgement.h"
 #include "analysis/judge/objectives.h"
+#include "analysis/play/run_outcome.h"
 #include "analysis/ranges/range_judge.h"
 #include "analysis/repeat/named_failures.h"
 #include "analysis/review/identity.h"
-#include "analysis/run/run_outcome.h"
 #include "analysis/thefts/confirmation.h"
 #include "analysis/thefts/thefts.h"
 #include "analysis/trials/calm.h"
@@ -98,7 +98,9 @@ class FailureRepeater {
     } else {
       Result<std::vector<v1::SearchRun>> results = runner_.run({failures});
       if (!results) return results.error();
-      outcome_ = space_.judge->outcome_of(failures, result_ = std::move(results->front()));
+      result_ = std::move(results->front());
+      if (const Status done = runner_.confirm(failures, true, result_); !done) return done.error();
+      outcome_ = space_.judge->outcome_of(failures, result_);
     }
     const bool was_certain = !outcome_.doubt;
     ranges_.decide(std::array{&outcome_});

@@ -12,9 +12,9 @@
 
 #include "analysis/judge/judgement.h"
 #include "analysis/judge/objectives.h"
+#include "analysis/play/play.h"
 #include "analysis/record/findings.h"
 #include "analysis/record/no_verdict.h"
-#include "analysis/run/judged_runs.h"
 #include "analysis/run/points.h"
 #include "analysis/run/result_bands.h"
 #include "scenarios/loader/digest.h"
@@ -85,10 +85,13 @@ class EndRuns {
   v1::Answer judge(std::size_t index) {
     v1::RunRecord& record = records_[index];
     if (!record.has_judgement()) {
-      sim::add_judgements({&record, 1}, {.demand_from = job_.options.demand_from,
-                                         .exact = job_.options.exact,
-                                         .workers = options_.workers,
-                                         .progress = options_.progress});
+      sim::RunOptions same = job_.options;
+      same.seed = record.seed();
+      const Result<sim::Played> played = sim::play(
+          {record.design(), same}, sim::as_drawn(),
+          sim::Effort{.workers = options_.workers, .progress = options_.progress}.for_one_seed());
+      if (!played) return v1::ANSWER_UNKNOWN;
+      sim::set_judgement(played->worst().record.judgement(), record);
     }
     return record.judgement().answer();
   }

@@ -6,9 +6,8 @@
 #include <tuple>
 #include <utility>
 
-#include "analysis/judge/objectives.h"
+#include "analysis/play/play.h"
 #include "analysis/record/no_fault.h"
-#include "analysis/run/judged_runs.h"
 #include "base/assert.h"
 #include "scenarios/loader/sweep_points.h"
 #include "sim/child_status.h"
@@ -89,23 +88,15 @@ Error error_of_child(const Result<std::string>& bytes) {
   return bytes ? Error{.message = "left no readable result"} : bytes.error();
 }
 
-// A verdict can need further runs, and a process can make only one. So the first is forked too.
+// The sweep has its own seeds, and each of them draws an open target.
 Result<v1::RunRecord> judged_run(const LoadResult& loaded, std::uint64_t seed) {
   if (!loaded.errors.empty()) return loaded.errors.front();
-  Result<v1::RunRecord> record = v1::RunRecord();
-  const auto work = [&](std::size_t /*index*/) {
-    return run(loaded.scenario, {.seed = seed, .digest = loaded.digest}).SerializeAsString();
-  };
-  const auto parse = [&](std::size_t /*index*/, const Result<std::string>& bytes) {
-    if (!bytes || !record->ParseFromString(*bytes)) record = error_of_child(bytes);
-    return true;
-  };
-  in_children(1, 1, work, parse,
-              [](const WorkProgress& now) { report_clock(now.simulated_s, now.horizon_s); });
-  if (!record) return record;
-  *record->mutable_design() = loaded.scenario;
-  add_judgements({&*record, 1});
-  return record;
+  const Effort effort{
+      .progress = [](const WorkProgress& now) { report_clock(now.simulated_s, now.horizon_s); }};
+  Result<Played> played = play({loaded.scenario, {.seed = seed, .digest = loaded.digest}},
+                               as_drawn(), effort.for_one_seed());
+  if (!played) return played.error();
+  return std::move(played->worst().record);
 }
 
 }  // namespace

@@ -8,7 +8,6 @@
 #include "analysis/outcomes/destroyed_data.h"
 #include "analysis/record/statements.h"
 #include "scenarios/loader/stated_ranges.h"
-#include "sim/components/data_events.h"
 #include "sim/random/stream.h"
 
 namespace chokepoint::sim {
@@ -62,7 +61,8 @@ void prepare_restore_run(const std::string& store, double hidden_for, Job& job) 
 }
 
 std::optional<double> end_without_restore(const std::string& store, const v1::RunRecord& record) {
-  if (std::ranges::count(findings::components_with_event(record, kRestored), store) > 0)
+  if (std::ranges::count(findings::components_with_event(record, v1::DATA_EVENT_RESTORED), store) >
+      0)
     return std::nullopt;
   return record.horizon_s();
 }

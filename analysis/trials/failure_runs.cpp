@@ -195,6 +195,31 @@ Status FailureRuns::run_deferred(const std::vector<Indices>& sets) {
   return run_needed(runner_.affordable_runs() == 0);
 }
 
+Result<bool> FailureRuns::confirm(const std::vector<std::vector<Indices>>& rows) {
+  std::vector<std::pair<bool, Indices>> open;  // with whether it is the harshest of its row
+  const auto share = [this](const Indices& set) { return results_.at(set).share_of_limit(); };
+  for (std::vector<Indices> row : rows) {
+    std::erase_if(row, [this](const Indices& set) { return set.size() > 1 || !is_simulated(set); });
+    std::ranges::stable_sort(row, std::greater<>(), share);
+    for (const Indices& set : row) {
+      if (!confirmed_.contains(set)) open.emplace_back(set == row.front(), set);
+    }
+  }
+  std::ranges::stable_sort(open, std::greater<>(), [&](const auto& one) {
+    return std::pair(one.first, share(one.second));
+  });
+  for (const auto& [is_harshest, set] : open) {
+    confirmed_.insert(set);
+    v1::SearchRun run = results_.at(set);
+    if (Status done = runner_.confirm(space_.failures_in(set), is_harshest, run); !done)
+      return done.error();
+    if (run.harm().has_risk() == results_.at(set).harm().has_risk()) continue;
+    store(set, run);
+    return true;
+  }
+  return false;
+}
+
 // The design shows its cut sets without a run, so they come last.
 Status FailureRuns::run_larger_sets(std::uint64_t most) {
   if (space_.options.max_failures > 1) {

@@ -31,6 +31,9 @@ class FailureRuns {
   // A run was left out, or ended early, that an exhaustive search would make for this result.
   bool is_deferred(const Indices& set) const;
   Status run_deferred(const std::vector<Indices>& sets);
+  // Repeats the sets of the rows that are about to pass with further seeds, up to the first miss.
+  // Returns whether there was one.
+  Result<bool> confirm(const std::vector<std::vector<Indices>>& rows);
 
   // Only a run can judge it, and it has none.
   bool lacks_run(const Indices& set) const;
@@ -69,6 +72,7 @@ class FailureRuns {
   TrialResults results_;
   std::set<Indices> changed_;
   std::set<Indices> deferred_;
+  std::set<Indices> confirmed_;
   std::optional<BreakingLoad> load_;
   std::uint64_t pairs_left_out_ = 0;
 };

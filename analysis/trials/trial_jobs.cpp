@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "analysis/judge/risk.h"
 #include "analysis/outcomes/extrapolation.h"
 #include "analysis/outcomes/observe.h"
 #include "analysis/record/amounts.h"
@@ -55,7 +56,7 @@ std::vector<TrialRunner::Trial> TrialRunner::with_each_choice(const Trial& trial
     const auto fault = design_.faults().find(failure.name());
     if (failure.kind() != kinds::kFault || fault == design_.faults().end()) continue;
     const std::vector<std::string> choices = distinct_choices_of(design_, fault->second);
-    if (choices.empty()) continue;
+    if (choices.empty() || trial.choices.contains(failure.name())) continue;
     for (Trial& one : std::exchange(all, {})) {
       for (const std::string& choice : choices) {
         one.choices[failure.name()] = choice;
@@ -78,6 +79,8 @@ std::string TrialRunner::key_of(const Trial& trial, std::uint64_t seed) const {
       fnv1a(kFnvStart, baseline_.has_harm() ? canonical_bytes(baseline_.harm()) : "-");
   for (const std::string& name : sorted_names(baseline_.failed_shares()))
     hash = fnv1a(hash, fmt::format("{} {}", name, baseline_.failed_shares().at(name)));
+  for (const std::string& name : sorted_names(baseline_.slow_p95_s()))
+    hash = fnv1a(hash, fmt::format("{} {}", name, baseline_.slow_p95_s().at(name)));
   for (const std::string& name : options_.capabilities) hash = fnv1a(hash, name);
   for (const v1::Candidate& one : trial.failures) hash = fnv1a(hash, canonical_bytes(one));
   for (const auto& [name, fault] : faults_in(design_, trial))
@@ -185,6 +188,8 @@ v1::SearchRun TrialRunner::judge(const Trial& trial, const Job& job,
   v1::SearchRun run = observe_run(job.scenario, record, found, harm, judging);
   if (harm.is_extrapolated()) extrapolate_components(judged, run);
   run.set_work(result.work);
+  run.set_share_of_limit(share_of_limit(judged, found, usual, judging));
+  run.set_has_failed_requests(has_failed_requests(found));
   if (!is_at_rest) return run;
   observe_load(job.scenario, record, run);
   std::uint64_t hash = kFnvStart;

@@ -16,7 +16,8 @@ TrialRunner::Trial TrialRunner::trial_of(const Probe& probe, bool only_answer) {
               .is_for_good = destroys_data(probe.failures),
               .values = probe.values,
               .lasts = probe.lasts.value_or(kFailureLasts),
-              .spare_work = only_answer ? 0 : kPlayToEnd};
+              .spare_work = only_answer ? 0 : kPlayToEnd,
+              .seed = probe.seed};
   std::erase_if(trial.failures,
                 [](const v1::Candidate& one) { return one.kind() == kinds::kNothing; });
   return trial;
@@ -50,6 +51,18 @@ bool TrialRunner::has_hidden_outage(Trial trial, const v1::SearchRun& result) {
                    runs->front().longest_outage_s() > 2 * result.longest_outage_s());
 }
 
+// As in add_written_harm.
+bool TrialRunner::holds_as_written(const Trial& trial) {
+  std::vector<Trial> trials = written_trials(trial.failures);
+  for (Trial& one : trials) {
+    one.values = trial.values;
+    one.spare_work = 0;
+    one.seed = trial.seed;
+  }
+  const Result<std::vector<v1::SearchRun>> runs = run_uncounted(trials);
+  return runs && std::ranges::none_of(*runs, is_harmful, &v1::SearchRun::harm);
+}
+
 std::vector<bool> TrialRunner::holds_in(const std::vector<Probe>& probes) {
   std::vector<Trial> trials;
   trials.reserve(probes.size());
@@ -70,6 +83,7 @@ std::vector<bool> TrialRunner::holds_in(const std::vector<Probe>& probes) {
     }
     answers[index] =
         !is_harmful(harm) && (trial.is_for_good || !has_hidden_outage(trial, (*results)[index]));
+    if (answers[index] && !probes[index].lasts) answers[index] = holds_as_written(trial);
     if (trial.is_for_good || probes[index].lasts || (*results)[index].outages().empty() ||
         std::ranges::none_of(harm.capabilities(), &v1::CapabilityHarm::until_repaired) ||
         !may_recover_late(with_values(design_, trial.values)))

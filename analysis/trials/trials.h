@@ -69,6 +69,11 @@ class TrialRunner {
                                          double spare_work = kPlayToEnd,
                                          const OnResult& on_result = {});
 
+  // Repeats a failure that holds with further seeds, before a verdict rests on it. Unless it is the
+  // harshest one of that verdict, it needs a reason. A miss replaces `result`.
+  Status confirm(const Failures& failures, bool is_harshest, v1::SearchRun& result);
+  // Absent unless each set holds, those nearest to a limit also with further seeds.
+  std::optional<std::vector<v1::SearchRun>> runs_if_all_hold(const std::vector<Failures>& sets);
   // See try_late_recovery.
   Result<std::optional<v1::SearchRun>> run_until_late_recovery(const Failures& failures);
 
@@ -108,8 +113,14 @@ class TrialRunner {
     std::optional<double> load = {};                  // replaces the factor of its surges
     std::map<std::string, double> values = {};        // by path: in place of those of the design
     double lasts = kFailureLasts;
-    double spare_work = kPlayToEnd;  // 0: only the answer counts
-    bool keeps_timers = false;       // with `hidden_for`: see shorten_timers
+    double spare_work = kPlayToEnd;          // 0: only the answer counts
+    bool keeps_timers = false;               // with `hidden_for`: see shorten_timers
+    std::optional<std::uint64_t> seed = {};  // in place of the first one
+  };
+  struct Seeds {
+    double budget = 0;
+    bool may_settle = false;    // see are_settled
+    bool ends_at_miss = false;  // the frequency does not matter
   };
 
   static constexpr double kLongestHorizon = 730 * 86400;
@@ -141,10 +152,18 @@ class TrialRunner {
   // trial_probes.cpp
   static Trial trial_of(const Probe& probe, bool only_answer);
   Result<std::vector<v1::SearchRun>> run_uncounted(const std::vector<Trial>& trials);
+  bool holds_as_written(const Trial& trial);
   bool has_hidden_outage(Trial trial, const v1::SearchRun& result);
-  // trial_risks.cpp
-  Status add_risks(const std::vector<Trial>& trials, std::vector<v1::SearchRun>& results);
-  Status add_risk(const Trial& trial, const Experiments& batch, v1::SearchRun& result);
+  // trial_written.cpp
+  std::vector<Trial> written_trials(const Failures& failures) const;
+  Status add_written_harm(const std::vector<Failures>& sets, std::vector<v1::SearchRun>& results);
+
+  // trial_seeds.cpp
+  bool has_draws(const Trial& trial) const;
+  bool needs_seeds(const Failures& failures, const v1::SearchRun& result) const;
+  Status add_seeds_near_limits(const std::vector<Trial>& trials,
+                               std::vector<v1::SearchRun>& results);
+  Status add_seeds(const Trial& trial, const Seeds& seeds, v1::SearchRun& result);
 
   v1::Scenario design_;  // without the components that cannot matter
   const Dependencies& dependencies_;
@@ -155,8 +174,9 @@ class TrialRunner {
   v1::SearchRun baseline_;
   std::optional<std::vector<std::pair<Trial, std::uint64_t>>> made_;  // with their seeds
   std::uint64_t runs_ = 0;
-  double work_ = 0;       // of all runs; see RunOptions::on_work
-  double risk_work_ = 0;  // of the further runs that tried other seeds
+  double work_ = 0;               // of all runs; see RunOptions::on_work
+  double seed_work_ = 0;          // of the further seeds
+  double routine_seed_work_ = 0;  // the part of it that no near limit has asked for
   // These two include the probes.
   double all_runs_ = 0;
   double all_work_ = 0;

@@ -62,12 +62,15 @@ std::string question_of(const v1::Scenario& design, const v1::Doubt& doubt,
           "Would the standby of {} run out of memory too? Search it without 'standby'.", first);
     case v1::UNKNOWN_CHANCE:
       return fmt::format("When {}, the design {}. Can you add capacity, or shed load?", event(),
-                         risk_clause(harm.risk()));
+                         risk_clause(harm));
     case v1::UNKNOWN_RECOVERY:
       return fmt::format(
           "Overload feeds on itself when {}. Does it always recover? Add --seeds 10.", event());
     case v1::UNKNOWN_USERS:
       return "How many requests come at the peak? State 'users' and 'capacity'.";
+    case v1::UNKNOWN_CAPACITY:
+      return fmt::format("Can {} carry {:g} times the peak load? State 'capacity'.",
+                         short_list(about), doubt.amount());
     case v1::UNKNOWN_PEAK_LENGTH:
       return "Is the peak short enough for the target? Run 'year'.";
     case v1::UNKNOWN_ROLLOUT:

@@ -155,7 +155,7 @@ std::string what_happens(const DesignView& view, const Failures& failures, const
     if (&one != &harm.capabilities(0) && !one.is_assumed()) others.push_back(one.capability());
   }
   if (!others.empty()) text += fmt::format(" It also hits {}.", short_list(others, 2));
-  return harm.has_risk() ? text + " " + risk_sentence(harm.risk()) + "." : text;
+  return harm.has_risk() ? text + " " + risk_sentence(harm) + "." : text;
 }
 
 // Whether only a remark of the import links the store to its callers.

@@ -115,8 +115,11 @@ std::string capability_effect(const v1::Scenario& design, const v1::Harm& harm,
   };
   std::string stops = name + " stops" + for_users_hit(one);
   if (one.only_for_good()) return stops;
-  if (is_only_waiting(one))
-    return fmt::format("the work of {} waits in {} {}", name, one.queue(), lasting(one.waits_s()));
+  if (is_only_waiting(one)) {
+    const bool only_grows = one.until_repaired() && one.waits_s() < kFailureLasts / 2;
+    return fmt::format("the work of {} waits in {} {}{}", name, one.queue(), lasting(one.waits_s()),
+                       only_grows ? ", and the backlog keeps growing" : "");
+  }
   if (is_stopped(one)) {
     // The measured time alone would be within the limit.
     if (open_end.empty() && one.until_repaired() && one.outage_s() <= one.rto_s())
@@ -210,6 +213,7 @@ std::string failure_length(const v1::Scenario& design, const Failures& failures,
   if (destroys_data(failures)) return "";
   if (!harm.capabilities().empty() && harm.capabilities(0).only_for_good())
     return " for more than " + length_of(std::max(kFailureLasts, harm.capabilities(0).onset_s()));
+  if (harm.has_written_length_s()) return " for " + length_of(harm.written_length_s());
   const auto fault = design.faults().find(failures.front().name());
   if (failures.front().kind() != kinds::kFault || fault == design.faults().end()) return "";
   const v1::DrawnDuration& lasts = fault->second.for_();

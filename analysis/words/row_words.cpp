@@ -148,7 +148,7 @@ void describe_outcome(const FailureSpace& space, const v1::SearchRun& result,
         lost_writes_text(space.scenario, row.lost_writes_s(), harm.lost_writes_s() <= 0));
   if (harm.loses_all_data()) parts.emplace_back("loses all data");
   if (harm.split_brain_s() > 0) parts.emplace_back("split brain");
-  if (harm.has_risk()) parts.push_back(risk_clause(harm.risk()));
+  if (harm.has_risk()) parts.push_back(risk_clause(harm));
   row.set_outcome(fmt::format("{}", fmt::join(parts, ", ")));
 }
 

@@ -74,6 +74,7 @@ void Background::add(const v1::Scenario& scenario, const v1::RunRecord& record) 
     failures.is_slow_at_peak |=
         slo.has_p95() &&
         missed_p95_in(record, column.subject(), slo.p95(), {peak - kWarmUp, peak + kFailureLasts});
+    failures.p95_s = std::max(failures.p95_s, largest_p95(record, column.subject()));
     failures.cumulative.resize(static_cast<std::size_t>(column.values_size()) + 1);
     double sum = 0;
     auto until = failures.cumulative.begin();
@@ -120,7 +121,7 @@ Usual Background::usual_in(const v1::RunRecord& record, double demand_from) cons
     if (anyway > 0 && measure.value() > 0) usual.failed_shares[name] = anyway / measure.value();
   }
   for (const auto& [name, failures] : capabilities_) {
-    if (failures.is_slow || failures.is_slow_at_peak) usual.too_slow.insert(name);
+    if (failures.is_slow || failures.is_slow_at_peak) usual.slow_p95_s[name] = failures.p95_s;
   }
   return usual;
 }

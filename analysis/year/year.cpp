@@ -19,7 +19,6 @@
 #include "scenarios/model/price.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/model/work_limits.h"
-#include "sim/places/open_targets.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -109,20 +108,6 @@ void note_assumptions(const v1::Scenario& scenario, v1::YearOfDesign& design) {
   if (!missing.empty()) design.add_caveats(not_counted_caveat(design));
 }
 
-// The draws of a year may have missed the worst zone or machine of a fault.
-void doubt_drawn_targets(const v1::Scenario& scenario, v1::YearOfDesign& design) {
-  for (v1::Judgement& one : *design.mutable_judgements()) {
-    for (const std::string& name : one.faults()) {
-      const auto fault = scenario.faults().find(name);
-      if (one.answer() != v1::ANSWER_HOLDS || fault == scenario.faults().end() ||
-          open_target_of(fault->second).empty())
-        continue;
-      one.set_answer(v1::ANSWER_UNKNOWN);
-      one.set_reason("Its targets were drawn. 'run --fault " + name + "' plays the worst.");
-    }
-  }
-}
-
 }  // namespace
 
 Result<v1::YearOfDesign> year_of(const v1::Scenario& scenario, const YearOptions& options) {
@@ -151,7 +136,6 @@ Result<v1::YearOfDesign> year_of(const v1::Scenario& scenario, const YearOptions
   }
   add_lost_writes(*year, design);
   add_fault_judgements(*year, design);
-  doubt_drawn_targets(scenario, design);
   note_missing_repairs(*year, design);
   note_uncertainty(*year, design);
   note_assumptions(scenario, design);

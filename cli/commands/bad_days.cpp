@@ -5,10 +5,8 @@
 
 #include <algorithm>
 
-#include "analysis/days/worst_case.h"
+#include "analysis/days/day_cases.h"
 #include "base/escape.h"
-#include "base/processors.h"
-#include "cli/commands/search.h"
 #include "cli/terminal/progress.h"
 #include "import/files/file_kind.h"
 #include "scenarios/loader/file_kinds.h"
@@ -37,31 +35,30 @@ Finding<std::vector<sim::Day>> days_in(const std::string& file, const Io& io,
                .hint = "name a file of bad days, or the library's: --against bad-days"};
 }
 
-Finding<sim::DayCase> announce_day(const ScenarioSource& source, const Selection& selection,
-                                   const DayRequest& request, const Io& io) {
-  const LoadResult loaded = source.load(selection);
-  if (!loaded.errors.empty()) return loaded.errors;
-  const Finding<std::vector<sim::Day>> days =
-      days_in(request.against, io, sim::variant_of_day(request.day));
+Finding<sim::PlayedCase> play_day(const sim::Design& design, const std::string& against,
+                                  const std::string& name, const sim::Effort& effort,
+                                  const Io& io) {
+  const Finding<std::vector<sim::Day>> days = days_in(against, io, sim::variant_of_day(name));
   if (!days) return days.errors;
-  const Result<sim::Day> day = sim::day_named(days.value, request.day);
+  const Result<sim::Day> day = sim::day_named(days.value, name);
   if (!day) return day.error();
-  Progress progress(io.err, "targets of the day");
-  const Result<sim::WorstCase> worst = sim::worst_case_of(
-      *day, loaded.scenario, design_loader(source, selection), request.seed,
-      {.exact = request.exact, .workers = usable_processors(), .progress = progress.callback()});
-  progress.clear();
-  if (!worst) {
-    Error error = worst.error();
-    error.message = fmt::format("cannot play the day '{}': {}", request.day, error.message);
+  Result<sim::Played> played = [&] {
+    Progress progress(io.err, "runs of the day");
+    sim::Effort shown = effort;
+    shown.progress = progress.callback();
+    return sim::play(design, sim::bad_day(*day), shown);
+  }();
+  if (!played) {
+    Error error = played.error();
+    error.message = fmt::format("cannot play the day '{}': {}", name, error.message);
     if (error.hint.empty()) error.hint = "add that to the design, or choose another day";
     return error;
   }
-  const std::string& target = worst->chosen.target;
+  const std::string& target = played->worst().target;
   spdlog::info("{}{}", escape_line(day->spec.title()),
                target.empty() ? "" : "; the worst choice is " + target);
-  if (!worst->omission.empty()) spdlog::warn("{}", worst->omission);
-  return worst->chosen;
+  if (!played->omission.empty()) spdlog::warn("{}", played->omission);
+  return std::move(played->worst());
 }
 
 }  // namespace chokepoint::cli

@@ -1,11 +1,11 @@
 #pragma once
 // The flags --against and --day, which `compare`, `report`, `run` and `gameday` share.
 
-#include <cstdint>
 #include <string>
 #include <vector>
 
-#include "analysis/days/day_cases.h"
+#include "analysis/days/day.h"
+#include "analysis/play/play.h"
 #include "cli/files/scenario_source.h"
 #include "cli/terminal/fail.h"
 
@@ -15,15 +15,8 @@ namespace chokepoint::cli {
 Finding<std::vector<sim::Day>> days_in(const std::string& file, const Io& io,
                                        const std::string& variant = "");
 
-struct DayRequest {
-  std::string against = {};
-  std::string day = {};
-  std::uint64_t seed = 1;
-  bool exact = false;
-};
-
-// Finds the worst case of the day in the selected design, and says which it is.
-Finding<sim::DayCase> announce_day(const ScenarioSource& source, const Selection& selection,
-                                   const DayRequest& request, const Io& io);
+// Plays the day of this name from `against`, and says which of its cases is the worst.
+Finding<sim::PlayedCase> play_day(const sim::Design& design, const std::string& against,
+                                  const std::string& name, const sim::Effort& effort, const Io& io);
 
 }  // namespace chokepoint::cli

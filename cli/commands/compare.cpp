@@ -7,16 +7,16 @@
 #include <utility>
 
 #include "analysis/compare/bad_days.h"
+#include "analysis/compare/equal_time.h"
 #include "analysis/compare/played_faults.h"
 #include "analysis/compare/remedy_table.h"
 #include "analysis/compare/story.h"
 #include "analysis/days/variant_table.h"
-#include "analysis/judge/objectives.h"
+#include "analysis/play/own_faults.h"
 #include "analysis/record/no_fault.h"
-#include "analysis/run/judged_runs.h"
-#include "base/processors.h"
 #include "cli/commands/compare_days.h"
 #include "cli/commands/compare_reviews.h"
+#include "cli/commands/playing.h"
 #include "cli/files/example_faults.h"
 #include "cli/files/game_day_files.h"
 #include "cli/files/output_guard.h"
@@ -31,104 +31,86 @@
 #include "cli/render/judgement.h"
 #include "cli/render/told_story.h"
 #include "cli/terminal/fail.h"
-#include "cli/terminal/progress.h"
+#include "cli/terminal/signals.h"
 #include "cli/terminal/verdict_exit.h"
 #include "gameday/compare/verdicts.h"
-#include "scenarios/loader/digest.h"
 #include "scenarios/model/design_name.h"
 #include "scenarios/upgrade/results/result.h"
-#include "sim/run.h"
 
 namespace chokepoint::cli {
 namespace {
 
 using Records = std::vector<v1::RunRecord>;
 
-unsigned compare_workers() { return usable_processors(); }
+// One design with the faults that it plays, and the command that repeats that.
+struct ComparedPlay {
+  sim::Design design;
+  RunArguments command;
 
-// Runs to do, and the commands that repeat them.
-struct DesignRuns {
-  std::vector<sim::Job> jobs;
-  std::vector<RunArguments> commands;
+  sim::DesignAndEvent design_and_event() const { return {design, sim::own_faults(command.faults)}; }
 
-  Errors add(const ScenarioSource& source, const CompareArguments& arguments,
-             const std::string& variant, std::vector<std::string> faults) {
-    Selection selection{.variant = variant == "base" ? "" : variant,
-                        .overrides = arguments.overrides};
-    if (const DesignName name = DesignName::parse(variant); !name.switches.empty()) {
-      // A switch may remove a fault.
-      const auto has = [&](const std::string& design, const std::string& fault) {
-        return source.load({design, arguments.overrides}).scenario.faults().contains(fault);
-      };
-      std::erase_if(faults, [&](const std::string& fault) {
-        return has(name.variant, fault) && !has(variant, fault);
-      });
-    }
-    if (!arguments.plays_examples) {
-      for (const std::string& fault : example_faults(source, selection, faults))
-        selection.overrides.push_back(removal_of_fault(fault));
-    }
-    const std::vector<std::string> overrides = selection.overrides;
-    LoadResult loaded = source.load_with_faults(selection, faults, arguments.seed);
-    if (!loaded.errors.empty()) return std::move(loaded.errors);
-    commands.push_back({.file = arguments.file,
-                        .variant = selection.variant,
-                        .overrides = overrides,
-                        .faults = faults,
-                        .seed = arguments.seed});
-    jobs.push_back({.scenario = std::move(loaded.scenario),
-                    .options = {.seed = arguments.seed,
-                                .variant = selection.variant,
-                                .overrides = selection.overrides,
-                                .digest = std::move(loaded.digest)}});
-    return {};
-  }
-
-  // Moves the designs into their records.
-  void complete(Records& records) {
-    for (std::size_t i = 0; i < jobs.size(); ++i) {
-      records[i].set_version(CHOKEPOINT_VERSION);
-      records[i].set_reproduce(reproduce_command(commands[i]));
-      *records[i].mutable_design() = std::move(jobs[i].scenario);
-    }
+  v1::RunRecord labelled(sim::PlayedCase worst) const {
+    announce_targets(design.scenario, worst);
+    worst.record.set_version(CHOKEPOINT_VERSION);
+    worst.record.set_reproduce(reproduce_command(command));
+    return std::move(worst.record);
   }
 };
 
-void judge_designs(Records& records, Progress& progress) {
-  progress.set_label("runs for the verdict");
-  sim::add_judgements(
-      records,
-      {.workers = compare_workers(), .progress = progress.callback(), .tries_other_seeds = true});
+Finding<ComparedPlay> compared_play(const ScenarioSource& source, const CompareArguments& arguments,
+                                    const std::string& variant, std::vector<std::string> faults) {
+  Selection selection{.variant = variant == "base" ? "" : variant,
+                      .overrides = arguments.overrides};
+  if (const DesignName name = DesignName::parse(variant); !name.switches.empty()) {
+    // A switch may remove a fault.
+    const auto has = [&](const std::string& design, const std::string& fault) {
+      return source.load({design, arguments.overrides}).scenario.faults().contains(fault);
+    };
+    std::erase_if(faults, [&](const std::string& fault) {
+      return has(name.variant, fault) && !has(variant, fault);
+    });
+  }
+  if (!arguments.plays_examples) {
+    for (const std::string& fault : example_faults(source, selection, faults))
+      selection.overrides.push_back(removal_of_fault(fault));
+  }
+  Finding<sim::Design> design = source.design(selection, {.seed = arguments.seed});
+  if (!design) return design.errors;
+  return ComparedPlay{std::move(design.value),
+                      {.file = arguments.file,
+                       .variant = selection.variant,
+                       .overrides = selection.overrides,
+                       .faults = std::move(faults),
+                       .seed = arguments.seed}};
 }
 
-Finding<Records> simulate(const std::vector<sim::Job>& jobs, Progress& progress) {
+// The runs of all designs cover the same time. `is_judged`: false if only their figures are read.
+Finding<Records> play_designs(const ScenarioSource& source, const CompareArguments& arguments,
+                              bool is_judged, const std::string& label, const Io& io) {
+  std::vector<ComparedPlay> plays;
+  for (const std::string& variant : source.variants_or_all(arguments.variants)) {
+    Finding<ComparedPlay> one = compared_play(source, arguments, variant, arguments.faults);
+    if (!one) return one.errors;
+    plays.push_back(std::move(one.value));
+  }
+  Playing playing(io, label);
+  Result<std::vector<sim::AlignedRun>> runs = sim::play_for_equal_time(
+      plays.size(), [&](std::size_t index) { return plays[index].design_and_event(); },
+      is_judged ? playing.effort() : playing.effort().for_figures());
+  playing.progress().clear();
+  if (!runs) return runs.error();
   Records records;
-  for (Result<v1::RunRecord>& result :
-       sim::run_forked(jobs, compare_workers(), progress.callback())) {
-    if (!result) return result.error();
-    records.push_back(*std::move(result));
+  for (auto& [worst, is_lengthened] : *runs) {
+    ComparedPlay& one = plays[records.size()];
+    if (is_lengthened) {
+      // The date of a fault can depend on the horizon, so all changes are named.
+      one.command.faults.clear();
+      one.command.overrides = worst.job.options.overrides;
+      one.command.overrides.push_back(fmt::format("horizon={}s", worst.job.scenario.horizon()));
+    }
+    records.push_back(one.labelled(std::move(worst)));
   }
   return records;
-}
-
-// Without a horizon, a run ends when all is well again. So that all designs cover the same time,
-// the others get the length of the longest run as horizon. Returns their positions.
-std::vector<std::size_t> lengthen(std::vector<sim::Job>& jobs, const Records& records) {
-  double longest = 0;
-  for (const v1::RunRecord& record : records) longest = std::max(longest, record.horizon_s());
-  std::vector<std::size_t> changed;
-  for (std::size_t i = 0; i < jobs.size(); ++i) {
-    v1::Scenario& scenario = jobs[i].scenario;
-    if (scenario.has_horizon() || records[i].horizon_s() >= longest) continue;
-    scenario.set_horizon(longest);
-    jobs[i].options.digest = digest_of(scenario);
-    changed.push_back(i);
-  }
-  return changed;
-}
-
-std::string horizon_of(const v1::Scenario& scenario) {
-  return fmt::format("horizon={}s", scenario.horizon());
 }
 
 std::string shown(const Records& records, Output output, const Io& io) {
@@ -168,64 +150,72 @@ bool needs_each_fault(const Records& records) {
   return std::ranges::all_of(records, is_quiet) && std::ranges::any_of(records, has_choice);
 }
 
-// Runs each design with each of its faults, as `run --fault` does. Returns the worst run of each
-// design, with the results of all.
-Finding<Records> play_each_fault(const ScenarioSource& source, const CompareArguments& arguments,
-                                 const Records& calm, sim::VariantTable& table, const Io& io) {
-  constexpr std::size_t kBatch = 64;  // runs whose designs and records are in memory at once
+struct RecurringFaults {
+  Records worst;  // the worst run of each design, with the results of all
+  v1::DesignTable table;
+};
+
+// Plays each fault in each design that has it, as `run --fault` does. After Ctrl-C, the table has
+// the finished rows.
+Finding<RecurringFaults> play_recurring_faults(const ScenarioSource& source,
+                                               const CompareArguments& arguments,
+                                               const Records& calm, const Io& io) {
+  Playing playing(io, "faults");
+  sim::VariantTable table(arguments.file, calm);
   std::vector<sim::PlayedDesign> designs;
   std::vector<v1::Judgement> at_peak;
-  std::vector<std::pair<std::size_t, std::string>> wanted;  // design and fault
   designs.reserve(calm.size());
   for (const v1::RunRecord& record : calm)
-    designs.emplace_back(record, at_peak.emplace_back(sim::judge_at_peak(record)));
-  for (const std::size_t design : table.order()) {
-    for (std::string& fault : findings::untimed_faults(calm[design].design()))
-      wanted.emplace_back(design, std::move(fault));
-  }
+    designs.emplace_back(record,
+                         at_peak.emplace_back(sim::judge_at_peak(record, playing.effort())));
   table.add_calm(calm, at_peak);
-  for (std::size_t first = 0; first < wanted.size(); first += kBatch) {
-    const std::size_t end = std::min(wanted.size(), first + kBatch);
-    DesignRuns runs;
-    for (std::size_t i = first; i < end; ++i) {
-      const auto& [design, fault] = wanted[i];
-      if (Errors errors = runs.add(source, arguments, calm[design].variant(), {fault});
-          !errors.empty())
-        return errors;
+
+  const std::vector<sim::VariantTable::Cell> cells = table.cells_of_recurring_faults();
+  std::map<std::size_t, ComparedPlay> open;  // by cell
+  Errors errors;
+  const auto play_at = [&](std::size_t index) {
+    const auto& [fault, design] = cells[index];
+    Finding<ComparedPlay> one = compared_play(source, arguments, calm[design].variant(), {fault});
+    if (!one) errors = one.errors;
+    return (open[index] = std::move(one.value)).design_and_event();
+  };
+  Records row;
+  std::size_t finished = 0;  // cells
+  const auto keep = [&](std::size_t index, Result<sim::Played> played) -> Status {
+    if (!played) return played.error();
+    row.push_back(open.extract(index).mapped().labelled(std::move(played->worst())));
+    if (index + 1 < cells.size() && cells[index + 1].fault == cells[index].fault) return Ok{};
+    for (v1::RunRecord& record : std::exchange(row, {})) {
+      const auto& [fault, design] = cells[finished++];
+      table.add(fault, static_cast<int>(design), record);
+      designs[design].add(fault, std::move(record));
     }
-    Progress progress(io.err, wanted.size() <= kBatch
-                                  ? std::string("faults")
-                                  : fmt::format("faults, {} of {} done", first, wanted.size()));
-    Finding<Records> records = simulate(runs.jobs, progress);
-    if (!records) return records;
-    runs.complete(records.value);
-    judge_designs(records.value, progress);
-    for (std::size_t i = first; i < end; ++i) {
-      const auto& [design, fault] = wanted[i];
-      table.add(fault, static_cast<int>(design), records.value[i - first]);
-      designs[design].add(fault, std::move(records.value[i - first]));
-    }
-  }
-  Records worst;
-  for (const sim::PlayedDesign& design : designs) worst.push_back(design.worst_record());
-  return worst;
+    return Ok{};
+  };
+  const Status done = sim::play_each(cells.size(), play_at, playing.effort(), keep);
+  if (!errors.empty()) return errors;
+  if (!done && !is_interrupted()) return done.error();
+  std::set<std::string> left;
+  for (const auto& cell : std::span(cells).subspan(finished)) left.insert(cell.fault);
+  RecurringFaults played{{}, std::move(table).finish(left.size())};
+  for (const sim::PlayedDesign& design : designs) played.worst.push_back(design.worst_record());
+  return played;
 }
 
 Exit compare_in_each_fault(const ScenarioSource& source, const CompareArguments& arguments,
                            const Records& calm, const Io& io) {
-  sim::VariantTable builder(arguments.file, calm);
-  const Finding<Records> played = play_each_fault(source, arguments, calm, builder, io);
+  const CancelOnCtrlC ctrl_c;
+  const Finding<RecurringFaults> played = play_recurring_faults(source, arguments, calm, io);
   if (!played) return fail(io, played);
-  const v1::DesignTable table = std::move(builder).finish();
-  const VerdictExit exit = exit_for(played.value, arguments);
+  const auto& [worst, table] = played.value;
+  const VerdictExit exit = exit_for(worst, arguments);
   const Colour colour = colour_for(io.out);
   const bool has_details = arguments.output == Output::details;
   std::string text = arguments.output == Output::json
-                         ? records_json(played.value)
+                         ? records_json(worst)
                          : design_table_text(table, has_details, colour) + exit.notice();
   if (has_details) text += "\nWhen nothing fails:\n" + comparison(calm, colour);
-  const Status written = write_table_outputs(table, text, arguments, io);
-  return written ? exit.code() : fail(io, written.error());
+  return show_table(table, text, arguments, io).value_or(exit.code());
 }
 
 // One row, for the faults that the runs have played together.
@@ -305,38 +295,6 @@ Exit compare_game_day(const CompareArguments& arguments, const Io& io) {
   return exit;
 }
 
-// As simulate_designs, but it judges each run without further ones.
-Finding<Records> play_designs(const ScenarioSource& source, const CompareArguments& arguments,
-                              Progress& progress) {
-  DesignRuns runs;
-  for (const std::string& variant : source.variants_or_all(arguments.variants)) {
-    if (Errors errors = runs.add(source, arguments, variant, arguments.faults); !errors.empty())
-      return errors;
-  }
-  auto& [jobs, commands] = runs;
-
-  Finding<Records> records = simulate(jobs, progress);
-  if (!records) return records;
-  const std::vector<std::size_t> shorter = lengthen(jobs, records.value);
-  std::vector<sim::Job> again;
-  for (const std::size_t index : shorter) again.push_back(jobs[index]);
-  progress.set_label("designs, to equal length");
-  Finding<Records> longer = simulate(again, progress);
-  if (!longer) return longer;
-  for (std::size_t i = 0; i < shorter.size(); ++i) {
-    records.value[shorter[i]] = std::move(longer.value[i]);
-    RunArguments& command = commands[shorter[i]];
-    // The date of a fault can depend on the horizon, so all changes are named.
-    command.faults.clear();
-    command.overrides = jobs[shorter[i]].options.overrides;
-    command.overrides.push_back(horizon_of(jobs[shorter[i]].scenario));
-  }
-  runs.complete(records.value);
-  for (v1::RunRecord& record : records.value)
-    sim::set_judgement(sim::judgement_of(record.design(), record, {}), record);
-  return records;
-}
-
 // Only those that can be played with all switches: a team may name the fault of another day.
 std::vector<stories::BadDay> playable_days(const ScenarioSource& source,
                                            const CompareArguments& arguments,
@@ -361,35 +319,27 @@ std::vector<stories::BadDay> playable_days(const ScenarioSource& source,
 
 // Where no fault is scheduled, the story is that of the first design's worst fault.
 Exit tell_story(const ScenarioSource& source, CompareArguments arguments, const Io& io) {
-  const auto play = [&](const char* label) {
-    Progress progress(io.err, label);
-    return play_designs(source, arguments, progress);
-  };
-  Finding<Records> designs = play("designs");
+  Finding<Records> designs = simulate_designs(source, arguments, io);
   if (designs && needs_each_fault(designs.value)) {
-    const Records first = {designs.value.front()};
-    sim::VariantTable unused(arguments.file, first);
-    const Finding<Records> worst = play_each_fault(source, arguments, first, unused, io);
-    if (!worst) return fail(io, worst);
-    const auto& played = worst.value.front().judgement().faults();
+    const auto first = play_recurring_faults(source, arguments, {designs.value.front()}, io);
+    if (!first) return fail(io, first);
+    const auto& played = first.value.worst.front().judgement().faults();
     for (std::string& fault : findings::untimed_faults(designs.value.front().design())) {
       if (std::ranges::count(played, fault) > 0) arguments.faults.push_back(std::move(fault));
     }
-    designs = play("designs");
+    designs = simulate_designs(source, arguments, io);
   }
   if (!designs) return fail(io, designs);
-  Progress judging(io.err);
-  judge_designs(designs.value, judging);
-  judging.clear();
   const bool has_all_designs = arguments.variants.empty();
   // A variant that contradicts a switch has no result without that guess.
   arguments.variants = stories::designs_without_guesses(designs.value);
   std::erase_if(arguments.variants, [&](const std::string& name) {
     return !source.load({name, arguments.overrides}).errors.empty();
   });
-  const Finding<Records> others = arguments.variants.empty()
-                                      ? Finding<Records>(Records())
-                                      : play("designs without an assumption");
+  const Finding<Records> others =
+      arguments.variants.empty()
+          ? Finding<Records>(Records())
+          : play_designs(source, arguments, false, "designs without an assumption", io);
   if (!others) return fail(io, others);
   v1::Story story = stories::story_of_designs(designs.value, others.value);
   if (has_all_designs) {
@@ -409,20 +359,16 @@ Exit tell_story(const ScenarioSource& source, CompareArguments arguments, const 
 
 Finding<Records> simulate_designs(const ScenarioSource& source, const CompareArguments& arguments,
                                   const Io& io) {
-  Progress progress(io.err, "designs");
-  Finding<Records> records = play_designs(source, arguments, progress);
-  if (records) judge_designs(records.value, progress);
-  return records;
+  return play_designs(source, arguments, true, "designs", io);
 }
 
 Finding<v1::DesignTable> table_of_recurring_faults(const ScenarioSource& source,
                                                    const CompareArguments& arguments,
                                                    const Records& runs, const Io& io) {
   if (!needs_each_fault(runs)) return v1::DesignTable();
-  sim::VariantTable builder(arguments.file, runs);
-  const Finding<Records> played = play_each_fault(source, arguments, runs, builder, io);
+  Finding<RecurringFaults> played = play_recurring_faults(source, arguments, runs, io);
   if (!played) return played.errors;
-  return std::move(builder).finish();
+  return std::move(played.value.table);
 }
 
 Finding<Records> simulate_switches(const ScenarioSource& source, CompareArguments arguments,
@@ -430,8 +376,7 @@ Finding<Records> simulate_switches(const ScenarioSource& source, CompareArgument
   arguments.variants.clear();
   for (const DesignName& name : switch_combinations(source.load({}).scenario))
     arguments.variants.push_back(name.text());
-  Progress progress(io.err, "combinations of switches");
-  return play_designs(source, arguments, progress);
+  return play_designs(source, arguments, false, "combinations of switches", io);
 }
 
 Errors add_bad_days(const ScenarioSource& source, const CompareArguments& arguments,
@@ -446,8 +391,8 @@ Errors add_bad_days(const ScenarioSource& source, const CompareArguments& argume
     of_day.variants.clear();
     for (const DesignName& name : stories::designs_on(day, base))
       of_day.variants.push_back(name.text());
-    Progress progress(io.err, fmt::format("bad day {} of {}", story.days_size() + 1, days.size()));
-    const Finding<Records> runs = play_designs(source, of_day, progress);
+    const std::string label = fmt::format("bad day {} of {}", story.days_size() + 1, days.size());
+    const Finding<Records> runs = play_designs(source, of_day, false, label, io);
     if (!runs) return runs.errors;
     stories::add_bad_day(day.title, runs.value, story);
   }
@@ -471,9 +416,7 @@ Exit compare(const CompareArguments& arguments, const Io& io) {
   // The runs are shown too if they decide the exit code, or were asked for.
   if (text.empty() || arguments.output == Output::details || exit != Exit::met)
     text = shown(runs.value, arguments.output, io) + (text.empty() ? "" : "\n") + text;
-  const Status written =
-      write_table_outputs(table_of_runs(runs.value, arguments), text, arguments, io);
-  return written ? exit : fail(io, written.error());
+  return show_table(table_of_runs(runs.value, arguments), text, arguments, io).value_or(exit);
 }
 
 }  // namespace chokepoint::cli

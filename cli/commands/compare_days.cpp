@@ -8,15 +8,14 @@
 #include <filesystem>
 #include <utility>
 
+#include "analysis/days/day_cases.h"
 #include "analysis/days/design_table.h"
-#include "analysis/days/worst_case.h"
 #include "base/atomic_file.h"
-#include "base/processors.h"
 #include "cli/commands/bad_days.h"
-#include "cli/commands/search.h"
+#include "cli/commands/playing.h"
 #include "cli/render/design_table.h"
 #include "cli/render/json.h"
-#include "cli/terminal/progress.h"
+#include "cli/terminal/signals.h"
 #include "cli/terminal/verdict_exit.h"
 
 namespace chokepoint::cli {
@@ -27,8 +26,9 @@ using DesignSources = std::vector<const ScenarioSource*>;
 struct DesignColumn {
   std::string name;
   const ScenarioSource* source;
-  Selection selection;
-  v1::Scenario scenario;
+  sim::Design design;
+
+  const std::string& variant() const { return design.options.variant; }
 };
 
 // The stem of the file's name, unless another file has the same.
@@ -63,12 +63,12 @@ Finding<std::vector<DesignColumn>> compared_designs(const DesignSources& sources
   std::vector<DesignColumn> designs;
   for (const ScenarioSource* source : sources) {
     for (const std::string& variant : variants_to_compare(sources, *source, arguments.variants)) {
-      const Selection selection{variant == "base" ? "" : variant, arguments.overrides};
-      LoadResult loaded = source->load(selection);
-      if (!loaded.errors.empty()) return loaded.errors;
+      Finding<sim::Design> design = source->design(
+          {variant, arguments.overrides}, {.seed = arguments.seed, .samples_components = false});
+      if (!design) return design.errors;
       std::string name = column_name(sources, *source, variant);
       if (std::ranges::count(designs, name, &DesignColumn::name) == 0)
-        designs.push_back({std::move(name), source, selection, std::move(loaded.scenario)});
+        designs.push_back({std::move(name), source, std::move(design.value)});
     }
   }
   return designs;
@@ -79,7 +79,7 @@ Finding<std::vector<sim::Day>> days_to_play(const std::vector<DesignColumn>& des
   std::vector<sim::Day> days;
   for (const DesignColumn& one : designs) {
     if (!arguments.against.empty() || one.source->is_imported()) continue;
-    for (const std::string& variant : {std::string(), one.selection.variant})
+    for (const std::string& variant : {std::string(), one.variant()})
       sim::add_new_days(
           sim::days_of(one.source->load({variant}).scenario, one.source->name(), variant), days);
   }
@@ -103,24 +103,52 @@ Finding<std::vector<sim::Day>> days_to_play(const std::vector<DesignColumn>& des
   return days;
 }
 
-Status add_calm_row(const std::vector<DesignColumn>& designs, std::uint64_t seed,
+Status add_calm_row(const std::vector<DesignColumn>& designs, const sim::Effort& effort,
                     sim::DesignTableBuilder& table) {
   std::vector<v1::RunRecord> runs;
   std::vector<v1::Judgement> at_peak;
-  for (const DesignColumn& one : designs) {
-    Result<sim::WorstCase> calm = sim::worst_case_of(
-        {}, one.scenario, design_loader(*one.source, one.selection), seed, {.tries_ends = false});
+  const auto play_at = [&](std::size_t index) -> sim::DesignAndEvent {
+    return {designs[index].design, sim::bad_day({})};
+  };
+  const auto keep = [&](std::size_t index, Result<sim::Played> calm) -> Status {
     if (!calm) return calm.error();
-    std::vector<std::string> overrides = one.selection.overrides;
-    overrides.insert(overrides.end(), calm->chosen.overrides.begin(), calm->chosen.overrides.end());
-    calm->record.set_reproduce(reproduce_command({.file = one.source->name(),
-                                                  .variant = one.selection.variant,
-                                                  .overrides = overrides,
-                                                  .seed = seed}));
-    at_peak.push_back(sim::judge_at_peak(runs.emplace_back(std::move(calm->record))));
+    const sim::RunOptions& options = calm->worst().job.options;
+    runs.emplace_back(std::move(calm->worst().record))
+        .set_reproduce(reproduce_command({.file = designs[index].source->name(),
+                                          .variant = options.variant,
+                                          .overrides = options.overrides,
+                                          .seed = options.seed}));
+    at_peak.push_back(sim::judge_at_peak(runs.back(), effort));
+    return Ok{};
+  };
+  sim::Effort without_ends = effort.for_one_seed();
+  without_ends.tries_ends = false;
+  Status done = sim::play_each(designs.size(), play_at, without_ends, keep);
+  if (done) table.add_calm(runs, at_peak);
+  return done;
+}
+
+// `row` has one result for each design.
+void add_row(const sim::Day& day, const std::vector<DesignColumn>& designs,
+             std::vector<Result<sim::Played>> row, sim::DesignTableBuilder& table) {
+  sim::DesignTableBuilder::Position at{.day = table.add_day(day.spec)};
+  for (Result<sim::Played>& played : row) {
+    const DesignColumn& one = designs[static_cast<std::size_t>(at.design)];
+    if (played) {
+      v1::RunRecord& record = played->worst().record;
+      record.set_reproduce(reproduce_command({.file = one.source->name(),
+                                              .variant = one.variant(),
+                                              .overrides = one.design.options.overrides,
+                                              .seed = one.design.options.seed,
+                                              .against = day.file,
+                                              .day = day.spec.name()}));
+      table.set_run(at, record, played->worst().target);
+      if (!played->omission.empty()) table.discount(at, played->omission);
+    } else {
+      table.set_unplayed(at, played.error());
+    }
+    ++at.design;
   }
-  table.add_calm(runs, at_peak);
-  return Ok{};
 }
 
 }  // namespace
@@ -140,50 +168,53 @@ Finding<v1::DesignTable> table_of_days(const DesignSources& sources,
   if (!days) return days.errors;
   sim::DesignTableBuilder table(arguments.seed);
   for (const DesignColumn& one : designs.value)
-    table.add_design(one.name, one.source->name(), one.selection.variant, one.scenario);
-  if (const Status added = add_calm_row(designs.value, arguments.seed, table); !added)
-    return added.error();
-  Progress progress(io.err);
-  for (const sim::Day& day : days.value) {
-    sim::DesignTableBuilder::Position at{.day = table.add_day(day.spec)};
-    progress.set_label(
-        fmt::format("bad day {} of {}", &day - days.value.data() + 1, days.value.size()));
-    for (const DesignColumn& one : designs.value) {
-      Result<sim::WorstCase> worst = sim::worst_case_of(
-          day, one.scenario, design_loader(*one.source, one.selection), arguments.seed,
-          {.workers = usable_processors(), .progress = progress.callback()});
-      if (worst) {
-        worst->record.set_reproduce(reproduce_command({.file = one.source->name(),
-                                                       .variant = one.selection.variant,
-                                                       .overrides = arguments.overrides,
-                                                       .seed = arguments.seed,
-                                                       .against = day.file,
-                                                       .day = day.spec.name()}));
-        table.set_run(at, worst->record, worst->chosen.target);
-        if (!worst->omission.empty()) table.discount(at, worst->omission);
-      } else if (worst.error().code == Code::unavailable) {
-        return worst.error();
-      } else {
-        table.set_unplayed(at, worst.error());
-      }
-      ++at.design;
-    }
-  }
-  if (days.value.front().fault_names.empty() && arguments.days.empty() && arguments.faults.empty())
+    table.add_design(one.name, one.source->name(), one.variant(), one.design.scenario);
+  Playing playing(io, "cells of the table");
+  const std::size_t columns = designs.value.size();
+  const auto play_at = [&](std::size_t index) -> sim::DesignAndEvent {
+    return {designs.value[index % columns].design, sim::bad_day(days.value[index / columns])};
+  };
+  std::vector<Result<sim::Played>> row;
+  std::size_t rows = 0;
+  const auto keep = [&](std::size_t /*index*/, Result<sim::Played> played) -> Status {
+    if (!played && (played.error().code == Code::unavailable || is_interrupted()))
+      return played.error();
+    row.push_back(std::move(played));
+    if (row.size() == columns)
+      add_row(days.value[rows++], designs.value, std::exchange(row, {}), table);
+    return Ok{};
+  };
+  Status done = add_calm_row(designs.value, playing.effort(), table);
+  if (done) done = sim::play_each(days.value.size() * columns, play_at, playing.effort(), keep);
+  if (!done && !is_interrupted()) return done.error();
+  if (done && days.value.front().fault_names.empty() && arguments.days.empty() &&
+      arguments.faults.empty())
     table.note_untried_events();
-  return std::move(table).finish();
+  return std::move(table).finish(days.value.size() - rows);
 }
 
-Status write_table_outputs(const v1::DesignTable& table, const std::string& screen,
-                           const CompareArguments& arguments, const Io& io) {
+std::optional<Exit> show_table(const v1::DesignTable& table, const std::string& screen,
+                               const CompareArguments& arguments, const Io& io) {
+  const bool is_piped = arguments.markdown == "-" || arguments.junit == "-";
+  Errors errors;
+  const auto note = [&](const Status& done) {
+    if (!done) errors.push_back(done.error());
+  };
+  if (table.has_days_left()) {
+    if (!table.days().empty()) note(print(is_piped ? io.err : io.out, screen));
+    const bool has_files = !arguments.markdown.empty() || !arguments.junit.empty();
+    note(print(io.err, fmt::format("interrupted{}{}\n",
+                                   table.days().empty() ? "" : ": these are the finished rows",
+                                   has_files ? "; no Markdown or JUnit was written" : "")));
+    return Exit::interrupted;
+  }
+  if (!is_piped) note(print(io.out, screen));
   for (const auto& [file, render] : {std::pair(arguments.markdown, &design_table_markdown),
                                      std::pair(arguments.junit, &design_table_junit)}) {
-    if (file.empty()) continue;
-    const Status written =
-        file == "-" ? print(io.out, render(table)) : write_file(file, render(table));
-    if (!written) return written.error();
+    if (!file.empty())
+      note(file == "-" ? print(io.out, render(table)) : write_file(file, render(table)));
   }
-  return arguments.markdown == "-" || arguments.junit == "-" ? Status(Ok{}) : print(io.out, screen);
+  return errors.empty() ? std::nullopt : std::optional(fail(io, errors));
 }
 
 Exit compare_days(const CompareArguments& arguments, const Io& io) {
@@ -198,6 +229,7 @@ Exit compare_days(const CompareArguments& arguments, const Io& io) {
   for (const ScenarioSource& file : files)
     file.warn_of_ignored_fields(variants_to_compare(sources, file, arguments.variants),
                                 arguments.overrides);
+  const CancelOnCtrlC ctrl_c;
   const Finding<v1::DesignTable> table = table_of_days(sources, arguments, io);
   if (!table) return fail(io, table);
   VerdictExit exit(arguments.fails_on_system);
@@ -211,8 +243,8 @@ Exit compare_days(const CompareArguments& arguments, const Io& io) {
           : design_table_text(table.value, arguments.output == Output::details,
                               colour_for(io.out)) +
                 exit.notice();
-  const Status written = write_table_outputs(table.value, screen, arguments, io);
-  if (!written) return fail(io, written.error());
+  if (const std::optional<Exit> early = show_table(table.value, screen, arguments, io))
+    return *early;
   if (arguments.fails_on_system && exit.code() == Exit::met && !sim::is_fully_judged(table.value)) {
     return fail(
         io,

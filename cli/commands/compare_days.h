@@ -1,6 +1,7 @@
 #pragma once
 // The form of `compare` in which designs of any files meet the same days.
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,9 +14,11 @@ namespace chokepoint::cli {
 Finding<v1::DesignTable> table_of_days(const std::vector<const ScenarioSource*>& sources,
                                        const CompareArguments& arguments, const Io& io);
 
-// Writes the files of --markdown and --junit. Prints `screen` unless one of them is "-".
-Status write_table_outputs(const v1::DesignTable& table, const std::string& screen,
-                           const CompareArguments& arguments, const Io& io);
+// Prints `screen` unless --markdown or --junit is "-", and then writes their files. An unfinished
+// table gets no files, because its missing rows would look passed. Returns an exit code if
+// something has failed or is unfinished.
+std::optional<Exit> show_table(const v1::DesignTable& table, const std::string& screen,
+                               const CompareArguments& arguments, const Io& io);
 
 Exit compare_days(const CompareArguments& arguments, const Io& io);
 

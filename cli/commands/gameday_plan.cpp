@@ -9,6 +9,7 @@
 #include "cli/commands/bad_days.h"
 #include "cli/commands/gameday.h"
 #include "cli/commands/gameday_files.h"
+#include "cli/commands/playing.h"
 #include "cli/files/output_guard.h"
 #include "cli/remote/controller_client.h"
 #include "cli/render/gameday_plan.h"
@@ -81,13 +82,19 @@ Errors add_faults_of_day(GameDayPlanArguments& arguments, const Io& io) {
     return {
         {.message = "--day cannot read the scenario from standard input", .hint = "name its file"}};
   controller::PlanRequest& request = arguments.request;
-  const auto day = announce_day(ScenarioSource(arguments.file, io, ScenarioSource::Import::quiet),
-                                {request.variant, request.overrides},
-                                {arguments.against, arguments.day, request.seed}, io);
-  request.faults = day.value.faults;
-  request.overrides.insert(request.overrides.end(), day.value.overrides.begin(),
-                           day.value.overrides.end());
-  return day.errors;
+  const ScenarioSource source(arguments.file, io, ScenarioSource::Import::quiet);
+  const Finding<sim::Design> design =
+      source.design({request.variant, request.overrides}, {.seed = request.seed});
+  if (!design) return design.errors;
+  const Playing playing(io);
+  sim::Effort effort = playing.effort();
+  effort.seeks_conditions = false;
+  const Finding<sim::PlayedCase> worst =
+      play_day(design.value, arguments.against, arguments.day, effort, io);
+  if (!worst) return worst.errors;
+  request.faults = worst.value.faults;
+  request.overrides = worst.value.job.options.overrides;
+  return {};
 }
 
 Exit gameday_plan(const GameDayPlanArguments& arguments, const Io& io) {

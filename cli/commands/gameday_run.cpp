@@ -130,13 +130,8 @@ class GameDayRun {
       if (arguments_.is_dry_run) add_new_problems({reply.error()}, problems);
       return;
     }
-    for (const v1::PlanProblem& problem : reply->problems()) {
-      Error error{.message = problem.message(), .hint = problem.hint()};
-      if (error.hint.find("'longest'") != std::string::npos) {
-        error.hint = "shorten the fault with --for 1min, or " + error.hint;
-      }
-      add_new_problems({error}, problems);
-    }
+    for (const v1::PlanProblem& problem : reply->problems())
+      add_new_problems({{.message = problem.message(), .hint = problem.hint()}}, problems);
   }
 
   // The plan is the result of a dry run, and otherwise progress.

@@ -10,7 +10,6 @@
 
 #include "analysis/compare/story.h"
 #include "analysis/experiment/draws.h"
-#include "analysis/experiment/seed_check.h"
 #include "analysis/failures/control_graph.h"
 #include "analysis/outages/replay.h"
 #include "analysis/record/census.h"
@@ -18,10 +17,10 @@
 #include "analysis/run/run_bands.h"
 #include "base/atomic_file.h"
 #include "base/escape.h"
-#include "base/processors.h"
 #include "cli/commands/compare.h"
 #include "cli/commands/compare_days.h"
 #include "cli/commands/concentration.h"
+#include "cli/commands/playing.h"
 #include "cli/commands/search.h"
 #include "cli/commands/year.h"
 #include "cli/files/example_faults.h"
@@ -74,25 +73,30 @@ std::string worst_fault(const v1::YearReport& report) {
   return worst == lost.end() ? "" : worst->first;
 }
 
-unsigned report_workers() { return usable_processors(); }
+// A record does not keep the options of its run.
+sim::Job job_of_record(const v1::RunRecord& run) {
+  return {run.design(), {.seed = run.seed(), .demand_from = run.demand_from_s()}};
+}
 
 void add_seed_warning(const v1::RunRecord& run, v1::Report& report, const Io& io) {
   if (sim::draw_of_run(run.design(), false).empty()) return;
-  const auto checked =
-      sim::run_and_check_seeds({.scenario = run.design(), .options = {.seed = run.seed()}},
-                               report_workers(), Progress(io.err).callback());
-  const std::string warning = checked
-                                  ? checked->seed_warning
-                                  : "Other seeds could not be checked: " + checked.error().message;
+  const Playing playing(io);
+  sim::Effort effort = playing.effort();
+  effort.tries_ends = false;
+  effort.warns_of_seeds = true;
+  const sim::Job job = job_of_record(run);
+  const auto played = sim::play({job.scenario, job.options}, sim::as_drawn(), effort);
+  const std::string warning = played
+                                  ? played->worst().seed_warning
+                                  : "Other seeds could not be checked: " + played.error().message;
   if (!warning.empty()) (*report.mutable_seed_warnings())[run.fingerprint()] = warning;
 }
 
 void add_replays(const ScenarioSource& source, const v1::RunRecord& run, v1::Report& report,
                  const Io& io) {
-  Progress progress(io.err, "replay of real outages");
-  auto replays = sim::replay_outages(
-      source.load({.variant = run.variant()}).scenario,
-      {.seed = run.seed(), .workers = report_workers(), .progress = progress.callback()});
+  const Playing playing(io, "replay of real outages");
+  auto replays = sim::replay_outages(source.load({.variant = run.variant()}).scenario,
+                                     {.seed = run.seed(), .effort = playing.effort()});
   if (!replays) {
     spdlog::warn("the page has no real outages: {}", replays.error().message);
     return;
@@ -183,8 +187,7 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
   for (const v1::RunRecord& run : runs.value) {
     v1::RunRecord& shown = *report.add_runs() = run;
     // The run is worth showing even if one at an end of a range dies.
-    if (!bands::add_run_bands({run.design(), {.seed = run.seed()}}, {&shown, 1}))
-      shown.clear_range_bands();
+    if (!bands::add_run_bands(job_of_record(run), {&shown, 1})) shown.clear_range_bands();
     hide_removed_examples(loaded.scenario, shown);
   }
   add_seed_warning(runs.value.front(), report, io);

@@ -8,19 +8,18 @@
 #include <optional>
 #include <span>
 
-#include "analysis/experiment/draws.h"
-#include "analysis/experiment/seed_check.h"
 #include "analysis/outages/catalog.h"
 #include "analysis/outages/replay.h"
+#include "analysis/play/own_faults.h"
 #include "analysis/record/no_verdict.h"
 #include "analysis/repeat/named_failures.h"
 #include "analysis/repeat/repeat.h"
-#include "analysis/run/judged_runs.h"
 #include "analysis/run/run_bands.h"
 #include "base/processors.h"
 #include "base/shell.h"
 #include "base/sorted.h"
 #include "cli/commands/bad_days.h"
+#include "cli/commands/playing.h"
 #include "cli/commands/run_finding.h"
 #include "cli/commands/search.h"
 #include "cli/files/output_guard.h"
@@ -37,36 +36,15 @@
 #include "cli/terminal/progress.h"
 #include "cli/terminal/verdict_exit.h"
 #include "scenarios/model/design_name.h"
+#include "scenarios/model/readable.h"
 #include "sim/run.h"
 
 namespace chokepoint::cli {
 namespace {
 
-sim::RunOptions options_of(const RunArguments& arguments, const Selection& selection,
-                           const std::string& digest) {
-  return {.seed = arguments.seed,
-          .fault_seed = arguments.fault_seed,
-          .exact = arguments.exact,
-          .at_random = arguments.at_random,
-          .variant = selection.variant,
-          .overrides = selection.overrides,
-          .digest = digest};
-}
-
-void complete(v1::RunRecord& record, const RunArguments& arguments, const v1::Scenario& design) {
+void label_with_command(v1::RunRecord& record, const RunArguments& arguments) {
   record.set_version(CHOKEPOINT_VERSION);
   record.set_reproduce(reproduce_command(arguments));
-  *record.mutable_design() = design;
-}
-
-void judge_records(std::span<v1::RunRecord> records, const RunArguments& arguments, const Io& io) {
-  const bool tries_other_seeds =
-      records.size() == 1 && arguments.tries_other_seeds && !arguments.at_random;
-  Progress progress(io.err, "runs for the verdict");
-  sim::add_judgements(records, {.exact = arguments.exact,
-                                .workers = usable_processors(),
-                                .progress = progress.callback(),
-                                .tries_other_seeds = tries_other_seeds});
 }
 
 // Returns the runs at the ends if the user asks for them. The plain runs stand without bands too.
@@ -114,7 +92,7 @@ VerdictExit exit_of_runs(std::span<const v1::RunRecord> records, const RunArgume
   return exit;
 }
 
-std::string shown(const sim::CheckedRun& checked, const std::vector<v1::RunRecord>& ends,
+std::string shown(const sim::PlayedCase& checked, const std::vector<v1::RunRecord>& ends,
                   const RunArguments& arguments, const Io& io) {
   const v1::RunRecord& record = checked.record;
   const std::string at_ends = runs_at_ends(ends, record.overrides_size(), colour_for(io.out));
@@ -139,7 +117,7 @@ std::string shown(const sim::CheckedRun& checked, const std::vector<v1::RunRecor
   return {};
 }
 
-Exit finish(const sim::CheckedRun& checked, const std::vector<v1::RunRecord>& ends,
+Exit finish(const sim::PlayedCase& checked, const std::vector<v1::RunRecord>& ends,
             const RunArguments& arguments, std::optional<RunFolder>& folder, const Io& io) {
   const v1::RunRecord& record = checked.record;
   const Status written = folder ? write_files(*folder, record, arguments.folder) : Status(Ok{});
@@ -173,40 +151,52 @@ void hint_at_faults(const v1::Scenario& scenario, const RunArguments& arguments)
                sorted_names(faults).front());
 }
 
-Exit run_seeds(const LoadResult& loaded, const RunArguments& arguments,
-               const sim::RunOptions& options, const Io& io) {
-  const auto job_at = [&](std::size_t index) {
-    sim::Job job{.scenario = loaded.scenario, .options = options};
-    job.options.seed += index;
-    return job;
+// The first seed has chosen the case, and each seed is judged alone.
+Exit run_seeds(const sim::Job& job, const RunArguments& arguments, const Io& io) {
+  const auto play_at = [&](std::size_t index) -> sim::DesignAndEvent {
+    sim::Design design{job.scenario, job.options};
+    design.options.seed += index;
+    return {std::move(design), sim::as_drawn()};
   };
   std::vector<v1::RunRecord> records;
-  const unsigned workers = usable_processors();
-  const auto keep = [&](std::size_t /*index*/, v1::RunRecord record) {
+  const auto keep = [&](std::size_t /*index*/, Result<sim::Played> played) -> Status {
+    if (!played) return played.error();
+    v1::RunRecord& record = records.emplace_back(std::move(played->worst().record));
     RunArguments one = arguments;
     one.seed = record.seed();
-    complete(record, one, loaded.scenario);
-    records.push_back(std::move(record));
-    return sim::check_results_fit(records.back().SpaceUsedLong(), arguments.seeds);
+    label_with_command(record, one);
+    return sim::check_results_fit(record.SpaceUsedLong(), arguments.seeds);
   };
-  const Status done =
-      sim::run_each(arguments.seeds, workers, job_at, keep, Progress(io.err).callback());
-  if (!done) return fail(io, done.error());
-  judge_records(records, arguments, io);
-  return finish_seeds(job_at(0), std::move(records), arguments, io);
+  Playing playing(io);
+  sim::Effort effort = playing.effort().for_one_seed();
+  effort.cache = nullptr;  // so many records would push everything else out
+  const Status done = sim::play_each(arguments.seeds, play_at, effort, keep);
+  playing.progress().clear();
+  return done ? finish_seeds(job, std::move(records), arguments, io) : fail(io, done.error());
 }
 
-// Only people are warned about other seeds, so output for programs costs no further runs.
-Result<sim::CheckedRun> run_one_seed(const sim::Job& job, const RunArguments& arguments,
-                                     const Io& io) {
-  Progress progress(io.err);
-  if (arguments.tries_other_seeds && arguments.output != Output::json &&
-      !sim::draw_of_run(job.scenario, job.options.at_random).empty()) {
-    return sim::run_and_check_seeds(job, usable_processors(), progress.callback());
+// A day comes first, and the named faults join its worst case.
+Finding<sim::PlayedCase> play_faults(const ScenarioSource& source, sim::Design design,
+                                     const RunArguments& arguments, const Io& io) {
+  Playing playing(io);
+  sim::Effort effort = playing.effort();
+  effort.warns_of_seeds = arguments.output != Output::json;
+  if (!arguments.tries_other_seeds) effort = effort.for_one_seed();
+  if (!arguments.day.empty()) {
+    Finding<sim::PlayedCase> day = play_day(design, arguments.against, arguments.day, effort, io);
+    if (!day || arguments.faults.empty()) return day;
+    const sim::Job& job = day.value.job;
+    design = {job.scenario, job.options, source.loader({arguments.variant, job.options.overrides})};
   }
-  auto records = sim::run_forked({job}, 1, progress.callback());
-  if (!records.front()) return records.front().error();
-  return sim::CheckedRun{*std::move(records.front())};
+  Result<sim::Played> played = sim::play(design, sim::own_faults(arguments.faults), effort);
+  playing.progress().clear();
+  if (!played) return played.error();
+  announce_targets(design.scenario, played->worst());
+  if (const double later = played->worst().job.options.demand_from; later > 0) {
+    spdlog::info("the run begins {} into the demand, so that the fault meets the peak",
+                 readable_duration(later));
+  }
+  return std::move(played->worst());
 }
 
 std::string shown(const v1::OutageReport& report, const std::optional<v1::RunRecord>& worst,
@@ -230,7 +220,7 @@ std::string shown(const v1::OutageReport& report, const std::optional<v1::RunRec
 void label_run(v1::RunRecord& record, const RunArguments& arguments) {
   record.set_variant(arguments.variant);
   record.mutable_overrides()->Assign(arguments.overrides.begin(), arguments.overrides.end());
-  complete(record, arguments, record.design());
+  label_with_command(record, arguments);
 }
 
 using PlayEvent = std::function<Result<sim::EventRun>(const RunArguments&)>;
@@ -253,7 +243,9 @@ Exit run_event(const PlayEvent& play, const RunArguments& arguments,
   if (!arguments.shows_ends) job.scenario.clear_ranges();  // the verdict has tried them already
   if (arguments.seeds > 1) return finish_seeds(job, std::move(records), arguments, io);
   const std::vector<v1::RunRecord> ends = add_bands(job, records, arguments, io);
-  return finish({std::move(records.front())}, ends, arguments, folder, io);
+  sim::PlayedCase only;
+  only.record = std::move(records.front());
+  return finish(only, ends, arguments, folder, io);
 }
 
 struct Replayed {
@@ -263,10 +255,10 @@ struct Replayed {
 };
 
 Result<Replayed> replay(const v1::Scenario& design, const RunArguments& arguments, const Io& io) {
-  Progress progress(io.err);
+  const Playing playing(io);
+  const sim::Effort& effort = playing.effort();
   sim::ReplayOptions options{.seed = arguments.seed,
-                             .workers = usable_processors(),
-                             .progress = progress.callback(),
+                             .effort = arguments.tries_other_seeds ? effort : effort.for_one_seed(),
                              .in_my_region = arguments.in_my_region,
                              .exact = arguments.exact};
   if (arguments.outage != "all") {
@@ -335,7 +327,7 @@ Exit run_failures(const ScenarioSource& source, const v1::Scenario& design,
     options->exact = one.exact;
     options->tries_other_seeds = one.tries_other_seeds;
     Result<sim::RepeatedRun> repeated =
-        sim::repeat_failures(design, design_loader(source, selection), *chosen, *options);
+        sim::repeat_failures(design, source.loader(selection), *chosen, *options);
     progress.clear();
     if (!repeated) return repeated.error();
     for (const std::string& note : repeated->notes) {
@@ -381,49 +373,41 @@ Exit run(const RunArguments& given, const Io& io) {
   }
   const bool repeats = !arguments.failures.empty() || !arguments.finding.empty();
   if (arguments.variant == "base") arguments.variant.clear();
-  Selection selection{.variant = arguments.variant, .overrides = arguments.overrides};
   const ScenarioSource source(arguments.file, io);
-  if (!arguments.day.empty()) {
-    const auto day = announce_day(
-        source, selection, {arguments.against, arguments.day, arguments.seed, arguments.exact}, io);
-    if (!day) return fail(io, day);
-    selection.overrides.insert(selection.overrides.end(), day.value.overrides.begin(),
-                               day.value.overrides.end());
-  }
-  const LoadResult loaded =
-      repeats ? source.load(selection)
-              : source.load_with_faults(selection, arguments.faults, arguments.seed);
-  if (!loaded.errors.empty()) return fail(io, loaded.errors);
+  const Finding<sim::Design> design =
+      source.design({arguments.variant, arguments.overrides}, {.seed = arguments.seed,
+                                                               .fault_seed = arguments.fault_seed,
+                                                               .exact = arguments.exact,
+                                                               .at_random = arguments.at_random});
+  if (!design) return fail(io, design);
+  const v1::Scenario& scenario = design.value.scenario;
   source.warn_of_ignored_fields({arguments.variant}, arguments.overrides);
   if (!repeats && arguments.day.empty() && !DesignName::parse(arguments.variant).switches.empty() &&
-      loaded.scenario.expect().empty() && !source.load({}).scenario.expect().empty())
+      scenario.expect().empty() && !source.load({}).scenario.expect().empty())
     spdlog::warn("'expect' is not checked with a switch; a variant keeps its expectations");
-  if (arguments.at_random && !loaded.scenario.has_horizon()) {
+  if (arguments.at_random && !scenario.has_horizon()) {
     return fail(io, Error{.message = "--at-random needs a scenario with a horizon",
                           .hint = "say how long to simulate: --set horizon=90d"});
   }
-  if (arguments.outage.empty() && !repeats) hint_at_faults(loaded.scenario, arguments);
-  const sim::RunOptions options = options_of(arguments, selection, loaded.digest);
+  if (arguments.outage.empty() && !repeats && arguments.faults.empty() && arguments.day.empty())
+    hint_at_faults(scenario, arguments);
 
   std::optional<RunFolder> folder;
   if (!arguments.folder.empty()) {
-    Result<RunFolder> opened = RunFolder::open(arguments.folder, least_bytes(loaded.scenario));
+    Result<RunFolder> opened = RunFolder::open(arguments.folder, least_bytes(scenario));
     if (!opened) return fail(io, opened.error());
     folder.emplace(*std::move(opened));
   }
 
-  if (!arguments.outage.empty()) return run_outages(loaded.scenario, arguments, folder, io);
-  if (repeats) return run_failures(source, loaded.scenario, arguments, folder, io);
-  if (arguments.seeds > 1) return run_seeds(loaded, arguments, options, io);
-
-  const sim::Job job{loaded.scenario, options};
-  Result<sim::CheckedRun> checked = run_one_seed(job, arguments, io);
-  if (!checked) return fail(io, checked.error());
-  v1::RunRecord& record = checked->record;
-  complete(record, arguments, loaded.scenario);
-  judge_records({&record, 1}, arguments, io);
-  const std::vector<v1::RunRecord> ends = add_bands(job, {&record, 1}, arguments, io);
-  return finish(*checked, ends, arguments, folder, io);
+  if (!arguments.outage.empty()) return run_outages(scenario, arguments, folder, io);
+  if (repeats) return run_failures(source, scenario, arguments, folder, io);
+  Finding<sim::PlayedCase> worst = play_faults(source, design.value, arguments, io);
+  if (!worst) return fail(io, worst);
+  const sim::Job& job = worst.value.job;
+  if (arguments.seeds > 1) return run_seeds(job, arguments, io);
+  label_with_command(worst.value.record, arguments);
+  const std::vector<v1::RunRecord> ends = add_bands(job, {&worst.value.record, 1}, arguments, io);
+  return finish(worst.value, ends, arguments, folder, io);
 }
 
 }  // namespace chokepoint::cli

@@ -36,7 +36,7 @@ Subcommand add_run(CLI::App& app) {
                     "Repeat the faults with 'every' at random times");
   CLI::Option* seeds = command->add_option(
       "--seeds", arguments.seeds,
-      "Number of runs, each with the next seed (1, and more if chance may decide)");
+      "Show this many runs, each judged with its own seed (one run, judged with up to 20)");
   seeds->check(CLI::Range(1, 100000));
   command->add_flag("--exact", arguments.exact,
                     "Simulate each request separately; slow, for checks of the simulator");

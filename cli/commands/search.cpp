@@ -180,20 +180,10 @@ Result<sim::SearchOptions> search_options_of(const SearchArguments& arguments,
       .is_cancelled = arguments.is_cancelled};
 }
 
-sim::DesignLoader design_loader(const ScenarioSource& source, const Selection& selection) {
-  return [&source, selection](const std::vector<std::string>& changes) -> Result<v1::Scenario> {
-    Selection changed = selection;
-    changed.overrides.insert(changed.overrides.end(), changes.begin(), changes.end());
-    LoadResult loaded = source.load(changed);
-    if (!loaded.errors.empty()) return loaded.errors.front();
-    return std::move(loaded.scenario);
-  };
-}
-
 Status explain_report(const ScenarioSource& source, const Selection& selection,
                       const sim::SearchOptions& options, sim::Explained extent,
                       v1::SearchReport& report) {
-  const sim::DesignLoader load = design_loader(source, selection);
+  const sim::DesignLoader load = source.loader(selection);
   const Result<v1::Scenario> design = load({});
   if (!design) return design.error();
   return sim::explain_findings({*design, load, source.stated_values(selection)}, options, extent,

@@ -58,9 +58,6 @@ Result<sim::SearchOptions> search_options_of(const SearchArguments& arguments,
 // Points the findings that have no origin to their line in the scenario.
 void locate_findings(const ScenarioSource& source, v1::SearchReport& report);
 
-// Loads the selected design with further changes. Keeps a reference to the source.
-sim::DesignLoader design_loader(const ScenarioSource& source, const Selection& selection);
-
 // sim::explain_findings for the selected design.
 Status explain_report(const ScenarioSource& source, const Selection& selection,
                       const sim::SearchOptions& options, sim::Explained extent,

@@ -98,7 +98,7 @@ class FixCommand {
     const Result<sim::SearchOptions> options = search_options_of(arguments_, progress.callback());
     if (!options) return options.error();
     const sim::DesignLoader load =
-        design_loader(source_, {.variant = variant_.of, .overrides = arguments_.overrides});
+        source_.loader({.variant = variant_.of, .overrides = arguments_.overrides});
     const Result<v1::Scenario> design = load({});
     if (!design) return design.error();
     return sim::fix_design(*design, before, load, *options);

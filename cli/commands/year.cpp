@@ -4,10 +4,10 @@
 #include <memory>
 
 #include "analysis/experiment/run_memory.h"
+#include "analysis/year/fault_verdicts.h"
 #include "analysis/year/verdict.h"
 #include "analysis/year/year.h"
 #include "analysis/year/year_bands.h"
-#include "analysis/year/year_guesses.h"
 #include "base/processors.h"
 #include "cli/files/scenario_source.h"
 #include "cli/render/json.h"
@@ -37,7 +37,7 @@ Finding<v1::YearReport> year_of_designs(const ScenarioSource& source,
                                    .memory = memory};
     Result<v1::YearOfDesign> design = sim::year_of(loaded.scenario, options);
     if (!design) return design.error();
-    if (Status judged = sim::judge_guesses(loaded.scenario, options, *design); !judged)
+    if (Status judged = sim::add_fault_verdicts(loaded.scenario, options, *design); !judged)
       return judged.error();
     if (Status added = sim::add_year_bands(loaded.scenario, options, *design); !added)
       design->add_caveats("The estimate has no bands: " + added.error().message + ".");

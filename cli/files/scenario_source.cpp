@@ -8,7 +8,8 @@
 #include <filesystem>
 #include <sstream>
 
-#include "analysis/compare/worst_target.h"
+#include "analysis/play/own_faults.h"
+#include "analysis/play/play.h"
 #include "base/escape.h"
 #include "base/processors.h"
 #include "base/shell.h"
@@ -18,32 +19,10 @@
 #include "import/draft/draft.h"
 #include "import/files/named_paths.h"
 #include "scenarios/loader/library.h"
-#include "scenarios/model/nearest.h"
-#include "scenarios/model/quantity.h"
-#include "scenarios/model/steady.h"
-#include "scenarios/text/yaml.h"
-#include "sim/places/open_targets.h"
-#include "sim/users/demand.h"
 #include "sim/world/states.h"
 
 namespace chokepoint::cli {
 namespace {
-
-// Makes the fault happen once: when it says, or else when most requests come and all is steady.
-std::vector<std::string> changes_for(const std::string& name, const v1::Scenario& scenario) {
-  const v1::Fault& fault = scenario.faults().at(name);
-  std::vector<std::string> changes;
-  if (fault.has_when()) changes.push_back(fmt::format("faults.{}.when=null", name));
-  if (fault.has_every()) changes.push_back(fmt::format("faults.{}.every=null", name));
-  if (fault.chance() < 1) changes.push_back(fmt::format("faults.{}.chance=null", name));
-  if (!fault.has_at()) {
-    const double peak = sim::Demand(scenario).peak();
-    const bool is_reached = !scenario.has_horizon() || peak < scenario.horizon();
-    const double at = std::max(steady_at(scenario), is_reached ? peak : 0);
-    changes.push_back(fmt::format("faults.{}.at={}", name, format_duration(at)));
-  }
-  return changes;
-}
 
 bool is_system_text(const std::string& name, const std::string& text) {
   std::istringstream stream(text);
@@ -191,51 +170,49 @@ Result<std::string> ScenarioSource::value_at(const std::string& path) const {
   return file_ ? file_->value_at(path) : unreadable_.front();
 }
 
+sim::DesignLoader ScenarioSource::loader(const Selection& selection) const {
+  return [this, selection](const std::vector<std::string>& changes) -> Result<v1::Scenario> {
+    Selection changed = selection;
+    changed.overrides.insert(changed.overrides.end(), changes.begin(), changes.end());
+    LoadResult loaded = load(changed);
+    if (!loaded.errors.empty()) return loaded.errors.front();
+    return std::move(loaded.scenario);
+  };
+}
+
+Finding<sim::Design> ScenarioSource::design(const Selection& selection,
+                                            sim::RunOptions options) const {
+  LoadResult loaded = load(selection);
+  if (!loaded.errors.empty()) return loaded.errors;
+  options.variant = selection.variant == "base" ? "" : selection.variant;
+  options.overrides = selection.overrides;
+  options.digest = std::move(loaded.digest);
+  return sim::Design{std::move(loaded.scenario), std::move(options), loader(selection)};
+}
+
 LoadResult ScenarioSource::load_with_faults(Selection& selection,
                                             const std::vector<std::string>& faults,
                                             std::uint64_t seed) const {
-  LoadResult loaded = load(selection);
-  if (!loaded.errors.empty()) return loaded;
-  for (const std::string& name : faults) {
-    if (!loaded.scenario.faults().contains(name)) {
-      loaded.errors.push_back(
-          {.code = Code::not_found,
-           .message = fmt::format("there is no fault '{}'", name),
-           .hint =
-               loaded.scenario.faults().empty()
-                   ? "the scenario has none; add one such as `faults: {lost: {every: 1y, for: "
-                     "1min, down: NAME}}`"
-                   : hint_for_unknown(name, sorted_names(loaded.scenario.faults()), "there are")});
-      return loaded;
-    }
-    for (std::string& change : changes_for(name, loaded.scenario)) {
-      selection.overrides.push_back(std::move(change));
-    }
-  }
-  return hit_worst_targets(faults.empty() ? std::move(loaded) : load(selection), selection, seed);
+  const Finding<sim::Design> written = design(selection, {.seed = seed});
+  if (!written) return load(selection);
+  const Result<sim::EventCase> worst =
+      sim::worst_case_of(written.value, sim::own_faults(faults), {.workers = usable_processors()});
+  if (!worst) return {.errors = {worst.error()}};
+  announce_targets(written.value.scenario, *worst);
+  selection.overrides = worst->job.options.overrides;
+  return load(selection);
 }
 
-LoadResult ScenarioSource::hit_worst_targets(LoadResult loaded, Selection& selection,
-                                             std::uint64_t seed) const {
-  for (const std::string& name : sorted_names(loaded.scenario.faults())) {
-    if (!loaded.errors.empty()) break;
-    const v1::Fault& fault = loaded.scenario.faults().at(name);
-    const std::string open = sim::open_target_of(fault);
-    if (open.empty() || !fault.has_at() || fault.has_every()) continue;
-    const Result<std::string> worst =
-        sim::worst_target(loaded.scenario, name, seed, usable_processors());
-    if (!worst) loaded.errors.push_back(worst.error());
-    if (!worst || worst->empty()) continue;
-    const v1::Fault chosen = sim::with_choice(fault, *worst);
-    selection.overrides.push_back(
-        fmt::format("faults.{}.{}={}", name,
-                    v1::Fault::descriptor()->FindFieldByNumber(fault.state_case())->name(),
-                    Yaml::list(sim::state_of(chosen).of->of()).line()));
-    spdlog::info("{} can hit {}; the worst{} is {}", name, open,
-                 selection.variant.empty() ? "" : " for " + selection.variant, *worst);
-    loaded = load(selection);
+void announce_targets(const v1::Scenario& written, const sim::EventCase& worst) {
+  const std::string& variant = worst.job.options.variant;
+  for (const std::string& name : sorted_names(written.faults())) {
+    const auto& open = sim::state_of(written.faults().at(name)).of->of();
+    const auto& hit = sim::state_of(worst.job.scenario.faults().at(name)).of->of();
+    const auto [target, choice] = std::ranges::mismatch(open, hit);
+    if (target == open.end() || choice == hit.end()) continue;
+    spdlog::info("{} can hit {}; the worst{} is {}", name, *target,
+                 variant.empty() ? "" : " for " + variant, *choice);
   }
-  return loaded;
 }
 
 }  // namespace chokepoint::cli

@@ -11,6 +11,8 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/play/event.h"
+#include "cli/terminal/fail.h"
 #include "cli/terminal/io.h"
 #include "repository/imported_files.h"
 #include "scenarios/loader/load.h"
@@ -20,6 +22,9 @@ namespace chokepoint::cli {
 // Warns of the fields that these designs write and the simulator ignores, once for each.
 void warn_of_ignored_fields(ScenarioFile& file, const std::vector<std::string>& variants,
                             const std::vector<std::string>& overrides = {});
+
+// Says what `any zone` or `any machine` stands for in the worst case of the design's own faults.
+void announce_targets(const v1::Scenario& written, const sim::EventCase& worst);
 
 class ScenarioSource {
  public:
@@ -44,10 +49,14 @@ class ScenarioSource {
   void warn_of_ignored_fields(const std::vector<std::string>& variants,
                               const std::vector<std::string>& overrides = {}) const;
 
-  // As `load`, where these faults happen once, as soon as all is steady: also those that only say
-  // how often they happen. What that takes is added to the overrides of `selection`. Further error:
-  // a fault that does not exist (Code::not_found).
-  // A fault of `any zone` or `any machine` that happens once hits the worst one with this seed.
+  // Loads the selected design with further changes. It refers to this source.
+  sim::DesignLoader loader(const Selection& selection) const;
+
+  // The selected design, for sim::play. Its options name the selection.
+  Finding<sim::Design> design(const Selection& selection, sim::RunOptions options) const;
+
+  // As `load`, in the worst case of sim::own_faults, for callers that make their own runs. What
+  // that takes is added to the overrides of `selection`.
   LoadResult load_with_faults(Selection& selection, const std::vector<std::string>& faults,
                               std::uint64_t seed) const;
 
@@ -86,7 +95,6 @@ class ScenarioSource {
   const std::string& text() const { return is_imported() ? draft_ : text_; }
 
  private:
-  LoadResult hit_worst_targets(LoadResult loaded, Selection& selection, std::uint64_t seed) const;
   void import_from(const std::vector<std::string>& paths, const Io& io,
                    const std::optional<std::string>& content = {});
 

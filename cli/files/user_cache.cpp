@@ -23,14 +23,14 @@ std::filesystem::path cache_folder() {
   return base.is_absolute() ? base / "chokepoint/runs" : std::filesystem::path();
 }
 
+}  // namespace
+
 std::optional<sim::RunCache> user_cache() {
   const std::filesystem::path folder = cache_folder();
   // Without an id, the runs of another build could not be told apart.
   if (folder.empty() || build_id().empty()) return std::nullopt;
   return sim::RunCache(folder, CHOKEPOINT_VERSION + build_id());
 }
-
-}  // namespace
 
 std::shared_ptr<sim::RunMemory> memory_with_cache() {
   return std::make_shared<sim::RunMemory>(user_cache());

@@ -2,13 +2,16 @@
 // Where runs are kept between commands.
 
 #include <memory>
+#include <optional>
 
 #include "analysis/experiment/run_memory.h"
 
 namespace chokepoint::cli {
 
-// Returns a RunMemory backed by the disk cache in $CHOKEPOINT_CACHE, or in the user's cache folder.
-// The value "off" disables the disk cache.
+// The cache in $CHOKEPOINT_CACHE, or in the user's cache folder. The value "off" disables it.
+std::optional<sim::RunCache> user_cache();
+
+// A RunMemory backed by that cache.
 std::shared_ptr<sim::RunMemory> memory_with_cache();
 
 // While the result lives, whole runs come from the same cache. Null if that is disabled.

@@ -120,8 +120,11 @@ std::string verdict_of_seeds(const RecordList& records, Colour colour) {
       judged_runs_cell(runs[v1::ANSWER_HOLDS], runs[v1::ANSWER_FAILS], runs[v1::ANSWER_UNKNOWN]);
   if (tally.text.empty()) return "";
   std::string text = "\n" + paint("Verdict: " + tally.text + ".", tally.tone, colour) + "\n";
-  if (const std::optional<v1::Risk> risk = sim::risk_of(records); risk && risk->is_collapse())
-    text += paint(sim::risk_sentence(*risk) + ".", Tone::warning, colour) + "\n";
+  if (const std::optional<v1::Risk> risk = sim::risk_of(records); risk && risk->is_collapse()) {
+    v1::Harm harm;
+    *harm.mutable_risk() = *risk;
+    text += paint(sim::risk_sentence(harm) + ".", Tone::warning, colour) + "\n";
+  }
   return text;
 }
 

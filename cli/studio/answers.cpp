@@ -8,10 +8,10 @@
 #include <sstream>
 
 #include "analysis/failures/candidates.h"
-#include "analysis/judge/objectives.h"
+#include "analysis/play/own_faults.h"
+#include "analysis/play/play.h"
 #include "analysis/record/findings.h"
 #include "analysis/record/thresholds.h"
-#include "analysis/run/judged_runs.h"
 #include "analysis/run/run_bands.h"
 #include "chokepoint/v1/page.pb.h"
 #include "cli/files/example_faults.h"
@@ -23,7 +23,7 @@
 #include "import/draft/draft.h"
 #include "import/draft/earlier_names.h"
 #include "import/import.h"
-#include "sim/run.h"
+#include "scenarios/model/example_fault.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -39,48 +39,55 @@ void keep_outages(v1::RunRecord& record) {
   record.clear_design();
 }
 
+// Failures of a search take the place of the faults.
+sim::Event event_of_question(const v1::StudioRun& question) {
+  return [&question](const sim::Design& written) {
+    sim::Design design = written;
+    std::vector<std::string> faults(question.faults().begin(), question.faults().end());
+    if (question.failures_size() > 0) {
+      design.options.demand_from = sim::demand_before_peak(written.scenario);
+      design.scenario = sim::with_failures(written.scenario,
+                                           {question.failures().begin(), question.failures().end()},
+                                           sim::kFailureLasts);
+      faults.clear();
+    }
+    if (design.scenario.has_horizon()) design.options.most_samples = kSamples;
+    return sim::own_faults(faults)(design);
+  };
+}
+
 std::string run(const v1::StudioRun& question, const std::string& name) {
   Selection selection{.variant = question.variant(),
                       .overrides = {question.changes().begin(), question.changes().end()}};
   const ScenarioSource source(name, question.text());
   const std::vector<std::string> faults(question.faults().begin(), question.faults().end());
-  LoadResult loaded =
-      source.load_with_faults(selection, faults, std::max<std::uint64_t>(1, question.seed()));
+  const LoadResult loaded = source.load(selection);
   v1::StudioAnswer answer;
   *answer.mutable_mistakes() = std::move(*mistakes(loaded).mutable_mistakes());
   for (const std::string& variant : loaded.variants) answer.add_variants(variant);
   if (!loaded.errors.empty()) return message_json(answer);
+
   for (const std::string& fault : example_faults(source, selection, faults))
-    loaded.scenario.mutable_faults()->erase(fault);
-  double demand_from = 0;
-  if (question.failures_size() > 0) {
-    demand_from = sim::demand_before_peak(loaded.scenario);
-    const std::vector<v1::Candidate> failures(question.failures().begin(),
-                                              question.failures().end());
-    loaded.scenario = sim::with_failures(loaded.scenario, failures, sim::kFailureLasts);
-  }
-  const sim::RunOptions options{.seed = std::max<std::uint64_t>(1, question.seed()),
-                                .most_samples = loaded.scenario.has_horizon() ? kSamples : 1500,
-                                .demand_from = demand_from,
-                                .variant = question.variant(),
-                                .digest = loaded.digest};
-  const sim::Job job{.scenario = std::move(loaded.scenario), .options = options};
-  auto records = sim::run_forked({job}, 1);
-  if (!records.front()) {
-    const Error& error = records.front().error();
-    return error_json(fmt::format("{}: {}", error.message, error.hint));
+    selection.overrides.push_back(removal_of_fault(fault));
+  const Finding<sim::Design> design =
+      source.design(selection, {.seed = std::max<std::uint64_t>(1, question.seed())});
+  const sim::Effort effort = question.is_brief() ? sim::Effort().for_figures() : sim::Effort();
+  Result<sim::Played> played =
+      design ? sim::play(design.value, event_of_question(question), effort) : design.errors.front();
+  if (!played && played.error().code == Code::unavailable)
+    return error_json(fmt::format("{}: {}", played.error().message, played.error().hint));
+  if (!played) {
+    *answer.mutable_mistakes() = mistakes({.errors = {played.error()}}).mistakes();
+    return message_json(answer);
   }
   v1::RunRecord& record = *answer.mutable_record();
-  record = *std::move(records.front());
+  record = std::move(played->worst().record);
   record.set_version(CHOKEPOINT_VERSION);
-  *record.mutable_design() = job.scenario;
-  if (question.is_brief()) {
-    sim::judge_objectives(job.scenario, record);
-  } else {
-    sim::add_judgements({&record, 1}, {.demand_from = demand_from, .tries_other_seeds = true});
-    // The run is worth showing even if one at an end of a range dies.
-    if (!bands::add_run_bands(job, {&record, 1})) record.clear_range_bands();
-  }
+  record.clear_overrides();
+  if (question.is_brief()) record.clear_judgement();
+  // The run is worth showing even if one at an end of a range dies.
+  if (!question.is_brief() && !bands::add_run_bands(played->worst().job, {&record, 1}))
+    record.clear_range_bands();
   *answer.mutable_findings() = findings::assess(record);
   shorten(record);
   if (question.is_brief()) keep_outages(record);

@@ -180,6 +180,10 @@ class Writer {
     event(at, v1::EVENT_KIND_FAULT, planned.cause(),
           fmt::format("{} on {}: {}{}{}", note.id(), planned.agent(), text_of(note.step()),
                       note.text().empty() ? "" : ", ", note.text()));
+    v1::InjectionProgress& progress = *record_.mutable_events()->rbegin()->mutable_injection();
+    progress.set_id(note.id());
+    progress.set_agent(planned.agent());
+    progress.set_step(note.step());
     const bool begins = note.step() == v1::INJECTION_STEP_INJECTED;
     const bool ends =
         note.step() == v1::INJECTION_STEP_REVERTED || note.step() == v1::INJECTION_STEP_ENDED;

@@ -13,6 +13,7 @@
 #include "base/sorted.h"
 #include "controller/probes/one_line.h"
 #include "gameday/plan/actions.h"
+#include "gameday/plan/stored_texts.h"
 #include "scenarios/model/pod_address.h"
 
 namespace chokepoint::controller {
@@ -90,13 +91,9 @@ std::optional<v1::SurveyedPart> unless_back(const v1::SurveyedPart& before,
 
 // The plan's deployment without the components that people rebuild: their old members stay gone.
 v1::Deployment deployment_to_survey(const v1::GameDayPlan& plan) {
-  constexpr std::string_view kRebuild = "{rebuild: ";
   v1::Deployment deployment = plan.deployment();
-  for (const v1::PlannedWork& work : plan.work()) {
-    if (!work.action().starts_with(kRebuild)) continue;
-    const std::string rest = work.action().substr(kRebuild.size());
-    deployment.mutable_components()->erase(rest.substr(0, rest.find_first_of(",}")));
-  }
+  for (const v1::PlannedWork& work : plan.work())
+    deployment.mutable_components()->erase(rebuilt_by(work));
   return deployment;
 }
 

@@ -1,5 +1,7 @@
 #include "gameday/plan/states.h"
 
+#include "gameday/plan/stored_texts.h"
+
 namespace chokepoint::controller {
 
 bool is_final(v1::GameDayState state) {
@@ -98,11 +100,10 @@ std::string_view text_of(v1::InjectionStep step) {
   return "unknown";
 }
 
-// Records store the step only as the end of the text.
 bool is_command(const v1::Event& event) {
-  return event.kind() == v1::EVENT_KIND_FAULT &&
-         (event.text().ends_with(text_of(v1::INJECTION_STEP_ORDERED)) ||
-          event.text().ends_with(text_of(v1::INJECTION_STEP_REVERT_ORDERED)));
+  const v1::InjectionStep step =
+      injection_progress_of(event).value_or(v1::InjectionProgress()).step();
+  return step == v1::INJECTION_STEP_ORDERED || step == v1::INJECTION_STEP_REVERT_ORDERED;
 }
 
 }  // namespace chokepoint::controller

@@ -90,6 +90,7 @@ class Work {
     const std::string component = action.target.substr(0, action.target.find('/'));
     if (!deployment_.components().contains(component) && !probed_.contains(component)) return;
     add(started_.at(event.subject()), event, yaml_of(action, step));
+    if (step.has_rebuild()) work_.back().set_rebuilds(step.rebuild());
   }
 
   bool can_halt(const std::string& component) const {

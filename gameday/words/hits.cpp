@@ -14,6 +14,7 @@
 #include "gameday/cluster/cluster_faults.h"
 #include "gameday/plan/actions.h"
 #include "gameday/plan/states.h"
+#include "gameday/plan/stored_texts.h"
 
 namespace chokepoint::controller::words {
 namespace {
@@ -227,20 +228,15 @@ Items played_hits(const v1::RunRecord& record, const std::vector<v1::PlannedInje
       kTogether * record.game_day().pace());
 }
 
-// Only the events have the orders that no agent confirmed: "001 on a: ordered".
+// Only the events have the orders that no agent confirmed.
 std::vector<std::string> agents_without_revert(const v1::RunRecord& record) {
-  std::map<std::string, std::string> last_steps;
+  std::map<std::string, v1::InjectionProgress> latest;  // by id
   for (const v1::Event& event : record.events()) {
-    const std::size_t colon = event.text().find(": ");
-    if (event.kind() != v1::EVENT_KIND_FAULT || colon == std::string::npos) continue;
-    last_steps[event.text().substr(0, colon)] = event.text().substr(colon + 2);
+    if (const auto progress = injection_progress_of(event)) latest[progress->id()] = *progress;
   }
   std::set<std::string> agents;
-  for (const auto& [name, last] : last_steps) {
-    for (const auto step : {v1::INJECTION_STEP_ORDERED, v1::INJECTION_STEP_INJECTED,
-                            v1::INJECTION_STEP_REVERT_ORDERED, v1::INJECTION_STEP_UNKNOWN}) {
-      if (last.starts_with(text_of(step))) agents.insert(name.substr(name.rfind(' ') + 1));
-    }
+  for (const auto& [id, progress] : latest) {
+    if (is_out(progress.step())) agents.insert(progress.agent());
   }
   return {agents.begin(), agents.end()};
 }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -100,6 +101,10 @@ Yaml FieldWriter::list(const Message& parent, const Field* field) const {
       items.emplace_back(reflection.GetRepeatedString(parent, field, index));
       continue;
     }
+    if (field->cpp_type() == Field::CPPTYPE_UINT32) {
+      items.emplace_back(reflection.GetRepeatedUInt32(parent, field, index));
+      continue;
+    }
     const Message& item = reflection.GetRepeatedMessage(parent, field, index);
     items.push_back(key == nullptr ? message(item)
                                    : named(item.GetReflection()->GetString(item, key), item));
@@ -110,9 +115,24 @@ Yaml FieldWriter::list(const Message& parent, const Field* field) const {
   return Yaml::list(items);
 }
 
+Yaml FieldWriter::map(const Message& parent, const Field* field) const {
+  const auto& reflection = *parent.GetReflection();
+  const google::protobuf::Descriptor* type = field->message_type();
+  std::map<std::string, Yaml> sorted;
+  for (int index = 0; index < reflection.FieldSize(parent, field); ++index) {
+    const Message& entry = reflection.GetRepeatedMessage(parent, field, index);
+    sorted[entry.GetReflection()->GetString(entry, type->map_key())] =
+        this->field(entry, type->map_value());
+  }
+  if (sorted.empty()) return {};
+  Yaml entries = Yaml::map();
+  for (const auto& [name, value] : sorted) entries.add(name, value);
+  return entries;
+}
+
 Yaml FieldWriter::field(const Message& parent, const Field* field, const Message* previous) const {
   const auto& reflection = *parent.GetReflection();
-  if (field->is_repeated()) return list(parent, field);
+  if (field->is_repeated()) return field->is_map() ? map(parent, field) : list(parent, field);
   if (field->has_presence() && !reflection.HasField(parent, field)) return {};
   switch (field->cpp_type()) {
     case Field::CPPTYPE_MESSAGE: {

@@ -18,7 +18,7 @@ class FieldWriter {
   explicit FieldWriter(std::string currency) : currency_(std::move(currency)) {}
 
   // Defaults are left out, except where `previous` has another value. So the result means the same
-  // whether it replaces `previous` or is merged over it. The message must have no map entries.
+  // whether it replaces `previous` or is merged over it.
   Yaml message(const Message& value, const Message* previous = nullptr) const;
   // One field of `parent`, or null if it is absent. `previous` is the earlier parent.
   Yaml field(const Message& parent, const Field* field, const Message* previous = nullptr) const;
@@ -27,6 +27,7 @@ class FieldWriter {
 
  private:
   Yaml list(const Message& parent, const Field* field) const;
+  Yaml map(const Message& parent, const Field* field) const;
   Yaml mapping(const Message& value, const Message* previous) const;
 
   std::string currency_;

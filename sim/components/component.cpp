@@ -321,6 +321,13 @@ void Component::note(const std::string& what, const std::string& cause) {
   world_.recorder.event(v1::EVENT_KIND_COMPONENT, name(), what, cause);
 }
 
+void Component::note(v1::DataEvent what, const std::string& cause) {
+  const char* text = what == v1::DATA_EVENT_DESTROYED  ? "its data is destroyed"
+                     : what == v1::DATA_EVENT_RESTORED ? "restored from a backup"
+                                                       : "its data is lost for good";
+  world_.recorder.event(v1::EVENT_KIND_COMPONENT, name(), text, cause).set_data(what);
+}
+
 void Component::publish() {
   const std::string is = state();
   Causes causes = this->causes();

@@ -169,6 +169,7 @@ class Component : public Entity {
   void reconfigure(const std::string& need, const v1::Settings& settings);
   // Writes an event into the record.
   void note(const std::string& what, const std::string& cause = "");
+  void note(v1::DataEvent what, const std::string& cause = "");
 
   std::vector<Entity*> parts(v1::State state) const override;
   bool is(v1::State state, double amount) const override;

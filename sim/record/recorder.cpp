@@ -48,8 +48,8 @@ void Recorder::inject(v1::Injection injection) {
   *record_.add_injections() = std::move(injection);
 }
 
-void Recorder::event(v1::EventKind kind, const std::string& subject, const std::string& text,
-                     const std::string& cause) {
+v1::Event& Recorder::event(v1::EventKind kind, const std::string& subject, const std::string& text,
+                           const std::string& cause) {
   v1::Event* event = record_.add_events();
   event->set_at_s(kernel_.now());
   event->set_kind(kind);
@@ -60,6 +60,7 @@ void Recorder::event(v1::EventKind kind, const std::string& subject, const std::
   mix(static_cast<double>(kind));
   mix(subject);
   mix(text);
+  return *event;
 }
 
 bool Recorder::state(const std::string& scope, const std::string& subject, const std::string& state,

@@ -41,8 +41,8 @@ class Recorder {
 
   void inject(v1::Injection injection);  // now
 
-  void event(v1::EventKind kind, const std::string& subject, const std::string& text,
-             const std::string& cause);
+  v1::Event& event(v1::EventKind kind, const std::string& subject, const std::string& text,
+                   const std::string& cause);
 
   // Something is in a state since then, for these reasons. No new interval begins while the state
   // stays the same. True if it is a new one. `rack`: only of a replica. `user_share`: only of

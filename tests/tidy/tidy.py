@@ -37,7 +37,7 @@ MAY_INCLUDE = {
 }
 # Each folder of analysis may include only earlier ones.
 ANALYSIS_ORDER = """record judge experiment failures structure trust design outcomes ranges trials review remedies sources words
-thefts search fix causes gate run repeat compare concentration year outages days sweep game_days""".split()
+play thefts search fix causes gate run repeat compare concentration year outages days sweep game_days""".split()
 MOST_TOP_FOLDERS = 18
 # third-party header prefix -> folders that may see it
 PRIVATE = {

@@ -7,7 +7,6 @@
 
 #include "scenarios/loader/stated_ranges.h"
 #include "sim/components/component.h"
-#include "sim/components/data_events.h"
 #include "sim/components/features.h"
 
 namespace chokepoint::sim {
@@ -36,7 +35,7 @@ class Destruction : public Feature {
     const bool is_due =
         restore_.rings(component_, goes_on(), [this] { return component_.spec().restore(); });
     if (is_due || startup_.rings(component_, copy_ == Copy::done, startup)) {
-      component_.note(kRestored);
+      component_.note(v1::DATA_EVENT_RESTORED);
       component_.world().repair(component_, v1::STATE_DESTROYED);
       destroyed_at_.reset();
       return;
@@ -61,7 +60,8 @@ class Destruction : public Feature {
   enum class Copy : std::uint8_t { missing, running, done };
 
   void record_loss(const std::string& fault) {
-    component_.note(component_.spec().no_backup() ? kDataGone : kDataDestroyed, fault);
+    component_.note(component_.spec().no_backup() ? v1::DATA_EVENT_GONE : v1::DATA_EVENT_DESTROYED,
+                    fault);
     component_.lose_data(component_.spec().backup());
   }
 

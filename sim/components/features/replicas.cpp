@@ -7,7 +7,6 @@
 #include "scenarios/model/pilot_light.h"
 #include "scenarios/model/remote_storage.h"
 #include "sim/components/component.h"
-#include "sim/components/data_events.h"
 #include "sim/components/features.h"
 #include "sim/components/features/drain.h"
 #include "sim/components/features/replica_pools.h"
@@ -247,7 +246,7 @@ class DataCopies : public Feature {
   void receive(Replica& to) {
     // A fault that destroys data has counted its loss already.
     if (!is_any_left() && !component_.spec().no_backup() && !component_.has(v1::STATE_DESTROYED)) {
-      component_.note(kRestored);
+      component_.note(v1::DATA_EVENT_RESTORED);
       component_.lose_data(component_.spec().backup());
     }
     to.receive_data();
@@ -258,7 +257,7 @@ class DataCopies : public Feature {
     const auto has_copy = [](const auto& replica) { return replica->has_data(); };
     if (component_.spec().has_standby() || std::ranges::any_of(component_.replicas(), has_copy))
       return;
-    if (!std::exchange(is_gone_, true)) component_.note(kDataGone);
+    if (!std::exchange(is_gone_, true)) component_.note(v1::DATA_EVENT_GONE);
   }
 
   // Another copy than the backup.

@@ -14,9 +14,10 @@
 #include "analysis/gate/baseline.h"
 #include "analysis/judge/harm.h"
 #include "analysis/outages/replay.h"
+#include "analysis/play/own_faults.h"
+#include "analysis/play/play.h"
 #include "analysis/remedies/move.h"
 #include "analysis/review/known_weaknesses.h"
-#include "analysis/run/judged_runs.h"
 #include "analysis/search/trial_harms.h"
 #include "analysis/year/year.h"
 #include "base/sorted.h"
@@ -48,13 +49,10 @@ bool agree_for_some_seed(const One& one, const Other& other) {
 v1::Judgement judged_by_run(const v1::Scenario& design, v1::Fault fault, const std::string& name,
                             std::uint64_t seed) {
   fault.set_at(std::max(kWarmUp, Demand(design).peak()));
-  const Job job{with_faults(design, {{name, fault}}), {.seed = seed}};
-  Result<v1::RunRecord> record = run_forked({job}, 1).front();
-  EXPECT_TRUE(record) << record.error().message;
-  if (!record) return {};
-  *record->mutable_design() = job.scenario;
-  add_judgements({&*record, 1});
-  return record->judgement();
+  const Result<Played> played = play({with_faults(design, {{name, fault}}), {.seed = seed}},
+                                     own_faults(), Effort().for_one_seed());
+  EXPECT_TRUE(played) << played.error().message;
+  return played ? played->worst().record.judgement() : v1::Judgement();
 }
 
 v1::Harm harm_by_search(const v1::Scenario& design, const std::string& fault, std::uint64_t seed) {

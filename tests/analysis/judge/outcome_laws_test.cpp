@@ -11,9 +11,10 @@
 #include "analysis/experiment/experiment.h"
 #include "analysis/gate/baseline.h"
 #include "analysis/judge/harm.h"
+#include "analysis/play/own_faults.h"
+#include "analysis/play/play.h"
 #include "analysis/remedies/remedies.h"
 #include "analysis/review/listing.h"
-#include "analysis/run/judged_runs.h"
 #include "analysis/search/trial_harms.h"
 #include "scenarios/model/needs.h"
 #include "sim/users/demand.h"
@@ -193,13 +194,11 @@ v1::Answer answer_of_run(const v1::Scenario& design, const v1::FailureOutcome& o
                                           : std::nullopt;
   std::map<std::string, v1::Fault> faults = faults_of(design, {outcome.failures(0)}, lasts);
   for (auto& [name, fault] : faults) fault.set_at(std::max(kWarmUp, Demand(design).peak()));
-  const Job job{with_faults(design, faults), {.seed = seed}};
-  Result<v1::RunRecord> record = run_forked({job}, 1).front();
-  if (!record) return v1::ANSWER_UNSPECIFIED;
-  *record->mutable_design() = job.scenario;
-  // The command always tries further seeds where chance may decide. Here they are costly.
-  add_judgements({&*record, 1}, {.tries_other_seeds = outcome.harm().has_risk()});
-  return record->judgement().answer();
+  // The command always tries further seeds. Here they are costly.
+  const Result<Played> played =
+      play({with_faults(design, faults), {.seed = seed}}, own_faults(),
+           {.tries_seeds = outcome.harm().has_risk(), .seeks_conditions = false});
+  return played ? played->worst().record.judgement().answer() : v1::ANSWER_UNSPECIFIED;
 }
 
 bool is_left_open(const v1::FailureOutcome& outcome) {

@@ -6,7 +6,8 @@
 #include <vector>
 
 #include "analysis/judge/loss.h"
-#include "analysis/run/judged_runs.h"
+#include "analysis/play/own_faults.h"
+#include "analysis/play/play.h"
 #include "analysis/search/search.h"
 #include "tests/analysis/review.h"
 #include "tests/sim/simulate.h"
@@ -42,11 +43,9 @@ TEST(WaitingWork, AWorkerThatIsLostForGoodFailsInARunAsInASearch) {
   for (const char* receiver : {"worker", "worker: {only_for: buy}"}) {
     SCOPED_TRACE(receiver);
     const std::string text = with_worker("jobs", receiver, "faults: {z: {at: 5min, down: r/a}}");
-    Result<v1::RunRecord> record = run_forked({{load(text), {}}}, 1).front();
-    ASSERT_TRUE(record);
-    *record->mutable_design() = load(text);
-    add_judgements({&*record, 1});
-    EXPECT_EQ(record->judgement().answer(), v1::ANSWER_FAILS);
+    const Result<Played> played = play({load(text)}, own_faults(), {});
+    ASSERT_TRUE(played);
+    EXPECT_EQ(played->worst().record.judgement().answer(), v1::ANSWER_FAILS);
     const v1::Finding finding = lost_zone_of(with_worker("jobs", receiver));
     EXPECT_EQ(finding.capability(), "buy");
     EXPECT_EQ(finding.harm().capabilities_size(), 1) << "manage states its own limit";

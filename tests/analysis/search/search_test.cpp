@@ -54,7 +54,7 @@ users: {fans: {rate: 1000/s, uses: {browse: 97%, buy: 3%}}}
 
 // Services that are down when all of their places are, and quorums that are when half of their
 // replicas are.
-struct Design {
+struct DrawnParts {
   struct Part {
     bool is_quorum;
     std::vector<int> at;
@@ -120,9 +120,9 @@ struct Design {
   }
 };
 
-Design drawn(std::uint64_t seed) {
+DrawnParts drawn(std::uint64_t seed) {
   Stream stream(seed, 0, "search", "design");
-  Design design{.places = 5, .parts = {}};
+  DrawnParts design{.places = 5, .parts = {}};
   for (std::uint64_t i = 0, count = 1 + stream.below(3); i < count; ++i) {
     std::vector<int> places = {0, 1, 2, 3, 4};
     for (std::size_t last = places.size(); last-- > 1;) {
@@ -141,7 +141,7 @@ Design drawn(std::uint64_t seed) {
 TEST(FailureSearch, FindsWhatTryingEverySetFinds) {
   std::size_t sets = 0;
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
-    const Design design = drawn(seed);
+    const DrawnParts design = drawn(seed);
     const auto cuts = design.minimal_cuts(3);
     const v1::SearchReport report =
         searched(design.text(), {.without = design.components(), .max_failures = 3});

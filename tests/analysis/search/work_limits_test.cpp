@@ -10,8 +10,9 @@
 #include "analysis/causes/explanations.h"
 #include "analysis/experiment/run_memory.h"
 #include "analysis/fix/move_trials.h"
+#include "analysis/play/own_faults.h"
+#include "analysis/play/play.h"
 #include "analysis/review/event_table.h"
-#include "analysis/run/judged_runs.h"
 #include "analysis/search/search.h"
 #include "tests/sim/simulate.h"
 
@@ -165,12 +166,10 @@ capabilities: {buy: {needs: web, slo: {target: 99.9%, rto: 5min}}}
 users: {people: {rate: 12/s, uses: buy}}
 faults: {lost: {at: 5min, for: 30min, down: a}}
 )";
-  v1::RunRecord played = simulate_all(kLowFloor, 1).at(0);
-  *played.mutable_design() = load(kLowFloor);
   const auto judged = [&](double work) {
-    v1::RunRecord record = played;
-    add_judgements({&record, 1}, {.tries_other_seeds = true, .work_of_step = work});
-    return record.judgement();
+    return play({load(kLowFloor)}, own_faults(), {.work_of_step = work})
+        ->worst()
+        .record.judgement();
   };
 
   const v1::Judgement whole = judged(kWorkOfStep);

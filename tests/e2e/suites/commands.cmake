@@ -15,6 +15,7 @@ chokepoint_script_test(Run.IsExactThroughoutAndKeepsKinds shortcuts_test.py LABE
 chokepoint_script_test(BadDays.MeetEachDesign compare_days_test.py LABELS long)
 chokepoint_script_test(Laws.EachOutputAgreesWithTheJudgement one_answer_test.py LABELS draws)
 chokepoint_script_test(Risk.IsNoMedian risk_test.py LABELS long)
+chokepoint_script_test(BadDays.KeepTheirFinishedRows finished_rows_test.py)
 chokepoint_script_test(RecurringFaults.AreTestedBeforeObjectivesAreMet recurring_faults_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(Concentration.CountsWhatRunsShow concentration_test.py LABELS long)
 chokepoint_script_test(LibraryCommand.GivesScenariosByName library_test.py SHARES_RUNS LABELS long)

@@ -22,3 +22,9 @@ chokepoint_script_test(FastSearch.AgreesWithTheExhaustiveOne fast_and_exhaustive
   ${CMAKE_CURRENT_SOURCE_DIR}/tight_shop.yaml LABELS draws COST 100)
 chokepoint_script_test(FastSearch.AgreesWithTheExhaustiveOneInFurtherDraws fast_and_exhaustive.py ${program} 2 3
   ${PROJECT_SOURCE_DIR}/lab/bench/designs/clinic.yaml LABELS extended)  # so costly that its JSON is abridged too
+
+chokepoint_script_test(Laws.EachCommandGivesOneVerdict one_verdict_test.py LABELS draws)
+chokepoint_script_test(Laws.HoldsIsNoLuck luck.py ${program} 0 5 LABELS draws)
+chokepoint_script_test(Laws.HoldsIsNoLuckInFurtherDraws luck.py ${program} 100 100 LABELS extended)
+chokepoint_script_test(Conditions.HoldWhenTheyAreFollowed followed_conditions.py ${program} 0 1 LABELS draws)
+chokepoint_script_test(Conditions.HoldWhenTheyAreFollowedInFurtherDraws followed_conditions.py ${program} 1 12 LABELS extended)

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "analysis/judge/judgement.h"
-#include "analysis/run/judged_runs.h"
+#include "analysis/play/play.h"
 #include "tests/sim/laws/drawn_outage.h"
 #include "tests/sim/simulate.h"
 
@@ -65,10 +65,10 @@ class ReferenceRuns {
 };
 
 // As the command `run` judges it, with further seeds where chance may decide.
-bool holds_for_user(const v1::Scenario& design, v1::RunRecord record) {
-  *record.mutable_design() = design;
-  add_judgements({&record, 1}, {.tries_other_seeds = true, .tries_ends = false});
-  return record.judgement().answer() == v1::ANSWER_HOLDS;
+bool holds_for_user(const v1::Scenario& design, const v1::RunRecord& record) {
+  const Result<Played> played =
+      play({design, {.seed = record.seed()}}, as_drawn(), {.tries_ends = false});
+  return played->worst().record.judgement().answer() == v1::ANSWER_HOLDS;
 }
 
 void expect_agreement_with_exact_runs(std::uint64_t first, std::uint64_t count) {

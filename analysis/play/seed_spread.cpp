@@ -1,4 +1,4 @@
-#include "analysis/experiment/seed_check.h"
+#include "analysis/play/seed_spread.h"
 
 #include <fmt/format.h>
 
@@ -8,9 +8,7 @@
 #include <vector>
 
 #include "analysis/experiment/draws.h"
-#include "analysis/experiment/experiment.h"
 #include "analysis/experiment/further_seeds.h"
-#include "analysis/judge/objectives.h"
 #include "analysis/record/findings.h"
 #include "analysis/record/reading.h"
 
@@ -28,8 +26,7 @@ struct Spread {
 
 class SeedComparison {
  public:
-  void add(const v1::Scenario& design, v1::RunRecord record) {
-    judge_objectives(design, record);
+  void add(const v1::RunRecord& record) {
     const v1::RunFindings found = findings::assess(record);
     const auto note = [&](const std::string& subject, double value, v1::Unit unit) {
       const Spread empty{.unit = unit,
@@ -40,8 +37,11 @@ class SeedComparison {
       note("the downtime of " + impact.capability() + " is", impact.lost_s(), v1::UNIT_DURATION);
     note("the lost writes are", found.lost_writes_s(), v1::UNIT_DURATION);
     note("the lost funds are", found.lost_funds(), v1::UNIT_MONEY);
+    const auto is_missed = [&](const v1::Verdict& row) {
+      return !row.met() && record.design().expect().contains(row.name());
+    };
     ++runs_;
-    if (record.outcome() == v1::OUTCOME_MISSED) ++missed_;
+    if (std::ranges::any_of(record.verdicts(), is_missed)) ++missed_;
   }
 
   // The largest difference between the runs; empty if they agree.
@@ -79,52 +79,20 @@ bool has_rare_outcome(const v1::Scenario& scenario) {
   });
 }
 
-Job with_later_seed(Job job, std::size_t offset) {
-  job.options.seed += offset;
-  job.options.stop.extended_limit = 1;  // it ends when a plain run does
-  return job;
-}
+}  // namespace
 
-std::string compare_with_next_seeds(const Job& job, const ExperimentResult& first,
-                                    const std::string& draw, unsigned workers,
-                                    const OnProgress& progress) {
+std::string seed_spread_warning(const v1::RunRecord& first,
+                                const std::vector<v1::RunRecord>& others, const std::string& draw) {
   SeedComparison comparison;
-  comparison.add(job.scenario, first.record);
-  bool is_checked = false;
-  if (can_afford_seeds(SeedQuestion::spread, first.work)) {
-    Experiments batch = further_seeds(SeedQuestion::spread, first.work);
-    batch.job_at = [&](std::size_t index) { return with_later_seed(job, index + 1); };
-    batch.workers = workers;
-    batch.progress = progress;
-    const auto on_result = [&](std::size_t index, const ExperimentResult& result) -> Status {
-      comparison.add(job.scenario, result.record);
-      is_checked = 2 * (index + 1) >= kMostFurtherSeeds;
-      return Ok{};
-    };
-    if (!run_experiments(batch, on_result) || has_rare_outcome(job.scenario)) is_checked = false;
-  }
-  const std::string difference = comparison.difference(first.record.currency());
+  comparison.add(first);
+  for (const v1::RunRecord& one : others) comparison.add(one);
+  const std::string difference = comparison.difference(first.currency());
   if (!difference.empty()) return fmt::format("Other seeds give another answer: {}.", difference);
+  const bool is_checked =
+      2 * others.size() >= kMostFurtherSeeds && !has_rare_outcome(first.design());
   return is_checked
              ? ""
              : fmt::format("Chance decides {}, so other seeds may give another answer.", draw);
-}
-
-}  // namespace
-
-Result<CheckedRun> run_and_check_seeds(const Job& job, unsigned workers,
-                                       const OnProgress& progress) {
-  ExperimentResult first;
-  const auto job_at = [&](std::size_t /*index*/) { return with_later_seed(job, 0); };
-  const auto keep = [&](std::size_t /*index*/, ExperimentResult result) -> Status {
-    first = std::move(result);
-    return Ok{};
-  };
-  if (Status done = run_experiments({1, job_at, 1, progress}, keep); !done) return done.error();
-  const std::string draw = draw_of_run(job.scenario, job.options.at_random);
-  std::string seed_warning =
-      draw.empty() ? "" : compare_with_next_seeds(job, first, draw, workers, progress);
-  return CheckedRun{std::move(first.record), std::move(seed_warning)};
 }
 
 }  // namespace chokepoint::sim

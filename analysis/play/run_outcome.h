@@ -13,7 +13,7 @@
 namespace chokepoint::sim {
 
 // judgement_of, with the chains, the causes and the doubt that a search has for the same failures.
-// analysis/run/run_ends.h then tries the ends of the guesses.
+// case_ranges.h then tries the ends of the guesses.
 v1::Judgement outcome_of_run(const v1::Scenario& design, const v1::RunRecord& record,
                              const Usual& usual);
 // The same from the result of judgement_of. The judge remembers what it has looked up.

@@ -1,4 +1,4 @@
-#include "analysis/run/run_outcome.h"
+#include "analysis/play/run_outcome.h"
 
 #include <algorithm>
 #include <utility>
@@ -54,7 +54,7 @@ Outcome played_outcome(const OutcomeJudge& judge, const v1::RunRecord& record,
                        const v1::Judgement& judgement, v1::SearchRun& observed) {
   const v1::Scenario& design = judge.view().design;
   observed = observe_run(design, record, findings::assess(record), judgement.harm(), {});
-  observed.clear_has_feedback();  // judged_runs.h tries the other seeds
+  observed.clear_has_feedback();  // case_judge.h tries the other seeds
   return judge.outcome_of(played_failures(design, record, judgement), observed);
 }
 

@@ -1,0 +1,77 @@
+#pragma once
+// The verdict on one case of an event, with the values of its design as they are: against the run
+// without faults, over further seeds, and by an exact run near a limit.
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "analysis/experiment/further_seeds.h"
+#include "analysis/judge/judgement.h"
+#include "analysis/outcomes/outcome_judge.h"
+#include "analysis/play/case_runner.h"
+#include "chokepoint/v1/record.pb.h"
+
+namespace chokepoint::sim {
+
+class CaseJudge {
+ public:
+  // The answer decides, then a missed objective or expectation, and then the harm.
+  using Rank = std::tuple<double, bool, RunRank, double, double>;
+
+  // Judges the first run alone. Keeps references to the job and the runner.
+  CaseJudge(const Job& job, ExperimentResult first, CaseRunner& runner);
+  CaseJudge(const CaseJudge&) = delete;
+  CaseJudge& operator=(const CaseJudge&) = delete;
+
+  // Makes the further runs that the effort asks for.
+  void judge();
+  // Writes the judgement into the record and the rank.
+  void conclude();
+
+  v1::Answer answer() const { return judgement_.answer(); }
+  const Rank& rank() const { return rank_; }
+  const std::string& seed_warning() const { return seed_warning_; }
+  v1::RunRecord take_record();
+
+  // Both take effect at once.
+  void set_conditions(const std::vector<v1::Precondition>& conditions);
+  void leave_without_conditions(bool is_cut_short);
+
+  // For the ends of ranges, which are tried on the run that came closest to a limit.
+  const v1::RunRecord& harshest_run() const { return harshest_ ? *harshest_ : record_; }
+  Job harshest_job() const;
+  const OutcomeJudge& outcome_judge();
+  const Usual& usual() const { return usual_; }
+  CaseRunner& runner() const { return runner_; }
+  v1::Judgement& judgement() { return judgement_; }
+  // Makes the answer unknown.
+  void set_doubt(const v1::Doubt& doubt);
+
+ private:
+  const v1::Scenario& design() const { return job_.scenario; }
+  v1::Judgement judge_against_rest(const v1::RunRecord& record);
+  v1::Judgement judge_in_full(const v1::RunRecord& record);
+  Job job_with_later_seed(std::size_t offset) const;
+  bool fails_with_more_load();
+  void try_further_seeds();
+  void add_risk(std::vector<v1::RunRecord> runs, std::vector<SeedOutcome> outcomes);
+  void confirm_exactly();
+
+  const Job& job_;
+  CaseRunner& runner_;
+  v1::RunRecord record_;
+  double work_;  // of the first run
+  v1::Judgement judgement_;
+  std::optional<v1::Judgement> before_doubt_;  // if a range has made the answer unknown
+  Rank rank_;
+  std::optional<OutcomeJudge> outcome_judge_;  // costly in a large design
+  std::optional<Result<v1::RunRecord>> calm_;  // the run without faults, once it is needed
+  Usual usual_;
+  std::optional<v1::RunRecord> harshest_;  // absent if that is the first run
+  std::string seed_warning_;
+};
+
+}  // namespace chokepoint::sim

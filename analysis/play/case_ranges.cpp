@@ -1,0 +1,86 @@
+#include "analysis/play/case_ranges.h"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "analysis/play/run_outcome.h"
+#include "analysis/ranges/headroom.h"
+#include "scenarios/model/incident.h"
+
+namespace chokepoint::sim {
+
+// Each run ends as soon as its answer is certain. One that dies does not hold.
+std::vector<bool> CaseRanges::holds_in(const std::vector<Probe>& probes) {
+  std::vector<bool> answers(probes.size());
+  for (std::size_t index = 0; index < probes.size(); ++index) {
+    if (budget_ != nullptr && !budget_->allows_more()) break;
+    Job job = judge_.harshest_job();
+    job.scenario = with_values(std::move(job.scenario), probes[index].values);
+    job.options.samples_components = false;
+    job.options.stop.outage_limits = outage_limits(job.scenario, {});
+    std::ignore = judge_.runner().run(
+        {.count = 1, .job_at = [&](std::size_t /*index*/) { return job; }, .limit = budget_},
+        [&](std::size_t /*index*/, const ExperimentResult& result) {
+          most_work_ = std::max(most_work_, result.work);
+          answers[index] = judgement_of(job.scenario, result.record, judge_.usual()).answer() ==
+                           v1::ANSWER_HOLDS;
+          return Ok{};
+        });
+  }
+  return answers;
+}
+
+// Turning points take tens of runs.
+bool CaseRanges::are_runs_costly() const {
+  constexpr double kMostWorkOfOneRun = 1;
+  return most_work_ > kMostWorkOfOneRun;
+}
+
+void CaseRanges::decide() {
+  const v1::Judgement& judgement = judge_.judgement();
+  if (judgement.faults().empty() || judgement.answer() == v1::ANSWER_UNKNOWN) return;
+  const v1::Scenario& design = view().design;
+  const auto is_drawn = [&](const std::string& name) {
+    return !design.faults().at(name).has_at() && !design.faults().at(name).has_when();
+  };
+  // What happened in an incident is no guess, unless the scenario says so.
+  if (std::ranges::any_of(judgement.faults(), is_drawn) ||
+      (is_incident(design) && design.ranges().empty()))
+    return;
+  outcome_ = played_outcome(judge_.outcome_judge(), judge_.harshest_run(), judgement, observed_);
+  ranges_.emplace(view(), try_probes_, [this] { return are_runs_costly(); })
+      .decide(std::array{&outcome_});
+  if (outcome_.doubt) judge_.set_doubt(*outcome_.doubt);
+}
+
+// A stated floor, such as that of a capacity, may be too low. A surge needs spare capacity.
+std::optional<std::vector<v1::Precondition>> CaseRanges::conditions_of_holding(RangeJudge& ranges) {
+  std::vector<v1::Precondition> all;
+  if (!ranges.may_hold(outcome_)) return all;
+  if (ranges.has_stated_precondition(outcome_)) {
+    all = ranges.conditions({&outcome_}).value_or(all);
+    std::erase_if(all, [](const v1::Precondition& one) { return !one.is_stated(); });
+  }
+  if (std::ranges::count(outcome_.effects, kinds::kSurge, &v1::Candidate::kind) == 0) return all;
+  const auto values_of = [&](const Outcome& one) { return ranges.turning_values(one); };
+  const auto spare = Headroom(view(), try_probes_).conditions({&outcome_}, values_of, all);
+  if (!spare) return std::nullopt;
+  all.insert(all.begin(), spare->begin(), spare->end());
+  return all;
+}
+
+std::optional<std::vector<v1::Precondition>> CaseRanges::conditions(WorkBudget& budget) {
+  const bool holds = judge_.answer() == v1::ANSWER_HOLDS;
+  if (!ranges_) return holds ? std::optional(std::vector<v1::Precondition>()) : std::nullopt;
+  budget_ = &budget;
+  if (holds) return conditions_of_holding(*ranges_);
+  if (!ranges_->may_hold(outcome_)) return std::nullopt;
+  if (are_runs_costly()) budget.spend(budget.left());
+  return budget.allows_more() ? ranges_->conditions({&outcome_}) : std::nullopt;
+}
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,43 @@
+#pragma once
+// Tries one case of an event at the ends of its ranges and plausible values.
+
+#include <optional>
+#include <vector>
+
+#include "analysis/experiment/work_budget.h"
+#include "analysis/play/case_judge.h"
+#include "analysis/ranges/range_judge.h"
+
+namespace chokepoint::sim {
+
+class CaseRanges {
+ public:
+  // Keeps a reference to the judge, whose `judge` must have been called.
+  explicit CaseRanges(CaseJudge& judge) : judge_(judge) {}
+  CaseRanges(const CaseRanges&) = delete;
+  CaseRanges& operator=(const CaseRanges&) = delete;
+
+  // Makes the answer unknown if such a value decides it.
+  void decide();
+
+  // After `decide`. What must be true for the case to hold, not yet tested together. Absent if no
+  // values make it hold. The result means nothing if the budget has refused a run.
+  std::optional<std::vector<v1::Precondition>> conditions(WorkBudget& budget);
+
+  const DesignView& view() const { return judge_.outcome_judge().view(); }
+
+ private:
+  std::vector<bool> holds_in(const std::vector<Probe>& probes);
+  bool are_runs_costly() const;
+  std::optional<std::vector<v1::Precondition>> conditions_of_holding(RangeJudge& ranges);
+
+  CaseJudge& judge_;
+  const TryProbes try_probes_ = [this](const auto& probes) { return holds_in(probes); };
+  v1::SearchRun observed_;
+  Outcome outcome_;                   // points to `observed_`
+  std::optional<RangeJudge> ranges_;  // absent if no value can change the answer
+  WorkBudget* budget_ = nullptr;      // none while the verdict is open, which needs all its runs
+  double most_work_ = 0;              // of one run
+};
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,45 @@
+#include "analysis/play/event.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "scenarios/loader/digest.h"
+
+namespace chokepoint::sim {
+
+Result<Job> Design::job_with(const std::vector<std::string>& changes) const {
+  if (changes.empty()) return Job{scenario, options};
+  Result<v1::Scenario> changed = load(changes);
+  if (!changed) return changed.error();
+  Job job{*std::move(changed), options};
+  job.options.overrides.insert(job.options.overrides.end(), changes.begin(), changes.end());
+  job.options.digest = digest_of(job.scenario);
+  return job;
+}
+
+Error too_many_cases(std::size_t played) {
+  return {.message =
+              fmt::format("the event has too many choices, and none of the first {} fails", played),
+          .hint = "name some of its targets"};
+}
+
+Event as_drawn() {
+  return [](const Design& design) -> Result<EventCases> {
+    return EventCases{.all = {{.job = {design.scenario, design.options}}}};
+  };
+}
+
+Effort Effort::for_one_seed() const {
+  Effort less = *this;
+  less.tries_seeds = less.seeks_conditions = less.warns_of_seeds = false;
+  return less;
+}
+
+Effort Effort::for_figures() const {
+  Effort less = for_one_seed();
+  less.compares_with_rest = less.tries_ends = false;
+  return less;
+}
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,75 @@
+#pragma once
+// What `play` takes: a design, an event, and the effort for its verdict.
+
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "analysis/experiment/run_cache.h"
+#include "analysis/trials/search_options.h"
+#include "base/result.h"
+#include "chokepoint/v1/scenario.pb.h"
+#include "sim/run.h"
+#include "sim/work_progress.h"
+
+namespace chokepoint::sim {
+
+// Loads the design with these further changes, written as for --set.
+using DesignLoader = std::function<Result<v1::Scenario>(const std::vector<std::string>&)>;
+
+struct Design {
+  v1::Scenario scenario;
+  RunOptions options = {};  // of its runs, with the first seed
+  DesignLoader load = {};   // only for events that are written as changes
+
+  // Its run with these changes, which the options then list too.
+  Result<Job> job_with(const std::vector<std::string>& changes) const;
+};
+
+// One way in which an event can hit a design: its faults, its start and its stop rule.
+struct EventCase {
+  Job job;
+  std::string target = {};               // the choices that it makes, for readers
+  std::vector<std::string> faults = {};  // the names of those that the event adds
+};
+
+struct EventCases {
+  std::vector<EventCase> all = {};  // at least one
+  // Why some cases are missing. It is the result of `play`, unless one of the others fails.
+  std::optional<Error> gap = {};
+  std::string omission = {};  // a sentence, if a part of the event found no target
+};
+
+// An event with more choices has a gap.
+inline constexpr std::size_t kMostCases = 300;
+Error too_many_cases(std::size_t played);
+
+// Faults of the file (own_faults.h), a bad day (days/day_cases.h) or a real outage.
+using Event = std::function<Result<EventCases>(const Design&)>;
+
+// The event whose only case is the design's run as it is. Its seed draws any open target.
+Event as_drawn();
+
+// The default gives a full verdict. Less effort can only leave a miss or a doubt unseen.
+struct Effort {
+  bool compares_with_rest = true;     // runs the design without faults where that may excuse harm
+  bool tries_seeds = true;            // and confirms a near miss with an exact run
+  bool tries_ends = true;             // of ranges and plausible values
+  bool seeks_conditions = true;       // needs both of the above
+  bool judges_each_case = false;      // also after one has failed
+  bool warns_of_seeds = false;        // see PlayedCase::seed_warning
+  double work_of_step = kWorkOfStep;  // at most, for the conditions
+  unsigned workers = 1;
+  OnProgress progress = {};
+  IsCancelled is_cancelled = {};
+  const RunCache* cache = nullptr;
+
+  // For one of many runs that differ in their seeds.
+  Effort for_one_seed() const;
+  // For callers that read only the figures of a run.
+  Effort for_figures() const;
+};
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,57 @@
+#pragma once
+// Plays an event in a design, and returns its worst case with the verdict. Every command that
+// judges an event calls it, so they all agree.
+//
+//     const Result<Played> played = play({scenario, {.seed = 1}}, own_faults(), {.workers = 2});
+//     if (played) use(played->worst().record.judgement());
+
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "analysis/play/event.h"
+#include "base/result.h"
+#include "chokepoint/v1/record.pb.h"
+
+namespace chokepoint::sim {
+
+struct PlayedCase : EventCase {
+  std::size_t index = 0;  // among the cases of its event
+  // The run with the first seed. It has its design, and the judgement of all runs of the case.
+  v1::RunRecord record = {};
+  // Only with Effort::warns_of_seeds: a sentence, if the figures depend on the seed.
+  std::string seed_warning = {};
+};
+
+struct Played {
+  // Worst first. Without Effort::judges_each_case, there is only that one.
+  std::vector<PlayedCase> cases = {};
+  std::string omission = {};  // see EventCases
+
+  PlayedCase& worst() { return cases.front(); }
+  const PlayedCase& worst() const { return cases.front(); }
+};
+
+// Errors: those of the event, unavailable (a first run has died) and timed_out (cancelled). Not
+// thread-safe.
+Result<Played> play(const Design& design, const Event& event, const Effort& effort);
+
+// The case that `play` finds worst, for callers that make their own runs. An only case needs no
+// run.
+Result<EventCase> worst_case_of(const Design& design, const Event& event, Effort effort);
+
+using DesignAndEvent = std::pair<Design, Event>;
+
+// As `play` for each index, several at a time. Calls `on_played` in order, and stops at its first
+// error, or with timed_out if it is cancelled.
+Status play_each(std::size_t count, const std::function<DesignAndEvent(std::size_t)>& play_at,
+                 const Effort& effort,
+                 const std::function<Status(std::size_t, Result<Played>)>& on_played);
+
+// The event "nothing fails" at the peak of demand. `calm` is a run of the design without faults,
+// which may have ended before the peak.
+v1::Judgement judge_at_peak(const v1::RunRecord& calm, const Effort& effort);
+
+}  // namespace chokepoint::sim
