@@ -53,7 +53,11 @@ class RunJudge {
       *harm.add_capabilities() = one;
       add_aftermath(impact, harm);
     }
-    if (options_.judges_waiting) add_waiting_work(harm);
+    if (options_.judges_waiting) {
+      add_waiting_work(false, harm);
+      // A backlog that grows until a repair exceeds any `within` at last.
+      if (harm.capabilities().empty() && run_.stopped_at) add_waiting_work(true, harm);
+    }
     Losses(run_.design).sort(harm);
     return harm;
   }
@@ -141,10 +145,8 @@ class RunJudge {
            (receivers.empty() || std::ranges::any_of(receivers, takes_it));
   }
 
-  // Adds queue delay as harm, unless the capability already has a long or open-ended harm. A
-  // backlog that grows until a repair exceeds any `within` at last.
-  void add_waiting_work(v1::Harm& harm) const {
-    const bool is_unharmed = harm.capabilities().empty();
+  // Adds queue delay as harm, unless the capability already has a long or open-ended harm.
+  void add_waiting_work(bool counts_growth, v1::Harm& harm) const {
     for (const v1::Measure& delay : record_.measures()) {
       const std::string& queue = delay.subject();
       if (delay.name() != findings::kMessageDelay || is_usual_delay(delay)) continue;
@@ -153,7 +155,7 @@ class RunJudge {
       if (delay.value() <= (is_open_ended ? kDefaultRto : longest_wait_in(queue))) continue;
       for (const std::string& name : sorted_names(run_.design.capabilities())) {
         if (!is_judged(name, options_) || !sends_work_to(queue, name) ||
-            (has_stated_wait(name, queue) && !(is_open_ended && is_unharmed)))
+            (has_stated_wait(name, queue) && !(is_open_ended && counts_growth)))
           continue;
         auto& all = *harm.mutable_capabilities();
         const auto known = std::ranges::find(all, name, &v1::CapabilityHarm::capability);

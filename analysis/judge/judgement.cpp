@@ -130,20 +130,13 @@ void describe_after(double seconds, const std::string& currency, v1::Harm& harm)
   harm.set_text(scaled.text());
 }
 
-// Whether it has funds, and a run would show any loss of them.
-bool states_all_funds(const v1::Scenario& design) {
-  bool has_funds = false;
-  for (const auto& [name, spec] : design.components()) {
-    if (spec.has_funds() && spec.funds().amount() <= 0) return false;
-    has_funds |= spec.has_funds() || spec.has_lending();
-  }
-  return has_funds;
-}
-
 // Why a run without harm proves nothing; empty if it does.
 std::string doubt_about_run(const v1::Scenario& design, const v1::RunRecord& record,
                             bool ends_too_early) {
-  if (design.capabilities().empty() && !states_all_funds(design))
+  const auto holds_funds = [](const auto& entry) {
+    return entry.second.has_funds() || entry.second.has_lending();
+  };
+  if (design.capabilities().empty() && std::ranges::none_of(design.components(), holds_funds))
     return "The design has no 'capabilities' to judge.";
   if (ends_too_early) {
     return fmt::format("The run ends after {}, before the recovery. Set a longer horizon.",

@@ -165,11 +165,19 @@ std::optional<std::vector<v1::Precondition>> Headroom::plain_conditions(
   return conditions_of(all, is_simulated);
 }
 
-std::vector<v1::Precondition> Headroom::conditions_for_surge() const {
+bool Headroom::is_cheap_to_test() const {
+  return !view_.design.users().empty() && all_calls_ <= kMostSimulatedCalls / 4;
+}
+
+Failures Headroom::surge() const {
   Failures surges;
   for (const std::string& name : sorted_names(loaded_.users()))
     surges.push_back(candidate(kinds::kSurge, name));
-  return conditions_of(limits_for(surges), false);
+  return surges;
+}
+
+std::vector<v1::Precondition> Headroom::conditions_for_surge() const {
+  return conditions_of(limits_for(surge()), is_cheap_to_test());
 }
 
 std::vector<v1::Precondition> Headroom::conditions_of(const Limits& limits,

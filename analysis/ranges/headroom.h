@@ -29,8 +29,12 @@ class Headroom {
       const std::vector<const Outcome*>& outcomes, const ValuesOf& values_of,
       const std::vector<v1::Precondition>& others) const;
 
-  // The same by arithmetic alone, for all users sending twice their peak.
+  // All users send twice their peak.
+  Failures surge() const;
+  // The conditions for that, by arithmetic alone.
   std::vector<v1::Precondition> conditions_for_surge() const;
+  // Whether the design has so few calls that each failure can be played near saturation.
+  bool is_cheap_to_test() const;
 
  private:
   using Limits = std::map<std::string, double>;  // by component: the largest share of its capacity

@@ -61,25 +61,50 @@ bool has_empty_range(const Conditions& all) {
   });
 }
 
-// A user may state only the open questions or all conditions, and either bound of a value.
-std::vector<Conditions> ways_to_follow(const Conditions& all) {
+// A user may state either bound of a value.
+std::vector<Conditions> ways_to_follow(const Conditions& all, bool states_usual) {
   std::vector<Conditions> ways;
   std::set<std::map<std::string, double>> seen = {{}};
-  for (const bool states_usual : {true, false}) {
-    for (const bool prefers_upper : {true, false}) {
-      std::map<std::string, v1::Precondition> by_path;
-      for (const v1::Precondition& one : all) {
-        if (names_value(one) && (states_usual || !one.is_usual()) &&
-            (one.has_at_most() == prefers_upper || !by_path.contains(one.path())))
-          by_path[one.path()] = one;
-      }
-      Conditions way;
-      std::map<std::string, double> bounds;
-      for (const auto& [path, one] : by_path) bounds[path] = bound_of(way.emplace_back(one));
-      if (seen.insert(bounds).second) ways.push_back(std::move(way));
+  for (const bool prefers_upper : {true, false}) {
+    std::map<std::string, v1::Precondition> by_path;
+    for (const v1::Precondition& one : all) {
+      if (names_value(one) && (states_usual || !one.is_usual()) &&
+          (one.has_at_most() == prefers_upper || !by_path.contains(one.path())))
+        by_path[one.path()] = one;
     }
+    Conditions way;
+    std::map<std::string, double> bounds;
+    for (const auto& [path, one] : by_path) bounds[path] = bound_of(way.emplace_back(one));
+    if (seen.insert(bounds).second) ways.push_back(std::move(way));
   }
   return ways;
+}
+
+// Tightens the usual preconditions, or else the others, in growing steps until the design holds.
+bool tighten_until_it_holds(const DesignView& view, bool are_usual,
+                            const HoldsAsStated& holds_as_stated, Conditions& all) {
+  const auto is_meant = [&](const v1::Precondition& one) {
+    return names_value(one) && one.is_usual() == are_usual;
+  };
+  const auto passes = [&] {
+    return std::ranges::all_of(ways_to_follow(all, are_usual), holds_as_stated);
+  };
+  if (std::ranges::none_of(all, is_meant) || passes()) return true;
+  const Guesses guesses(view);
+  for (const int steps : {1, 1, 2, 4, 8}) {
+    bool has_moved = false;
+    for (int step = 0; step < steps; ++step) {
+      for (v1::Precondition& one : all) {
+        const v1::Precondition before = one;
+        if (is_meant(one)) tighten(guesses, one);
+        if (has_empty_range(all)) one = before;
+        has_moved |= bound_of(one) != bound_of(before);
+      }
+    }
+    if (!has_moved) return false;
+    if (passes()) return true;
+  }
+  return false;
 }
 
 // components.web.health_check.every is web.health_check.every there.
@@ -101,28 +126,14 @@ void forget_assumed_timeout(const std::string& need, v1::Scenario& design) {
 
 }  // namespace
 
-std::optional<Conditions> tested_conditions(const DesignView& view, const Conditions& conditions,
+// A user may state only the open questions. The usual preconditions get the room that those leave.
+std::optional<Conditions> tested_conditions(const DesignView& view, Conditions conditions,
                                             const HoldsAsStated& holds_as_stated) {
-  const auto passes = [&](const Conditions& all) {
-    return !has_empty_range(all) && std::ranges::all_of(ways_to_follow(all), holds_as_stated);
-  };
-  if (passes(conditions)) return conditions;
-  const Guesses guesses(view);
-  Conditions stricter = conditions;
-  for (const int steps : {1, 1, 2, 4, 8}) {
-    bool has_moved = false;
-    for (int step = 0; step < steps; ++step) {
-      for (v1::Precondition& one : stricter) {
-        const v1::Precondition before = one;
-        if (names_value(one)) tighten(guesses, one);
-        if (has_empty_range(stricter)) one = before;
-        has_moved |= bound_of(one) != bound_of(before);
-      }
-    }
-    if (!has_moved) break;
-    if (passes(stricter)) return stricter;
-  }
-  return std::nullopt;
+  if (has_empty_range(conditions) ||
+      !tighten_until_it_holds(view, false, holds_as_stated, conditions) ||
+      !tighten_until_it_holds(view, true, holds_as_stated, conditions))
+    return std::nullopt;
+  return conditions;
 }
 
 v1::Scenario with_stated_values(v1::Scenario design, const Conditions& stated) {

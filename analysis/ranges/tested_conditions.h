@@ -17,7 +17,7 @@ using HoldsAsStated = std::function<bool(const std::vector<v1::Precondition>&)>;
 // The conditions, or stricter ones, that have passed; absent if none have. Those that name no value
 // are returned as they are.
 std::optional<std::vector<v1::Precondition>> tested_conditions(
-    const DesignView& view, const std::vector<v1::Precondition>& conditions,
+    const DesignView& view, std::vector<v1::Precondition> conditions,
     const HoldsAsStated& holds_as_stated);
 
 // As --set would: these values are then no ranges, defaults or assumptions.

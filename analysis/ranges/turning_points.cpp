@@ -56,7 +56,7 @@ class TurningSearch {
       return std::ranges::none_of(values, is_moved) || try_moving(values);
     };
     if (try_reset(open)) return;
-    for (const Group& group : by_field(guesses_, open)) try_reset(group);
+    for (const Group& group : by_field(guesses_, open) | std::views::reverse) try_reset(group);
   }
 
   // Its lower end, while the others stay at their upper ones.

@@ -3,7 +3,10 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
 #include <numeric>
+#include <string>
+#include <tuple>
 #include <utility>
 
 #include "analysis/experiment/draws.h"
@@ -21,6 +24,9 @@ constexpr double kSeedWorkOfSearch = 12;
 constexpr double kSeedShareOfSearch = .1;
 // Beyond this, only failures near a limit are repeated.
 constexpr double kRoutineSeedWorkOfSearch = 2;
+
+// For each repeated failure in the test of a condition.
+constexpr double kSeedWorkOfTest = 1.5;
 
 // A halt or a restore that begins a second later can turn a short outage into a long one.
 bool has_thresholds(const v1::Scenario& design) {
@@ -164,17 +170,20 @@ std::optional<std::vector<v1::SearchRun>> TrialRunner::runs_if_all_hold(
   if (!results) return std::nullopt;
   std::vector<std::size_t> closest(sets.size());
   std::iota(closest.begin(), closest.end(), 0);
-  std::erase_if(closest,
-                [&](std::size_t at) { return !needs_seeds(trials[at].failures, (*results)[at]); });
   std::ranges::stable_sort(closest, std::greater<>(),
                            [&](std::size_t at) { return (*results)[at].share_of_limit(); });
-  closest.resize(std::min(closest.size(), kMostRepeated));
+  const std::map<std::string, double> heavier = heavier_load(design_);
+  std::size_t repeated = 0;
   for (const std::size_t at : closest) {
     v1::SearchRun& run = (*results)[at];
-    const Seeds seeds{
-        .budget = seed_budget({.first = seed_outcome_of(run, options_.seed), .work = run.work()}),
-        .may_settle = !has_draws(trials[at]) && !has_thresholds(design_),
-        .ends_at_miss = true};
+    if (!options_.tries_other_seeds || repeated == kMostRepeated) break;
+    if (!can_repeat(trials[at].failures, run)) continue;
+    const bool is_near = is_near_limit(seed_outcome_of(run, options_.seed));
+    if (!is_near && (heavier.empty() || holds_in({{sets[at], heavier}}).front())) continue;
+    ++repeated;
+    const Seeds seeds{.budget = kSeedWorkOfTest,
+                      .may_settle = is_near && !has_draws(trials[at]) && !has_thresholds(design_),
+                      .ends_at_miss = true};
     if (!add_seeds(trials[at], seeds, run) || run.harm().has_risk()) return std::nullopt;
   }
   return *std::move(results);

@@ -1,6 +1,7 @@
 #include "analysis/year/fault_verdicts.h"
 
 #include <cstddef>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -33,14 +34,16 @@ void correct(const v1::Judgement& played, v1::Judgement& of_year) {
 
 Status add_fault_verdicts(const v1::Scenario& scenario, const YearOptions& options,
                           v1::YearOfDesign& design) {
-  std::vector<v1::Judgement*> open;
+  // Equal faults share one judgement.
+  std::vector<std::pair<std::string, v1::Judgement*>> open;
   for (v1::Judgement& one : *design.mutable_judgements()) {
-    if (one.answer() != v1::ANSWER_UNKNOWN && one.faults_size() == 1 &&
-        scenario.faults().contains(one.faults(0)))
-      open.push_back(&one);
+    for (const std::string& name : one.faults()) {
+      if (one.answer() != v1::ANSWER_UNKNOWN && scenario.faults().contains(name))
+        open.emplace_back(name, &one);
+    }
   }
   const auto play_at = [&](std::size_t index) -> DesignAndEvent {
-    const std::string& name = open[index]->faults(0);
+    const std::string& name = open[index].first;
     v1::Fault fault = scenario.faults().at(name);
     fault.clear_at();
     return {{with_faults(scenario, {{name, fault}}),
@@ -52,7 +55,7 @@ Status add_fault_verdicts(const v1::Scenario& scenario, const YearOptions& optio
   return play_each(open.size(), play_at, {.seeks_conditions = false, .workers = options.workers},
                    [&](std::size_t index, const Result<Played>& played) -> Status {
                      if (!played) return played.error();
-                     correct(played->worst().record.judgement(), *open[index]);
+                     correct(played->worst().record.judgement(), *open[index].second);
                      return Ok{};
                    });
 }

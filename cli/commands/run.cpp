@@ -188,15 +188,24 @@ Finding<sim::PlayedCase> play_faults(const ScenarioSource& source, sim::Design d
     const sim::Job& job = day.value.job;
     design = {job.scenario, job.options, source.loader({arguments.variant, job.options.overrides})};
   }
-  Result<sim::Played> played = sim::play(design, sim::own_faults(arguments.faults), effort);
+  const sim::Event event = sim::own_faults(arguments.faults);
+  sim::PlayedCase worst;
+  if (arguments.seeds > 1) {  // they make their own runs
+    Result<sim::EventCase> chosen = sim::worst_case_of(design, event, effort);
+    if (!chosen) return chosen.error();
+    worst.job = std::move(chosen->job);
+  } else {
+    Result<sim::Played> played = sim::play(design, event, effort);
+    if (!played) return played.error();
+    worst = std::move(played->worst());
+  }
   playing.progress().clear();
-  if (!played) return played.error();
-  announce_targets(design.scenario, played->worst());
-  if (const double later = played->worst().job.options.demand_from; later > 0) {
+  announce_targets(design.scenario, worst);
+  if (const double later = worst.job.options.demand_from; later > 0) {
     spdlog::info("the run begins {} into the demand, so that the fault meets the peak",
                  readable_duration(later));
   }
-  return std::move(played->worst());
+  return worst;
 }
 
 std::string shown(const v1::OutageReport& report, const std::optional<v1::RunRecord>& worst,

@@ -50,8 +50,12 @@ def flags_for(conditions):
     flags = []
     for one in conditions:
         bound = one.get("at_most", one.get("at_least"))
-        value = f"{one['least_value']}/s" if one["of_peak"] else f"{bound:g}{UNITS.get(one['unit'], '')}"
-        flags += ["--set", f"{one['path']}={('false', 'true')[int(bound)] if one['path'].endswith('.deep') else value}"]
+        value = f"{bound:g}{UNITS.get(one['unit'], '')}"
+        if one["of_peak"]:
+            value = f"{one['least_value']}/s"
+        elif one["unit"] == "UNIT_NONE" and one["range"].get("most") == 1:
+            value = "true" if bound else "false"
+        flags += ["--set", f"{one['path']}={value}"]
     return flags
 
 

@@ -98,14 +98,6 @@ TEST(Play, OnlyAStatedTimeoutMakesASlowPartFail) {
   }
 }
 
-TEST(Play, FundsOfAnUnknownAmountNeverHold) {
-  EXPECT_EQ(verdict_on("scenario: s\ncomponents: {keys: {members: [a, b], quorum: 1}, "
-                       "vault: {funds: {released_by: keys}}}\n"
-                       "faults: {lie: {at: 1min, lying: keys/a}, theft: {at: 2min, robbed: vault}}")
-                .answer(),
-            v1::ANSWER_UNKNOWN);
-}
-
 TEST(Play, GivesTheSameBytesFromTheCacheAndOnAnyNumberOfWorkers) {
   const std::filesystem::path folder = ::testing::TempDir() + "play-" + std::to_string(getpid());
   const RunCache cache(folder, "test");

@@ -175,7 +175,7 @@ faults: {lost: {at: 5min, for: 30min, down: a}}
   const v1::Judgement whole = judged(kWorkOfStep);
   EXPECT_EQ(whole.answer(), v1::ANSWER_HOLDS);
   ASSERT_EQ(whole.conditions_size(), 1);
-  EXPECT_EQ(whole.conditions(0).at_least(), 6);
+  EXPECT_EQ(whole.conditions(0).at_least(), 7) << "6/s for a load of 6/s holds only by luck";
 
   const v1::Judgement cut = judged(0);
   EXPECT_EQ(cut.answer(), v1::ANSWER_UNKNOWN);

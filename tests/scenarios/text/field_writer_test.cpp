@@ -47,6 +47,10 @@ void give_required_values(Message& message) {
     quantity->set_value(3);
     return quantity->set_unit(v1::UNIT_DURATION);
   }
+  message.Clear();
+  std::ignore = load_message_text("{}", "defaults", message, "");
+  const std::string& key = rule_of(message.GetDescriptor()).key();
+  if (!key.empty()) give_value(message, message.GetDescriptor()->FindFieldByName(key));
   for (const FieldDescriptor* field : rules.fields) {
     if (rule_of(field).required() || field == rules.from || field == rules.to)
       give_value(message, field);
@@ -95,6 +99,7 @@ TEST(FieldWriter, WritesEachFieldOfTheSchemaSoThatItIsReadBack) {
     const Message& empty =
         *google::protobuf::MessageFactory::generated_factory()->GetPrototype(type);
     for (const FieldDescriptor* field : rules_of(type).fields) {
+      if (field->name() == "format_version") continue;  // only ours is read
       SCOPED_TRACE(field->full_name());
       const std::unique_ptr<Message> written(empty.New());
       give_value(*written, field);
@@ -104,7 +109,6 @@ TEST(FieldWriter, WritesEachFieldOfTheSchemaSoThatItIsReadBack) {
       // The other fields are missing, so the reader may complain about them.
       const std::unique_ptr<Message> read(empty.New());
       std::ignore = load_message_text(std::string(field->name()) + ": " + text, "field", *read, "");
-      // Nested messages get their defaults, which the first text states as zeros.
       EXPECT_EQ(writer.field(*read, field).line(), text);
       ++fields;
     }
