@@ -97,12 +97,6 @@ struct Job {
 std::vector<Result<v1::RunRecord>> run_forked(const std::vector<Job>& jobs, unsigned workers,
                                               const OnProgress& progress = {});
 
-// Like run_forked, but holds only one job and one record at a time. Stops at the first error, of a
-// run or of `on_record`.
-Status run_each(std::size_t count, unsigned workers, const std::function<Job(std::size_t)>& job_at,
-                const std::function<Status(std::size_t, v1::RunRecord)>& on_record,
-                const OnProgress& progress = {});
-
 // An error if `count` results of this size exceed the memory limit.
 Status check_results_fit(std::size_t bytes_each, std::size_t count);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/judge/harm.h"
 #include "analysis/judge/objectives.h"
 #include "scenarios/loader/digest.h"
 
@@ -46,9 +47,17 @@ Result<std::vector<AlignedRun>> play_for_equal_time(
   };
   const auto replace = [&](std::size_t index, Result<Played> played) -> Status {
     if (!played) return played.error();
+    v1::RunRecord& judged = shorter[index]->record;
+    const bool shows_new_harm = is_harmful(played->worst().record.judgement().harm()) &&
+                                !is_harmful(judged.judgement().harm());
+    if (effort.compares_with_rest && shows_new_harm) {
+      played = play(again_at(index).first, as_drawn(), effort);
+      if (!played) return played.error();
+    }
     v1::RunRecord& longer = played->worst().record;
-    if (effort.compares_with_rest) take_verdict(shorter[index]->record, longer);
-    shorter[index]->record = std::move(longer);
+    if (effort.compares_with_rest && (!shows_new_harm || !is_harmful(longer.judgement().harm())))
+      take_verdict(judged, longer);
+    judged = std::move(longer);
     return Ok{};
   };
   if (const Status done = play_each(shorter.size(), again_at, effort.for_figures(), replace); !done)

@@ -15,7 +15,7 @@ struct AlignedRun {
   bool is_lengthened = false;  // its job and record have the horizon of the longest run
 };
 
-// As play_each. A longer run changes no verdict.
+// As play_each. A longer run changes a verdict only if it shows new harm.
 Result<std::vector<AlignedRun>> play_for_equal_time(
     std::size_t count, const std::function<DesignAndEvent(std::size_t)>& play_at,
     const Effort& effort);

@@ -65,6 +65,8 @@ void PlayedDesign::add(const std::string& fault, v1::RunRecord record) {
 v1::RunRecord PlayedDesign::worst_record() const {
   v1::RunRecord record = worst_;
   *record.mutable_played_faults() = played_;
+  std::ranges::sort(*record.mutable_played_faults()->mutable_results(), {},
+                    &v1::FaultResult::fault);
   return record;
 }
 

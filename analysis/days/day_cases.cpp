@@ -255,7 +255,12 @@ Event bad_day(Day day) {
         .message = "the design has no " + (missing.empty() ? "target" : missing.front())};
     EventCases cases;
     if (written.lacks_first_phase) cases.gap = no_target;
-    if (!written.is_complete) cases.gap = too_many_cases(written.all.size());
+    if (!written.is_complete) {
+      cases.gap = Error{
+          .message = fmt::format("the day has too many choices, and none of the first {} fails",
+                                 written.all.size()),
+          .hint = "name some of its targets"};
+    }
     for (const DayCase& one : written.all) {
       if (Result<Job> job = design.job_with(one.overrides)) {
         cases.all.push_back({*std::move(job), one.target, one.faults});

@@ -33,7 +33,7 @@ double seed_budget(const SeedEvidence& evidence) {
   const bool are_cheap = kMostFurtherSeeds * evidence.work <= kRoutineSeedWork;
   if (are_cheap && !evidence.is_frugal) return kSeedWorkAfterErrors;
   if (evidence.fails_with_more_load && evidence.fails_with_more_load()) return kSeedWorkNearLimit;
-  if (evidence.is_frugal) return 0;
+  if (evidence.is_frugal) return evidence.has_draws ? kRoutineSeedWork : 0;
   if (first.has_failed_requests || evidence.has_draws) return kSeedWorkAfterErrors;
   return if_affordable(kRoutineSeedWork, evidence.work);
 }

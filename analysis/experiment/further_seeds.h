@@ -16,14 +16,14 @@ inline constexpr std::size_t kFewestFurtherSeeds = 4;
 inline constexpr std::size_t kMostFurtherSeeds = 19;
 
 // All budgets are work, as RunOptions::on_work counts it.
-// Once the cases of one event have spent this, only those near a limit get further seeds.
+// Once the cases of one event have spent this away from their limits, the others are frugal.
 inline constexpr double kRoutineSeedWorkOfEvent = 4;
 
 struct SeedEvidence {
   SeedOutcome first;
   double work = 0;  // of that run
   bool has_draws = false;
-  bool is_frugal = false;  // only a run near a limit is repeated
+  bool is_frugal = false;  // it needs draws, a near limit or a miss with more load
   // Optional. Makes one run, so it is asked only where the seeds cost more than that.
   std::function<bool()> fails_with_more_load = {};
 };

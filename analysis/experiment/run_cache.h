@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "chokepoint/v1/search.pb.h"
-#include "sim/record_store.h"
 
 namespace chokepoint::sim {
 
@@ -46,23 +45,6 @@ class RunCache {
   std::filesystem::path folder_;
   std::string version_;
   std::uintmax_t most_bytes_;
-};
-
-// Keeps whole records in the same folder, one file for each run.
-class CachedRecords : public RecordStore {
- public:
-  explicit CachedRecords(RunCache cache) : cache_(std::move(cache)) {}
-  ~CachedRecords() override { cache_.shrink(); }
-
-  std::optional<std::string> load(const std::string& key) const override {
-    return cache_.load(key);
-  }
-  void save(const std::string& key, const std::string& bytes) const override {
-    cache_.save(key, bytes);
-  }
-
- private:
-  RunCache cache_;
 };
 
 }  // namespace chokepoint::sim

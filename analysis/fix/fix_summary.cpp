@@ -69,9 +69,9 @@ void note_replaced_failovers(v1::Fix& fix) {
 Status review_expectations(const v1::Scenario& before, const v1::Scenario& after,
                            const SearchOptions& options, v1::Fix& fix) {
   if (before.expect().empty()) return Ok{};
-  const Result<OwnFaultsResult> result = run_own_faults(after, {}, options);
-  if (!result) return result.error();
-  for (const std::string& name : result->missed) {
+  const Result<std::set<std::string>> missed = missed_with_any_seed(after, options);
+  if (!missed) return missed.error();
+  for (const std::string& name : *missed) {
     const auto found = before.expect().find(name);
     const bool is_observation =
         found != before.expect().end() &&

@@ -4,11 +4,10 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/experiment/further_seeds.h"
 #include "analysis/failures/failures.h"
 #include "analysis/judge/harm.h"
-#include "analysis/judge/judgement.h"
 #include "analysis/judge/loss.h"
-#include "analysis/judge/objectives.h"
 #include "analysis/play/own_faults.h"
 #include "analysis/play/play.h"
 #include "base/sorted.h"
@@ -49,17 +48,32 @@ Result<v1::RunRecord> worst_run(const v1::Scenario& design, const SearchOptions&
 
 }  // namespace
 
+Result<std::set<std::string>> missed_with_any_seed(const v1::Scenario& design,
+                                                   const SearchOptions& options) {
+  std::set<std::string> missed;
+  const auto play_at = [&](std::size_t index) -> DesignAndEvent {
+    return {{design, {.seed = options.seed + index}}, own_faults()};
+  };
+  const Effort effort{.workers = options.workers, .progress = options.progress};
+  const Status done = play_each(1 + kFewestFurtherSeeds, play_at, effort.for_figures(),
+                                [&](std::size_t /*index*/, const Result<Played>& played) -> Status {
+                                  if (!played) return played.error();
+                                  for (const v1::Verdict& row : played->worst().record.verdicts()) {
+                                    if (!row.met()) missed.insert(row.name());
+                                  }
+                                  return Ok{};
+                                });
+  if (!done) return done.error();
+  return missed;
+}
+
 Result<OwnFaultsResult> run_own_faults(const v1::Scenario& design, const Usual& usual,
                                        const SearchOptions& options) {
-  Result<v1::RunRecord> record = worst_run(design, options);
+  const Result<v1::RunRecord> record = worst_run(design, options);
   if (!record) return record.error();
-  set_judgement(judgement_of(record->design(), *record, usual), *record);
   OwnFaultsResult result{
       .harm = judge_run({.design = record->design(), .record = *record}, usual,
                         {.capabilities = options.capabilities, .default_rto = options.min_outage})};
-  for (const v1::Verdict& verdict : record->verdicts()) {
-    if (!verdict.met()) result.missed.insert(verdict.name());
-  }
   for (const v1::Interval& interval : record->intervals()) {
     if (interval.scope() == "component" && interval.state() == "overloaded")
       result.overloaded.insert(interval.subject());

@@ -16,12 +16,15 @@ namespace chokepoint::sim {
 // Of the worst target and seed.
 struct OwnFaultsResult {
   v1::Harm harm = {};
-  std::set<std::string> missed = {};      // expectations and objectives
   std::set<std::string> overloaded = {};  // components
 };
 
 Result<OwnFaultsResult> run_own_faults(const v1::Scenario& design, const Usual& usual,
                                        const SearchOptions& options);
+
+// The expectations and objectives that it misses with any of a few seeds.
+Result<std::set<std::string>> missed_with_any_seed(const v1::Scenario& design,
+                                                   const SearchOptions& options);
 
 // Whether it has faults with `at`, and the options exclude none of them.
 bool has_timed_faults(const v1::Scenario& design, const SearchOptions& options);

@@ -31,8 +31,9 @@ std::optional<v1::Risk> risk_by(std::span<const SeedOutcome> outcomes, const IsB
   v1::Risk risk;
   risk.set_runs(static_cast<std::uint32_t>(outcomes.size()));
   risk.set_bad_runs(static_cast<std::uint32_t>(bad));
+  const bool is_fed_back = std::ranges::any_of(outcomes, &SeedOutcome::has_feedback);
   const auto worst = std::ranges::max_element(outcomes, {}, [&](const SeedOutcome& one) {
-    return std::tuple(is_bad(one), !one.holds, one.has_feedback ? one.aftermath_s : 0,
+    return std::tuple(is_bad(one), !one.holds, is_fed_back ? one.aftermath_s : 0,
                       one.share_of_limit);
   });
   risk.set_seed(worst->seed);
@@ -157,7 +158,11 @@ std::optional<v1::Risk> risk_of(std::span<const SeedOutcome> outcomes, const v1:
   };
   if (std::ranges::all_of(outcomes, is_safe)) return std::nullopt;
   if (std::ranges::any_of(outcomes, &SeedOutcome::has_feedback)) {
-    if (std::optional<v1::Risk> collapse = risk_of_collapse(outcomes)) return collapse;
+    std::optional<v1::Risk> collapse = risk_of_collapse(outcomes);
+    // A collapse within the objectives must not hide a run that misses them.
+    if (collapse && (std::ranges::all_of(outcomes, &SeedOutcome::holds) ||
+                     !std::ranges::find(outcomes, collapse->seed(), &SeedOutcome::seed)->holds))
+      return collapse;
   }
   return risk_by(outcomes, [](const SeedOutcome& one) { return !one.holds; });
 }

@@ -36,9 +36,9 @@ class CaseJudge {
   const std::string& seed_warning() const { return seed_warning_; }
   v1::RunRecord take_record();
 
-  // Both take effect at once.
   void set_conditions(const std::vector<v1::Precondition>& conditions);
-  void leave_without_conditions(bool is_cut_short);
+  // Their runs have reached a limit of work.
+  void leave_conditions_unfinished();
 
   // For the ends of ranges, which are tried on the run that came closest to a limit.
   const v1::RunRecord& harshest_run() const { return harshest_ ? *harshest_ : record_; }

@@ -28,8 +28,8 @@ class CaseRunner {
   // A run has died, perhaps by a limit of this machine.
   bool has_lost_runs() const { return has_lost_runs_; }
 
-  // The work of the further seeds of all cases so far.
-  double seed_work = 0;
+  // The work of the further seeds so far, of those cases that are not near a limit.
+  double routine_seed_work = 0;
 
  private:
   Effort effort_;

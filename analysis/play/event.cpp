@@ -1,7 +1,5 @@
 #include "analysis/play/event.h"
 
-#include <fmt/format.h>
-
 #include <utility>
 
 #include "scenarios/loader/digest.h"
@@ -16,12 +14,6 @@ Result<Job> Design::job_with(const std::vector<std::string>& changes) const {
   job.options.overrides.insert(job.options.overrides.end(), changes.begin(), changes.end());
   job.options.digest = digest_of(job.scenario);
   return job;
-}
-
-Error too_many_cases(std::size_t played) {
-  return {.message =
-              fmt::format("the event has too many choices, and none of the first {} fails", played),
-          .hint = "name some of its targets"};
 }
 
 Event as_drawn() {

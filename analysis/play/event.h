@@ -40,11 +40,11 @@ struct EventCases {
   // Why some cases are missing. It is the result of `play`, unless one of the others fails.
   std::optional<Error> gap = {};
   std::string omission = {};  // a sentence, if a part of the event found no target
+  std::string doubt = {};     // a sentence, if the cases cannot show that the design holds
 };
 
-// An event with more choices has a gap.
+// An event with more choices cannot hold.
 inline constexpr std::size_t kMostCases = 300;
-Error too_many_cases(std::size_t played);
 
 // Faults of the file (own_faults.h), a bad day (days/day_cases.h) or a real outage.
 using Event = std::function<Result<EventCases>(const Design&)>;
@@ -52,7 +52,7 @@ using Event = std::function<Result<EventCases>(const Design&)>;
 // The event whose only case is the design's run as it is. Its seed draws any open target.
 Event as_drawn();
 
-// The default gives a full verdict. Less effort can only leave a miss or a doubt unseen.
+// The default gives a full verdict. With less, the answer is that of the runs that were made.
 struct Effort {
   bool compares_with_rest = true;     // runs the design without faults where that may excuse harm
   bool tries_seeds = true;            // and confirms a near miss with an exact run

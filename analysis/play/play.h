@@ -1,6 +1,6 @@
 #pragma once
-// Plays an event in a design, and returns its worst case with the verdict. Every command that
-// judges an event calls it, so they all agree.
+// Plays an event in a design, and returns its worst case with the verdict. Commands call it
+// instead of judging their own runs. Only the failures of a search go through analysis/trials.
 //
 //     const Result<Played> played = play({scenario, {.seed = 1}}, own_faults(), {.workers = 2});
 //     if (played) use(played->worst().record.judgement());
@@ -19,7 +19,8 @@ namespace chokepoint::sim {
 
 struct PlayedCase : EventCase {
   std::size_t index = 0;  // among the cases of its event
-  // The run with the first seed. It has its design, and the judgement of all runs of the case.
+  // The run with the first seed, and its design. Its judgement is that of the case, so it can come
+  // from another seed or from an exact run.
   v1::RunRecord record = {};
   // Only with Effort::warns_of_seeds: a sentence, if the figures depend on the seed.
   std::string seed_warning = {};

@@ -57,9 +57,13 @@ class SeedComparison {
                          findings::reading(low.first, spread.unit, currency), low.second,
                          findings::reading(high.first, spread.unit, currency), high.second);
     }
-    if (text.empty() && missed_ > 0 && missed_ < runs_)
-      return fmt::format("{} of {} runs miss an expectation", missed_, runs_);
-    return text;
+    return text.empty() ? missed_expectations() : text;
+  }
+
+  // Empty if the runs agree.
+  std::string missed_expectations() const {
+    if (missed_ == 0 || missed_ == runs_) return "";
+    return fmt::format("{} of {} runs miss an expectation", missed_, runs_);
   }
 
  private:
@@ -86,11 +90,13 @@ std::string seed_spread_warning(const v1::RunRecord& first,
   SeedComparison comparison;
   comparison.add(first);
   for (const v1::RunRecord& one : others) comparison.add(one);
-  const std::string difference = comparison.difference(first.currency());
+  // Without draws, the verdict already tells how the harm varies.
+  const std::string difference =
+      draw.empty() ? comparison.missed_expectations() : comparison.difference(first.currency());
   if (!difference.empty()) return fmt::format("Other seeds give another answer: {}.", difference);
   const bool is_checked =
       2 * others.size() >= kMostFurtherSeeds && !has_rare_outcome(first.design());
-  return is_checked
+  return is_checked || draw.empty()
              ? ""
              : fmt::format("Chance decides {}, so other seeds may give another answer.", draw);
 }

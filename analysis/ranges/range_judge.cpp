@@ -277,7 +277,10 @@ bool RangeJudge::explore(const Outcome& outcome) {
   }
   const HoldsAt holds = [&](const Setting& setting) {
     ++probes_;
-    return holds_at(outcome, setting);
+    // Far from the plain values, another seed is the harshest. tested_conditions.h allows for that.
+    Probe probe = probe_of(outcome, setting);
+    if (!is_harmful(outcome.harm)) probe.seed.reset();
+    return static_cast<bool>(try_probes_({probe}).front());
   };
   const std::vector<TurningPoint>& found = judged.turning_points.emplace(
       turning_points(view_.design, guesses_, open, start, known_, holds));

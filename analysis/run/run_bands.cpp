@@ -53,32 +53,33 @@ PointResult result_of_run(const v1::Scenario& design, const v1::RunRecord& recor
 // The runs at the ends, in the order in which they were made.
 class EndRuns {
  public:
-  EndRuns(const sim::Job& job, const BandOptions& options) : job_(job), options_(options) {}
+  EndRuns(const sim::Job& job, const sim::Effort& effort) : job_(job), effort_(effort) {}
 
   Result<std::vector<PointResult>> add(const std::vector<Point>& points, std::uint64_t seed) {
-    std::vector<sim::Job> jobs;
-    for (const Point& point : points) {
-      sim::Job& job = jobs.emplace_back(sim::Job{design_at(job_.scenario, point), job_.options});
-      job.options.seed = seed;
-      job.options.digest = digest_of(job.scenario);
-      for (std::string& change : overrides_at(job_.scenario, point))
-        job.options.overrides.push_back(std::move(change));
-    }
+    const auto play_at = [&](std::size_t index) -> sim::DesignAndEvent {
+      sim::Design design{design_at(job_.scenario, points[index]), job_.options};
+      design.options.seed = seed;
+      design.options.digest = digest_of(design.scenario);
+      for (std::string& change : overrides_at(job_.scenario, points[index]))
+        design.options.overrides.push_back(std::move(change));
+      return {std::move(design), sim::as_drawn()};
+    };
     std::vector<PointResult> results;
-    for (auto& record : sim::run_forked(jobs, options_.workers, options_.progress)) {
-      const std::size_t index = results.size();
-      if (!record) {
-        Error error = record.error();
+    const auto keep = [&](std::size_t index, Result<sim::Played> played) -> Status {
+      if (!played) {
+        Error error = played.error();
         error.message =
             fmt::format("with {}: {}", fmt::join(overrides_at(job_.scenario, points[index]), ", "),
                         error.message);
         return error;
       }
-      *record->mutable_design() = std::move(jobs[index].scenario);
-      sim::judge_objectives(record->design(), *record);
-      results.push_back(result_of_run(record->design(), *record));
-      records_.push_back(*std::move(record));
-    }
+      v1::RunRecord& record = records_.emplace_back(std::move(played->worst().record));
+      record.clear_judgement();  // only the best and the worst point get a verdict
+      results.push_back(result_of_run(record.design(), record));
+      return Ok{};
+    };
+    const Status done = sim::play_each(points.size(), play_at, effort_.for_figures(), keep);
+    if (!done) return done.error();
     return results;
   }
 
@@ -87,9 +88,8 @@ class EndRuns {
     if (!record.has_judgement()) {
       sim::RunOptions same = job_.options;
       same.seed = record.seed();
-      const Result<sim::Played> played = sim::play(
-          {record.design(), same}, sim::as_drawn(),
-          sim::Effort{.workers = options_.workers, .progress = options_.progress}.for_one_seed());
+      const Result<sim::Played> played =
+          sim::play({record.design(), same}, sim::as_drawn(), effort_.for_one_seed());
       if (!played) return v1::ANSWER_UNKNOWN;
       sim::set_judgement(played->worst().record.judgement(), record);
     }
@@ -100,7 +100,7 @@ class EndRuns {
 
  private:
   const sim::Job& job_;
-  const BandOptions& options_;
+  const sim::Effort& effort_;
   std::vector<v1::RunRecord> records_;
 };
 
@@ -124,10 +124,10 @@ void set_bands(const v1::Scenario& scenario, const Survey& survey,
 
 Result<std::vector<v1::RunRecord>> add_run_bands(const sim::Job& job,
                                                  std::span<v1::RunRecord> records,
-                                                 const BandOptions& options) {
+                                                 const sim::Effort& effort) {
   const v1::Scenario& scenario = job.scenario;
   if (scenario.ranges().empty()) return std::vector<v1::RunRecord>();
-  EndRuns ends(job, options);
+  EndRuns ends(job, effort);
   v1::RunRecord& first = records.front();
   const Result<Survey> survey = survey_ranges(
       scenario, result_of_run(scenario, first),
@@ -153,8 +153,8 @@ Result<std::vector<v1::RunRecord>> add_run_bands(const sim::Job& job,
 
 Result<std::vector<v1::RunRecord>> with_runs_at_ends(const sim::Job& job,
                                                      std::vector<v1::RunRecord> records,
-                                                     const BandOptions& options) {
-  Result<std::vector<v1::RunRecord>> ends = add_run_bands(job, records, options);
+                                                     const sim::Effort& effort) {
+  Result<std::vector<v1::RunRecord>> ends = add_run_bands(job, records, effort);
   if (!ends) return ends.error();
   if (!ends->empty()) *records.front().mutable_range_bands() = merged_bands(records);
   for (v1::RunRecord& record : *ends) records.push_back(std::move(record));

@@ -4,17 +4,12 @@
 #include <span>
 #include <vector>
 
+#include "analysis/play/event.h"
 #include "base/result.h"
 #include "chokepoint/v1/record.pb.h"
 #include "sim/run.h"
-#include "sim/work_progress.h"
 
 namespace chokepoint::bands {
-
-struct BandOptions {
-  unsigned workers = 1;
-  sim::OnProgress progress = {};
-};
 
 // Sets `range_bands` of the records, which are runs of `job` with different seeds, and returns the
 // further runs, each with its design. The first seed tries all points, and the others repeat its
@@ -24,11 +19,11 @@ struct BandOptions {
 // A `recovery_time` is 0 without an outage, and kNeverSeconds if the outage lasts to the end.
 Result<std::vector<v1::RunRecord>> add_run_bands(const sim::Job& job,
                                                  std::span<v1::RunRecord> records,
-                                                 const BandOptions& options = {});
+                                                 const sim::Effort& effort = {});
 
 // The records, and then the further runs. The first record has the bands of all.
 Result<std::vector<v1::RunRecord>> with_runs_at_ends(const sim::Job& job,
                                                      std::vector<v1::RunRecord> records,
-                                                     const BandOptions& options = {});
+                                                     const sim::Effort& effort = {});
 
 }  // namespace chokepoint::bands

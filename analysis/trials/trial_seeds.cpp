@@ -100,7 +100,9 @@ bool TrialRunner::needs_seeds(const Failures& failures, const v1::SearchRun& res
   if (!options_.tries_other_seeds || !can_repeat(failures, result)) return false;
   const SeedOutcome first = seed_outcome_of(result, options_.seed);
   if (first.holds) return is_near_limit(first);
+  // Of several targets, one may always fail while another does so now and then.
   return (failures.front().kind() == kinds::kFault || first.share_of_limit < kClearFactor) &&
+         with_each_choice({.failures = failures}).size() == 1 &&
          seed_budget({.first = first, .work = result.work()}) > 0;
 }
 
@@ -130,10 +132,14 @@ Status TrialRunner::add_seeds_near_limits(const std::vector<Trial>& trials,
 }
 
 Status TrialRunner::confirm(const Failures& failures, bool is_harshest, v1::SearchRun& result) {
+  return confirm_trial({.failures = failures}, is_harshest, result);
+}
+
+Status TrialRunner::confirm_trial(const Trial& trial, bool is_harshest, v1::SearchRun& result) {
+  const Failures& failures = trial.failures;
   if (!options_.tries_other_seeds || !can_repeat(failures, result) || is_harmful(result.harm()) ||
       seed_work_ >= 2 * std::max(kSeedWorkOfSearch, kSeedShareOfSearch * work_))
     return Ok{};
-  const Trial trial{.failures = failures};
   const bool draws = has_draws(trial);
   const bool is_routine_spent = routine_seed_work_ >= kRoutineSeedWorkOfSearch;
   const double before = seed_work_;
@@ -148,7 +154,7 @@ Status TrialRunner::confirm(const Failures& failures, bool is_harshest, v1::Sear
   const double budget =
       seed_budget({.first = seed_outcome_of(result, options_.seed),
                    .work = result.work(),
-                   .has_draws = draws,
+                   .has_draws = draws && (is_harshest || !is_routine_spent),
                    .is_frugal = !is_harshest && (is_routine_spent || !(draws || is_own)),
                    .fails_with_more_load = fails_with_more_load});
   const bool may_settle = !draws && !is_own && !has_thresholds(design_) && !is_near_overload &&

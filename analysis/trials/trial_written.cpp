@@ -33,6 +33,9 @@ Status TrialRunner::add_written_harm(const std::vector<Failures>& sets,
     if (Status done = add_seeds_near_limits(trials, *runs); !done) return done;
     for (std::size_t at = 0; at < trials.size(); ++at) {
       v1::SearchRun& run = (*runs)[at];
+      if (has_draws(trials[at])) {
+        if (Status done = confirm_trial(trials[at], true, run); !done) return done;
+      }
       // Late messages are an open question, even where they are no harm.
       const bool is_worse = is_harmful(run.harm())
                                 ? severity_of(run.harm()) >= severity_of(results[index].harm())

@@ -163,6 +163,7 @@ class TrialRunner {
   bool needs_seeds(const Failures& failures, const v1::SearchRun& result) const;
   Status add_seeds_near_limits(const std::vector<Trial>& trials,
                                std::vector<v1::SearchRun>& results);
+  Status confirm_trial(const Trial& trial, bool is_harshest, v1::SearchRun& result);
   Status add_seeds(const Trial& trial, const Seeds& seeds, v1::SearchRun& result);
 
   v1::Scenario design_;  // without the components that cannot matter

@@ -29,7 +29,6 @@
 #include "cli/files/report_input.h"
 #include "cli/files/scenario_source.h"
 #include "cli/files/system_files.h"
-#include "cli/files/user_cache.h"
 #include "cli/render/page.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/progress.h"
@@ -187,7 +186,9 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
   for (const v1::RunRecord& run : runs.value) {
     v1::RunRecord& shown = *report.add_runs() = run;
     // The run is worth showing even if one at an end of a range dies.
-    if (!bands::add_run_bands(job_of_record(run), {&shown, 1})) shown.clear_range_bands();
+    const Playing playing(io, "ends of the ranges");
+    if (!bands::add_run_bands(job_of_record(run), {&shown, 1}, playing.effort()))
+      shown.clear_range_bands();
     hide_removed_examples(loaded.scenario, shown);
   }
   add_seed_warning(runs.value.front(), report, io);
@@ -324,7 +325,6 @@ Exit report_from(const ReportArguments& arguments, const Io& io) {
 }  // namespace
 
 Exit report(const ReportArguments& arguments, const Io& io) {
-  const auto cache = cache_records();
   return report_from(with_result_subfolders(arguments), io);
 }
 

@@ -15,7 +15,6 @@
 #include "analysis/repeat/named_failures.h"
 #include "analysis/repeat/repeat.h"
 #include "analysis/run/run_bands.h"
-#include "base/processors.h"
 #include "base/shell.h"
 #include "base/sorted.h"
 #include "cli/commands/bad_days.h"
@@ -50,10 +49,9 @@ void label_with_command(v1::RunRecord& record, const RunArguments& arguments) {
 // Returns the runs at the ends if the user asks for them. The plain runs stand without bands too.
 std::vector<v1::RunRecord> add_bands(const sim::Job& job, std::span<v1::RunRecord> records,
                                      const RunArguments& arguments, const Io& io) {
-  Progress progress(io.err, "ends of the ranges");
-  Result<std::vector<v1::RunRecord>> ends = bands::add_run_bands(
-      job, records, {.workers = usable_processors(), .progress = progress.callback()});
-  progress.clear();
+  Playing playing(io, "ends of the ranges");
+  Result<std::vector<v1::RunRecord>> ends = bands::add_run_bands(job, records, playing.effort());
+  playing.progress().clear();
   if (!ends) {
     spdlog::warn("the result has no bands: {}", ends.error().message);
     for (v1::RunRecord& record : records) record.clear_range_bands();

@@ -36,9 +36,4 @@ std::shared_ptr<sim::RunMemory> memory_with_cache() {
   return std::make_shared<sim::RunMemory>(user_cache());
 }
 
-std::unique_ptr<sim::RecordStore> cache_records() {
-  const std::optional<sim::RunCache> cache = user_cache();
-  return cache ? std::make_unique<sim::CachedRecords>(*cache) : nullptr;
-}
-
 }  // namespace chokepoint::cli

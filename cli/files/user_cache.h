@@ -14,7 +14,4 @@ std::optional<sim::RunCache> user_cache();
 // A RunMemory backed by that cache.
 std::shared_ptr<sim::RunMemory> memory_with_cache();
 
-// While the result lives, whole runs come from the same cache. Null if that is disabled.
-std::unique_ptr<sim::RecordStore> cache_records();
-
 }  // namespace chokepoint::cli

@@ -109,9 +109,13 @@ def workers_row(program: Path, designs: list[str]) -> Row:
 
 
 def table_row(program: Path, designs: list[str], runs: int) -> Row:
-    (table,) = costs_of([program], [["compare", *designs, "--against", "bad-days"]], runs)
+    words = ["compare", *designs, "--against", "bad-days"]
+    (table,) = costs_of([program], [words], runs)
     (searches,) = costs_of([program], [["search", design] for design in designs], runs)
-    return ", ".join(f"`{design}`" for design in designs), f"{table}; {table.seconds / searches.seconds:.2f} times their searches"
+    with tempfile.TemporaryDirectory() as cache:
+        first, again = (run_once(program, words, cache).seconds for _ in range(2))
+    return (", ".join(f"`{design}`" for design in designs),
+            f"{table}; {table.seconds / searches.seconds:.2f} times their searches; {first / again:.0f} times as fast from the cache")
 
 
 def row_of(title: str, costs: list[Cost]) -> list[str]:

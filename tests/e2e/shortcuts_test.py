@@ -48,7 +48,7 @@ class Shortcuts(Workspace):
 
         with mock.patch.dict(os.environ, CHOKEPOINT_CACHE=str(cache)):
             first = page()
-            (run,) = cache.iterdir()
+            run = max(cache.iterdir(), key=lambda file: file.stat().st_size)
             os.link(run, self.folder / "kept")  # a new run would replace the file
             self.assertEqual((page(), run.stat().st_nlink), (first, 2))
             run.write_bytes(run.read_bytes()[:-9])

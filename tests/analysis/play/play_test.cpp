@@ -98,6 +98,32 @@ TEST(Play, OnlyAStatedTimeoutMakesASlowPartFail) {
   }
 }
 
+// One replica of 12/s is too few at the peak, which comes after 14 h.
+v1::Judgement verdict_near_peak(const std::string& horizon, const std::string& lost) {
+  const std::string text = R"(
+scenario: s
+places: [a, b]
+components: {web: {in: [a, b], replicas: 2, capacity: 12/s, queue_limit: 5}}
+capabilities: {buy: web}
+users: {u: {rate: 20/s, uses: buy, demand: {period: 24h, points: [{at: 0h, level: 20%}, {at: 13h, level: 20%},
+        {at: 14h, level: 100%}, {at: 15h, level: 100%}, {at: 16h, level: 20%}]}}}
+faults:
+  blip: {every: 1y, for: 3h, slow: web, by: 1ms}
+  lost: {for: 20min, down: a, )" +
+                           lost + "}\nhorizon: " + horizon;
+  const DesignLoader changed = [&](const std::vector<std::string>& changes) {
+    return load_scenario_text(text, "test.yaml", {.overrides = changes}).scenario;
+  };
+  return play({load(text), {}, changed}, own_faults({"blip"}), {})->worst().record.judgement();
+}
+
+TEST(Play, ANamedFaultMovesNoTimedOneOffItsDemand) {
+  EXPECT_EQ(verdict_near_peak("16h", "at: 14h").answer(), v1::ANSWER_FAILS);
+  const v1::Judgement early = verdict_near_peak("5h", "at: 1h");
+  EXPECT_EQ(early.answer(), v1::ANSWER_UNKNOWN);
+  EXPECT_THAT(early.reason(), HasSubstr("before the peak"));
+}
+
 TEST(Play, GivesTheSameBytesFromTheCacheAndOnAnyNumberOfWorkers) {
   const std::filesystem::path folder = ::testing::TempDir() + "play-" + std::to_string(getpid());
   const RunCache cache(folder, "test");
