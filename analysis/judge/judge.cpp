@@ -319,7 +319,7 @@ class RunJudge {
     std::optional<double> slow = slow_p95(name);
     if (const auto usual = usual_.slow_p95_s.find(name); slow && usual != usual_.slow_p95_s.end()) {
       slow = largest_p95(record_, name);
-      if (*slow <= kClearFactor * usual->second) slow.reset();
+      if (*slow <= usual->second) slow.reset();
     }
     if (slow) {
       harm.set_is_too_slow(true);
@@ -374,7 +374,7 @@ Usual usual_of(const v1::Scenario& design, const v1::RunRecord& calm) {
     if (share > kRareErrorShare || share * calm.horizon_s() > kSustainedErrorShare * kFailureLasts)
       usual.failed_shares[name] = share;
     if (missed_by_measure(design, calm, "p95", name))
-      usual.slow_p95_s[name] = largest_p95(calm, name);
+      usual.slow_p95_s[name] = usual_p95(calm, name);
   }
   return usual;
 }

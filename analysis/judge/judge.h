@@ -19,7 +19,7 @@ namespace chokepoint::sim {
 // What happens without the event, by capability. It excuses only as much harm.
 struct Usual {
   std::map<std::string, double> failed_shares = {};
-  std::map<std::string, double> slow_p95_s = {};      // only where it misses the objective
+  std::map<std::string, double> slow_p95_s = {};      // see usual_p95; only where it is missed
   std::map<std::string, double> queue_delays_s = {};  // by component; only long ones
   double length_s = 0;                                // of the run that has shown them
 };

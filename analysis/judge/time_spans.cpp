@@ -21,6 +21,15 @@ std::span<const double> samples_of(const v1::RunRecord& record, const std::strin
   return {};
 }
 
+double measure_of_run(const v1::RunRecord& record, const std::string& capability,
+                      std::string_view name) {
+  for (const v1::Measure& one : record.measures()) {
+    if (one.scope() == "capability" && one.subject() == capability && one.name() == name)
+      return one.value();
+  }
+  return 0;
+}
+
 constexpr double kTail = .05;
 
 // The answers of one capability, by sample.
@@ -116,12 +125,7 @@ double largest_p95(const v1::RunRecord& record, const std::string& capability) {
   constexpr double kEnoughAnswers = 200;  // ten of them lie beyond the percentile
   const auto answers = samples_of(record, capability, "succeeded");
   const auto tails = samples_of(record, capability, "response_p95_s");
-  double largest = 0;
-  for (const v1::Measure& measure : record.measures()) {
-    if (measure.scope() == "capability" && measure.subject() == capability &&
-        measure.name() == "response_p95")
-      largest = measure.value();
-  }
+  double largest = measure_of_run(record, capability, "response_p95");
   // Where answers are few, neighbouring samples are averaged.
   double count = 0;
   double sum = 0;
@@ -134,6 +138,12 @@ double largest_p95(const v1::RunRecord& record, const std::string& capability) {
     count = sum = 0;
   }
   return largest;
+}
+
+double usual_p95(const v1::RunRecord& calm, const std::string& capability) {
+  const double spread = measure_of_run(calm, capability, "response_p95") -
+                        measure_of_run(calm, capability, "response_p50");
+  return kClearFactor * largest_p95(calm, capability) + spread;
 }
 
 double failed_share_in(const v1::RunRecord& record, const std::string& capability, TimeSpan span) {

@@ -30,6 +30,10 @@ std::optional<double> missed_p95(const v1::RunRecord& record, const std::string&
 // The largest p95 of any sample that has enough answers for one, or else that of the whole run.
 double largest_p95(const v1::RunRecord& record, const std::string& capability);
 
+// For a run without faults: the largest p95 that a run with a harmless fault may show. The wider
+// its response times are spread, the more the percentile varies by chance.
+double usual_p95(const v1::RunRecord& calm, const std::string& capability);
+
 // The share of the requests that fail in the samples that begin in this time.
 double failed_share_in(const v1::RunRecord& record, const std::string& capability, TimeSpan span);
 

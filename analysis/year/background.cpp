@@ -74,7 +74,7 @@ void Background::add(const v1::Scenario& scenario, const v1::RunRecord& record) 
     failures.is_slow_at_peak |=
         slo.has_p95() &&
         missed_p95_in(record, column.subject(), slo.p95(), {peak - kWarmUp, peak + kFailureLasts});
-    failures.p95_s = std::max(failures.p95_s, largest_p95(record, column.subject()));
+    failures.p95_s = std::max(failures.p95_s, usual_p95(record, column.subject()));
     failures.cumulative.resize(static_cast<std::size_t>(column.values_size()) + 1);
     double sum = 0;
     auto until = failures.cumulative.begin();

@@ -37,7 +37,7 @@ class Background {
     double by_chance = 0;  // so many requests of a run may fail without meaning anything
     bool is_slow = false;
     bool is_slow_at_peak = false;
-    double p95_s = 0;  // see largest_p95
+    double p95_s = 0;  // see usual_p95
   };
 
   void add(const v1::Scenario& scenario, const v1::RunRecord& record);
