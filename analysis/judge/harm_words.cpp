@@ -119,7 +119,7 @@ std::string brief_harm(const v1::Harm& harm, const v1::Scenario& design, double 
   }
   if (harm.split_brain_s() > 0) parts.emplace_back("split brain");
   if (harm.blocks_drain()) parts.emplace_back("blocked drain");
-  const std::string text = fmt::format("{}", fmt::join(parts, ", "));
+  std::string text = fmt::format("{}", fmt::join(parts, ", "));
   if (!harm.has_risk()) return text;
   return fmt::format("{} in {} of {} runs", text.empty() ? "collapses" : text,
                      harm.risk().bad_runs(), harm.risk().runs());

@@ -115,7 +115,8 @@ def table_row(program: Path, designs: list[str], runs: int) -> Row:
     with tempfile.TemporaryDirectory() as cache:
         first, again = (run_once(program, words, cache).seconds for _ in range(2))
     return (", ".join(f"`{design}`" for design in designs),
-            f"{table}; {table.seconds / searches.seconds:.2f} times their searches; {first / again:.0f} times as fast from the cache")
+            f"{table}; {table.seconds / searches.seconds:.2f} times their searches; "
+            f"{first / again:.0f} times as fast from the cache")
 
 
 def row_of(title: str, costs: list[Cost]) -> list[str]:

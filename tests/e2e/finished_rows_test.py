@@ -20,7 +20,8 @@ class FinishedRows(Workspace):
         days = [{"name": f"day-{number}", "phases": [{"down": "any zone", "for": f"{600 + number}s"}]} for number in range(count)]
         self.write("days.yaml", {"bad_days": "many", "days": days})
         return subprocess.Popen([PROGRAM, "compare", "shop.yaml", "--against", "days.yaml", *flags], cwd=self.folder, text=True,
-                                stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=os.environ | {"CHOKEPOINT_CACHE": str(self.cache)},
+                                stdout=subprocess.PIPE, stderr=subprocess.PIPE,
+                                env=os.environ | {"CHOKEPOINT_CACHE": str(self.cache)},
                                 preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
 
     def kept(self):

@@ -98,7 +98,7 @@ def main():
                 tried += 1
                 if held := [name for name, answer in answers(file, design, seed).items() if answer == "ANSWER_HOLDS"]:
                     lucky.append(seed)
-                    print(f"design {seed}, {SHAPES[seed % len(SHAPES)].__name__}: {harmed} of {SEEDS} runs fail; it holds in {held}")
+                    print(f"design {seed}: {harmed} of {SEEDS} runs fail; it holds in {held}")
             seed += 1
     print(f"{len(lucky)} of {count} designs hold by luck")
     sys.exit(len(lucky) > math.floor(.03 * count))

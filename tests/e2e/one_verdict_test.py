@@ -93,7 +93,8 @@ class OneVerdict(Workspace):
         if "year" in others:
             found["year"] = self.result("year", "a.yaml")["designs"][0]["judgements"][0]["answer"]
         if "outage" in others:
-            found["outage"] = OUTAGE_VERDICTS[self.result("run", "a.yaml", "--outage", "aws-use1-az4-2026")["replays"][0]["verdict"]]
+            (replay,) = self.result("run", "a.yaml", "--outage", "aws-use1-az4-2026")["replays"]
+            found["outage"] = OUTAGE_VERDICTS[replay["verdict"]]
         for event in set(others) & {"zone", "fault"}:
             found["search"] = next(row["answer"] for row in self.result("search", "a.yaml")[0]["events"] if row["event"] == event)
         return found
