@@ -33,7 +33,7 @@ std::optional<v1::Risk> risk_by(std::span<const SeedOutcome> outcomes, const IsB
   risk.set_bad_runs(static_cast<std::uint32_t>(bad));
   const bool is_fed_back = std::ranges::any_of(outcomes, &SeedOutcome::has_feedback);
   const auto worst = std::ranges::max_element(outcomes, {}, [&](const SeedOutcome& one) {
-    return std::tuple(is_bad(one), !one.holds, is_fed_back ? one.aftermath_s : 0,
+    return std::tuple(is_bad(one), !one.holds, is_fed_back ? one.aftermath_s : 0, one.is_cut_off,
                       one.share_of_limit);
   });
   risk.set_seed(worst->seed);
