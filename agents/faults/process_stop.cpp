@@ -50,7 +50,11 @@ bool was_begun(const v1::StartProcess& undo) {
   const std::optional<v1::ProcessIdentity> starter = read_mark(undo.mark());
   if (!starter || starter->boot() != boot_identity()) return false;
   wait_until([&] { return is_running(undo) || state_of(*starter) == ProcessState::gone; }, kStart);
-  return wait_until([&] { return is_running(undo); }, kSettling);
+  if (wait_until([&] { return is_running(undo); }, kSettling)) return true;
+  // A command that died before it wrote the PID file must not lead to a second copy.
+  if (const auto orphan = orphan_of(*starter, undo.executable()))
+    write_pid_file(undo.pid_file(), orphan->pid(), undo.settings());
+  return is_running(undo);
 }
 
 Status kill_all(const v1::StartProcess& start) {

@@ -31,6 +31,7 @@ namespace {
 struct Stat {
   char state = 'X';
   std::int32_t parent = 0;
+  std::int32_t session = 0;
   std::uint64_t started = 0;
 };
 
@@ -42,9 +43,9 @@ std::optional<Stat> read_stat(std::int32_t pid) {
   if (end_of_name == std::string::npos) return std::nullopt;
   std::istringstream fields(line.substr(end_of_name + 1));
   Stat stat;
-  fields >> stat.state >> stat.parent;
   std::string skipped;
-  constexpr int kFieldsBetween = 17;  // from the parent, field 4, to the start, field 22
+  fields >> stat.state >> stat.parent >> skipped >> stat.session;
+  constexpr int kFieldsBetween = 15;  // from the session, field 6, to the start, field 22
   for (int i = 0; i < kFieldsBetween; ++i) fields >> skipped;
   fields >> stat.started;
   if (!fields) return std::nullopt;
@@ -307,6 +308,34 @@ std::optional<v1::ProcessIdentity> read_mark(const std::string& mark) {
   return process;
 }
 
+std::optional<v1::ProcessIdentity> orphan_of(const v1::ProcessIdentity& starter,
+                                             const std::string& executable) {
+  // The number of a session is not reused while the session has a process.
+  const std::optional<Stat> leader = read_stat(starter.pid());
+  if (leader && !has_ended(*leader)) return std::nullopt;
+  std::optional<v1::ProcessIdentity> oldest;
+  for_each_process([&](std::int32_t pid, const Stat& stat) {
+    std::error_code error;
+    if (stat.session == starter.pid() && (!oldest || stat.started < oldest->started()) &&
+        std::filesystem::equivalent(fmt::format("/proc/{}/exe", pid), executable, error))
+      oldest = identity(pid, stat, starter.boot());
+  });
+  return oldest;
+}
+
+void write_pid_file(const std::string& path, std::int32_t pid,
+                    const v1::ProcessSettings& settings) {
+  if (!is_up_to(std::filesystem::path(path).parent_path(), settings.user())) return;
+  const std::string text = fmt::format("{}\n", pid);
+  const pid_t child = ::fork();
+  if (child > 0) ::waitpid(child, nullptr, 0);
+  if (child != 0) return;
+  if (take_on(settings) != 0) ::_exit(1);
+  const int file =
+      ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_NONBLOCK, 0644);
+  ::_exit(::write(file, text.data(), text.size()) < 0 ? 1 : 0);
+}
+
 Status start_program(const std::vector<std::string>& command, const std::string& mark,
                      const v1::ProcessSettings& settings) {
   const std::vector<char*> arguments = pointers_to(command);
@@ -321,8 +350,8 @@ Status start_program(const std::vector<std::string>& command, const std::string&
   if (child < 0) return system_error("cannot start a process");
   if (child == 0) {
     // Twice, so that the program is nobody's child and nobody has to wait for it.
-    ::setsid();
     if (::fork() != 0) ::_exit(0);
+    ::setsid();    // the mark then also names the session of all that it starts
     ours.reset();  // nobody else's end, or our death would not be heard
     const int why = become(arguments, settings, mark, theirs.number());
     ::send(theirs.number(), &why, sizeof why, MSG_NOSIGNAL);

@@ -1,5 +1,6 @@
 #include <sys/mount.h>
 
+#include "agents/system/wait.h"
 #include "tests/agents/host.h"
 #include "tests/patience.h"
 
@@ -135,6 +136,22 @@ TEST(ProcessStop, WaitsForAProcessThatDiesOnlyWhenItIsThawed) {
   std::ofstream(group.path() + "/freezer.state") << "THAWED";
   EXPECT_TRUE(revert(drafted->entry.undo()));
   EXPECT_NE(sleeper(host).pid(), host.sleeper());
+}
+
+TEST(ProcessStop, StartsNoSecondCopyAfterACommandThatDiedBeforeItWroteThePid) {
+  const Host host;
+  const Result<Draft> drafted = host.agent().plan(fault_of(kStop), "one");
+  ASSERT_TRUE(drafted) << drafted.error().message;
+  const v1::StartProcess& undo = drafted->entry.undo().start_process();
+  const std::string before = host.snapshot();
+  ASSERT_TRUE(kill_process(sleeper(host)));
+  ASSERT_TRUE(start_program({"/bin/sh", "-c", "/usr/bin/sleep 600 & kill -9 $$"}, undo.mark(),
+                            undo.settings()));
+  ASSERT_TRUE(wait_until([&] { return host.snapshot().ends_with("gone, of 1"); }, 15));
+
+  ASSERT_TRUE(revert(drafted->entry.undo()));
+
+  EXPECT_EQ(host.snapshot(), before);
 }
 
 TEST(ProcessStop, StartsNothingWhenSomebodyElseDid) {
