@@ -26,6 +26,7 @@ COMMANDS = [
     ("run", "RunRecord", False),
     ("run --seeds", "RunRecord", True),
     ("compare --against", "DesignTable", False),
+    ("search --fix --against", "DaysFix", False),
     ("run --outage", "OutageReport", False),
     ("compare", "RunRecord", True),
     ("compare --story", "Story", False),

@@ -1,6 +1,9 @@
 # The library of scenarios that the program carries.
 embed(chokepoint_scenarios ${CMAKE_CURRENT_SOURCE_DIR}/library/starter.yaml starter_scenario)
 embed(chokepoint_scenarios ${CMAKE_CURRENT_SOURCE_DIR}/bad-days.yaml built_in_bad_days)
+embed(chokepoint_scenarios ${CMAKE_CURRENT_SOURCE_DIR}/design-review.yaml built_in_design_review)
+embed(chokepoint_scenarios ${CMAKE_CURRENT_SOURCE_DIR}/templates/exchange.yaml exchange_template)
+embed(chokepoint_scenarios ${CMAKE_CURRENT_SOURCE_DIR}/templates/bridge.yaml bridge_template)
 
 # library_scenario(KIND FILE SHORT_NAME SUMMARY): commands accept the file's stem and the short name.
 set(library_declarations "")

@@ -9,3 +9,7 @@ types:
   certificate: {called: false, replicas: 1, startup: 0s}
   dns: {replicas: 1, startup: 0s, ttl: 5min}
   config: {called: false, replicas: 1, startup: 0s, rollout: 1min} # a file that other components load
+  matching-engine: {role: matching-engine, replicas: 1, takes: 1ms, startup: 5min} # one order book, which replays its log to start; add a standby or a quorum
+  rpc: {role: rpc, external: true, replicas: 1, startup: 0s, takes: 50ms, shed_above: 500ms} # a provider's blockchain nodes, with a rate limit
+  bridge: {role: bridge, startup: 0s} # a contract with 'funds', which its verifiers release
+  multisig: {role: multisig, quorum: majority} # its 'members' hold the keys

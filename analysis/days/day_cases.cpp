@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <iterator>
 #include <limits>
 #include <map>
 #include <utility>
@@ -12,11 +13,14 @@
 #include "analysis/compare/spared_parts.h"
 #include "analysis/days/targets.h"
 #include "analysis/experiment/experiment.h"
+#include "analysis/failures/control_graph.h"
+#include "analysis/failures/data_stores.h"
 #include "analysis/failures/failures.h"
 #include "analysis/record/reading.h"
 #include "base/sorted.h"
 #include "scenarios/model/defects.h"
 #include "scenarios/model/names.h"
+#include "scenarios/model/quantity.h"
 #include "scenarios/text/field_writer.h"
 #include "sim/users/demand.h"
 #include "sim/world/states.h"
@@ -80,6 +84,7 @@ class DayCaseMaker {
     for (const TargetChoice& choice : choices()) {
       DayCase one{.overrides = without_own_events(design_, !day_.spec.phases().empty()),
                   .target = label_of(choice)};
+      add_objectives(one);
       for (int number = 0; number < day_.spec.phases_size(); ++number) {
         add_phase_faults(number, choice, one);
         if (one.faults.empty()) cases_.lacks_first_phase = true;
@@ -98,6 +103,25 @@ class DayCaseMaker {
   }
 
  private:
+  void add_objectives(DayCase& one) const {
+    const v1::DefaultObjectives& own = design_.default_objectives();
+    if (day_.spec.has_rto() && !own.has_rto())
+      one.overrides.push_back("default_objectives.rto=" + format_duration(day_.spec.rto()));
+    if (day_.spec.has_rpo() && !own.has_rpo())
+      one.overrides.push_back("default_objectives.rpo=" + format_duration(day_.spec.rpo()));
+  }
+
+  // A day meets a certificate when its renewal is due, so only the rest of its `ttl` is left.
+  void age_certificate(const std::string& name, DayCase& one) const {
+    const auto found = design_.components().find(name);
+    if (found == design_.components().end() || !day_.fault_names.empty()) return;
+    const v1::Component& spec = found->second;
+    if (spec.type() != "certificate" || spec.ttl() <= 0) return;
+    const double left = spec.has_renew() ? spec.ttl() - spec.renew() : 0;
+    one.overrides.push_back(fmt::format("components.{}.ttl={:.0f}s", name, left + 1));
+    one.overrides.push_back(fmt::format("components.{}.renew=1s", name));
+  }
+
   // Equal selectors in several phases make one choice. `any` sorts before `another`.
   std::vector<TargetChoice> choices() {
     std::map<TargetSelector, std::size_t> wanted;
@@ -166,11 +190,18 @@ class DayCaseMaker {
         const TargetSelector selector = *parse_selector(word);
         for (const DayTarget& one : choice.at(selector))
           names.insert(names.end(), one.names.begin(), one.names.end());
+        // An only source has been hit already, so the design gains nothing by lacking another.
+        if (selector.scope == SelectorScope::another && selector.kind == TargetKind::source &&
+            names.empty() && choice.contains({.kind = TargetKind::source}))
+          continue;
         missing = selector.scope == SelectorScope::another
                       ? "target for " + missing
                       : std::string(requirement_of(selector.kind));
       } else {
         names = targets_named(design_, word);
+        if (const std::string meant = names.empty() ? target_meant_by(design_, word) : "";
+            !meant.empty())
+          missing += fmt::format(" (did you mean '{}'?)", meant);
       }
       if (names.empty() && std::ranges::count(cases_.missing, missing) == 0)
         cases_.missing.push_back(missing);
@@ -181,9 +212,34 @@ class DayCaseMaker {
     return all;
   }
 
+  // A robbery of a multisig takes the funds that it guards. Damage to data reaches the mirrors.
+  std::vector<std::string> reached_by(const v1::Fault& phase,
+                                      const std::vector<std::string>& targets) const {
+    if (std::ranges::none_of(state_of(phase).of->of(), is_selector)) return targets;
+    std::vector<std::string> all;
+    for (const std::string& name : targets) {
+      std::vector<std::string> names = {name};
+      const auto spec = design_.components().find(name);
+      if (phase.has_robbed() && spec != design_.components().end() && !spec->second.has_funds()) {
+        std::vector<std::string> vaults = guarded_vaults(design_);
+        std::erase_if(vaults,
+                      [&](const auto& one) { return !behind_funds(design_, one).contains(name); });
+        if (!vaults.empty()) names = vaults;
+      }
+      if (phase.has_destroyed())
+        std::ranges::copy(mirrors_of(design_, name), std::back_inserter(names));
+      for (std::string& one : names) {
+        if (std::ranges::count(all, one) == 0) all.push_back(std::move(one));
+      }
+    }
+    return all;
+  }
+
   void add_phase_faults(int number, const TargetChoice& choice, DayCase& one) {
     v1::Fault phase = day_.spec.phases(number);
-    const std::vector<std::string> targets = resolved(state_of(phase).of->of(), choice);
+    const std::vector<std::string> targets =
+        reached_by(phase, resolved(state_of(phase).of->of(), choice));
+    for (const std::string& name : targets) age_certificate(name, one);
     const std::vector<std::string> places = resolved(phase.in(), choice);
     std::vector<std::string> sides = {phase.towards()};
     if (!phase.towards().empty()) sides = resolved(sides, choice);

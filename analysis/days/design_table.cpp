@@ -4,17 +4,21 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 
 #include "analysis/compare/spared_parts.h"
 #include "analysis/days/table_headline.h"
 #include "analysis/days/untried_events.h"
+#include "analysis/failures/failures.h"
 #include "analysis/judge/harm.h"
+#include "analysis/play/harm_ranges.h"
 #include "analysis/record/findings.h"
 #include "analysis/record/plain_words.h"
 #include "analysis/record/reading.h"
 #include "scenarios/model/defects.h"
 #include "scenarios/model/open_caches.h"
 #include "scenarios/model/price.h"
+#include "sim/world/states.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -69,7 +73,7 @@ void add_legend(v1::DesignTable& table) {
   if (std::ranges::any_of(table.days(), [&](const auto& day) {
         return std::ranges::any_of(day.cells(), has_errors);
       }))
-    table.add_remarks("A share of errors covers the event; `run` gives it for the whole run.");
+    table.add_remarks("A share of errors covers the event, not the whole run.");
 }
 
 // What the word of the cell leaves open.
@@ -82,6 +86,21 @@ std::string open_point_in(const v1::Judgement& judgement) {
     conditions.emplace_back("other unstated values are as usual");
   if (!conditions.empty()) return fmt::format("It holds if {}.", findings::listed(conditions));
   return judgement.answer() == v1::ANSWER_FAILS ? "" : judgement.reason();
+}
+
+// Faults of a day are numbered in the order of its phases.
+std::set<std::string> first_hit_in(const v1::RunRecord& record) {
+  std::set<std::string> hit;
+  for (const std::string& name : record.judgement().faults()) {
+    const auto fault = record.design().faults().find(name);
+    if (fault == record.design().faults().end() || is_defect(fault->second)) continue;
+    for (const std::string& target : state_of(fault->second).of->of()) {
+      const std::string owner = owner_of(record.design(), target);
+      hit.insert(owner.empty() ? target : owner);
+    }
+    break;
+  }
+  return hit;
 }
 
 void append_note(const std::string& sentence, std::string& note) {
@@ -105,7 +124,7 @@ bool is_fully_judged(const v1::DesignTable& table) {
     }
     if (!has_met_day) return false;
   }
-  return true;
+  return table.misspelt_targets().empty();
 }
 
 void DesignTableBuilder::add_design(const std::string& name, const std::string& file,
@@ -114,9 +133,10 @@ void DesignTableBuilder::add_design(const std::string& name, const std::string& 
   column.set_name(name);
   column.set_file(file);
   column.set_variant(variant);
+  column.set_title(stories::title_or(design.variant_title(), ""));
   column.set_currency(design.currency());
   if (const std::optional<double> price = price_of(design)) column.set_price(*price);
-  designs_.push_back(std::move(design));
+  context_.designs.push_back(std::move(design));
 }
 
 int DesignTableBuilder::add_day(const v1::BadDay& day) {
@@ -135,6 +155,8 @@ int DesignTableBuilder::add_day(const v1::BadDay& day) {
 
 void DesignTableBuilder::add_calm(const std::vector<v1::RunRecord>& runs,
                                   const std::vector<v1::Judgement>& at_peak) {
+  for (std::size_t design = 0; design < runs.size(); ++design)
+    context_.response_times[static_cast<int>(design)] = response_times_of(runs[design]);
   if (std::ranges::count(at_peak, v1::ANSWER_HOLDS, &v1::Judgement::answer) == std::ssize(runs) &&
       std::ranges::count(runs, v1::OUTCOME_MISSED, &v1::RunRecord::outcome) == 0)
     return;
@@ -153,7 +175,8 @@ void DesignTableBuilder::add_calm(const std::vector<v1::RunRecord>& runs,
 }
 
 void DesignTableBuilder::set_run(Position at, const v1::RunRecord& record,
-                                 const std::string& target) {
+                                 const std::string& target,
+                                 const std::vector<v1::TargetHarm>& harms) {
   TableCell& cell = cell_at(at);
   const v1::Judgement& judgement = *cell.mutable_judgement() = record.judgement();
   set_cell_status(judgement.answer() == v1::ANSWER_HOLDS   ? TableCell::STATUS_HOLDS
@@ -163,6 +186,13 @@ void DesignTableBuilder::set_run(Position at, const v1::RunRecord& record,
   cell.set_outcome(record.outcome());
   cell.set_target(target);
   cell.set_reproduce(record.reproduce());
+  cell.mutable_harms()->Assign(harms.begin(), harms.end());
+  if (harms.empty() && table_.designs_size() > 1) {
+    v1::TargetHarm& harm = *cell.add_harms() = harm_of_run(record, judgement.harm());
+    harm.set_target(target);
+    if (judgement.answer() == v1::ANSWER_UNKNOWN) open_harm(record.design(), judgement, harm);
+  }
+  context_.hit[at] = first_hit_in(record);
   const v1::RunFindings found = findings::assess(record);
   cell.set_longest_outage_s(found.longest_outage_s());
   cell.set_harm_text(brief_harm(judgement.harm(), record.design(), seconds_of_event(record)));
@@ -173,7 +203,7 @@ void DesignTableBuilder::set_run(Position at, const v1::RunRecord& record,
       append_note(fmt::format("It misses the expectation {}.", verdict.name()), notes_[at]);
   }
   if (cell.status() != TableCell::STATUS_HOLDS) return;
-  for (const v1::Scenario& other : designs_) {
+  for (const v1::Scenario& other : context_.designs) {
     const auto spared =
         spared_parts(record.design(), other, phases_[static_cast<std::size_t>(at.day)]);
     if (spared.empty()) continue;
@@ -184,7 +214,20 @@ void DesignTableBuilder::set_run(Position at, const v1::RunRecord& record,
   }
 }
 
+void DesignTableBuilder::set_played(Position at, const Result<Played>& played) {
+  if (!played) return set_unplayed(at, played.error());
+  set_run(at, played->worst().record, played->worst().target, played->harms);
+  if (played->omission.empty()) return;
+  context_.omissions[at] = played->omission;
+  note_other_event(at, played->omission);
+}
+
 void DesignTableBuilder::discount(Position at, const std::string& reason) {
+  context_.discounted.insert(at);
+  note_other_event(at, reason);
+}
+
+void DesignTableBuilder::note_other_event(Position at, const std::string& reason) {
   if (cell_at(at).status() == TableCell::STATUS_HOLDS)
     set_cell_status(TableCell::STATUS_NOT_COUNTED, cell_at(at));
   append_note(reason, notes_[at]);
@@ -197,16 +240,34 @@ void DesignTableBuilder::set_unplayed(Position at, const Error& why) {
   notes_[at] = stories::as_sentence(why.hint.empty() ? why.message : why.message + "; " + why.hint);
 }
 
-void DesignTableBuilder::note_untried_events() {
+std::vector<v1::Fault> DesignTableBuilder::all_phases() const {
   std::vector<v1::Fault> all;
   for (const std::vector<v1::Fault>& phases : phases_)
     all.insert(all.end(), phases.begin(), phases.end());
-  if (const std::vector<std::string> events = untried_events(designs_, all); !events.empty())
+  return all;
+}
+
+void DesignTableBuilder::note_misspelt_targets() {
+  for (const auto& [word, meant] : misspelt_targets(context_.designs, all_phases())) {
+    table_.add_misspelt_targets(word);
+    table_.add_remarks(
+        fmt::format("No design has the target '{}'; did you mean '{}'?", word, meant));
+  }
+}
+
+void DesignTableBuilder::note_untried_events() {
+  const std::vector<v1::Fault> all = all_phases();
+  if (const std::vector<std::string> events = untried_events(context_.designs, all);
+      !events.empty())
     table_.add_remarks(fmt::format("No day tries {}.", findings::listed(events, "or")));
+  const std::vector<std::string> names = untried_components(context_.designs, all);
+  table_.mutable_untried_components()->Assign(names.begin(), names.end());
+  if (!names.empty())
+    table_.add_remarks(fmt::format("No day aims at {}.", findings::listed(names, "or")));
 }
 
 void DesignTableBuilder::note_open_caches() {
-  for (const v1::Scenario& design : designs_) {
+  for (const v1::Scenario& design : context_.designs) {
     for (const OpenCache& cache : open_caches(design)) {
       const std::string remark = stories::as_sentence(cache.warning() + "; " + cache.hint());
       if (std::ranges::count(table_.remarks(), remark) == 0) table_.add_remarks(remark);
@@ -230,7 +291,11 @@ v1::DesignTable DesignTableBuilder::finish(std::size_t days_left) && {
     table_.mutable_designs(design)->set_fails(days_with(table_, design, TableCell::STATUS_FAILS));
   }
   add_legend(table_);
-  table_.set_headline(table_headline(table_));
+  for (const int design : ranked_designs(table_, context_)) {
+    table_.add_ranking(static_cast<std::uint32_t>(design));
+    *table_.mutable_designs(design) = compared_design(table_, context_, design, 0);
+  }
+  table_.set_headline(table_headline(table_, context_));
   if (days_left > 0) {
     table_.set_days_left(static_cast<std::uint32_t>(days_left));
     table_.set_headline(fmt::format("Unfinished: {} more {} not played. So far: {}", days_left,

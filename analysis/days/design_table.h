@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/days/design_choice.h"
+#include "analysis/play/play.h"
 #include "base/result.h"
 #include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
@@ -16,11 +18,7 @@ namespace chokepoint::sim {
 
 class DesignTableBuilder {
  public:
-  struct Position {
-    int day = 0;
-    int design = 0;
-    auto operator<=>(const Position&) const = default;
-  };
+  using Position = TablePosition;
 
   explicit DesignTableBuilder(std::uint64_t seed) { table_.set_seed(seed); }
 
@@ -33,8 +31,11 @@ class DesignTableBuilder {
   // Returns its number. Its cells have no target until they are set.
   int add_day(const v1::BadDay& day);
 
-  // The record must contain its design and judgement.
-  void set_run(Position at, const v1::RunRecord& record, const std::string& target = "");
+  // The record must contain its design and judgement. Without `harms`, that of this run counts.
+  void set_run(Position at, const v1::RunRecord& record, const std::string& target = "",
+               const std::vector<v1::TargetHarm>& harms = {});
+  // As set_run for its worst case, or as set_unplayed.
+  void set_played(Position at, const Result<Played>& played);
   // After set_run: the design has met another event than the others, for this reason.
   void discount(Position at, const std::string& reason);
   // Code::not_found means that the day has no target.
@@ -42,18 +43,22 @@ class DesignTableBuilder {
 
   // After the last day of a whole file of bad days.
   void note_untried_events();
+  // After the last day of any part of such a file.
+  void note_misspelt_targets();
 
   // `days_left` have no row, because the work was cancelled.
   v1::DesignTable finish(std::size_t days_left = 0) &&;
 
  private:
   void note_open_caches();
+  void note_other_event(Position at, const std::string& reason);
+  std::vector<v1::Fault> all_phases() const;
   v1::TableCell& cell_at(Position at) {
     return *table_.mutable_days(at.day)->mutable_cells(at.design);
   }
 
   v1::DesignTable table_;
-  std::vector<v1::Scenario> designs_;
+  TableContext context_;
   std::vector<std::vector<v1::Fault>> phases_;  // by day, as written
   std::map<Position, std::string> notes_;
 };
@@ -61,7 +66,8 @@ class DesignTableBuilder {
 // Whether the day finds a target in some design.
 bool is_played(const v1::TableDay& day);
 
-// Whether each design has met a bad day, and each day with a target could be played.
+// Whether each design has met a bad day, each day with a target could be played, and no target is
+// misspelt.
 bool is_fully_judged(const v1::DesignTable& table);
 
 }  // namespace chokepoint::sim

@@ -4,33 +4,20 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cmath>
-#include <functional>
-#include <numeric>
+#include <cstddef>
+#include <span>
 #include <utility>
 #include <vector>
 
 #include "analysis/days/design_table.h"
 #include "analysis/judge/harm.h"
+#include "analysis/judge/open_points.h"
 #include "analysis/record/reading.h"
 
 namespace chokepoint::sim {
 namespace {
 
 bool is_bad_day(const v1::TableDay& day) { return !day.name().empty() && is_played(day); }
-
-// The days on which `design` is harmed too, but clearly less than `other`, which fails.
-std::ptrdiff_t days_with_less_harm(const v1::DesignTable& table, int design, int other) {
-  return std::ranges::count_if(table.days(), [&](const v1::TableDay& day) {
-    const v1::Harm& own = day.cells(design).judgement().harm();
-    const v1::Harm& theirs = day.cells(other).judgement().harm();
-    const auto plainly_fails = [&](int one) {
-      return day.cells(one).status() == v1::TableCell::STATUS_FAILS && day.cells(one).note() == 0;
-    };
-    return is_bad_day(day) && plainly_fails(design) && plainly_fails(other) &&
-           is_clearly_worse(theirs, own, {}) && !is_clearly_worse(own, theirs, {});
-  });
-}
 
 // " (1 unknown, 2 without a target)".
 std::string open_days_of(const v1::DesignTable& table, int design) {
@@ -45,28 +32,120 @@ std::string open_days_of(const v1::DesignTable& table, int design) {
   return parts.empty() ? "" : fmt::format(" ({})", fmt::join(parts, ", "));
 }
 
-// A count of days weighs lost funds like an outage.
-std::string losers_of_funds(const v1::DesignTable& table) {
-  std::vector<std::string> names;
-  for (int design = 0; design < table.designs_size(); ++design) {
-    const auto loses = [&](const v1::TableDay& day) {
-      return day.cells(design).judgement().harm().lost_money() > 0;
-    };
-    if (std::ranges::any_of(table.days(), loses)) names.push_back(table.designs(design).name());
-  }
-  if (names.empty() || std::ssize(names) == table.designs_size()) return "";
-  return fmt::format(" Funds are lost in {}.", short_list(names));
+using v1::DayDifference;
+using DayDifferences = google::protobuf::RepeatedPtrField<DayDifference>;
+
+std::ptrdiff_t count_with(const DayDifferences& all, DayDifference::Basis basis) {
+  return std::ranges::count(all, basis, &DayDifference::basis);
 }
 
-std::string price_difference(const v1::TableDesign& design, const v1::TableDesign& other) {
-  const double more = design.price() - other.price();
-  if (!design.has_price() || !other.has_price() || design.currency() != other.currency() ||
-      std::abs(more) < 1)
-    return "";
-  return fmt::format(" {} costs {} {} a year than {}.", design.name(),
-                     findings::reading(std::abs(more), v1::UNIT_MONEY, design.currency()),
-                     more > 0 ? "more" : "less", other.name());
-}
+// The sentences on one design beside another, the most important first.
+class PairSummary {
+ public:
+  PairSummary(const v1::DesignTable& table, const TableContext& context, int design, int reference)
+      : table_(table),
+        positions_(design, reference),
+        design_(compared_design(table, context, design, reference)),
+        reference_(table.designs(reference)),
+        parts_(differing_parts(context.designs[static_cast<std::size_t>(design)],
+                               context.designs[static_cast<std::size_t>(reference)])) {}
+
+  std::vector<std::string> sentences() const {
+    if (has(DayDifference::BASIS_CERTAIN)) return of_choice(DayDifference::BASIS_CERTAIN);
+    // Fewer weak components decide only where nothing else does.
+    if (!has(DayDifference::BASIS_ASSUMED) && has(DayDifference::BASIS_FEWER_TARGETS))
+      return of_choice(DayDifference::BASIS_FEWER_TARGETS);
+    if (!is_better_as_written()) return of_tie();
+    std::vector<std::string> all = of_choice(DayDifference::BASIS_ASSUMED);
+    all.front() = "As written, " + all.front();
+    all.insert(all.begin() + 2, "The open question of that day could undo the gain.");
+    return all;
+  }
+
+ private:
+  bool is_pair() const { return table_.designs_size() == 2; }
+  bool has(DayDifference::Basis basis) const {
+    return count_with(design_.gains(), basis) + count_with(design_.losses(), basis) > 0;
+  }
+
+  // It holds wherever it gains, unless something that it does not describe fails. The other fails.
+  bool is_better_as_written() const {
+    const auto is_plain = [&](const DayDifference& one) {
+      const v1::TableDay& day = table_.days(static_cast<int>(one.day()));
+      const v1::Judgement& own = day.cells(positions_.first).judgement();
+      return one.basis() != DayDifference::BASIS_ASSUMED ||
+             (own.has_doubt() && !is_about_range(own.doubt()) && !is_harmful(own.harm()) &&
+              day.cells(positions_.second).status() == v1::TableCell::STATUS_FAILS);
+    };
+    return has(DayDifference::BASIS_ASSUMED) &&
+           count_with(design_.losses(), DayDifference::BASIS_ASSUMED) == 0 &&
+           std::ranges::all_of(design_.gains(), is_plain);
+  }
+
+  // Empty if no difference has this basis.
+  std::string example(const std::string& lead, const DayDifferences& all,
+                      DayDifference::Basis basis) const {
+    const auto one = std::ranges::find(all, basis, &DayDifference::basis);
+    if (one == all.end()) return "";
+    return fmt::format("{} \"{}\"{}: {} instead of {}.", lead,
+                       table_.days(static_cast<int>(one->day())).title(),
+                       one->target().empty() ? "" : " at " + one->target(), one->harm_text(),
+                       one->first_harm_text());
+  }
+
+  std::string cost(const std::string& subject) const {
+    std::vector<std::string> clauses(design_.drawbacks().begin(), design_.drawbacks().end());
+    if (!is_pair() && clauses.size() > 1) clauses.resize(1);
+    if (design_.price_text().empty())
+      return clauses.empty() ? ""
+                             : fmt::format("The drawback of {}: {}.", design_.name(),
+                                           findings::listed(clauses));
+    const char* link =
+        design_.price() > reference_.price() ? (clauses.size() > 1 ? ", " : ", and ") : ", but ";
+    return fmt::format("{} costs {}{}.", subject, design_.price_text(),
+                       clauses.empty() ? "" : link + findings::listed(clauses));
+  }
+
+  std::vector<std::string> of_choice(DayDifference::Basis basis) const {
+    const auto gains = count_with(design_.gains(), basis);
+    const auto losses = count_with(design_.losses(), basis);
+    const std::string doubt = example("With the assumed values, it loses on", design_.losses(),
+                                      DayDifference::BASIS_ASSUMED);
+    const std::string none = doubt.empty() ? "none" : "none for certain";
+    const std::string counts =
+        fmt::format("on {} day{} and worse on {}.", gains, gains == 1 ? "" : "s",
+                    losses > 0 ? std::to_string(losses) : none);
+    const std::string lead =
+        is_pair() ? fmt::format("{}{} is better {}", gains == losses ? "It is a trade-off: " : "",
+                                design_.name(), counts)
+                  : fmt::format("{} ranks first of {}: better than {} {}", design_.name(),
+                                table_.designs_size(), reference_.name(), counts);
+    return {lead, example(gains > 1 ? "It gains most on" : "It gains on", design_.gains(), basis),
+            losses > 0
+                ? example(losses > 1 ? "It loses most on" : "It loses on", design_.losses(), basis)
+                : doubt,
+            cost("It")};
+  }
+
+  std::vector<std::string> of_tie() const {
+    constexpr std::size_t kMostParts = 4;
+    const std::string lead = fmt::format("With the assumed values, {} ", design_.name());
+    return {fmt::format("No day separates {} and {}{}{}.", design_.name(), reference_.name(),
+                        has(DayDifference::BASIS_ASSUMED) ? " for certain" : "",
+                        is_pair() ? "" : ", and no other design ranks higher"),
+            example(lead + "gains on", design_.gains(), DayDifference::BASIS_ASSUMED),
+            example(lead + "loses on", design_.losses(), DayDifference::BASIS_ASSUMED),
+            parts_.empty() ? "They have the same components."
+                           : fmt::format("They differ in {}.", short_list(parts_, kMostParts)),
+            cost(design_.name())};
+  }
+
+  const v1::DesignTable& table_;
+  std::pair<int, int> positions_;  // of the two below
+  v1::TableDesign design_;
+  const v1::TableDesign& reference_;
+  std::vector<std::string> parts_;
+};
 
 }  // namespace
 
@@ -77,40 +156,36 @@ std::uint32_t days_with(const v1::DesignTable& table, int design, v1::TableCell:
       }));
 }
 
-std::string table_headline(const v1::DesignTable& table) {
+std::string table_headline(const v1::DesignTable& table, const TableContext& context) {
+  constexpr std::size_t kThreeLines = 275;  // of 100 columns, which break between words
   const auto days = std::ranges::count_if(table.days(), is_bad_day);
   if (days == 0) return "No day finds a target, so nothing was judged.";
-  std::vector<int> ranked(static_cast<std::size_t>(table.designs_size()));
-  std::iota(ranked.begin(), ranked.end(), 0);
-  std::ranges::stable_sort(ranked, std::greater<>(), [&](int design) {
-    return std::pair(table.designs(design).holds(), days_with_less_harm(table, design, 0));
-  });
+  std::vector<std::string> sentences;
+  if (table.designs_size() == 1) {
+    sentences = {fmt::format("{} holds on {} of {} bad day{}{}.", table.designs(0).name(),
+                             table.designs(0).holds(), days, days == 1 ? "" : "s",
+                             open_days_of(table, 0))};
+  } else {
+    const auto best = static_cast<int>(table.ranking(0));
+    const int reference = best == 0 ? static_cast<int>(table.ranking(1)) : 0;
+    sentences = PairSummary(table, context, best, reference).sentences();
+  }
+  std::vector<std::string> broken;
+  for (int design = 0; design < table.designs_size(); ++design) {
+    if (fails_at_rest(table, design)) broken.push_back(table.designs(design).name());
+  }
   std::string text;
-  for (const int design : ranked) {
-    const v1::TableDesign& one = table.designs(design);
-    text += text.empty() ? fmt::format("{} holds on {} of {} bad day{}", one.name(), one.holds(),
-                                       days, days == 1 ? "" : "s")
-                         : fmt::format(", {}{} on {}", design == ranked.back() ? "and " : "",
-                                       one.name(), one.holds());
-    text += open_days_of(table, design);
+  if (!broken.empty()) {
+    text = fmt::format("{} fail{} even without a fault. ", short_list(broken, 2),
+                       broken.size() == 1 ? "s" : "");
   }
-  text += ".";
-  for (const int design : ranked) {
-    const v1::TableDay& first = table.days(0);
-    if (first.name().empty() && first.cells(design).status() == v1::TableCell::STATUS_FAILS)
-      text += fmt::format(" {} fails even without a fault.", table.designs(design).name());
+  text += sentences.front();
+  for (const std::string& sentence : std::span(sentences).subspan(1)) {
+    if (!sentence.empty() &&
+        (table.designs_size() == 2 || text.size() + sentence.size() < kThreeLines))
+      text += " " + sentence;
   }
-  if (ranked.size() < 2) return text;
-  text += losers_of_funds(table);
-  const int rival = ranked.front() == 0 ? ranked[1] : ranked.front();  // of the first design
-  for (const auto& [design, other] : {std::pair(rival, 0), std::pair(0, rival)}) {
-    const auto count = days_with_less_harm(table, design, other);
-    if (count == 0) continue;
-    text += fmt::format(" On {} day{} that both fail, {} suffers less than {}.", count,
-                        count == 1 ? "" : "s", table.designs(design).name(),
-                        table.designs(other).name());
-  }
-  return text + price_difference(table.designs(rival), table.designs(0));
+  return text;
 }
 
 }  // namespace chokepoint::sim

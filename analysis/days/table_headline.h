@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include "analysis/days/design_choice.h"
 #include "chokepoint/v1/bad_days.pb.h"
 
 namespace chokepoint::sim {
@@ -11,7 +12,7 @@ namespace chokepoint::sim {
 // Counts only bad days that find a target in some design.
 std::uint32_t days_with(const v1::DesignTable& table, int design, v1::TableCell::Status status);
 
-// "two-clouds holds on 3 of 4 bad days, and today on 1. two-clouds costs 126,000 USD more a year."
-std::string table_headline(const v1::DesignTable& table);
+// Compares the best design with the first one, or with the second best. It needs the `ranking`.
+std::string table_headline(const v1::DesignTable& table, const TableContext& context);
 
 }  // namespace chokepoint::sim

@@ -1,7 +1,9 @@
 #include "analysis/days/targets.h"
 
 #include <algorithm>
+#include <cctype>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -17,6 +19,8 @@
 #include "scenarios/model/caches.h"
 #include "scenarios/model/canonical_bytes.h"
 #include "scenarios/model/names.h"
+#include "scenarios/model/nearest.h"
+#include "scenarios/model/needs.h"
 #include "scenarios/model/signers.h"
 #include "sim/places/open_targets.h"
 #include "sim/places/zones.h"
@@ -59,15 +63,34 @@ bool acts_as_cdn(const v1::Component& spec) {
 
 bool has_target_kind(const v1::Scenario& design, const std::string& name, TargetKind kind) {
   const v1::Component& spec = design.components().at(name);
-  if (acts_as_cdn(spec)) return kind == TargetKind::cdn;
-  if (kind == TargetKind::vendor) return is_sole_vendor(design, name);
-  if (stores_data(spec) && !is_cache(spec)) return kind == TargetKind::database;
-  if (is_cache(spec))
-    return kind == TargetKind::cache || (kind == TargetKind::database && stores_data(spec));
-  if (spec.has_queue()) return kind == TargetKind::queue;
-  if (spec.type() == "dns" || is_resolver(spec)) return kind == TargetKind::dns;
-  if (spec.type() == "config") return kind == TargetKind::config;
-  return kind == TargetKind::service && runs_on_machines(spec) && !spec.external();
+  if (main_kind_of(spec) == kind || spec.role() == noun_of(kind)) return true;
+  if (acts_as_cdn(spec)) return false;
+  if (kind == TargetKind::service)
+    return spec.role() == noun_of(TargetKind::matching_engine) && !spec.external();
+  return (kind == TargetKind::vendor && is_sole_vendor(design, name)) ||
+         (kind == TargetKind::database && stores_data(spec));
+}
+
+// Software that has the name of a component cannot be named by a fault, so its users stand for it.
+std::vector<DayTarget> software_in(const v1::Scenario& design) {
+  const Dependencies dependencies(design);
+  std::map<std::string, std::vector<std::string>> users;
+  for (const std::string& name : sorted_names(design.components())) {
+    const v1::Component& spec = design.components().at(name);
+    if (!dependencies.matters(name)) continue;
+    users[spec.software()].push_back(name);
+    for (const v1::Party& member : spec.members())
+      users[member.software()].push_back(name + "/" + member.name());
+  }
+  const Names names(design);
+  std::vector<DayTarget> targets;
+  for (auto& [software, parts] : users) {
+    const std::optional<Named> named = names.find(software);
+    if (software.empty() || !named) continue;
+    if (named->kind == Kind::software) parts = {software};
+    targets.push_back({software, std::move(parts)});
+  }
+  return targets;
 }
 
 bool only_holds_back(const v1::Component& spec) {
@@ -89,6 +112,23 @@ std::set<std::string> signing_components(const v1::Scenario& design) {
   return names;
 }
 
+// Where a design has a multisig, those who only confirm the messages of a bridge are no signers.
+bool is_bridge_verifier(const v1::Scenario& design, const std::set<std::string>& signing,
+                        const std::string& name) {
+  const auto is_multisig = [&](const std::string& one) {
+    return design.components().at(one).role() == noun_of(TargetKind::multisig);
+  };
+  if (is_multisig(name) || std::ranges::none_of(signing, is_multisig)) return false;
+  bool verifies = false;
+  for (const auto& [vault, spec] : design.components()) {
+    if (std::ranges::count(spec.funds().controlled_by(), name) > 0) return false;
+    if (spec.funds().released_by() != name) continue;
+    if (spec.role() != noun_of(TargetKind::bridge)) return false;
+    verifies = true;
+  }
+  return verifies;
+}
+
 // A key with seats in several components is one target.
 std::vector<DayTarget> trusted_parties(const v1::Scenario& design, bool are_signers,
                                        std::size_t most_alike) {
@@ -97,7 +137,11 @@ std::vector<DayTarget> trusted_parties(const v1::Scenario& design, bool are_sign
   std::set<std::string> taken;
   for (const std::string& name : behind_guarded_vaults(design)) {
     const v1::Component& spec = design.components().at(name);
-    if (signing.contains(name) != are_signers || (spec.has_funds() && !are_signers)) continue;
+    const bool verifies = is_bridge_verifier(design, signing, name);
+    // A verifier without sources is its own.
+    if (verifies && !needed_by(spec).empty()) continue;
+    if ((signing.contains(name) && !verifies) != are_signers || (spec.has_funds() && !are_signers))
+      continue;
     if (spec.members().empty() && !only_holds_back(spec)) targets.push_back({name, {name}});
     std::map<std::string, std::size_t> alike;
     for (v1::Party member : spec.members()) {
@@ -114,11 +158,27 @@ std::vector<DayTarget> trusted_parties(const v1::Scenario& design, bool are_sign
 
 }  // namespace
 
+std::optional<TargetKind> main_kind_of(const v1::Component& spec) {
+  if (acts_as_cdn(spec)) return TargetKind::cdn;
+  if (is_cache(spec)) return TargetKind::cache;
+  if (stores_data(spec)) return TargetKind::database;
+  if (spec.has_queue()) return TargetKind::queue;
+  if (spec.type() == "certificate") return TargetKind::certificate;
+  if (spec.type() == "dns" || is_resolver(spec)) return TargetKind::dns;
+  if (spec.type() == "config") return TargetKind::config;
+  if (spec.external() && spec.one_of().empty() &&
+      (spec.members().empty() || spec.role() == noun_of(TargetKind::rpc)))
+    return TargetKind::vendor;
+  if (runs_on_machines(spec) && !spec.external()) return TargetKind::service;
+  return std::nullopt;
+}
+
 std::vector<DayTarget> targets_of_kind(const v1::Scenario& design, TargetKind kind,
                                        std::size_t most_alike) {
   if (kind == TargetKind::zone) return each_alone(occupied_zones(design));
   if (kind == TargetKind::region || kind == TargetKind::cloud) return groups_of_zones(design, kind);
   if (kind == TargetKind::users) return each_alone(sorted_names(design.users()));
+  if (kind == TargetKind::software) return software_in(design);
   if (kind == TargetKind::vault) return each_alone(guarded_vaults(design));
   if (kind == TargetKind::signer || kind == TargetKind::source)
     return trusted_parties(design, kind == TargetKind::signer, most_alike);
@@ -132,7 +192,15 @@ std::vector<DayTarget> targets_of_kind(const v1::Scenario& design, TargetKind ki
   std::erase_if(names, [&](const std::string& name) {
     return !dependencies.matters(name) || !has_target_kind(design, name, kind);
   });
-  return each_alone(names);
+  if (kind != TargetKind::rpc && kind != TargetKind::vendor) return each_alone(names);
+  // Each member of a quorum of RPC providers is a company of its own.
+  std::vector<std::string> providers;
+  for (const std::string& name : names) {
+    const auto& members = design.components().at(name).members();
+    if (members.empty()) providers.push_back(name);
+    for (const v1::Party& member : members) providers.push_back(name + "/" + member.name());
+  }
+  return each_alone(providers);
 }
 
 std::vector<std::string> targets_named(const v1::Scenario& design, const std::string& name) {
@@ -144,6 +212,30 @@ std::vector<std::string> targets_named(const v1::Scenario& design, const std::st
       names.push_back(one.name);
   }
   return names;
+}
+
+std::string target_meant_by(const v1::Scenario& design, const std::string& name) {
+  std::string lower = name;
+  for (char& letter : lower)
+    letter =
+        letter == '_' ? '-' : static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  std::string spaced = lower;
+  std::ranges::replace(spaced, '-', ' ');
+  if (parse_selector(spaced)) return spaced;
+  std::vector<std::string> known = Names(design).like(lower);
+  for (const std::string& component : sorted_names(design.components())) {
+    const std::string& service = design.components().at(component).service();
+    // Services of one provider, such as aws/sqs and aws/sns, differ by a letter.
+    const std::size_t slash = service.find('/');
+    constexpr std::size_t kAcronym = 4;
+    if (service.empty()) continue;
+    if (service == lower) return service;
+    if (lower.find('/') == std::string::npos) known.push_back(service.substr(0, slash));
+    if (const std::string product = service.substr(slash + 1);
+        product.size() > kAcronym && !nearest(lower.substr(lower.find('/') + 1), {product}).empty())
+      known.push_back(service);
+  }
+  return nearest(lower, known);
 }
 
 }  // namespace chokepoint::sim

@@ -2,6 +2,7 @@
 // What the targets of a bad day stand for in one design.
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,9 @@ struct DayTarget {
   std::vector<std::string> names;  // as a fault names its parts, such as the zones
 };
 
+// Absent for what only groups others, such as a choice or a council.
+std::optional<TargetKind> main_kind_of(const v1::Component& spec);
+
 // Of targets that differ only in their names, it returns at most `most_alike`. Components that
 // cannot matter to users or funds are left out.
 std::vector<DayTarget> targets_of_kind(const v1::Scenario& design, TargetKind kind,
@@ -23,5 +27,8 @@ std::vector<DayTarget> targets_of_kind(const v1::Scenario& design, TargetKind ki
 
 // The name itself if the design has it, or else the components of this service or provider.
 std::vector<std::string> targets_named(const v1::Scenario& design, const std::string& name);
+
+// For a name without targets: the name or choice that it probably misspells, or else nothing.
+std::string target_meant_by(const v1::Scenario& design, const std::string& name);
 
 }  // namespace chokepoint::sim

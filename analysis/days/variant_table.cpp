@@ -34,7 +34,8 @@ std::vector<VariantTable::Cell> VariantTable::cells_of_recurring_faults() const 
   return cells;
 }
 
-void VariantTable::add(const std::string& day, int design, const v1::RunRecord& run) {
+void VariantTable::add(const std::string& day, int design, const v1::RunRecord& run,
+                       const std::vector<v1::TargetHarm>& harms) {
   v1::BadDay written;
   written.set_name(day);
   written.set_title(day);
@@ -52,7 +53,7 @@ void VariantTable::add(const std::string& day, int design, const v1::RunRecord& 
     added.first.clear_samples();
   }
   const Row& row = rows_.at(day);
-  builder_.set_run({row.number, design}, run, choices.empty() ? "" : short_list(choices));
+  builder_.set_run({row.number, design}, run, choices.empty() ? "" : short_list(choices), harms);
   if (row.is_added)
     builder_.discount({row.number, design}, "Not all designs meet this fault.");
   else if (!has_same_faults({&run, {}}, {&row.first, {}}))

@@ -29,7 +29,8 @@ class VariantTable {
     builder_.add_calm(runs, at_peak);
   }
   // The first run of a day says which faults the day has.
-  void add(const std::string& day, int design, const v1::RunRecord& run);
+  void add(const std::string& day, int design, const v1::RunRecord& run,
+           const std::vector<v1::TargetHarm>& harms = {});
 
   v1::DesignTable finish(std::size_t days_left = 0) && {
     return std::move(builder_).finish(days_left);

@@ -65,6 +65,8 @@ struct Symptoms {
   std::set<std::string> gray_slow = {};
   std::set<std::string> gray_failing = {};
   bool is_gray = false;
+  // Moves must keep to values that Kubernetes and cloud load balancers accept.
+  bool needs_portable_values = false;
 
   bool is_too_slow = false;
   bool has_silence = false;  // calls wait for their timeouts

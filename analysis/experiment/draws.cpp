@@ -40,7 +40,12 @@ std::string draw_of_impact(const v1::Scenario& scenario, const std::string& faul
   if (picks_parts || names_rack || !open_target_of(spec).empty() || spec.has_hot() ||
       spec.spreads_over() > 0)
     return "what " + fault + " hits";
-  if (is_drawn(spec.how().found_in())) return "when " + fault + " is found";
+  const auto has_bounty = [&](const std::string& vault) {
+    return scenario.components().at(vault).funds().has_bounty();
+  };
+  if (is_drawn(spec.how().found_in()) ||
+      (spec.how().has_found_in() && std::ranges::any_of(spec.robbed().of(), has_bounty)))
+    return "when " + fault + " is found";
   if (!spec.has_slow() && !spec.has_failing()) return "";
   // A leader that is slow or gives errors stays in office.
   for (const std::string& name : sorted_names(scenario.components())) {

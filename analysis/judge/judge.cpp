@@ -25,9 +25,9 @@ namespace {
 std::optional<double> stated_rto(const v1::Scenario& design, const std::string& capability,
                                  const JudgeOptions& options) {
   const auto spec = design.capabilities().find(capability);
-  if (!options.reads_rto || spec == design.capabilities().end() || !spec->second.slo().has_rto())
-    return std::nullopt;
-  return spec->second.slo().rto();
+  if (!options.reads_rto || spec == design.capabilities().end()) return std::nullopt;
+  const v1::Slo slo = objectives_of(design, spec->second);
+  return slo.has_rto() ? std::optional(slo.rto()) : std::nullopt;
 }
 
 class RunJudge {
@@ -69,7 +69,7 @@ class RunJudge {
       const std::string& name = impact.capability();
       const auto spec = run_.design.capabilities().find(name);
       if (!is_judged(name, options_) || spec == run_.design.capabilities().end()) continue;
-      const v1::Slo& slo = spec->second.slo();
+      const v1::Slo slo = objectives_of(run_.design, spec->second);
       const double lost_s = impact.lost_s() - usual_failed_share(name) * record_.horizon_s();
       const double rto = stated_rto(run_.design, name, options_).value_or(options_.default_rto);
       share = std::max(share, std::max(impact.longest_outage_s(), lost_s) / std::max(1.0, rto));
@@ -236,9 +236,10 @@ class RunJudge {
     for (const auto& [name, spec] : run_.design.capabilities()) {
       const bool needs_it = needed_for(name, run_.design).contains(component);
       is_needed |= needs_it;
-      if (!spec.slo().has_rpo()) continue;
-      all.insert(spec.slo().rpo());
-      if (needs_it) own.insert(spec.slo().rpo());
+      const v1::Slo slo = objectives_of(run_.design, spec);
+      if (!slo.has_rpo()) continue;
+      all.insert(slo.rpo());
+      if (needs_it) own.insert(slo.rpo());
     }
     if (is_needed) return !own.empty() && lost_writes_s <= *own.begin();
     return !all.empty() && lost_writes_s <= *all.rbegin();

@@ -17,9 +17,11 @@
 #include "analysis/record/findings.h"
 #include "analysis/record/reading.h"
 #include "base/sorted.h"
+#include "scenarios/model/defects.h"
 #include "scenarios/model/objectives.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/user_share.h"
+#include "sim/random/stream.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -63,8 +65,9 @@ std::vector<std::string> broken_objectives(const v1::Scenario& design, const v1:
   for (const v1::CapabilityHarm& one : harm.capabilities()) {
     const std::string& name = one.capability();
     if (one.has_rto_s()) {
+      const bool is_stated = design.capabilities().at(name).slo().has_rto();
       const bool is_by_errors = one.outage_s() <= one.rto_s() && !one.until_repaired();
-      broken.push_back(objective_with_limit("rto", name, one.rto_s()) +
+      broken.push_back(objective_with_limit(is_stated ? "rto" : "default rto", name, one.rto_s()) +
                        (is_by_errors ? " by the number of failed requests" : for_users_hit(one)));
     } else if (one.lost_s() > 0) {
       const bool is_down = one.outage_s() > default_rto;
@@ -101,7 +104,10 @@ std::vector<std::string> broken_objectives(const v1::Scenario& design, const v1:
                                  findings::length_of(kDefaultWithin),
                                  short_list({late.begin(), late.end()}, 2)));
   }
-  if (misses_default_rpo) broken.emplace_back("the default rpo (no lost writes)");
+  if (const double rpo = design.default_objectives().rpo(); misses_default_rpo) {
+    broken.push_back(
+        fmt::format("the default rpo ({})", rpo > 0 ? exact_duration(rpo) : "no lost writes"));
+  }
   return broken;
 }
 
@@ -141,6 +147,15 @@ std::string doubt_about_run(const v1::Scenario& design, const v1::RunRecord& rec
   if (ends_too_early) {
     return fmt::format("The run ends after {}, before the recovery. Set a longer horizon.",
                        findings::length_of(record.horizon_s()));
+  }
+  for (const std::string& name : sorted_names(design.faults())) {
+    const v1::Fault& fault = design.faults().at(name);
+    if (is_standing_defect(fault) && played_event(design, record).faults.size() > 1) continue;
+    if (fault.has_at() && !fault.has_for_() && !design.has_horizon() &&
+        fault.how().has_found_in() &&
+        fault.at() + mean_of(fault.how().found_in()) > record.horizon_s())
+      return fmt::format(
+          "The run ends before attackers find {}. Give it a 'for' beyond its 'found_in'.", name);
   }
   for (const std::string& name : sorted_names(design.capabilities())) {
     if (const auto rpo = missed_by_measure(design, record, "rpo", name))

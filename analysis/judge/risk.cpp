@@ -14,6 +14,7 @@
 #include "analysis/judge/harm.h"
 #include "analysis/record/findings.h"
 #include "analysis/record/thresholds.h"
+#include "scenarios/model/objectives.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -152,7 +153,7 @@ std::uint64_t harshest_seed(std::span<const SeedOutcome> outcomes) {
 std::optional<v1::Risk> risk_of(std::span<const SeedOutcome> outcomes, const v1::Scenario& design) {
   const auto is_safe = [&](const SeedOutcome& one) {
     return one.holds && std::ranges::all_of(design.capabilities(), [&](const auto& entry) {
-             const v1::Slo& slo = entry.second.slo();
+             const v1::Slo slo = objectives_of(design, entry.second);
              return kCollapseFactor * one.aftermath_s <= (slo.has_rto() ? slo.rto() : kDefaultRto);
            });
   };

@@ -6,6 +6,7 @@
 #include "analysis/judge/harm.h"
 #include "analysis/judge/open_points.h"
 #include "base/sorted.h"
+#include "scenarios/model/objectives.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -29,7 +30,7 @@ std::vector<std::string> stores_without_backup(const DesignView& view, const std
 DataObjectives objectives_for(const DesignView& view, const std::string& store) {
   DataObjectives stated;
   for (const std::string& name : view.capabilities_needing(store)) {
-    const v1::Slo& slo = view.design.capabilities().at(name).slo();
+    const v1::Slo slo = objectives_of(view.design, view.design.capabilities().at(name));
     if (slo.has_rpo()) stated.rpo = std::min(stated.rpo.value_or(slo.rpo()), slo.rpo());
     stated.has_rto |= slo.has_rto();
   }

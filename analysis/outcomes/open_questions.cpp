@@ -23,6 +23,7 @@
 #include <utility>
 
 #include "analysis/design/stated_copies.h"
+#include "analysis/failures/data_stores.h"
 #include "analysis/failures/disruptions.h"
 #include "analysis/failures/events.h"
 #include "analysis/failures/redundancy.h"
@@ -303,11 +304,16 @@ std::optional<v1::Doubt> OpenQuestions::about_run(const Outcome& outcome) const 
 }
 
 std::optional<v1::Doubt> OpenQuestions::about_kind(const Outcome& outcome) const {
-  if (outcome.effects.size() != 1) return std::nullopt;
+  if (outcome.effects.empty()) return std::nullopt;
   const v1::Candidate& effect = outcome.effects.front();
-  if (effect.kind() == kinds::kDestroyed)
+  const auto is_same_data = [&](const v1::Candidate& other) {
+    return other.kind() == kinds::kDestroyed &&
+           (&other == &effect ||
+            std::ranges::count(mirrors_of(design_, effect.name()), other.name()) > 0);
+  };
+  if (std::ranges::all_of(outcome.effects, is_same_data))
     return doubt_about_data(view_, outcome.harm, effect.name());
-  if (!is_harmful(outcome.harm)) return std::nullopt;
+  if (outcome.effects.size() > 1 || !is_harmful(outcome.harm)) return std::nullopt;
   if (is_gray(effect)) return doubt_about_gray(view_, outcome, effect);
   return is_disruption(effect.kind()) ? doubt_about_disruption(view_, effect) : std::nullopt;
 }

@@ -12,6 +12,7 @@
 #include "analysis/judge/judgement.h"
 #include "analysis/outcomes/outcome_judge.h"
 #include "analysis/play/case_runner.h"
+#include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/record.pb.h"
 
 namespace chokepoint::sim {
@@ -28,6 +29,8 @@ class CaseJudge {
 
   // Makes the further runs that the effort asks for.
   void judge();
+  // Instead of `judge`: adds only the doubts that need no further run.
+  void add_doubts();
   // Writes the judgement into the record and the rank.
   void conclude();
 
@@ -35,6 +38,8 @@ class CaseJudge {
   const Rank& rank() const { return rank_; }
   const std::string& seed_warning() const { return seed_warning_; }
   v1::RunRecord take_record();
+  // Only with Effort::measures_harm: one for each seed that was played.
+  const std::vector<v1::TargetHarm>& harms() const { return harms_; }
 
   void set_conditions(const std::vector<v1::Precondition>& conditions);
   // Their runs have reached a limit of work.
@@ -72,6 +77,7 @@ class CaseJudge {
   Usual usual_;
   std::optional<v1::RunRecord> harshest_;  // absent if that is the first run
   std::string seed_warning_;
+  std::vector<v1::TargetHarm> harms_;
 };
 
 }  // namespace chokepoint::sim

@@ -7,20 +7,26 @@
 #include <string>
 #include <utility>
 
+#include "analysis/play/harm_ranges.h"
 #include "analysis/play/run_outcome.h"
 #include "analysis/ranges/headroom.h"
 #include "scenarios/model/incident.h"
 
 namespace chokepoint::sim {
 
+Job CaseRanges::job_with(const std::map<std::string, double>& values) const {
+  Job job = judge_.harshest_job();
+  job.scenario = with_values(std::move(job.scenario), values);
+  job.options.samples_components = false;
+  return job;
+}
+
 // Each run ends as soon as its answer is certain. One that dies does not hold.
 std::vector<bool> CaseRanges::holds_in(const std::vector<Probe>& probes) {
   std::vector<bool> answers(probes.size());
   for (std::size_t index = 0; index < probes.size(); ++index) {
     if (budget_ != nullptr && !budget_->allows_more()) break;
-    Job job = judge_.harshest_job();
-    job.scenario = with_values(std::move(job.scenario), probes[index].values);
-    job.options.samples_components = false;
+    Job job = job_with(probes[index].values);
     job.options.stop.outage_limits = outage_limits(job.scenario, {});
     std::ignore = judge_.runner().run(
         {.count = 1, .job_at = [&](std::size_t /*index*/) { return job; }, .limit = budget_},
@@ -28,6 +34,8 @@ std::vector<bool> CaseRanges::holds_in(const std::vector<Probe>& probes) {
           most_work_ = std::max(most_work_, result.work);
           answers[index] = judgement_of(job.scenario, result.record, judge_.usual()).answer() ==
                            v1::ANSWER_HOLDS;
+          if (answers[index] && judge_.runner().effort().measures_harm)
+            harms_[probes[index].values] = harm_of_run(result.record, {});
           return Ok{};
         });
   }
@@ -40,9 +48,9 @@ bool CaseRanges::are_runs_costly() const {
   return most_work_ > kMostWorkOfOneRun;
 }
 
-void CaseRanges::decide() {
+void CaseRanges::find_guesses() {
   const v1::Judgement& judgement = judge_.judgement();
-  if (judgement.faults().empty() || judgement.answer() == v1::ANSWER_UNKNOWN) return;
+  if (ranges_ || judgement.faults().empty() || judgement.answer() == v1::ANSWER_UNKNOWN) return;
   const v1::Scenario& design = view().design;
   const auto is_drawn = [&](const std::string& name) {
     return !design.faults().at(name).has_at() && !design.faults().at(name).has_when();
@@ -52,9 +60,36 @@ void CaseRanges::decide() {
       (is_incident(design) && design.ranges().empty()))
     return;
   outcome_ = played_outcome(judge_.outcome_judge(), judge_.harshest_run(), judgement, observed_);
-  ranges_.emplace(view(), try_probes_, [this] { return are_runs_costly(); })
-      .decide(std::array{&outcome_});
+  ranges_.emplace(view(), try_probes_, [this] { return are_runs_costly(); });
+}
+
+void CaseRanges::decide() {
+  find_guesses();
+  if (!ranges_) return;
+  ranges_->decide(std::array{&outcome_});
   if (outcome_.doubt) judge_.set_doubt(*outcome_.doubt);
+}
+
+v1::TargetHarm CaseRanges::harm() {
+  v1::TargetHarm harm = mean_harm(judge_.harms());
+  find_guesses();
+  if (!ranges_) {
+    if (judge_.answer() == v1::ANSWER_UNKNOWN) open_harm(view().design, judge_.judgement(), harm);
+    return harm;
+  }
+  for (const std::map<std::string, double>& values : ranges_->extreme_values(outcome_)) {
+    if (const auto known = harms_.find(values); known != harms_.end()) {
+      widen_harm(known->second, harm);
+      continue;
+    }
+    const Job job = job_with(values);
+    if (const Result<v1::RunRecord> run = judge_.runner().run_one(job)) {
+      widen_harm(harm_of_run(*run, judgement_of(job.scenario, *run, {}).harm()), harm);
+    } else {
+      open_harm(view().design, judge_.judgement(), harm);
+    }
+  }
+  return harm;
 }
 
 // A stated floor, such as that of a capacity, may be too low. A surge needs spare capacity.

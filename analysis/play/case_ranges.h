@@ -1,7 +1,9 @@
 #pragma once
 // Tries one case of an event at the ends of its ranges and plausible values.
 
+#include <map>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "analysis/experiment/work_budget.h"
@@ -12,7 +14,7 @@ namespace chokepoint::sim {
 
 class CaseRanges {
  public:
-  // Keeps a reference to the judge, whose `judge` must have been called.
+  // Keeps a reference to the judge, whose `judge` or `add_doubts` must have been called.
   explicit CaseRanges(CaseJudge& judge) : judge_(judge) {}
   CaseRanges(const CaseRanges&) = delete;
   CaseRanges& operator=(const CaseRanges&) = delete;
@@ -24,10 +26,15 @@ class CaseRanges {
   // values make it hold. The result means nothing if the budget has refused a run.
   std::optional<std::vector<v1::Precondition>> conditions(WorkBudget& budget);
 
+  // The harm over the seeds that were played, and at the ends. It needs no `decide`.
+  v1::TargetHarm harm();
+
   const DesignView& view() const { return judge_.outcome_judge().view(); }
 
  private:
   std::vector<bool> holds_in(const std::vector<Probe>& probes);
+  Job job_with(const std::map<std::string, double>& values) const;
+  void find_guesses();
   bool are_runs_costly() const;
   std::optional<std::vector<v1::Precondition>> conditions_of_holding(RangeJudge& ranges);
 
@@ -38,6 +45,8 @@ class CaseRanges {
   std::optional<RangeJudge> ranges_;  // absent if no value can change the answer
   WorkBudget* budget_ = nullptr;      // none while the verdict is open, which needs all its runs
   double most_work_ = 0;              // of one run
+  // By their values: the probes that held, and so ran to their end.
+  std::map<std::map<std::string, double>, v1::TargetHarm> harms_;
 };
 
 }  // namespace chokepoint::sim

@@ -60,6 +60,7 @@ struct Effort {
   bool seeks_conditions = true;       // needs both of the above
   bool judges_each_case = false;      // also after one has failed
   bool warns_of_seeds = false;        // see PlayedCase::seed_warning
+  bool measures_harm = false;         // see Played::harms
   double work_of_step = kWorkOfStep;  // at most, for the conditions
   unsigned workers = 1;
   OnProgress progress = {};

@@ -13,6 +13,7 @@
 
 #include "analysis/play/event.h"
 #include "base/result.h"
+#include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/record.pb.h"
 
 namespace chokepoint::sim {
@@ -30,6 +31,8 @@ struct Played {
   // Worst first. Without Effort::judges_each_case, there is only that one.
   std::vector<PlayedCase> cases = {};
   std::string omission = {};  // see EventCases
+  // Only with Effort::measures_harm: one for each case of the event, in its order.
+  std::vector<v1::TargetHarm> harms = {};
 
   PlayedCase& worst() { return cases.front(); }
   const PlayedCase& worst() const { return cases.front(); }

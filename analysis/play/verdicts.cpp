@@ -32,15 +32,16 @@ std::string key_of_run(const v1::Scenario& scenario, const RunOptions& options) 
 
 std::string key_of_verdicts(const std::vector<EventCase>& cases, const Effort& effort) {
   const auto& [compares_with_rest, tries_seeds, tries_ends, seeks_conditions, judges_each_case,
-               warns_of_seeds, work_of_step, workers, progress, is_cancelled, cache] = effort;
+               warns_of_seeds, measures_harm, work_of_step, workers, progress, is_cancelled,
+               cache] = effort;
   std::string key = fmt::format(
       "verdicts {}", std::tuple(compares_with_rest, tries_seeds, tries_ends, seeks_conditions,
-                                judges_each_case, warns_of_seeds, work_of_step));
+                                judges_each_case, warns_of_seeds, measures_harm, work_of_step));
   for (const EventCase& one : cases) key += key_of_run(one.job.scenario, one.job.options);
   return key;
 }
 
-// An error is "0 CODE MESSAGE HINT". Otherwise "1 IS_REPEATABLE", and for each case
+// An error is "0 CODE MESSAGE HINT". Otherwise "1 IS_REPEATABLE COUNT HARM...", and for each case
 // "INDEX WARNING SIZE", a line break and the bytes of its record.
 std::string encode_verdicts(const Result<Verdicts>& verdicts) {
   std::ostringstream stream;
@@ -50,7 +51,9 @@ std::string encode_verdicts(const Result<Verdicts>& verdicts) {
            << std::quoted(error.hint);
     return std::move(stream).str();
   }
-  stream << "1 " << verdicts->is_repeatable;
+  stream << "1 " << verdicts->is_repeatable << ' ' << verdicts->harms.size();
+  for (const v1::TargetHarm& harm : verdicts->harms)
+    stream << std::quoted(harm.SerializeAsString());
   for (const Verdicts::Case& one : verdicts->cases) {
     const std::string record = one.record.SerializeAsString();
     stream << ' ' << one.index << std::quoted(one.seed_warning) << record.size() << '\n' << record;
@@ -68,7 +71,12 @@ Result<Verdicts> decode_verdicts(std::string bytes) {
     return error;
   }
   Verdicts verdicts;
-  stream >> verdicts.is_repeatable;
+  std::size_t harms = 0;
+  stream >> verdicts.is_repeatable >> harms;
+  for (std::string harm; verdicts.harms.size() < harms;) {
+    if (!(stream >> std::quoted(harm)) || !verdicts.harms.emplace_back().ParseFromString(harm))
+      return error;
+  }
   Verdicts::Case one;
   for (std::size_t size = 0; stream >> one.index >> std::quoted(one.seed_warning) >> size;) {
     std::string record(size, '\0');

@@ -7,6 +7,7 @@
 
 #include "analysis/play/event.h"
 #include "base/result.h"
+#include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/record.pb.h"
 
 namespace chokepoint::sim {
@@ -19,6 +20,7 @@ struct Verdicts {
   };
   std::vector<Case> cases = {};  // in the order of Played::cases
   bool is_repeatable = true;     // false: a run has died, perhaps by a limit of this machine
+  std::vector<v1::TargetHarm> harms = {};  // see Played
 };
 
 // All that decides them.

@@ -5,6 +5,7 @@
 
 #include "analysis/failures/mechanisms.h"
 #include "scenarios/loader/value_paths.h"
+#include "scenarios/model/objectives.h"
 #include "scenarios/workload/workload.h"
 
 namespace chokepoint::sim {
@@ -36,8 +37,9 @@ std::map<std::string, double> outage_limits(const v1::Scenario& design,
                                             const JudgeOptions& options) {
   std::map<std::string, double> limits;
   for (const auto& [name, spec] : design.capabilities()) {
-    const bool is_stated = options.reads_rto && spec.slo().has_rto();
-    if (is_judged(name, options)) limits[name] = is_stated ? spec.slo().rto() : options.default_rto;
+    const v1::Slo slo = objectives_of(design, spec);
+    const bool is_stated = options.reads_rto && slo.has_rto();
+    if (is_judged(name, options)) limits[name] = is_stated ? slo.rto() : options.default_rto;
   }
   return limits;
 }

@@ -264,6 +264,26 @@ std::map<std::string, double> RangeJudge::worse_values(const Outcome& outcome) c
   return probe_of(outcome, corners.empty() ? Setting() : corners.front()).values;
 }
 
+std::vector<std::map<std::string, double>> RangeJudge::extreme_values(
+    const Outcome& outcome) const {
+  const auto judged = judged_.find(&outcome);
+  const Judged known = judged != judged_.end()
+                           ? judged->second
+                           : Judged{open_guesses(outcome).value_or(std::vector<std::size_t>())};
+  std::vector<Setting> corners = worse_corners(known.open);
+  Setting better = known.holds_at.value_or(Setting());
+  for (const std::size_t index : known.open) {
+    const Guess& guess = guesses_[index];
+    if ((!guess.is_usual || guess.is_stated) && guess.better() != guess.plain)
+      better.try_emplace(index, guess.better());
+  }
+  if (!better.empty()) corners.push_back(better);
+  std::vector<std::map<std::string, double>> values;
+  values.reserve(corners.size());
+  for (const Setting& corner : corners) values.push_back(probe_of(outcome, corner).values);
+  return values;
+}
+
 // False if it holds with no values.
 bool RangeJudge::explore(const Outcome& outcome) {
   Judged& judged = judged_.at(&outcome);

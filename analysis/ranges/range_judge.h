@@ -58,6 +58,9 @@ class RangeJudge {
   std::map<std::string, double> turning_values(const Outcome& outcome) const;
   // By path: the open questions at their worse ends.
   std::map<std::string, double> worse_values(const Outcome& outcome) const;
+  // The values with which the harm is least and most, each set by path. It needs no `decide`, but
+  // includes the values with which that has seen the outcome hold.
+  std::vector<std::map<std::string, double>> extreme_values(const Outcome& outcome) const;
 
  private:
   struct Judged {

@@ -79,8 +79,7 @@ bool is_only_choice(const v1::Component& spec, const std::string& name) {
   return spec.one_of_size() == 1 && spec.one_of(0).name() == name;
 }
 
-// `patience` is that of its callers.
-void add_second_provider(DesignEdit& edit, const std::string& first, double patience) {
+void add_second_provider(DesignEdit& edit, const std::string& first, double check_timeout) {
   const v1::Scenario& scenario = edit.base();
   const FieldWriter writer(scenario.currency());
   const std::string second = unused_name(scenario, first);
@@ -110,7 +109,7 @@ void add_second_provider(DesignEdit& edit, const std::string& first, double pati
   if (!copy.called()) choice.add("called", false).add("ttl", format_duration(copy.ttl()));
   // Default checks would not notice that the place of the first is slow or returns errors.
   if (copy.called() && !scenario.components().at(first).in().empty()) {
-    const double timeout = std::min(copy.health_check().timeout(), patience / 2);
+    const double timeout = std::min(copy.health_check().timeout(), check_timeout);
     choice.add("health_check", Yaml::map({{"deep", true}, {"timeout", format_duration(timeout)}}));
   }
   edit.add("components", either, choice);
@@ -244,13 +243,13 @@ std::optional<Proposal> second_provider(const MoveSite& site) {
                             site.name)};
   }
   std::map<std::string, double> known;
-  const double patience = patience_with(site.scenario, site.name, known);
+  const double timeout = check_timeout_for(site, patience_with(site.scenario, site.name, known));
   return Proposal{
       .text = fmt::format(
           "Add a second, independent provider for {}{}, with automatic failover.", site.name,
           spec.in().empty() ? "" : " outside " + short_list({spec.in().begin(), spec.in().end()})),
-      .apply = [name = site.name, patience](DesignEdit& edit) {
-        add_second_provider(edit, name, patience);
+      .apply = [name = site.name, timeout](DesignEdit& edit) {
+        add_second_provider(edit, name, timeout);
       }};
 }
 

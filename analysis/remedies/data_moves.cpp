@@ -7,6 +7,7 @@
 #include "analysis/record/reading.h"
 #include "analysis/remedies/move.h"
 #include "scenarios/model/needs.h"
+#include "scenarios/model/objectives.h"
 
 namespace chokepoint::sim::move_rules {
 namespace {
@@ -15,8 +16,9 @@ namespace {
 std::optional<double> strictest_rpo(const MoveSite& site) {
   std::optional<double> rpo;
   for (const auto& [name, spec] : site.scenario.capabilities()) {
-    if (spec.slo().has_rpo() && needed_for(name, site.scenario).contains(site.name))
-      rpo = std::min(rpo.value_or(spec.slo().rpo()), spec.slo().rpo());
+    const v1::Slo slo = objectives_of(site.scenario, spec);
+    if (slo.has_rpo() && needed_for(name, site.scenario).contains(site.name))
+      rpo = std::min(rpo.value_or(slo.rpo()), slo.rpo());
   }
   return rpo;
 }

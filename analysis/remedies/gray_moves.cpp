@@ -32,6 +32,10 @@ bool shares_requests(const v1::Component& spec) {
 
 }  // namespace
 
+double check_timeout_for(const MoveSite& site, double limit) {
+  return site.symptoms.needs_portable_values ? std::max(1.0, std::floor(limit / 2)) : limit / 2;
+}
+
 std::optional<Proposal> retry_elsewhere(const MoveSite& site) {
   constexpr double kMostRetries = 3;
   if (!site.symptoms.gray_failing.contains(site.name) || !shares_requests(site.spec))
@@ -87,7 +91,7 @@ std::optional<Proposal> shorten_check_timeout(const MoveSite& site) {
   constexpr double kShortestCheck = .1;  // seconds
   if (!site.symptoms.gray_slow.contains(site.name) || !has_own_checks(site.spec))
     return std::nullopt;
-  const double timeout = tightest_limit(site) / 2;
+  const double timeout = check_timeout_for(site, tightest_limit(site));
   if (timeout >= site.spec.health_check().timeout() || timeout < kShortestCheck)
     return std::nullopt;
   return Proposal{.text = fmt::format("Let the health check of {} wait only {} for its answer.",

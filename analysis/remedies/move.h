@@ -120,6 +120,8 @@ unsigned fewest_copies(const v1::Component& spec);
 bool loses_standby(const MoveSite& site, const Stress& stress);
 // The shortest time that a caller waits for it, or that an objective allows; seconds.
 double tightest_limit(const MoveSite& site);
+// The timeout of a health check that sees what makes callers miss this limit; seconds.
+double check_timeout_for(const MoveSite& site, double limit);
 // Whether `bulkhead` could have added it: it is a limit in its caller, and runs on no machine.
 bool is_call_pool(const v1::Component& spec);
 void set_quorum_size(v1::Component& spec, unsigned size);

@@ -328,8 +328,10 @@ std::vector<Move> leading_moves(const v1::Scenario& scenario, const v1::Finding&
   return found;
 }
 
-std::vector<Move> applicable_moves(const v1::Scenario& scenario, const v1::Finding& finding) {
-  const Symptoms symptoms = symptoms_of(scenario, finding);
+std::vector<Move> applicable_moves(const v1::Scenario& scenario, const v1::Finding& finding,
+                                   bool needs_portable_values) {
+  Symptoms symptoms = symptoms_of(scenario, finding);
+  symptoms.needs_portable_values = needs_portable_values;
   std::vector<std::string> names = prime_suspects(scenario, finding, symptoms);
   if (!finding.chains().empty()) {
     std::vector<std::string> leading;

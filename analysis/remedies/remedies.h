@@ -35,7 +35,8 @@ std::vector<v1::Remedy> propose_remedies(const v1::Scenario& scenario, const v1:
 std::vector<Move> leading_moves(const v1::Scenario& scenario, const v1::Finding& finding);
 
 // All moves for all components that the finding affects, without questions.
-std::vector<Move> applicable_moves(const v1::Scenario& scenario, const v1::Finding& finding);
+std::vector<Move> applicable_moves(const v1::Scenario& scenario, const v1::Finding& finding,
+                                   bool needs_portable_values = false);
 
 // The move with the changes that it makes to this scenario.
 v1::Remedy remedy_of(const v1::Scenario& scenario, const Move& move);

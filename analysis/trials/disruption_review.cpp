@@ -6,6 +6,7 @@
 #include "analysis/failures/disruptions.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/planned_work.h"
+#include "scenarios/model/objectives.h"
 #include "scenarios/model/scheduling.h"
 #include "sim/random/stream.h"
 
@@ -24,8 +25,8 @@ std::optional<double> time_without_replicas(std::string_view kind, const v1::Com
 
 double allowed_outage(const FailureSpace& space, std::string_view kind,
                       const std::string& capability) {
-  const v1::Capability& spec = space.scenario.capabilities().at(capability);
-  if (spec.slo().has_rto() && space.options.judges_objectives) return spec.slo().rto();
+  const v1::Slo slo = objectives_of(space.scenario, space.scenario.capabilities().at(capability));
+  if (slo.has_rto() && space.options.judges_objectives) return slo.rto();
   const double usual = space.options.min_outage;
   return kind == kinds::kNode ? usual : planned_outage_limit(usual);
 }

@@ -24,6 +24,7 @@
 #include "analysis/words/titles.h"
 #include "base/sorted.h"
 #include "scenarios/model/health_checks.h"
+#include "scenarios/model/objectives.h"
 #include "scenarios/model/user_share.h"
 
 namespace chokepoint::sim {
@@ -51,7 +52,7 @@ std::string back_in(const FailureSpace& space, const v1::SearchRun& result,
   const bool is_drawn = !is_lower_bound && waits_for_drawn_failover(space.scenario, result);
   const double usual = space.options.min_outage;
   const double by_default = is_planned ? planned_outage_limit(usual) : usual;
-  const v1::Slo& slo = space.scenario.capabilities().at(capability).slo();
+  const v1::Slo slo = objectives_of(space.scenario, space.scenario.capabilities().at(capability));
   const bool is_stated = slo.has_rto() && space.options.judges_objectives;
   return fmt::format("{} is {} {} ({}{}rto {})", capability,
                      is_lower_bound ? "down for at least" : "back in", findings::length_of(seconds),
@@ -62,8 +63,9 @@ std::string back_in(const FailureSpace& space, const v1::SearchRun& result,
 std::string lost_writes_text(const v1::Scenario& design, double seconds, bool is_allowed) {
   std::optional<double> rpo;
   for (const auto& [name, spec] : design.capabilities()) {
-    if (spec.slo().has_rpo() && (!is_allowed || spec.slo().rpo() >= seconds))
-      rpo = std::min(rpo.value_or(spec.slo().rpo()), spec.slo().rpo());
+    const v1::Slo slo = objectives_of(design, spec);
+    if (slo.has_rpo() && (!is_allowed || slo.rpo() >= seconds))
+      rpo = std::min(rpo.value_or(slo.rpo()), slo.rpo());
   }
   return fmt::format("loses {} of writes ({})", findings::length_of(seconds),
                      rpo ? "rpo " + findings::length_of(*rpo) : "no rpo stated");

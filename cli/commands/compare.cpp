@@ -179,20 +179,23 @@ Finding<RecurringFaults> play_recurring_faults(const ScenarioSource& source,
     if (!one) errors = one.errors;
     return (open[index] = std::move(one.value)).design_and_event();
   };
-  Records row;
+  std::vector<std::pair<v1::RunRecord, std::vector<v1::TargetHarm>>> row;
   std::size_t finished = 0;  // cells
   const auto keep = [&](std::size_t index, Result<sim::Played> played) -> Status {
     if (!played) return played.error();
-    row.push_back(open.extract(index).mapped().labelled(std::move(played->worst())));
+    row.emplace_back(open.extract(index).mapped().labelled(std::move(played->worst())),
+                     std::move(played->harms));
     if (index + 1 < cells.size() && cells[index + 1].fault == cells[index].fault) return Ok{};
-    for (v1::RunRecord& record : std::exchange(row, {})) {
+    for (auto& [record, harms] : std::exchange(row, {})) {
       const auto& [fault, design] = cells[finished++];
-      table.add(fault, static_cast<int>(design), record);
+      table.add(fault, static_cast<int>(design), record, harms);
       designs[design].add(fault, std::move(record));
     }
     return Ok{};
   };
-  const Status done = sim::play_each(cells.size(), play_at, playing.effort(), keep);
+  sim::Effort effort = playing.effort();
+  effort.measures_harm = calm.size() > 1;
+  const Status done = sim::play_each(cells.size(), play_at, effort, keep);
   if (!errors.empty()) return errors;
   if (!done && !is_interrupted()) return done.error();
   std::set<std::string> left;

@@ -142,11 +142,8 @@ void add_row(const sim::Day& day, const std::vector<DesignColumn>& designs,
                                               .seed = one.design.options.seed,
                                               .against = day.file,
                                               .day = day.spec.name()}));
-      table.set_run(at, record, played->worst().target);
-      if (!played->omission.empty()) table.discount(at, played->omission);
-    } else {
-      table.set_unplayed(at, played.error());
     }
+    table.set_played(at, played);
     ++at.design;
   }
 }
@@ -185,8 +182,11 @@ Finding<v1::DesignTable> table_of_days(const DesignSources& sources,
     return Ok{};
   };
   Status done = add_calm_row(designs.value, playing.effort(), table);
-  if (done) done = sim::play_each(days.value.size() * columns, play_at, playing.effort(), keep);
+  sim::Effort effort = playing.effort();
+  effort.measures_harm = columns > 1;
+  if (done) done = sim::play_each(days.value.size() * columns, play_at, effort, keep);
   if (!done && !is_interrupted()) return done.error();
+  if (days.value.front().fault_names.empty()) table.note_misspelt_targets();
   if (done && days.value.front().fault_names.empty() && arguments.days.empty() &&
       arguments.faults.empty())
     table.note_untried_events();
@@ -246,11 +246,10 @@ Exit compare_days(const CompareArguments& arguments, const Io& io) {
   if (const std::optional<Exit> early = show_table(table.value, screen, arguments, io))
     return *early;
   if (arguments.fails_on_system && exit.code() == Exit::met && !sim::is_fully_judged(table.value)) {
-    return fail(
-        io,
-        Error{.message =
-                  "--fail-on system cannot pass: a day cannot be played, or a design meets no day",
-              .hint = "see the notes of the table, and correct the targets of the days"});
+    return fail(io,
+                Error{.message = "--fail-on system cannot pass: a target is misspelt, a day cannot "
+                                 "be played, or a design meets no day",
+                      .hint = "see the notes of the table, and correct the targets of the days"});
   }
   return exit.code();
 }

@@ -26,7 +26,7 @@ Result<std::string> library_output(const LibraryArguments& arguments, Colour col
   if (Status written = write_new_scenario(arguments.out, scenario.text); !written) {
     return written.error();
   }
-  if (&scenario == &library_bad_days()) {
+  if (scenario.kind == library_bad_days().kind) {
     return fmt::format("wrote {0}; next: chokepoint compare DESIGN --against {0}\n",
                        escape_line(shell_quoted(arguments.out)));
   }

@@ -15,10 +15,14 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Status write_starter(const fs::path& path) {
+std::string_view template_named(const std::string& name) {
+  if (name == "exchange") return exchange_template();
+  return name == "bridge" ? bridge_template() : starter_scenario();
+}
+
+Status write_starter(const fs::path& path, std::string text) {
   // Its first lines are commands to try.
   constexpr std::string_view kName = "starter.yaml";
-  std::string text(starter_scenario());
   const std::string name = escape_line(shell_quoted(path.filename().string()));
   for (std::size_t at = text.find(kName); at != std::string::npos; at = text.find(kName, at)) {
     text.replace(at, kName.size(), name);
@@ -40,12 +44,13 @@ Status write_new_scenario(const fs::path& path, std::string_view text) {
 }
 
 Exit new_scenario(const NewArguments& arguments, const Io& io) {
+  const std::string text(template_named(arguments.from));
   if (arguments.file.empty() || arguments.file == "-") {
-    if (Status printed = print(io.out, starter_scenario()); !printed)
-      return fail(io, printed.error());
+    if (Status printed = print(io.out, text); !printed) return fail(io, printed.error());
     return Exit::met;
   }
-  if (Status written = write_starter(arguments.file); !written) return fail(io, written.error());
+  if (Status written = write_starter(arguments.file, text); !written)
+    return fail(io, written.error());
   const std::string next = fmt::format(
       "wrote {0}; next: chokepoint check {0}, chokepoint run {0}\n", shell_quoted(arguments.file));
   if (Status printed = print(io.out, next); !printed) return fail(io, printed.error());

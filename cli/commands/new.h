@@ -13,6 +13,7 @@ namespace chokepoint::cli {
 
 struct NewArguments {
   std::string file = {};  // empty or "-": print it
+  std::string from = "shop";
 };
 
 // Errors: conflict (the file exists), and those of write_file.

@@ -9,11 +9,15 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/days/fix_days.h"
 #include "analysis/fix/fix.h"
 #include "analysis/game_days/failed.h"
 #include "base/atomic_file.h"
 #include "base/shell.h"
+#include "cli/commands/bad_days.h"
+#include "cli/commands/playing.h"
 #include "cli/commands/search_outputs.h"
+#include "cli/render/design_table.h"
 #include "cli/render/json.h"
 #include "cli/render/review.h"
 #include "cli/terminal/fail.h"
@@ -37,6 +41,7 @@ class FixCommand {
 
   Exit execute() {
     if (const Status usable = check_request(); !usable) return fail(io_, usable.error());
+    if (!arguments_.against.empty()) return fix_days();
     Finding<std::vector<v1::SearchReport>> found = search_designs(source_, arguments_, io_);
     if (!found) return fail(io_, found);
     v1::SearchReport simulated = found.value.front();
@@ -48,7 +53,12 @@ class FixCommand {
     if (fixed->overrides.empty()) {
       found.value.clear();
     } else {
-      if (const Status added = add_variant(*fixed); !added) return fail(io_, added.error());
+      if (const Status added = add_variant(fixed->overrides, *fixed->report.mutable_fix()); !added)
+        return fail(io_, added.error());
+      if (!written_.empty()) {
+        fixed->report.set_variant(variant_.name);
+        locate_findings(ScenarioSource(source_.name(), written_), fixed->report);
+      }
       closing = next_step(fixed->report.fix());
     }
     if (const Status done = explain_rest(*fixed); !done) return fail(io_, done.error());
@@ -65,6 +75,29 @@ class FixCommand {
   }
 
  private:
+  Exit fix_days() {
+    const Finding<std::vector<sim::Day>> days = days_in(arguments_.against, io_);
+    if (!days) return fail(io_, days);
+    const Finding<sim::Design> design =
+        source_.design({variant_.of, arguments_.overrides},
+                       {.seed = arguments_.seed, .samples_components = false});
+    if (!design) return fail(io_, design);
+    Result<sim::FixedDays> fixed =
+        sim::fix_days(design.value, days.value, Playing(io_, "trial of remedies").effort());
+    if (!fixed) return fail(io_, fixed.error());
+    std::string closing;
+    if (v1::Fix& fix = *fixed->report.mutable_fix(); !fixed->overrides.empty()) {
+      if (const Status added = add_variant(fixed->overrides, fix); !added)
+        return fail(io_, added.error());
+      closing = next_step(fix);
+    }
+    const std::string text = arguments_.output == Output::json
+                                 ? message_json(fixed->report)
+                                 : days_fix_text(fixed->report, colour_for(io_.out)) + closing;
+    if (const Status printed = print(io_.out, text); !printed) return fail(io_, printed.error());
+    return saved_ ? Exit::met : fail(io_, saved_.error());
+  }
+
   bool writes_file() const {
     std::error_code ignored;
     return !arguments_.is_dry_run && !source_.is_imported() && arguments_.file != "-" &&
@@ -104,9 +137,8 @@ class FixCommand {
     return sim::fix_design(*design, before, load, *options);
   }
 
-  Status add_variant(sim::FixedDesign& fixed) {
-    v1::Fix& fix = *fixed.report.mutable_fix();
-    variant_.changes.insert(variant_.changes.end(), fixed.overrides.begin(), fixed.overrides.end());
+  Status add_variant(const std::vector<std::string>& overrides, v1::Fix& fix) {
+    variant_.changes.insert(variant_.changes.end(), overrides.begin(), overrides.end());
     variant_.comment = {"From 'chokepoint search --fix':"};
     for (const v1::Remedy& remedy : fix.remedies())
       variant_.comment.push_back("- " + remedy.text());
@@ -127,8 +159,6 @@ class FixCommand {
     saved_ = write_file(arguments_.file, *text, {.expected = source_.text()});
     if (!saved_) return Ok{};
     fix.set_is_written(true);
-    fixed.report.set_variant(variant_.name);
-    locate_findings(written, fixed.report);
     written_ = *text;
     return Ok{};
   }
@@ -160,22 +190,24 @@ class FixCommand {
 
   std::string next_step(const v1::Fix& fix) const {
     const std::string file = shell_quoted(arguments_.file);
+    const std::string against =
+        arguments_.against.empty() ? "" : " --against " + shell_quoted(arguments_.against);
     if (fix.is_written()) {
-      return fmt::format("\nAdded the variant {0} to {1}.\nNext: chokepoint report {1}\n",
-                         variant_.name, file);
+      return fmt::format("\nAdded the variant {0} to {1}.\nNext: chokepoint {2} {1}{3}\n",
+                         variant_.name, file, against.empty() ? "report" : "compare", against);
     }
     if (source_.is_from_library()) {
       return fmt::format(
           "\nThe library cannot be changed. The variant is:\n\n{0}\nTo keep it, fix a copy:\n"
           "  chokepoint library {1} --out {1}.yaml\n  chokepoint search {1}.yaml --fix {2}\n",
-          fix.variant_text(), file, variant_.name);
+          fix.variant_text(), file, variant_.name + against);
     }
     if (!source_.is_imported())
       return "\nNothing was written. The variant is:\n\n" + fix.variant_text();
     return fmt::format(
         "\nYour files were not changed. To keep the variant in a scenario:\n"
         "  chokepoint import {} --out draft.yaml\n  chokepoint search draft.yaml --fix {}\n",
-        file, variant_.name);
+        file, variant_.name + against);
   }
 
   const ScenarioSource& source_;

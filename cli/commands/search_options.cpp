@@ -23,6 +23,11 @@ void add_fix_and_baseline(CLI::App& command, SearchArguments& arguments) {
   command
       .add_flag("--dry-run", arguments.is_dry_run, "Print the variant of --fix, and write nothing")
       ->needs(fix);
+  add_against(command, arguments.against)
+      ->description("Fix the days of this file, or of the library's design-review or bad-days")
+      ->needs(fix)
+      ->excludes("--capability", "--without", "--max-failures", "--min-outage", "--seeds",
+                 "--max-runs");
   CLI::Option* baseline = add(
       "--baseline", arguments.baseline, "OLD",
       "Git revision, earlier design or stored search; exit with 1 if a change makes things worse");

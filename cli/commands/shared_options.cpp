@@ -37,7 +37,7 @@ void add_overrides(CLI::App& command, std::vector<std::string>& overrides) {
 
 CLI::Option* add_against(CLI::App& command, std::string& file) {
   return command
-      .add_option("--against", file, "File of bad days, or bad-days for those of the library")
+      .add_option("--against", file, "File of bad days, or the library's design-review or bad-days")
       ->type_name("FILE")
       ->check([](const std::string& name) { return name.empty() ? "needs a file" : ""; });
 }

@@ -7,6 +7,7 @@
 #include "cli/files/system_files.h"
 #include "cli/render/timeline_svg.h"
 #include "import/files/folder.h"
+#include "scenarios/loader/file_kinds.h"
 #include "scenarios/loader/redact.h"
 #include "scenarios/loader/text_file.h"
 
@@ -73,7 +74,8 @@ Status check_output(const fs::path& output, const std::vector<std::string>& inpu
   if (is_earlier_output || text.starts_with("<!") || !is_chokepoint_yaml(text)) {
     return check_not_read_only(output);
   }
-  return would_replace(output, "a scenario or a configuration");
+  const bool has_days = detect_file_kind(text).id == FileKind::Id::bad_days;
+  return would_replace(output, has_days ? "a list of bad days" : "a scenario or a configuration");
 }
 
 Status check_run_output(const fs::path& folder, const std::vector<std::string>& inputs) {

@@ -10,6 +10,7 @@
 #include "analysis/days/design_table.h"
 #include "analysis/record/reading.h"
 #include "base/escape.h"
+#include "cli/render/design_ranking.h"
 #include "cli/render/finding_text.h"
 #include "cli/render/markdown_text.h"
 #include "cli/render/table.h"
@@ -19,6 +20,8 @@ namespace chokepoint::cli {
 namespace {
 
 using v1::TableCell;
+
+constexpr int kDesignsSideBySide = 3;
 
 bool has_failed(const TableCell& cell) { return cell.status() == TableCell::STATUS_FAILS; }
 
@@ -84,22 +87,31 @@ std::string columns_text(const v1::DesignTable& table, int first, int end, Colou
   return "\n" + grid.text(colour);
 }
 
-std::string lines_below(const v1::DesignTable& table, Colour colour) {
+std::string notes_of_rows(const v1::DesignTable& table, Colour colour) {
   std::uint32_t notes = 0;
-  std::string unplayed;
   for (const v1::TableDay& day : table.days()) {
-    if (sim::is_played(day)) {
+    if (sim::is_played(day))
       notes = std::max(notes, std::ranges::max(day.cells(), {}, &TableCell::note).note());
-    } else {
-      unplayed += hanging_lines(
-          "No target: ", escape_line(day.title()) + ". " + note_of(table, day.cells(0)), colour);
-    }
   }
   std::string text;
   for (int note = 0; std::cmp_less(note, notes); ++note)
     text += hanging_lines(fmt::format("[{}] ", note + 1), table.notes(note), colour);
-  text += unplayed;
-  for (const std::string& remark : table.remarks()) text += hanging_lines("", remark, colour);
+  return text;
+}
+
+std::string lines_below(const v1::DesignTable& table, bool has_details, Colour colour) {
+  std::vector<std::string> unplayed;
+  std::string text;
+  for (const v1::TableDay& day : table.days()) {
+    if (sim::is_played(day)) continue;
+    unplayed.push_back(day.name());
+    text += hanging_lines(
+        "No target: ", escape_line(day.title() + ". " + note_of(table, day.cells(0))), colour);
+  }
+  if (!has_details && unplayed.size() > 1)
+    text = hanging_lines("No target: ", findings::listed(unplayed) + ".", colour);
+  for (const std::string& remark : table.remarks())
+    text += hanging_lines("", escape_line(remark), colour);
   return text;
 }
 
@@ -136,13 +148,17 @@ std::string example_command(const v1::DesignTable& table) {
 }  // namespace
 
 std::string design_table_text(const v1::DesignTable& table, bool has_details, Colour colour) {
-  constexpr int kDesignsSideBySide = 3;
   std::string text = hanging_lines("", escape_line(table.headline()), colour, Tone::strong);
   const int designs = std::ranges::any_of(table.days(), sim::is_played) ? table.designs_size() : 0;
+  if (designs > kDesignsSideBySide) text += design_ranking_text(table, has_details, colour);
+  if (designs > kDesignsSideBySide && !has_details) {
+    return text + "\n" + lines_below(table, false, colour) +
+           "More: add --details for each day of each design, or compare up to three of them.\n";
+  }
   const int columns = designs == kDesignsSideBySide + 1 ? 2 : kDesignsSideBySide;
   for (int first = 0; first < designs; first += columns)
     text += columns_text(table, first, std::min(designs, first + columns), colour);
-  const std::string below = lines_below(table, colour);
+  const std::string below = notes_of_rows(table, colour) + lines_below(table, has_details, colour);
   if (has_details)
     return text + (below.empty() ? "" : "\n") + below + reasons_and_commands(table, colour);
   const std::string command = example_command(table);
@@ -150,6 +166,39 @@ std::string design_table_text(const v1::DesignTable& table, bool has_details, Co
   if (command.empty()) return text;
   return text + "Repeat a cell: " + escape_line(command) +
          "\nMore: add --details for the reason and the command of each cell.\n";
+}
+
+std::string days_fix_text(const v1::DaysFix& report, Colour colour) {
+  const v1::Fix& fix = report.fix();
+  std::string text = hanging_lines("", escape_line(report.headline()), colour, Tone::strong);
+  if (report.days().empty()) return text;
+  text += "\n";
+  for (int index = 0; index < fix.remedies_size(); ++index)
+    text += hanging_lines(fmt::format("  {}. ", index + 1), fix.remedies(index).text(), colour);
+  if (!fix.remedies().empty()) text += hanging_lines("  ", fix.cost_text(), colour) + "\n";
+  Table grid(std::vector(4, Align::left), Table::Narrowing::evenly);
+  grid.add({{""}, {"before", Tone::strong}, {"after", Tone::strong}, {"changes", Tone::strong}});
+  std::string below;
+  for (const v1::FixedDay& day : report.days()) {
+    std::string numbers;
+    for (const std::uint32_t index : day.remedies())
+      numbers += fmt::format("{}{}", numbers.empty() ? "" : ", ", index + 1);
+    grid.add({{day.name()},
+              {status_and_harm(day.before()), status_tone(day.before())},
+              {status_and_harm(day.after()), status_tone(day.after())},
+              {numbers}});
+    if (!day.next_step().empty())
+      below += hanging_lines(day.name() + ": ", day.next_step(), colour);
+  }
+  for (const auto& [lead, names] :
+       {std::pair("The variant misses these expectations: ", &fix.missed_expectations()),
+        std::pair("It drops these observations of the old design: ",
+                  &fix.removed_expectations())}) {
+    if (!names->empty())
+      below +=
+          hanging_lines("", lead + findings::listed({names->begin(), names->end()}) + ".", colour);
+  }
+  return text + grid.text(colour) + (below.empty() ? "" : "\n") + below;
 }
 
 std::string design_table_markdown(const v1::DesignTable& table) {
@@ -162,7 +211,9 @@ std::string design_table_markdown(const v1::DesignTable& table) {
     prices += fmt::format(" {} |", markdown_cell(stated_price(design)));
   }
   std::string text =
-      fmt::format("**Designs:** {}\n\n{}\n{}\n", markdown_literal(table.headline()), header, rule);
+      fmt::format("**Designs:** {}\n\n{}{}\n{}\n", markdown_literal(table.headline()),
+                  table.designs_size() > kDesignsSideBySide ? design_ranking_markdown(table) : "",
+                  header, rule);
   for (const v1::TableDay& day : table.days()) {
     text += fmt::format("| {} |", markdown_cell(day.title()));
     for (const TableCell& cell : day.cells()) {
@@ -175,7 +226,7 @@ std::string design_table_markdown(const v1::DesignTable& table) {
   if (has_prices(table)) text += prices + "\n";
   for (int note = 0; note < table.notes_size(); ++note)
     text += fmt::format("\n\\[{}\\] {}\n", note + 1, markdown_literal(table.notes(note)));
-  for (const std::string& remark : table.remarks()) text += "\n" + remark + "\n";
+  for (const std::string& remark : table.remarks()) text += "\n" + markdown_literal(remark) + "\n";
   return text;
 }
 

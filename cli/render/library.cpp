@@ -31,7 +31,7 @@ std::string library_text(const std::vector<LibraryScenario>& scenarios, Colour c
   return table.text(colour) +
          "\nCommands take a name in place of a file: chokepoint run may-2026\n"
          "To change one, copy it: chokepoint library may-2026 --out mine.yaml\n"
-         "It also has a list of bad days for any design: chokepoint compare shop --against "
+         "Its lists bad-days and design-review fit any design: chokepoint compare shop --against "
          "bad-days\n";
 }
 

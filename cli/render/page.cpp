@@ -281,7 +281,10 @@ Result<std::string> report_page(v1::Report report) {
   }
   for (v1::DesignTable& table : *report.mutable_design_tables()) {
     for (v1::TableDay& day : *table.mutable_days()) {
-      for (v1::TableCell& cell : *day.mutable_cells()) drop_unshown(*cell.mutable_judgement());
+      for (v1::TableCell& cell : *day.mutable_cells()) {
+        drop_unshown(*cell.mutable_judgement());
+        cell.clear_harms();
+      }
     }
   }
   drop_repeated_samples(report);

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "gameday/export/objects.h"
-#include "scenarios/loader/types.h"
 #include "scenarios/model/caches.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/products.h"
@@ -17,8 +16,10 @@ namespace {
 // A loaded scenario has no `types`, so its own types are known by the defaults that they inherit.
 std::string built_in_type(const v1::Component& spec) {
   if (spec.has_queue()) return "queue";
-  if (std::ranges::count(built_in_type_names(), spec.type()) > 0 || spec.external())
-    return spec.type();
+  for (const char* type : {"service", "database", "cache", "queue", "external", "cdn",
+                           "certificate", "dns", "config"}) {
+    if (spec.type() == type || spec.external()) return spec.type();
+  }
   if (spec.ttl() > 0) return is_cache(spec) ? "cache" : "dns";
   return spec.has_backlog() && spec.backlog() == 0 ? "database" : "service";
 }

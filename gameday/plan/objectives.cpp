@@ -114,13 +114,18 @@ std::vector<v1::PlannedObjective> planned_objectives(
     const v1::Scenario& written, const v1::Scenario& played, const v1::Deployment& deployment,
     const std::vector<v1::RunRecord>& predictions) {
   std::vector<v1::PlannedObjective> objectives = from_expectations(written, played);
-  add_slos(played, objectives);
+  // A plan has no design, so it lists the `default_objectives` like stated ones.
+  v1::Scenario judged = played;
+  for (auto& [name, spec] : *judged.mutable_capabilities()) {
+    if (played.has_default_objectives()) *spec.mutable_slo() = objectives_of(played, spec);
+  }
+  add_slos(judged, objectives);
   double shortened_by_s = 0;
   for (const std::string& name : sorted_names(played.faults()))
     shortened_by_s += shortening_of(name, written, played);
   std::vector<google::protobuf::RepeatedPtrField<v1::Verdict>> verdicts;
   for (v1::RunRecord record : predictions) {
-    sim::judge_objectives(played, record);
+    sim::judge_objectives(judged, record);
     verdicts.push_back(record.verdicts());
   }
   for (v1::PlannedObjective& objective : objectives) {

@@ -8,6 +8,7 @@
 
 #include "analysis/record/thresholds.h"
 #include "base/sorted.h"
+#include "scenarios/model/objectives.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/steady.h"
 
@@ -68,7 +69,8 @@ double finding_duration_s(const v1::Scenario& scenario, double pace) {
   constexpr double kLongestRto = 600;
   double duration = kShortestFinding;
   for (const auto& [name, capability] : scenario.capabilities()) {
-    const double rto = capability.slo().has_rto() ? capability.slo().rto() : sim::kDefaultRto;
+    const v1::Slo slo = objectives_of(scenario, capability);
+    const double rto = slo.has_rto() ? slo.rto() : sim::kDefaultRto;
     if (rto <= kLongestRto * pace) duration = std::max(duration, rto + kFindingMargin);
   }
   return duration;

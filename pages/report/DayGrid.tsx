@@ -17,12 +17,12 @@ export interface GridCell {
 }
 
 interface DayGridProps {
-  days: GridHeading[];
-  designs: GridHeading[];
-  cell_at: (design: number, day: number) => GridCell;
+  columns: GridHeading[];
+  rows: GridHeading[];
+  cell_at: (row: number, column: number) => GridCell;
 }
 
-export function DayGrid({ days, designs, cell_at }: DayGridProps) {
+export function DayGrid({ columns, rows, cell_at }: DayGridProps) {
   const [chosen, choose] = useState<[number, number] | null>(null);
   return (
     <>
@@ -30,19 +30,19 @@ export function DayGrid({ days, designs, cell_at }: DayGridProps) {
         <thead>
           <tr>
             <td />
-            {days.map(({ title, detail }, day) => <th key={day} scope="col">{title}<small>{detail}</small></th>)}
+            {columns.map(({ title, detail }, column) => <th key={column} scope="col">{title}<small>{detail}</small></th>)}
           </tr>
         </thead>
         <tbody>
-          {designs.map((row, design) => (
-            <tr key={design}>
-              <th scope="row">{row.title}{row.detail && <small>{row.detail}</small>}</th>
-              {days.map(({ title }, day) => {
-                const cell = cell_at(design, day);
-                const is_chosen = chosen?.[0] === design && chosen[1] === day;
+          {rows.map((heading, row) => (
+            <tr key={row}>
+              <th scope="row">{heading.title}{heading.detail && <small>{heading.detail}</small>}</th>
+              {columns.map(({ title }, column) => {
+                const cell = cell_at(row, column);
+                const is_chosen = chosen?.[0] === row && chosen[1] === column;
                 return (
-                  <td key={day} class={cell.tone}>
-                    <button type="button" disabled={!cell.reproduce} aria-pressed={is_chosen} onClick={() => choose(is_chosen ? null : [design, day])}>
+                  <td key={column} class={cell.tone}>
+                    <button type="button" disabled={!cell.reproduce} aria-pressed={is_chosen} onClick={() => choose(is_chosen ? null : [row, column])}>
                       <span class="bad-day">{title}</span>
                       {cell.word && <b>{cell.word}</b>}
                       <span class="harm">{cell.harm}</span>

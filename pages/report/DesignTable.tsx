@@ -1,7 +1,11 @@
 // Which design holds on which bad day.
+import { useRef, useState } from 'preact/hooks';
 import type { DesignTable as Table, TableCell, TableDay } from '../generated/schema.ts';
 import { yearly_price } from '../text/numbers.ts';
 import { DayGrid, type GridCell } from './DayGrid.tsx';
+import { DesignRanking } from './DesignRanking.tsx';
+
+const SIDE_BY_SIDE = 3;
 
 const TONES: Record<TableCell['status'], string> = {
   STATUS_UNSPECIFIED: 'unjudged',
@@ -16,8 +20,20 @@ const is_played = ({ cells }: TableDay): boolean => cells.some(({ status }) => s
 
 export function DesignTable({ table }: { table: Table }) {
   const days = table.days.filter(is_played);
-  const last_note = Math.max(0, ...days.flatMap(({ cells }) => cells.map(({ note }) => note)));
-  const cell_at = (design: number, day: number): GridCell => {
+  const unplayed = table.days.filter((day) => !is_played(day));
+  // Tables up to version 0.7 have no ranking.
+  const order = table.ranking.length > 0 ? table.ranking : table.designs.map((_, design) => design);
+  const [chosen, set_chosen] = useState(order.find((design) => design > 0) ?? 0);
+  const grid = useRef<HTMLDivElement>(null);
+  const choose = (design: number): void => {
+    set_chosen(design);
+    grid.current?.scrollIntoView();
+  };
+  const is_ranked = table.designs.length > SIDE_BY_SIDE;
+  const shown = is_ranked ? [0, chosen] : table.designs.map((_, design) => design);
+  const notes = new Set(days.flatMap(({ cells }) => shown.map((design) => cells[design].note)));
+  const cell_at = (day: number, column: number): GridCell => {
+    const design = shown[column];
     const { status, status_text, harm_text, target, note, reproduce } = days[day].cells[design];
     const has_worst = target && (status !== 'STATUS_HOLDS' || harm_text);
     const word = note > 0 ? `${status_text} [${note}]` : status_text;
@@ -25,18 +41,21 @@ export function DesignTable({ table }: { table: Table }) {
   };
   return (
     <section class="remedy-table design-table">
-      <h2>Which design holds on which bad day?</h2>
+      <h2>{table.designs.length > 1 ? 'Which design suffers least?' : 'On which bad days does it hold?'}</h2>
       <p>{table.headline}</p>
+      {is_ranked && <DesignRanking table={table} order={order} chosen={chosen} choose={choose} />}
       {days.length > 0 && (
-        <DayGrid
-          days={days.map(({ title }) => ({ title, detail: '' }))}
-          designs={table.designs.map(({ name, price, currency }) => ({ title: name, detail: price === undefined ? '' : yearly_price(price, currency) }))}
-          cell_at={cell_at}
-        />
+        <div ref={grid}>
+          <DayGrid
+            columns={shown.map((design) => table.designs[design]).map(({ name, price, currency }) => ({ title: name, detail: price === undefined ? '' : yearly_price(price, currency) }))}
+            rows={days.map(({ title }) => ({ title, detail: '' }))}
+            cell_at={cell_at}
+          />
+        </div>
       )}
-      {table.notes.slice(0, last_note).map((note, i) => <p key={i} class="hint">[{i + 1}] {note}</p>)}
+      {table.notes.map((note, i) => notes.has(i + 1) && <p key={i} class="hint">[{i + 1}] {note}</p>)}
+      {unplayed.length > 0 && <p class="hint">No target: {unplayed.map(({ title }) => title).join('; ')}.</p>}
       {table.remarks.map((remark) => <p key={remark} class="hint">{remark}</p>)}
-      {table.days.filter((day) => !is_played(day)).map(({ title, cells }) => <p key={title} class="hint">No target: {title}. {table.notes[cells[0].note - 1]}</p>)}
     </section>
   );
 }

@@ -56,8 +56,8 @@ export function RemedyTable({ story: { days, rows } }: { story: Story }) {
     <section class="remedy-table">
       <h2>Which remedy helps on which bad day?</h2>
       <DayGrid
-        days={days.map(({ title, measure }) => ({ title, detail: measure }))}
-        designs={rows.map((row) => ({ title: title_of(row), detail: row.price_text }))}
+        columns={days.map(({ title, measure }) => ({ title, detail: measure }))}
+        rows={rows.map((row) => ({ title: title_of(row), detail: row.price_text }))}
         cell_at={cell_at}
       />
     </section>

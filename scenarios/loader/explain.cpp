@@ -41,9 +41,12 @@ std::string plausible_text(const FieldDescriptor* field) {
                      plausible.source());
 }
 
-// The line of a built-in component type; empty if there is no such type.
+// The line of a built-in component type, or all lines for the field; empty if there is no such
+// type.
 std::string type_text(std::string_view name) {
   const std::string_view all = built_in_types();
+  if (name == "type" || name == "types")
+    return "built-in component " + std::string(all.substr(all.find("types:\n")));
   const std::size_t begin = all.find(fmt::format("\n  {}: ", name));
   if (begin == std::string_view::npos) return "";
   const std::string_view line = all.substr(begin + 3, all.find('\n', begin + 1) - begin - 2);

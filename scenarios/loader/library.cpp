@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <system_error>
 
@@ -62,11 +63,24 @@ const LibraryScenario& library_bad_days() {
 }
 
 Result<const LibraryScenario*> find_in_library(std::string_view name) {
-  if (name == library_bad_days().name) return &library_bad_days();
+  static const LibraryScenario review = {.name = "design-review",
+                                         .full_name = "design-review",
+                                         .kind = "bad_days",
+                                         .file = "../design-review.yaml",
+                                         .summary = "The bad days for a choice between designs",
+                                         .text = built_in_design_review()};
+  const std::array lists = {&library_bad_days(), &review};
+  for (const LibraryScenario* list : lists) {
+    if (name == list->name) return list;
+  }
   for (const LibraryScenario& scenario : library()) {
     if (name == scenario.name || name == scenario.full_name) return &scenario;
   }
-  const std::string near = suggest_library_names(std::filesystem::path(name).stem());
+  std::string near = suggest_library_names(std::filesystem::path(name).stem());
+  for (const LibraryScenario* list : lists) {
+    if (!nearest(name, {std::string(list->name)}).empty())
+      near = fmt::format("did you mean '{}'?", list->name);
+  }
   return Error{.code = Code::not_found,
                .message = fmt::format("the library has no scenario '{}'", name),
                .hint = near.empty() ? "`chokepoint library` lists its scenarios" : near};

@@ -15,7 +15,8 @@ namespace {
 bool can_hit(const v1::Fault& phase, TargetKind kind) {
   const bool is_place = kind <= TargetKind::cloud;
   if (phase.has_busy()) return kind == TargetKind::users;
-  if (phase.has_robbed()) return kind == TargetKind::vault;
+  if (phase.has_robbed())
+    return kind == TargetKind::vault || kind == TargetKind::bridge || kind == TargetKind::multisig;
   if (phase.has_hot()) return is_place;
   if (kind == TargetKind::users) return phase.has_down();
   return !is_place || phase.has_down() || phase.has_slow() || phase.has_failing() ||

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "base/secrets.h"
+#include "scenarios/loader/file_kinds.h"
 
 namespace chokepoint {
 namespace {
@@ -17,9 +18,10 @@ bool has_chokepoint_key(std::string_view line) {
     if (line.starts_with(key)) return true;
   }
   // Helm values have such keys too, but with mappings below them.
-  for (const std::string_view key :
-       {"deployment:", "sweep:", "agent:", "controller:", "duration:"}) {
-    if (!line.starts_with(key)) continue;
+  for (const FileKind& kind : file_kinds()) {
+    const bool is_fault = kind.id == FileKind::Id::primitive_fault;  // it has no name
+    const std::string key = std::string(is_fault ? "duration" : kind.name) + ":";
+    if (kind.id == FileKind::Id::plan || !line.starts_with(key)) continue;
     const std::size_t value = line.find_first_not_of(" \t\r", key.size());
     return value != line.npos && line[value] != '#' && line[value] != '{';
   }
@@ -61,6 +63,11 @@ void hide_secret(std::string_view secret, std::string& message) {
 }  // namespace
 
 bool is_chokepoint_yaml(std::string_view text) {
+  // A list of bad days may be indented or JSON, or still lack its name.
+  const auto has = [&](const char* part) { return text.find(part) != text.npos; };
+  if ((has("\"bad_days\":") && has("\"phases\":")) ||
+      (has(" phases:") && (has("bad_days:") || has("\ndays:") || text.starts_with("days:"))))
+    return true;
   while (!text.empty()) {
     const std::string_view line = text.substr(0, text.find('\n'));
     if (has_chokepoint_key(line)) return true;

@@ -14,8 +14,10 @@
 #include "scenarios/model/open_caches.h"
 #include "scenarios/model/pilot_light.h"
 #include "scenarios/model/placement.h"
+#include "scenarios/model/reachable.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/replicas.h"
+#include "scenarios/model/signers.h"
 
 namespace chokepoint {
 namespace {
@@ -60,7 +62,8 @@ class Remarks {
       return {};
     const auto& places = scenario_.places();
     add(having([&](const v1::Component& c) {
-          return !places.empty() && c.in().empty() && is_run_here(c) && has_replicas(c);
+          return !places.empty() && c.in().empty() && is_run_here(c) && has_replicas(c) &&
+                 !holds_money(c);
         }),
         "in no place, so that no loss of a place reaches them: {}", "write 'in: ' and a place");
     add(having([](const v1::Component& c) { return is_alone(c) && !c.singleton(); }),
@@ -348,6 +351,13 @@ class Remarks {
       reached.merge(needed_for(entry.first, scenario_));
     }
     if (reached.empty()) return;  // nothing is asked for yet
+    // Those who control or pause funds matter without being needed.
+    for (const std::string& name :
+         reachable(scenario_, {reached.begin(), reached.end()},
+                   [](const std::string& /*name*/, const v1::Component& spec) {
+                     return needs_and_authorities(spec);
+                   }))
+      reached.insert(name);
     List names = sorted_names(scenario_.components());
     std::erase_if(names, [&](const std::string& name) { return reached.contains(name); });
     std::string hint = "add them to the 'needs' of what uses them";

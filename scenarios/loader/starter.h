@@ -8,4 +8,8 @@ namespace chokepoint {
 // A commented text that load_scenario_text takes.
 std::string_view starter_scenario();
 
+// The files of scenarios/templates.
+std::string_view exchange_template();
+std::string_view bridge_template();
+
 }  // namespace chokepoint

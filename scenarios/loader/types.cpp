@@ -41,6 +41,15 @@ NodePtr as_patch(const NodePtr& own) {
   return map_node(own->at, {{"types", own->at, map_node(own->at, std::move(types))}});
 }
 
+// Types with a `role` came after files had taken their names, so a file's own type replaces them.
+NodePtr without_replaced(const Node& built_in, const Node& own) {
+  std::vector<Entry> types = built_in.entries;
+  std::erase_if(types, [&](const Entry& type) {
+    return type.value->find("role") != nullptr && own.find(type.key) != nullptr;
+  });
+  return map_node(built_in.at, {{"types", built_in.at, map_node(built_in.at, std::move(types))}});
+}
+
 // The types of one scenario, each completed by the one that it is based on.
 class Defaults {
  public:
@@ -113,8 +122,9 @@ NodePtr Types::applied_to(const NodePtr& scenario, Problems& problems) const {
   NodePtr types = section(*built_in_, "types");
   if (const NodePtr own = section(*scenario, "types");
       own != nullptr && own->kind == Node::Kind::map) {
-    types =
-        section(*merge(built_in_, as_patch(own), v1::Scenario::descriptor(), problems), "types");
+    types = section(
+        *merge(without_replaced(*types, *own), as_patch(own), v1::Scenario::descriptor(), problems),
+        "types");
   }
   Defaults defaults(*types, problems);
   Node complete = *components;

@@ -5,9 +5,18 @@
 #include <string_view>
 #include <vector>
 
-#include "chokepoint/v1/capability.pb.h"
+#include "chokepoint/v1/scenario.pb.h"
 
 namespace chokepoint {
+
+// Its `slo`, with the design's `default_objectives` where that states no `rto` or `rpo`.
+inline v1::Slo objectives_of(const v1::Scenario& design, const v1::Capability& capability) {
+  v1::Slo slo = capability.slo();
+  const v1::DefaultObjectives& defaults = design.default_objectives();
+  if (!slo.has_rto() && defaults.has_rto()) slo.set_rto(defaults.rto());
+  if (!slo.has_rpo() && defaults.has_rpo()) slo.set_rpo(defaults.rpo());
+  return slo;
+}
 
 // An upper limit for a measure of the capability.
 struct SloLimit {

@@ -21,7 +21,13 @@ enum class TargetKind : std::uint8_t {
   cdn,
   dns,
   config,
+  certificate,
+  software,
   vendor,
+  matching_engine,
+  rpc,
+  bridge,
+  multisig,
   signer,
   source,
   vault,
@@ -44,6 +50,9 @@ inline bool is_selector(std::string_view target) {
 }
 
 Result<TargetSelector> parse_selector(std::string_view target);
+
+// "matching-engine".
+std::string_view noun_of(TargetKind kind);
 
 // What a design must have for this kind: "component with 'type: cdn'".
 std::string_view requirement_of(TargetKind kind);

@@ -102,6 +102,7 @@ component:
   external: {is_read_by: game days and the search}
   service: {is_read_by: run --outage}
   title: {is_read_by: stories}
+  role: {is_read_by: bad days}
   takes: {value: 2s}
   capacity: {value: 6/s, in: rush}
   threads: {value: 1, in: [rush, hard-work]}

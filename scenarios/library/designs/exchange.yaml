@@ -2,6 +2,7 @@
 #
 # One exchange, seven bad days, and the designs that people propose against them. The base is the design that most
 # incidents of this library hit. Each variant is one remedy alone; `all-of-them` shows what they achieve together.
+# To rank them:  chokepoint compare exchange --against design-review
 #
 # The bad days are as long as the incidents (docs/concepts/evidence.md explains the grades): no trading for 481 min (A), a name
 # without an address for 157 min (A), an oversized file for 190 min (A), a verifier deceived for 80 min (A), two of five
@@ -25,30 +26,43 @@ places:
   cloud-b/zone-1: {latency: 2ms}
   cloud-b/zone-2: {latency: 2ms}
   cloud-c/zone-1: {latency: 2ms}
+  own: {level: region}
   own/hall-1: {}
   own/hall-2: {}
   own/hall-3: {}
 
+types:
+  store: {type: database, capacity: 500/s, backup: 15min, restore: 2h} # G
+
 components:
   www: {type: dns, one_of: proxy-1, ttl: 1min}
-  proxy-1: {type: external, replicas: 10, capacity: 200/s, takes: 1ms, timeout: 5s, needs: [rules-1, api]}
+  proxy-1: {type: cdn, hits: 0%, shed_above: 500ms, replicas: 10, capacity: 200/s, takes: 1ms, timeout: 5s, needs: [rules-1, api]}
   rules-1: {type: config}
   api: {type: dns, one_of: front, ttl: 1min}
-  front: {in: cloud-a, replicas: 9, capacity: 100/s, timeout: 2s, needs: [table, engine]}
+  front: {in: cloud-a, replicas: 9, capacity: 100/s, timeout: 2s, needs: [certificate, table, engine]}
+  certificate: {type: certificate, ttl: 90d, renew: 60d}
   table: {type: dns, one_of: table-a, ttl: 5s}
-  table-a: {in: [cloud-a/zone-2, cloud-a/zone-3], replicas: 6}
-  engine: {in: cloud-a/zone-1, replicas: 5, spread: pack, quorum: majority}
+  table-a: {type: store, in: [cloud-a/zone-2, cloud-a/zone-3], replicas: 6}
+  engine:
+    type: matching-engine
+    in: cloud-a/zone-1
+    replicas: 5
+    spread: pack
+    quorum: majority
+    capacity: 5000/s
+    startup: 1min
+    software: order-book
 
   # Money: a treasury, and a bridge whose only verifier asks one provider.
-  signers: {members: [one, two, three, four, five], quorum: 2}
+  signers: {type: multisig, members: [one, two, three, four, five], quorum: 2}
   treasury:
     funds:
       amount: 309MUSD
       released_by: signers
       honest: {payouts: {amount: 200kUSD, every: 30min}, large: {amount: 20MUSD, every: 24h}} # G
-  nodes: {members: [main], quorum: 1}
+  nodes: {type: rpc, members: [main], quorum: 1}
   verifiers: {members: [first: {needs: nodes}], quorum: 1}
-  bridge: {funds: {amount: 393MUSD, released_by: verifiers}}
+  bridge: {type: bridge, funds: {amount: 393MUSD, released_by: verifiers}}
 
   blockchain: {type: external}
 
@@ -114,13 +128,13 @@ variants:
     expect: {trade: {is: 8h..9h30min, falsified_by: [faults.cloud-dark=null]}}
 
   multi-cloud: # engine nodes in three clouds, and a second front end with a table of its own
-    title: several clouds
+    title: multi-cloud
     components:
       engine:
         in: &three-clouds [cloud-a/zone-1, cloud-b/zone-1, cloud-c/zone-1, cloud-a/zone-2, cloud-b/zone-2]
         price: &active {per_year: 42kUSD, grade: D, source: "active in two places, for one modest workload"}
-      table-b: {in: cloud-b, replicas: 6, price: *active}
-      front-b: {in: cloud-b, replicas: 9, capacity: 100/s, timeout: 2s, needs: [table-b, engine], price: *active}
+      table-b: {type: store, in: cloud-b, replicas: 6, price: *active}
+      front-b: {in: cloud-b, replicas: 9, capacity: 100/s, timeout: 2s, needs: [certificate, table-b, engine], price: *active}
       api: {one_of: [front, front-b]}
     expect: # the file remains, and the minutes until health checks have moved the name
       trade: {is: 3h..4h, falsified_by: [faults.file-too-large=null, components.api.one_of=front]}
@@ -160,35 +174,36 @@ variants:
   standby-never-tried: # it is there and paid for, but its copy does not start
     title: a standby that does not start
     components: {engine: {standby: {in: cloud-b/zone-1, behind: 5s}, price: *warm}}
-    faults: {copy-damaged: {at: 12h, down: engine/standby}}
+    faults: {copy-damaged: {at: 0s, down: engine/standby}}
     expect: {trade: {falsified_by: [faults.copy-damaged=null]}}
 
   two-clouds: # three engine nodes in one cloud, two in the other: one too many in the first
     title: two clouds
     components:
       engine: {in: [cloud-a/zone-1, cloud-b/zone-1, cloud-a/zone-2, cloud-b/zone-2, cloud-a/zone-3]}
-      table-b: {in: cloud-b, replicas: 6}
-      front-b: {in: cloud-b, replicas: 9, capacity: 100/s, timeout: 2s, needs: [table-b, engine]}
+      table-b: {type: store, in: cloud-b, replicas: 6}
+      front-b: {in: cloud-b, replicas: 9, capacity: 100/s, timeout: 2s, needs: [certificate, table-b, engine]}
       api: {one_of: [front, front-b]}
     expect: {trade: {is: 6h..7h, falsified_by: [faults.cloud-dark=null]}}
 
   core-on-premises: # engine and data in three halls of our own; the front end stays in the cloud
-    title: the engine in three own halls
+    title: on-premises
     components:
-      engine: {in: own}
-      front: {needs: engine}
+      engine: {in: own, price: {per_year: 300kUSD, grade: G, source: "three halls, their links and their staff"}}
+      table-a: {in: own}
+      front: {needs: [certificate, table-a, engine]}
     expect: {trade: {is: 6h..7h, falsified_by: [faults.cloud-dark=null]}}
 
   several-proxy-networks: # health checks move the name to the other one
-    title: a second proxy network
+    title: a second CDN
     components:
-      proxy-2: {type: external, replicas: 10, capacity: 200/s, takes: 1ms, timeout: 5s, needs: [rules-2, api]}
+      proxy-2: {type: cdn, hits: 0%, shed_above: 500ms, replicas: 10, capacity: 200/s, takes: 1ms, timeout: 5s, needs: [rules-2, api]}
       rules-2: {type: config}
       www: {one_of: [proxy-1, proxy-2]}
     expect: {trade: {is: 15h..17h, falsified_by: [components.www.one_of=proxy-1]}}
 
-  distributed-front-end: # pages from thirty slower hosts in four clouds and halls; what they call stays where it was
-    title: a distributed front end
+  distributed-front-end: # pages from thirty slower hosts in four clouds and halls, and three RPC providers
+    title: decentralised RPC and front end
     components:
       hosts: &hosts
         in: [cloud-a, cloud-b, cloud-c, own]
@@ -199,21 +214,24 @@ variants:
         needs: api
         price: *active
       www: {one_of: hosts}
-    expect: {trade: {is: 15h..17h, falsified_by: ["components.hosts.needs=[rules-1, api]"]}}
-
-  many-providers: # two of three providers must agree
-    title: three RPC providers
-    components:
       nodes: &three-providers
         members: [main, second, third]
         quorum: 2
         price: {per_year: 24kUSD, grade: G, source: "two more providers at 1,000 USD a month"}
+    expect:
+      trade: {is: 15h..17h, falsified_by: ["components.hosts.needs=[rules-1, api]"]}
+      bridge: {is: 0USD, falsified_by: [components.nodes.quorum=1]}
+
+  many-providers: # two of three providers must agree
+    title: three RPC providers
+    components: {nodes: *three-providers}
     expect: {bridge: {is: 0USD, falsified_by: ["faults.provider-lies.lying=[nodes/main, nodes/second]"]}}
 
   verified-bridge: # a second verifier that asks others
-    title: several verifiers
+    title: decentralised bridge verifiers
     components:
-      other-nodes:
+      other-nodes: &other-provider
+        type: rpc
         members: [elsewhere]
         quorum: 1
         price: {per_year: 54kUSD, grade: G, source: "one more active workload, and its provider"}
@@ -221,12 +239,12 @@ variants:
     expect: {bridge: {is: 0USD, falsified_by: [components.verifiers.quorum=1]}}
 
   strict-multisig: # four of seven
-    title: a stricter multisig
+    title: strict multisig
     components:
       signers:
         members: [one, two, three, four, five, six, seven]
         quorum: 4
-        price: {per_year: 20kUSD, grade: G, source: "the time and devices of two more signers"}
+        price: &two-signers {per_year: 20kUSD, grade: G, source: "the time and devices of two more signers"}
     expect: {treasury: {is: 0USD, falsified_by: [components.signers.quorum=2]}}
 
   timelock-and-guardian: # still two of five, but a day to see and cancel proposals; honest ones wait as long
@@ -263,29 +281,46 @@ variants:
         source: "20 MUSD are more than 5 %"
         falsified_by: [components.treasury.funds.honest=null]
 
+  bug-bounty: # as in the scenario `bounty`, white hats are three times as fast as attackers (G)
+    title: bug bounty
+    components:
+      bridge:
+        funds: {bounty: {share: 10%, found_in: 56h, fixed_in: 1d}}
+        price: {per_year: 30kUSD, grade: G, source: "running the programme, without its payouts"}
+
   own-wallets: # 14 % keep their own keys (B: 11 to 15 % of the supply is not on exchanges), and use them
-    title: users' own wallets
-    components: {blockchain: {price: {per_year: 0USD, grade: D, source: "users keep the keys themselves"}}}
+    title: self-custody
+    components: # their coins are not in the treasury, but their wallets need an RPC provider
+      treasury: {funds: {amount: 266MUSD}}
+      wallet-rpc: &wallet-rpc
+        type: rpc
+        needs: blockchain
+        price: {per_year: 0USD, grade: D, source: "users keep the keys themselves"}
+    capabilities: &through-rpc {use-own-wallet: {needs: wallet-rpc}}
     users: {traders: {elsewhere: {capability: use-own-wallet, share: 14%}}}
+    expect: {treasury: {is: 255MUSD..270MUSD}}
 
   own-wallets-taught: # twice as many (G)
-    title: twice as many own wallets
+    title: twice as much self-custody
+    components: {treasury: {funds: {amount: 222MUSD}}, wallet-rpc: *wallet-rpc}
+    capabilities: *through-rpc
     users: {traders: {elsewhere: {capability: use-own-wallet, share: 28%}}}
+    expect: {treasury: {is: 212MUSD..226MUSD}}
 
   all-of-them:
     title: the strongest remedies together
     components:
-      engine: {in: *three-clouds}
-      table-b: {in: cloud-b, replicas: 6}
-      front-b: {in: cloud-b, replicas: 9, capacity: 100/s, timeout: 2s, needs: [table-b, engine]}
+      engine: {in: *three-clouds, price: *active}
+      table-b: {type: store, in: cloud-b, replicas: 6, price: *active}
+      front-b: {in: cloud-b, replicas: 9, capacity: 100/s, timeout: 2s, needs: [certificate, table-b, engine], price: *active}
       api: {one_of: [front, front-b]}
-      proxy-2: {type: external, replicas: 10, capacity: 200/s, takes: 1ms, timeout: 5s, needs: [rules-2, api]}
+      proxy-2: {type: cdn, hits: 0%, shed_above: 500ms, replicas: 10, capacity: 200/s, takes: 1ms, timeout: 5s, needs: [rules-2, api]}
       rules-2: {type: config}
       www: {one_of: [proxy-1, proxy-2]}
-      nodes: {members: [main, second, third], quorum: 2}
-      other-nodes: {members: [elsewhere], quorum: 1}
+      nodes: *three-providers
+      other-nodes: *other-provider
       verifiers: {members: {second: {needs: other-nodes}}, quorum: 2}
-      signers: {members: [one, two, three, four, five, six, seven], quorum: 4, timelock: 24h}
+      signers: {members: [one, two, three, four, five, six, seven], quorum: 4, timelock: 24h, price: *two-signers}
     users: {traders: {elsewhere: {capability: use-own-wallet, share: 14%}}}
     expect:
       trade: {is: ..30min, falsified_by: [components.www.one_of=proxy-1, components.api.one_of=front]}
@@ -314,27 +349,20 @@ variants:
 switches:
   clouds: {variant: multi-cloud, about: "The engine runs in three clouds, and the front end in two."}
   hall:
-    title: an own hall
-    about: It holds a standby of the engine and a part of the front end. The price omits the building.
+    title: on-premises
+    about: An own hall holds a standby of the engine and a part of the front end. The price omits the building.
     change:
       components:
         engine: {standby: {in: own/hall-1, behind: 5s}}
         front: {in: [cloud-a, own/hall-1], replicas: 12}
-        table-own: {in: own/hall-1, replicas: 3, price: *active}
+        table-own: {type: store, in: own/hall-1, replicas: 3, price: *active}
         table: {one_of: [table-a, table-own]}
       teams: *fail-back
   distributed:
-    title: distributed front ends and RPC
+    title: decentralised RPC and front end
     about: Thirty slower hosts serve the pages, and two of three RPC providers must agree.
     change: {components: {hosts: *hosts, www: {one_of: hosts}, nodes: *three-providers}}
   multisig: {variant: strict-multisig, about: "Four of seven must sign, instead of two of five."}
   verifiers: {variant: verified-bridge, about: "A second verifier must agree, and asks another provider."}
-  bounty:
-    title: a bug bounty
-    about: It pays a tenth of the funds at risk for each report. White hats are not always first.
-    change:
-      components:
-        bridge: # as in the scenario `bounty`, white hats are three times as fast as attackers (G)
-          funds: {bounty: {share: 10%, found_in: 56h, fixed_in: 1d}}
-          price: {per_year: 30kUSD, grade: G, source: "running the programme, without its payouts"}
+  bounty: {variant: bug-bounty, about: "It pays a tenth of the funds at risk for each report. White hats are not always first."}
   wallets: {variant: own-wallets, about: "14 % of the users keep their own keys, and trade without the exchange."}

@@ -1,0 +1,37 @@
+#pragma once
+// What differs between two designs, apart from their harm on bad days.
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "chokepoint/v1/record.pb.h"
+#include "chokepoint/v1/scenario.pb.h"
+
+namespace chokepoint::sim {
+
+// Of one capability while nothing fails, seconds.
+struct UsualResponse {
+  double median = 0;
+  double p95 = 0;
+};
+using ResponseTimes = std::map<std::string, UsualResponse>;
+ResponseTimes response_times_of(const v1::RunRecord& calm);
+
+// "web.replicas", or the name of an entry that only one has. Titles and prices are left out.
+std::vector<std::string> differing_parts(const v1::Scenario& one, const v1::Scenario& other);
+
+// DNS and certificates. A design that does not mention them still has them.
+bool is_in_every_system(const v1::Component& spec);
+
+// Whether `design` does without this component of `other`, rather than giving it another name.
+bool does_without(const v1::Scenario& design, const v1::Scenario& other, const std::string& name);
+
+// "trading takes 5 ms longer", for the capability that slows down most; empty if none does.
+std::string added_latency(const v1::Scenario& design, const ResponseTimes& own,
+                          const ResponseTimes& other);
+
+// What makes honest releases of funds harder than in `other`: more approvals, timelocks and limits.
+std::vector<std::string> added_friction(const v1::Scenario& design, const v1::Scenario& other);
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,14 @@
+#pragma once
+// Many designs with one row each, the best first.
+
+#include <string>
+
+#include "chokepoint/v1/bad_days.pb.h"
+#include "cli/render/paint.h"
+
+namespace chokepoint::cli {
+
+std::string design_ranking_text(const v1::DesignTable& table, bool has_details, Colour colour);
+std::string design_ranking_markdown(const v1::DesignTable& table);
+
+}  // namespace chokepoint::cli

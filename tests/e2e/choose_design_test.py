@@ -1,0 +1,86 @@
+"""The headline of a table names the design that suffers less, in whichever order the designs come."""
+
+import unittest
+
+from day_workspace import VENDOR, DayWorkspace, database, service
+
+ZONE = {"down": "any zone", "for": "2h"}
+HANG = {"cut_off": "any vendor", "for": "1h"}
+
+
+class Choice(DayWorkspace):
+    def assert_headline(self, pattern, old, new):
+        self.assertRegex(self.table(old=old, new=new)["headline"], pattern)
+        self.assertRegex(self.table(new=new, old=old)["headline"], pattern)
+
+    def assert_better(self, old, new, more=""):
+        self.assert_headline(r"^new is better on 1 day and worse on none\..*" + more, old, new)
+
+    def test_an_unknown_verdict_allows_a_choice_unless_the_ranges_overlap(self):
+        self.day(ZONE)
+        self.assert_better(service(db=database()), service(db=database(standby="b")), "instead of 2 h 1 min")
+        self.assertEqual(self.statuses("new.yaml"), ["unknown"])
+        self.assert_better(service(db=database("40min")), service(db=database("between 2min and 20min")))
+        self.assert_headline("^No day separates .* for certain", service(db=database("18min")),
+                             service(db=database("between 2min and 20min")))
+
+    def test_a_tie_names_what_differs(self):
+        self.day(ZONE)
+        self.assert_headline(r"^No day separates .* differ in db\.backup\.", service(db=database()),
+                             service(db=database(backup="1h")))
+
+    def test_saying_less_moving_a_weakness_or_asking_less_is_no_gain(self):
+        lenient = {"capabilities": {"buy": {"needs": "web", "slo": {"target": "99%", "rto": "3h"}}}}
+        self.day(ZONE)
+        for new in (service(db=database(**{"in": "b"})), service(lenient, db=database()), service(db={"type": "database"}),
+                    service({"capabilities": {"pay": "web"}, "users": {}}, db=database())):
+            self.assert_headline("^No day separates", service(db=database()), new)
+        self.day({"failing": "any database", "for": "1h"})
+        for new in service(db={"in": "a"}), service(store={"in": "a"}):
+            self.assert_headline("^No day separates", service(db=database()), new)
+        self.day({"down": "any dns", "for": "1h"})
+        self.assert_headline("^No day separates", service(names={"type": "dns"}), service())
+
+    def test_removing_a_risky_part_is_a_gain(self):
+        self.day(HANG)
+        self.assert_better(service(pay=VENDOR), service())
+        self.assert_better(service(pay=VENDOR, tax=VENDOR), service(pay=VENDOR), "at tax")
+
+    def test_a_remedy_for_one_of_two_vendors_is_a_gain(self):
+        self.day(HANG)
+        old = service(pay=VENDOR, tax=VENDOR)
+        self.assert_better(old, service(pay=VENDOR, tax=VENDOR, spare=VENDOR, both={"one_of": ["tax", "spare"]}), "at tax")
+        self.assert_better(old, service(pay=VENDOR, one=VENDOR, two=VENDOR, tax={"one_of": ["one", "two"]}), "at tax")
+
+    def test_a_day_has_default_objectives_and_stated_ones_win(self):
+        lagging = database(standby={"in": "b", "takes": "2min", "behind": "5s"})
+        for objectives, status in (({"rto": "5min", "rpo": "1min"}, "holds"), ({"rto": "5min", "rpo": "1s"}, "FAILS"),
+                                   ({"rto": "90s", "rpo": "1min"}, "FAILS")):
+            self.day(ZONE, **objectives)
+            self.assertEqual(self.statuses(plain=service(db=lagging)), [status])
+            self.assertEqual(self.chokepoint("compare", "plain.yaml", "--against", "days.yaml").returncode, 0)
+        for own in ({"capabilities": {"buy": {"needs": "web", "slo": {"target": "99%", "rto": "5min"}}}},
+                    {"default_objectives": {"rto": "5min"}}):
+            self.assertEqual(self.statuses(own=service(own, db=lagging)), ["holds"])
+
+    def test_many_designs_get_one_row_each_with_the_best_first(self):
+        self.day(ZONE)
+        designs = {f"in-{minutes}": service(db=database(f"{minutes}min")) for minutes in (60, 4, 30, 2, 12)}
+        self.assertEqual(self.table(**designs)["ranking"], [3, 1, 4, 2, 0])
+        screen = self.chokepoint("compare", *(f"{name}.yaml" for name in designs), "--against", "days.yaml").stdout
+        headline, rows, _ = screen.split("\n\n")
+        self.assertLessEqual(len(headline.splitlines()), 3)
+        self.assertEqual([row.split()[0] for row in rows.splitlines()[1:]], ["in-2", "in-4", "in-12", "in-30", "in-60"])
+
+    def test_each_remedy_of_the_exchange_has_a_gain_and_a_drawback(self):
+        for variant, day in {"multi-cloud": "region-lost", "core-on-premises": "zone-lost", "bug-bounty": "contract-flaw",
+                             "strict-multisig": "signers-deceived", "verified-bridge": "source-lies",
+                             "distributed-front-end": "cdn-fails", "own-wallets": "signers-deceived"}.items():
+            remedy = self.table("exchange", "--variant=base", f"--variant={variant}", f"--day={day}",
+                                against="design-review")["designs"][1]
+            self.assertEqual([gain["basis"] for gain in remedy["gains"]], ["BASIS_CERTAIN"], variant)
+            self.assertTrue(remedy["drawbacks"] or remedy["price_text"], variant)
+
+
+if __name__ == "__main__":
+    unittest.main()

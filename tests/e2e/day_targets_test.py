@@ -1,0 +1,88 @@
+"""What the targets of a bad day hit, and what is said about the rest."""
+
+import random
+import unittest
+
+from day_workspace import VENDOR, DayWorkspace, database, service
+
+PARTS = [VENDOR, VENDOR | {"service": "stripe/payments"}, VENDOR | {"service": "aws/s3"}, {"type": "rpc"}, database(),
+         {"type": "cdn", "hits": "0%"}, {"type": "dns"}, {"type": "certificate"}, {"type": "config"}, {"called": False},
+         {"type": "queue", "external": True}, {"type": "cache", "fail_open": False}, {"type": "matching-engine"},
+         VENDOR | {"in": "a", "service": "aws/ec2"}, {"members": ["x"], "quorum": 1}, {"replicas": 1}]
+
+
+def guarded(keys, quorum):
+    return {"scenario": "vault", "components": {
+        "keys": {"type": "multisig", "members": [f"key-{number}" for number in range(keys)], "quorum": quorum},
+        "vault": {"funds": {"amount": "9MUSD", "released_by": "keys"}}}}
+
+
+class Targets(DayWorkspace):
+    def test_whatever_stops_users_in_a_search_is_hit_or_named(self):
+        parts = random.Random(1).sample(PARTS, len(PARTS))
+        for first in range(0, len(parts), 4):
+            components = {f"part-{number}": spec for number, spec in enumerate(parts[first:first + 4])}
+            self.write("drawn.yaml", service({"variants": {"twin": {"about": "Two designs get the harm of each target."}}},
+                                             **components))
+            (review,) = self.data("search", "drawn.yaml", "--max-failures=1")
+            weak = {failure["name"].split("/")[0] for finding in review["findings"] for one in [finding, *finding["alike"]]
+                    for failure in one["failures"]} & components.keys()
+            self.assertGreater(len(weak), 1)
+            for days in "bad-days", "design-review":
+                table = self.table("drawn.yaml", against=days)
+                hit = {harm["target"].split("/")[0] for day in table["days"] for harm in day["cells"][0]["harms"]
+                       if harm["ranges"]}
+                self.assertEqual({name for name in weak - hit if name not in " ".join(table["remarks"])}, set(), components)
+
+    def test_a_vendor_with_a_service_is_a_vendor(self):
+        self.assertEqual(self.statuses("--day=vendor-hangs", against="bad-days", shop=service(pay=PARTS[1])), ["FAILS"])
+
+    def test_any_count_and_common_words(self):
+        for count, status in ("12", "holds"), ("thirteen", "FAILS"), ("9" * 30, "FAILS"):
+            self.day({"lying": f"any {count} signers"}, {"robbed": "every multisig"})
+            self.assertEqual(self.statuses(bridge=guarded(19, 13)), [status])
+        for target in "any AZ", "all DBs", "any server", "every database", "any matching engine":
+            self.day({"down": target, "for": "20min"})
+            self.assertEqual(self.statuses(shop=service(db=database(), book={"type": "matching-engine"})), ["FAILS"])
+
+    def test_a_misspelt_target_fails_a_gate_and_an_absent_one_does_not(self):
+        self.write("shop.yaml", service(orders={"in": ["a", "b"]}, pay=PARTS[1]))
+        for target, meant in ("Orders", "orders"), ("any-zone", "any zone"), ("strpie", "stripe"), ("kafka", None):
+            self.write("days.yaml", {"bad_days": "ours", "days": [
+                {"name": name, "phases": [{"slow": hit, "by": "1ms", "for": "5min"}]}
+                for name, hit in (("mild", "web"), ("odd", target))]})
+            done = self.chokepoint("compare", "shop.yaml", "--against", "days.yaml", "--fail-on", "system")
+            self.assertEqual((done.returncode, f"did you mean '{meant}'" in done.stdout), (2, True) if meant else (0, False))
+
+    def test_a_certificate_expires_unless_it_is_renewed_early(self):
+        yearly = {"type": "certificate", "ttl": "365d"}
+        self.assertEqual(self.statuses("--day=certificate-expires", against="design-review", late=service(tls=yearly),
+                                       early=service(tls=yearly | {"renew": "300d"})), ["FAILS", "holds"])
+
+    def test_a_flaw_that_the_run_does_not_wait_for_is_unknown(self):
+        for length, status in ({}, "unknown"), ({"for": "31d"}, "FAILS"):
+            self.day({"robbed": "any vault", "how": {"found_in": "30d"}} | length)
+            self.assertEqual(self.statuses(vault=guarded(3, 2)), [status])
+
+    def test_an_own_type_keeps_its_meaning_and_a_derived_one_its_role(self):
+        self.day({"down": "any rpc", "for": "20min"})
+        own = service({"types": {"rpc": {"replicas": 3}}}, node={"type": "rpc"})
+        derived = service({"types": {"paid": {"type": "rpc"}}}, node={"type": "paid"})
+        self.assertEqual(self.statuses(own=own, derived=derived), ["no target", "FAILS"])
+        self.assertFalse(self.data("run", "own.yaml")["design"]["components"]["node"]["external"])
+
+    def test_each_template_runs(self):
+        for kind in "shop", "exchange", "bridge":
+            self.assertEqual(self.chokepoint("new", f"{kind}.yaml", "--from", kind).returncode, 0)
+            self.assertEqual(self.data("run", f"{kind}.yaml")["judgement"]["answer"], "ANSWER_FAILS")
+
+    def test_a_file_of_days_is_quoted_and_never_replaced(self):
+        self.day({"down": "any gizmo"})
+        (self.folder / "plain.yaml").write_text("bad_days: ours\ndays: [{name: x, phases: [{down: any gizmo}]}]\n")
+        for name in "days.yaml", "plain.yaml":
+            self.assertIn("target 'gizmo'", self.chokepoint("check", name).stderr)
+            self.assertIn("a list of bad days", self.chokepoint("compare", "first", "starter", "--markdown", name).stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
