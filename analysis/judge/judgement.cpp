@@ -21,7 +21,6 @@
 #include "scenarios/model/objectives.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/user_share.h"
-#include "sim/random/stream.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -150,10 +149,11 @@ std::string doubt_about_run(const v1::Scenario& design, const v1::RunRecord& rec
   }
   for (const std::string& name : sorted_names(design.faults())) {
     const v1::Fault& fault = design.faults().at(name);
+    const v1::DrawnDuration& search = fault.how().found_in();
     if (is_standing_defect(fault) && played_event(design, record).faults.size() > 1) continue;
     if (fault.has_at() && !fault.has_for_() && !design.has_horizon() &&
         fault.how().has_found_in() &&
-        fault.at() + mean_of(fault.how().found_in()) > record.horizon_s())
+        fault.at() + std::max({search.to(), search.mean(), search.median()}) > record.horizon_s())
       return fmt::format(
           "The run ends before attackers find {}. Give it a 'for' beyond its 'found_in'.", name);
   }
