@@ -112,7 +112,9 @@ void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
       ->type_name("ID")
       ->check([](const std::string& id) { return id.empty() ? "needs an id or number" : ""; });
   add_day(command, arguments.against, arguments.day);
-  command.add_option("--for", request.duration, "Let the faults last this long")
+  command
+      .add_option("--for", request.duration,
+                  "Let the faults last this long; they keep their order and overlaps")
       ->type_name("DURATION");
   command.add_option("--variant", arguments.request.variant, "Variant to simulate (base)")
       ->type_name("NAME");
@@ -131,6 +133,8 @@ void add_plan(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
       "  chokepoint gameday plan shop.yaml --fault power-cut --for 1min --out plan.json\n"
       "  chokepoint gameday plan shop.yaml --deployment staging.yaml --out plan.json\n"));
   add_planning(*command, request, is_json);
+  command->add_flag("--alone", request.run.plan.request.plays_only_chosen,
+                    "Leave out the scheduled faults that you did not choose, as `run` does");
   command
       ->add_option("--out", request.run.plan.out,
                    "Also write the plan to this file, for `gameday start`")
