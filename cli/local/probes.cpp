@@ -11,7 +11,8 @@ namespace chokepoint::cli {
 namespace {
 
 Status add_detail(const std::string& flag, const std::string& text,
-                  const v1::ControllerConfig& known, Yaml& probes) {
+                  const v1::ControllerConfig& known,
+                  std::map<std::string, std::vector<std::string>>& sent, Yaml& probes) {
   const std::size_t equals = text.find('=');
   if (equals == std::string::npos || equals + 1 == text.size())
     return Error{.message = fmt::format("--{} '{}' must be CAPABILITY=VALUE", flag, text)};
@@ -31,6 +32,9 @@ Status add_detail(const std::string& flag, const std::string& text,
   if (flag == "send" && is_http) {
     if (probe->second.http().method() != "PUT") fields["method"] = "POST";
     fields["body"] = value;
+  } else if (flag == "send") {
+    sent[name].push_back(value);
+    fields["send"] = Yaml::list(sent[name]);
   } else {
     fields[flag == "max-age" ? "max_age" : flag] = value;
   }
@@ -52,12 +56,13 @@ Result<std::string> with_probe_details(const std::string& config, const ProbeDet
   const Result<v1::ControllerConfig> known = read_probes(config);
   if (!known) return known.error();
   Yaml yaml = Yaml::parse(config);
+  std::map<std::string, std::vector<std::string>> sent;  // by feed; replaces those of the file
   for (const auto& [flag, values] : {std::pair("send", &details.send),
                                      {"contains", &details.contains},
                                      {"advances", &details.advances},
                                      {"max-age", &details.max_age}}) {
     for (const std::string& text : *values) {
-      if (const Status added = add_detail(flag, text, *known, yaml["probes"]); !added)
+      if (const Status added = add_detail(flag, text, *known, sent, yaml["probes"]); !added)
         return added.error();
     }
   }

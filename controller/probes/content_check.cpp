@@ -14,8 +14,6 @@
 namespace chokepoint::controller {
 namespace {
 
-constexpr const char* kJsonPart = "JSON";
-
 bool has_text(std::string_view text, std::string_view part) {
   return text.find(part) != std::string_view::npos;
 }
@@ -24,12 +22,23 @@ bool looks_like_json(std::string_view text) {
   return text.starts_with('{') || text.starts_with('[');
 }
 
-std::set<std::string> parts_of(const nlohmann::json& answer, std::string_view body) {
-  std::set<std::string> parts;
-  if (!body.empty()) parts.insert("a body");
-  if (answer.is_structured()) parts.insert(kJsonPart);
-  if (answer.is_array() && !answer.empty()) parts.insert("entries in their list");
-  return parts;
+// A body that is no JSON has the shape of one text.
+nlohmann::json value_of_body(nlohmann::json parsed, std::string_view body) {
+  if (!parsed.is_discarded()) return parsed;
+  return body.empty() ? nlohmann::json() : nlohmann::json(body);
+}
+
+// A text for `contains` that tells the two answers apart, or none.
+std::string telling_text(const LostPart& part, std::string_view healthy, std::string_view other) {
+  const std::string key = fmt::format("\"{}\"", part.key);
+  const auto tells = [&](const std::string& text) {
+    return !part.key.empty() && !has_text(other, text) && one_line(text) == text;
+  };
+  for (const char* colon : {":", ": "}) {
+    std::string pair = key + colon + part.status;
+    if (!part.status.empty() && has_text(healthy, pair) && tells(pair)) return pair;
+  }
+  return tells(key) ? key : "";
 }
 
 // Whether the method asks how far a chain has come, in the words of the common chains.
@@ -47,9 +56,15 @@ double steady_seconds() {
 
 ContentCheck::ContentCheck(ContentRules rules)
     : rules_(std::move(rules)),
-      methods_(rpc_methods_of(rules_.request)),
       freshness_(rules_.max_age_s),
-      expects_error_(!rules_.contains.empty()) {}
+      expects_error_(!rules_.contains.empty()),
+      feed_shape_(rules_.max_age_s, rules_.requests.size()) {
+  for (const std::string& request : rules_.requests) {
+    std::set<std::string> methods = rpc_methods_of(request);
+    if (!methods.empty()) ++calls_;
+    methods_.merge(methods);
+  }
+}
 
 std::string ContentCheck::lie_in(const nlohmann::json& answer) const {
   for (const Lie& lie : lies_) {
@@ -71,9 +86,9 @@ std::string ContentCheck::lie_in(const nlohmann::json& answer) const {
 std::string ContentCheck::judge_answer(std::string_view body, bool is_cut, double now_s) {
   const std::scoped_lock lock(mutex_);
   const bool must_be_json = !methods_.empty() || !rules_.advances.empty();
-  const bool was_json = !is_healthy_ && healthy_parts_ && healthy_parts_->contains(kJsonPart);
+  const bool was_json = !is_healthy_ && !healthy_answer_.empty() && !has_other_format_;
   if (is_cut && (was_json || !rules_.advances.empty())) return "the answer is longer than 1 MiB";
-  const nlohmann::json answer = parse_answer(body);
+  nlohmann::json answer = parse_answer(body);
   if (!is_cut && answer.is_discarded() && (must_be_json || (was_json && looks_like_json(body))))
     return "the answer is not valid JSON";
   std::string error = protocol_error_in(answer);
@@ -90,74 +105,56 @@ std::string ContentCheck::judge_answer(std::string_view body, bool is_cut, doubl
       return fmt::format("'{}' has not advanced for {}", rules_.advances,
                          exact_duration(rules_.max_age_s));
   }
-  follow_shape(answer, body);
+  const nlohmann::json content = value_of_body(std::move(answer), body);
+  if (is_healthy_) {
+    healthy_answer_ = body;
+    if (!content.is_structured()) has_other_format_ = true;
+    answer_shape_.learn(content);
+  } else {
+    note_loss(answer_shape_.compare(content), body);
+  }
   return "";
 }
 
-void ContentCheck::follow_shape(const nlohmann::json& answer, std::string_view body) {
-  const std::set<std::string> parts = parts_of(answer, body);
-  const std::set<std::string> keys = keys_of(answer);
-  const auto lacks_part = [&](const std::string& part) { return !parts.contains(part); };
-  const auto lacks_key = [&](const std::string& key) { return !keys.contains(key); };
-  if (!healthy_parts_) {
-    healthy_parts_ = parts;
-    healthy_keys_ = keys;
-  }
-  if (is_healthy_) {
-    healthy_answer_ = body;
-    std::erase_if(*healthy_parts_, lacks_part);
-    std::erase_if(healthy_keys_, lacks_key);
-  } else if (const auto key = std::ranges::find_if(healthy_keys_, lacks_key);
-             key != healthy_keys_.end()) {
-    note_lost_key(*key);
-    if (answer.contains(*key)) lost_.clear_healthy_text();  // its value is null
-  } else if (const auto part = std::ranges::find_if(*healthy_parts_, lacks_part);
-             part != healthy_parts_->end()) {
-    lost_.Clear();
-    lost_.set_lost_part(*part);
-  }
+void ContentCheck::note_loss(const std::optional<LostPart>& part, std::string_view body) {
+  if (!part || !lost_.healthy_text().empty()) return;
+  lost_.set_lost_part(part->text);
+  lost_.set_healthy_text(telling_text(*part, healthy_answer_, body));
 }
 
-void ContentCheck::note_lost_key(const std::string& key) {
-  lost_.set_lost_part(fmt::format("a value for '{}'", one_line(key)));
-  lost_.set_healthy_text(fmt::format("\"{}\"", one_line(key)));
+void ContentCheck::begin_connection() {
+  const std::scoped_lock lock(mutex_);
+  unconfirmed_calls_ = calls_;
 }
 
 std::string ContentCheck::judge_message(std::string_view message, double now_s) {
   const std::scoped_lock lock(mutex_);
-  const nlohmann::json parsed = parse_answer(message);
+  nlohmann::json parsed = parse_answer(message);
   if (parsed.is_discarded() && is_healthy_) has_other_format_ = true;
   if (parsed.is_discarded() && looks_like_json(message) && !has_other_format_)
     return "a message is not valid JSON";
   if (std::string error = protocol_error_in(parsed); !error.empty()) return error;
   if (std::string lie = lie_in(parsed); !lie.empty()) return lie;
-  const bool confirms_subscription =
-      !methods_.empty() && has_rpc_result(parsed) && !freshness_.highest();
-  if (confirms_subscription || !has_text(message, rules_.contains)) return "";
+  // One result confirms each call. Further results are events.
+  if (unconfirmed_calls_ > 0 && has_rpc_result(parsed)) {
+    --unconfirmed_calls_;
+    return "";
+  }
+  if (!has_text(message, rules_.contains)) return "";
   const std::optional<long double> value = rules_.advances.empty()
                                                ? freshness_.highest().value_or(0) + 1
                                                : number_at(parsed, rules_.advances);
   if (!value) return "";
   if (is_healthy_) healthy_answer_ = message;
-  if (rules_.advances.empty()) follow_keys(parsed, now_s);
+  if (freshness_.is_stale(freshness_.highest().value_or(0), now_s)) feed_shape_.resume(now_s);
+  const nlohmann::json content = value_of_body(std::move(parsed), message);
+  if (is_healthy_) {
+    feed_shape_.learn(content, now_s);
+  } else {
+    note_loss(feed_shape_.compare(content, now_s), message);
+  }
   freshness_.add(*value, now_s);
   return "";
-}
-
-// Heartbeats may go on after the events have stopped.
-void ContentCheck::follow_keys(const nlohmann::json& message, double now_s) {
-  constexpr std::size_t kMostKeys = 1000;
-  for (const std::string& key : keys_of(message)) {
-    if (feed_keys_.size() >= kMostKeys && !feed_keys_.contains(key)) continue;
-    feed_keys_[key].healthy_count += is_healthy_ ? 1 : 0;
-    feed_keys_[key].last_s = now_s;
-  }
-  const bool was_silent = freshness_.is_stale(freshness_.highest().value_or(0), now_s);
-  for (auto& [key, seen] : feed_keys_) {
-    if (was_silent) seen.last_s = now_s;
-    if (!is_healthy_ && seen.healthy_count > 1 && now_s - seen.last_s > rules_.max_age_s)
-      note_lost_key(key);
-  }
 }
 
 std::string ContentCheck::judge_silence(double now_s) {
@@ -185,7 +182,7 @@ std::string ContentCheck::awaits() const {
 void ContentCheck::begin_faults(const std::vector<v1::OfferedLie>& lies) {
   const std::scoped_lock lock(mutex_);
   is_healthy_ = false;
-  const nlohmann::json healthy = parse_answer(std::exchange(healthy_answer_, {}));
+  const nlohmann::json healthy = parse_answer(healthy_answer_);
   for (const v1::OfferedLie& lie : lies)
     lies_.push_back({lie, paths_of(parse_answer(lie.result()), healthy)});
 }
@@ -198,8 +195,11 @@ bool ContentCheck::can_see(const Lie& lie) const {
 
 v1::ProbeCoverage ContentCheck::coverage() const {
   const std::scoped_lock lock(mutex_);
+  v1::ProbeCoverage coverage = lost_;
+  const std::optional<LostPart> jump = rules_.is_feed ? feed_shape_.jump() : answer_shape_.jump();
+  if (jump && coverage.lost_part().empty()) coverage.set_lost_part(jump->text);
   // With `contains`, the owner has said what a good answer is.
-  v1::ProbeCoverage coverage = rules_.contains.empty() ? lost_ : v1::ProbeCoverage();
+  if (!rules_.contains.empty()) coverage.Clear();
   coverage.set_follows_feed(rules_.is_feed);
   coverage.set_sees_stale_answers(!rules_.advances.empty());
   coverage.set_sees_false_results(

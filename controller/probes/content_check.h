@@ -2,7 +2,7 @@
 // Judges the content of all answers that one probe gets. It learns their shape while the system is
 // healthy. Thread rule: any thread.
 
-#include <map>
+#include <cstddef>
 #include <mutex>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "controller/probes/answer_shape.h"
 #include "controller/probes/asker.h"
 #include "controller/probes/freshness.h"
 
@@ -20,7 +21,7 @@ namespace chokepoint::controller {
 inline constexpr double kUsualMaxAge = 15;
 
 struct ContentRules {
-  std::string request = {};
+  std::vector<std::string> requests = {};  // the body, or the messages that open a feed
   std::string contains = {};
   std::string advances = {};
   double max_age_s = kUsualMaxAge;
@@ -35,6 +36,8 @@ class ContentCheck {
   // `is_cut`: the body is only the start of the answer.
   std::string judge_answer(std::string_view body, bool is_cut, double now_s);
   std::string judge_message(std::string_view message, double now_s);
+  // For a feed, before the messages of each connection.
+  void begin_connection();
   // For a feed. Its silence counts from the first call.
   std::string judge_silence(double now_s);
 
@@ -48,29 +51,24 @@ class ContentCheck {
     v1::OfferedLie offered;
     std::set<std::string> healthy_paths;  // at which true answers have the same value
   };
-  struct Recurrence {
-    int healthy_count = 0;
-    double last_s = 0;
-  };
 
   std::string lie_in(const nlohmann::json& answer) const;
-  void follow_shape(const nlohmann::json& answer, std::string_view body);
-  void follow_keys(const nlohmann::json& message, double now_s);
-  void note_lost_key(const std::string& key);
+  void note_loss(const std::optional<LostPart>& part, std::string_view body);
   bool can_see(const Lie& lie) const;
 
   const ContentRules rules_;
-  const std::set<std::string> methods_;  // of JSON-RPC, in the request
+  std::set<std::string> methods_;  // of JSON-RPC, in the requests
+  std::size_t calls_ = 0;          // requests with such methods
   mutable std::mutex mutex_;
   Freshness freshness_;
-  bool expects_error_;             // with `contains`, while each healthy answer has had one
-  bool has_other_format_ = false;  // a healthy message was no JSON
+  bool expects_error_;                 // with `contains`, while each healthy answer has had one
+  bool has_other_format_ = false;      // a healthy answer or message was no JSON
+  std::size_t unconfirmed_calls_ = 0;  // on this connection
   std::optional<double> followed_since_s_;
   bool is_healthy_ = true;
-  std::string healthy_answer_;                          // the latest
-  std::optional<std::set<std::string>> healthy_parts_;  // that all answers had
-  std::set<std::string> healthy_keys_;
-  std::map<std::string, Recurrence> feed_keys_;
+  std::string healthy_answer_;  // the latest
+  AnswerShape answer_shape_;
+  FeedShape feed_shape_;
   std::vector<Lie> lies_;
   v1::ProbeCoverage lost_;
 };

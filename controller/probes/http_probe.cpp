@@ -81,7 +81,7 @@ Result<std::unique_ptr<Asker>> make_http_asker(const v1::HttpProbe& probe, doubl
     return Error{.message = "'max_age' of an HTTP probe needs 'advances'",
                  .hint = "name the value that must grow"};
   const auto content = std::make_shared<ContentCheck>(
-      ContentRules{.request = probe.body(),
+      ContentRules{.requests = {probe.body()},
                    .contains = probe.contains(),
                    .advances = probe.advances(),
                    .max_age_s = probe.has_max_age() ? probe.max_age() : kUsualMaxAge});

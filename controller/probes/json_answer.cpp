@@ -6,6 +6,7 @@
 #include <charconv>
 #include <cmath>
 #include <cstdlib>
+#include <cstring>
 #include <ctime>
 #include <span>
 
@@ -50,10 +51,7 @@ std::string error_of_one(const json& answer) {
 }
 
 std::optional<long double> number_in(const std::string& text) {
-  std::tm time{};
-  if (const char* rest = ::strptime(text.c_str(), "%Y-%m-%dT%H:%M:%S", &time))
-    return static_cast<long double>(::timegm(&time)) +
-           (*rest == '.' ? std::strtold(rest, nullptr) : 0);
+  if (const std::optional<long double> seconds = seconds_of_time(text)) return seconds;
   char* end = nullptr;
   const long double number = std::strtold(text.c_str(), &end);
   return !text.empty() && *end == '\0' && std::isfinite(number) ? std::optional(number)
@@ -113,15 +111,16 @@ std::optional<long double> number_at(const json& answer, std::string_view path) 
   return value->is_string() ? number_in(value->get<std::string>()) : std::nullopt;
 }
 
-std::set<std::string> keys_of(const json& answer) {
-  constexpr std::size_t kMostKeys = 1000;
-  constexpr std::size_t kLongestKey = 100;
-  std::set<std::string> keys;
-  if (!answer.is_object()) return keys;
-  for (auto item = answer.begin(); item != answer.end() && keys.size() < kMostKeys; ++item) {
-    if (!item->is_null() && item.key().size() <= kLongestKey) keys.insert(item.key());
-  }
-  return keys;
+std::optional<long double> seconds_of_time(const std::string& text) {
+  std::tm time{};
+  const char* rest = ::strptime(text.c_str(), "%Y-%m-%d", &time);
+  if (rest == nullptr || (*rest != 'T' && *rest != 't' && *rest != ' ')) return std::nullopt;
+  rest = ::strptime(rest + 1, "%H:%M:%S", &time);
+  if (rest == nullptr) return std::nullopt;
+  const long double fraction = *rest == '.' ? std::strtold(rest, nullptr) : 0;
+  std::tm zone{};
+  ::strptime(rest + std::strspn(rest, ".,0123456789"), "%z", &zone);
+  return static_cast<long double>(::timegm(&time) - zone.tm_gmtoff) + fraction;
 }
 
 std::set<std::string> paths_of(const json& value, const json& answer) {

@@ -26,8 +26,8 @@ bool has_rpc_result(const nlohmann::json& answer);
 // RFC 3339, which gives seconds.
 std::optional<long double> number_at(const nlohmann::json& answer, std::string_view path);
 
-// The keys of an object whose values are not null. Of very many, it gives the first.
-std::set<std::string> keys_of(const nlohmann::json& answer);
+// Since 1970, for a time of RFC 3339. One without an offset counts as UTC.
+std::optional<long double> seconds_of_time(const std::string& text);
 
 // Where the answer has this value, as paths without the positions in lists.
 std::set<std::string> paths_of(const nlohmann::json& value, const nlohmann::json& answer);

@@ -13,6 +13,8 @@
 #include <boost/beast/websocket/stream.hpp>
 #include <optional>
 
+#include "controller/probes/json_answer.h"
+
 namespace chokepoint::controller {
 namespace {
 
@@ -101,10 +103,26 @@ Status load_certificates(const v1::ClientTls& files, net::ssl::context& tls) {
   return Ok{};
 }
 
+// GraphQL's servers demand the name of their protocol. The older one subscribes with "start".
+std::string subprotocol_for(const std::vector<std::string>& openings) {
+  std::string protocol;
+  for (const std::string& text : openings) {
+    const nlohmann::json message = parse_answer(text);
+    if (!message.contains("type")) continue;
+    if (message["type"] == "connection_init") protocol = "graphql-transport-ws";
+    if (message["type"] == "start" && !protocol.empty()) return "graphql-ws";
+  }
+  return protocol;
+}
+
 class BeastClient final : public WebSocketClient {
  public:
-  BeastClient(net::ssl::context tls, bool is_tls, Handlers handlers)
-      : tls_(std::move(tls)), stream_(io_, tls_, is_tls), handlers_(std::move(handlers)) {
+  BeastClient(net::ssl::context tls, bool is_tls, std::vector<std::string> openings,
+              Handlers handlers)
+      : openings_(std::move(openings)),
+        tls_(std::move(tls)),
+        stream_(io_, tls_, is_tls),
+        handlers_(std::move(handlers)) {
     constexpr std::size_t kLongestMessage = std::size_t{1} << 20U;
     stream_.read_message_max(kLongestMessage);
     stream_.auto_fragment(false);
@@ -132,8 +150,10 @@ class BeastClient final : public WebSocketClient {
   }
 
   Status upgrade(const Url& url, const std::vector<Header>& headers, const Deadline& deadline) {
-    stream_.set_option(ws::stream_base::decorator([headers](ws::request_type& request) {
+    const std::string protocol = subprotocol_for(openings_);
+    stream_.set_option(ws::stream_base::decorator([headers, protocol](ws::request_type& request) {
       request.set("User-Agent", "chokepoint");
+      if (!protocol.empty()) request.set("Sec-WebSocket-Protocol", protocol);
       for (const auto& [name, value] : headers) request.set(name, value);
     }));
     stream_.async_handshake(response_, url.authority, url.target,
@@ -144,12 +164,6 @@ class BeastClient final : public WebSocketClient {
     return done;
   }
 
-  Status send(const std::string& message, const Deadline& deadline) {
-    stream_.async_write(net::buffer(message),
-                        [this](NetError result, std::size_t) { result_ = result; });
-    return await(deadline);
-  }
-
   bool ping(const std::string& payload) override {
     if (std::exchange(is_pinging_, true)) return false;
     stream_.async_ping(ws::ping_data(payload.c_str()), [this](NetError) { is_pinging_ = false; });
@@ -158,6 +172,7 @@ class BeastClient final : public WebSocketClient {
 
   Status step() override {
     constexpr std::chrono::milliseconds kLongestWait(50);
+    send_next_opening();
     if (!std::exchange(is_reading_, true)) {
       result_.reset();
       stream_.async_read(message_, [this](NetError result, std::size_t) { result_ = result; });
@@ -167,6 +182,7 @@ class BeastClient final : public WebSocketClient {
     if (*result_) return broken(*result_);
     handlers_.on_message({static_cast<const char*>(message_.data().data()), message_.size()});
     message_.clear();
+    reply_due_.reset();
     is_reading_ = false;
     return Ok{};
   }
@@ -176,6 +192,16 @@ class BeastClient final : public WebSocketClient {
   }
 
  private:
+  // If a write fails, so does the read.
+  void send_next_opening() {
+    constexpr double kLongestReply = 1;
+    if (sent_ == openings_.size() || is_writing_ || (reply_due_ && !reply_due_->is_over())) return;
+    is_writing_ = true;
+    reply_due_.emplace(kLongestReply);
+    stream_.async_write(net::buffer(openings_[sent_++]),
+                        [this](NetError, std::size_t) { is_writing_ = false; });
+  }
+
   Status await(const Deadline& deadline) {
     result_.reset();
     while (!result_ && !deadline.is_over()) io_.run_one_until(deadline.at());
@@ -183,6 +209,9 @@ class BeastClient final : public WebSocketClient {
     return *result_ ? Status(broken(*result_)) : Ok{};
   }
 
+  const std::vector<std::string> openings_;
+  std::size_t sent_ = 0;
+  std::optional<Deadline> reply_due_;
   net::io_context io_;
   net::executor_work_guard<net::io_context::executor_type> work_{io_.get_executor()};
   net::ssl::context tls_;
@@ -192,16 +221,15 @@ class BeastClient final : public WebSocketClient {
   boost::beast::flat_buffer message_;
   std::optional<NetError> result_;  // of the latest operation, once it is complete
   bool is_reading_ = false;
+  bool is_writing_ = false;
   bool is_pinging_ = false;
 };
 
 }  // namespace
 
-Result<std::unique_ptr<WebSocketClient>> WebSocketClient::open(const Url& url, Lookup& lookup,
-                                                               const ClientSettings& settings,
-                                                               const std::string& first_message,
-                                                               const Deadline& deadline,
-                                                               Handlers handlers) try {
+Result<std::unique_ptr<WebSocketClient>> WebSocketClient::open(
+    const Url& url, Lookup& lookup, const ClientSettings& settings,
+    const std::vector<std::string>& openings, const Deadline& deadline, Handlers handlers) try {
   const Result<std::vector<Header>> headers = read_headers(settings);
   if (!headers) return headers.error();
   net::ssl::context tls(net::ssl::context::tls_client);
@@ -209,10 +237,10 @@ Result<std::unique_ptr<WebSocketClient>> WebSocketClient::open(const Url& url, L
   if (!done) return done.error();
   const Result<Descriptor> socket = connect_to(lookup, deadline);
   if (!socket) return socket.error();
-  auto client = std::make_unique<BeastClient>(std::move(tls), url.is_https, std::move(handlers));
+  auto client =
+      std::make_unique<BeastClient>(std::move(tls), url.is_https, openings, std::move(handlers));
   done = client->connect(*socket, url, deadline);
   if (done) done = client->upgrade(url, *headers, deadline);
-  if (done && !first_message.empty()) done = client->send(first_message, deadline);
   if (!done) return done.error();
   return std::unique_ptr<WebSocketClient>(std::move(client));
 } catch (const std::exception&

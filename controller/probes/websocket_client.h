@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "controller/probes/client_settings.h"
 #include "controller/probes/connect.h"
@@ -19,10 +20,12 @@ class WebSocketClient {
     std::function<void(std::string_view)> on_pong;
   };
 
-  // Connects, and sends `first_message` unless it is empty. Error messages are texts for people.
+  // Connects. `step` then sends the `openings`, and waits briefly for a reply between them, because
+  // servers refuse a subscription before they have accepted the login. Error messages are texts for
+  // people.
   static Result<std::unique_ptr<WebSocketClient>> open(const Url& url, Lookup& lookup,
                                                        const ClientSettings& settings,
-                                                       const std::string& first_message,
+                                                       const std::vector<std::string>& openings,
                                                        const Deadline& deadline, Handlers handlers);
 
   virtual ~WebSocketClient() = default;

@@ -7,6 +7,7 @@
 #include <mutex>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include "controller/probes/content_check.h"
 #include "controller/probes/kinds.h"
@@ -15,9 +16,15 @@
 namespace chokepoint::controller {
 namespace {
 
+std::vector<std::string> opening_messages(const v1::WebSocketProbe& probe) {
+  std::vector<std::string> messages(probe.send().begin(), probe.send().end());
+  std::erase(messages, "");
+  return messages;
+}
+
 ContentRules feed_rules(const v1::WebSocketProbe& probe, double timeout) {
   const double usual = probe.advances().empty() ? timeout : kUsualMaxAge;
-  return {.request = probe.send(),
+  return {.requests = opening_messages(probe),
           .contains = probe.contains(),
           .advances = probe.advances(),
           .max_age_s = probe.has_max_age() ? probe.max_age() : usual,
@@ -72,8 +79,9 @@ class WebSocketAsker final : public Asker {
       changed_.wait(lock, [this] { return is_ending_ || asked_ > std::max(passed_, failed_); });
       if (is_ending_) return;
       lock.unlock();
+      content_.begin_connection();
       auto opened = WebSocketClient::open(
-          url_, lookup_, client_settings(probe_), probe_.send(), Deadline(timeout_),
+          url_, lookup_, client_settings(probe_), opening_messages(probe_), Deadline(timeout_),
           {.on_message = [this](std::string_view text) { take_message(text); },
            .on_pong = [this](std::string_view text) { take_pong(text); }});
       lock.lock();

@@ -33,6 +33,26 @@ TEST(JsonAnswer, HasNumbersAsChainsWriteThem) {
   EXPECT_FALSE(number_at(answer, "a.2.b"));
 }
 
+TEST(JsonAnswer, HasTimesWithOffsets) {
+  for (const char* time :
+       {"1970-01-02T00:00:00.5Z", "1970-01-01T19:00:00.5-05:00", "1970-01-02t05:30:00.500+0530",
+        "1970-01-02 01:00:00.5+01", "1970-01-02T00:00:00.5"})
+    EXPECT_EQ(number_at(time, ""), 86400.5) << time;
+}
+
+TEST(ContentCheck, TakesResultsForEventsAfterTheConfirmationsOfEachConnection) {
+  const std::string call = R"({"jsonrpc":"2.0","id":1,"method":"subscribe"})";
+  ContentCheck check({.requests = {call, call}, .max_age_s = 2, .is_feed = true});
+  check.judge_silence(0);
+  for (const double now_s : {10, 20}) {
+    check.begin_connection();
+    for (int results = 1; results <= 3; ++results) {
+      check.judge_message(R"({"jsonrpc":"2.0","id":1,"result":{}})", now_s);
+      EXPECT_EQ(check.judge_silence(now_s).empty(), results == 3);
+    }
+  }
+}
+
 TEST(ContentCheck, FailsOnlyTheReplicaThatStandsStill) {
   ContentCheck check({.advances = "block", .max_age_s = 3});
   for (int second = 0; second < 10; ++second) {
@@ -44,7 +64,7 @@ TEST(ContentCheck, FailsOnlyTheReplicaThatStandsStill) {
 }
 
 TEST(ContentCheck, FailsTheInjectedResultAndBrokenAnswers) {
-  ContentCheck check({.request = R"({"jsonrpc":"2.0","id":1,"method":"head"})"});
+  ContentCheck check({.requests = {R"({"jsonrpc":"2.0","id":1,"method":"head"})"}});
   const char* healthy = R"({"id":1,"chain":"0x1","result":"0x9"})";
   EXPECT_EQ(check.judge_answer(healthy, false, 0), "");
   v1::OfferedLie lie;
@@ -91,7 +111,7 @@ TEST(ContentCheck, TakesNoHeartbeatForAnEvent) {
     }
   }
   EXPECT_EQ(plain.judge_silence(9), "");
-  EXPECT_NE(plain.coverage().lost_part(), "");
+  EXPECT_EQ(plain.coverage().healthy_text(), "\"block\"");
   EXPECT_EQ(filtered.judge_silence(9), "no message with 'block' for 2 s");
 }
 

@@ -4,6 +4,7 @@
 #include <openssl/sha.h>
 
 #include <array>
+#include <future>
 #include <string>
 
 #include "tests/controller/probes/plain_server.h"
@@ -12,8 +13,9 @@
 namespace chokepoint::controller {
 namespace {
 
-void accept_upgrade(const PlainServer::Connection& connection) {
-  const std::string request = connection.receive();
+// Returns the request.
+std::string accept_upgrade(const PlainServer::Connection& connection) {
+  std::string request = connection.receive();
   const std::string field = "Sec-WebSocket-Key: ";
   const std::string key = request.substr(request.find(field) + field.size(), 24) +
                           "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
@@ -24,6 +26,7 @@ void accept_upgrade(const PlainServer::Connection& connection) {
   connection.send(
       "HTTP/1.1 101 OK\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Accept: " +
       std::string(text.begin(), text.end() - 1) + "\r\n\r\n");
+  return request;
 }
 
 std::string text_frame(const std::string& text) {
@@ -53,6 +56,41 @@ TEST(WebSocketProbe, FailsWhenTheFeedFallsSilent) {
 TEST(WebSocketProbe, FailsAtAnErrorOfItsProtocol) {
   EXPECT_EQ(first_feed_failure(text_frame(R"({"jsonrpc":"2.0","id":1,"error":{"code":7}})"), ""),
             "JSON-RPC error 7");
+}
+
+// The next short text of the client. `unread` keeps the bytes after it.
+std::string next_client_text(const PlainServer::Connection& connection, std::string& unread) {
+  while (true) {
+    while (unread.size() < 6 || unread.size() < 6U + (unread[1] & 127)) {
+      const std::string piece = connection.receive();
+      if (piece.empty()) return "";
+      unread += piece;
+    }
+    std::string text = unread.substr(6, unread[1] & 127);
+    for (std::size_t i = 0; i < text.size(); ++i)
+      text[i] = static_cast<char>(text[i] ^ unread[2 + i % 4]);
+    const bool is_text = unread[0] == '\x81';
+    unread.erase(0, 6 + text.size());
+    if (is_text) return text;
+  }
+}
+
+TEST(WebSocketProbe, SendsItsOpeningMessagesInOrderWithOrWithoutReplies) {
+  std::promise<std::string> heard;
+  const PlainServer server([&](const PlainServer::Connection& connection) {
+    EXPECT_THAT(accept_upgrade(connection), ::testing::HasSubstr("graphql-transport-ws"));
+    std::string unread;
+    std::string texts = next_client_text(connection, unread);
+    connection.send(text_frame("ack"));
+    for (int i = 0; i < 2; ++i) texts += next_client_text(connection, unread);
+    heard.set_value(texts);
+    connection.say_nothing();
+  });
+  const auto asker = asker_of({"websocket: {url: 'ws://" + server.address() +
+                                   R"(', send: ['{"type":"connection_init"}', b, c]})",
+                               30});
+  ASSERT_TRUE(asker->ask().is_good);
+  EXPECT_EQ(heard.get_future().get(), R"({"type":"connection_init"}bc)");
 }
 
 TEST(WebSocketProbe, FailsAtHugeEndlessAndBrokenMessages) {
