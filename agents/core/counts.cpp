@@ -67,8 +67,7 @@ Status Counts::start(const Clients::Command& command) {
   const auto work = [&](MessageSocket& core) {
     if (!command.order.has_survey()) return keep_counting(config_, order, core);
     v1::OrderOutcome outcome = done();
-    for (const auto& part : survey_targets(config_, command.order.survey()))
-      *outcome.add_parts() = part;
+    survey_targets(config_, command.order.survey(), outcome);
     core.send(outcome);
   };
   counts_.push_back({.worker = Worker({}, work),

@@ -237,11 +237,17 @@ class HttpFilter final : public Filter {
     pending_.back().target = request_->message.target + request_->message.audience;
   }
 
-  std::optional<std::string> lie_for(const Pending& asked, const HttpMessage& answer) {
+  std::optional<FirstAnswers::Answer> lie_for(const Pending& asked, const HttpMessage& answer) {
     const Rule& lie = *in_force_.rule();
-    if (!lie.is_stale) return with_result(asked.call, answer.body, lie.method, lie.result);
-    if (answer.status != kFirstFinalStatus) return std::nullopt;
-    return with_first_results(asked.target, asked.call, answer.body, in_force_.first_answers());
+    FirstAnswers& first = in_force_.first_answers();
+    if (lie.is_stale && answer.status != kFirstFinalStatus) return std::nullopt;
+    if (lie.is_stale && asked.call.empty())
+      return first.instead_of(asked.target, {answer.body, validators_of(answer_bytes_)});
+    std::optional<std::string> told =
+        lie.is_stale ? with_first_results(asked.target, asked.call, answer.body, first)
+                     : with_result(asked.call, answer.body, lie.method, lie.result);
+    if (!told) return std::nullopt;
+    return FirstAnswers::Answer{*std::move(told)};
   }
 
   void release_request(Output& out) {
@@ -361,7 +367,7 @@ class HttpFilter final : public Filter {
     if (answer.keeps_body && in_force_.has(pending_.front().lie)) {
       if (const auto told = lie_for(pending_.front(), answer)) {
         connection_.touch();
-        set_body(answer_bytes_, *told);
+        set_body(answer_bytes_, told->text, told->validators);
       }
     }
     release_answer(out);

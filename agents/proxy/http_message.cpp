@@ -142,6 +142,14 @@ std::size_t end_of_fields(const std::string& message) {
   return message.find("\r\n\r\n") + kLineEnd.size();
 }
 
+std::string remove_validators(std::string& message) {
+  std::string lines;
+  for (const char* name :
+       {"ETag", "Last-Modified", "Content-Digest", "Repr-Digest", "Digest", "Content-MD5"})
+    lines += remove_field(message, name);
+  return lines;
+}
+
 }  // namespace
 
 std::unique_ptr<HttpReader> HttpReader::of_request() {
@@ -152,9 +160,10 @@ std::unique_ptr<HttpReader> HttpReader::of_answer(bool is_to_head) {
   return std::make_unique<BeastReader<false>>(is_to_head);
 }
 
-void remove_field(std::string& message, std::string_view name) {
+std::string remove_field(std::string& message, std::string_view name) {
   const std::size_t end = end_of_fields(message);
   std::string kept;
+  std::string removed;
   bool is_removed = false;
   for (std::size_t at = 0; at < end;) {
     const std::size_t next = message.find(kLineEnd, at) + kLineEnd.size();
@@ -164,10 +173,11 @@ void remove_field(std::string& message, std::string_view name) {
       const std::string_view field = line.substr(0, line.find(':'));
       is_removed = beast::iequals({field.data(), field.size()}, {name.data(), name.size()});
     }
-    if (!is_removed) kept += line;
+    (is_removed ? removed : kept) += line;
     at = next;
   }
   message.replace(0, end, kept);
+  return removed;
 }
 
 void set_field(std::string& message, std::string_view name, std::string_view value) {
@@ -176,10 +186,17 @@ void set_field(std::string& message, std::string_view name, std::string_view val
                  std::string(name).append(": ").append(value).append(kLineEnd));
 }
 
-void set_body(std::string& message, std::string_view body) {
+std::string validators_of(const std::string& message) {
+  std::string header = message.substr(0, end_of_fields(message) + kLineEnd.size());
+  return remove_validators(header);
+}
+
+void set_body(std::string& message, std::string_view body, std::string_view validators) {
   message.resize(end_of_fields(message) + kLineEnd.size());
   remove_field(message, "Transfer-Encoding");
   remove_field(message, "Trailer");
+  remove_validators(message);
+  message.insert(end_of_fields(message), validators);
   set_field(message, "Content-Length", std::to_string(body.size()));
   message += body;
 }

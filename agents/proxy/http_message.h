@@ -44,9 +44,14 @@ class HttpReader {
 };
 
 // These take a message whose header is complete and valid, and change no other byte.
-void remove_field(std::string& message, std::string_view name);
+
+// Returns the removed lines.
+std::string remove_field(std::string& message, std::string_view name);
 void set_field(std::string& message, std::string_view name, std::string_view value);
-void set_body(std::string& message, std::string_view body);
+// The header lines that identify the body, such as its ETag.
+std::string validators_of(const std::string& message);
+// Replaces the validators too: under the true ones, a cache would keep a false body for good.
+void set_body(std::string& message, std::string_view body, std::string_view validators = {});
 
 // An answer without a body.
 std::string empty_answer(unsigned status, bool is_http10, bool keeps_alive);

@@ -20,8 +20,7 @@ std::optional<std::string> with_result(std::string_view request, std::string_vie
                                        std::string_view method, std::string_view result);
 
 // The answer, with the first result of each call in place of its new one; nothing if none differs.
-// A request to `target` without a body gets its whole first answer. Calls that send, subscribe
-// or use filters keep their results.
+// Only known reads are repeated.
 std::optional<std::string> with_first_results(std::string_view target, std::string_view request,
                                               std::string_view answer, FirstAnswers& first);
 

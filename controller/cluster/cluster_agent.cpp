@@ -236,7 +236,7 @@ void ClusterAgent::survey(const v1::ToAgent& order) {
   const auto parts = survey_cluster(context_.cluster);
   v1::OrderOutcome outcome =
       parts ? outcome_with(v1::OUTCOME_CODE_DONE) : refusal_with(parts.error());
-  if (parts) outcome.mutable_parts()->Assign(parts->begin(), parts->end());
+  if (parts) outcome.MergeFrom(*parts);
   outcome.set_order(order.order());
   context_.registry.heard(kClusterAgent, outcome);
 }

@@ -92,12 +92,19 @@ v1::SurveyedPart part_of_node(const v1::ClusterNode& node) {
 
 }  // namespace
 
-Result<std::vector<v1::SurveyedPart>> survey_cluster(LiveCluster& cluster) {
+Result<v1::OrderOutcome> survey_cluster(LiveCluster& cluster) {
   const Result<v1::ClusterState> now = cluster.look(LiveCluster::Depth::pods);
   if (!now) return now.error();
+  v1::OrderOutcome found;
   PartsByWorkload workloads;
   for (const v1::ClusterPod& pod : now->pods()) {
-    if (!runs_to_completion(pod)) count_pod(pod, part_of_workload(pod.workload(), workloads));
+    if (runs_to_completion(pod)) continue;
+    v1::SurveyedPart& part = part_of_workload(pod.workload(), workloads);
+    count_pod(pod, part);
+    if (!pod.is_ready() || pod.restarts() == 0) continue;
+    v1::PartStart& start = *found.add_starts();
+    start.set_part(part.name());
+    start.set_id(fmt::format("{}/{}", pod.uid(), pod.restarts()));
   }
   for (const std::string& space : now->namespaces()) {
     for (const std::string kind : {"deployment", "statefulset", "daemonset"}) {
@@ -108,10 +115,9 @@ Result<std::vector<v1::SurveyedPart>> survey_cluster(LiveCluster& cluster) {
       });
     }
   }
-  std::vector<v1::SurveyedPart> parts;
-  for (const v1::ClusterNode& node : now->nodes()) parts.push_back(part_of_node(node));
-  for (auto& [name, part] : workloads) parts.push_back(std::move(part));
-  return parts;
+  for (const v1::ClusterNode& node : now->nodes()) *found.add_parts() = part_of_node(node);
+  for (auto& [name, part] : workloads) *found.add_parts() = std::move(part);
+  return found;
 }
 
 }  // namespace chokepoint::controller

@@ -1,14 +1,13 @@
 #pragma once
 // What runs in a cluster: its nodes, and the ready pods of each workload in the allowed namespaces.
 
-#include <vector>
-
-#include "chokepoint/v1/census.pb.h"
+#include "chokepoint/v1/agent_link.pb.h"
 #include "controller/cluster/live_cluster.h"
 
 namespace chokepoint::controller {
 
-// Errors: those of KubeApi.
-Result<std::vector<v1::SurveyedPart>> survey_cluster(LiveCluster& cluster);
+// Sets `parts`, and `starts` for the ready pods whose containers have restarted. Errors: those of
+// KubeApi.
+Result<v1::OrderOutcome> survey_cluster(LiveCluster& cluster);
 
 }  // namespace chokepoint::controller

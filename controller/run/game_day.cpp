@@ -77,7 +77,8 @@ GameDay::GameDay(Store& store, Registry& registry, const StoredGameDay& game_day
     progress_.apply(note);
     zero_wall = note.wall() - note.at_s();
     last_s = std::max(last_s, note.at_s());
-    before_.insert(before_.end(), note.state().before().begin(), note.state().before().end());
+    before_.parts.insert(before_.parts.end(), note.state().before().begin(),
+                         note.state().before().end());
     if (note.has_injection()) injections_.replay(note.injection(), note.at_s());
   }
   zero_ = Clock::now() - steady(std::max(wall_now() - zero_wall, last_s));
@@ -216,7 +217,7 @@ void GameDay::run() {
     for (const auto& prober : probers_) prober->asker().begin_faults(lies);
     v1::StateNote running;
     running.set_state(v1::GAME_DAY_STATE_RUNNING);
-    running.mutable_before()->Assign(before_.begin(), before_.end());
+    running.mutable_before()->Assign(before_.parts.begin(), before_.parts.end());
     enter(running);
     carry_out();
     reason_to_abort().empty() ? conclude(v1::GAME_DAY_STATE_MET, "") : take_back();

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "controller/run/game_day.h"
+#include "controller/run/staging_watch.h"
 #include "gameday/plan/watch.h"
 
 namespace chokepoint::controller {
@@ -74,10 +75,10 @@ bool GameDay::has_watched_users() {
 }
 
 std::optional<v1::Aftermath> GameDay::await_staging() {
-  if (before_.empty()) return std::nullopt;
+  if (before_.parts.empty()) return std::nullopt;
   std::unique_lock lock(mutex_);
   awaits_staging_ = true;
-  const double until_s = watch_.reverted_s().value_or(now_s()) + staging_limit_s(plan_);
+  StagingWatch staging(plan_, before_, watch_.reverted_s().value_or(now_s()));
   const std::string aborted_for = abort_reason_;
   lock.unlock();
   const auto keep_probing = [this] {
@@ -89,13 +90,13 @@ std::optional<v1::Aftermath> GameDay::await_staging() {
     auto after =
         std::async(std::launch::async, [this] { return survey_staging(registry_, plan_); });
     while (after.wait_for(tick) != std::future_status::ready) keep_probing();
-    v1::Aftermath aftermath = compare_surveys(before_, after.get());
-    if (aftermath.not_back().empty() || now_s() >= until_s) return aftermath;
+    staging.look(after.get(), now_s());
+    if (staging.is_over()) return staging.result();
     end_load();  // no guard watches it any longer
     for (const double next_s = now_s() + kSurveyEvery; now_s() < next_s; keep_probing()) {
       std::this_thread::sleep_for(tick);
       const std::lock_guard stops(mutex_);
-      if (is_ending_ || stops_watching_ || abort_reason_ != aborted_for) return aftermath;
+      if (is_ending_ || stops_watching_ || abort_reason_ != aborted_for) return staging.result();
     }
   }
 }

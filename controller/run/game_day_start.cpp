@@ -39,16 +39,18 @@ bool GameDay::has_baseline() {
 
 bool GameDay::has_survey() {
   if (trial_) return true;
-  const auto failure = [this] { return std::ranges::find(before_, "", &v1::SurveyedPart::name); };
+  const auto failure = [this] {
+    return std::ranges::find(before_.parts, "", &v1::SurveyedPart::name);
+  };
   before_ = survey_staging(registry_, plan_);
-  if (failure() != before_.end()) before_ = survey_staging(registry_, plan_);
+  if (failure() != before_.parts.end()) before_ = survey_staging(registry_, plan_);
   zero_ = Clock::now() + clock_span(plan_.deployment().guards().steady_before());
-  if (failure() != before_.end())
+  if (failure() != before_.parts.end())
     return refuse(
         fmt::format("{} cannot say what runs there: {}", failure()->agent(), failure()->problem()));
   std::vector<std::string> skipped = unsurveyed_agents(registry_, plan_.deployment());
   const std::lock_guard lock(mutex_);
-  if (!before_.empty()) conditions_.unsurveyed = std::move(skipped);
+  if (!before_.parts.empty()) conditions_.unsurveyed = std::move(skipped);
   return true;
 }
 

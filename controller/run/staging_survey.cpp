@@ -57,7 +57,7 @@ bool can_survey(const Registry& registry, const std::string& agent) {
 
 void add_answer(const std::string& agent, const Result<v1::OrderOutcome>& outcome, Survey& survey) {
   if (!outcome || outcome->code() != v1::OUTCOME_CODE_DONE) {
-    v1::SurveyedPart& silence = survey.emplace_back();
+    v1::SurveyedPart& silence = survey.parts.emplace_back();
     silence.set_agent(agent);
     silence.set_problem(one_line(outcome ? outcome->message() : outcome.error().message));
     return;
@@ -67,8 +67,10 @@ void add_answer(const std::string& agent, const Result<v1::OrderOutcome>& outcom
     part.set_agent(agent);
     for (std::string* text : {part.mutable_name(), part.mutable_problem(), part.mutable_cure()})
       *text = one_line(*text, kLongestPartText);
-    survey.push_back(std::move(part));
+    survey.parts.push_back(std::move(part));
   }
+  for (const v1::PartStart& start : outcome->starts())
+    survey.starts[{agent, one_line(start.part(), kLongestPartText)}].push_back(start);
 }
 
 // `after` is null if it is no longer listed.
@@ -127,10 +129,10 @@ std::vector<std::string> unsurveyed_agents(const Registry& registry,
 
 v1::Aftermath compare_surveys(const Survey& before, const Survey& after) {
   std::map<std::string, std::map<std::string, const v1::SurveyedPart*>> now;  // by agent and name
-  for (const v1::SurveyedPart& part : after) now[part.agent()][part.name()] = &part;
+  for (const v1::SurveyedPart& part : after.parts) now[part.agent()][part.name()] = &part;
   v1::Aftermath aftermath;
   std::set<std::string> silent;
-  for (const v1::SurveyedPart& part : before) {
+  for (const v1::SurveyedPart& part : before.parts) {
     const auto& listed = now[part.agent()];
     if (listed.empty() || listed.contains("")) {
       if (!silent.insert(part.agent()).second) continue;

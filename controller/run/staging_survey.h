@@ -2,9 +2,12 @@
 // Compares what runs in staging after a game day with what ran before it. A verified revert shows
 // only that a fault is gone, and not that its victims are back. Thread rule: one thread.
 
+#include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "chokepoint/v1/agent_link.pb.h"
 #include "chokepoint/v1/census.pb.h"
 #include "chokepoint/v1/deployment.pb.h"
 #include "chokepoint/v1/game_day.pb.h"
@@ -12,7 +15,12 @@
 
 namespace chokepoint::controller {
 
-using Survey = std::vector<v1::SurveyedPart>;
+struct Survey {
+  using Key = std::pair<std::string, std::string>;  // the agent and the name of a part
+
+  std::vector<v1::SurveyedPart> parts = {};
+  std::map<Key, std::vector<v1::PartStart>> starts = {};
+};
 
 // Asks the agents of the plan, and waits for them. An agent that gives no answer has one part
 // without a name, whose problem says why.

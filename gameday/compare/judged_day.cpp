@@ -46,6 +46,14 @@ double failed_tests_s(const Terms& terms, const v1::RunRecord& record,
   return std::max(outage, (failures - 1) * (seen_s > 2 * planned_s ? seen_s : planned_s));
 }
 
+bool may_have_timed_out(const v1::Probe& probe, const v1::RunRecord& record,
+                        const std::string& capability) {
+  // The resolution includes the slowest test.
+  constexpr double kRounding = 1e-3;
+  const double longest_s = resolutions_of(record)[capability] / pace_of(record) - probe.every();
+  return longest_s + kRounding >= probe.timeout();
+}
+
 const v1::WriteCheck* write_check_of(const v1::RunRecord& record, const std::string& capability) {
   const auto& checks = record.game_day().writes();
   const auto found = std::ranges::find(checks, capability, &v1::WriteCheck::capability);

@@ -13,6 +13,10 @@ namespace chokepoint::controller {
 double failed_tests_s(const Terms& terms, const v1::RunRecord& record,
                       const std::string& capability);
 
+// Whether the slowest test can have reached the timeout of its probe.
+bool may_have_timed_out(const v1::Probe& probe, const v1::RunRecord& record,
+                        const std::string& capability);
+
 // Null if the capability's probe writes no numbered values.
 const v1::WriteCheck* write_check_of(const v1::RunRecord& record, const std::string& capability);
 

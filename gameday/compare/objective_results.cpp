@@ -121,14 +121,6 @@ class ObjectiveCheck {
     return value ? of_value(*measure, *value, resolution->second) : without_value(*measure);
   }
 
- private:
-  ObjectiveResult with(ObjectiveStatus status, const std::string& text) const {
-    return {.name = objective_.name(),
-            .status = status,
-            .text = fmt::format("{}: {}", objective_.name(), text),
-            .warning = {}};
-  }
-
   // `seen` is what the probe measured, if anything.
   ObjectiveResult undecided(const std::string& seen, const std::string& doubt,
                             const std::string& cure) const {
@@ -140,6 +132,14 @@ class ObjectiveCheck {
     point.set_text(doubt);
     point.set_cure(cure);
     return result;
+  }
+
+ private:
+  ObjectiveResult with(ObjectiveStatus status, const std::string& text) const {
+    return {.name = objective_.name(),
+            .status = status,
+            .text = fmt::format("{}: {}", objective_.name(), text),
+            .warning = {}};
   }
 
   ObjectiveResult ended_early(const std::string& seen) const {
@@ -233,7 +233,7 @@ class ObjectiveCheck {
                                    rounded_text(blind_spot_s_, v1::UNIT_DURATION)),
                        "lower `every` of the probe");
     }
-    if (measure.tail > 0 && has_unjudged_timeouts(measure.tail, resolution)) {
+    if (measure.tail > 0 && has_unjudged_timeouts(measure.tail)) {
       return undecided(text, "tests gave up, and percentiles cover only those that succeed",
                        "raise `timeout` of the probe, or state an `rto`");
     }
@@ -290,13 +290,10 @@ class ObjectiveCheck {
 
   // Whether more than this share of the tests failed during the faults, perhaps by their timeout,
   // and no stated `rto` limits them.
-  bool has_unjudged_timeouts(double share, double resolution) const {
+  bool has_unjudged_timeouts(double share) const {
     const auto probe = terms_.probes.find(capability_);
     if (probe == terms_.probes.end() || terms_.states("rto", capability_)) return false;
-    // The resolution includes the slowest test.
-    constexpr double kRounding = 1e-3;
-    const double longest_s = resolution / pace_of(record_) - probe->second.every();
-    return longest_s + kRounding >= probe->second.timeout() &&
+    return may_have_timed_out(probe->second, record_, capability_) &&
            failed_tests_s(terms_, record_, capability_) >
                share * fault_period_of(record_).length_s();
   }
@@ -375,6 +372,20 @@ std::vector<ObjectiveResult> objective_results(const Prediction& prediction,
   for (const v1::PlannedObjective& objective : *prediction.objectives) {
     results.push_back(
         ObjectiveCheck(objective, terms, record, is_whole, broken, prediction.horizon_s).result());
+  }
+  if (terms.overruns.empty()) return results;
+  const auto is_bad = [](const ObjectiveResult& one) {
+    return one.status == ObjectiveStatus::exceeded || one.status == ObjectiveStatus::missed;
+  };
+  const v1::RunRecord as_planned = without_overruns(record, terms.overruns);
+  const std::vector<std::string> still_broken = observed_harm(terms, as_planned, is_whole).broken;
+  const v1::OpenPoint point = overrun_point(terms.overruns);
+  for (std::size_t i = 0; i < results.size(); ++i) {
+    const ObjectiveCheck check(prediction.objectives->at(i), terms, as_planned, is_whole,
+                               still_broken, prediction.horizon_s);
+    if (is_bad(results[i]) && std::ranges::count(still_broken, results[i].name) == 0 &&
+        !is_bad(check.result()))
+      results[i] = check.undecided("", point.text(), point.cure());
   }
   return results;
 }

@@ -21,6 +21,7 @@
 #include "gameday/plan/size_search.h"
 #include "gameday/plan/watch.h"
 #include "scenarios/model/http_errors.h"
+#include "scenarios/model/readable.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -88,10 +89,38 @@ void add_gaps_of(const v1::InjectionImpact& impact, const v1::RunRecord& record,
   }
 }
 
+// The time that was not played could have saved a p95, so the judge does not call it broken.
+std::vector<v1::OpenPoint> early_end_points(const Terms& terms, const v1::RunRecord& record) {
+  std::vector<v1::OpenPoint> slow;
+  const std::vector<std::string> missed = observed_harm(terms, record, true).broken;
+  const std::vector<std::string> broken = observed_harm(terms, record, false).broken;
+  for (const v1::PlannedObjective& objective : terms.objectives) {
+    const auto stated = stated_objective(objective);
+    if (!stated || stated->kind != "p95" || std::ranges::count(broken, objective.name()) > 0)
+      continue;
+    const std::string limit =
+        fmt::format("the {} ({})", objective.name(), readable_duration(objective.at_most()));
+    const auto probe = terms.probes.find(stated->capability);
+    if (std::ranges::count(missed, objective.name()) > 0) {
+      slow.push_back(open_point(fmt::format("it missed {} until the game day ended early", limit),
+                                "play it to its end"));
+    } else if (probe != terms.probes.end() &&
+               may_have_timed_out(probe->second, record, stated->capability) &&
+               failed_tests_s(terms, record, stated->capability) > 0) {
+      slow.push_back(open_point(fmt::format("the game day ended early, and it may have missed {}: "
+                                            "answers that take over {} count as failed",
+                                            limit, readable_duration(probe->second.timeout())),
+                                "raise `timeout` of the probe, and play it to its end"));
+    }
+  }
+  if (!slow.empty()) return slow;
+  return {open_point("the game day ended early", "play it to its end")};
+}
+
 // A game day that ended early, or whose fault hit nothing, leaves everything open for that reason.
 std::vector<v1::OpenPoint> open_points_of(const Terms& terms, const v1::RunRecord& record,
                                           bool is_whole) {
-  if (!is_whole) return {open_point("the game day ended early", "play it to its end")};
+  if (!is_whole) return early_end_points(terms, without_overruns(record, terms.overruns));
   std::vector<v1::OpenPoint> points;
   for (const FaultImpact& impact : fault_impacts(record)) {
     if (impact.status == FaultImpact::Status::not_exercised)
@@ -176,6 +205,10 @@ std::vector<v1::OpenPoint> parts_not_back(const v1::RunRecord& record) {
 v1::Judgement judge_system(const Terms& terms, const v1::RunRecord& record, bool is_whole) {
   v1::Judgement judgement = observed_harm(terms, record, is_whole).judgement;
   std::vector<v1::OpenPoint> points = open_points_of(terms, record, is_whole);
+  if (!terms.overruns.empty() && judgement.answer() == v1::ANSWER_FAILS) {
+    judgement = observed_harm(terms, without_overruns(record, terms.overruns), is_whole).judgement;
+    points.insert(points.begin(), overrun_point(terms.overruns));
+  }
   const std::vector<v1::OpenPoint> missing = parts_not_back(record);
   points.insert(is_whole ? points.begin() : points.end(), missing.begin(), missing.end());
   sim::add_open_points(points, judgement);

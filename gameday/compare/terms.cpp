@@ -88,7 +88,8 @@ Terms terms_of(const Prediction& plan, const v1::RunRecord& record) {
   Terms terms{.probes = plan.probes,
               .shortened_by_s = shortening_in(plan, record),
               .late_by_s = lateness_in(plan, record),
-              .means = means_in(plan)};
+              .means = means_in(plan),
+              .overruns = overruns_of(plan.injections, record)};
   // Only the bands name the capabilities that have neither a probe nor a limit.
   for (const v1::Band& band : plan.bands) terms.capabilities.insert(band.capability());
   for (const auto& [name, probe] : plan.probes) terms.capabilities.insert(name);

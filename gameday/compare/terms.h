@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "chokepoint/v1/game_day.pb.h"
+#include "gameday/compare/overruns.h"
 #include "gameday/compare/prediction.h"
 
 namespace chokepoint::controller {
@@ -41,6 +42,7 @@ struct Terms {
   // How much of the planned time they lost, because agents injected them late.
   double late_by_s = 0;
   std::map<std::string, FaultMeans> means = {};  // by fault
+  Overruns overruns = {};
 
   // `kind` is rto, p95 or rpo.
   bool states(std::string_view kind, const std::string& capability) const;

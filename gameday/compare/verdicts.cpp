@@ -14,6 +14,7 @@
 #include "gameday/compare/objective_results.h"
 #include "gameday/compare/observation.h"
 #include "gameday/compare/optional_needs.h"
+#include "gameday/compare/overruns.h"
 #include "gameday/compare/predicted_verdict.h"
 #include "gameday/compare/service_bands.h"
 #include "gameday/compare/system_verdict.h"
@@ -125,8 +126,8 @@ DayVerdict judge_objectives(const Prediction& prediction, const v1::RunRecord& r
   return make_verdict(DayVerdict::RESULT_MET, {texts(met), limits});
 }
 
-DayVerdict judge_prediction(const Prediction& prediction, const v1::RunRecord& record,
-                            bool is_whole, const Reasons& idle) {
+DayVerdict compare_with_prediction(const Prediction& prediction, const v1::RunRecord& record,
+                                   bool is_whole, const Reasons& idle) {
   Reasons outside = is_whole ? Reasons() : guard_reasons(prediction, record);
   Reasons waiting;
   bool is_compared = false;
@@ -164,6 +165,17 @@ DayVerdict judge_prediction(const Prediction& prediction, const v1::RunRecord& r
   }
   return make_verdict(waiting.empty() ? DayVerdict::RESULT_MET : DayVerdict::RESULT_UNKNOWN,
                       {waiting});
+}
+
+DayVerdict judge_prediction(const Prediction& prediction, const v1::RunRecord& record,
+                            bool is_whole, const Reasons& idle) {
+  DayVerdict verdict = compare_with_prediction(prediction, record, is_whole, idle);
+  const Overruns overruns = overruns_of(prediction.injections, record);
+  if (overruns.empty() || verdict.result() != DayVerdict::RESULT_MISSED ||
+      compare_with_prediction(prediction, without_overruns(record, overruns), is_whole, idle)
+              .result() == DayVerdict::RESULT_MISSED)
+    return verdict;
+  return make_verdict(DayVerdict::RESULT_UNKNOWN, {Reasons{overrun_point(overruns).text()}});
 }
 
 // A prediction with moved copies confirms the scenario only if the one as written is met too. If

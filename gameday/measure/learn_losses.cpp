@@ -116,8 +116,9 @@ class LossLearner {
     if (learn_stay_by_checks(trials, seconds, evidence)) return;
     if (losses_.crash != nullptr && losses_.crash->seen.is_quiet()) {
       model_.note(crash_text() +
-                  " The variant has the longer harm of a silent copy for both, so it is too "
-                  "pessimistic for a crash.");
+                  " The variant has the longer harm of a silent copy, so it is too "
+                  "pessimistic for a crash" +
+                  (may_have_spared_leader() ? " of a follower." : "."));
     }
     const std::vector<std::string> callers = staying_callers();
     if (callers.empty() && redirects_callers(model_.spec(name_))) {
@@ -175,7 +176,19 @@ class LossLearner {
     }
   }
 
+  // The crash repeats the loss of a silent copy, after which another one leads.
+  bool may_have_spared_leader() const {
+    const v1::Component& spec = model_.spec(name_);
+    return (spec.has_quorum() || spec.has_standby()) &&
+           losses_.crash->seen.harmed() < kFewestHarmed;
+  }
+
   std::string crash_text() const {
+    if (may_have_spared_leader())
+      return fmt::format(
+          "The copy of {} that was down was probably a follower, so the harm of a crashed leader "
+          "was not measured.",
+          name_);
     const double seconds = losses_.crash->seen.harm_lasts_s();
     return fmt::format("A copy of {} that was down harmed {}.", name_,
                        seconds > 0 ? "users for " + readable_duration(seconds) : "nobody");

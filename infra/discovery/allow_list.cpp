@@ -81,8 +81,12 @@ class TargetDraft {
     if (section == "services") {
       with_service_.insert(component);
       const bool is_stale = std::ranges::count(additions_.stale, component) > 0;
-      if (is_stale || std::ranges::count(additions_.http, component) > 0)
+      if (is_stale || std::ranges::count(additions_.http, component) > 0) {
         fields.add("speaks", "http");
+      } else if (expected_.contains(component) &&
+                 expected_.at(component).product() == kDnsProduct) {
+        fields.add("speaks", "dns");
+      }
       if (is_stale) fields.add("stale", true);
     }
     if (name != component) fields.add("component", component);
@@ -388,10 +392,10 @@ std::string describe_missing(const Expected& expected, const v1::AgentConfig& co
         has_component(config.processes(), name) || has_component(config.files(), name)) {
       continue;
     }
-    const std::string& kind = expected.at(name).kind();
-    text += kind == "file"       ? fmt::format("  --file {}=PATH\n", name)
-            : kind == "external" ? fmt::format("  --calls {}=HOST:PORT\n", name)
-                                 : fmt::format("  --target {}=PORT\n", name);
+    const v1::ExpectedComponent& one = expected.at(name);
+    text += is_server(one)         ? fmt::format("  --target {}=PORT\n", name)
+            : one.kind() == "file" ? fmt::format("  --file {}=PATH\n", name)
+                                   : fmt::format("  --calls {}=HOST:PORT\n", name);
   }
   return text;
 }

@@ -210,7 +210,10 @@ Result<Found> choose_targets(const Expected& expected, const Candidates& candida
   // A component that no request calls is usually a file, but can be a server, such as a feed.
   std::vector<std::string> services = sorted_names(expected);
   std::erase_if(services, [&](const auto& name) {
-    return expected.at(name).kind() != "service" && !named->contains(name);
+    const v1::ExpectedComponent& one = expected.at(name);
+    // Outside the place of the component, a DNS server is probably the host's own cache.
+    const bool is_sought = one.kind() == "service" || (is_server(one) && one.expected());
+    return !is_sought && !named->contains(name);
   });
   Found found;
   std::vector<std::string> ambiguous;

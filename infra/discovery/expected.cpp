@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "infra/discovery/running.h"
 #include "scenarios/model/alternatives.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/places.h"
@@ -25,15 +26,21 @@ const char* kind_of(const v1::Component& component) {
 
 }  // namespace
 
+bool is_server(const v1::ExpectedComponent& component) {
+  return component.kind() == "service" ||
+         (component.kind() == "file" && component.product() == kDnsProduct);
+}
+
 Expected expected_in(const std::string& place, const v1::Scenario& scenario) {
   Expected all;
   for (const auto& [name, component] : scenario.components()) {
     if (is_direct_choice(component)) continue;  // only its alternatives run somewhere
     v1::ExpectedComponent& one = all[name];
     one.set_kind(kind_of(component));
-    if (one.kind() != "service") continue;
+    if (component.type() == "dns") one.set_product(kDnsProduct);
+    if (!is_server(one)) continue;
     one.set_expected(runs_in(place, component));
-    one.set_product(product_in(name).name);
+    if (one.product().empty()) one.set_product(product_in(name).name);
     for (const std::string& need : through_choices(needed_by(component), scenario))
       one.add_needs(need);
   }
@@ -41,7 +48,7 @@ Expected expected_in(const std::string& place, const v1::Scenario& scenario) {
     if (!one.expected()) continue;
     for (const std::string& need : one.needs()) {
       const auto needed = all.find(need);
-      if (needed != all.end() && needed->second.kind() != "service") {
+      if (needed != all.end() && !is_server(needed->second)) {
         needed->second.set_expected(true);
       }
     }

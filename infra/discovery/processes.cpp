@@ -224,7 +224,7 @@ Running candidate_of(const Listener& listener, bool is_unit) {
   Running running{.id = is_unit ? listener.unit : listener.id(),
                   .label = is_unit ? listener.unit : listener.name,
                   .script = script_of(listener),
-                  .product = is_failover(listener) ? "sentinel" : product_in(listener.name).name,
+                  .product = is_failover(listener) ? "sentinel" : product_of_program(listener.name),
                   .pid = listener.pid,
                   .ancestors = listener.ancestors,
                   .executable = listener.executable,

@@ -2,11 +2,24 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <array>
+
 #include "infra/discovery/containers.h"
 #include "infra/discovery/processes.h"
 #include "scenarios/model/products.h"
 
 namespace chokepoint::discovery {
+
+std::string product_of_program(const std::string& name) {
+  // Port 53 alone is no sign: it often belongs to the host's own stub, such as systemd-resolved.
+  constexpr std::array kDnsServers = {"dnsmasq",       "named",  "unbound", "coredns",
+                                      "nsd",           "knotd",  "kresd",   "pdns_server",
+                                      "pdns_recursor", "dnsdist"};
+  const bool serves_dns =
+      std::ranges::any_of(kDnsServers, [&](const char* one) { return name == one; });
+  return serves_dns ? kDnsProduct : product_in(name).name;
+}
 
 Running at_port(Running running, int port) {
   const auto known = running.ports.find(port);

@@ -11,6 +11,9 @@
 
 namespace chokepoint::discovery {
 
+// The product of all DNS servers, and of each component with `type: dns`.
+inline constexpr const char* kDnsProduct = "dns";
+
 struct Running {
   std::string id = {};    // for --target: a unit, NAME:PORT, PROJECT/SERVICE or NAMESPACE/NAME
   std::string what = {};  // for people: "nginx.service, port 80"
@@ -44,6 +47,9 @@ struct Running {
 // What runs, by the name_key of its name. A candidate without a port still makes its name
 // ambiguous.
 using Candidates = std::map<std::string, std::vector<Running>>;
+
+// The product of a program; empty if it is unknown.
+std::string product_of_program(const std::string& name);
 
 // The same candidate at this port.
 Running at_port(Running running, int port);

@@ -1,5 +1,5 @@
 # The agents' half. Each test makes its own folder, processes and network namespace.
-chokepoint_test_program(chokepoint::agent_core chokepoint::services chokepoint::grpc chokepoint_proxy_messages chokepoint_runtime
+chokepoint_test_program(chokepoint::agent_core chokepoint::services chokepoint::grpc chokepoint::proxy chokepoint_runtime
   chokepoint_cli_testing)
 chokepoint_tests_need(chokepoint-agent)
 chokepoint_test_options(core/* faults/* fuzz/* journal/* proxy/* system/* targets/*

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "agents/proxy/http_message.h"
+
 namespace chokepoint::proxy {
 namespace {
 
@@ -34,9 +36,29 @@ TEST(JsonRpc, RepeatsTheFirstResultOfEachReadWithTheNewId) {
       R"({"jsonrpc":"2.0","id":8,"result":123456789012345678901})");
   EXPECT_FALSE(with_first_results("/", R"({"id":8,"method":"balance","params":[1]})",
                                   R"({"id":8,"result":5})", first));
-  for (const char* answer : {R"({"id":1,"result":1})", R"({"id":1,"result":2})"})
-    EXPECT_FALSE(
-        with_first_results("/", R"({"id":1,"method":"eth_sendTransaction"})", answer, first));
+}
+
+TEST(JsonRpc, RepeatsOnlyKnownReads) {
+  const auto is_repeated = [](const std::string& method) {
+    FirstAnswers first;
+    const std::string call = R"({"id":1,"method":")" + method + "\"}";
+    EXPECT_FALSE(with_first_results("/", call, R"({"id":1,"result":1})", first));
+    return with_first_results("/", call, R"({"id":1,"result":2})", first).has_value();
+  };
+  for (const char* read : {"eth_blockNumber", "eth_call", "getblockcount", "getSlot", "status"})
+    EXPECT_TRUE(is_repeated(read)) << read;
+  for (const char* other :
+       {"eth_sendTransaction", "eth_getFilterChanges", "getnewaddress", "getrawchangeaddress",
+        "personal_newAccount", "requestAirdrop", "blockUser"})
+    EXPECT_FALSE(is_repeated(other)) << other;
+}
+
+TEST(ReplacedBody, HasItsOwnValidatorsOrNone) {
+  std::string answer = "HTTP/1.1 200 OK\r\nETag: \"2\"\r\nLast-Modified: now\r\nA: b\r\n\r\n[2]";
+  set_body(answer, "[1]", validators_of("HTTP/1.1 200 OK\r\netag: \"1\"\r\nA: a\r\n\r\n[1]"));
+  EXPECT_EQ(answer, "HTTP/1.1 200 OK\r\nA: b\r\netag: \"1\"\r\nContent-Length: 3\r\n\r\n[1]");
+  set_body(answer, "[0]");
+  EXPECT_EQ(validators_of(answer), "");
 }
 
 TEST(JsonRpc, GivesEachCallOfABatchItsError) {

@@ -280,8 +280,12 @@ TEST_F(ClusterActions, ReplaceOnlyThePodsThatTheirRolloutBroke) {
 TEST_F(ClusterActions, NameWhatIsNotBack) {
   add("pods", api_pod("web-1", "a1"));
   add("pods", api_pod("broken-0", "a1", kCrashing));
-  const Survey before = *survey_cluster(cluster);
-  const auto missing = [&] { return compare_surveys(before, *survey_cluster(cluster)).not_back(); };
+  const auto survey = [&] {
+    const v1::OrderOutcome found = *survey_cluster(cluster);
+    return Survey{.parts = {found.parts().begin(), found.parts().end()}};
+  };
+  const Survey before = survey();
+  const auto missing = [&] { return compare_surveys(before, survey()).not_back(); };
   EXPECT_THAT(missing(), IsEmpty());
   add("pods", api_pod("web-1", "a1", kCrashing));
   ASSERT_EQ(missing().size(), 1);
@@ -296,6 +300,12 @@ TEST_F(ClusterActions, NameWhatIsNotBack) {
   ASSERT_TRUE(cluster.look(LiveCluster::Depth::all));
   EXPECT_THAT(missing(), IsEmpty());
   EXPECT_EQ(compare_surveys(before, {}).not_back_size(), 1);
+}
+
+TEST_F(ClusterActions, ListTheRestartOfAReadyPod) {
+  EXPECT_THAT(survey_cluster(cluster)->starts(), IsEmpty());
+  api->objects["pods"]["web-0"]["status"]["containerStatuses"][0]["restartCount"] = 2;
+  EXPECT_EQ(survey_cluster(cluster)->starts_size(), 1);
 }
 
 TEST_F(ClusterActions, SelectThePodsOfAWorkloadOrAZone) {

@@ -56,6 +56,63 @@ TEST(Aftermath, APartThatIsNotBackForbidsHolds) {
   EXPECT_EQ(outcome_of(judge_game_day(plan_allowing(10), day)), v1::OUTCOME_INCONCLUSIVE);
 }
 
+// The fault is planned from 5 s to 13 s, and its agent says nothing until 25 s.
+GameDayVerdicts after_overrun(double rto_s, double down_until_s, v1::InjectionStep last,
+                              const std::string& action = "process_pause") {
+  v1::GameDayPlan plan = plan_for({.failed = 1, .until_s = 13});
+  add_objective(plan, "rto of buy", "longest_outage", rto_s);
+  v1::PlannedInjection& planned = *plan.add_injections();
+  planned.set_id("001");
+  planned.set_cause("trouble");
+  planned.set_at_s(5);
+  planned.set_duration_s(8);
+  planned.set_fault("duration: 8s\n" + action + ": {process: web}");
+  v1::RunRecord day = probed_day({.failed = 1, .until_s = down_until_s});
+  for (const v1::InjectionStep step : {v1::INJECTION_STEP_INJECTED, last}) {
+    v1::Event& event = *day.add_events();
+    event.set_at_s(step == last ? 25 : 5);
+    event.mutable_injection()->set_id("001");
+    event.mutable_injection()->set_step(step);
+  }
+  if (last == v1::INJECTION_STEP_UNKNOWN) day.set_outcome(v1::OUTCOME_NOT_REVERTED);
+  return judge_game_day(plan, day);
+}
+
+TEST(Overrun, IsNoFailureOfTheSystemOrThePrediction) {
+  for (const GameDayVerdicts& verdicts :
+       {after_overrun(10, 25, v1::INJECTION_STEP_REVERTED),
+        after_overrun(10, 99, v1::INJECTION_STEP_UNKNOWN),
+        after_overrun(10, 99, v1::INJECTION_STEP_UNKNOWN, "process_stop")}) {
+    EXPECT_THAT(verdicts.judgement.value_or(v1::Judgement()).reason(),
+                ::testing::StartsWith("An agent did not confirm its revert in time"));
+    EXPECT_EQ(outcome_of(verdicts), v1::OUTCOME_INCONCLUSIVE) << reason_of(verdicts);
+  }
+}
+
+TEST(Overrun, ExcusesNoHarmBeforeOrAfterItAndNoSlowStart) {
+  for (const GameDayVerdicts& verdicts :
+       {after_overrun(3, 99, v1::INJECTION_STEP_UNKNOWN),
+        after_overrun(10, 30, v1::INJECTION_STEP_REVERTED),
+        after_overrun(10, 25, v1::INJECTION_STEP_REVERTED, "process_stop")}) {
+    EXPECT_EQ(verdicts.judgement.value_or(v1::Judgement()).answer(), v1::ANSWER_FAILS);
+    EXPECT_EQ(verdicts.objectives.result(), v1::GameDayVerdict::RESULT_MISSED);
+  }
+}
+
+TEST(EarlyEnd, NamesThePercentileThatWasMissedUntilThen) {
+  v1::GameDayPlan plan = plan_allowing(60);
+  add_objective(plan, "p95 of buy", "response_p95", 0.3);
+  plan.add_injections()->set_cause("trouble");
+  plan.mutable_injections(0)->set_duration_s(3600);
+  const auto reason = [&](const ImitatedFault& fault) {
+    return system_of(plan, probed_day(fault), false).reason();
+  };
+  EXPECT_EQ(reason({}), "The game day ended early. Play it to its end.");
+  EXPECT_THAT(reason({.delay_s = 0.8}), ::testing::StartsWith("It missed the p95 of buy (300 ms)"));
+  EXPECT_THAT(reason({.failed = 1, .times_out = true}),
+              ::testing::HasSubstr("may have missed the p95 of buy"));
+}
+
 TEST(StandIn, LacksItsRestartOnlyIfUsersWaitedForTheTarget) {
   const auto answer = [](double down_until_s) {
     const v1::RunRecord day = probed_day({.failed = 1, .until_s = down_until_s});

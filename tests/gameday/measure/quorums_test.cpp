@@ -140,6 +140,17 @@ TEST_F(ThreeCopies, HaveAQuorumAndCallersThatStayWithALostOne) {
   EXPECT_THAT(model.notes(), Contains(HasSubstr("too pessimistic for a crash")));
 }
 
+TEST_F(ThreeCopies, AreNotCalledHarmlessAfterTheCrashOfAFollower) {
+  describe_with({kBusy, kBusy, kBusy}, "quorum: {election: 6s}, health_check: {every: 2s}");
+  leaves_silent_s_ = kForEver;
+
+  const MeasuredModel model = measure(
+      [this](const TrialMoment& now) { return is_crash(now.trial) ? Reply{true} : reply(now); });
+
+  EXPECT_THAT(model.notes(), Contains(HasSubstr("a crashed leader was not measured")));
+  EXPECT_THAT(model.notes(), Not(Contains(HasSubstr("harmed nobody"))));
+}
+
 TEST_F(ThreeCopies, OverWhichCallersSpreadAreLeftWhenDownButNotWhenSilent) {
   describe_with({kBusy, kBusy, kBusy});
   leaves_silent_s_ = kForEver;

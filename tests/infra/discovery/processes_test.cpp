@@ -42,7 +42,7 @@ class Discovery : public ::testing::Test {
     write_text(proc_ / "net/tcp", sockets_);
     write_text(proc_ / "self/cgroup", "0::/system.slice/runner.service\n");
     write_text(proc_ / "self/status", fmt::format("PPid:\t{}\n", own_parent_));
-    Expected expected;
+    Expected expected = described_;
     for (const std::string& name : components) {
       expected[name].set_kind("service");
       expected[name].set_product(product_in(name).name);
@@ -57,6 +57,7 @@ class Discovery : public ::testing::Test {
   cli::testing::TemporaryFolder proc_;
   int pid_ = 5'000'000;  // above all real ones, so that no PID file of this host matches
   int own_parent_ = 1;
+  Expected described_;
   std::string sockets_ = "titles\n";
 };
 
@@ -66,6 +67,23 @@ TEST_F(Discovery, FindsAServerByTheLastWordOfItsName) {
   const Found found = find({"registry", "docker"});
   ASSERT_EQ(found.size(), 1);
   EXPECT_EQ(found.at("registry").port, 5000);
+}
+
+TEST_F(Discovery, FindsADnsServerOnlyInItsPlaceAndNeverTheStubOfTheHost) {
+  v1::Scenario scenario;
+  v1::Component& names = (*scenario.mutable_components())["names"];
+  names.set_type("dns");
+  names.add_in("zone-c");
+  described_ = expected_in("zone-c", scenario);
+  listen("systemd-resolve", 53, "/");
+  EXPECT_TRUE(find({}).empty());
+  EXPECT_EQ(describe_missing(described_, {}), "  --target names=PORT\n");
+
+  listen("dnsmasq", 53, "/");
+  std::string warnings;
+  EXPECT_THAT(*draft_targets(described_, find({}), {}, &warnings), HasSubstr("speaks: dns"));
+  described_ = expected_in("zone-a", scenario);
+  EXPECT_TRUE(find({}).empty());
 }
 
 TEST_F(Discovery, FindsAUnitWithItsWorkersAndItsUsualPort) {
