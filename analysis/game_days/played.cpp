@@ -8,8 +8,8 @@
 #include <string_view>
 #include <utility>
 
+#include "analysis/record/played_design.h"
 #include "base/sorted.h"
-#include "scenarios/loader/digest.h"
 #include "scenarios/model/corrections.h"
 #include "scenarios/model/origins.h"
 
@@ -17,11 +17,8 @@ namespace chokepoint::sim {
 namespace {
 
 std::string system_digest(v1::Scenario design) {
-  design.clear_about();
   design.clear_start();
-  design.clear_horizon();
-  design.clear_faults();
-  design.clear_expect();
+  design.clear_default_objectives();  // a bad day brings its own
   for (auto& [name, spec] : *design.mutable_components()) {
     if (spec.has_quorum()) spec.mutable_quorum()->clear_first_leader();
     // After a failover, the primary and a standby have changed places.
@@ -35,7 +32,7 @@ std::string system_digest(v1::Scenario design) {
         spec.mutable_needs()->pointer_begin(), spec.mutable_needs()->pointer_end(),
         [](const v1::Need* one, const v1::Need* other) { return one->name() < other->name(); });
   }
-  return digest_of(design);
+  return played_digest(std::move(design), {});
 }
 
 // The path of the need that a change is about; empty for any other change.
@@ -166,11 +163,11 @@ ChosenFaults chosen_faults(const ReviewedDesign& design, const v1::Scenario& tod
   if (record.scenario() != today.scenario()) {
     return {.objection = fmt::format("the scenario was '{}'", record.scenario())};
   }
-  Selection selection{.variant = record.variant(),
-                      .overrides = {record.overrides().begin(), record.overrides().end()}};
-  const LoadResult played = design.load(selection);
+  ReloadedScenario reloaded = reload_played(played_scenario(record), design.load);
+  Selection& selection = reloaded.selection;
+  const LoadResult& played = reloaded.loaded;
   if (!played.errors.empty() ||
-      (played.digest != record.digest() && !has_failed_in_measured(played.scenario, record))) {
+      (!reloaded.is_unchanged && !has_failed_in_measured(played.scenario, record))) {
     return {.objection = "the scenario has changed since"};
   }
   if (!is_same_system(design, selection, record)) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "analysis/record/played_design.h"
 #include "analysis/run/run_bands.h"
 #include "base/atomic_file.h"
 #include "base/processors.h"
@@ -95,6 +96,7 @@ class Calibration {
         (void)print(io_.err, fmt::format("note: {}: {}\n", path, omission));
       }
       if (controller::played_part(*record).is_empty()) continue;
+      is_unchanged_.push_back(adapt_to_file(*record));
       calibrating_.records.push_back(*std::move(record));
       files_.push_back(path);
     }
@@ -104,6 +106,18 @@ class Calibration {
     }
     if (const Exit chosen = choose_designs(); chosen != Exit::met) return chosen;
     return read_parameters();
+  }
+
+  // Lets the overrides of a game day play its faults in today's file. False if the design or those
+  // faults have changed.
+  bool adapt_to_file(v1::RunRecord& record) const {
+    if (!record.has_game_day()) return record.digest() == load(design_of(record), {}).digest;
+    ScenarioFile file(text_, arguments_.file);
+    const sim::ReloadedScenario reloaded = sim::reload_played(
+        sim::played_scenario(record), [&](const Selection& one) { return file.load(one); });
+    const std::vector<std::string>& overrides = reloaded.selection.overrides;
+    record.mutable_overrides()->Assign(overrides.begin(), overrides.end());
+    return reloaded.is_unchanged;
   }
 
   // What would fail in the end fails before the search.
@@ -173,7 +187,7 @@ class Calibration {
                                                  record.scenario(), arguments_.file, scenario_),
                           .hint = "name records of this scenario"});
       }
-      if (record.digest() != load(design_of(record), {}).digest) {
+      if (!is_unchanged_[i]) {
         (void)print(io_.err, fmt::format("warning: the scenario has changed since {}; the "
                                          "present one is fitted\n",
                                          path));
@@ -298,9 +312,10 @@ class Calibration {
   const CalibrateArguments& arguments_;
   const Io& io_;
   Progress progress_;
-  std::string replaced_;  // the content of the output when the command began
-  std::string text_;      // of the scenario
-  std::string scenario_;  // its name
+  std::vector<bool> is_unchanged_;  // for each record
+  std::string replaced_;            // the content of the output when the command began
+  std::string text_;                // of the scenario
+  std::string scenario_;            // its name
   Calibrating calibrating_;
   std::vector<Design> designs_;
   std::ptrdiff_t recorded_ = 0;     // how many of them, from the first on, there are records of

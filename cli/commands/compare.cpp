@@ -276,10 +276,12 @@ Exit compare_game_day(const CompareArguments& arguments, const Io& io) {
         io, Error{.message = "--markdown, --junit and --fail-on do not apply to a stored game day",
                   .hint = "omit them; `gameday run` has --junit and --fail-on"});
   }
-  const Result<Predicted> predicted = predicted_in(arguments.file);
+  Result<Predicted> predicted = predicted_in(arguments.file);
   if (!predicted) return fail(io, predicted.error());
   const Result<v1::RunRecord> record = record_in(arguments.other_files.front());
   if (!record) return fail(io, record.error());
+  if (predicted->digests.contains(record->digest()))
+    predicted->prediction.digest = record->digest();
   if (Status same = controller::check_same_design(predicted->prediction, *record); !same) {
     return fail(io, same.error());
   }

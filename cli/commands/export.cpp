@@ -3,6 +3,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
+#include <iterator>
+#include <set>
+
+#include "analysis/record/played_design.h"
 #include "base/atomic_file.h"
 #include "base/sorted.h"
 #include "cli/files/output_guard.h"
@@ -41,6 +46,18 @@ Error nothing_happens(const v1::Scenario& scenario) {
                                     fmt::join(sorted_names(scenario.faults()), ", "))};
 }
 
+// Removes what the chosen faults set off in the run, and returns the names of those faults.
+std::set<std::string> drop_unchosen_faults(const std::set<std::string>& chosen,
+                                           v1::RunRecord& record) {
+  std::set<std::string> dropped;
+  for (int i = record.injections_size(); !chosen.empty() && i-- > 0;) {
+    if (chosen.contains(record.injections(i).fault())) continue;
+    dropped.insert(record.injections(i).fault());
+    record.mutable_injections()->DeleteSubrange(i, 1);
+  }
+  return dropped;
+}
+
 }  // namespace
 
 Exit export_faults(const ExportArguments& arguments, const Io& io) {
@@ -51,15 +68,25 @@ Exit export_faults(const ExportArguments& arguments, const Io& io) {
   if (!options) return fail(io, options.error());
   Selection selection{.variant = arguments.variant == "base" ? "" : arguments.variant,
                       .overrides = arguments.overrides};
-  const LoadResult loaded = ScenarioSource(arguments.file, io)
-                                .load_with_faults(selection, arguments.faults, arguments.seed);
+  const ScenarioSource source(arguments.file, io);
+  const std::set<std::string> chosen(arguments.faults.begin(), arguments.faults.end());
+  if (!chosen.empty()) {
+    std::ranges::move(sim::disable_other_faults(source.load(selection).scenario, chosen),
+                      std::back_inserter(selection.overrides));
+  }
+  const LoadResult loaded = source.load_with_faults(selection, arguments.faults, arguments.seed);
   if (!loaded.errors.empty()) return fail(io, loaded.errors);
 
   const sim::Job job{.scenario = loaded.scenario,
                      .options = {.seed = arguments.seed, .variant = selection.variant}};
-  const Result<v1::RunRecord> record =
-      sim::run_forked({job}, 1, Progress(io.err).callback()).front();
+  Result<v1::RunRecord> record = sim::run_forked({job}, 1, Progress(io.err).callback()).front();
   if (!record) return fail(io, record.error());
+  for (const std::string& name : drop_unchosen_faults(chosen, *record)) {
+    (void)print(
+        io.err,
+        fmt::format("left out: {}: it follows in the simulation, but --fault does not name it\n",
+                    name));
+  }
   if (record->injections().empty()) return fail(io, nothing_happens(loaded.scenario));
   const Result<controller::Exported> exported =
       controller::export_faults(*record, loaded.scenario, *options);

@@ -30,6 +30,8 @@ Subcommand add_export(CLI::App& app) {
                                                        {"istio", ChaosTool::istio}})
                       .description(""));
   add_faults(*command, arguments.faults);
+  command->get_option("--fault")->description(
+      "Export only this fault; repeatable (the scheduled faults)");
   command->add_option("--variant", arguments.variant, "Variant to simulate (base)")
       ->type_name("NAME");
   add_overrides(*command, arguments.overrides);

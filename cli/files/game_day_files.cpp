@@ -5,6 +5,7 @@
 
 #include <filesystem>
 
+#include "analysis/record/played_design.h"
 #include "gameday/compare/optional_needs.h"
 #include "scenarios/loader/text_file.h"
 #include "scenarios/model/deprecated.h"
@@ -102,8 +103,15 @@ Predicted predicted_by(const v1::GameDayPlan& plan) {
   Predicted predicted{.prediction = controller::prediction_of(plan),
                       .needed = {},
                       .range_bands = plan.range_bands()};
-  const LoadResult design = design_of(plan);
-  if (!design.errors.empty() || design.digest != plan.digest()) return predicted;
+  const sim::PlayedScenario played{
+      .selection = {.variant = plan.variant(), .overrides = predicted.prediction.overrides},
+      .faults = {plan.faults().begin(), plan.faults().end()},
+      .digest = plan.digest()};
+  const sim::ReloadedScenario reloaded = sim::reload_played(
+      played, [&](const Selection& one) { return load_scenario(plan.scenario_file(), one); });
+  if (!reloaded.is_unchanged) return predicted;
+  const LoadResult& design = reloaded.loaded;
+  predicted.digests = {design.digest, sim::played_digest(design.scenario, played.faults)};
   predicted.needed = controller::needed_components(design.scenario);
   predicted.prediction.optional_needs = controller::optional_needs(design.scenario);
   return predicted;
@@ -130,7 +138,8 @@ Result<Predicted> predicted_in(const std::string& path) {
   }
   return Predicted{.prediction = controller::prediction_of({*record}),
                    .needed = {},
-                   .range_bands = record->range_bands()};
+                   .range_bands = record->range_bands(),
+                   .digests = {sim::played_digest(record->design(), sim::planned_faults(*record))}};
 }
 
 }  // namespace chokepoint::cli

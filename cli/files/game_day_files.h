@@ -2,6 +2,7 @@
 // The files that game days and runs leave: plan.json and record.json, by their names or by the
 // folder that they are in.
 
+#include <set>
 #include <string>
 
 #include "base/result.h"
@@ -25,6 +26,9 @@ struct Predicted {
   // By the scenario's file; empty if there is none any more, or another.
   controller::NeededComponents needed;
   v1::ResultBands range_bands = {};
+  // Those that a game day of this design can have: of the played part, or, up to version 0.7, of
+  // the whole scenario.
+  std::set<std::string> digests = {};
 };
 
 // A plan, the record of a simulated run, or a folder with one of them: a plan is preferred, so that

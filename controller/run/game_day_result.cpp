@@ -77,10 +77,12 @@ std::optional<v1::RunRecord> previous_record(Store& store, const std::string& id
                          other.plan.variant() == plan.variant() &&
                          other.plan.deployment().deployment() == plan.deployment().deployment() &&
                          sorted_faults(other.plan) == faults;
-    if (!is_same) continue;
+    if (!is_same || other.plan.is_size_search() || other.plan.has_trial()) continue;
     const auto notes = store.notes_of(other.id);
     if (!notes) return std::nullopt;
     v1::RunRecord record = make_record(other.id, other.plan, *notes);
+    // Up to version 0.7, the same scenario had another digest.
+    if (other.plan.scenario_sha256() == plan.scenario_sha256()) record.set_digest(plan.digest());
     if (record.outcome() != v1::OUTCOME_UNSPECIFIED && !record.injections().empty()) return record;
   }
   return std::nullopt;

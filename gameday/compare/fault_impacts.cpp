@@ -4,11 +4,13 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
 
+#include "gameday/baseline/rise.h"
 #include "gameday/compare/observation.h"
 #include "gameday/plan/service.h"
 #include "gameday/plan/service_samples.h"
@@ -76,16 +78,76 @@ bool has_clear_effect(const v1::RunRecord& record, const FaultPeriod& period) {
   });
 }
 
+// Whether harm began with this fault, at a moment when no other fault began or ended.
+bool begins_harm(const v1::RunRecord& record, const std::map<std::string, FaultPeriod>& periods,
+                 const std::string& fault) {
+  for (const auto& [capability, resolution] : resolutions_of(record)) {
+    const double margin_s = resolution + record.samples().step_s();
+    for (const double onset_s : harm_onsets(record, capability)) {
+      const auto follows = [&](double at_s) {
+        return onset_s >= at_s - record.samples().step_s() && onset_s <= at_s + margin_s;
+      };
+      const bool is_only_cause = std::ranges::all_of(periods, [&](const auto& one) {
+        return one.first == fault ? follows(one.second.from_s)
+                                  : !follows(one.second.from_s) && !follows(one.second.to_s);
+      });
+      if (is_only_cause) return true;
+    }
+  }
+  return false;
+}
+
+// The most per second that an agent would count of a copy's traffic in the healthy system, such as
+// health checks. 0 if the copy was not counted.
+double highest_healthy_rate(const v1::CopyBaseline& copy, const std::string& unit) {
+  v1::TrafficCount sum;
+  for (const v1::TrafficCount& count : copy.without_probes()) add_period(count, sum);
+  for (const auto& [capability, count] : copy.with_probe()) add_period(count, sum);
+  if (sum.seconds() <= 0) return 0;
+  // A baseline counts only packets with data. A fault also meets handshakes and acknowledgements.
+  constexpr double kPacketsPerArrival = 6;
+  const auto arrivals = static_cast<double>(std::max(sum.packets(), sum.connections()));
+  // The baseline can have been quiet by chance.
+  return (unit == "packets" ? kPacketsPerArrival : 1) * (arrivals + 2 * std::sqrt(arrivals) + 1) /
+         sum.seconds();
+}
+
+// Whether the injection touched clearly more than the idle copies of its target got while healthy.
+// For a place, those are all idle copies of the agent.
+bool exceeds_idle_traffic(const v1::InjectionImpact& one, const v1::Baseline& baseline,
+                          double real_s) {
+  const std::string target = one.target().substr(0, one.target().find('/'));
+  const auto& components = baseline.components();
+  const bool is_component =
+      std::ranges::count(components, target, &v1::ComponentBaseline::component) > 0;
+  double expected = 0;
+  for (const v1::ComponentBaseline& component : components) {
+    const bool is_hit = !is_component || component.component() == target ||
+                        one.target().ends_with("/" + component.component());
+    for (const v1::CopyBaseline& copy : component.copies()) {
+      if (!is_hit || copy.agent() != one.agent() || copy.reach() != v1::REACH_NOT_REACHED) continue;
+      expected += highest_healthy_rate(copy, one.unit()) * real_s;
+    }
+  }
+  return expected > 0 && static_cast<double>(one.count()) > expected + 2 * std::sqrt(expected);
+}
+
+// An agent counts processes only when it saw no client, and cannot see all of them. A replaced pod
+// may have had none either.
+bool counts_traffic(const v1::InjectionImpact& one) {
+  return one.has_count() && one.unit() != "processes" && one.unit() != "pods";
+}
+
 // What the baseline and the probes say about whether injections were on the users' path.
 class UsersPath {
  public:
-  explicit UsersPath(const v1::RunRecord& record) {
-    const std::map<std::string, FaultPeriod> periods = fault_periods_of(record);
+  explicit UsersPath(const v1::RunRecord& record)
+      : record_(record), periods_(fault_periods_of(record)) {
     for (const std::string& fault : noticed_faults(record)) {
-      if (has_clear_effect(record, periods.at(fault))) harmful_.insert(fault);
+      if (has_clear_effect(record, periods_.at(fault))) harmful_.insert(fault);
     }
-    for (const auto& [fault, period] : periods) {
-      for (const auto& [other, earlier] : periods) {
+    for (const auto& [fault, period] : periods_) {
+      for (const auto& [other, earlier] : periods_) {
         if (other != fault && earlier.from_s < period.to_s) after_others_.insert(fault);
       }
     }
@@ -95,13 +157,23 @@ class UsersPath {
   std::optional<v1::Reach> reach(const v1::InjectionImpact& one) const {
     if (!one.has_reach()) return std::nullopt;
     if (harmful_.contains(one.cause())) return v1::REACH_REACHED;
-    // Another fault can have moved the path, as a failover does.
-    const bool is_outdated =
-        one.reach() == v1::REACH_NOT_REACHED && after_others_.contains(one.cause());
-    return is_outdated ? v1::REACH_UNKNOWN : one.reach();
+    if (one.reach() != v1::REACH_NOT_REACHED || !after_others_.contains(one.cause()))
+      return one.reach();
+    return has_moved_to(one) ? v1::REACH_REACHED : v1::REACH_UNKNOWN;
   }
 
  private:
+  // Another fault can move the path to an idle target, such as a fallback or a standby.
+  bool has_moved_to(const v1::InjectionImpact& one) const {
+    if (!counts_traffic(one)) return false;
+    const FaultPeriod& period = periods_.at(one.cause());
+    const v1::GameDayOrigin& day = record_.game_day();
+    return exceeds_idle_traffic(one, day.baseline(), period.length_s() / day.pace()) ||
+           (begins_harm(record_, periods_, one.cause()) && has_clear_effect(record_, period));
+  }
+
+  const v1::RunRecord& record_;
+  std::map<std::string, FaultPeriod> periods_;
   std::set<std::string> harmful_;
   std::set<std::string> after_others_;
 };
@@ -119,9 +191,7 @@ std::vector<FaultImpact> fault_impacts(const v1::RunRecord& record) {
     FaultImpact& fault = faults[one.cause()];
     const std::string name = fmt::format("{} on {}", one.injection(), one.agent());
     const std::optional<v1::Reach> reach = path.reach(one);
-    // An agent counts processes only when it saw no client, and cannot see all of them. A
-    // replaced pod may have had none either.
-    const bool is_traffic = one.has_count() && one.unit() != "processes" && one.unit() != "pods";
+    const bool is_traffic = counts_traffic(one);
     if (is_traffic && one.count() == 0) {
       fault.idle.push_back(name);
     } else if (reach == v1::REACH_NOT_REACHED) {

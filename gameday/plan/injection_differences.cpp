@@ -5,6 +5,7 @@
 #include <iterator>
 #include <set>
 
+#include "analysis/record/played_design.h"
 #include "base/sorted.h"
 #include "gameday/cluster/cluster_faults.h"
 #include "gameday/plan/bindings.h"
@@ -130,7 +131,8 @@ class InjectionCheck {
     if (played.empty()) {
       if (first.state() != v1::STATE_BUSY) {
         difference.unplayed_fault = name;
-        if (fault.has_at() && is_independent()) difference.overrides = disable_fault(name, fault);
+        if (fault.has_at() && is_independent())
+          difference.overrides = sim::disable_fault(name, fault);
       }
     } else if (!has_racks && !is_of_answers) {
       difference.overrides = {fmt::format("faults.{}.{}=[{}]", name, state_key(first.state()),

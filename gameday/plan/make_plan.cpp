@@ -9,6 +9,7 @@
 #include <map>
 #include <set>
 
+#include "analysis/record/played_design.h"
 #include "gameday/cluster/local_data.h"
 #include "gameday/plan/actions.h"
 #include "gameday/plan/bands.h"
@@ -188,7 +189,7 @@ v1::GameDayPlan make_plan(const PlanSources& sources) {
   plan.set_scenario(first.scenario());
   plan.set_variant(first.variant());
   *plan.mutable_overrides() = first.overrides();
-  plan.set_digest(first.digest());
+  plan.set_digest(sim::played_digest(sources.scenario, sim::planned_faults(first)));
   plan.set_scenario_sha256(sha256(bytes_of(sources.scenario)));
   plan.set_deployment_sha256(sha256(sources.deployment_text));
   *plan.mutable_deployment() = sources.deployment;

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cmath>
 #include <iterator>
+#include <set>
 #include <utility>
 
 #include "base/sorted.h"
@@ -50,6 +51,31 @@ Error no_probes(const v1::Scenario& scenario) {
               "add one to 'probes' in its configuration, or with --local or --cluster pass "
               "--probe CAPABILITY=URL; the capabilities are: {}",
               fmt::join(sorted_names(scenario.capabilities()), ", "))};
+}
+
+// Names the faults that agents inject although the user has chosen others.
+std::vector<std::string> further_fault_warnings(const std::vector<v1::PlannedInjection>& injections,
+                                                const v1::Scenario& scenario,
+                                                const std::vector<std::string>& chosen) {
+  if (chosen.empty()) return {};
+  std::set<std::string> scheduled;
+  std::set<std::string> triggered;
+  for (const v1::PlannedInjection& injection : injections) {
+    const auto fault = scenario.faults().find(injection.cause());
+    if (fault == scenario.faults().end() || std::ranges::count(chosen, fault->first) > 0) continue;
+    (fault->second.has_when() ? triggered : scheduled).insert(fault->first);
+  }
+  std::vector<std::string> warnings;
+  if (!scheduled.empty()) {
+    warnings.push_back(
+        fmt::format("The plan also injects the scheduled faults: {}. Leave them out with --alone.",
+                    fmt::join(scheduled, ", ")));
+  }
+  if (!triggered.empty()) {
+    warnings.push_back(fmt::format("The plan also injects the faults whose 'when' comes true: {}.",
+                                   fmt::join(triggered, ", ")));
+  }
+  return warnings;
 }
 
 }  // namespace
@@ -109,12 +135,13 @@ Errors GameDayPlanner::choose_faults() {
   const bool is_exclusive =
       !arguments_.finding.empty() || (arguments_.plays_only_chosen && !faults.empty());
   if (is_exclusive) required_faults_ = faults;
-  for (std::string& change : schedule_overrides(loaded_.scenario, {.faults = faults,
-                                                                  .is_exclusive = is_exclusive,
-                                                                  .duration = arguments_.duration,
-                                                                  .pace = arguments_.pace})) {
-    selection_.overrides.push_back(std::move(change));
-  }
+  const Result<std::vector<std::string>> schedule =
+      schedule_overrides(loaded_.scenario, {.faults = faults,
+                                            .is_exclusive = is_exclusive,
+                                            .duration = arguments_.duration,
+                                            .pace = arguments_.pace});
+  if (!schedule) return {schedule.error()};
+  std::ranges::copy(*schedule, std::back_inserter(selection_.overrides));
   const bool is_long =
       !written_.has_horizon() || written_.horizon() > kShortHorizon * arguments_.pace;
   const bool is_chosen =
@@ -323,6 +350,10 @@ void GameDayPlanner::warn_about_plan(const std::vector<v1::PlannedObjective>& ob
   double longest = 0;
   const std::vector<v1::PlannedInjection> injections =
       reduce(records_.front(), scenario(), bound_.deployment, arguments_.pace).injections;
+  // They come first, because a full screen leaves out the last warnings.
+  const std::vector<std::string> further = further_fault_warnings(
+      injections, scenario(), required_faults_.empty() ? arguments_.faults : required_faults_);
+  warnings_.insert(warnings_.begin(), further.begin(), further.end());
   if (baseline_) {
     std::ranges::move(reach_warnings(injections, bound_.deployment, *baseline_),
                       std::back_inserter(warnings_));

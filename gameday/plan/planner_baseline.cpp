@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "analysis/record/played_design.h"
 #include "gameday/baseline/copies.h"
 #include "gameday/calibrate/corrections.h"
 #include "gameday/calibrate/new_design.h"
@@ -101,7 +102,7 @@ Result<std::optional<v1::WrittenPrediction>> GameDayPlanner::predict_as_written(
   const Result<std::vector<v1::RunRecord>> records = run_over_ranges(loaded, written);
   if (!records) return records.error();
   v1::WrittenPrediction prediction;
-  prediction.set_digest(records->front().digest());
+  prediction.set_digest(sim::played_digest(loaded.scenario, sim::planned_faults(records->front())));
   for (v1::Band& band : bands_of(*records)) *prediction.add_bands() = std::move(band);
   for (v1::DownWindow& one : down_windows(*records)) *prediction.add_windows() = std::move(one);
   for (v1::ServiceLevel& one : service_levels(*records)) *prediction.add_levels() = std::move(one);

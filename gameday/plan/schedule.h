@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
 
@@ -16,16 +17,14 @@ double longest_of(const v1::DrawnDuration& duration);
 struct FaultChoice {
   std::vector<std::string> faults = {};  // of the scenario; empty: those that have a time
   bool is_exclusive = false;             // other faults with a time do not happen
-  std::optional<double> duration = {};   // replaces their `for`, in seconds
+  std::optional<double> duration = {};   // of --for, in seconds
   double pace = 1;
 };
 
-// Overrides that start the chosen faults as soon as the probes have a baseline.
-std::vector<std::string> schedule_overrides(const v1::Scenario& scenario,
-                                            const FaultChoice& choice);
-
-// Overrides that keep a fault from happening. Conditions and runbooks can still name it.
-std::vector<std::string> disable_fault(const std::string& name, const v1::Fault& fault);
+// Overrides that start the chosen faults as soon as the probes have a baseline. With a duration,
+// they keep their order and overlaps. Error: a fault repeats, so that this is not possible.
+Result<std::vector<std::string>> schedule_overrides(const v1::Scenario& scenario,
+                                                    const FaultChoice& choice);
 
 // Scenario seconds until all runs have recovered, or until five minutes after the last fault or
 // repair if one does not. Nothing if a fault never ends.

@@ -143,7 +143,12 @@ class Explanation {
       const std::string_view step = path.substr(from, dot - from);
       const std::string_view before = path.substr(0, from == 0 ? 0 : from - 1);
       from = dot + 1;
-      if (std::exchange(wants_name, false)) continue;
+      if (std::exchange(wants_name, false)) {
+        // The name can be left out, as in components.needs.
+        if (type == nullptr || step.empty()) continue;
+        if (Result<std::string> unnamed = of(path, type, dot - step.size())) return unnamed;
+        continue;
+      }
       if (type == nullptr) {
         return Error{.code = Code::not_found, .message = fmt::format("'{}' has no fields", before)};
       }

@@ -106,6 +106,12 @@ class Export(unittest.TestCase):
             self.assertIn(f"# - {fault} ", done.stdout)
         return objects, left_out
 
+    def test_a_named_fault_comes_without_scheduled_or_triggered_ones(self):
+        done = self.run_export(self.everything, "chaos-mesh", "--fault", "cart-slow",
+                               "--set", "faults.follows={when: {slow: cart}, for: 1min, down: api}")
+        self.assertEqual([one["kind"] for one in yaml.safe_load_all(done.stdout)], ["NetworkChaos"], done.stderr)
+        self.assertRegex(done.stderr, r"^left out: follows: .*\n$")
+
     def test_chaos_mesh_gets_one_workflow_with_all_faults_at_their_times(self):
         [workflow], left_out = self.export(self.everything, "chaos-mesh", "--name", "payment=api.pay.example",
                                            "--name", "cart=cart:7070", "--name", "db/standby=db-copy")

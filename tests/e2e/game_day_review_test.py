@@ -51,7 +51,7 @@ class Loop(unittest.TestCase):
         self.assertIn(done.returncode, codes, done.stdout + done.stderr)
         return done.stdout
 
-    def play(self, answer, *flags, corrected=False, prediction="RESULT_MET"):
+    def play(self, answer, *flags, corrected=False, prediction="RESULT_MET", whole_digest=False):
         """Plans a game day, and records its first run as if staging had given this answer."""
         self.days += 1
         self.chokepoint("gameday", "plan", "shop.yaml", *flags, *(["--set", CORRECTION] if corrected else []), "--seeds", "1",
@@ -60,6 +60,8 @@ class Loop(unittest.TestCase):
         changes = [word for change in plan["overrides"] for word in ("--set", change)]
         record = json.loads(self.chokepoint("run", "shop.yaml", "--variant", plan["variant"] or "base", *changes,
                                             "--json", codes=(0, 1)))
+        if not whole_digest:
+            record["digest"] = plan["digest"]
         record["judgement"] = {"answer": f"ANSWER_{answer}", "reason": "buy is down for 50 s"}
         record["game_day"] = {"id": f"day-{self.days}", "started_at": self.days, "pace": 1, "resolution_s": {"buy": 1},
                               "prediction": {"result": prediction}, "corrections": plan["corrections"]}
@@ -146,6 +148,41 @@ class Loop(unittest.TestCase):
         (self.folder / "shop.yaml").write_text(SHOP.replace("takes: 5s", "takes: 6s"))
         checks, days = self.review()
         self.assertEqual((checks, days["ignored"]), ({}, ["Not counted: day-1, because the scenario has changed since."]))
+
+    def write_faults(self, faults, text=SHOP):
+        (self.folder / "shop.yaml").write_text(text.replace("faults:\n", f"faults:\n  {faults}\n"))
+
+    def test_history_belongs_to_the_design_and_the_played_fault(self):
+        self.write_faults("old: {at: 20s, for: 5s, down: web}")
+        self.play("FAILS", "--fault", "a-lost", "--alone")
+        self.write_faults("new: {at: 1h, for: 5s, slow: pay, by: 1s..2s}", SHOP.replace("1y", "30d..60d") + "about: Ours.\n")
+        self.assertEqual(self.observed(), ["game-day:a-lost"])
+        (self.folder / "shop.yaml").write_text(SHOP.replace("for: 1min", "for: 2min"))
+        self.assertEqual(self.observed(), [])
+
+    def test_calibration_plays_no_fault_that_came_later(self):
+        self.write_faults("old: {at: 20s, for: 5s, down: web}")
+        self.play("HOLDS", "--fault", "a-lost", "--alone", corrected=True)
+        self.write_faults("new: {at: 20s, for: 1min, down: pay}")
+        done = subprocess.run([PROGRAM, "calibrate", "shop.yaml", "records", "--seeds", "2"], cwd=self.folder, text=True,
+                              capture_output=True, check=False)
+        self.assertEqual((done.returncode, done.stderr), (0, ""), done.stdout)
+
+    def test_a_record_of_version_0_7_outlives_an_added_fault(self):
+        self.play("FAILS", "--fault", "a-lost", whole_digest=True)
+        self.write_faults("new: {at: 20s, for: 5s, down: pay}")
+        self.assertEqual(self.observed(), ["game-day:a-lost"])
+
+    def test_the_objectives_of_a_bad_day_make_no_other_design(self):
+        (self.folder / "days.yaml").write_text("bad_days: ours\ndays: [{name: zone, rto: 9s, phases: [{down: a, for: 1min}]}]\n")
+        self.play("FAILS", "--against", "days.yaml", "--day", "zone")
+        self.assertEqual(self.observed(), ["game-day:zone"])
+
+    def test_a_simulated_run_predicts_the_game_day_of_its_design(self):
+        self.play("HOLDS", "--fault", "a-lost")
+        changes = json.loads((self.folder / "plan-1.json").read_text())["overrides"]
+        self.chokepoint("run", "shop.yaml", *(f"--set={change}" for change in changes), "--out", "run")
+        self.chokepoint("compare", "run", "records/1")
 
     def test_a_calibrated_variant_keeps_its_origin_and_its_confirmations(self):
         self.play("HOLDS", "--fault", "a-lost", corrected=True)

@@ -145,6 +145,12 @@ class Prediction(unittest.TestCase):
         self.assertIn("store is only simulated", self.spared(plan))
         self.assertNotIn("never-back", [one["name"] for one in plan["objectives"]])
 
+    def test_a_plan_names_further_faults_and_can_leave_them_out(self):
+        words = ("--fault", "zone-lost", *REGISTER_ONLY, "--set", "faults.other={at: 3min, for: 5s, down: zone-b}")
+        self.assertRegex(self.call(*words).stdout, r"(?s)scheduled faults: other\..*--alone")
+        plan = self.plan(*words, "--alone")
+        self.assertEqual((plan["faults"], plan["warnings"]), (["zone-lost"], []))
+
     def test_a_shortened_fault_keeps_the_limits_on_harm(self):
         plan = self.plan("--fault", "endless", "--for", "5s", "--set", "expect.brief={outage: buy, is: ..1s}",
                          components="{store: {members: [{agent: a, process: store}]}}")

@@ -57,5 +57,35 @@ TEST(FaultOffPath, IsUnknownAfterAFaultThatCanMoveThePath) {
   EXPECT_EQ(unproven_faults(day).front().fault, "trouble");
 }
 
+// Its fault hits an idle copy while an earlier fault is active.
+FaultImpact::Status status_of_fallback(unsigned checks_in_10_s, const ImitatedFault& effect = {},
+                                       double earlier_at_s = 1) {
+  v1::RunRecord day = day_with_reach(v1::REACH_NOT_REACHED, effect);
+  for (const bool is_reverted : {false, true}) {
+    v1::Injection& injection = *day.add_injections();
+    injection.set_at_s(is_reverted ? 25 : earlier_at_s);
+    injection.set_is_reverted(is_reverted);
+    injection.set_fault("earlier");
+  }
+  v1::CopyBaseline& copy =
+      *day.mutable_game_day()->mutable_baseline()->add_components()->add_copies();
+  copy.set_agent("a1");
+  copy.set_reach(v1::REACH_NOT_REACHED);
+  v1::TrafficCount& idle = *copy.add_without_probes();
+  idle.set_seconds(10);
+  idle.set_packets(checks_in_10_s);
+  return fault_impacts(day).back().status;
+}
+
+TEST(FaultOffPath, AFallbackIsExercisedByMoreThanItsHealthChecks) {
+  EXPECT_EQ(status_of_fallback(0), FaultImpact::Status::exercised);
+  EXPECT_EQ(status_of_fallback(10), FaultImpact::Status::not_counted);
+}
+
+TEST(FaultOffPath, AFallbackIsExercisedIfHarmBeginsWithItsFaultAlone) {
+  EXPECT_EQ(status_of_fallback(10, {.delay_s = 0.5}), FaultImpact::Status::exercised);
+  EXPECT_EQ(status_of_fallback(10, {.delay_s = 0.5}, 5), FaultImpact::Status::not_counted);
+}
+
 }  // namespace
 }  // namespace chokepoint::controller

@@ -45,6 +45,17 @@ TEST(Explain, ListsTheFieldsOfAnEntry) {
   EXPECT_THAT(*text, HasSubstr("replicas        2 "));
 }
 
+TEST(Explain, NeedsNoNamesOfEntries) {
+  for (const std::string path : {"components.needs", "components.needs.retries", "faults.for",
+                                 "components.standby.in", "components.standby.threads"}) {
+    const auto text = explain(path);
+    ASSERT_TRUE(text) << path;
+    EXPECT_TRUE(text->starts_with(path + ": ")) << *text;
+  }
+  EXPECT_THAT(*explain("components.health_check.timeout"),
+              HasSubstr(explain("components.a.health_check.timeout")->substr(12)));
+}
+
 TEST(Explain, FindsAFieldByItsNameAlone) {
   const auto text = explain("timeout");
 
