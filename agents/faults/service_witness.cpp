@@ -32,9 +32,9 @@ constexpr double kLargestSample = 4e6;  // bytes
 constexpr double kEarly = 0.8;          // of the time that a limited sample must take at least
 constexpr std::string_view kRealAddress = "127.0.0.99";
 constexpr std::string_view kAnyName = "witness.chokepoint.invalid";
-// A stale service gives the second call the result of the first.
+// A stale service gives the second call the result of the first, if it is a known read.
 constexpr std::string_view kRepeatedCall =
-    R"([{"id":1,"method":"witness"},{"id":2,"method":"witness"}])";
+    R"([{"id":1,"method":"status"},{"id":2,"method":"status"}])";
 constexpr std::string_view kNewerResult = R"([{"id":1,"result":"old"},{"id":2,"result":"new"}])";
 
 double since(Clock::time_point begun) {
