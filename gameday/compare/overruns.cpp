@@ -68,12 +68,12 @@ Overruns overruns_of(const std::vector<v1::PlannedInjection>& plan, const v1::Ru
   std::map<std::string, std::map<v1::InjectionStep, double>> times;  // by injection
   for (const v1::Event& event : record.events())
     times[event.injection().id()].emplace(event.injection().step(), event.at_s());
+  const double end_s = probed_s(record);  // without a revert, the samples outlast the horizon
   Overruns all;
   for (const v1::PlannedInjection& planned : plan) {
     const auto& steps = times[planned.id()];
     if (!steps.contains(v1::INJECTION_STEP_INJECTED)) continue;
-    sim::TimeSpan span{(planned.at_s() + planned.duration_s()) * pace_of(record),
-                       record.horizon_s()};
+    sim::TimeSpan span{(planned.at_s() + planned.duration_s()) * pace_of(record), end_s};
     for (const auto end : {v1::INJECTION_STEP_REVERTED, v1::INJECTION_STEP_ENDED}) {
       if (steps.contains(end)) span.to_s = std::min(span.to_s, steps.at(end));
     }

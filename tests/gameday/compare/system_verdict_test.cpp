@@ -74,7 +74,11 @@ GameDayVerdicts after_overrun(double rto_s, double down_until_s, v1::InjectionSt
     event.mutable_injection()->set_id("001");
     event.mutable_injection()->set_step(step);
   }
-  if (last == v1::INJECTION_STEP_UNKNOWN) day.set_outcome(v1::OUTCOME_NOT_REVERTED);
+  if (last == v1::INJECTION_STEP_UNKNOWN) {
+    day.set_outcome(v1::OUTCOME_NOT_REVERTED);
+    day.set_horizon_s(28);  // the scenario ends before the probes do
+    day.mutable_intervals(0)->set_to_s(28);
+  }
   return judge_game_day(plan, day);
 }
 
