@@ -38,6 +38,8 @@ COMMANDS = [
     ("sweep report", "SweepReport", False),
     ("gameday plan", "GameDayPlan", False),
     ("gameday run", "ShowReply", False),
+    ("gameday run --against", "DesignTable", False),
+    ("gameday run --against --dry-run", "Series", False),
     ("gameday measure", "Measurement", False),
     ("calibrate", "Calibration", False),
 ]

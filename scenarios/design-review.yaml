@@ -130,6 +130,13 @@ days:
       - {robbed: all vaults}
     assumes: Two of five signatures drained Drift in April 2026. The scenario `drift` has the sources.
 
+  - name: verifiers-hacked
+    title: two verifiers are hacked
+    rto: 3h
+    phases:
+      - {lying: any 2 verifiers, for: 2h}
+      - {robbed: all bridges}
+
   - name: source-lies
     title: a trusted source lies
     rto: 3h

@@ -52,7 +52,7 @@ bool was_begun(const v1::StartProcess& undo) {
   wait_until([&] { return is_running(undo) || state_of(*starter) == ProcessState::gone; }, kStart);
   if (wait_until([&] { return is_running(undo); }, kSettling)) return true;
   // A command that died before it wrote the PID file must not lead to a second copy.
-  if (const auto orphan = orphan_of(*starter, undo.executable()))
+  if (const auto orphan = orphan_of(undo.mark(), undo.executable()))
     write_pid_file(undo.pid_file(), orphan->pid(), undo.settings());
   return is_running(undo);
 }

@@ -109,6 +109,7 @@ int become(const std::vector<char*>& command, const v1::ProcessSettings& setting
   const std::optional<Stat> self = read_stat(::getpid());
   std::ofstream file(mark);
   if (self) file << ::getpid() << ' ' << self->started << ' ' << boot_identity() << '\n';
+  if (self) file << self->session << '\n';
   file.close();  // a disk that is full or read-only must not keep the program from beginning
   constexpr int kMarked = 0;
   char word = 0;
@@ -308,17 +309,22 @@ std::optional<v1::ProcessIdentity> read_mark(const std::string& mark) {
   return process;
 }
 
-std::optional<v1::ProcessIdentity> orphan_of(const v1::ProcessIdentity& starter,
+std::optional<v1::ProcessIdentity> orphan_of(const std::string& mark,
                                              const std::string& executable) {
-  // The number of a session is not reused while the session has a process.
-  const std::optional<Stat> leader = read_stat(starter.pid());
-  if (leader && !has_ended(*leader)) return std::nullopt;
+  const std::optional<v1::ProcessIdentity> starter = read_mark(mark);
+  std::ifstream file(mark);
+  std::string first_line;
+  std::int32_t session = 0;
+  std::getline(file, first_line) >> session;
+  if (!starter || session <= 0 || state_of(*starter) != ProcessState::gone) return std::nullopt;
+  // The leader ended at once, so a process with its number leads another session.
+  if (identify_process(session)) return std::nullopt;
   std::optional<v1::ProcessIdentity> oldest;
   for_each_process([&](std::int32_t pid, const Stat& stat) {
     std::error_code error;
-    if (stat.session == starter.pid() && (!oldest || stat.started < oldest->started()) &&
+    if (stat.session == session && (!oldest || stat.started < oldest->started()) &&
         std::filesystem::equivalent(fmt::format("/proc/{}/exe", pid), executable, error))
-      oldest = identity(pid, stat, starter.boot());
+      oldest = identity(pid, stat, starter->boot());
   });
   return oldest;
 }
@@ -350,8 +356,8 @@ Status start_program(const std::vector<std::string>& command, const std::string&
   if (child < 0) return system_error("cannot start a process");
   if (child == 0) {
     // Twice, so that the program is nobody's child and nobody has to wait for it.
+    ::setsid();
     if (::fork() != 0) ::_exit(0);
-    ::setsid();    // the mark then also names the session of all that it starts
     ours.reset();  // nobody else's end, or our death would not be heard
     const int why = become(arguments, settings, mark, theirs.number());
     ::send(theirs.number(), &why, sizeof why, MSG_NOSIGNAL);

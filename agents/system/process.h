@@ -57,8 +57,9 @@ Status start_program(const std::vector<std::string>& command, const std::string&
                      const v1::ProcessSettings& settings);
 // Who wrote the mark; nothing when there is none that can be read.
 std::optional<v1::ProcessIdentity> read_mark(const std::string& mark);
-// The oldest process that runs `executable` in the session of a started program that has ended.
-std::optional<v1::ProcessIdentity> orphan_of(const v1::ProcessIdentity& starter,
+// The oldest process that runs `executable` in the session of the mark's program, if that has
+// ended.
+std::optional<v1::ProcessIdentity> orphan_of(const std::string& mark,
                                              const std::string& executable);
 // Writes with the rights of `settings`, not with ours. find_process tells whether it has worked.
 void write_pid_file(const std::string& path, std::int32_t pid, const v1::ProcessSettings& settings);

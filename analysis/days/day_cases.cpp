@@ -114,7 +114,7 @@ class DayCaseMaker {
   // A day meets a certificate when its renewal is due, so only the rest of its `ttl` is left.
   void age_certificate(const std::string& name, DayCase& one) const {
     const auto found = design_.components().find(name);
-    if (found == design_.components().end() || !day_.fault_names.empty()) return;
+    if (found == design_.components().end()) return;
     const v1::Component& spec = found->second;
     if (spec.type() != "certificate" || spec.ttl() <= 0) return;
     const double left = spec.has_renew() ? spec.ttl() - spec.renew() : 0;
@@ -239,7 +239,9 @@ class DayCaseMaker {
     v1::Fault phase = day_.spec.phases(number);
     const std::vector<std::string> targets =
         reached_by(phase, resolved(state_of(phase).of->of(), choice));
-    for (const std::string& name : targets) age_certificate(name, one);
+    if (std::ranges::any_of(state_of(phase).of->of(), is_selector)) {
+      for (const std::string& name : targets) age_certificate(name, one);
+    }
     const std::vector<std::string> places = resolved(phase.in(), choice);
     std::vector<std::string> sides = {phase.towards()};
     if (!phase.towards().empty()) sides = resolved(sides, choice);

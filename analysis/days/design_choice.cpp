@@ -29,6 +29,17 @@ std::string omission_at(const TableContext& context, TablePosition at) {
   return context.omissions.contains(at) ? context.omissions.at(at) : "";
 }
 
+// Its verdict is open for lack of a place or a capacity that the other design states.
+bool omits_stated_value(const Contender& own, const v1::Scenario& other) {
+  const v1::Doubt& doubt = own.cell.judgement().doubt();
+  return std::ranges::any_of(doubt.about(), [&](const std::string& name) {
+    const auto spec = other.components().find(name);
+    return spec != other.components().end() &&
+           ((doubt.unknown() == v1::UNKNOWN_PLACE && !spec->second.in().empty()) ||
+            (doubt.unknown() == v1::UNKNOWN_CAPACITY && spec->second.has_capacity()));
+  });
+}
+
 // A day without a target is a gain only if the design has got rid of what it hits. A design that
 // merely says less about itself, such as no places or no types, gains nothing.
 std::optional<Advantage> advantage_on(const v1::DesignTable& table, const TableContext& context,
@@ -40,6 +51,7 @@ std::optional<Advantage> advantage_on(const v1::DesignTable& table, const TableC
   if (day.name().empty() || !other.cell.has_judgement() || context.discounted.contains(at) ||
       (!omission.empty() && omission != omission_at(context, {at.day, rival})))
     return std::nullopt;
+  if (omits_stated_value(own, other.design)) return std::nullopt;
   if (own.cell.has_judgement()) return advantage_of(own, other);
   const std::set<std::string>& hit = context.hit.at({at.day, rival});
   const auto is_removed = [&](const std::string& name) {
@@ -113,7 +125,7 @@ v1::TableDesign compared_design(const v1::DesignTable& table, const TableContext
     if (one.basis == DayDifference::BASIS_FEWER_TARGETS) added.insert(one.target);
   }
   if (const auto& times = context.response_times; times.contains(design)) {
-    const std::string slower = added_latency(own, times.at(design), times.at(reference));
+    const std::string slower = added_latency(own, other, times.at(design), times.at(reference));
     if (!slower.empty()) entry.add_drawbacks(slower);
   }
   for (const std::string& text : added_friction(own, other)) entry.add_drawbacks(text);
@@ -125,6 +137,8 @@ v1::TableDesign compared_design(const v1::DesignTable& table, const TableContext
 std::vector<int> ranked_designs(const v1::DesignTable& table, const TableContext& context) {
   std::map<int, std::map<DayDifference::Basis, int>> balance;
   std::map<int, HarmWeight> saved;
+  std::map<int, std::pair<int, int>>
+      grave;  // the balance of the days with funds, and with long outages
   std::vector<int> ranked(context.designs.size());
   std::iota(ranked.begin(), ranked.end(), 0);
   for (const int winner : ranked) {
@@ -133,6 +147,10 @@ std::vector<int> ranked_designs(const v1::DesignTable& table, const TableContext
         ++balance[winner][one.basis];
         --balance[loser][one.basis];
         if (one.basis != DayDifference::BASIS_CERTAIN) continue;
+        for (const auto& [design, sign] : {std::pair(winner, 1), std::pair(loser, -1)}) {
+          grave[design].first += one.saved.first > 0 ? sign : 0;
+          grave[design].second += one.saved.second > kSlowRecovery ? sign : 0;
+        }
         saved[winner].first += one.saved.first;
         saved[winner].second += one.saved.second;
       }
@@ -142,10 +160,11 @@ std::vector<int> ranked_designs(const v1::DesignTable& table, const TableContext
     auto& days = balance[design];
     // Rounded, so that chance does not decide before the price does.
     const auto magnitude = [](double amount) { return std::round(std::log2(1 + amount)); };
-    return std::tuple(!fails_at_rest(table, design), days[DayDifference::BASIS_CERTAIN],
-                      magnitude(saved[design].first), magnitude(saved[design].second),
-                      days[DayDifference::BASIS_ASSUMED], days[DayDifference::BASIS_FEWER_TARGETS],
-                      table.designs(design).holds(), -table.designs(design).price());
+    return std::tuple(!fails_at_rest(table, design), grave[design],
+                      days[DayDifference::BASIS_CERTAIN], magnitude(saved[design].first),
+                      magnitude(saved[design].second), days[DayDifference::BASIS_ASSUMED],
+                      days[DayDifference::BASIS_FEWER_TARGETS], table.designs(design).holds(),
+                      -table.designs(design).price());
   });
   return ranked;
 }

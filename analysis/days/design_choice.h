@@ -34,8 +34,9 @@ struct TableContext {
 v1::TableDesign compared_design(const v1::DesignTable& table, const TableContext& context,
                                 int design, int reference);
 
-// Each design meets each other one on each day, and the balance of the days decides. Ties go to the
-// design that saves more, holds more often or costs less. Failing without a fault ranks last.
+// Each design meets each other one on each day, and the balance of the days decides: first of those
+// with lost funds, then of those with long outages, then of all. Ties go to the design that saves
+// more, holds more often or costs less. Failing without a fault ranks last.
 std::vector<int> ranked_designs(const v1::DesignTable& table, const TableContext& context);
 
 bool fails_at_rest(const v1::DesignTable& table, int design);

@@ -12,8 +12,10 @@
 #include "analysis/failures/data_stores.h"
 #include "analysis/record/plain_words.h"
 #include "analysis/record/reading.h"
+#include "scenarios/model/defaults.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/signers.h"
+#include "scenarios/workload/workload.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -107,10 +109,17 @@ bool does_without(const v1::Scenario& design, const v1::Scenario& other, const s
   return std::ranges::none_of(design.components(), may_replace);
 }
 
-std::string added_latency(const v1::Scenario& design, const ResponseTimes& own,
-                          const ResponseTimes& other) {
+std::string added_latency(const v1::Scenario& design, const v1::Scenario& reference,
+                          const ResponseTimes& own, const ResponseTimes& other) {
   constexpr double kNoiseOfSpread = .1;  // the more the times vary, the more their median does
   double most = .0009;
+  // The default time of a newly called component is a guess, and no drawback.
+  const auto before = usual_calls(reference);
+  for (const auto& [name, rate] : usual_calls(design)) {
+    if (rate > 0 && (!before.contains(name) || before.at(name) <= 0) &&
+        uses_default(design, name, "takes"))
+      most += design.components().at(name).takes().to();
+  }
   std::string text;
   for (const auto& [name, time] : own) {
     const double more = other.contains(name) ? time.median - other.at(name).median : 0;

@@ -28,8 +28,8 @@ bool is_in_every_system(const v1::Component& spec);
 bool does_without(const v1::Scenario& design, const v1::Scenario& other, const std::string& name);
 
 // "trading takes 5 ms longer", for the capability that slows down most; empty if none does.
-std::string added_latency(const v1::Scenario& design, const ResponseTimes& own,
-                          const ResponseTimes& other);
+std::string added_latency(const v1::Scenario& design, const v1::Scenario& reference,
+                          const ResponseTimes& own, const ResponseTimes& other);
 
 // What makes honest releases of funds harder than in `other`: more approvals, timelocks and limits.
 std::vector<std::string> added_friction(const v1::Scenario& design, const v1::Scenario& other);

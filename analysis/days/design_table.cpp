@@ -58,9 +58,13 @@ std::string brief_tolerated_harm(const v1::RunFindings& found) {
     lost_s = std::max(lost_s, impact.lost_s());
     slowdown = std::max(slowdown, impact.slowdown());
   }
-  if (found.longest_outage_s() >= std::max(1.0, lost_s / 2))
-    return findings::length_of(found.longest_outage_s());
-  if (lost_s >= 1) return "errors equal to " + findings::length_of(lost_s);
+  if (const std::string text = brief_downtime(found.longest_outage_s(), lost_s); !text.empty()) {
+    const auto& all = found.capabilities();  // those that are down come first
+    const bool is_of_one =
+        all.size() > 1 && all[0].lost_s() > kDefaultRto &&
+        std::ranges::count_if(all, [](const auto& one) { return one.lost_s() >= 1; }) == 1;
+    return is_of_one ? fmt::format("{} ({})", text, all[0].capability()) : text;
+  }
   return slowdown > 0 ? fmt::format("{:.0f} times as slow", slowdown) : "";
 }
 
@@ -108,6 +112,26 @@ void append_note(const std::string& sentence, std::string& note) {
 }
 
 }  // namespace
+
+TableCell cell_of_run(const v1::RunRecord& record) {
+  TableCell cell;
+  *cell.mutable_judgement() = record.judgement();
+  cell.set_outcome(record.outcome());
+  cell.set_reproduce(record.reproduce());
+  const v1::RunFindings found = findings::assess(record);
+  cell.set_longest_outage_s(found.longest_outage_s());
+  const v1::Harm& harm = record.judgement().harm();
+  double event_s = seconds_of_event(record);  // at the mean rate of requests, as `lost_s` is
+  if (const auto& worst = harm.capabilities();
+      !worst.empty() && worst[0].lost_s() > 0 && !harm.has_risk())
+    event_s *= worst[0].lost_s() / failing_time(record, worst[0].capability(), worst[0].lost_s());
+  std::string& text = *cell.mutable_harm_text() = brief_harm(harm, record.design(), event_s);
+  if (text.empty()) text = brief_tolerated_harm(found);
+  if (found.lost_writes_s() >= kDefaultRto && harm.lost_writes_s() <= 0 && !harm.loses_all_data())
+    text += fmt::format("{}{} of writes lost", text.empty() ? "" : ", ",
+                        findings::length_of(found.lost_writes_s()));
+  return cell;
+}
 
 bool is_played(const v1::TableDay& day) {
   return std::ranges::count(day.cells(), TableCell::STATUS_NO_TARGET, &TableCell::status) <
@@ -174,18 +198,25 @@ void DesignTableBuilder::add_calm(const std::vector<v1::RunRecord>& runs,
   }
 }
 
+void DesignTableBuilder::set_cell(Position at, const TableCell& cell, const std::string& note) {
+  cell_at(at) = cell;
+  notes_[at] = open_point_in(cell.judgement());
+  append_note(note, notes_[at]);
+  if (!cell.has_judgement()) return;
+  const v1::Answer answer = cell.judgement().answer();
+  set_cell_status(answer == v1::ANSWER_HOLDS   ? TableCell::STATUS_HOLDS
+                  : answer == v1::ANSWER_FAILS ? TableCell::STATUS_FAILS
+                                               : TableCell::STATUS_UNKNOWN,
+                  cell_at(at));
+}
+
 void DesignTableBuilder::set_run(Position at, const v1::RunRecord& record,
                                  const std::string& target,
                                  const std::vector<v1::TargetHarm>& harms) {
+  set_cell(at, cell_of_run(record));
   TableCell& cell = cell_at(at);
-  const v1::Judgement& judgement = *cell.mutable_judgement() = record.judgement();
-  set_cell_status(judgement.answer() == v1::ANSWER_HOLDS   ? TableCell::STATUS_HOLDS
-                  : judgement.answer() == v1::ANSWER_FAILS ? TableCell::STATUS_FAILS
-                                                           : TableCell::STATUS_UNKNOWN,
-                  cell);
-  cell.set_outcome(record.outcome());
+  const v1::Judgement& judgement = record.judgement();
   cell.set_target(target);
-  cell.set_reproduce(record.reproduce());
   cell.mutable_harms()->Assign(harms.begin(), harms.end());
   if (harms.empty() && table_.designs_size() > 1) {
     v1::TargetHarm& harm = *cell.add_harms() = harm_of_run(record, judgement.harm());
@@ -193,11 +224,14 @@ void DesignTableBuilder::set_run(Position at, const v1::RunRecord& record,
     if (judgement.answer() == v1::ANSWER_UNKNOWN) open_harm(record.design(), judgement, harm);
   }
   context_.hit[at] = first_hit_in(record);
-  const v1::RunFindings found = findings::assess(record);
-  cell.set_longest_outage_s(found.longest_outage_s());
-  cell.set_harm_text(brief_harm(judgement.harm(), record.design(), seconds_of_event(record)));
-  if (cell.harm_text().empty()) cell.set_harm_text(brief_tolerated_harm(found));
-  notes_[at] = open_point_in(judgement);
+  const auto is_capped = [&](const v1::Measure& one) {
+    return one.name() == "funds_lost" && one.value() > 0 &&
+           record.design().components().at(one.subject()).funds().limits().has_per_window();
+  };
+  if (std::ranges::any_of(record.measures(), is_capped))
+    append_note(
+        "A limit only slows thieves down. They take more if nobody stops them after this day.",
+        notes_[at]);
   for (const v1::Verdict& verdict : record.verdicts()) {
     if (!verdict.met() && record.design().expect().contains(verdict.name()))
       append_note(fmt::format("It misses the expectation {}.", verdict.name()), notes_[at]);
@@ -275,8 +309,7 @@ void DesignTableBuilder::note_open_caches() {
   }
 }
 
-v1::DesignTable DesignTableBuilder::finish(std::size_t days_left) && {
-  note_open_caches();
+void DesignTableBuilder::complete_cells() {
   // The notes of days that have no row on a screen come last.
   for (const bool has_row : {true, false}) {
     for (const auto& [at, note] : notes_) {
@@ -291,6 +324,16 @@ v1::DesignTable DesignTableBuilder::finish(std::size_t days_left) && {
     table_.mutable_designs(design)->set_fails(days_with(table_, design, TableCell::STATUS_FAILS));
   }
   add_legend(table_);
+}
+
+v1::DesignTable DesignTableBuilder::finish_without_choice() && {
+  complete_cells();
+  return std::move(table_);
+}
+
+v1::DesignTable DesignTableBuilder::finish(std::size_t days_left) && {
+  note_open_caches();
+  complete_cells();
   for (const int design : ranked_designs(table_, context_)) {
     table_.add_ranking(static_cast<std::uint32_t>(design));
     *table_.mutable_designs(design) = compared_design(table_, context_, design, 0);

@@ -31,6 +31,8 @@ class DesignTableBuilder {
   // Returns its number. Its cells have no target until they are set.
   int add_day(const v1::BadDay& day);
 
+  // A cell with a judgement gets its status from that.
+  void set_cell(Position at, const v1::TableCell& cell, const std::string& note = "");
   // The record must contain its design and judgement. Without `harms`, that of this run counts.
   void set_run(Position at, const v1::RunRecord& record, const std::string& target = "",
                const std::vector<v1::TargetHarm>& harms = {});
@@ -48,8 +50,11 @@ class DesignTableBuilder {
 
   // `days_left` have no row, because the work was cancelled.
   v1::DesignTable finish(std::size_t days_left = 0) &&;
+  // For columns that are no designs. The table has no headline and no ranking.
+  v1::DesignTable finish_without_choice() &&;
 
  private:
+  void complete_cells();
   void note_open_caches();
   void note_other_event(Position at, const std::string& reason);
   std::vector<v1::Fault> all_phases() const;
@@ -62,6 +67,9 @@ class DesignTableBuilder {
   std::vector<std::vector<v1::Fault>> phases_;  // by day, as written
   std::map<Position, std::string> notes_;
 };
+
+// Without its status, target and note. The record must contain its design and judgement.
+v1::TableCell cell_of_run(const v1::RunRecord& record);
 
 // Whether the day finds a target in some design.
 bool is_played(const v1::TableDay& day);

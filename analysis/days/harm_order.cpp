@@ -13,6 +13,7 @@
 #include "analysis/play/harm_ranges.h"
 #include "analysis/record/reading.h"
 #include "analysis/record/thresholds.h"
+#include "scenarios/model/signers.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -104,9 +105,26 @@ class HarmOrder {
     return alone;
   }
 
-  // The rival has this component too, and the day spares it there only for its kind.
+  // The rival has this target too, and the day spares it there only for how it is described.
   static bool is_spared_in(const Contender& rival, const v1::Scenario& design,
                            const std::string& name) {
+    const auto& components = rival.design.components();
+    const auto hides_software = [&](const auto& entry) {
+      const auto same = components.find(entry.first);
+      return entry.second.software() == name && same != components.end() &&
+             same->second.software().empty() && same->second.one_of().empty();
+    };
+    if (!name.empty() && !design.components().contains(name) &&
+        std::ranges::any_of(design.components(), hides_software))
+      return true;
+    if (const std::string council = name.substr(0, name.find('/'));
+        council != name && components.contains(council) &&
+        !components.at(council).members().empty()) {
+      return has_signers(rival.design, council) &&
+             std::ranges::none_of(rival.cell.harms(), [&](const TargetHarm& one) {
+               return one.target().find(council + "/") != std::string::npos;
+             });
+    }
     if (!design.components().contains(name) || !rival.design.components().contains(name))
       return false;
     const v1::Component& own = design.components().at(name);
@@ -123,6 +141,17 @@ class HarmOrder {
     std::erase_if(harms,
                   [&](const auto& harm) { return is_spared_in(other, one.design, harm.target()); });
     if (harms.empty()) harms.emplace_back();
+    // Only a missed p95 is recorded, so a rival that would accept this one may be as slow.
+    const auto is_accepted = [&](const HarmRange& range) {
+      const auto spec = rival.capabilities().find(range.capability());
+      return range.kind() == HarmRange::KIND_LATENCY &&
+             (spec == rival.capabilities().end() || !spec->second.slo().has_p95() ||
+              spec->second.slo().p95() >= range.most());
+    };
+    for (TargetHarm& harm : harms) {
+      auto& ranges = *harm.mutable_ranges();
+      ranges.erase(std::remove_if(ranges.begin(), ranges.end(), is_accepted), ranges.end());
+    }
     const auto is_shared = [&](const auto& entry) {
       return rival.capabilities().contains(entry.first);
     };
@@ -267,6 +296,8 @@ std::pair<std::string, std::string> harm_texts(const HarmRange& first, const Har
   } else if (!first.is_open_ended()) {
     text += " of " + kNouns.at(first.kind());
   }
+  if (first.kind() == HarmRange::KIND_FUNDS && first.most() > kClearFactor * first.least())
+    text += " on average";
   if (!is_none(second)) return {text, amount_of_harm(second, currency)};
   return {text, is_latency ? "one within its objective" : "none"};
 }

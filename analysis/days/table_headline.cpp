@@ -113,18 +113,22 @@ class PairSummary {
                                       DayDifference::BASIS_ASSUMED);
     const std::string none = doubt.empty() ? "none" : "none for certain";
     const std::string counts =
-        fmt::format("on {} day{} and worse on {}.", gains, gains == 1 ? "" : "s",
-                    losses > 0 ? std::to_string(losses) : none);
+        fmt::format("on {} day{} and worse on {}.", gains > 0 ? std::to_string(gains) : "no",
+                    gains > 1 ? "s" : "", losses > 0 ? std::to_string(losses) : none);
     const std::string lead =
-        is_pair() ? fmt::format("{}{} is better {}", gains == losses ? "It is a trade-off: " : "",
+        is_pair() ? fmt::format("{}{} is better {}", gains <= losses ? "It is a trade-off: " : "",
                                 design_.name(), counts)
                   : fmt::format("{} ranks first of {}: better than {} {}", design_.name(),
                                 table_.designs_size(), reference_.name(), counts);
-    return {lead, example(gains > 1 ? "It gains most on" : "It gains on", design_.gains(), basis),
-            losses > 0
-                ? example(losses > 1 ? "It loses most on" : "It loses on", design_.losses(), basis)
-                : doubt,
-            cost("It")};
+    std::vector<std::string> all = {
+        lead, example(gains > 1 ? "It gains most on" : "It gains on", design_.gains(), basis),
+        losses > 0
+            ? example(losses > 1 ? "It loses most on" : "It loses on", design_.losses(), basis)
+            : doubt,
+        cost("It")};
+    // A short headline may drop the gain, but never the loss.
+    if (!is_pair() && !all[2].empty()) std::swap(all[1], all[2]);
+    return all;
   }
 
   std::vector<std::string> of_tie() const {

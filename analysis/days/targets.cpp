@@ -20,7 +20,6 @@
 #include "scenarios/model/canonical_bytes.h"
 #include "scenarios/model/names.h"
 #include "scenarios/model/nearest.h"
-#include "scenarios/model/needs.h"
 #include "scenarios/model/signers.h"
 #include "sim/places/open_targets.h"
 #include "sim/places/zones.h"
@@ -112,13 +111,11 @@ std::set<std::string> signing_components(const v1::Scenario& design) {
   return names;
 }
 
-// Where a design has a multisig, those who only confirm the messages of a bridge are no signers.
-bool is_bridge_verifier(const v1::Scenario& design, const std::set<std::string>& signing,
-                        const std::string& name) {
-  const auto is_multisig = [&](const std::string& one) {
-    return design.components().at(one).role() == noun_of(TargetKind::multisig);
-  };
-  if (is_multisig(name) || std::ranges::none_of(signing, is_multisig)) return false;
+bool is_multisig(const v1::Component& spec) { return spec.role() == noun_of(TargetKind::multisig); }
+
+// It only confirms the messages of bridges.
+bool is_bridge_verifier(const v1::Scenario& design, const std::string& name) {
+  if (is_multisig(design.components().at(name))) return false;
   bool verifies = false;
   for (const auto& [vault, spec] : design.components()) {
     if (std::ranges::count(spec.funds().controlled_by(), name) > 0) return false;
@@ -130,18 +127,22 @@ bool is_bridge_verifier(const v1::Scenario& design, const std::set<std::string>&
 }
 
 // A key with seats in several components is one target.
-std::vector<DayTarget> trusted_parties(const v1::Scenario& design, bool are_signers,
+std::vector<DayTarget> trusted_parties(const v1::Scenario& design, TargetKind kind,
                                        std::size_t most_alike) {
   const std::set<std::string> signing = signing_components(design);
   std::vector<DayTarget> targets;
   std::set<std::string> taken;
+  const bool has_multisig = std::ranges::any_of(
+      signing, [&](const std::string& name) { return is_multisig(design.components().at(name)); });
   for (const std::string& name : behind_guarded_vaults(design)) {
     const v1::Component& spec = design.components().at(name);
-    const bool verifies = is_bridge_verifier(design, signing, name);
-    // A verifier without sources is its own.
-    if (verifies && !needed_by(spec).empty()) continue;
-    if ((signing.contains(name) && !verifies) != are_signers || (spec.has_funds() && !are_signers))
-      continue;
+    // Verifiers stand in for the signers of a design that has no multisig.
+    const bool verifies = is_bridge_verifier(design, name);
+    const bool fits = kind == TargetKind::verifier ? verifies
+                      : kind == TargetKind::signer
+                          ? signing.contains(name) && !(verifies && has_multisig)
+                          : !signing.contains(name) && !spec.has_funds();
+    if (!fits) continue;
     if (spec.members().empty() && !only_holds_back(spec)) targets.push_back({name, {name}});
     std::map<std::string, std::size_t> alike;
     for (v1::Party member : spec.members()) {
@@ -154,6 +155,21 @@ std::vector<DayTarget> trusted_parties(const v1::Scenario& design, bool are_sign
     }
   }
   return targets;
+}
+
+// Such as zone-a and zone-c, or db and db2. A list for several designs may name either.
+bool are_siblings(const std::string& name, const std::string& other) {
+  const auto stem_and_index = [](const std::string& text) {
+    std::size_t end = text.find_last_not_of("0123456789") + 1;
+    if (end == text.size() && end > 2 &&
+        std::isalpha(static_cast<unsigned char>(text[end - 2])) == 0)
+      --end;
+    const std::string stem = text.substr(0, end);
+    return std::pair(stem.substr(0, stem.find_last_not_of("-/") + 1), text.substr(end));
+  };
+  const auto own = stem_and_index(name);
+  const auto theirs = stem_and_index(other);
+  return !own.second.empty() && own.first == theirs.first && own.second != theirs.second;
 }
 
 }  // namespace
@@ -180,8 +196,8 @@ std::vector<DayTarget> targets_of_kind(const v1::Scenario& design, TargetKind ki
   if (kind == TargetKind::users) return each_alone(sorted_names(design.users()));
   if (kind == TargetKind::software) return software_in(design);
   if (kind == TargetKind::vault) return each_alone(guarded_vaults(design));
-  if (kind == TargetKind::signer || kind == TargetKind::source)
-    return trusted_parties(design, kind == TargetKind::signer, most_alike);
+  if (kind == TargetKind::signer || kind == TargetKind::verifier || kind == TargetKind::source)
+    return trusted_parties(design, kind, most_alike);
   if (kind == TargetKind::machine) {
     const v1::Fault crash = make_fault(v1::STATE_DOWN, std::string(kAnyMachine));
     return each_alone(most_alike > 1 ? choices_of(design, crash)
@@ -222,6 +238,10 @@ std::string target_meant_by(const v1::Scenario& design, const std::string& name)
   std::string spaced = lower;
   std::ranges::replace(spaced, '-', ' ');
   if (parse_selector(spaced)) return spaced;
+  if (!targets_named(design, lower).empty()) return lower;
+  if (const auto kind = parse_selector("any " + spaced);
+      kind && !targets_of_kind(design, kind->kind, 1).empty())
+    return "any " + spaced;
   std::vector<std::string> known = Names(design).like(lower);
   for (const std::string& component : sorted_names(design.components())) {
     const std::string& service = design.components().at(component).service();
@@ -229,13 +249,13 @@ std::string target_meant_by(const v1::Scenario& design, const std::string& name)
     const std::size_t slash = service.find('/');
     constexpr std::size_t kAcronym = 4;
     if (service.empty()) continue;
-    if (service == lower) return service;
     if (lower.find('/') == std::string::npos) known.push_back(service.substr(0, slash));
     if (const std::string product = service.substr(slash + 1);
         product.size() > kAcronym && !nearest(lower.substr(lower.find('/') + 1), {product}).empty())
       known.push_back(service);
   }
-  return nearest(lower, known);
+  const std::string near = nearest(lower, known);
+  return are_siblings(lower, near) ? "" : near;
 }
 
 }  // namespace chokepoint::sim

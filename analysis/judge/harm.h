@@ -64,6 +64,9 @@ void describe_harm(v1::Harm& harm, const std::string& currency,
 // The same for a cell of a table: "8 h 2 min", "36% errors". `event_s`: how long the faults last.
 std::string brief_harm(const v1::Harm& harm, const v1::Scenario& design, double event_s);
 
+// "40 s" or "errors equal to 9 s", whichever describes the loss better; empty below a second.
+std::string brief_downtime(double longest_outage_s, double lost_s);
+
 // "a, b, c and 4 more".
 std::string short_list(std::vector<std::string> names, std::size_t most = 3);
 

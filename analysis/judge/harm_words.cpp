@@ -100,6 +100,11 @@ std::string brief_harm_to_users(const v1::Harm& harm, double event_s) {
 
 }  // namespace
 
+std::string brief_downtime(double longest_outage_s, double lost_s) {
+  if (longest_outage_s >= std::max(1.0, lost_s / 2)) return findings::length_of(longest_outage_s);
+  return lost_s >= 1 ? "errors equal to " + findings::length_of(lost_s) : "";
+}
+
 std::string brief_harm(const v1::Harm& harm, const v1::Scenario& design, double event_s) {
   std::vector<std::string> parts;
   if (harm.lost_money() > 0) {

@@ -29,8 +29,8 @@ class CaseJudge {
 
   // Makes the further runs that the effort asks for.
   void judge();
-  // Instead of `judge`: adds only the doubts that need no further run.
-  void add_doubts();
+  // Instead of `judge`: makes further runs only where draws change the harm.
+  void judge_for_harm();
   // Writes the judgement into the record and the rank.
   void conclude();
 

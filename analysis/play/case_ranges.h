@@ -14,7 +14,7 @@ namespace chokepoint::sim {
 
 class CaseRanges {
  public:
-  // Keeps a reference to the judge, whose `judge` or `add_doubts` must have been called.
+  // Keeps a reference to the judge, whose `judge` or `judge_for_harm` must have been called.
   explicit CaseRanges(CaseJudge& judge) : judge_(judge) {}
   CaseRanges(const CaseRanges&) = delete;
   CaseRanges& operator=(const CaseRanges&) = delete;

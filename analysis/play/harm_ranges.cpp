@@ -32,10 +32,19 @@ double downtime_of(const v1::RunRecord& record, const v1::CapabilityImpact& impa
       impaired += one.to_s() - one.from_s();
   }
   const double down = impact.is_partial() ? 0 : impact.longest_outage_s() * users_hit(impact);
-  return std::max(down, std::min(impaired, impact.lost_s()));
+  return std::max(down,
+                  std::min(impaired, failing_time(record, impact.capability(), impact.lost_s())));
 }
 
 }  // namespace
+
+double failing_time(const v1::RunRecord& record, const std::string& capability, double lost_s) {
+  for (const v1::Measure& one : record.measures()) {
+    if (one.name() == "lost_time" && one.subject() == capability && one.value() > 0)
+      return std::min(lost_s, one.value());
+  }
+  return lost_s;
+}
 
 v1::TargetHarm harm_of_run(const v1::RunRecord& record, const v1::Harm& judged) {
   v1::TargetHarm harm;
@@ -53,6 +62,7 @@ v1::TargetHarm harm_of_run(const v1::RunRecord& record, const v1::Harm& judged) 
   set(HarmRange::KIND_FUNDS, "", funds);
   set(HarmRange::KIND_WRITES, "",
       judged.loses_all_data() ? kBoundlessHarm : found.lost_writes_s() + found.split_brain_s());
+  set(HarmRange::KIND_WAITING, "", found.message_delay_s());
   // The length of such an outage is only that of the run.
   const auto set_endless = [&](const std::string& capability, double users) {
     set(HarmRange::KIND_DOWNTIME, capability, kAssumedRepair * users);
@@ -64,7 +74,6 @@ v1::TargetHarm harm_of_run(const v1::RunRecord& record, const v1::Harm& judged) 
       set_endless(impact.capability(), users_hit(impact));
   }
   for (const v1::CapabilityHarm& one : judged.capabilities()) {
-    set(HarmRange::KIND_WAITING, one.capability(), one.waits_s());
     set(HarmRange::KIND_LATENCY, one.capability(), one.p95_s());
     if (one.until_repaired() && is_mostly_outage(one))
       set_endless(one.capability(), users_hit(one));

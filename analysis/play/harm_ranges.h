@@ -2,6 +2,7 @@
 // Measures the harm of a case so that designs can be compared, whatever their objectives allow.
 
 #include <span>
+#include <string>
 
 #include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/record.pb.h"
@@ -11,6 +12,10 @@ namespace chokepoint::sim {
 
 // Stands for all data, and for the upper end of a range that has none; seconds.
 inline constexpr double kBoundlessHarm = 365 * 86400.0;
+
+// The share of failed requests, integrated over time. `lost_s` counts requests at their mean rate,
+// which overstates the time during a surge.
+double failing_time(const v1::RunRecord& record, const std::string& capability, double lost_s);
 
 // Each range is a point. `judged` is the harm of the run's judgement.
 v1::TargetHarm harm_of_run(const v1::RunRecord& record, const v1::Harm& judged);

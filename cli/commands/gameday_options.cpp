@@ -9,6 +9,7 @@
 #include "cli/commands/gameday_measure.h"
 #include "cli/commands/gameday_plan.h"
 #include "cli/commands/gameday_run.h"
+#include "cli/commands/gameday_series.h"
 #include "cli/commands/shared_options.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/help.h"
@@ -163,6 +164,21 @@ void add_play(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
   command->add_flag("--as-written", request.is_as_written,
                     "Do not correct the scenario with measurements of the healthy system");
   command->add_flag("--dry-run", arguments.is_dry_run, "Check and plan; inject nothing");
+  CLI::Option* day = command->get_option("--day");
+  CLI::Option* against = command->get_option("--against")->excludes("--fault", "--finding");
+  against->description("File of bad days; without --day, play all of them as a series");
+  against->remove_needs(day);
+  command
+      ->add_flag("--resume", arguments.resumes,
+                 "Continue the last unfinished series, or that of --out")
+      ->needs(against)
+      ->excludes(day);
+  command
+      ->add_option("--markdown", arguments.markdown,
+                   "Also write the table of a series to this file")
+      ->type_name("FILE")
+      ->needs(against)
+      ->excludes(day);
 }
 
 void add_measure(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
@@ -277,7 +293,8 @@ Exit run_gameday(const CLI::App& gameday, GameDayRequest& request, Output output
     if (request.fail_on == "objectives") request.run.fail_on = FailOn::objectives;
     if (request.fail_on == "prediction") request.run.fail_on = FailOn::prediction;
     if (request.fail_on == "system") request.run.fail_on = FailOn::system;
-    return gameday_run(request.run, io);
+    const bool is_series = !request.run.plan.against.empty() && request.run.plan.day.empty();
+    return is_series ? gameday_series(request.run, io) : gameday_run(request.run, io);
   }
   if (name == "measure") return run_measure(request, io);
   if (name == "start") return gameday_start(request.others, io);

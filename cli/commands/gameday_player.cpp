@@ -18,7 +18,10 @@ Result<std::string> GameDayPlayer::start(ControllerClient& client, const v1::Gam
   const Result<v1::SubmitReply> submitted = client.submit(plan);
   if (!submitted) return submitted.error();
   if (is_interrupted()) return Error{.message = "interrupted"};
+  if (Status noted = on_submitted_ ? on_submitted_(submitted->id()) : Ok{}; !noted)
+    return noted.error();
   v1::StartRequest request;
+  request.set_is_in_series(on_submitted_ != nullptr);
   request.set_id(submitted->id());
   request.set_scenario_sha256(plan.scenario_sha256());
   request.set_deployment_sha256(plan.deployment_sha256());

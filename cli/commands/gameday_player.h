@@ -3,7 +3,9 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/exit.h"
@@ -21,6 +23,10 @@ class GameDayPlayer {
 
   explicit GameDayPlayer(const Io& io, News news = News::shown) : io_(io), news_(news) {}
 
+  // For a series. `on_submitted` gets each ID before anything is injected, and can prevent that.
+  using OnSubmitted = std::function<Status(const std::string&)>;
+  void join_series(OnSubmitted on_submitted) { on_submitted_ = std::move(on_submitted); }
+
   // Returns the ID.
   Result<std::string> start(ControllerClient& client, const v1::GameDayPlan& plan);
   // Adds its events to `notes`, unless that is null. Errors: not_reverted if the controller is
@@ -36,6 +42,7 @@ class GameDayPlayer {
   const Io& io_;
   const News news_;
   InterruptionNotice notice_;
+  OnSubmitted on_submitted_;
 };
 
 // records/2026-05-07-232000-NAME, which does not exist yet.

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "base/atomic_file.h"
@@ -53,29 +54,80 @@ class GameDayRun {
         player_(io) {}
 
   Exit run() {
-    if (const Errors errors = planner_.load(); !errors.empty()) return fail(io_, errors);
-    if (const Errors errors = output_problems(); !errors.empty()) return fail(io_, errors);
+    if (const Errors errors = load(); !errors.empty()) return fail(io_, errors);
     const DeferredInterruptions deferred;
     Result<ControllerSession> session =
         ControllerSession::open(arguments_.plan.session, planner_.scenario(), io_);
-    if (!session) return player_.refuse({session.error()});
-    if (const Errors errors = planner_.bind(&session->address()); !errors.empty()) {
-      return player_.refuse(errors);
+    return session ? run_with(*session) : refuse({session.error()});
+  }
+
+  GameDayEnd run_in_series(ControllerSession& session, GameDayPlayer::OnSubmitted on_submitted) && {
+    player_.join_series(std::move(on_submitted));
+    const Errors errors = load();
+    end_.exit = errors.empty() ? run_with(session) : refuse(errors);
+    return std::move(end_);
+  }
+
+  Finding<v1::GameDayPlan> check(const ControllerSession& session) {
+    Errors problems = load();
+    if (problems.empty()) problems = planner_.bind(&session.address());
+    if (!problems.empty()) return problems;
+    Finding<v1::GameDayPlan> planned = planner_.plan();
+    if (!planned) return planned;
+    plan_ = planned.value;
+    problems = controller::plan_errors(plan_);
+    if (problems.empty() && controller::places_to_leave(plan_, planner_.cluster()).empty()) {
+      const auto client = ControllerClient::dial(session.address());
+      if (!client) return client.error();
+      searches_ = controller::plan_size_searches(planner_.scenario(), calls_to(**client), plan_);
+      add_controller_problems(**client, problems);
+    }
+    if (!problems.empty()) return problems;
+    return plan_;
+  }
+
+  GameDayEnd collect(ControllerClient& client, const std::string& id) && {
+    Result<RunFolder> folder = RunFolder::open(folder_, kResultBytes);
+    const Result<v1::ShowReply> begun = folder ? client.show(id) : folder.error();
+    if (!begun) {
+      end_.exit = refuse({begun.error()});
+    } else if (begun->status().state() != v1::GAME_DAY_STATE_PLANNED) {
+      plan_ = begun->plan();
+      end_.exit = follow(client, id, *folder);
+    }
+    return std::move(end_);
+  }
+
+ private:
+  Errors load() {
+    const Errors errors = planner_.load();
+    return errors.empty() ? output_problems() : errors;
+  }
+
+  Exit refuse(const Errors& errors) {
+    end_.refusals = errors;
+    return player_.refuse(errors);
+  }
+
+  Exit run_with(ControllerSession& session) {
+    if (const Errors errors = planner_.bind(&session.address()); !errors.empty()) {
+      return refuse(errors);
     }
     (void)print(io_.err, "measuring the healthy system\n");
-    Errors problems = planner_.measure_baseline(session->address());
-    if (is_interrupted()) return player_.refuse({});
+    Errors problems = planner_.measure_baseline(session.address());
+    end_.was_steady = problems.empty();
+    if (is_interrupted()) return refuse({});
     const Finding<v1::GameDayPlan> planned = planner_.plan();
-    if (!planned) return player_.refuse(planned.errors);
+    if (!planned) return refuse(planned.errors);
     plan_ = planned.value;
     add_new_problems(controller::plan_errors(plan_), problems);
     const auto places = controller::places_to_leave(plan_, planner_.cluster());
     if (!places.empty() && problems.empty()) {
       if (arguments_.is_dry_run) return end_dry_run_before_move();
-      const Status moved = session->move_controller(places, planner_.cluster(), io_);
-      if (!moved) return player_.refuse({moved.error()});
+      const Status moved = session.move_controller(places, planner_.cluster(), io_);
+      if (!moved) return refuse({moved.error()});
     }
-    const auto client = ControllerClient::dial(session->address());
+    const auto client = ControllerClient::dial(session.address());
     if (client) {
       searches_ = controller::plan_size_searches(planner_.scenario(), calls_to(**client), plan_);
       add_controller_problems(**client, problems);
@@ -83,13 +135,12 @@ class GameDayRun {
       add_new_problems({client.error()}, problems);
     }
     if (Status shown = show_plan(); !shown) return fail(io_, shown.error());
-    if (!problems.empty() || is_interrupted()) return player_.refuse(problems);
+    if (!problems.empty() || is_interrupted()) return refuse(problems);
     if (!arguments_.is_dry_run) return play(**client);
     (void)print(io_.err, "the game day can start; nothing was injected\n");
     return Exit::met;
   }
 
- private:
   // The controller cannot check a plan that would cut it off.
   Exit end_dry_run_before_move() const {
     if (Status shown = show_plan(); !shown) return fail(io_, shown.error());
@@ -188,34 +239,38 @@ class GameDayRun {
           std::filesystem::absolute(folder_ / kDeploymentName).lexically_normal());
     }
     Result<RunFolder> folder = RunFolder::open(folder_, kResultBytes);
-    if (!folder) return player_.refuse({folder.error()});
+    if (!folder) return refuse({folder.error()});
     if (!arguments_.junit.empty()) {
       const Result<AtomicFile> writable = AtomicFile::create(arguments_.junit);
-      if (!writable) return player_.refuse({writable.error()});
+      if (!writable) return refuse({writable.error()});
     }
     for (const controller::SizeSearch& search : searches_) {
       (void)print(io_.err, fmt::format("searching for the size limit of {}\n", search.component));
       const auto limit = controller::find_size_limit(search, calls_to(client), plan_);
       const bool is_reverted = limit || limit.error().code != Code::not_reverted;
       if (is_interrupted() && is_reverted) return Exit::interrupted;
-      if (!limit) return fail(io_, limit.error());
+      if (!limit) return fail(io_, end_.refusals.emplace_back(limit.error()));
       (void)print(io_.err, controller::text_of(*limit) + "\n");
     }
     const Status unmoved = controller::check_primaries(
         plan_.deployment(), planner_.scenario(),
         [&](const std::string& command) { return client.locate_primary(command); });
-    if (!unmoved) return player_.refuse({unmoved.error()});
+    if (!unmoved) return refuse({unmoved.error()});
     const Result<std::string> id = player_.start(client, plan_);
-    if (!id) return player_.refuse({id.error()});
+    return id ? follow(client, *id, *folder) : refuse({id.error()});
+  }
+
+  Exit follow(ControllerClient& client, const std::string& id, RunFolder& folder) {
     std::vector<v1::GameDayNote> notes;
-    const Status watched = player_.watch(client, *id, &notes);
-    const Result<v1::ShowReply> reply = watched ? client.show(*id) : watched.error();
+    const Status watched = player_.watch(client, id, &notes);
+    const Result<v1::ShowReply> reply = watched ? client.show(id) : watched.error();
     if (!reply) {
-      keep(controller::witnessed_result(*id, plan_, notes), exit_of(reply.error().code), *folder);
+      keep(controller::witnessed_result(id, plan_, notes), exit_of(reply.error().code), folder);
       return fail(io_, reply.error());
     }
     const Exit exit = exit_of_game_day(*reply, arguments_.fail_on, is_interrupted());
-    const Status written = write_results(*reply, *folder);
+    const Status written = write_results(*reply, folder);
+    if (written) end_.reply = *reply;
     const Status printed =
         print(io_.out, report_of(*reply, exit, arguments_.plan.output, colour_for(io_.out)));
     if (written && printed) return exit;
@@ -230,6 +285,7 @@ class GameDayRun {
   v1::GameDayPlan plan_;
   std::vector<controller::SizeSearch> searches_;
   GameDayPlayer player_;
+  GameDayEnd end_;
 };
 
 }  // namespace
@@ -267,6 +323,21 @@ Exit exit_of_game_day(const v1::ShowReply& ended, FailOn fail_on, bool was_inter
                  is_inconclusive(day.prediction(), fail_on != FailOn::objectives)
              ? Exit::aborted
              : Exit::met;
+}
+
+Finding<v1::GameDayPlan> check_game_day(const GameDayRunArguments& arguments,
+                                        const ControllerSession& session, const Io& io) {
+  return GameDayRun(arguments, io).check(session);
+}
+
+GameDayEnd play_in_series(const GameDayRunArguments& arguments, ControllerSession& session,
+                          GameDayPlayer::OnSubmitted on_submitted, const Io& io) {
+  return GameDayRun(arguments, io).run_in_series(session, std::move(on_submitted));
+}
+
+GameDayEnd collect_game_day(const GameDayRunArguments& arguments, ControllerClient& client,
+                            const std::string& id, const Io& io) {
+  return GameDayRun(arguments, io).collect(client, id);
 }
 
 Exit gameday_run(const GameDayRunArguments& arguments, const Io& io) {

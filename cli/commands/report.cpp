@@ -9,6 +9,7 @@
 #include <map>
 
 #include "analysis/compare/story.h"
+#include "analysis/days/series_table.h"
 #include "analysis/experiment/draws.h"
 #include "analysis/failures/control_graph.h"
 #include "analysis/outages/replay.h"
@@ -32,6 +33,7 @@
 #include "cli/render/page.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/progress.h"
+#include "gameday/compare/series_day.h"
 #include "import/files/file_kind.h"
 #include "scenarios/loader/text_file.h"
 #include "scenarios/model/example_fault.h"
@@ -276,6 +278,17 @@ Finding<v1::DesignTable> table_against_days(const std::deque<ScenarioSource>& sc
       {.variants = arguments.variants, .seed = arguments.seed, .against = arguments.against}, io);
 }
 
+// Several game days open with one table, unless their series has brought its own.
+void add_overview_of_game_days(v1::Report& report) {
+  if (report.game_days_size() < 2 ||
+      std::ranges::any_of(report.design_tables(), &v1::DesignTable::has_observed))
+    return;
+  std::vector<const v1::RunRecord*> records;
+  for (const v1::ObservedGameDay& day : report.game_days()) records.push_back(&day.record());
+  if (const v1::Series series = controller::series_of(records); !series.days().empty())
+    *report.add_design_tables() = sim::series_table(series);
+}
+
 Exit report_from(const ReportArguments& arguments, const Io& io) {
   std::vector<std::string> inputs = arguments.inputs;
   inputs.push_back(arguments.against);
@@ -311,6 +324,7 @@ Exit report_from(const ReportArguments& arguments, const Io& io) {
     spdlog::warn("the page has no year: --year needs a scenario in which a fault has 'every'");
   if (arguments.has_outages && report.outage_reports().empty())
     spdlog::warn("--outages adds nothing: it needs a scenario with capabilities");
+  add_overview_of_game_days(report);
   sim::add_variant_outcomes(*report.mutable_searches());
   report.set_title(arguments.title.empty() ? title_of(report) : arguments.title);
   const Result<std::string> page = report_page(std::move(report));

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <set>
 #include <system_error>
 #include <utility>
 
 #include "cli/files/game_day_files.h"
+#include "cli/files/series_folder.h"
 #include "cli/files/system_files.h"
 #include "gameday/compare/comparison.h"
 #include "import/files/folder.h"
@@ -33,6 +35,8 @@ std::vector<std::string> record_paths(const std::vector<std::string>& paths) {
     std::vector<std::string> below;
     for (; entry != std::filesystem::directory_iterator(); entry.increment(error)) {
       if (has_record(entry->path())) below.push_back(entry->path());
+      if (has_series(entry->path()) && !entry->is_symlink(error))
+        std::ranges::move(folders_of_days(entry->path()), std::back_inserter(below));
     }
     std::ranges::sort(below);
     found.insert(found.end(), below.begin(), below.end());
@@ -41,6 +45,11 @@ std::vector<std::string> record_paths(const std::vector<std::string>& paths) {
 }
 
 std::vector<std::string> result_subfolders(const std::string& path) {
+  if (has_series(path)) {
+    std::vector<std::string> all = folders_of_days(path);
+    all.insert(all.begin(), std::filesystem::path(path) / "table.json");
+    return all;
+  }
   std::error_code error;
   std::filesystem::directory_iterator entry(path, error);
   if (error || !is_importable(path)) return {};
@@ -51,11 +60,15 @@ std::vector<std::string> result_subfolders(const std::string& path) {
                             std::filesystem::exists(entry->path() / "sweep.json", ignored) ||
                             std::filesystem::exists(entry->path() / kMeasurementName, ignored);
     if (has_result && !is_importable(entry->path())) results.push_back(entry->path());
+    if (has_series(entry->path()))
+      std::ranges::move(folders_of_days(entry->path()), std::back_inserter(results));
   }
   if (results.empty()) return {};
   std::ranges::sort(results);
   const auto describes_system = [&](const std::filesystem::path& file) {
-    return std::ranges::count(results, file.parent_path().string()) == 0 && is_importable(file);
+    return std::ranges::count(results, file.parent_path().string()) == 0 &&
+           !has_series(file.parent_path()) && !has_series(file.parent_path().parent_path()) &&
+           is_importable(file);
   };
   if (std::ranges::any_of(import::files_below(path), describes_system)) return {};
   return results;

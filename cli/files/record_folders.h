@@ -15,12 +15,12 @@ inline constexpr const char* kMeasurementName = "measurement.json";
 // Whether the path is a record.json, or a folder with one.
 bool has_record(const std::string& path);
 
-// Each folder without a record is replaced by its subfolders that have one, in order of name. All
-// other paths stay.
+// Each folder without a record is replaced by its subfolders that have one, in order of name. The
+// days of a series count as such subfolders. All other paths stay.
 std::vector<std::string> record_paths(const std::vector<std::string>& paths);
 
 // The subfolders that hold results, in order of name. Empty if the path is not a folder, is itself
-// a result folder, or also contains importable files.
+// a result folder, or also contains importable files. For a series: its table, and its days.
 std::vector<std::string> result_subfolders(const std::string& path);
 
 // Fails if the path, or a result file in it, follows a link out of a Git checkout that the options

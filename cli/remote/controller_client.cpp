@@ -163,6 +163,10 @@ Result<v1::ShowReply> ControllerClient::show(const std::string& id) {
   return parts_->call(&v1::GameDays::Stub::Show, request);
 }
 
+Result<v1::PostSeriesReply> ControllerClient::post_series(const v1::SeriesMessage& series) {
+  return parts_->call(&v1::GameDays::Stub::PostSeries, series);
+}
+
 Result<v1::OpenPageReply> ControllerClient::open_page() {
   return parts_->call(&v1::GameDays::Stub::OpenPage, v1::OpenPageRequest());
 }

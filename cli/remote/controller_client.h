@@ -37,6 +37,7 @@ class ControllerClient {
   Result<v1::ListReply> list();
   Result<v1::ShowReply> show(const std::string& id);
   Result<v1::OpenPageReply> open_page();
+  Result<v1::PostSeriesReply> post_series(const v1::SeriesMessage& series);
   // Until the game day is over; gives the last status. Its events are added to `notes`, unless that
   // is null. Controllers up to version 0.5 send none.
   Result<v1::GameDayStatus> watch(const std::string& id,

@@ -31,14 +31,6 @@ Tone status_tone(const TableCell& cell) {
   return has_failed(cell) ? Tone::bad : Tone::warning;
 }
 
-// "unknown [1] 45 s".
-std::string status_and_harm(const TableCell& cell) {
-  // "holds 40 min" would seem to say for how long it holds.
-  const char* link = cell.status() == TableCell::STATUS_HOLDS ? "; harm: " : " ";
-  return cell.status_text() + (cell.note() > 0 ? fmt::format(" [{}]", cell.note()) : "") +
-         (cell.harm_text().empty() ? "" : link + cell.harm_text());
-}
-
 // Where no choice does harm, none is the worst.
 std::string worst_choice(const TableCell& cell) {
   const bool is_unharmed = cell.status() == TableCell::STATUS_HOLDS && cell.harm_text().empty();
@@ -127,7 +119,7 @@ std::string reasons_and_commands(const v1::DesignTable& table, Colour colour) {
       if (has_failed(cell)) text += hanging_lines("  ", cell.judgement().harm().text(), colour);
       if (!cell.judgement().reason().empty())
         text += hanging_lines("  ", cell.judgement().reason(), colour);
-      text += "  " + escape_line(cell.reproduce()) + "\n";
+      if (!cell.reproduce().empty()) text += "  " + escape_line(cell.reproduce()) + "\n";
     }
   }
   return text;
@@ -138,7 +130,7 @@ std::string example_command(const v1::DesignTable& table) {
   std::string command;
   for (const v1::TableDay& day : table.days()) {
     for (const TableCell& cell : day.cells()) {
-      if (has_failed(cell)) return cell.reproduce();
+      if (has_failed(cell) && !cell.reproduce().empty()) return cell.reproduce();
       if (command.empty()) command = cell.reproduce();
     }
   }
@@ -146,6 +138,13 @@ std::string example_command(const v1::DesignTable& table) {
 }
 
 }  // namespace
+
+std::string status_and_harm(const TableCell& cell) {
+  // "holds 40 min" would seem to say for how long it holds.
+  const char* link = cell.status() == TableCell::STATUS_HOLDS ? "; harm: " : " ";
+  return cell.status_text() + (cell.note() > 0 ? fmt::format(" [{}]", cell.note()) : "") +
+         (cell.harm_text().empty() ? "" : link + cell.harm_text());
+}
 
 std::string design_table_text(const v1::DesignTable& table, bool has_details, Colour colour) {
   std::string text = hanging_lines("", escape_line(table.headline()), colour, Tone::strong);
@@ -164,7 +163,7 @@ std::string design_table_text(const v1::DesignTable& table, bool has_details, Co
   const std::string command = example_command(table);
   text += "\n" + below;
   if (command.empty()) return text;
-  return text + "Repeat a cell: " + escape_line(command) +
+  return text + (table.has_observed() ? "See a day: " : "Repeat a cell: ") + escape_line(command) +
          "\nMore: add --details for the reason and the command of each cell.\n";
 }
 
@@ -211,7 +210,8 @@ std::string design_table_markdown(const v1::DesignTable& table) {
     prices += fmt::format(" {} |", markdown_cell(stated_price(design)));
   }
   std::string text =
-      fmt::format("**Designs:** {}\n\n{}{}\n{}\n", markdown_literal(table.headline()),
+      fmt::format("**{}:** {}\n\n{}{}\n{}\n", table.has_observed() ? "Game days" : "Designs",
+                  markdown_literal(table.headline()),
                   table.designs_size() > kDesignsSideBySide ? design_ranking_markdown(table) : "",
                   header, rule);
   for (const v1::TableDay& day : table.days()) {
@@ -231,9 +231,12 @@ std::string design_table_markdown(const v1::DesignTable& table) {
 }
 
 std::string design_table_junit(const v1::DesignTable& table) {
-  std::string text =
-      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"chokepoint compare\">\n";
+  std::string text = fmt::format(
+      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"chokepoint {}\">\n",
+      table.has_observed() ? "gameday" : "compare");
   for (int design = 0; design < table.designs_size(); ++design) {
+    // Neither a prediction nor an earlier result may fail a job.
+    if (table.has_observed() && std::cmp_not_equal(design, table.observed())) continue;
     const std::string name = xml_escaped(table.designs(design).name());
     std::string cases;
     int failures = 0;
@@ -258,10 +261,17 @@ std::string design_table_junit(const v1::DesignTable& table) {
       }
       cases += "</testcase>\n";
     }
+    if (table.has_days_left()) {
+      ++failures;
+      cases += fmt::format(
+          R"(    <testcase classname="{}" name="ran to its end"><failure message="{}"/></testcase>)"
+          "\n",
+          name, xml_escaped(table.headline()));
+    }
     text += fmt::format(
         "  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"0\" skipped=\"{}\">\n{}  "
         "</testsuite>\n",
-        name, table.days_size(), failures, skipped, cases);
+        name, table.days_size() + (table.has_days_left() ? 1 : 0), failures, skipped, cases);
   }
   return text + "</testsuites>\n";
 }

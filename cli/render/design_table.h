@@ -14,6 +14,9 @@ std::string design_table_markdown(const v1::DesignTable& table);
 // One suite for each design. A cell that neither holds nor fails is skipped.
 std::string design_table_junit(const v1::DesignTable& table);
 
+// "unknown [1] 45 s".
+std::string status_and_harm(const v1::TableCell& cell);
+
 // The changes of `search --fix --against`, and each day before and after them.
 std::string days_fix_text(const v1::DaysFix& report, Colour colour);
 

@@ -127,6 +127,16 @@ grpc::Status GameDaysService::Show(grpc::ServerContext* context, const v1::ShowR
                [&](const std::string& /*who*/) { return game_days_.show(request->id()); });
 }
 
+grpc::Status GameDaysService::PostSeries(grpc::ServerContext* context,
+                                         const v1::SeriesMessage* request,
+                                         v1::PostSeriesReply* reply) {
+  return serve(authorizer_, callers_.find(context->peer()), "PostSeries", kOperators, "", false,
+               reply, [&](const std::string& who) -> Result<v1::PostSeriesReply> {
+                 game_days_.post_series(*request, who);
+                 return v1::PostSeriesReply();
+               });
+}
+
 grpc::Status GameDaysService::OpenPage(grpc::ServerContext* context,
                                        const v1::OpenPageRequest* /*request*/,
                                        v1::OpenPageReply* reply) {

@@ -49,6 +49,8 @@ class GameDaysService final : public v1::GameDays::Service {
                     v1::ListReply* reply) override;
   grpc::Status Show(grpc::ServerContext* context, const v1::ShowRequest* request,
                     v1::ShowReply* reply) override;
+  grpc::Status PostSeries(grpc::ServerContext* context, const v1::SeriesMessage* request,
+                          v1::PostSeriesReply* reply) override;
   grpc::Status OpenPage(grpc::ServerContext* context, const v1::OpenPageRequest* request,
                         v1::OpenPageReply* reply) override;
 

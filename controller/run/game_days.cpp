@@ -115,8 +115,9 @@ void GameDays::announce(const v1::GameDayNote& note) {
   something_.notify_all();
 }
 
-StateListener GameDays::state_listener(const v1::GameDayPlan& plan) {
+StateListener GameDays::state_listener(const v1::GameDayPlan& plan, bool is_in_series) {
   if (!webhook_) return {};
+  if (is_in_series) return std::bind_front(&WebhookSender::on_series_state, &*webhook_);
   return std::bind_front(
       plan.has_trial() ? &WebhookSender::on_trial_state : &WebhookSender::on_state, &*webhook_);
 }
@@ -360,7 +361,7 @@ Result<v1::GameDayStatus> GameDays::start(const v1::StartRequest& request) {
   if (!requests.errors.empty()) return all_of(requests.errors);
   GameDayOptions options{.checks = std::move(requests.checks),
                          .load = config_.has_load() ? &config_.load() : nullptr,
-                         .on_state = state_listener(plan)};
+                         .on_state = state_listener(plan, request.is_in_series())};
   if (needs_baseline(plan, registry_)) {
     options.measure_baseline = std::bind_front(&GameDays::measure, this, plan.deployment());
   }

@@ -55,6 +55,9 @@ class GameDays {
   // Those of this life of the controller, but for what is over and forgotten.
   std::vector<v1::GameDayStatus> running() const;
   Result<v1::ShowReply> show(const std::string& id);
+  void post_series(const v1::SeriesMessage& series, const std::string& by) {
+    if (webhook_) webhook_->on_series_end(series, by);
+  }
 
   // Grows with everything that happens in any game day.
   std::uint64_t news() const;
@@ -69,7 +72,7 @@ class GameDays {
   Status take_up();
   PlanRequests requests_of(const v1::Deployment& deployment);
   void announce(const v1::GameDayNote& note);
-  StateListener state_listener(const v1::GameDayPlan& plan);
+  StateListener state_listener(const v1::GameDayPlan& plan, bool is_in_series = false);
   v1::BaselineReply measure(const v1::Deployment& deployment, const IsCancelled& is_cancelled);
   void forget_done();
   Result<StoredGameDay> find(const std::string& id);

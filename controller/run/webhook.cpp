@@ -121,11 +121,44 @@ WebhookSender::~WebhookSender() {
 }
 
 void WebhookSender::on_state(const v1::GameDayStatus& status) {
-  std::optional<std::string> body = webhook_body(status);
-  if (!body) return;
+  if (std::optional<std::string> body = webhook_body(status)) enqueue(*std::move(body));
+}
+
+void WebhookSender::on_series_state(const v1::GameDayStatus& status) {
+  if (status.state() == v1::GAME_DAY_STATE_NOT_REVERTED || users_are_not_back(status.recovery()))
+    on_state(status);
+}
+
+void WebhookSender::on_series_end(const v1::SeriesMessage& series, const std::string& by) {
+  constexpr int kMostRows = 100;
+  const auto line = [](const std::string& text) { return one_line(text, kLongestChatLine); };
+  nlohmann::json body = {{"event", "series"},
+                         {"scenario", line(series.scenario())},
+                         {"by", by},
+                         {"headline", line(series.headline())},
+                         {"days", nlohmann::json::array()}};
+  std::string text =
+      chat_line(fmt::format("Game days of {}: {}", series.scenario(), series.headline()));
+  for (int index = 0; index < std::min(series.rows_size(), kMostRows); ++index) {
+    const v1::SeriesMessage::Row& row = series.rows(index);
+    body["days"].push_back({{"day", line(row.day())},
+                            {"predicted", line(row.predicted())},
+                            {"observed", line(row.observed())},
+                            {"last_time", line(row.last_time())},
+                            {"is_worse", row.is_worse()}});
+    text += "\n" + chat_line(fmt::format("{}: {} (predicted: {}; last time: {})", row.day(),
+                                         row.observed(), row.predicted(), row.last_time()));
+  }
+  if (series.rows_size() > kMostRows)
+    text += fmt::format("\nand {} more days", series.rows_size() - kMostRows);
+  body["text"] = text;
+  enqueue(body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+}
+
+void WebhookSender::enqueue(std::string body) {
   const std::lock_guard lock(mutex_);
   if (bodies_.size() >= kMostQueuedBodies) bodies_.pop_front();
-  bodies_.push_back(*std::move(body));
+  bodies_.push_back(std::move(body));
   changed_.notify_all();
 }
 

@@ -13,7 +13,7 @@
 
 #include "base/result.h"
 #include "chokepoint/v1/controller.pb.h"
-#include "chokepoint/v1/game_day.pb.h"
+#include "chokepoint/v1/game_days.pb.h"
 
 namespace chokepoint::controller {
 
@@ -34,8 +34,12 @@ class WebhookSender {
   void on_state(const v1::GameDayStatus& status);
   // A measurement has dozens of trials. Only its first start is posted, and each bad end.
   void on_trial_state(const v1::GameDayStatus& status);
+  // A series gets one message. Its game days are posted only if faults or harm may remain.
+  void on_series_state(const v1::GameDayStatus& status);
+  void on_series_end(const v1::SeriesMessage& series, const std::string& by);
 
  private:
+  void enqueue(std::string body);
   void run();
 
   const v1::Webhook webhook_;

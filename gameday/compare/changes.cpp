@@ -1,12 +1,14 @@
-// describe_changes of verdicts.h.
+// describe_changes of verdicts.h, and describe_regressions of series_day.h.
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>
 
+#include "analysis/record/thresholds.h"
 #include "gameday/compare/binomial.h"
 #include "gameday/compare/compare.h"
+#include "gameday/compare/series_day.h"
 #include "gameday/compare/verdicts.h"
 #include "gameday/plan/service.h"
 
@@ -27,11 +29,13 @@ void add_verdict_change(const char* name, const v1::GameDayVerdict& previous,
 class CapabilityChanges {
  public:
   CapabilityChanges(const v1::RunRecord& previous, const v1::RunRecord& current,
-                    const std::string& capability, double resolution, Changes& changes)
+                    const std::string& capability, double resolution, bool only_worse,
+                    Changes& changes)
       : previous_(previous),
         current_(current),
         capability_(capability),
         resolution_(resolution),
+        only_worse_(only_worse),
         changes_(changes) {}
 
   void add_all() {
@@ -57,6 +61,8 @@ class CapabilityChanges {
   }
 
   void add(const char* measure, double before, double now, v1::Unit unit) {
+    const auto harm = [&](double value) { return unit == v1::UNIT_RATIO ? 1 - value : value; };
+    if (only_worse_ && harm(now) <= sim::kClearFactor * harm(before)) return;
     changes_.push_back(fmt::format("{}: {} {}, was {}", capability_, measure,
                                    rounded_text(now, unit), rounded_text(before, unit)));
   }
@@ -89,8 +95,22 @@ class CapabilityChanges {
   const v1::RunRecord& current_;
   const std::string& capability_;
   double resolution_;
+  bool only_worse_;
   Changes& changes_;
 };
+
+void add_measured_changes(const v1::RunRecord& previous, const v1::RunRecord& current,
+                          bool only_worse, Changes& changes) {
+  if (!is_whole(previous) || !is_whole(current)) return;
+  const Resolutions earlier = resolutions_of(previous);
+  for (const auto& [capability, resolution] : resolutions_of(current)) {
+    const auto found = earlier.find(capability);
+    if (found == earlier.end()) continue;
+    CapabilityChanges(previous, current, capability, std::max(resolution, found->second),
+                      only_worse, changes)
+        .add_all();
+  }
+}
 
 }  // namespace
 
@@ -110,14 +130,16 @@ std::vector<std::string> describe_changes(const v1::RunRecord& previous,
     changes.emplace_back(is_whole(current) ? "it ran to its end; the previous one ended early"
                                            : "it ended early; the previous one ran to its end");
   }
-  if (!is_whole(previous) || !is_whole(current)) return changes;
-  const Resolutions earlier = resolutions_of(previous);
-  for (const auto& [capability, resolution] : resolutions_of(current)) {
-    const auto found = earlier.find(capability);
-    if (found == earlier.end()) continue;
-    CapabilityChanges(previous, current, capability, std::max(resolution, found->second), changes)
-        .add_all();
-  }
+  add_measured_changes(previous, current, false, changes);
+  return changes;
+}
+
+std::vector<std::string> describe_regressions(const v1::RunRecord& previous,
+                                              const v1::RunRecord& current) {
+  Changes changes;
+  if (is_whole(previous) && current.game_day().has_guard())
+    changes.emplace_back("a guard had to end it, unlike last time");
+  add_measured_changes(previous, current, true, changes);
   return changes;
 }
 

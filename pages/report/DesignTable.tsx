@@ -18,6 +18,11 @@ const TONES: Record<TableCell['status'], string> = {
 
 const is_played = ({ cells }: TableDay): boolean => cells.some(({ status }) => status !== 'STATUS_NO_TARGET');
 
+function question_of({ observed, designs }: Table): string {
+  if (observed !== undefined) return 'How did staging do?';
+  return designs.length > 1 ? 'Which design suffers least?' : 'On which bad days does it hold?';
+}
+
 export function DesignTable({ table }: { table: Table }) {
   const days = table.days.filter(is_played);
   const unplayed = table.days.filter((day) => !is_played(day));
@@ -41,14 +46,14 @@ export function DesignTable({ table }: { table: Table }) {
   };
   return (
     <section class="remedy-table design-table">
-      <h2>{table.designs.length > 1 ? 'Which design suffers least?' : 'On which bad days does it hold?'}</h2>
+      <h2>{question_of(table)}</h2>
       <p>{table.headline}</p>
       {is_ranked && <DesignRanking table={table} order={order} chosen={chosen} choose={choose} />}
       {days.length > 0 && (
         <div ref={grid}>
           <DayGrid
             columns={shown.map((design) => table.designs[design]).map(({ name, price, currency }) => ({ title: name, detail: price === undefined ? '' : yearly_price(price, currency) }))}
-            rows={days.map(({ title }) => ({ title, detail: '' }))}
+            rows={days.map(({ name, title }) => ({ title, detail: table.worse_days.includes(name) ? 'worse than last time' : '' }))}
             cell_at={cell_at}
           />
         </div>

@@ -46,6 +46,7 @@ constexpr auto kTargetWords = std::to_array<TargetWords>({
     {"bridge", "component with 'type: bridge'"},
     {"multisig", "component with 'type: multisig'"},
     {"signer", "signer who releases funds"},
+    {"verifier", "verifier of a component with 'type: bridge'"},
     {"source", "source that its signers trust"},
     {"vault", "funds that somebody releases"},
     {"users", "users", {"user"}},

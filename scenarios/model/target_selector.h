@@ -29,6 +29,7 @@ enum class TargetKind : std::uint8_t {
   bridge,
   multisig,
   signer,
+  verifier,
   source,
   vault,
   users,

@@ -8,6 +8,12 @@ ZONE = {"down": "any zone", "for": "2h"}
 HANG = {"cut_off": "any vendor", "for": "1h"}
 
 
+def bridge(quorum=2, **funds):
+    return {"scenario": "bridge", "components": {
+        "verifiers": {"members": list("xyz"), "quorum": quorum},
+        "escrow": {"type": "bridge", "funds": {"amount": "9MUSD", "released_by": "verifiers"} | funds}}}
+
+
 class Choice(DayWorkspace):
     def assert_headline(self, pattern, old, new):
         self.assertRegex(self.table(old=old, new=new)["headline"], pattern)
@@ -40,6 +46,34 @@ class Choice(DayWorkspace):
             self.assert_headline("^No day separates", service(db=database()), new)
         self.day({"down": "any dns", "for": "1h"})
         self.assert_headline("^No day separates", service(names={"type": "dns"}), service())
+
+    def test_omitting_a_p95_or_the_software_is_no_gain(self):
+        self.day({"slow": "db", "by": "500ms", "for": "20min"})
+        strict = {"capabilities": {"buy": {"needs": "web", "slo": {"target": "99%", "p95": "100ms"}}}}
+        self.assert_headline("^No day separates", service(strict, db=database()), service(db=database()))
+        self.day({"down": "any software", "for": "1h"})
+        cache = {"type": "cache", "software": "redis"}
+        self.assert_headline("^No day separates", service(api={"software": "nginx"}, memo=cache), service(api={}, memo=cache))
+
+    def test_a_further_multisig_hides_no_weak_verifiers(self):
+        old, new = bridge(), bridge(controlled_by="keys")
+        new["components"]["keys"] = {"type": "multisig", "members": list("abcde")}
+        self.assertRegex(self.table(against="design-review", old=old, new=new)["headline"], "^No day separates")
+        self.assertEqual(self.statuses("new.yaml", "--day=verifiers-hacked", against="design-review"), ["FAILS"])
+
+    def test_a_bounty_counts_also_if_the_first_seed_loses(self):
+        self.day({"robbed": "any vault", "how": {"found_in": "30d"}, "for": "31d"})
+        for seed in range(1, 5):  # white hats are first in 1 - 1/e of the runs
+            table = self.table(f"--seed={seed}", old=bridge(), new=bridge(bounty={"share": "10%", "found_in": "30d"}))
+            self.assertRegex(table["headline"], "^new is better.* on average instead of 9 million")
+
+    def test_funds_outweigh_more_days_with_shorter_outages(self):
+        old, new = service(db=database("20s")), service(db=database("3min"))
+        old["components"] |= bridge()["components"]
+        new["components"] |= bridge(quorum=3)["components"]
+        table = self.table("--day=zone-lost", "--day=database-fails", "--day=signers-deceived", against="design-review",
+                           old=old, new=new)
+        self.assertRegex(table["headline"], "^It is a trade-off: new is better on 1 day and worse on 2.* no lost funds")
 
     def test_removing_a_risky_part_is_a_gain(self):
         self.day(HANG)

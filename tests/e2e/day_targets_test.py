@@ -47,12 +47,14 @@ class Targets(DayWorkspace):
 
     def test_a_misspelt_target_fails_a_gate_and_an_absent_one_does_not(self):
         self.write("shop.yaml", service(orders={"in": ["a", "b"]}, pay=PARTS[1]))
-        for target, meant in ("Orders", "orders"), ("any-zone", "any zone"), ("strpie", "stripe"), ("kafka", None):
+        for target, meant in (("Orders", "orders"), ("any-zone", "any zone"), ("strpie", "stripe"), ("vendor", "any vendor"),
+                              ("kafka", None), ("orders2", None), ("web/7", None)):
             self.write("days.yaml", {"bad_days": "ours", "days": [
                 {"name": name, "phases": [{"slow": hit, "by": "1ms", "for": "5min"}]}
                 for name, hit in (("mild", "web"), ("odd", target))]})
             done = self.chokepoint("compare", "shop.yaml", "--against", "days.yaml", "--fail-on", "system")
-            self.assertEqual((done.returncode, f"did you mean '{meant}'" in done.stdout), (2, True) if meant else (0, False))
+            self.assertEqual((done.returncode, f"did you mean '{meant}'" in done.stdout), (2, True) if meant else (0, False),
+                             target)
 
     def test_a_certificate_expires_unless_it_is_renewed_early(self):
         yearly = {"type": "certificate", "ttl": "365d"}

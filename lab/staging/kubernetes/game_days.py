@@ -45,6 +45,10 @@ def summarize(record: Path) -> tuple[bool, str]:
 def play(options: argparse.Namespace) -> int:
     shop.start_shop()
     shop.install_chart(nodes=not options.pods_only)
+    if options.series:
+        return subprocess.run([options.bin / "chokepoint", "gameday", "run", shop.SCENARIO, "--cluster", "--against",
+                               shop.HERE / "days.yaml", "--fail-on", "system", "--out", options.out or "series"],
+                              check=False).returncode
     results = {}
     for turn in range(1, options.repeat + 1):
         for fault in options.faults or FAULTS:
@@ -64,6 +68,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("faults", nargs="*", metavar="FAULT", type=known_fault, help=f"{', '.join(FAULTS)} (all)")
     parser.add_argument("--pods-only", action="store_true", help="a lost zone cuts off the pods, and no node is drained")
+    parser.add_argument("--series", action="store_true", help="play days.yaml with one command, and end as that does")
     parser.add_argument("--repeat", type=int, default=1, help="times to play each game day (1)")
     parser.add_argument("--out", type=shop.absolute, help="new folder for the records (they are not kept)")
     return shop.run_in_new_cluster(parser, play)

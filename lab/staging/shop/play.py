@@ -107,9 +107,23 @@ class GameDays:
         hosts.wait(is_serving, "the shop does not answer")
         subprocess.run(self.command("run", SCENARIO, *play.flags, "--check", "two-apps", "--out", record), check=False)
 
+    def play_series(self, folder: Path) -> tuple[int, dict[str, Any]]:
+        """The exit code and the table."""
+        hosts.wait(is_serving, "the shop does not answer")
+        done = subprocess.run(self.command("run", SCENARIO, "--against", Path(__file__).with_name("days.yaml"),
+                                           "--fail-on", "system", "--out", folder), check=False)
+        return done.returncode, json.loads((folder / "table.json").read_text(encoding="utf-8"))
 
-def play_all(options: argparse.Namespace, platform: str) -> None:
-    """Runs as the first process of new namespaces."""
+    def finds_regression(self, folder: Path) -> bool:
+        before, _ = self.play_series(folder / "healthy")
+        self.shop.weaken()
+        after, table = self.play_series(folder / "weakened")
+        print(f"exit codes: {before} for the healthy shop, and {after} for the weakened one")
+        return (before, after) == (0, 1) and "zone-lost" in table["worse_days"] and "zone-lost got worse" in table["headline"]
+
+
+def play_all(options: argparse.Namespace, platform: str) -> bool:
+    """Runs as the first process of new namespaces. False if a series does not end as expected."""
     hosts.run("mount", "-t", "tmpfs", "tmpfs", "/run")
     folder = Path(tempfile.mkdtemp(prefix="chokepoint-shop-", dir="/run"))
     folder.chmod(0o711)
@@ -120,9 +134,12 @@ def play_all(options: argparse.Namespace, platform: str) -> None:
         game_days = GameDays(options.bin, shop)
         daemons = [game_days.start_controller(), *(game_days.start_agent(host) for host in shop.hosts)]
         hosts.wait(game_days.has_all_agents, "the agents do not connect")
+        if options.series:
+            return game_days.finds_regression(options.out / platform)
         for name, record in records(options, platform):
             print(f"\n=== {name} on {platform}", flush=True)
             game_days.play(PLAYS[name], record)
+        return True
     finally:
         for daemon in reversed(daemons):
             daemon.terminate()
@@ -159,32 +176,33 @@ def main() -> int:
     parser.add_argument("names", nargs="*", metavar="NAME", help=f"{', '.join(PLAYS)} ({' '.join(USUAL)})")
     parser.add_argument("--bin", type=lambda path: Path(path).resolve(), required=True, help="folder with the programs")
     parser.add_argument("--on", choices=PLATFORMS, action="append", help="platform (both)")
+    parser.add_argument("--series", action="store_true", help="play days.yaml, weaken the shop, and play it again")
     parser.add_argument("--repeat", type=int, default=1, help="times to play each game day (1)")
     parser.add_argument("--out", type=Path, help="new folder for records and logs (they are not kept)")
     options = parser.parse_args()
-    options.names = options.names or USUAL
+    options.names = [] if options.series else options.names or USUAL
     if unknown := set(options.names) - set(PLAYS):
         parser.error(f"no such game day: {min(unknown)}")
     if os.geteuid() != 0:
         parser.error("run it as root")
     if INSIDE in os.environ:
-        play_all(options, os.environ[INSIDE])
-        return 0
+        return 0 if play_all(options, os.environ[INSIDE]) else 1
     rows = [("on", "game day", "touched", "predicted: observed seconds", "prediction")]
     is_expected = True
     with tempfile.TemporaryDirectory(prefix="chokepoint-records-") as scratch:
         options.out = (options.out or Path(scratch)).resolve()
         options.out.mkdir(parents=True, exist_ok=True)
         for platform in options.on or PLATFORMS:
-            subprocess.run(["unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc",
-                            sys.executable, *sys.argv, "--out", options.out],
-                           env={**os.environ, INSIDE: platform}, check=False)
+            done = subprocess.run(["unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc",
+                                   sys.executable, *sys.argv, "--out", options.out],
+                                  env={**os.environ, INSIDE: platform}, check=False)
+            is_expected &= done.returncode == 0 or not options.series
             for name, record in sorted(records(options, platform)):
                 rows.append((platform, name, *summarize(options.bin, record)))
                 is_expected &= rows[-1][-1] == PLAYS[name].expected
     widths = [max(map(len, column)) for column in zip(*rows)]
     print()
-    for row in rows:
+    for row in rows if options.names else []:
         print("  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip())
     return 0 if is_expected else 1
 

@@ -64,9 +64,21 @@ class Shop(abc.ABC):
             (host.folder / "config").mkdir()
             (host.folder / "config/features.json").write_text('{"seat-map": true}\n', encoding="utf-8")
         self.start_services()
-        self.spawn("haproxy", "env", f"APP_PORT={self.app_port}", "haproxy", "-f", HERE / "haproxy.cfg")
+        self.start_front(HERE / "haproxy.cfg")
         self.spawn("prometheus", "prometheus", f"--config.file={HERE}/prometheus.yml",
                    f"--web.listen-address={PROMETHEUS}", f"--storage.tsdb.path={self.folder}/prometheus")
+
+    def start_front(self, config: Path) -> None:
+        self.front = self.spawn("haproxy", "env", f"APP_PORT={self.app_port}", "haproxy", "-f", config)
+
+    def weaken(self) -> None:
+        """Sends nearly all requests to zone-c, and lets the health checks take a minute to remove it."""
+        text = (HERE / "haproxy.cfg").read_text(encoding="utf-8").replace("fall 3", "fall 60")
+        config = self.folder / "weak.cfg"
+        config.write_text(text.replace('13:$APP_PORT"', '13:$APP_PORT" weight 256'), encoding="utf-8")
+        self.front.terminate()
+        self.front.wait()
+        self.start_front(config)
 
     def spawn(self, log: str, *command: str | Path) -> subprocess.Popen[bytes]:
         with open(self.folder / f"{log}.log", "wb") as file:

@@ -128,6 +128,13 @@ const std::map<std::string, std::function<grpc::Status(const Channel&)>>& calls(
            return stub.OpenPage(&context, {}, &reply);
          });
        }},
+      {"PostSeries",
+       [](const Channel& channel) {
+         return people(channel, [](Stub& stub, Context& context) {
+           v1::PostSeriesReply reply;
+           return stub.PostSeries(&context, {}, &reply);
+         });
+       }},
       {"Attend",
        [](const Channel& channel) {
          RawAgent agent(channel);
@@ -176,7 +183,7 @@ class Access : public Served {
 TEST_F(Access, OfOperatorsIsToEverythingThatPeopleDo) {
   expect(issue_and_dial(Role::operator_, "maria"),
          {"Submit", "Check", "LocatePrimary", "MeasureBaseline", "Start", "Lift", "Abort", "Stop",
-          "Agents", "Watch", "List", "Show", "OpenPage"},
+          "Agents", "Watch", "List", "Show", "OpenPage", "PostSeries"},
          grpc::StatusCode::PERMISSION_DENIED, "role operator is not allowed", "maria");
 }
 
@@ -274,7 +281,7 @@ TEST_F(Access, IsThatOfOurUserWithoutCertificates) {
   expect(grpc::CreateChannel("127.0.0.1:" + std::to_string(server_->port()),
                              grpc::InsecureChannelCredentials()),
          {"Submit", "Check", "LocatePrimary", "MeasureBaseline", "Start", "Lift", "Abort", "Stop",
-          "Agents", "Watch", "List", "Show", "OpenPage", "Attend"},
+          "Agents", "Watch", "List", "Show", "OpenPage", "PostSeries", "Attend"},
          grpc::StatusCode::OK, "", "user " + std::to_string(::geteuid()));
 
   const Authorizer& authorizer = server_->authorizer();

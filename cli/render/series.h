@@ -1,0 +1,17 @@
+#pragma once
+// A series of game days before it begins, and for a webhook. Its result is a table of designs.
+
+#include <string>
+
+#include "chokepoint/v1/bad_days.pb.h"
+#include "chokepoint/v1/game_days.pb.h"
+#include "cli/render/paint.h"
+
+namespace chokepoint::cli {
+
+// Which days will be played and for how long, and why the others will not.
+std::string series_plan_text(const v1::Series& series, Colour colour);
+
+v1::SeriesMessage series_message(const std::string& scenario, const v1::DesignTable& table);
+
+}  // namespace chokepoint::cli

@@ -1,0 +1,141 @@
+"""`chokepoint gameday run --against` with a real controller, agent and web server. Usage: series_test.py BIN"""
+
+import http.server
+import json
+import os
+import pathlib
+import signal
+import subprocess
+import sys
+import threading
+import unittest
+from xml.etree import ElementTree
+
+from network import wait
+from shop_on_staging import HANG, PatientShop, Shop
+
+SCENARIO = """scenario: shop
+places: [here]
+components:
+  shop: {in: here, replicas: 1, startup: 0s..1s, needs: [mail: {optional: true}]}
+  mail: {type: external}
+capabilities: {buy: {needs: shop, slo: {target: 99%, rto: 1min}}}
+users: {people: {rate: 10/s, uses: buy}}
+"""
+GUARDS = ("probes: {buy: {every: 100ms, timeout: 5s}}\nbudget: {buy: {outage: 5min}}\n"
+          "guards: {steady_before: 500ms, watch_after: 1s, outside_band: 1min, agent_lost: 1min}\n")
+
+
+def pause(name, seconds):
+    return {"name": name, "phases": [{"down": "any service", "for": f"{seconds}s"}]}
+
+
+class Series(PatientShop):
+    def prepare(self):
+        messages = self.messages = []
+
+        class Webhook(http.server.BaseHTTPRequestHandler):
+            def do_POST(self):
+                messages.append(json.loads(self.rfile.read(int(self.headers["Content-Length"]))))
+                self.send_response(204)
+                self.end_headers()
+
+        self.webhook = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Webhook))
+        threading.Thread(target=self.webhook.serve_forever, daemon=True).start()
+        self.addCleanup(self.webhook.shutdown)
+
+    def more_of_controller(self):
+        return f"webhook: {{url: 'http://127.0.0.1:{self.webhook.server_port}/'}}\n"
+
+    def setUp(self):
+        super().setUp()
+        self.write("scenario.yaml", SCENARIO)
+        self.write("guards.yaml", GUARDS)
+
+    def days(self, *days):
+        self.write("days.yaml", json.dumps({"bad_days": "ours", "days": days}))
+
+    def start(self, *words):
+        with (self.folder / "command.log").open("w") as log:
+            process = subprocess.Popen(
+                [self.bin / "chokepoint", "gameday", "run", "scenario.yaml", "--against", "days.yaml", "--seeds=3",
+                 "--deployment=guards.yaml", "--fail-on=system", f"--controller={self.host}:{self.port}", "--json", *words],
+                cwd=self.folder, stdout=subprocess.PIPE, stderr=log, text=True)
+        self.processes.append(process)
+        self.addCleanup(process.stdout.close)
+        return process
+
+    def result(self, process, *codes):
+        printed = process.communicate(timeout=5 * HANG)[0]
+        self.assertIn(process.returncode, codes, printed + self.logs())
+        return json.loads(printed or "{}")
+
+    def wait_for_fault(self, number=1):
+        log = self.folder / "command.log"
+        self.assertTrue(wait(lambda: log.read_text().count("injected (verified)") >= number, 3 * HANG), self.logs())
+
+
+class Table(Series):
+    def test_plays_the_mildest_first_and_reports_once(self):
+        self.days(pause("long", 4), {"name": "mail", "phases": [{"down": "mail", "for": "1s"}]}, pause("short", 1),
+                  {"name": "cdn", "phases": [{"down": "any cdn"}]})
+        plan = self.result(self.start("--dry-run"), 0)
+        self.assertEqual([(day["name"], day["stage"]) for day in plan["days"]], [
+            ("short", "STAGE_PLANNED"), ("long", "STAGE_PLANNED"), ("mail", "STAGE_SKIPPED"), ("cdn", "STAGE_NO_TARGET")])
+        self.assertEqual((self.injections(), (self.folder / "records").exists()), (0, False))
+
+        table = self.result(self.start("--junit=all.xml", "--markdown=all.md"), 0)
+
+        self.assertEqual([column["name"] for column in table["designs"]], ["predicted", "observed", "last time"])
+        self.assertEqual([day["cells"][1]["status_text"] for day in table["days"]],
+                         ["holds", "holds", "cannot be injected", "no target"])
+        (suite,) = ElementTree.parse(self.folder / "all.xml").getroot()
+        self.assertEqual([suite.get(key) for key in ("tests", "failures", "skipped")], ["4", "0", "2"])
+        self.assertIn("| predicted | observed | last time |", (self.folder / "all.md").read_text())
+        self.assertTrue(wait(lambda: self.messages, HANG))
+        self.assertEqual([one.get("headline") for one in self.messages], [table["headline"]])
+        review = self.chokepoint("search", self.folder / "scenario.yaml", "--game-days", self.folder / "records")
+        self.assertNotIn("Not counted, because", review.stdout)
+        for source in self.folder / "records", *(self.folder / "records").iterdir():
+            page = self.chokepoint("report", source, "--out", self.folder / "page.html")
+            self.assertEqual(page.returncode, 0, page.stderr)
+        self.nothing_is_in_place()
+
+
+class Crashes(Series):
+    def test_no_fault_is_unreported_and_no_finished_day_is_lost(self):
+        self.days(pause("first", 3), pause("second", 8))
+        command = self.start("--out=week")
+        self.wait_for_fault()
+        command.kill()
+        command.wait()
+        self.assertIn("A fault of first may still be active", (self.folder / "week/table.md").read_text())
+        self.result(self.start("--out=week"), 2)
+
+        # The controller plays the first day to its end, and dies in the second.
+        command = self.start("--out=week", "--resume")
+        self.assertTrue(wait(lambda: self.injections() == 2 and not self.answers(), 3 * HANG), self.logs())
+        self.controller.kill()
+        self.assertIn("A fault of second may still be active", self.result(command, 4)["headline"])
+        self.result(self.start("--out=week", "--resume"), 4)
+        first = (self.folder / "week/first/record.json").read_bytes()
+        self.controller = self.start_controller()
+        self.assertTrue(wait(lambda: self.is_connected() and self.answers(), HANG), self.logs())
+
+        for count, end, codes in ((3, lambda _: os.kill(self.core(), signal.SIGKILL), (3, 4)),
+                                  (4, lambda process: process.send_signal(signal.SIGINT), (130,))):
+            command = self.start("--out=week", "--resume")
+            self.assertTrue(wait(lambda count=count: self.injections() == count and not self.answers(), 3 * HANG), self.logs())
+            end(command)
+            self.assertIn("Not finished: second.", self.result(command, *codes)["headline"])
+            self.assertTrue(wait(lambda: self.is_connected() and self.answers(), HANG), self.logs())
+
+        table = self.result(self.start("--out=week", "--resume"), 0)
+        self.assertEqual([[cell["status_text"] for cell in day["cells"][1:]] for day in table["days"]], [["holds", "-"]] * 2)
+        self.assertEqual((self.folder / "week/first/record.json").read_bytes(), first)
+        self.nothing_is_in_place()
+
+
+if __name__ == "__main__":
+    Shop.bin = pathlib.Path(sys.argv.pop(1)).resolve()
+    unittest.main()
