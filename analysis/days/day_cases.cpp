@@ -16,6 +16,7 @@
 #include "analysis/failures/control_graph.h"
 #include "analysis/failures/data_stores.h"
 #include "analysis/failures/failures.h"
+#include "analysis/record/played_design.h"
 #include "analysis/record/reading.h"
 #include "base/sorted.h"
 #include "scenarios/model/defects.h"
@@ -70,8 +71,7 @@ std::vector<std::string> without_own_events(const v1::Scenario& design, bool kee
   for (const std::string& name : sorted_names(design.faults())) {
     const v1::Fault& fault = design.faults().at(name);
     if (!fault.has_at() || (keeps_defects && is_standing_defect(fault))) continue;
-    overrides.push_back(fmt::format("faults.{}.at=null", name));
-    if (!fault.has_every()) overrides.push_back(fmt::format("faults.{}.every=1y", name));
+    for (std::string& one : disable_fault(name, fault)) overrides.push_back(std::move(one));
   }
   return overrides;
 }

@@ -15,6 +15,7 @@
 #include "analysis/judge/harm.h"
 #include "analysis/record/plain_words.h"
 #include "analysis/record/reading.h"
+#include "analysis/record/thresholds.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -78,8 +79,16 @@ std::vector<std::pair<int, Advantage>> advantages_over(const v1::DesignTable& ta
   return all;
 }
 
-DayDifference day_difference(int day, const Advantage& advantage, bool is_gain,
-                             const v1::Scenario& loser) {
+// The cell shows how long users were hit, and the range also how many.
+bool is_weighted(const v1::HarmRange& range, const v1::TableCell& cell) {
+  const auto [less, more] = std::minmax({range.value(), cell.longest_outage_s()});
+  return range.kind() == v1::HarmRange::KIND_DOWNTIME && !range.is_open_ended() &&
+         range.value() > kDefaultRto && more > kClearFactor * less;
+}
+
+DayDifference day_difference(const v1::DesignTable& table, TablePosition winner, int rival,
+                             const Advantage& advantage, bool is_gain, const v1::Scenario& loser) {
+  const int day = winner.day;
   DayDifference difference;
   difference.set_day(static_cast<std::uint32_t>(day));
   difference.set_basis(advantage.basis);
@@ -88,6 +97,10 @@ DayDifference day_difference(int day, const Advantage& advantage, bool is_gain,
                               : harm_texts(advantage.other, advantage.own, loser.currency());
   if (advantage.is_of_one_capability)
     own += " for " + stories::title_in(loser.capabilities(), advantage.own.capability());
+  else if (const auto& cells = table.days(day).cells();
+           advantage.target.empty() && (is_weighted(advantage.own, cells[winner.design]) ||
+                                        is_weighted(advantage.other, cells[rival])))
+    first += " (weighted by failed requests)";
   difference.set_harm_text(own);
   difference.set_first_harm_text(first);
   return difference;
@@ -118,10 +131,10 @@ v1::TableDesign compared_design(const v1::DesignTable& table, const TableContext
   entry.clear_drawbacks();
   entry.set_price_text(price_difference(entry, table.designs(reference)));
   for (const auto& [day, one] : advantages_over(table, context, design, reference))
-    *entry.add_gains() = day_difference(day, one, true, other);
+    *entry.add_gains() = day_difference(table, {day, design}, reference, one, true, other);
   std::set<std::string> added;
   for (const auto& [day, one] : advantages_over(table, context, reference, design)) {
-    *entry.add_losses() = day_difference(day, one, false, own);
+    *entry.add_losses() = day_difference(table, {day, reference}, design, one, false, own);
     if (one.basis == DayDifference::BASIS_FEWER_TARGETS) added.insert(one.target);
   }
   if (const auto& times = context.response_times; times.contains(design)) {

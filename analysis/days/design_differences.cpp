@@ -12,6 +12,7 @@
 #include "analysis/failures/data_stores.h"
 #include "analysis/record/plain_words.h"
 #include "analysis/record/reading.h"
+#include "analysis/trust/counts.h"
 #include "scenarios/model/defaults.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/signers.h"
@@ -129,6 +130,17 @@ std::string added_latency(const v1::Scenario& design, const v1::Scenario& refere
                        findings::length_of(std::round(1000 * most) / 1000));
   }
   return text;
+}
+
+std::optional<unsigned> fewest_compromises(const v1::Scenario& design) {
+  std::optional<unsigned> fewest;
+  for (const v1::VaultCount& vault : count_compromises(design).vaults) {
+    if (!vault.has_theft()) continue;
+    const unsigned count = vault.theft().at_least();
+    if (count != vault.theft().at_most() || !vault.questions().empty()) return std::nullopt;
+    fewest = std::min(count, fewest.value_or(count));
+  }
+  return fewest;
 }
 
 std::vector<std::string> added_friction(const v1::Scenario& design, const v1::Scenario& other) {

@@ -2,6 +2,7 @@
 // What differs between two designs, apart from their harm on bad days.
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,9 @@ bool does_without(const v1::Scenario& design, const v1::Scenario& other, const s
 // "trading takes 5 ms longer", for the capability that slows down most; empty if none does.
 std::string added_latency(const v1::Scenario& design, const v1::Scenario& reference,
                           const ResponseTimes& own, const ResponseTimes& other);
+
+// The compromises that the easiest theft needs; absent unless all counts are known.
+std::optional<unsigned> fewest_compromises(const v1::Scenario& design);
 
 // What makes honest releases of funds harder than in `other`: more approvals, timelocks and limits.
 std::vector<std::string> added_friction(const v1::Scenario& design, const v1::Scenario& other);

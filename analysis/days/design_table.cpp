@@ -121,11 +121,13 @@ TableCell cell_of_run(const v1::RunRecord& record) {
   const v1::RunFindings found = findings::assess(record);
   cell.set_longest_outage_s(found.longest_outage_s());
   const v1::Harm& harm = record.judgement().harm();
-  double event_s = seconds_of_event(record);  // at the mean rate of requests, as `lost_s` is
+  v1::Harm shown = harm;  // in seconds of the event, where `lost_s` counts at the mean rate
   if (const auto& worst = harm.capabilities();
       !worst.empty() && worst[0].lost_s() > 0 && !harm.has_risk())
-    event_s *= worst[0].lost_s() / failing_time(record, worst[0].capability(), worst[0].lost_s());
-  std::string& text = *cell.mutable_harm_text() = brief_harm(harm, record.design(), event_s);
+    shown.mutable_capabilities(0)->set_lost_s(
+        failing_time(record, worst[0].capability(), worst[0].lost_s()));
+  std::string& text = *cell.mutable_harm_text() =
+      brief_harm(shown, record.design(), seconds_of_event(record));
   if (text.empty()) text = brief_tolerated_harm(found);
   if (found.lost_writes_s() >= kDefaultRto && harm.lost_writes_s() <= 0 && !harm.loses_all_data())
     text += fmt::format("{}{} of writes lost", text.empty() ? "" : ", ",

@@ -58,6 +58,11 @@ class HarmOrder {
         const std::optional<Advantage> one = compare(ours, theirs);
         if (!one) break;
         each.push_back(*one);
+        // A design that splits a component spares different capabilities at each target.
+        const auto harms_it_more = [&](const TargetHarm& harm) {
+          return !is_clearly_less(range_like(harm, one->own), one->other);
+        };
+        if (std::ranges::any_of(own_harms_, harms_it_more)) each.back().target = ours.target();
       }
       if (each.size() == own_harms_.size())
         found.push_back(std::ranges::min(each, {}, &Advantage::saved));
@@ -119,7 +124,9 @@ class HarmOrder {
       return true;
     if (const std::string council = name.substr(0, name.find('/'));
         council != name && components.contains(council) &&
-        !components.at(council).members().empty()) {
+        std::ranges::any_of(components.at(council).members(), [&](const v1::Party& member) {
+          return !components.contains(member.name());
+        })) {
       return has_signers(rival.design, council) &&
              std::ranges::none_of(rival.cell.harms(), [&](const TargetHarm& one) {
                return one.target().find(council + "/") != std::string::npos;
@@ -298,7 +305,13 @@ std::pair<std::string, std::string> harm_texts(const HarmRange& first, const Har
   }
   if (first.kind() == HarmRange::KIND_FUNDS && first.most() > kClearFactor * first.least())
     text += " on average";
-  if (!is_none(second)) return {text, amount_of_harm(second, currency)};
+  constexpr double kWideRange = 10;
+  if (!is_none(second)) {
+    const bool is_wide = second.kind() == HarmRange::KIND_DOWNTIME && second.least() > 0 &&
+                         second.value() > kWideRange * second.least();
+    return {text, amount_of_harm(second, currency) +
+                      (is_wide ? " (at best " + findings::length_of(second.least()) + ")" : "")};
+  }
   return {text, is_latency ? "one within its objective" : "none"};
 }
 

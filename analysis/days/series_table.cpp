@@ -155,7 +155,8 @@ v1::DesignTable series_table(const v1::Series& series) {
   table.set_observed(static_cast<std::uint32_t>(observed));
   table.set_headline(series_headline(series));
   for (const std::string& name : days_that(series, has_regressed)) table.add_worse_days(name);
-  if (const auto left = days_that(series, is_pending).size(); left > 0)
+  const auto is_left = [](const SeriesDay& day) { return is_pending(day) || day.was_playable(); };
+  if (const auto left = days_that(series, is_left).size(); left > 0 || !series.stopped().empty())
     table.set_days_left(static_cast<std::uint32_t>(left));
   return table;
 }

@@ -48,7 +48,14 @@ class PairSummary {
         design_(compared_design(table, context, design, reference)),
         reference_(table.designs(reference)),
         parts_(differing_parts(context.designs[static_cast<std::size_t>(design)],
-                               context.designs[static_cast<std::size_t>(reference)])) {}
+                               context.designs[static_cast<std::size_t>(reference)])) {
+    const auto own = fewest_compromises(context.designs[static_cast<std::size_t>(design)]);
+    const auto other = fewest_compromises(context.designs[static_cast<std::size_t>(reference)]);
+    if (own && other && own != other) {
+      theft_ = fmt::format("A theft needs {} compromise{} in {}, and {} in {}.", *own,
+                           *own == 1 ? "" : "s", design_.name(), *other, reference_.name());
+    }
+  }
 
   std::vector<std::string> sentences() const {
     if (has(DayDifference::BASIS_CERTAIN)) return of_choice(DayDifference::BASIS_CERTAIN);
@@ -125,7 +132,7 @@ class PairSummary {
         losses > 0
             ? example(losses > 1 ? "It loses most on" : "It loses on", design_.losses(), basis)
             : doubt,
-        cost("It")};
+        cost("It"), theft_};
     // A short headline may drop the gain, but never the loss.
     if (!is_pair() && !all[2].empty()) std::swap(all[1], all[2]);
     return all;
@@ -137,6 +144,7 @@ class PairSummary {
     return {fmt::format("No day separates {} and {}{}{}.", design_.name(), reference_.name(),
                         has(DayDifference::BASIS_ASSUMED) ? " for certain" : "",
                         is_pair() ? "" : ", and no other design ranks higher"),
+            theft_,
             example(lead + "gains on", design_.gains(), DayDifference::BASIS_ASSUMED),
             example(lead + "loses on", design_.losses(), DayDifference::BASIS_ASSUMED),
             parts_.empty() ? "They have the same components."
@@ -149,6 +157,7 @@ class PairSummary {
   v1::TableDesign design_;
   const v1::TableDesign& reference_;
   std::vector<std::string> parts_;
+  std::string theft_;  // a day deceives a fixed number of signers, so it can miss this difference
 };
 
 }  // namespace

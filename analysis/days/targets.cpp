@@ -96,13 +96,17 @@ bool only_holds_back(const v1::Component& spec) {
   return spec.members().empty() && spec.timelock() > 0 && !trusted_components(spec).empty();
 }
 
-// Those that approve releases, also through a component that only delays them.
+// Those that approve releases, also through a seat or a component that only delays them.
 std::set<std::string> signing_components(const v1::Scenario& design) {
   std::set<std::string> names = behind_guarded_vaults(design);
   std::erase_if(names, [&](const std::string& name) { return !has_signers(design, name); });
   for (std::vector<std::string> open(names.begin(), names.end()); !open.empty();) {
     const v1::Component& spec = design.components().at(open.back());
     open.pop_back();
+    for (const v1::Party& member : spec.members()) {
+      if (design.components().contains(member.name()) && names.insert(member.name()).second)
+        open.push_back(member.name());
+    }
     if (!only_holds_back(spec)) continue;
     for (const std::string& other : trusted_components(spec)) {
       if (names.insert(other).second) open.push_back(other);
@@ -118,6 +122,10 @@ bool is_bridge_verifier(const v1::Scenario& design, const std::string& name) {
   if (is_multisig(design.components().at(name))) return false;
   bool verifies = false;
   for (const auto& [vault, spec] : design.components()) {
+    if (vault != name && std::ranges::count(spec.members(), name, &v1::Party::name) > 0) {
+      if (!is_bridge_verifier(design, vault)) return false;
+      verifies = true;
+    }
     if (std::ranges::count(spec.funds().controlled_by(), name) > 0) return false;
     if (spec.funds().released_by() != name) continue;
     if (spec.role() != noun_of(TargetKind::bridge)) return false;
@@ -146,6 +154,7 @@ std::vector<DayTarget> trusted_parties(const v1::Scenario& design, TargetKind ki
     if (spec.members().empty() && !only_holds_back(spec)) targets.push_back({name, {name}});
     std::map<std::string, std::size_t> alike;
     for (v1::Party member : spec.members()) {
+      if (design.components().contains(member.name())) continue;  // it has targets of its own
       const std::string seat = name + "/" + member.name();
       const std::vector<std::string> seats = seats_of(design, seat);
       if (seats.size() == 1) member.clear_name();

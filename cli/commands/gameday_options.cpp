@@ -79,8 +79,9 @@ void add_staging(CLI::App& command, GameDayRequest& request) {
   repeated("--probe", session.probes, "CAPABILITY=URL",
            "Request that tests a capability; repeatable");
   ProbeDetails& details = session.probe_details;
-  repeated("--send", details.send, "CAPABILITY=TEXT",
-           "Body of the probe's POST request, or message that subscribes to its feed");
+  repeated(
+      "--send", details.send, "CAPABILITY=TEXT",
+      "Body of the probe's POST request, or a message that opens its feed; a feed takes several");
   repeated("--contains", details.contains, "CAPABILITY=TEXT", "Text that a good answer contains");
   repeated("--advances", details.advances, "CAPABILITY=PATH",
            "Value in the JSON answer that must keep growing, such as result.number");

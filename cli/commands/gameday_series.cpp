@@ -94,6 +94,10 @@ class SeriesRun {
     return std::ranges::any_of(series.days(), sim::is_pending);
   }
 
+  static bool can_be_resumed(const v1::Series& series) {
+    return is_unfinished(series) || std::ranges::any_of(series.days(), &SeriesDay::was_playable);
+  }
+
   // The last series in `records` of this design that shares a day with this one, if it is
   // unfinished.
   std::filesystem::path unfinished_folder() const {
@@ -103,7 +107,7 @@ class SeriesRun {
         return std::ranges::count(series_.days(), day.name(), &SeriesDay::name) > 0;
       };
       if (other && is_of_this_design(*other) && std::ranges::any_of(other->days(), is_shared))
-        return is_unfinished(*other) ? folder : "";
+        return can_be_resumed(*other) ? folder : "";
     }
     return {};
   }
@@ -130,7 +134,15 @@ class SeriesRun {
           .message = fmt::format("'{}' holds a series of another design", folder_.string()),
           .hint = "choose another --out"};
     }
+    if (arguments_.resumes && !can_be_resumed(*stored)) {
+      return Error{.code = Code::conflict,
+                   .message = fmt::format("the series in '{}' is finished", folder_.string()),
+                   .hint = "read its table.md, or omit --resume to play it again"};
+    }
     if (arguments_.resumes) earlier_ = *stored;
+    if (!earlier_.stopped().empty())
+      spdlog::warn("it had stopped {}; from here on, staging is compared with its present state",
+                   escape_line(earlier_.stopped()));
     if (arguments_.resumes || !is_unfinished(*stored)) return Ok{};
     return Error{.code = Code::conflict,
                  .message = fmt::format("'{}' holds an unfinished series", folder_.string()),
@@ -160,6 +172,7 @@ class SeriesRun {
 
   // The controller may have played a day on while no command watched it.
   void collect(SeriesDay& day) {
+    if (day.game_day_id().empty()) return day.set_stage(SeriesDay::STAGE_PLANNED);
     (void)print(io_.err, fmt::format("{} was running as {}; asking how it ended\n", day.name(),
                                      day.game_day_id()));
     const GameDayEnd end = [&]() -> GameDayEnd {
@@ -167,10 +180,18 @@ class SeriesRun {
       if (!client) return {.exit = Exit::not_reverted};
       return collect_game_day(arguments_of(day), **client, day.game_day_id(), progress_);
     }();
+    if (!end.refusals.empty()) {
+      if (end.refusals.front().code != Code::not_found)
+        return stop("during", day, reason_from(end.refusals.front()));
+      day.clear_game_day_id();
+      return stop("during", day,
+                  "this controller does not know how it ended; run 'chokepoint-agent status' on "
+                  "each host, and resume once more if no fault is active");
+    }
     const bool is_search = end.reply && end.reply->plan().is_size_search();
     if (end.exit == Exit::not_reverted ||
         (end.reply && !is_search && controller::is_conclusive(end.reply->record()))) {
-      note_end(end, std::nullopt, day);
+      note_end(end, day);
     } else {
       day.set_stage(SeriesDay::STAGE_PLANNED);
     }
@@ -205,10 +226,17 @@ class SeriesRun {
         return one.scenario() == series_.scenario() && one.has_judgement() &&
                std::ranges::count(one.faults(), day.name()) > 0;
       };
-      day.set_was_playable(!history || std::ranges::any_of(history->game_days(), is_this_day));
+      const auto has_this_day = [&](const std::filesystem::path& folder) {
+        const Result<v1::RunRecord> record = record_in(folder / day.name());
+        return record && record->scenario() == series_.scenario();
+      };
+      day.set_was_playable(!history || std::ranges::any_of(history->game_days(), is_this_day) ||
+                           std::ranges::any_of(series_folders(folder_ / ".."), has_this_day));
       // It passed this check when the series began, so it stays open.
       const auto earlier = std::ranges::find(earlier_.days(), day.name(), &SeriesDay::name);
-      if (earlier != earlier_.days().end() && sim::is_pending(*earlier)) day.set_was_playable(true);
+      if (earlier != earlier_.days().end() &&
+          (sim::is_pending(*earlier) || earlier->was_playable()))
+        day.set_was_playable(true);
     }
   }
 
@@ -223,9 +251,8 @@ class SeriesRun {
   }
 
   // The latest comparable play: in the controller's history, or in the series beside this one,
-  // since a controller in a cluster forgets when it moves. `replaced` was in this day's own folder.
-  std::optional<v1::RunRecord> last_time(const v1::RunRecord& record, const SeriesDay& day,
-                                         const std::optional<v1::RunRecord>& replaced) const {
+  // since a controller in a cluster forgets when it moves.
+  std::optional<v1::RunRecord> last_time(const v1::RunRecord& record, const SeriesDay& day) const {
     constexpr int kMostEarlierPlays = 20;
     std::optional<v1::RunRecord> latest;
     const auto consider = [&](const v1::RunRecord& other) {
@@ -236,7 +263,7 @@ class SeriesRun {
         latest = other;
       return true;
     };
-    if (replaced) consider(*replaced);
+    if (const auto replaced = replaced_record_in(folder_ / day.name())) consider(*replaced);
     for (const std::filesystem::path& folder : series_folders(folder_ / "..")) {
       if (const Result<v1::RunRecord> other = record_in(folder / day.name());
           other && consider(*other))
@@ -251,11 +278,17 @@ class SeriesRun {
     return latest;
   }
 
-  void note_end(const GameDayEnd& end, const std::optional<v1::RunRecord>& replaced,
-                SeriesDay& day) {
+  bool has_never_begun(const SeriesDay& day) const {
+    const auto client = ControllerClient::dial(session_->address());
+    const Result<v1::ShowReply> shown =
+        client ? (*client)->show(day.game_day_id()) : client.error();
+    return shown && shown->status().state() == v1::GAME_DAY_STATE_PLANNED;
+  }
+
+  void note_end(const GameDayEnd& end, SeriesDay& day) {
     if (end.reply) {
       const v1::RunRecord& record = end.reply->record();
-      const std::optional<v1::RunRecord> last = last_time(record, day, replaced);
+      const std::optional<v1::RunRecord> last = last_time(record, day);
       controller::set_observation(record, last ? &*last : nullptr, day);
       day.mutable_observed()->set_reproduce("chokepoint report " +
                                             shell_quoted((folder_ / day.name()).string()));
@@ -271,7 +304,8 @@ class SeriesRun {
     const std::string reason = end.refusals.empty() ? "its result could not be fetched or written"
                                                     : reason_from(end.refusals.front());
     // Only the controller can say what became of a submitted plan, so --resume asks it.
-    if (day.stage() == SeriesDay::STAGE_STARTED && end.exit != Exit::interrupted)
+    if (day.stage() == SeriesDay::STAGE_STARTED && end.exit != Exit::interrupted &&
+        !has_never_begun(day))
       return stop("during", day, reason);
     day.set_stage(SeriesDay::STAGE_PLANNED);
     if (is_interrupted()) return;
@@ -281,8 +315,8 @@ class SeriesRun {
 
   void play(SeriesDay& day) {
     (void)print(io_.err, fmt::format("\n== {}\n", escape_line(day.title())));
-    std::optional<v1::RunRecord> replaced;
-    if (Result<v1::RunRecord> old = record_in(folder_ / day.name())) replaced = *std::move(old);
+    if (const Status kept = keep_replaced_record(folder_ / day.name()); !kept)
+      return stop("before", day, reason_from(kept.error()));
     const auto on_submitted = [&](const std::string& id) {
       day.set_game_day_id(id);
       day.set_stage(SeriesDay::STAGE_STARTED);
@@ -290,7 +324,7 @@ class SeriesRun {
       if (!saved) day.set_stage(SeriesDay::STAGE_PLANNED);
       return saved;
     };
-    note_end(play_in_series(arguments_of(day), *session_, on_submitted, progress_), replaced, day);
+    note_end(play_in_series(arguments_of(day), *session_, on_submitted, progress_), day);
     if (const Status saved = save_series(folder_, series_); !saved)
       stop("after", day, reason_from(saved.error()));
   }
@@ -331,7 +365,7 @@ class SeriesRun {
       spdlog::warn("the controller cannot send the table to a webhook: {}", posted.error().message);
     const std::string folder = escape_line(shell_quoted(folder_.string()));
     (void)print(io_.err, fmt::format("the results are in {}{}\n\n", folder,
-                                     table.has_days_left()
+                                     can_be_resumed(series_)
                                          ? "; to continue, repeat the command with --resume"
                                          : ""));
     const Output output = arguments_.plan.output;

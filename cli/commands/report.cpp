@@ -280,13 +280,22 @@ Finding<v1::DesignTable> table_against_days(const std::deque<ScenarioSource>& sc
 
 // Several game days open with one table, unless their series has brought its own.
 void add_overview_of_game_days(v1::Report& report) {
-  if (report.game_days_size() < 2 ||
-      std::ranges::any_of(report.design_tables(), &v1::DesignTable::has_observed))
-    return;
+  int in_tables = 0;
+  for (const v1::DesignTable& table : report.design_tables()) {
+    for (const v1::TableDay& day : table.days()) {
+      const auto column = static_cast<int>(table.observed());
+      if (table.has_observed() && column >= 0 && column < day.cells_size() &&
+          day.cells(column).has_judgement())
+        ++in_tables;
+    }
+  }
+  if (report.game_days_size() <= std::max(1, in_tables)) return;
   std::vector<const v1::RunRecord*> records;
   for (const v1::ObservedGameDay& day : report.game_days()) records.push_back(&day.record());
-  if (const v1::Series series = controller::series_of(records); !series.days().empty())
+  if (const v1::Series series = controller::series_of(records); !series.days().empty()) {
     *report.add_design_tables() = sim::series_table(series);
+    report.mutable_design_tables()->SwapElements(0, report.design_tables_size() - 1);
+  }
 }
 
 Exit report_from(const ReportArguments& arguments, const Io& io) {

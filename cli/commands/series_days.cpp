@@ -9,6 +9,7 @@
 #include "analysis/days/day_cases.h"
 #include "analysis/days/series_table.h"
 #include "analysis/days/untried_events.h"
+#include "analysis/record/played_design.h"
 #include "cli/commands/bad_days.h"
 #include "cli/commands/playing.h"
 #include "gameday/plan/sha256.h"
@@ -21,13 +22,17 @@ namespace {
 constexpr std::size_t kMostChoicesOfDay = 10;
 constexpr double kBaselineOfDay = 10;  // seconds, roughly, to measure the healthy system and plan
 
-std::string key_of_day(v1::BadDay day, const controller::PlanRequest& request) {
+std::string key_of_day(v1::BadDay day, const v1::Scenario& design,
+                       const GameDayRunArguments& arguments) {
+  const controller::PlanRequest& request = arguments.plan.request;
   day.clear_title();
   day.clear_sources();
   day.clear_assumes();
-  return controller::sha256(canonical_bytes(day) + fmt::format("{} {} {}",
-                                                               request.duration.value_or(0),
-                                                               request.pace, request.overrides));
+  return controller::sha256(
+      canonical_bytes(day) +
+      fmt::format("{} {} {} {} {} {}", sim::played_digest(design, {}), arguments.plan.deployment,
+                  static_cast<int>(arguments.fail_on), request.duration.value_or(0), request.pace,
+                  request.overrides));
 }
 
 }  // namespace
@@ -65,24 +70,30 @@ Finding<v1::Series> SeriesDays::load() {
                                  misspelt.begin()->first),
           .hint = fmt::format("did you mean '{}'? Nothing was injected", misspelt.begin()->second)};
     }
-    *series.add_days() = simulate(design.value, day);
+    Result<v1::SeriesDay> row = simulate(design.value, day);
+    if (!row) return row.error();
+    *series.add_days() = *std::move(row);
   }
   return series;
 }
 
-v1::SeriesDay SeriesDays::simulate(const sim::Design& design, const sim::Day& day) {
+Result<v1::SeriesDay> SeriesDays::simulate(const sim::Design& design, const sim::Day& day) {
   v1::SeriesDay row;
   row.set_name(day.spec.name());
   row.set_title(day.spec.title());
-  row.set_key(key_of_day(day.spec, arguments_.plan.request));
+  row.set_key(key_of_day(day.spec, design.scenario, arguments_));
   const Playing playing(io_, "runs of " + row.name());
   sim::Effort effort = playing.effort();
   effort.seeks_conditions = false;
   effort.judges_each_case = true;
   const Result<sim::Played> played = sim::play(design, sim::bad_day(day), effort);
   if (!played) {
-    row.set_stage(played.error().code == Code::not_found ? v1::SeriesDay::STAGE_NO_TARGET
-                                                         : v1::SeriesDay::STAGE_SKIPPED);
+    if (Error error = played.error(); error.code != Code::not_found) {
+      error.message =
+          fmt::format("the day '{}' cannot be simulated: {}", row.name(), error.message);
+      return error;
+    }
+    row.set_stage(v1::SeriesDay::STAGE_NO_TARGET);
     row.set_reason(reason_from(played.error()));
     return row;
   }

@@ -37,7 +37,7 @@ class SeriesDays {
     std::vector<std::string> overrides;
   };
 
-  v1::SeriesDay simulate(const sim::Design& design, const sim::Day& day);
+  Result<v1::SeriesDay> simulate(const sim::Design& design, const sim::Day& day);
 
   const GameDayRunArguments& arguments_;
   const Io& io_;

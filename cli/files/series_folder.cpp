@@ -17,9 +17,21 @@
 #include "cli/files/run_folder.h"
 #include "cli/render/design_table.h"
 #include "cli/render/json.h"
+#include "gameday/compare/series_day.h"
 #include "scenarios/loader/text_file.h"
 
 namespace chokepoint::cli {
+namespace {
+
+constexpr const char* kReplacedRecordName = "last-time.json";
+
+bool parse_stored(const std::string& text, google::protobuf::Message& message) {
+  google::protobuf::util::JsonParseOptions options;
+  options.ignore_unknown_fields = true;
+  return google::protobuf::util::JsonStringToMessage(text, &message, options).ok();
+}
+
+}  // namespace
 
 bool has_series(const std::filesystem::path& folder) {
   std::error_code ignored;
@@ -30,14 +42,12 @@ bool has_series(const std::filesystem::path& folder) {
 Result<v1::Series> series_in(const std::filesystem::path& folder) {
   const Result<std::string> text = read_text_file(folder / kSeriesName);
   if (!text) return text.error();
-  google::protobuf::util::JsonParseOptions options;
-  options.ignore_unknown_fields = true;
   v1::Series series;
   const auto is_subfolder = [](const v1::SeriesDay& day) {
     return !day.name().empty() && day.name().find_first_of("/.") == std::string::npos;
   };
-  if (google::protobuf::util::JsonStringToMessage(*text, &series, options).ok() &&
-      !series.days().empty() && std::ranges::all_of(series.days(), is_subfolder))
+  if (parse_stored(*text, series) && !series.days().empty() &&
+      std::ranges::all_of(series.days(), is_subfolder))
     return series;
   return Error{
       .message = fmt::format("{} is damaged", (folder / kSeriesName).string()),
@@ -73,6 +83,13 @@ Result<Descriptor> claim_series_folder(const std::filesystem::path& folder,
   for (const char* name : {kSeriesName, "table.json", "table.md", "junit.xml", "report.html"}) {
     if (const Status allowed = check_output(folder / name, inputs); !allowed)
       return allowed.error();
+    if (std::error_code ignored; !has_series(folder) && !has_record(folder) &&
+                                 std::filesystem::exists(folder / name, ignored)) {
+      return Error{
+          .code = Code::conflict,
+          .message = fmt::format("the series would replace '{}'", (folder / name).string()),
+          .hint = "move that file, or choose another --out"};
+    }
   }
   if (has_record(folder)) {
     return Error{.code = Code::conflict,
@@ -89,6 +106,18 @@ Result<Descriptor> claim_series_folder(const std::filesystem::path& folder,
   return Error{.code = Code::conflict,
                .message = fmt::format("another series is running in '{}'", folder.string()),
                .hint = "wait until it has ended"};
+}
+
+Status keep_replaced_record(const std::filesystem::path& day) {
+  const Result<v1::RunRecord> record = record_in(day);
+  if (!record || !controller::is_conclusive(*record)) return Ok{};
+  return write_file(day / kReplacedRecordName, message_json(*record));
+}
+
+std::optional<v1::RunRecord> replaced_record_in(const std::filesystem::path& day) {
+  const Result<std::string> text = read_text_file(day / kReplacedRecordName);
+  v1::RunRecord record;
+  return text && parse_stored(*text, record) ? std::optional(record) : std::nullopt;
 }
 
 Status save_series(const std::filesystem::path& folder, const v1::Series& series) {

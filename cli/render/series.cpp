@@ -56,11 +56,12 @@ std::string series_plan_text(const v1::Series& series, Colour colour) {
     if (names.contains(stage))
       below += hanging_lines(lead, escape_line(findings::listed(names[stage])) + ".", colour);
   }
-  if (!table.has_days_left()) return "No day is left that can be injected here.\n" + below;
+  const auto pending = std::ranges::count_if(series.days(), sim::is_pending);
+  if (pending == 0) return "No day is left that can be injected here.\n" + below;
   const std::string lead = fmt::format(
       "{} of {} days will be injected, the mildest first. That takes about {}, and longer if "
       "staging recovers slowly or a size limit must be found.",
-      table.days_left(), series.days_size(), findings::length_of(std::ceil(seconds)));
+      pending, series.days_size(), findings::length_of(std::ceil(seconds)));
   return hanging_lines("", lead, colour, Tone::strong) + "\n" + grid.text(colour) +
          (below.empty() ? "" : "\n") + below;
 }

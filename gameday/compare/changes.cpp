@@ -49,7 +49,9 @@ class CapabilityChanges {
       return add_errors(dating);
     }
     // A changed outage also changes errors and response times.
-    if (std::abs(now - before) > dating) return add("outage", before, now, v1::UNIT_DURATION);
+    const auto known = changes_.size();
+    if (std::abs(now - before) > dating) add("outage", before, now, v1::UNIT_DURATION);
+    if (changes_.size() > known) return;
     add_errors(dating);
     if (std::max(before, now) <= resolution_) add_latency();
   }

@@ -6,6 +6,7 @@
 #include <functional>
 #include <iterator>
 #include <set>
+#include <utility>
 
 #include "analysis/judge/harm.h"
 #include "analysis/record/reading.h"
@@ -70,7 +71,7 @@ bool is_conclusive(const v1::RunRecord& record) {
 }
 
 bool is_same_play(const v1::RunRecord& one, const v1::RunRecord& other) {
-  return one.scenario() == other.scenario() &&
+  return one.scenario() == other.scenario() && one.variant() == other.variant() &&
          one.game_day().deployment() == other.game_day().deployment() &&
          pace_of(one) == pace_of(other) &&
          definitions_of_faults(one) == definitions_of_faults(other);
@@ -84,17 +85,21 @@ void set_observation(const v1::RunRecord& record, const v1::RunRecord* last_time
   day.clear_regressions();
   if (last_time == nullptr) return;
   *day.mutable_last_time() = observed_cell(*last_time);
+  const std::vector<std::string> measured = describe_regressions(*last_time, record);
+  // The objective may have changed rather than the system.
+  const bool is_as_before =
+      measured.empty() && is_whole(record) && day.last_time().longest_outage_s() > 0;
   const v1::Answer before = last_time->judgement().answer();
   if (record.judgement().answer() == v1::ANSWER_FAILS && before != v1::ANSWER_FAILS) {
     day.add_regressions(
-        fmt::format("it FAILS with {}, and {}", day.observed().harm_text(),
-                    before == v1::ANSWER_HOLDS ? "held last time" : "was unknown last time"));
+        fmt::format("it FAILS with {}, and {}{}", day.observed().harm_text(),
+                    before == v1::ANSWER_HOLDS ? "held last time" : "was unknown last time",
+                    is_as_before ? ", with a similar outage" : ""));
   }
   if (!reason_to_stop(record).empty() && is_conclusive(record) &&
       reason_to_stop(*last_time).empty())
     day.add_regressions("staging did not come back");
-  for (const std::string& text : describe_regressions(*last_time, record))
-    day.add_regressions(text);
+  for (const std::string& text : measured) day.add_regressions(text);
 }
 
 std::string reason_to_stop(const v1::RunRecord& record) {
@@ -128,15 +133,16 @@ v1::Series series_of(std::vector<const v1::RunRecord*> records) {
   std::erase_if(records, [](const v1::RunRecord* one) {
     return !one->has_judgement() || one->game_day().faults().empty();
   });
-  std::ranges::stable_sort(records, std::greater<>(),
-                           [](const v1::RunRecord* one) { return one->game_day().started_at(); });
+  // An interrupted play must not hide the result before it.
+  std::ranges::stable_sort(records, std::greater<>(), [](const v1::RunRecord* one) {
+    return std::pair(is_conclusive(*one) || one->outcome() == v1::OUTCOME_NOT_REVERTED ||
+                         one->judgement().answer() == v1::ANSWER_FAILS,
+                     one->game_day().started_at());
+  });
   v1::Series series;
   while (!records.empty()) {
     const v1::RunRecord& latest = *records.front();
-    // Variants are designs of their own, so each gets a row.
-    const auto is_same = [&](const v1::RunRecord* one) {
-      return is_same_play(latest, *one) && one->variant() == latest.variant();
-    };
+    const auto is_same = [&](const v1::RunRecord* one) { return is_same_play(latest, *one); };
     const auto before =
         std::find_if(std::next(records.begin()), records.end(),
                      [&](const v1::RunRecord* one) { return is_same(one) && is_conclusive(*one); });
@@ -145,7 +151,8 @@ v1::Series series_of(std::vector<const v1::RunRecord*> records) {
     day.set_name(sim::short_list({faults.begin(), faults.end()}) +
                  (latest.variant().empty() ? "" : " in " + latest.variant()));
     day.set_title(day.name());
-    day.set_stage(v1::SeriesDay::STAGE_FINISHED);
+    day.set_stage(latest.outcome() == v1::OUTCOME_NOT_REVERTED ? v1::SeriesDay::STAGE_STARTED
+                                                               : v1::SeriesDay::STAGE_FINISHED);
     set_observation(latest, before == records.end() ? nullptr : *before, day);
     std::erase_if(records, is_same);
   }

@@ -30,6 +30,16 @@ class Choice(DayWorkspace):
         self.assert_headline("^No day separates .* for certain", service(db=database("18min")),
                              service(db=database("between 2min and 20min")))
 
+    def test_a_multisig_behind_a_timelock_keeps_its_quorum(self):
+        def treasury(quorum, owner):
+            return {"scenario": "treasury", "components": {
+                "safe": {"members": list("vwxyz"), "quorum": quorum}, "lock": {"members": ["safe"], "quorum": 1, "timelock": "1h"},
+                "vault": {"funds": {"amount": "9MUSD", "controlled_by": owner}}}}
+        self.day({"lying": "any 2 signers"}, {"robbed": "all vaults"})
+        self.assert_better(treasury(2, "safe"), treasury(3, "lock"))
+        self.assertRegex(self.table(old=treasury(3, "safe"), new=treasury(4, "lock"))["headline"],
+                         "^No day separates .* A theft needs .*4 (compromises )?in new")
+
     def test_a_tie_names_what_differs(self):
         self.day(ZONE)
         self.assert_headline(r"^No day separates .* differ in db\.backup\.", service(db=database()),

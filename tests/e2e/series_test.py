@@ -84,6 +84,10 @@ class Table(Series):
             ("short", "STAGE_PLANNED"), ("long", "STAGE_PLANNED"), ("mail", "STAGE_SKIPPED"), ("cdn", "STAGE_NO_TARGET")])
         self.assertEqual((self.injections(), (self.folder / "records").exists()), (0, False))
 
+        self.write("table.md", "our notes")
+        self.result(self.start("--out=."), 2)
+        self.assertEqual((self.folder / "table.md").read_text(), "our notes")
+
         table = self.result(self.start("--junit=all.xml", "--markdown=all.md"), 0)
 
         self.assertEqual([column["name"] for column in table["designs"]], ["predicted", "observed", "last time"])
@@ -133,6 +137,18 @@ class Crashes(Series):
         table = self.result(self.start("--out=week", "--resume"), 0)
         self.assertEqual([[cell["status_text"] for cell in day["cells"][1:]] for day in table["days"]], [["holds", "-"]] * 2)
         self.assertEqual((self.folder / "week/first/record.json").read_bytes(), first)
+        self.result(self.start("--out=week", "--resume"), 2)
+
+        # Another controller does not know the day that was running, and the design has changed.
+        stored = json.loads((self.folder / "week/series.json").read_text())
+        stored["days"][1] |= {"stage": "STAGE_STARTED", "game_day_id": "gd-999"}
+        self.write("week/series.json", json.dumps(stored))
+        self.assertIn("does not know how it ended", self.result(self.start("--out=week", "--resume"), 4)["headline"])
+        self.write("scenario.yaml", SCENARIO.replace("rto: 1min", "rto: 500ms"))
+        self.days(pause("first", 3))
+        self.assertIn("It FAILS on first", self.result(self.start("--out=week", "--resume"), 1)["headline"])
+        self.assertEqual(json.loads((self.folder / "week/first/last-time.json").read_text())["game_day"]["id"],
+                         json.loads(first)["game_day"]["id"])
         self.nothing_is_in_place()
 
 

@@ -26,6 +26,7 @@ import image  # noqa: E402
 
 FRONT = f"http://{hosts.USERS}:8080"
 PROMETHEUS = "127.0.0.1:9090"
+BLOAT = {"format": "json", "entries": 2000, "entry": '"feature-{n}": true'}
 PROVIDER = ("payments.test", "10.79.0.20", 8443)
 # Name of the agent: its address and the store that runs beside the application.
 HOSTS = {"a": ("10.79.0.11", "db"), "b": ("10.79.0.12", "redis"), "c": ("10.79.0.13", None)}
@@ -111,7 +112,7 @@ class ShopOnHosts(Shop):
         services: dict[str, Any] = {name: {"port": PORTS[name]} for name in self.components(host)}
         services["payment"] = {"address": PROVIDER[0], "port": PROVIDER[2]}
         return {"services": services,
-                "files": {"features": {"path": f"{host.folder}/config/features.json", "format": "json", "entries": 2000}}}
+                "files": {"features": {"path": f"{host.folder}/config/features.json", **BLOAT}}}
 
 
 class ShopOnCompose(Shop):
@@ -138,7 +139,7 @@ class ShopOnCompose(Shop):
         services["payment"] = {"address": PROVIDER[0], "port": PROVIDER[2], "container": "app", "component": "payment"}
         return {"docker": str(host.socket), "services": services,
                 "containers": {name: {"compose": f"shop/{self.SERVICES[name]}"} for name in names},
-                "files": {"features": {"path": "/config/features.json", "format": "json", "entries": 2000,
+                "files": {"features": {"path": "/config/features.json", **BLOAT,
                                        "container": "app", "component": "features"}}}
 
     def stop(self) -> None:
