@@ -116,8 +116,12 @@ std::string added_latency(const v1::Scenario& design, const v1::Scenario& refere
   double most = .0009;
   // The default time of a newly called component is a guess, and no drawback.
   const auto before = usual_calls(reference);
-  for (const auto& [name, rate] : usual_calls(design)) {
-    if (rate > 0 && (!before.contains(name) || before.at(name) <= 0) &&
+  const auto now = usual_calls(design);
+  double added_calls = 0;  // none if new components only share the work of old ones
+  for (const auto& [name, rate] : now) added_calls += rate;
+  for (const auto& [name, rate] : before) added_calls -= rate;
+  for (const auto& [name, rate] : now) {
+    if (rate > 0 && added_calls > rate / 2 && (!before.contains(name) || before.at(name) <= 0) &&
         uses_default(design, name, "takes"))
       most += design.components().at(name).takes().to();
   }

@@ -232,7 +232,7 @@ void DesignTableBuilder::set_run(Position at, const v1::RunRecord& record,
   };
   if (std::ranges::any_of(record.measures(), is_capped))
     append_note(
-        "A limit only slows thieves down. They take more if nobody stops them after this day.",
+        "A limit only slows thieves down. They take more later, unless payouts stay paused.",
         notes_[at]);
   for (const v1::Verdict& verdict : record.verdicts()) {
     if (!verdict.met() && record.design().expect().contains(verdict.name()))

@@ -277,6 +277,10 @@ std::optional<Advantage> advantage_of(const Contender& own, const Contender& oth
   }
   std::optional<Advantage> gain = strict.at_one_target();
   if (!gain) gain = assumed.at_one_target();
+  // Where the worst case is acceptable, a failover at one more target is no reason to choose.
+  if (gain && other.cell.status() == v1::TableCell::STATUS_HOLDS &&
+      gain->saved < HarmWeight(0, kSlowRecovery))
+    return std::nullopt;
   const std::optional<Advantage> loss = reverse.at_one_target();
   if (gain && loss &&
       gain->saved <= HarmWeight(loss->saved.first, kClearFactor * loss->saved.second))

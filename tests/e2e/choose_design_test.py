@@ -33,12 +33,20 @@ class Choice(DayWorkspace):
     def test_a_multisig_behind_a_timelock_keeps_its_quorum(self):
         def treasury(quorum, owner):
             return {"scenario": "treasury", "components": {
-                "safe": {"members": list("vwxyz"), "quorum": quorum}, "lock": {"members": ["safe"], "quorum": 1, "timelock": "1h"},
+                "safe": {"members": list("vwxyz"), "quorum": quorum},
+                "lock": {"members": ["safe"], "quorum": 1, "timelock": "1h"},
                 "vault": {"funds": {"amount": "9MUSD", "controlled_by": owner}}}}
         self.day({"lying": "any 2 signers"}, {"robbed": "all vaults"})
         self.assert_better(treasury(2, "safe"), treasury(3, "lock"))
         self.assertRegex(self.table(old=treasury(3, "safe"), new=treasury(4, "lock"))["headline"],
                          "^No day separates .* A theft needs .*4 (compromises )?in new")
+
+    def test_shards_do_not_lose_for_a_failover_in_each_zone(self):
+        self.day(ZONE)
+        lenient = {"capabilities": {"buy": {"needs": "web", "slo": {"target": "99%", "rto": "10min"}}}}
+        first, second = database("1min"), database("1min") | {"in": "b"}
+        second["standby"] = second["standby"] | {"in": "a"}
+        self.assert_headline("^No day separates", service(lenient, db=first), service(lenient, db=first, db2=second))
 
     def test_a_tie_names_what_differs(self):
         self.day(ZONE)
