@@ -149,10 +149,16 @@ std::optional<unsigned> fewest_compromises(const v1::Scenario& design) {
 
 std::vector<std::string> added_friction(const v1::Scenario& design, const v1::Scenario& other) {
   std::vector<std::string> texts;
+  const std::vector<std::string> rivals = guarded_vaults(other);
+  if (rivals.empty()) return texts;
+  // A vault that only this design has takes its funds from the other's largest.
+  const std::string largest = std::ranges::max(rivals, {}, [&](const std::string& name) {
+    return other.components().at(name).funds().amount();
+  });
   for (const std::string& vault : guarded_vaults(design)) {
-    if (!other.components().contains(vault)) continue;
     const v1::Funds& own = design.components().at(vault).funds();
-    const v1::Funds& before = other.components().at(vault).funds();
+    const v1::Funds& before =
+        other.components().at(other.components().contains(vault) ? vault : largest).funds();
     if (own.released_by().empty() || before.released_by().empty()) continue;
     const double approvals = approvals_in(design, own.released_by());
     if (const double fewer = approvals_in(other, before.released_by());

@@ -113,6 +113,12 @@ class PairSummary {
                        clauses.empty() ? "" : link + findings::listed(clauses));
   }
 
+  // A day that the reference fails matters even if an open question keeps it from counting.
+  std::string likely_gain(DayDifference::Basis basis) const {
+    if (!is_pair() || basis != DayDifference::BASIS_CERTAIN || !is_better_as_written()) return "";
+    return example("As written, it also gains on", design_.gains(), DayDifference::BASIS_ASSUMED);
+  }
+
   std::vector<std::string> of_choice(DayDifference::Basis basis) const {
     const auto gains = count_with(design_.gains(), basis);
     const auto losses = count_with(design_.losses(), basis);
@@ -128,11 +134,14 @@ class PairSummary {
                   : fmt::format("{} ranks first of {}: better than {} {}", design_.name(),
                                 table_.designs_size(), reference_.name(), counts);
     std::vector<std::string> all = {
-        lead, example(gains > 1 ? "It gains most on" : "It gains on", design_.gains(), basis),
+        lead,
+        example(gains > 1 ? "It gains most on" : "It gains on", design_.gains(), basis),
         losses > 0
             ? example(losses > 1 ? "It loses most on" : "It loses on", design_.losses(), basis)
             : doubt,
-        cost("It"), theft_};
+        likely_gain(basis),
+        is_pair() ? theft_ : "",
+        cost("It")};
     // A short headline may drop the gain, but never the loss.
     if (!is_pair() && !all[2].empty()) std::swap(all[1], all[2]);
     return all;

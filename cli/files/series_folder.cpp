@@ -12,6 +12,7 @@
 
 #include "analysis/days/series_table.h"
 #include "base/atomic_file.h"
+#include "cli/files/game_day_files.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/record_folders.h"
 #include "cli/files/run_folder.h"

@@ -36,7 +36,7 @@ constexpr auto kTargetWords = std::to_array<TargetWords>({
     {"cache", "cache"},
     {"queue", "queue"},
     {"cdn", "component with 'type: cdn'"},
-    {"dns", "component with 'type: dns'"},
+    {"dns", "component with 'type: dns' or a 'ttl'"},
     {"config", "component with 'type: config'"},
     {"certificate", "component with 'type: certificate'", {"cert"}},
     {"software", "component that names its 'software'"},
