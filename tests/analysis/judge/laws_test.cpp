@@ -19,6 +19,7 @@
 #include "analysis/remedies/move.h"
 #include "analysis/review/known_weaknesses.h"
 #include "analysis/search/trial_harms.h"
+#include "analysis/year/fault_verdicts.h"
 #include "analysis/year/year.h"
 #include "base/sorted.h"
 #include "scenarios/model/replicas.h"
@@ -65,8 +66,10 @@ bool fails_in_year(const v1::Scenario& design, const std::string& name, std::uin
   v1::Scenario alone = with_faults(design, {});
   alone.mutable_faults()->at(name).set_every(kYear);
   alone.mutable_faults()->at(name).set_chance(1);
-  const Result<v1::YearOfDesign> year = year_of(alone, {.first_seed = seed, .seeds = 1});
+  const YearOptions options{.first_seed = seed, .seeds = 1};
+  Result<v1::YearOfDesign> year = year_of(alone, options);
   EXPECT_TRUE(year) << year.error().message;
+  EXPECT_TRUE(year && add_fault_verdicts(alone, options, *year));
   return year && year->judgements(0).answer() == v1::ANSWER_FAILS;
 }
 
@@ -145,7 +148,11 @@ TEST(Laws, AllCommandsGiveTheSameVerdictForTheSameEvent) {
       const auto by_search = [&](auto seed) {
         return is_harmful(harm_by_search(design, name, seed));
       };
-      EXPECT_TRUE(agree_for_some_seed(by_run, by_search))
+      // A trial gives the harm with the assumed values. A guess can then make the verdict unknown.
+      const auto harms_in_run = [&](auto seed) {
+        return by_run(seed) || is_harmful(runs[seed].harm());
+      };
+      EXPECT_TRUE(agree_for_some_seed(harms_in_run, by_search))
           << "search: " << harm_by_search(design, name, 1).ShortDebugString();
       // A year shows its worst run, which may be a rare one.
       if (by_run(1) || (draw_of_impact(design, name).empty() && !is_drawn(fault.for_()) &&
