@@ -172,11 +172,18 @@ void drop_unshown(v1::ComparedCapability& compared) {
   }
 }
 
-// Fields that most intervals, events, links of outages, cut sets and conditions leave empty. The
-// page restores those that it reads.
-constexpr std::array<std::string_view, 5> kMostlyEmptyFields = {
-    R"(,"cause":"","rack":"")", R"(,"subject":"","text":"","cause":"")", R"(,"obstacles":[])",
+// Fields that most components, intervals, events, links of outages, cut sets and conditions leave
+// empty. The page restores those that it reads.
+constexpr std::array<std::string_view, 10> kMostlyEmptyFields = {
+    R"(,"cause":"","rack":"")",
+    R"(,"subject":"","text":"","cause":"")",
+    R"(,"obstacles":[])",
     R"(,"suspects":[])",
+    R"("stale_while_revalidate":0,)",
+    R"(,"cancel_on_abort":false)",
+    R"(,"errors_drop_stale":false)",
+    R"(,"is_fixed_group":false)",
+    R"(,"removes_only_replica":false)",
     R"("path":"","subject":"","unit":"UNIT_NONE","of_peak":false,"is_usual":false,)"
     R"("is_stated":false,"is_simulated":false,"assumption":"",)"};
 
