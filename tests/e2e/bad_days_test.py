@@ -184,7 +184,7 @@ class Library(Pages):
         self.assertEqual((report["searches"], len(story["days"]), best_on(report)), ([], 8, "all-of-them"))
         # The zone, the name, the file, the provider, the signers, the cut, the cloud and the flaw.
         for switch, helped in {"clouds": "++...++.", "hall": "+....++.", "distributed": "..++....", "multisig": "....+...",
-                               "verifiers": "...+....", "bounty": ".......+", "wallets": "~~~..~~."}.items():
+                               "verifiers": "...+....", "bounty": ".......+", "wallets": "~~~.~~~."}.items():
             marks = {HELPS: "+", IN_PART: "~", NONE: ".", HARMS: "-"}
             self.assertEqual("".join(marks[cell["effect"]] for cell in cells_of(story, switch).values()), helped, switch)
         self.assertTrue(all("a year" in row["price_text"] for row in story["rows"][1:]))

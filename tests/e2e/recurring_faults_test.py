@@ -54,9 +54,10 @@ class Compare(Recovery):
         self.assertGreater(restore["recovery_s"], 4.25 * HOUR)
         self.assertAlmostEqual(promotion["recovery_s"], (15 + 20 + 5) * 60, delta=60)
         text = self.text("compare shop.yaml", 1)
-        self.assertIn("pilot-light holds on 1 of 2 bad days (1 unknown), and base on 0 (1 unknown).", text)
+        self.assertIn("pilot-light is better on 1 day and worse on none.", text)
         self.assertRegex(text,
-                         r"east-lost FAILS 4 h \d+ min, 24 h of writes lost holds; harm: 40 min mail-down( unknown \[1\]){2}")
+                         r"east-lost FAILS 4 h \d+ min, 24 h of writes lost holds; harm: 40 min, 1 min of writes lost "
+                         r"mail-down( unknown \[1\]){2}")
 
     def test_has_one_record_for_each_design_which_its_command_repeats(self):
         records = self.data("compare shop.yaml", 1)
