@@ -169,11 +169,20 @@ std::vector<int> ranked_designs(const v1::DesignTable& table, const TableContext
       }
     }
   }
+  // Ranges that overlap spare a design some defeats, so balances alone could rank it above the
+  // first design although it only loses to that.
+  std::set<int> dominated;
+  for (const int design : ranked) {
+    const auto losses = advantages_over(table, context, 0, design);
+    if (!losses.empty() && losses.front().second.basis == DayDifference::BASIS_CERTAIN &&
+        advantages_over(table, context, design, 0).empty())
+      dominated.insert(design);
+  }
   std::ranges::stable_sort(ranked, std::greater<>(), [&](int design) {
     auto& days = balance[design];
     // Rounded, so that chance does not decide before the price does.
     const auto magnitude = [](double amount) { return std::round(std::log2(1 + amount)); };
-    return std::tuple(!fails_at_rest(table, design), grave[design],
+    return std::tuple(!fails_at_rest(table, design), !dominated.contains(design), grave[design],
                       days[DayDifference::BASIS_CERTAIN], magnitude(saved[design].first),
                       magnitude(saved[design].second), days[DayDifference::BASIS_ASSUMED],
                       days[DayDifference::BASIS_FEWER_TARGETS], table.designs(design).holds(),
