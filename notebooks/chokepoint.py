@@ -4,37 +4,48 @@
     run = simulate("starter", variant="three-zones")
     run.intervals          # what was up, degraded or down, from when to when, and why
     run.measure("outage", "order")
+    run.phases("order")    # what the outage waited for, step by step
     run.map()              # in a notebook: the animated map of this run
 
     sweep("../scenarios/sweeps/halls.yaml")      # one row per run
+    sweep("starter", vary={"faults.power-cut.for": ["10min", "1h"]})
     search("starter")                            # one row per set of failures that stops a capability
 
     findings("first")                            # one row per weakness, with its fix
     compare("first")                             # one row per design and fault
+    compare_account("first")                     # one row per design and kind of harm in a year
     year("first")                                # one row per design and capability
     concentration("many-venues")                 # one row per provider
 
-A scenario is a file, or a name that `chokepoint library` lists. This module starts the program and reads its results.
+A scenario is a file, a name that `chokepoint library` lists, a dictionary, or text in YAML or JSON. Values may be those of
+Python, NumPy or pandas: a timedelta is a duration, and None removes a field.
+
+This module starts the program and reads its results.
 """
 
 from __future__ import annotations
 
 import atexit
+import contextlib
+import datetime
 import difflib
 import functools
 import html
 import io
+import itertools
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import tempfile
 import warnings
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
-from typing import Any, Literal
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import IO, Any, Literal
 
+import numpy as np
 import pandas as pd
 
 _REPOSITORY = pathlib.Path(__file__).resolve().parent.parent
@@ -45,6 +56,13 @@ _MET_OR_REFUSED = (0, 2)
 _SOME_WITHOUT_RESULT = (0, 3)
 _MEASURES_OF_0_1 = {"members_off_mean": "replicas_off_mean", "members_off_peak": "replicas_off_peak",
                     "lowest_stake": "lowest_turnout"}
+_FILE_OPTIONS = ("against", "baseline", "values")
+_ONE_LINE_OF_TEXT = re.compile(r"\s*[{\[]|\s*[\w-]+:\s|.*->")  # JSON, YAML, or the arrows of a diagram
+_SCENARIO_NAME = re.compile(r"""(?:^|[{,])\s*["']?scenario["']?:\s*["']?([a-z0-9][a-z0-9-]{0,99})""", re.M)
+_PHASE_COLUMNS = ["capability", "from_s", "to_s", "event", "effect", "causes", "down_s", "impaired_s", "stolen", "is_lasting",
+                  "from_utc", "to_utc"]
+
+Source = str | os.PathLike[str] | Mapping[str, Any] | IO[str]  # a file, a name in the library, or what a file would contain
 
 
 class ChokepointError(RuntimeError):
@@ -83,6 +101,7 @@ class Run:
     events: pd.DataFrame  # at_s, kind, subject, text, cause, utc
     picture: str = ""  # the swimlanes, as SVG
     warning: str = ""  # the text of the NoFaultWarning, if there was one
+    _storylines: list = field(default_factory=list)  # only the output of --json has them
 
     def __repr__(self):
         if self.warning:
@@ -106,9 +125,34 @@ class Run:
         return None
 
     def column(self, metric, subject):
-        """A sampled value over time: a Series with UTC as its index."""
+        """A sampled value over time: a Series with UTC as its index. It raises ChokepointError if this run has no such column.
+
+        The metrics are those of `series`, and the record's gauges, such as `waiting`, which keep only larger changes.
+        """
         rows = self.series.query("metric == @metric and subject == @subject")
-        return rows.set_index("utc")["value"]
+        if len(rows):
+            return rows.set_index("utc")["value"]
+        samples = self.record["samples"]
+        gauges = {(one["metric"], one["subject"]): one for one in samples.get("gauges", [])}
+        if gauge := gauges.get((metric, subject)):
+            times = self.series.drop_duplicates("t_s").sort_values("t_s")
+            changes = np.searchsorted(gauge["at_s"], times["t_s"] + samples["step_s"], side="right")
+            return pd.Series(np.array([0.0, *gauge["values"]])[changes], index=pd.Index(times["utc"]), name="value")
+        columns = {*zip(self.series["metric"], self.series["subject"]), *gauges}
+        if metrics := {name for name, of in columns if of == subject}:
+            raise ChokepointError(f"this run has no column '{metric}' of '{subject}'; {_choices(metric, metrics)}")
+        raise ChokepointError(f"this run has no columns of '{subject}'; {_choices(subject, {of for _, of in columns})}")
+
+    def phases(self, capability: str | None = None) -> pd.DataFrame:
+        """The phases of the harm: what began each one, what users met, and the `causes` that they waited for.
+
+        One row per capability and phase; the capability that suffers most comes first. A theft has the capability "".
+        """
+        known = {line["capability"] for line in self._storylines}
+        if capability is not None and capability not in known:
+            raise ChokepointError(f"this run has no phases of '{capability}'; {_choices(capability, known)}")
+        chosen = [line for line in self._storylines if capability in (None, line["capability"])]
+        return _frame(_phase_rows(self.record, chosen), _PHASE_COLUMNS)
 
     def map(self) -> Map:
         """The system as an animated map. End a cell with it, and press Play."""
@@ -159,8 +203,8 @@ def library(name):
 
 def simulate(scenario=None, variant=None, seed=1, *, fault: str | Sequence[str] | None = None,
              failure: str | Sequence[str] | None = None, finding: str | int | None = None,
-             changes: Mapping[str, object] | None = None, **more_changes):
-    """Runs one design of a scenario: its name, its file, or its text. Changes name single values by their path:
+             changes: Mapping[str, object] | None = None, exact: bool = False, **more_changes):
+    """Runs one design of a scenario. Changes name single values by their path:
 
     simulate(path, changes={"faults.chillers-fail.at": "3min"})
     simulate(path, horizon="1h")      other keywords are changes too
@@ -170,28 +214,49 @@ def simulate(scenario=None, variant=None, seed=1, *, fault: str | Sequence[str] 
     fault="payment-down"      faults of the scenario, once each
     failure="place:zone-a"    `failures` of a row of findings() or concentration_effects()
     finding=1                 the `number` or `id` of a row of findings()
+
+    With `exact`, it simulates each request separately. That is slow, but checks a result near a capacity.
     """
-    changes = {**(changes or {}), **more_changes}
+    changes = {**_changes(changes), **more_changes}
     if scenario is None:
         if "path" not in changes:
             raise TypeError("simulate() needs a scenario")
         scenario = changes.pop("path")  # the name of this argument in 0.1
     with tempfile.TemporaryDirectory() as folder:
-        flags = _flags(seed=seed, out=f"{folder}/run", fault=fault, failure=failure, finding=finding)
-        command = ["run", _as_file(scenario, folder), "--json", *flags, *_options(variant, changes)]
-        warning = _warn_without_fault(json.loads(_call(command, _MET_OR_MISSED)))
-        return replace(_read(pathlib.Path(folder) / "run"), warning=warning)
+        record = _json("run", [scenario], changes, _MET_OR_MISSED, variant=variant or None, seed=seed, out=f"{folder}/run",
+                       fault=fault, failure=failure, finding=finding, exact=exact)
+        return replace(_read(pathlib.Path(folder) / "run"), warning=_warn_without_fault(record), _storylines=_storylines(record))
 
 
-def sweep(path, folder=None):
+def sweep(path, folder=None, *, vary: Mapping[str, Iterable[object]] | None = None,
+          variant: str | Sequence[str] | None = None, changes: Mapping[str, object] | None = None, runs: int | None = None,
+          seed: int | None = None):
     """Runs what is missing of a sweep. Returns one row per run: variant, varied values, seed, drawn values,
     measures as scope.subject.name, expectations as expect.name (1: met), fingerprint, error.
 
-    With a folder, the results stay there, and the next call uses them.
+    sweep("halls.yaml")                                                      a sweep: its file, dictionary or text
+    sweep("starter", vary={"components.web.replicas": [2, 4]}, runs=10)      with any keyword below: a scenario
+
+    `vary` has the values to combine, by their path. Each path becomes a column, which holds the values as you gave them.
+    `changes` apply to all runs. Each combination gets `runs` runs (1), with the seeds from `seed` (1).
+
+    With a folder, the results stay there, and the next call uses them. If no run has a fault, it gives a NoFaultWarning.
     """
-    with tempfile.TemporaryDirectory() as temporary:
-        return pd.read_csv(io.StringIO(_call(["sweep", "run", _operand(path), *_flags(out=folder or temporary), "--csv"],
-                                             _SOME_WITHOUT_RESULT)))
+    if all(keyword is None for keyword in (vary, variant, changes, runs, seed)):
+        return pd.read_csv(_run_sweep(path, folder))
+    if isinstance(path, Mapping) and "sweep" in path:
+        raise ChokepointError("vary, variant, changes, runs and seed need a scenario: a sweep has its own fields for them")
+    varied = {target: _values_to_vary(target, values) for target, values in _changes(vary, "vary").items()}
+    axes = {f"value-{number:03}": target for number, target in enumerate(varied)}  # the program applies them in order of name
+    description = {"sweep": "python", "scenario": path, "variants": variant, "set": _changes(changes),
+                   "runs": 1 if runs is None else runs, "seed": seed,
+                   "vary": {name: {"set": target, "values": varied[target]} for name, target in axes.items()}}
+    table = pd.read_csv(_run_sweep(description, folder), converters=dict.fromkeys(axes, str))
+    for name, target in axes.items():
+        given = {mark + _text(value): value for value in varied[target] for mark in ("'", "")}  # CSV marks formulas, such as -1
+        values = [given[text] for text in table[name]]
+        table[name] = pd.Series(values, dtype=object if any(value is None for value in values) else None)
+    return table.rename(columns=axes)
 
 
 def search(path, variant=None, changes=None, **options):
@@ -199,8 +264,7 @@ def search(path, variant=None, changes=None, **options):
 
     search(path, max_failures=3, seeds=1, capability="trade")
     """
-    command = ["search", _operand(path), "--json", *_options(variant, changes or {}), *_flags(**options)]
-    (report,) = json.loads(_call(command, _MET))
+    (report,) = _json("search", [path], changes, _MET, variant=variant or None, **options)
     rows = [{"capability": cuts["capability"],
              "failures": tuple(f"{one['kind']} {one['name']}" for one in found["failures"]),
              "longest_outage_s": found["longest_outage_s"], "is_lasting": found["is_lasting"],
@@ -210,13 +274,12 @@ def search(path, variant=None, changes=None, **options):
 
 
 def count(scenario, variant=None, *, changes: Mapping[str, object] | None = None, **more_changes):
-    """The fewest compromises that take the funds, one row per vault. The scenario is a name, a file, or its text.
+    """The fewest compromises that take the funds, one row per vault.
 
     `compromises` is empty where no theft is known, and above `at_least` where an authority is unknown.
     """
-    changes = {**(changes or {}), **more_changes}
-    with tempfile.TemporaryDirectory() as folder:
-        (report,) = json.loads(_call(["search", _as_file(scenario, folder), "--json", *_options(variant, changes)], _MET))
+    changes = {**_changes(changes), **more_changes}
+    (report,) = _json("search", [scenario], changes, _MET, variant=variant or None)
     rows = [{"vault": vault["vault"],
              "compromises": vault.get("theft", {}).get("at_most"), "at_least": vault.get("theft", {}).get("at_least"),
              "set": ", ".join(one["name"] for one in vault.get("theft", {}).get("failures", [])),
@@ -225,7 +288,7 @@ def count(scenario, variant=None, *, changes: Mapping[str, object] | None = None
     return pd.DataFrame(rows, columns=["vault", "compromises", "at_least", "set", "notice_s", "losses_that_freeze"]).set_index("vault")
 
 
-def findings(scenario: str | os.PathLike[str], variant: str | None = None, changes: Mapping[str, object] | None = None,
+def findings(scenario: Source, variant: str | None = None, changes: Mapping[str, object] | None = None,
              **options: object) -> pd.DataFrame:
     """The weaknesses that `chokepoint search` finds, one per row, by their number. Options are those of the program.
 
@@ -243,7 +306,7 @@ def findings(scenario: str | os.PathLike[str], variant: str | None = None, chang
                          "is_confirmed", "is_inherent", "file", "line"], headline=report["headline"], notes=report["caveats"])
 
 
-def compare(scenario: str | os.PathLike[str], variant: str | Sequence[str] | None = None,
+def compare(scenario: Source, variant: str | Sequence[str] | None = None,
             changes: Mapping[str, object] | None = None, *, fault: str | Sequence[str] | None = None, seed: int = 1,
             **options: object) -> pd.DataFrame:
     """Whether each design holds, fails or is unknown. One row per run: a design, and the `faults` that were played together.
@@ -263,13 +326,11 @@ def compare(scenario: str | os.PathLike[str], variant: str | Sequence[str] | Non
     return _frame(rows, ["variant", "faults", "answer", "longest_outage_s", "is_lasting", "lost_writes_s", "reason", "command"])
 
 
-def compare_days(*designs: str | os.PathLike[str], against: str | os.PathLike[str] = "bad-days",
+def compare_days(*designs: Source, against: Source = "bad-days",
                  variant: str | Sequence[str] | None = None, changes: Mapping[str, object] | None = None, seed: int = 1,
                  **options: object) -> pd.DataFrame:
     """What the same bad days do to each design. One row per design and day; `attrs` has the headline."""
-    with tempfile.TemporaryDirectory() as folder:
-        table = _json("compare", designs, changes, _MET_OR_MISSED, against=_as_file(against, folder), variant=variant,
-                      seed=seed, **options)
+    table = _design_table(designs, against, changes, variant=variant, seed=seed, **options)
     rows = [{**cell, "design": design["name"], "price": design.get("price"), "day": day["name"], "title": day["title"],
              "answer": _word(cell["status"]), "harm": cell["harm_text"], "reason": cell.get("judgement", {}).get("reason", ""),
              "note": ["", *table["notes"]][cell["note"]], "command": cell["reproduce"]}
@@ -278,7 +339,33 @@ def compare_days(*designs: str | os.PathLike[str], against: str | os.PathLike[st
                          "command"], headline=table["headline"])
 
 
-def compare_capabilities(scenario: str | os.PathLike[str], variant: str | Sequence[str] | None = None,
+def compare_account(*designs: Source, against: Source = "design-review", variant: str | Sequence[str] | None = None,
+                    changes: Mapping[str, object] | None = None, seed: int = 1, **options: object) -> pd.DataFrame:
+    """The account that decides between designs: frequency times harm, over all bad days. One row per design and `kind` of harm.
+
+    `text` is the `amount` with its unit. `rank` and `standing` (beside the first design) repeat in each row of a design.
+    Amounts cover a year if attrs["is_yearly"]. If no day has a frequency, each counts once at each target.
+    """
+    table = _design_table(designs, against, changes, variant=variant, seed=seed, **options)
+    ranks = {position: rank for rank, position in enumerate(table["ranking"], 1)}
+    rows = [{**line, "design": design["name"], "kind": _word(line["kind"]), "text": line["amount_text"],
+             "rank": ranks.get(position), "standing": _word(design.get("standing", "")), "currency": design["currency"]}
+            for position, design in enumerate(table["designs"]) for line in design["account"]]
+    return _frame(rows, ["design", "kind", "title", "amount", "text", "currency", "rank", "standing"],
+                  headline=table["headline"], is_yearly=table.get("is_yearly", False))
+
+
+def compare_phases(scenario: Source, variant: str | Sequence[str] | None = None, changes: Mapping[str, object] | None = None,
+                   *, fault: str | Sequence[str] | None = None, seed: int = 1, **options: object) -> pd.DataFrame:
+    """Run.phases() of each design. Where compare() has several runs of a design, this is the worst."""
+    rows = []
+    for record in _json("compare", [scenario], changes, _MET_OR_MISSED, variant=variant, fault=fault, seed=seed, **options):
+        _warn_without_fault(record)
+        rows += [{**row, "variant": _variant(record)} for row in _phase_rows(record, _storylines(record))]
+    return _frame(rows, ["variant", *_PHASE_COLUMNS])
+
+
+def compare_capabilities(scenario: Source, variant: str | Sequence[str] | None = None,
                          changes: Mapping[str, object] | None = None, *, fault: str | Sequence[str] | None = None,
                          seed: int = 1, **options: object) -> pd.DataFrame:
     """What users lose, one row per design and capability. Where compare() has several runs of a design, this is the worst."""
@@ -291,7 +378,7 @@ def compare_capabilities(scenario: str | os.PathLike[str], variant: str | Sequen
                          "failed_share", "lost_s", "value_lost"])
 
 
-def year(scenario: str | os.PathLike[str], variant: str | Sequence[str] | None = None,
+def year(scenario: Source, variant: str | Sequence[str] | None = None,
          changes: Mapping[str, object] | None = None, *, seed: int = 1, **options: object) -> pd.DataFrame:
     """The time that is lost in an average year, with its 95 % interval. One row per design and capability.
 
@@ -304,7 +391,7 @@ def year(scenario: str | os.PathLike[str], variant: str | Sequence[str] | None =
                   headline=report["headline"], notes=report["summary"], currency=report["currency"])
 
 
-def year_causes(scenario: str | os.PathLike[str], variant: str | Sequence[str] | None = None,
+def year_causes(scenario: Source, variant: str | Sequence[str] | None = None,
                 changes: Mapping[str, object] | None = None, *, seed: int = 1, **options: object) -> pd.DataFrame:
     """The lost time of year(), one row per design, capability and cause: one fault, several that overlap, or none."""
     report = _json("year", [scenario], changes, _MET_OR_MISSED, variant=variant, seed=seed, **options)
@@ -314,7 +401,7 @@ def year_causes(scenario: str | os.PathLike[str], variant: str | Sequence[str] |
                   headline=report["headline"], notes=report["summary"])
 
 
-def concentration(*scenarios: str | os.PathLike[str], variant: str | None = None, changes: Mapping[str, object] | None = None,
+def concentration(*scenarios: Source, variant: str | None = None, changes: Mapping[str, object] | None = None,
                   by: Literal["capability", "file"] | None = None, seed: int = 1, **options: object) -> pd.DataFrame:
     """How many of all `systems` each provider's failure stops. One row per provider; those that stop most come first.
 
@@ -326,7 +413,7 @@ def concentration(*scenarios: str | os.PathLike[str], variant: str | None = None
                   headline=report["headline"], notes=report["notes"])
 
 
-def concentration_effects(*scenarios: str | os.PathLike[str], variant: str | None = None,
+def concentration_effects(*scenarios: Source, variant: str | None = None,
                           changes: Mapping[str, object] | None = None, by: Literal["capability", "file"] | None = None,
                           seed: int = 1, **options: object) -> pd.DataFrame:
     """What is behind the counts of concentration(), one row per provider and system.
@@ -342,7 +429,8 @@ def concentration_effects(*scenarios: str | os.PathLike[str], variant: str | Non
 
 def import_system(*files, out):
     """Drafts a scenario from traces, manifests and metrics, and writes it to `out`."""
-    print(_call(["import", *map(_operand, files), *_flags(out=out)], _MET))
+    with tempfile.TemporaryDirectory() as folder:
+        print(_call(["import", *_as_files(files, folder), *_flags(out=out)], _MET))
 
 
 def explain(path):
@@ -360,16 +448,151 @@ def _suggestion(word: object, known: set[str]) -> str:
     return f"did you mean '{close[0]}'?" if close else f"this run has {', '.join(sorted(known))}"
 
 
-def _as_file(scenario, folder):
-    if "\n" not in str(scenario):
-        return _operand(scenario)
-    path = pathlib.Path(folder) / "scenario.yaml"
-    path.write_text(scenario, encoding="utf-8")
-    return path
+def _choices(word: object, known: set[str]) -> str:
+    close = difflib.get_close_matches(str(word), known, n=1)
+    listed = ", ".join(f"'{name}'" for name in sorted(known)) or "none"
+    return f"did you mean '{close[0]}'? It has {listed}" if close else f"it has {listed}"
 
 
-def _options(variant, changes):
-    return _flags(variant=variant or None, set=[f"{path}={value}" for path, value in changes.items()])
+def _plain(value: Any) -> Any:
+    """A value of Python, NumPy or pandas in the types of JSON, as a scenario would state it."""
+    if value is None or isinstance(value, str):
+        return value
+    if isinstance(value, np.ndarray) and value.ndim == 0:
+        return _plain(value[()])
+    if isinstance(value, Mapping):
+        return {_text(key): _plain(one) for key, one in value.items()}
+    if isinstance(value, pd.DataFrame):
+        return _plain(value.to_dict("records"))
+    if isinstance(value, (bytes, os.PathLike)):
+        return os.fsdecode(value)
+    if isinstance(value, Iterable):
+        items = [_plain(one) for one in value]
+        return sorted(items, key=str) if isinstance(value, (set, frozenset)) else items  # the order can change a result
+    if pd.isna(value):
+        raise ChokepointError(f"{value} is no value: give a number or a text, or None to leave it out")
+    if isinstance(value, (datetime.timedelta, np.timedelta64)):
+        seconds = pd.Timedelta(value) / pd.Timedelta(seconds=1) if isinstance(value, np.timedelta64) else value.total_seconds()
+        return f"{np.format_float_positional(seconds, trim='-')}s"
+    if isinstance(value, (datetime.date, np.datetime64)):
+        return pd.Timestamp(value).isoformat()
+    if isinstance(value, (float, np.floating)):  # pandas turns whole numbers into floats, which a count would refuse
+        return int(value) if float(value).is_integer() else float(str(value))
+    if isinstance(value, np.generic):
+        return value.item()
+    return value if isinstance(value, int) else str(value)
+
+
+def _text(value: object) -> str:
+    """A value as the command line takes it. A string stays as it is, so it may be YAML."""
+    plain = _plain(value)
+    return plain if isinstance(plain, str) else json.dumps(plain, ensure_ascii=False)
+
+
+def _changes(given: Any, name: str = "changes") -> dict[str, Any]:
+    """Values by their path, also from the row of a table."""
+    if isinstance(given, (Mapping, pd.Series)):
+        return dict(given.items())
+    if isinstance(given, (pd.DataFrame, np.ndarray)) or given:
+        raise ChokepointError(f"{name} must be a dictionary whose keys are paths, such as 'components.web.replicas'")
+    return {}
+
+
+def _assignments(values: Any) -> list[str]:
+    return [f"{path}={_text(value)}" for path, value in _changes(values).items()]
+
+
+def _content(source: Any) -> str | None:
+    """The text of a source, or None if it names a file or a scenario of the library. A file wins over one line of text."""
+    if isinstance(source, os.PathLike):
+        return None
+    if hasattr(source, "read"):
+        text = source.read()
+        return text.decode("utf-8") if isinstance(text, bytes) else text
+    if isinstance(source, bytes):
+        source = source.decode("utf-8")
+    if isinstance(source, str):
+        is_text = "\n" in source or (_ONE_LINE_OF_TEXT.match(source) and not os.path.lexists(source))
+        return source if is_text else None
+    if isinstance(source, Mapping) or (isinstance(source, list) and source and not isinstance(source[0], (str, os.PathLike))):
+        return json.dumps(_plain(source), indent=1, ensure_ascii=False)  # an error quotes its line, so lines are short
+    raise ChokepointError(f"give a file, a name in the library, a dictionary, or text in YAML or JSON, not {source!r:.60}")
+
+
+def _as_files(sources: Sequence[Any], folder: str) -> list[str]:
+    """The words that name sources to the program. Their contents are written below the folder.
+
+    Tables call a design after its file, so each such file has the name of its scenario, and a number if that is taken.
+    """
+    texts = [_content(source) for source in sources]
+    taken = {pathlib.Path(source).stem for source, text in zip(sources, texts) if text is None}
+    words = []
+    for source, text in zip(sources, texts):
+        if text is None:
+            words.append(_operand(source))
+            continue
+        stated = _SCENARIO_NAME.search(text)
+        stem = name = stated[1] if stated else "scenario"
+        for number in itertools.count(2):
+            if stem not in taken:
+                break
+            stem = f"{name}-{number}"
+        taken.add(stem)
+        path = pathlib.Path(tempfile.mkdtemp(dir=folder), f"{stem}.yaml")
+        path.write_text(text, encoding="utf-8")
+        words.append(str(path))
+    return words
+
+
+def _values_to_vary(path: str, values: Any) -> list[Any]:
+    if isinstance(values, (str, Mapping)) or not isinstance(values, Iterable):
+        raise ChokepointError(f"vary needs a list of values for each path, such as {{'components.web.replicas': [2, 4]}}, "
+                              f"but '{path}' has {values!r}")
+    return sorted(values, key=_text) if isinstance(values, (set, frozenset)) else list(values)
+
+
+def _sweep_fields(description: Mapping[str, Any], folder: str) -> dict[str, Any]:
+    """The fields of a sweep as its file has them: changes and their values are text, and the scenario is a name or a path."""
+    fields = {key: value for key, value in _plain({**description, "scenario": None, "set": None}).items() if value is not None}
+    if (changes := description.get("set")) is not None:
+        fields["set"] = _assignments(changes) if hasattr(changes, "items") else _plain(changes)
+    for section, key in [("vary", "values"), ("draw", "one_of")]:
+        for axis in fields[section].values() if isinstance(fields.get(section), dict) else []:
+            if isinstance(axis, dict) and isinstance(axis.get(key), list):
+                axis[key] = [_text(value) for value in axis[key]]
+    if (scenario := description.get("scenario")) is not None:
+        (name,) = _as_files([scenario], folder)
+        is_path = os.path.lexists(name) or not re.fullmatch(r"[a-z0-9-]+", name)
+        fields["scenario"] = os.path.abspath(name) if is_path else name
+    return fields
+
+
+@contextlib.contextmanager
+def _sweep_file(source: Any, folder: str) -> Iterator[str]:
+    """A sweep as a file. Its path to the scenario starts at the folder of that file, so a text lies in the working directory."""
+    if isinstance(source, Mapping):
+        text, place = _content(_sweep_fields(source, folder)), folder
+    else:
+        text, place = _content(source), "." if os.access(".", os.W_OK) else folder
+    if text is None:
+        yield _operand(source)
+        return
+    with tempfile.NamedTemporaryFile("w", encoding="utf-8", dir=place, prefix=".sweep-", suffix=".yaml") as file:
+        file.write(text)
+        file.flush()
+        yield file.name
+
+
+def _run_sweep(source: Any, results: Any) -> io.StringIO:
+    """The runs as CSV. Warns the caller of the calling function if none of them played a fault."""
+    with tempfile.TemporaryDirectory() as folder, _sweep_file(source, folder) as file:
+        results = results or f"{folder}/results"
+        table = _call(["sweep", "run", file, *_flags(out=results, csv=True)], _SOME_WITHOUT_RESULT)
+        points = json.loads(_call(["sweep", "report", _operand(results), "--json"], _SOME_WITHOUT_RESULT))["points"]
+    if 0 < sum(int(point["runs_without_fault"]) for point in points) == sum(int(point["runs"]) for point in points):
+        warnings.warn('No fault was simulated. Give one a time, as in changes={"faults.NAME.at": "10min"}.', NoFaultWarning,
+                      stacklevel=3)
+    return io.StringIO(table)
 
 
 def _operand(path: object) -> str:
@@ -383,24 +606,44 @@ def _flags(**options: object) -> list[str]:
     flags = []
     for name, given in options.items():
         flag = f"--{name.replace('_', '-')}"
-        values = given if isinstance(given, Iterable) and not isinstance(given, str) else [given]
-        for value in values:
+        values = _assignments(given) if isinstance(given, Mapping) else _plain(given)
+        for value in values if isinstance(values, list) else [values]:
             if value is True:
                 flags.append(flag)
             elif value == "":  # the program would take the next word as the value
                 raise ChokepointError(f"{name} is empty: give it a value, or leave it out")
             elif value is not None and value is not False:
-                flags.append(f"{flag}={value}")
+                flags.append(f"{flag}={_text(value)}")
     return flags
 
 
-def _json(command: str, scenarios: Sequence[str | os.PathLike[str]], changes: Mapping[str, object] | None,
+def _json(command: str, scenarios: Sequence[Source], changes: Mapping[str, object] | None,
           good: Sequence[int], /, **options: object) -> Any:
     if options.get("story"):
-        raise ChokepointError("a story is no table: run `chokepoint compare --story` in a terminal")
+        raise ChokepointError("a story is no table: use compare_phases(), or run `chokepoint compare --story` in a terminal")
     with tempfile.TemporaryDirectory() as folder:
-        files = [_as_file(scenario, tempfile.mkdtemp(dir=folder)) for scenario in scenarios]
-        return json.loads(_call([command, *files, "--json", *_options(None, changes or {}), *_flags(**options)], good))
+        files = _as_files(scenarios, folder)
+        for name in _FILE_OPTIONS:
+            if (given := options.get(name)) is not None:
+                options[name] = _as_files(given if isinstance(given, (list, tuple)) else [given], folder)
+        return json.loads(_call([command, *files, "--json", *_flags(set=_changes(changes)), *_flags(**options)], good))
+
+
+def _design_table(designs: Sequence[Source], against: Source, changes: Mapping[str, object] | None, /, **options: object) -> Any:
+    return _json("compare", designs, changes, _MET_OR_MISSED, against=[against], **options)
+
+
+def _storylines(record: Mapping[str, Any]) -> list[Any]:
+    return record["findings"].get("course", {}).get("storylines", [])
+
+
+def _phase_rows(record: Mapping[str, Any], storylines: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    return [{**phase, "capability": line["capability"], "from_utc": _utc(record, phase["from_s"]),
+             "to_utc": _utc(record, phase["to_s"])} for line in storylines for phase in line["phases"]]
+
+
+def _utc(record: Mapping[str, Any], seconds: Any) -> Any:
+    return pd.Timestamp(record["start"]).tz_localize(None) + pd.to_timedelta(seconds, unit="s")
 
 
 def _frame(rows: Sequence[Mapping[str, object]], columns: list[str], **attrs: object) -> pd.DataFrame:
@@ -446,11 +689,7 @@ def _call(words, good):
 
 def _read(folder):
     record = json.loads((folder / "record.json").read_text(encoding="utf-8"))
-    start = pd.Timestamp(record["start"]).tz_localize(None)
-
-    def to_utc(seconds):
-        return start + pd.to_timedelta(seconds, unit="s")
-
+    to_utc = functools.partial(_utc, record)
     series = pd.read_csv(folder / "series.csv")
     series["utc"] = to_utc(series["t_s"])
     intervals = pd.read_csv(folder / "intervals.csv", keep_default_na=False)

@@ -104,11 +104,63 @@ class FrameTest(unittest.TestCase):
         self.assertEqual(counts[["provider", "stops", "systems"]].values.tolist(), [["cloud-a", 2, 3], ["cloud-b", 1, 3]])
 
 
+class AccountTest(unittest.TestCase):
+    def test_the_account_is_frequency_times_harm(self):
+        design = {"scenario": "shop", "places": ["a", "b"], "components": {"web": {"in": "a", "startup": "0s"}},
+                  "capabilities": {"buy": {"needs": "web"}},
+                  "variants": {"moved": {"components": {"web": {"in": ["a", "b"], "replicas": 2}}}}}
+        day = {"name": "dark", "phases": [{"down": "any zone", "for": "2h"}]}
+        for every, is_yearly, hours in [({"every": "4y"}, True, 0.5), ({}, False, 2)]:
+            account = chokepoint.compare_account(design, against={"bad_days": "ours", "days": [day | every]})
+            downtime = account.query("kind == 'downtime'").set_index("design")
+            self.assertAlmostEqual(downtime["amount"]["base"] / 3600, hours, delta=0.02)
+            self.assertEqual(downtime[["rank", "standing"]].values.tolist(), [[2, ""], [1, "better"]])
+            self.assertEqual(account.attrs["is_yearly"], is_yearly)
+
+
+class RunTest(unittest.TestCase):
+    def test_the_phases_cover_the_outage_and_name_its_causes(self):
+        run = chokepoint.simulate("may-2026")
+        phases = run.phases("trade")
+        self.assertAlmostEqual(phases["down_s"].sum(), run.measure("outage", "trade"), delta=1)
+        self.assertEqual(list(phases["from_utc"].dt.strftime("%H:%M")), ["23:20", "23:48", "01:29", "04:06", "06:25"])
+        self.assertEqual(set(phases["causes"][2]), {"event-log", "matching-engine"})
+        self.assertLessEqual({"trade", "transfer", "view"}, set(run.phases()["capability"]))
+        with self.assertRaisesRegex(chokepoint.ChokepointError, "did you mean 'trade'.* 'view'"):
+            run.phases("trading")
+
+    def test_a_theft_has_phases_and_a_calm_run_has_none(self):
+        theft = chokepoint.simulate("drift").phases("")
+        self.assertAlmostEqual(theft["stolen"].sum() / 1e6, 296, delta=1)
+        with self.assertWarns(chokepoint.NoFaultWarning):
+            calm = chokepoint.simulate("first").phases("buy")
+        self.assertEqual((len(calm), list(calm.columns)), (0, list(theft.columns)))
+
+    def test_designs_have_the_phases_of_their_runs(self):
+        phases = chokepoint.compare_phases("first", fault="zone-a-lost").query("capability == 'buy'")
+        for variant in ("base", "standby"):
+            alone = chokepoint.simulate("first", variant, fault="zone-a-lost").phases("buy")
+            self.assertEqual(phases[phases["variant"] == variant].values[:, 1:].tolist(), alone.values.tolist())
+
+    def test_a_gauge_is_a_column_and_an_unknown_one_raises_the_choices(self):
+        run = chokepoint.simulate("retry-storm")
+        waiting = run.column("waiting", "shop")
+        self.assertTrue(waiting.index.equals(run.column("failed", "buy").index))
+        self.assertLess(waiting[:"2026-01-01 00:09"].max(), 10)
+        self.assertGreater(waiting["2026-01-01 00:11":].min(), 100)
+        for reason, column in [("no column 'faild' of 'buy'; did you mean 'failed'.* 'succeeded'", ("faild", "buy")),
+                               ("no column 'waiting' of 'buy'; it has .*'failed'", ("waiting", "buy")),
+                               ("no columns of 'kiosk'; it has .*'buy', 'shop'", ("failed", "kiosk"))]:
+            with self.subTest(reason), self.assertRaisesRegex(chokepoint.ChokepointError, reason):
+                run.column(*column)
+
+
 class ManualTest(unittest.TestCase):
     def test_the_examples_print_what_the_page_shows(self):
         page = (ROOT / "notebooks/README.md").read_text(encoding="utf-8").replace("```", "\n")
         with contextlib.chdir(ROOT), self.assertWarns(chokepoint.NoFaultWarning):
-            result = doctest.DocTestRunner().run(doctest.DocTestParser().get_doctest(page, {}, "README.md", None, 0))
+            result = doctest.DocTestRunner(optionflags=doctest.NORMALIZE_WHITESPACE).run(
+                doctest.DocTestParser().get_doctest(page, {}, "README.md", None, 0))
         self.assertEqual(result.failed, 0)
 
 

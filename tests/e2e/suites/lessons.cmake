@@ -2,6 +2,7 @@
 set(with_pandas SHARES_RUNS LABELS long apt-python)
 chokepoint_script_test(Lessons.HaveAModuleThatWorks notebooks_test.py ${with_pandas})
 chokepoint_script_test(Python.GivesTheProgramsResultsAsFrames python_frames_test.py ${with_pandas})
+chokepoint_script_test(Python.TakesWhatNotebookUsersHave python_inputs_test.py ${with_pandas})
 chokepoint_script_test(Python.InstallsOfflineAndRunsTheFifthLesson python_install_test.py ${with_pandas})
 
 file(GLOB lessons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/notebooks/*.ipynb)
