@@ -2,8 +2,8 @@
 """Runs one lesson, and answers its questions as the page for teachers says. Usage: lesson_test.py NOTEBOOK
 
 The table in notebooks/teachers.md has a right and a wrong answer for each question. The check must agree with it. It must also
-say what to write instead of nonsense, and the code that the lesson suggests at its end must run. The stored outputs must have
-the same text as those of this run.
+say what to write instead of nonsense. The stored outputs must have the same text as those of this run, and the results that the
+lesson states must be true; see lesson_claims.py.
 """
 
 import difflib
@@ -15,6 +15,7 @@ import sys
 
 import matplotlib.pyplot as plt
 import numpy as np
+from lesson_claims import check_claims
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools"))
 from renew import outputs_of, text_of  # noqa: E402
@@ -25,11 +26,15 @@ os.chdir(NOTEBOOK.parent)
 NONSENSE = ["", "nonsense", "3 apples", -1, 1e99, float("nan"), True, [], {}, len, lambda: 1, lambda *values: "many"]
 
 
-def answers():
-    """Right and wrong answer by question, from the section about this lesson: | 1 | `right` | `wrong` | ... |"""
+def notes_for_teachers() -> str:
     page = (NOTEBOOK.parent / "teachers.md").read_text(encoding="utf-8")
     (section,) = [text for text in page.split("\n## ") if text.partition("\n")[0].endswith(f"({NOTEBOOK.name})")]
-    rows = re.findall(r"^\| (\d) \| `([^`]+)` \| `([^`]+)` \|", section, re.M)
+    return section
+
+
+def answers():
+    """Right and wrong answer by question, from the section about this lesson: | 1 | `right` | `wrong` | ... |"""
+    rows = re.findall(r"^\| (\d) \| `([^`]+)` \| `([^`]+)` \|", notes_for_teachers(), re.M)
     return {number: (right, wrong) for number, right, wrong in rows}
 
 
@@ -75,10 +80,8 @@ def main():
             names[variable] = answer
             said = run(identifier)
             assert said.startswith("Write "), f"question {number}: {answer!r} is no answer\n{said}"
-    last_texts = ["".join(cell["source"]) for cell in notebook
-                  if cell is notebook[-1] or "Further exercises" in "".join(cell["source"][:1])]
-    for code in re.findall(r"`(\w+\(.+?\))`", "\n".join(last_texts)):
-        print("suggested:", code, eval(code, names), sep="\n   ")
+    texts = ["".join(cell["source"]) for cell in notebook if cell["cell_type"] == "markdown"]
+    check_claims(NOTEBOOK.stem, texts, notes_for_teachers(), names)
     check_pictures()
 
 
