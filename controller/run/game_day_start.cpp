@@ -93,6 +93,8 @@ bool GameDay::is_steady() {
     } else if (now - steady_since >= clock_span(wanted)) {
       zero_ = now;
       if (checks_) checks_->arm();
+      const std::lock_guard lock(mutex_);
+      watch_.arm();
       return true;
     }
     if (now - begun > clock_span(wanted + timeout + kToSteady)) break;

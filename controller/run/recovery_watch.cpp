@@ -37,6 +37,10 @@ void RecoveryWatch::watch_for_stale_values(double max_age_s) {
   for_stale_s_ = std::max(for_stale_s_, kUsualEjection + max_age_s);
 }
 
+void RecoveryWatch::arm() {
+  for (auto& [name, probed] : probed_) probed.has_failed_before = probed.last_failure_s > kLongAgo;
+}
+
 void RecoveryWatch::begin(double at_s) {
   if (!reverted_s_) reverted_s_ = at_s;
 }
@@ -73,7 +77,9 @@ std::optional<v1::Recovery> RecoveryWatch::result(double at_s) const {
     back_s = std::max(back_s, probed.up_since_s);
     if (is_back(probed)) continue;
     are_all_back = false;
-    if (had_time || probed.is_failing()) recovery.add_not_back(name);
+    if (!had_time && !probed.is_failing()) continue;
+    recovery.add_not_back(name);
+    if (probed.has_failed_before) recovery.add_failed_before(name);
   }
   if (!are_all_back) return recovery.not_back().empty() ? std::nullopt : std::optional(recovery);
   recovery.set_users_are_back(true);

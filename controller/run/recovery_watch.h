@@ -23,6 +23,9 @@ class RecoveryWatch {
   // For a probe that sees stale values only after this age.
   void watch_for_stale_values(double max_age_s);
 
+  // The steady state is confirmed, and the first fault may follow.
+  void arm();
+
   // The last fault is reverted. Only the first call counts.
   void begin(double at_s);
   std::optional<double> reverted_s() const { return reverted_s_; }
@@ -40,6 +43,7 @@ class RecoveryWatch {
   struct Probed {
     double every_s = 0;
     bool is_up = false;
+    bool has_failed_before = false;  // the first fault
     double up_since_s = kLongAgo;
     double last_failure_s = kLongAgo;
     double last_success_s = kLongAgo;

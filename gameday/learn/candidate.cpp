@@ -255,7 +255,7 @@ class PathCandidates {
     if (distance_ == 0) add_counts(caller, need);
     add(Dimension{path + ".timeout", seconds_between(0.05, 120), timeout_of(spec(caller), need)},
         "a timeout of {} " + way, kUnusual / 2);
-    found_.back().suits_short_days = true;
+    found_.back().suits_short_days = has_delay_;
     // Any other wait is the product of a timeout and its attempts.
     if (!has_delay_) found_.back().measured_at = callee;
     add_retries(caller, need, way);

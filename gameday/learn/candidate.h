@@ -46,7 +46,7 @@ struct Candidate {
   bool is_read_off = false;
   // Only `gameday measure` on this component can identify it, so a search never keeps it.
   std::string measured_at = {};
-  // A day that ended early can show it: the timeout of a call, or a number that the user chose.
+  // A day that ended early can show it: a timeout under a delay, or a number that the user chose.
   bool suits_short_days = false;
   bool is_healthy_time = false;  // processing times, fitted to the healthy system
 

@@ -10,6 +10,7 @@
 #include <numbers>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -131,23 +132,43 @@ class TimeCorrections {
     return names;
   }
 
-  // The baseline does not show where the time goes, so it is the component with the largest part in
-  // the scenario. Missing time goes to one that a request visits only once, if there is any.
+  // The baseline does not show where the time goes. Of the components that could explain the
+  // capabilities best, it is the one with the largest part in the scenario. Missing time goes to
+  // one that a request visits only once, if there is any.
   std::optional<std::size_t> component_for(const std::string& capability) const {
     const bool is_missing = measured_.at(capability).median > now_.medians.at(capability);
     const std::vector<Visits>& visits = visits_.at(capability);
     std::optional<std::size_t> chosen;
-    std::pair<bool, double> best;
+    std::tuple<int, bool, double> best;
     for (std::size_t index = visits.size(); index-- > 0;) {
       const v1::Component& spec = *graph_.vertices[index].spec;
       const double count = visits[index].count;
-      if (count <= 0 || !spec.called() || !spec.one_of().empty()) continue;
-      const std::pair rank(is_missing && count == 1, count * median_duration(spec.takes()));
+      if (count <= 0 || !spec.called() || (!spec.one_of().empty() && !has_replicas(spec))) continue;
+      const std::tuple rank(agreement_after(index), is_missing && count == 1,
+                            count * median_duration(spec.takes()));
       if (chosen && rank <= best) continue;
       chosen = index;
       best = rank;
     }
     return chosen;
+  }
+
+  // The capabilities that agree after the component's best shift. One that it spoils counts
+  // against.
+  int agreement_after(std::size_t component) const {
+    const double takes = median_duration(graph_.vertices[component].spec->takes());
+    const double shift = std::max((kSmallestFactor - 1) * takes, best_shift(component));
+    int score = 0;
+    for (const auto& [capability, median] : now_.medians) {
+      const MeasuredTime& time = measured_.at(capability);
+      const double shifted = median + (shift * visits_.at(capability)[component].count);
+      if (!time.contradicts(shifted)) {
+        ++score;
+      } else if (std::abs(shifted - time.median) > std::abs(median - time.median)) {
+        --score;
+      }
+    }
+    return score;
   }
 
   // Minimises the squared relative errors of all capabilities that visit the component.

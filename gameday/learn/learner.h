@@ -111,7 +111,8 @@ class Learner {
 
   // search.cpp: what is tried.
   std::vector<std::size_t> search_order();
-  std::optional<Screened> bisect(const Candidate& change, std::size_t target, std::uint32_t runs);
+  std::optional<Screened> bisect(const Steps& steps, const Candidate& change, std::size_t target,
+                                 std::uint32_t runs);
   std::vector<Screened> screen(std::size_t target);
   // A value between the present one and the candidate's, which has gone too far for `objector`.
   std::optional<Candidate> smaller_step(const Screened& overshot, std::size_t target,

@@ -13,6 +13,7 @@
 #include "analysis/judge/record/played_design.h"
 #include "gameday/learn/corrections.h"
 #include "gameday/learn/played_part.h"
+#include "gameday/learn/staging_load.h"
 #include "gameday/plan/objectives.h"
 #include "gameday/plan/service/bands.h"
 #include "gameday/plan/service/median.h"
@@ -185,7 +186,7 @@ Observation game_day_observation(const v1::RunRecord& record) {
                   .overrides = {record.overrides().begin(), record.overrides().end()}};
   if (day.title.empty()) day.title = "no fault";
   for (const v1::Correction& correction : origin.corrections()) {
-    if (moves_copies(correction)) continue;
+    if (moves_copies(correction) || adds_load(correction)) continue;
     for (const std::string& change : correction.overrides()) std::erase(day.overrides, change);
   }
   if (record.has_game_day()) day.fault_seed = record.seed();

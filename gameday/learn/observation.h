@@ -79,7 +79,8 @@ std::optional<Observation> healthy_observation(const v1::Baseline& baseline);
 v1::Baseline baseline_in(const v1::RunRecord& record);
 v1::Baseline baseline_in(const v1::Measurement& measurement);
 
-// Only the played part counts. The corrections of its plan are left out, except for moved copies.
+// Only the played part counts. The corrections of its plan are left out, except for moved copies
+// and load.
 Observation game_day_observation(const v1::RunRecord& record);
 
 // Those of its played trials that the simulator can repeat.

@@ -80,15 +80,15 @@ std::vector<std::size_t> Learner::search_order() {
 }
 
 // Between the present value and each end of the range at which a missed figure has changed sides.
-std::optional<Learner::Screened> Learner::bisect(const Candidate& change, std::size_t target,
-                                                 std::uint32_t runs) {
+std::optional<Learner::Screened> Learner::bisect(const Steps& steps, const Candidate& change,
+                                                 std::size_t target, std::uint32_t runs) {
   if (!change.dimension) return std::nullopt;
   const Range& range = change.dimension->range;
-  const ObservationFit start = tests_.fit(overrides(), target, runs);
+  const ObservationFit start = tests_.fit(overrides_of(steps), target, runs);
   std::optional<Screened> best;
   const auto try_at = [&](double share) {
     const Candidate tried = change.with(number_at_share(range, share));
-    ObservationFit fit = tests_.fit(overrides_of(with_step(steps_, tried)), target, runs);
+    ObservationFit fit = tests_.fit(overrides_of(with_step(steps, tried)), target, runs);
     if (fits_better(fit, best ? best->fit : start)) best = {tried, fit};
     return fit;
   };
@@ -145,7 +145,7 @@ std::vector<Learner::Screened> Learner::screen(std::size_t target) {
     if (is_wrong) one.surprise += kStatedSurprise;
     std::optional<Screened> best =
         one.dimension
-            ? bisect(one, target, runs)
+            ? bisect(steps_, one, target, runs)
             : Screened{one, tests_.fit(overrides_of(with_step(steps_, one)), target, runs)};
     if (!best || !best->fit.failure.empty() || !fits_better(best->fit, miss)) continue;
     best->fit = refit(overrides_of(with_step(steps_, best->change)), target);
@@ -245,7 +245,6 @@ std::vector<Candidate> Learner::rivals_of(const Explanation& found, std::size_t 
   const Candidate& change = found.screened.change;
   const Result<v1::Scenario> staged = tests_.staged(overrides(), target);
   if (!change.dimension || change.dimension->count || change.is_read_off || !staged) return {};
-  const Steps present = steps_;
   const auto fits = [&](const Steps& steps, const Candidate& value) {
     return refit(overrides_of(with_step(steps, value)), target).keeps(found.screened.fit);
   };
@@ -261,13 +260,11 @@ std::vector<Candidate> Learner::rivals_of(const Explanation& found, std::size_t 
       other.measured_at.clear();
     }
     if (other.dimension) continue;
-    const Steps beside = with_step(present, other);
+    const Steps beside = with_step(steps_, other);
     std::optional<Candidate> moved;
     if (!fits(beside, change)) {
-      steps_ = beside;
-      if (const auto best = bisect(change, target, few_runs())) moved = best->change;
-      steps_ = present;
-    } else if (!fits(present, nearer)) {
+      if (const auto best = bisect(beside, change, target, few_runs())) moved = best->change;
+    } else if (!fits(steps_, nearer)) {
       moved = nearer;
     }
     if (!moved || !fits(beside, *moved)) continue;

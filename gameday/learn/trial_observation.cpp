@@ -9,12 +9,13 @@
 #include <memory>
 #include <utility>
 
+#include "base/sorted.h"
 #include "gameday/learn/corrections.h"
 #include "gameday/learn/measure/sighting.h"
 #include "gameday/learn/measure/staging.h"
 #include "gameday/learn/measure/trial_faults.h"
 #include "gameday/learn/observation.h"
-#include "gameday/plan/baseline/rise.h"
+#include "gameday/learn/staging_load.h"
 #include "gameday/plan/service/median.h"
 #include "gameday/plan/service/service_samples.h"
 #include "gameday/verdict/tolerances.h"
@@ -61,20 +62,6 @@ faults: {trial: {at: 1s, down: target}}
   return parts;
 }
 
-// Whether some tens of requests a second could reach a limit, or a count of failures.
-bool depends_on_rate(const v1::Scenario& design) {
-  constexpr double kAmpleCapacity = 500;
-  constexpr std::uint32_t kAmpleThreads = 100;
-  return std::ranges::any_of(design.components(), [](const auto& entry) {
-    const v1::Component& spec = entry.second;
-    return (spec.has_capacity() && spec.capacity() < kAmpleCapacity) ||
-           (spec.has_threads() && (spec.threads() < kAmpleThreads || !spec.needs().empty())) ||
-           spec.has_rate_limit() || spec.has_crashes_above() || spec.has_ejects() ||
-           spec.has_breaker() || spec.has_queue() ||
-           std::ranges::any_of(spec.needs(), &v1::Need::has_breaker);
-  });
-}
-
 class TrialReplay {
  public:
   TrialReplay(const v1::ListedTrial& listed, const v1::Measurement& measurement,
@@ -82,17 +69,8 @@ class TrialReplay {
       : trial_(listed.trial()),
         length_s_(listed.observation().to_s() - listed.observation().from_s()),
         timeouts_s_(measurement.probe_timeout_s().begin(), measurement.probe_timeout_s().end()),
-        load_rate_(trial_.kind() == v1::Trial::KIND_LOAD ? trial_.rate()
-                                                         : measurement.load_rate()) {
-    for (const v1::ComponentBaseline& component : baseline.components()) {
-      for (const v1::CopyBaseline& copy : component.copies()) {
-        v1::TrafficCount sum;
-        for (const v1::TrafficCount& count : copy.without_probes()) add_period(count, sum);
-        if (copy.caller().empty() && sum.seconds() > 0)
-          other_rates_[component.component()] +=
-              static_cast<double>(sum.round_trips()) / sum.seconds();
-      }
-    }
+        others_(baseline,
+                trial_.kind() == v1::Trial::KIND_LOAD ? trial_.rate() : measurement.load_rate()) {
     v1::Deployment probed;
     for (const v1::CapabilityBaseline& usual : baseline.capabilities()) {
       const std::string& name = usual.capability();
@@ -299,17 +277,6 @@ class TrialReplay {
     return patience;
   }
 
-  // The traffic beside the probes, in equal parts for the capabilities that share a front.
-  double other_rate(const std::string& capability, const v1::Scenario& design) const {
-    const std::string front = front_of(design, capability);
-    const auto sharing = std::ranges::count_if(seen_, [&](const auto& other) {
-      return design.capabilities().contains(other.first) && front_of(design, other.first) == front;
-    });
-    return load_rate_ / static_cast<double>(seen_.size()) +
-           (other_rates_.contains(front) ? other_rates_.at(front) / static_cast<double>(sharing)
-                                         : 0);
-  }
-
   // A trial has the users that agents counted, and not those of the scenario, which faults may
   // name.
   bool replace_users(v1::Scenario& design) const {
@@ -319,7 +286,8 @@ class TrialReplay {
       v1::Users& probe = probes["probe-of-" + capability] = trial_template().users().at("probe");
       probe.mutable_uses(0)->set_name(capability);
       probe.set_patience(patience_for(capability, design));
-      const double rate = seen.sent / length_s_ + other_rate(capability, design);
+      const double rate =
+          seen.sent / length_s_ + others_.rate_of(capability, sorted_names(seen_), design);
       probe.set_rate(depends_on_rate(design) ? rate : std::max(rate, kDenseRate));
     }
     for (auto& [name, users] : *design.mutable_users()) {
@@ -379,9 +347,7 @@ class TrialReplay {
   v1::Trial trial_;
   double length_s_;
   std::map<std::string, double> timeouts_s_;
-  double load_rate_;
-  std::map<std::string, double>
-      other_rates_;  // round trips per second without probes, by component
+  OtherLoad others_;
   std::map<std::string, TrialRequests> seen_;
   std::map<std::string, double> noise_s_;  // of the usual response time
   bool hits_leader_ = false;

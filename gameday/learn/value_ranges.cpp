@@ -118,7 +118,7 @@ void Learner::narrow(const v1::ValueRange& learned) {
       for (Candidate& change : candidates_for(miss, *staged, tests_.design(at_end).scenario)) {
         if (!change.dimension) continue;
         Dimension& dimension = *change.dimension;
-        if (dimension.path != path || dimension.varies || dimension.count ||
+        if (dimension.path != path || !can_show(i, change) || dimension.varies || dimension.count ||
             !dimension.beside.empty())
           continue;
         dimension.range.from = learned.least();

@@ -64,6 +64,15 @@ bool limits_harm(const v1::PlannedObjective& objective) {
          measure != "onset" && !is_share_of_run(measure);
 }
 
+// The plan promises failed tests by the share of failed requests, and an `rto` limits these tests.
+bool fails_too_many_tests(const v1::PlannedObjective& objective, const v1::RunRecord& run) {
+  return objective.name() == objective_name("rto", objective.capability()) &&
+         std::ranges::any_of(run.measures(), [&](const v1::Measure& one) {
+           return one.subject() == objective.capability() && one.name() == "success_ratio" &&
+                  (1 - one.value()) * run.horizon_s() > objective.at_most();
+         });
+}
+
 std::vector<v1::PlannedObjective> from_expectations(const v1::Scenario& written,
                                                     const v1::Scenario& played) {
   const auto timed = timed_faults(written);
@@ -142,11 +151,13 @@ std::vector<v1::PlannedObjective> planned_objectives(
     }
     objective.set_shortened_by_s(shortened_by_s);
     double met = 0;
-    for (const auto& of_run : verdicts) {
+    for (std::size_t run = 0; run < verdicts.size(); ++run) {
+      const auto& of_run = verdicts[run];
       const auto verdict = std::ranges::find(of_run, objective.name(), &v1::Verdict::name);
       const bool is_judged = verdict != of_run.end();
       if (is_judged) objective.set_unit(verdict->unit());
-      if (!is_judged || verdict->met()) ++met;
+      if ((!is_judged || verdict->met()) && !fails_too_many_tests(objective, predictions[run]))
+        ++met;
     }
     objective.set_predicted_met(met / static_cast<double>(predictions.size()));
   }

@@ -79,8 +79,13 @@ bool users_are_not_back(const v1::Recovery& recovery) {
 std::string text_of(const v1::Recovery& recovery) {
   if (recovery.is_watching()) return "all faults are reverted; watching until users are back";
   if (users_are_not_back(recovery)) {
-    return fmt::format("users are NOT back: {} still failed {} after the last revert",
-                       fmt::join(recovery.not_back(), ", "), tenths_text(recovery.watched_s()));
+    std::string text =
+        fmt::format("users are NOT back: {} still failed {} after the last revert",
+                    fmt::join(recovery.not_back(), ", "), tenths_text(recovery.watched_s()));
+    if (!recovery.failed_before().empty())
+      text += fmt::format("; {} also failed before the first fault, so the cause may lie elsewhere",
+                          fmt::join(recovery.failed_before(), ", "));
+    return text;
   }
   if (recovery.back_after_s() < 0.05) return "users were back when the last fault was reverted";
   return fmt::format("users were back {} after the last revert",

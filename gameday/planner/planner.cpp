@@ -181,6 +181,7 @@ bool GameDayPlanner::has_questions() const {
 
 Status GameDayPlanner::derive(const v1::AgentsReply& offered) {
   cluster_ = offered.cluster();
+  load_rate_ = offered.load().rate();
   if (!offered.has_cluster() && !arguments_.in_cluster.is_empty()) return choices_need_cluster();
   Result<ClusterDeployment> made =
       offered.has_cluster() ? derive_cluster_deployment(scenario(), offered, arguments_.in_cluster)
@@ -409,6 +410,10 @@ Errors GameDayPlanner::plan(v1::GameDayPlan& made) {
       simulator_.rates(scenario(), records_.front().horizon_s());
   if (is_partial_) {
     limit_probe_rates(scenario(), rates, arguments_.pace, derived_);
+    if (Errors errors = complete(); !errors.empty()) return errors;
+  }
+  if (Status done = allow_for_load(rates); !done) return {done.error()};
+  if (is_partial_) {
     fit_to_prediction(scenario(), records_, arguments_.pace,
                       own_guards(file_, bound_.deployment.guards()), derived_);
     if (Errors errors = complete(); !errors.empty()) return errors;

@@ -65,6 +65,8 @@ class GameDayPlanner {
   // Corrects the scenario, unless that breaks what the design has learned from.
   void learn_from(const v1::Baseline& baseline);
   void correct(v1::Correction correction);
+  // Predicts again if staging gets more requests than these, which the scenario's users send.
+  Status allow_for_load(const std::vector<v1::PlannedRate>& rates);
   // Nothing if no correction has changed the scenario, or if the plan is invalid without them.
   Result<std::optional<v1::WrittenPrediction>> predict_as_written() const;
   double recovery_check_interval() const;
@@ -100,6 +102,7 @@ class GameDayPlanner {
   std::vector<std::string> warnings_;
   std::vector<std::pair<Difference, std::string>> differences_;  // each with its warning
   std::optional<v1::Baseline> baseline_;
+  double load_rate_ = 0;  // of the controller's load command
   std::map<std::string, v1::ComponentBaseline> measured_primaries_;  // part of `primaries_`
   std::vector<v1::Correction> corrections_;
 };

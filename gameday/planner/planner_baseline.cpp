@@ -10,6 +10,7 @@
 #include "gameday/learn/corrections.h"
 #include "gameday/learn/learner.h"
 #include "gameday/learn/new_design.h"
+#include "gameday/learn/staging_load.h"
 #include "gameday/plan/baseline/copies.h"
 #include "gameday/plan/service/bands.h"
 #include "gameday/plan/service/service.h"
@@ -97,6 +98,15 @@ void GameDayPlanner::learn_from(const v1::Baseline& baseline) {
       "No processing time explains the healthy system ({}). Check the calls, 'threads' and "
       "'capacity' on the way of these requests.",
       fmt::join(learning.observations(0).differences(), "; ")));
+}
+
+Status GameDayPlanner::allow_for_load(const std::vector<v1::PlannedRate>& rates) {
+  if (!baseline_ || arguments_.pace != 1) return Ok{};
+  std::optional<v1::Correction> extra =
+      extra_load(scenario(), rates, deployment(), OtherLoad(*baseline_, load_rate_));
+  if (!extra) return Ok{};
+  correct(*std::move(extra));
+  return records_.empty() ? predict() : Status(Ok{});
 }
 
 void GameDayPlanner::correct(v1::Correction correction) {

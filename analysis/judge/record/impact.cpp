@@ -173,12 +173,20 @@ std::map<std::string, std::vector<std::size_t>> slow_samples(const v1::RunRecord
 }
 
 double added_latency_s(const v1::RunRecord& record, double min_s) {
+  constexpr double kFewestSlowSamples = 3;
   EvidenceByName all;
   collect_numbers(record, all);
+  const double step_s = record.samples().step_s();
+  if (std::ranges::all_of(all, [&](const auto& entry) {
+        return slow_samples_of(entry.second, step_s, min_s).empty();
+      }))
+    return 0;
   double added_s = 0;
   for (const auto& [name, evidence] : all) {
+    // A capability that is seldom used has few slow samples, but can have the longest delay.
     std::vector<double> slow;
-    for (const std::size_t i : slow_samples_of(evidence, record.samples().step_s(), min_s))
+    for (const std::size_t i :
+         slow_samples_of(evidence, step_s, std::min(min_s, kFewestSlowSamples * step_s)))
       slow.push_back(evidence.median_s[i]);
     if (slow.empty()) continue;
     std::ranges::sort(slow);

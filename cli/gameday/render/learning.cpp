@@ -152,7 +152,12 @@ std::string learning_text(const v1::Learning& learning, const LearnedFile& desig
   std::string rejected;
   for (const std::string& one : learning.rejected()) rejected += paragraph(one, "  ");
   std::string open;
-  for (const v1::TestedObservation& seen : learning.observations()) {
+  for (int i = 0; i < learning.observations_size(); ++i) {
+    const v1::TestedObservation& seen = learning.observations(i);
+    if (std::ranges::any_of(learning.hypotheses(), [&](const v1::Hypothesis& one) {
+          return one.changes(0).explains(0) == static_cast<std::uint32_t>(i);
+        }))
+      continue;
     if (!seen.is_explained()) open += paragraph(seen.title(), "  ");
     for (const std::string& difference : seen.differences())
       open += paragraph(difference, "      ");

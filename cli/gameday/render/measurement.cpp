@@ -134,6 +134,7 @@ std::string measurement_text(const v1::Measurement& measurement, Colour colour) 
             paragraph(measurement.stopped(), "  ");
   if (measurement.file().empty()) return text + "The scenario is unchanged.\n";
   const std::string file = shell_quoted(measurement.file());
+  if (played == 0) return text + "No trial was played, so nothing is measured.\n";
   return text +
          paragraph(fmt::format("{} {} with {} of faults gave the variant '{}' of {}.", played,
                                played == 1 ? "trial" : "trials",

@@ -217,7 +217,8 @@ std::string Agenda::add_played(PlannedTrial planned, const v1::ShowReply& ended)
   }
   drop_needless();
   if (users_are_not_back(day.recovery())) {
-    if (!leaves_cluster(trial)) return text_of(day.recovery());
+    if (!leaves_cluster(trial) || !day.recovery().failed_before().empty())
+      return text_of(day.recovery());
     return fmt::format(
         "{}. The copies of {} or their callers may not find each other again by themselves: check "
         "them, and restart what is stuck. The scenario does not predict this.",

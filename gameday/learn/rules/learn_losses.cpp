@@ -34,6 +34,26 @@ bool has_stopped_nothing(const PlayedTrial& trial) {
   return !trial.day.impacts().empty() && std::ranges::all_of(trial.day.impacts(), is_idle);
 }
 
+// A trial times how long callers stay away from a single server, but not what makes them leave.
+void note_breaker(const Lessons& lessons, const std::string& name, MeasuredModel& model) {
+  if (lessons.staging.copies_of(name).size() > 1) return;
+  double away_s = 0;
+  for (const PlayedTrial& one : lessons.played) {
+    if (one.trial().component() == name && one.shunned_s)
+      away_s = std::max(away_s, one.shunned_s->least - one.seen.length_s);
+  }
+  std::vector<std::string> callers = callers_of(name, lessons, model.scenario());
+  std::erase_if(callers, [&](const std::string& one) {
+    return model.spec(one).has_breaker() || need_of(model.spec(one), name).has_breaker();
+  });
+  if (away_s < kSlowestRise || callers.empty()) return;
+  model.note(
+      fmt::format("Callers skipped {} for at least {} after it was back. The variant lacks that, "
+                  "so it predicts "
+                  "too early a recovery. Write a 'breaker' at the need of {}.",
+                  name, readable_duration(away_s), fmt::join(callers, " or ")));
+}
+
 class LossLearner {
  public:
   LossLearner(const Lessons& lessons, std::string name, MeasuredModel& model)
@@ -215,7 +235,8 @@ class LossLearner {
     if (spec.fail_open() || spec.has_shard_size() || !has_replicas(spec))
       return model_.note(evidence.text);
     if (learn_ejection(trials, longest, evidence)) return;
-    if (longest > 0) evidence.text += " Only that time is measured; the fields divide it up.";
+    if (longest > 0 && !spec.has_standby())
+      evidence.text += " Only that time is measured; the fields divide it up.";
     Span leaves{shortest / kCheckPhase, std::max(kFastCheck, kCheckPhase * longest)};
     if (spec.has_standby()) {
       learn_takeover(leaves, longest, evidence);
@@ -324,21 +345,22 @@ class LossLearner {
                       evidence);
   }
 
-  // What the checks do not explain is assigned to the takeover.
+  // The takeover gets what stated health checks do not explain, or else the whole time.
   void learn_takeover(const Span& span, double observed, const Evidence& evidence) {
-    Values values;
-    std::optional<Span> checked = detection();
-    if (!checked || checked->least > observed) {
-      const double timeout = std::min(model_.spec(name_).health_check().timeout(), kFastCheck);
-      values = checks(format_duration(kFastCheck), 1, {timeout, timeout});
-      checked = Span{timeout, timeout + kFastCheck};
-    }
+    const v1::Component& spec = model_.spec(name_);
+    const std::optional<Span> checked = detection();
+    const bool is_whole = !checked || checked->least > observed;
+    const double checked_s = is_whole ? 0 : checked->least;
     const std::string takes = path_ + ".standby.takes";
-    const double least = std::max(0.0, span.least - checked->least);
-    values.emplace_back(
-        takes,
-        model_.span_text(takes, {least, std::max(least, span.most.value_or(0) - checked->least)}));
-    values.emplace_back(path_ + ".standby.automatic", "true");
+    const double least = std::max(0.0, span.least - checked_s);
+    Values values = {
+        {takes,
+         model_.span_text(takes, {least, std::max(least, span.most.value_or(0) - checked_s)})},
+        {path_ + ".standby.automatic", "true"}};
+    if (is_whole != spec.standby().includes_detection())
+      values.emplace_back(path_ + ".standby.includes_detection", is_whole ? "true" : "false");
+    if (spec.health_check().disabled())
+      values.emplace_back(path_ + ".health_check.disabled", "false");
     model_.set(values, evidence);
   }
 
@@ -354,8 +376,10 @@ class LossLearner {
 }  // namespace
 
 void learn_losses(const Lessons& lessons, MeasuredModel& model) {
-  for (const std::string& name : sorted_names(model.scenario().components()))
+  for (const std::string& name : sorted_names(model.scenario().components())) {
     LossLearner(lessons, name, model).learn();
+    note_breaker(lessons, name, model);
+  }
 }
 
 }  // namespace chokepoint::controller

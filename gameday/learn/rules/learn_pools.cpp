@@ -126,6 +126,8 @@ void learn_pools(const Lessons& lessons, MeasuredModel& model) {
     }
     const double replicas = lessons.staging.primary_of(owner) ? 1 : replicas_of(owner);
     const double least = std::ceil(at_once / replicas);
+    if (replicas > 1)
+      evidence.text += fmt::format(" The value is for each of {} replicas.", replicas);
     model.narrow("components." + owner + ".threads",
                  {least, std::max(least, std::floor(with_others(at_once) / replicas))}, evidence);
   }

@@ -154,7 +154,7 @@ class CallWaits {
   void learn_from_silence(bool has_steps) {
     const bool is_for_connection = has_steps && (need().has_connect_timeout() ||
                                                  lessons_.staging.gets_new_connections(callee_));
-    if ((has_steps && !is_for_connection) || lessons_.staging.primary_of(callee_)) return;
+    if ((ladder_.cut > 0 && !is_for_connection) || lessons_.staging.primary_of(callee_)) return;
     const std::vector<const PlayedTrial*> trials = lessons_.of(callee_, v1::Trial::KIND_SILENCE);
     std::optional<Span> wait;
     for (const PlayedTrial* one : trials) {
@@ -173,7 +173,9 @@ class CallWaits {
         ladder_.cut > 0 && wait->least <= ladder_.wait.most && ladder_.wait.least <= wait->most;
     const bool has_others = lessons_.staging.copies_of(callee_).size() > 1;
     if (is_like_answers && !need().has_connect_timeout()) return;
-    const Evidence evidence =
+    // Calls have survived a longer wait, so something else than their timeout ended this one.
+    if (has_steps && !is_for_connection && (wait->most < ladder_.passed || !is_own(*wait))) return;
+    Evidence evidence =
         evidence_of(trials, fmt::format("Requests waited {} for a silent {}.",
                                         readable_duration(middle_of(*wait)), callee_));
     Span span = *wait;
@@ -183,6 +185,8 @@ class CallWaits {
       span.least /=
           known_attempts().value_or(Span{1, kUsualAttempts}).most.value_or(kUsualAttempts);
     if (is_for_connection) return model_.narrow(path_ + ".connect_timeout", span, evidence);
+    if (has_steps) evidence.text = survived_text() + ". " + evidence.text;
+    evidence.is_counted = has_steps;
     span.least = std::max(span.least, std::min(ladder_.passed, span.most.value_or(HUGE_VAL)));
     set_timeout(span, evidence);
   }

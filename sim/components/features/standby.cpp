@@ -52,7 +52,7 @@ class StandbyFeature : public Standby {
                                        : troubles_of_copy(),
                         mean_of(spec_.takes()));
     if (takeover_.rings(component_, takes_over, [&] {
-          return (is_told ? 0 : detection_of_active()) +
+          return (is_told || spec_.includes_detection() ? 0 : detection_of_active()) +
                  component_.world().draw_duration(component_.name() + " takeover", spec_.takes(),
                                                   component_.draws());
         })) {
@@ -63,8 +63,10 @@ class StandbyFeature : public Standby {
     const bool stalls_writes = may_drop && (!copy_.is_ready() || errors_of_copy() > 0 ||
                                             replication_time(sees_gray_) > check_timeout());
     is_dropped_ = stalls_writes && is_dropped_;
-    is_dropped_ |=
-        drop_.rings(component_, stalls_writes && !is_dropped_, [&] { return detection(false); });
+    is_dropped_ |= drop_.rings(component_, stalls_writes && !is_dropped_, [&] {
+      const double checked_s = detection(false);
+      return spec_.includes_detection() ? std::min(checked_s, mean_of(spec_.takes())) : checked_s;
+    });
 
     if (is_promoted_) {
       const auto replicas = static_cast<double>(component_.wanted_replicas());

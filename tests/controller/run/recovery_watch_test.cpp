@@ -116,5 +116,19 @@ TEST(RecoveryWatch, ClaimsNothingWhenItIsCutShortBeforeATest) {
   EXPECT_FALSE(watch.result(5));
 }
 
+TEST(RecoveryWatch, SaysThatACapabilityFailedBeforeTheFirstFault) {
+  for (const bool was_good : {false, true}) {
+    RecoveryWatch watch(watched_plan());
+    watch.tested("trade", -2, was_good);
+    watch.arm();
+    watch.begin(5);
+    watch.tested("trade", 200, false);
+
+    const std::string text = text_of(watch.result(200).value_or(v1::Recovery()));
+    EXPECT_TRUE(text.starts_with("users are NOT back"));
+    EXPECT_EQ(text.find("also failed before the first fault") == std::string::npos, was_good);
+  }
+}
+
 }  // namespace
 }  // namespace chokepoint::controller

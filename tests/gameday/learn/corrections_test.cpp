@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "gameday/learn/correction_steps.h"
+#include "gameday/learn/staging_load.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::controller {
@@ -187,6 +188,35 @@ TEST(SetSameValue, KnowsPartsAndBothWaysToCountCalls) {
   EXPECT_TRUE(set_same_value("components.a.takes=1ms", "components.a.takes.to=1s..2s"));
   EXPECT_TRUE(set_same_value("components.a.needs.b.only_for=[c]", "components.a.needs.b.calls"));
   EXPECT_FALSE(set_same_value("components.a.takes=1ms", "components.ab.takes=1ms"));
+}
+
+TEST_F(Corrections, GiveTimeToAComponentThatOnlyTheSlowCapabilityUses) {
+  time("read", {.09F, .09F, .09F});
+  time("edit", {.6F, .6F, .6F});
+
+  EXPECT_THAT(correct(), ElementsAre(HasSubstr("components.mail.takes")));
+  EXPECT_NEAR(corrected_median("read"), .09, .02);
+  EXPECT_NEAR(corrected_median("edit"), .6, .12);
+}
+
+TEST_F(Corrections, AddTheProbesToALoadThatCanFillTheThreads) {
+  v1::Deployment deployment;
+  (*deployment.mutable_probes())["read"].set_every(0.5);
+  (*deployment.mutable_probes())["read"].set_timeout(10);
+  std::vector<v1::PlannedRate> rates(1);
+  rates[0].set_capability("read");
+  rates[0].set_per_second(2);
+  const auto extra = [&](double load_rate, const std::vector<std::string>& overrides = {}) {
+    return extra_load(sim::load(kWiki, {.overrides = overrides}), rates, deployment,
+                      OtherLoad(baseline_, load_rate))
+        .value_or(v1::Correction());
+  };
+
+  ASSERT_THAT(extra(3).overrides(), ElementsAre(HasSubstr("rate: 3/s, uses: read")));
+  EXPECT_EQ(sim::load(kWiki, {.overrides = {extra(3).overrides(0)}}).users_size(), 2);
+  EXPECT_TRUE(adds_load(extra(3)));
+  EXPECT_THAT(extra(0).overrides(), IsEmpty());
+  EXPECT_THAT(extra(3, {"components.wiki.threads=null"}).overrides(), IsEmpty());
 }
 
 }  // namespace

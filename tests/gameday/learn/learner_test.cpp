@@ -204,5 +204,31 @@ TEST(Learner, SaysThatItsWorkLimitEndedTheSearch) {
       learn_from_days(kWallet, {day}, "impatient", {.most_runs = 1}).learning.is_exhausted());
 }
 
+TEST(Learner, EndsWhenTwoDaysShowDifferentCounts) {
+  const LearnedDesign learned = learn_from_days(
+      kWallet, {wallet_day("slow: rpc, by: 300ms", {"components.api.needs.rpc.calls=2x"}),
+                wallet_day("slow: rpc, by: 400ms", {"components.api.needs.rpc.calls=4x"})});
+
+  EXPECT_FALSE(learned.learning.is_exhausted());
+  EXPECT_LT(learned.learning.explained(), learned.learning.observations_size());
+}
+
+TEST(Learner, TakesNoTimeoutFromAnAbortedSilence) {
+  const Overrides truth = {"components.api.needs.rpc.timeout=1500ms",
+                           "components.api.needs.rpc.retries=1"};
+  v1::RunRecord aborted =
+      simulated_day(kWallet, {played_for("cut_off: rpc").front(), "horizon=16s"}, truth);
+  aborted.set_outcome(v1::OUTCOME_ABORTED);
+  const std::vector<v1::RunRecord> delays = {wallet_day("slow: rpc, by: 500ms", truth),
+                                             wallet_day("slow: rpc, by: 4s", truth)};
+  std::vector<v1::RunRecord> all = delays;
+  all.push_back(aborted);
+  const auto timeout_after = [](const std::vector<v1::RunRecord>& days) {
+    return span_at(learn_from_days(kWallet, days).design(), "components.api.needs.rpc.timeout");
+  };
+
+  EXPECT_EQ(timeout_after(all), timeout_after(delays));
+}
+
 }  // namespace
 }  // namespace chokepoint::controller

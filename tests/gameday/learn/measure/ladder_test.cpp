@@ -3,6 +3,7 @@
 
 #include <random>
 
+#include "gameday/verdict/observation.h"
 #include "tests/gameday/learn/rules/rehearsal.h"
 
 namespace chokepoint::controller {
@@ -169,6 +170,60 @@ TEST_F(ALadder, TakesALongAbsenceAfterOneFailedCallForAnEjection) {
 
   EXPECT_TRUE(allows(model, "app.ejects.for", 35)) << model.text();
   EXPECT_THAT(model.text(), ::testing::Not(::testing::HasSubstr("health_check")));
+}
+
+TEST_F(ALadder, BoundsATimeoutAboveItsLastStepByTheWaitAtASilentPort) {
+  const MeasuredModel model = measure([](const TrialMoment& now) {
+    if (now.trial.component() != "store")
+      return is_delay(now.trial) ? delayed(now.trial, 60) : Reply{false};
+    if (is_delay(now.trial)) return delayed(now.trial, 5, 3);
+    return Reply{false, now.trial.kind() == v1::Trial::KIND_SILENCE ? 5.0 : 0.0};
+  });
+
+  const Span span = model.stated_at("components.app.needs.store.timeout").value_or(Span());
+  EXPECT_TRUE(allows(model, "app.needs.store.timeout", 5)) << model.text();
+  EXPECT_GT(span.least, 2.9);
+  EXPECT_LT(span.most.value_or(HUGE_VAL), 6);
+}
+
+TEST_F(ALadder, SaysThatTheVariantLacksALongAbsenceFromASingleServer) {
+  double now_s = 0;
+  double back_s = 0;
+  change_baseline_ = [&](v1::Baseline& baseline) {
+    baseline.set_measured_at(now_s += 2);
+    if (now_s < back_s) baseline.mutable_components(1)->mutable_calls(0)->set_round_trips(0);
+  };
+  count_ = [&](const v1::Trial& trial, v1::GameDayOrigin& day) {
+    day.set_started_at(now_s += 1);
+    now_s += day.observation().to_s();
+    if (trial.component() == "store" && is_refusal(trial)) back_s = now_s + 30;
+  };
+
+  EXPECT_THAT(
+      measure_vendor(60, 1).notes(),
+      ::testing::Contains(::testing::ContainsRegex("skipped store for at least 2.*'breaker'")));
+}
+
+TEST_F(Rehearsal, SavesAWholeFailoverAndInventsNoHealthCheck) {
+  describe(R"(scenario: shop
+places: [a, b]
+components: {app: {replicas: 1, needs: db}, db: {in: a, replicas: 1, standby: b}}
+capabilities: {buy: app}
+users: {people: {rate: 2/s, uses: buy}}
+)");
+  run("app", {{"buy", 1}});
+  run("db", {{"buy", 1}}, {v1::REACH_REACHED, v1::REACH_NOT_REACHED});
+
+  const MeasuredModel model = measure([](const TrialMoment& now) {
+    if (is_delay(now.trial)) return delayed(now.trial, 60);
+    if (now.trial.component() != "db" || !loses_one_copy(now.trial)) return Reply{false};
+    return Reply{now.trial.copy() > 0 || now.at_s > 6};
+  });
+
+  EXPECT_THAT(model.text(), ::testing::Not(::testing::HasSubstr("health_check")));
+  const v1::RunRecord day =
+      simulated_day(model.text(), played_for("cut_off: db/0", 60), {}, "measured");
+  EXPECT_NEAR(measure_of(day, "buy", "outage").value_or(0), 6.5, 3.5) << model.text();
 }
 
 }  // namespace
