@@ -22,11 +22,12 @@ std::vector<Subcommand> describe(CLI::App& app, bool& is_quiet) {
       "  chokepoint run may-2026                             simulate a real outage\n"
       "  chokepoint new my.yaml --from exchange              write a scenario of your own\n"
       "  chokepoint search my.yaml                           find its weaknesses, with fixes\n"
-      "  chokepoint compare my.yaml --against design-review  compare its designs\n"
-      "  chokepoint gameday run --help                       inject its faults into staging\n"
-      "  chokepoint search .                                 review what a repository deploys\n"));
+      "  chokepoint compare my.yaml --against design-review  compare its designs\n",
+      {"library", "new", "run", "search", "compare", "report", "studio", "gameday", "import",
+       "check", "explain", "year", "init", "calibrate"}));
   app.set_version_flag("--version", "chokepoint " CHOKEPOINT_VERSION);
-  app.set_help_all_flag("--help-all", "Help for all commands");
+  app.set_help_all_flag("--help-all",
+                        "Explain all commands and flags; defaults are in parentheses");
   app.add_flag("-q,--quiet", is_quiet, "Print only results and errors");
   app.require_subcommand(1);
   app.fallthrough();  // --quiet may also follow the command
@@ -41,9 +42,8 @@ std::vector<Subcommand> describe(CLI::App& app, bool& is_quiet) {
   group("Simulations", {add_year(app), add_outages(app), add_concentration(app), add_sweep(app)});
   group("Game days", {add_init(app), add_calibrate(app), add_export(app), add_pki(app)});
   app.footer(
-      "In the help of a flag, the default is in parentheses.\n"
-      "Exit codes: 0 nothing missed, 1 missed, 2 invalid input or refused, 3 no verdict or\n"
-      "aborted, 4 a fault may still be active, 130 interrupted.");
+      "Exit codes: 0 done, 1 an objective or a prediction is missed, 2 invalid input or refused,\n"
+      "3 no verdict or aborted, 4 a fault may still be active, 130 interrupted.");
   return commands;
 }
 

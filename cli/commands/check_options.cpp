@@ -16,7 +16,8 @@ Subcommand add_check(CLI::App& app) {
                     "  chokepoint check shop.yaml --deployment staging.yaml\n"
                     "  chokepoint check gameday/*.yaml\n"
                     "  chokepoint check --cluster --namespace staging\n"
-                    "  generate | chokepoint check -\n"));
+                    "  generate | chokepoint check -\n",
+                    {"--deployment", "--falsify", "--json", "--cluster", "--namespace"}));
   CLI::Option* files = command->add_option(
       "FILE", arguments.files,
       "Scenarios, deployments, configurations, sweeps, bundles or plans; - is standard input");

@@ -17,6 +17,7 @@
 #include "analysis/story/story.h"
 #include "cli/commands/compare_days.h"
 #include "cli/commands/compare_reviews.h"
+#include "cli/commands/fault_flag.h"
 #include "cli/commands/playing.h"
 #include "cli/files/example_faults.h"
 #include "cli/files/output_guard.h"
@@ -71,6 +72,8 @@ Finding<ComparedPlay> compared_play(const ScenarioSource& source, const CompareA
       return has(name.variant, fault) && !has(variant, fault);
     });
   }
+  if (!arguments.plays_scheduled)
+    unschedule_others(source.load(selection).scenario, faults, selection.overrides);
   if (!arguments.plays_examples) {
     for (const std::string& fault : example_faults(source, selection, faults))
       selection.overrides.push_back(removal_of_fault(fault));
@@ -186,7 +189,7 @@ Exit compare_in_each_fault(const ScenarioSource& source, const CompareArguments&
   const bool has_details = arguments.output == Output::details;
   std::string text = arguments.output == Output::json
                          ? records_json(worst)
-                         : design_table_text(table, has_details, colour) + exit.notice();
+                         : design_table_text(table, has_details, colour);
   if (has_details) text += "\nWhen nothing fails:\n" + comparison(calm, colour);
   return show_table(table, text, arguments, io).value_or(exit.code());
 }
@@ -320,6 +323,29 @@ Exit tell_story(const ScenarioSource& source, CompareArguments arguments, const 
   return exit_for(records, arguments).code();
 }
 
+Status resolve_fault_flag(const Io& io, CompareArguments& arguments) {
+  if (arguments.faults.empty() || !is_rereadable(arguments.file)) return Ok{};
+  const ScenarioSource source(arguments.file, io, ScenarioSource::Import::quiet);
+  const std::vector<std::string> designs = source.variants_or_all(arguments.variants);
+  v1::Scenario known = source.load({designs.front(), arguments.overrides}).scenario;
+  for (const std::string& design : designs) {
+    const v1::Scenario other = source.load({design, arguments.overrides}).scenario;
+    known.mutable_faults()->insert(other.faults().begin(), other.faults().end());
+  }
+  const Result<NamedEvents> events = events_named(arguments.faults, known, io);
+  if (!events) return events.error();
+  if (events->failures.size() > events->lost.size() || !events->finding.empty() ||
+      !events->outage.empty() || (!events->day.empty() && arguments.tells_story))
+    return Error{.message = "this comparison plays only faults, and lost places or components",
+                 .hint = "pass the same --fault to `chokepoint run`, once for each design"};
+  add_faults_for_lost(*events, sim::kFailureLasts, arguments.faults, arguments.overrides);
+  arguments.plays_scheduled = events->lost.empty();
+  if (events->day.empty()) return Ok{};
+  arguments.against = events->against;
+  arguments.days = {events->day};
+  return Ok{};
+}
+
 }  // namespace
 
 Finding<sim::ComparedRuns> simulate_designs(const ScenarioSource& source,
@@ -365,8 +391,10 @@ Errors add_bad_days(const ScenarioSource& source, const CompareArguments& argume
   return {};
 }
 
-Exit compare(const CompareArguments& arguments, const Io& io) {
-  if (names_game_day(arguments)) return compare_game_day(arguments, io);
+Exit compare(const CompareArguments& given, const Io& io) {
+  if (names_game_day(given)) return compare_game_day(given, io);
+  CompareArguments arguments = given;
+  if (Status read = resolve_fault_flag(io, arguments); !read) return fail(io, read.error());
   if (const Status allowed = check_table_outputs(arguments); !allowed)
     return fail(io, allowed.error());
   if (!arguments.other_files.empty() || !arguments.against.empty())
@@ -374,6 +402,8 @@ Exit compare(const CompareArguments& arguments, const Io& io) {
   const ScenarioSource source(arguments.file, io);
   source.warn_of_ignored_fields(source.variants_or_all(arguments.variants), arguments.overrides);
   if (arguments.tells_story) return tell_story(source, arguments, io);
+  if (arguments.variants.empty() && arguments.output == Output::text && source.is_from_library())
+    arguments.variants = designs_of_file(source);
   const Finding<sim::ComparedRuns> runs = simulate_designs(source, arguments, io);
   if (!runs) return fail(io, runs);
   const Records& records = runs.value.records;

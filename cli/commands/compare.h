@@ -28,6 +28,7 @@ struct CompareArguments {
   std::uint64_t seed = 1;
   Output output = Output::text;        // json: an array of records in the order of the variants
   bool plays_examples = true;          // the faults that an import has invented
+  bool plays_scheduled = true;         // the other faults that have a time
   bool tells_story = false;            // in plain words; json: a Story
   std::string against = {};            // a file of bad days
   std::vector<std::string> days = {};  // empty: all

@@ -45,18 +45,6 @@ std::string column_name(const DesignSources& sources, const ScenarioSource& sour
   return (is_clear ? stem(&source) : source.name()) + (variant == "base" ? "" : " " + variant);
 }
 
-// A showcase of the library stands for its switches. Its other variants serve its story and the
-// lessons.
-std::vector<std::string> designs_of_file(const ScenarioSource& source) {
-  const v1::Scenario base = source.load({}).scenario;
-  if (!source.is_from_library() || base.switches_size() <= kMaxCombinedSwitches)
-    return source.variants_or_all({});
-  std::vector<std::string> names = {"base"};
-  for (const v1::Switch& one : base.switches())
-    names.push_back(one.has_variant() ? one.variant() : DesignName{"", {one.name()}}.text());
-  return names;
-}
-
 // One file stands for all its designs. Each of several stands for the named ones that it has, or
 // else for its base.
 std::vector<std::string> variants_to_compare(const DesignSources& sources,
@@ -128,16 +116,25 @@ void label_cell(const sim::TableColumn& column, const sim::Day* day, sim::Played
                                                 .day = day == nullptr ? "" : day->spec.name()}));
 }
 
-std::string table_screen(const v1::DesignTable& table, Output output, const VerdictExit& exit,
-                         const Io& io) {
+std::string table_screen(const v1::DesignTable& table, Output output, const Io& io) {
   if (output == Output::json) return message_json(table);
   const Colour colour = colour_for(io.out);
   if (table.has_provisional_cells())
     return provisional_table_text(table, {.columns = terminal_size(io.out).columns}, colour);
-  return design_table_text(table, output == Output::details, colour) + exit.notice();
+  return design_table_text(table, output == Output::details, colour);
 }
 
 }  // namespace
+
+std::vector<std::string> designs_of_file(const ScenarioSource& source) {
+  const v1::Scenario base = source.load({}).scenario;
+  if (!source.is_from_library() || base.switches_size() <= kMaxCombinedSwitches)
+    return source.variants_or_all({});
+  std::vector<std::string> names = {"base"};
+  for (const v1::Switch& one : base.switches())
+    names.push_back(one.has_variant() ? one.variant() : DesignName{"", {one.name()}}.text());
+  return names;
+}
 
 Finding<v1::DesignTable> table_of_days(const DesignSources& sources,
                                        const CompareArguments& arguments, const Io& io) {
@@ -214,7 +211,7 @@ Exit compare_days(const CompareArguments& arguments, const Io& io) {
     for (const v1::TableCell& cell : day.cells())
       exit.add(cell.outcome(), cell.judgement().answer());
   }
-  const std::string screen = table_screen(table.value, arguments.output, exit, io);
+  const std::string screen = table_screen(table.value, arguments.output, io);
   if (const std::optional<Exit> early = show_table(table.value, screen, arguments, io))
     return *early;
   if (arguments.fails_on_system && exit.code() == Exit::met && !sim::is_fully_judged(table.value)) {

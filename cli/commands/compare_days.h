@@ -7,6 +7,7 @@
 
 #include "chokepoint/v1/bad_days.pb.h"
 #include "cli/commands/compare.h"
+#include "cli/files/scenario_source.h"
 
 namespace chokepoint::cli {
 
@@ -21,5 +22,9 @@ std::optional<Exit> show_table(const v1::DesignTable& table, const std::string& 
                                const CompareArguments& arguments, const Io& io);
 
 Exit compare_days(const CompareArguments& arguments, const Io& io);
+
+// All designs of a file. A showcase of the library stands for its switches, because its other
+// variants serve its story and the lessons.
+std::vector<std::string> designs_of_file(const ScenarioSource& source);
 
 }  // namespace chokepoint::cli

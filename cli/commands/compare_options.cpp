@@ -12,18 +12,18 @@ Subcommand add_compare(CLI::App& app) {
   const auto flags = std::make_shared<OutputFlags>();
   CLI::App* command =
       app.add_subcommand("compare", "Compare designs, or a prediction with a game day");
-  command->formatter(
-      with_examples("  chokepoint compare shop.yaml\n"
-                    "  chokepoint compare shop.yaml starter --against bad-days\n"
-                    "  chokepoint compare shop.yaml --story\n"
-                    "  chokepoint compare shop.yaml --fault power-cut\n"
-                    "  chokepoint compare shop.yaml --variant base --variant three-zones\n"
-                    "  chokepoint compare plan.json records/first\n"));
+  command->formatter(with_examples(
+      "  chokepoint compare old.yaml new.yaml --against design-review\n"
+      "  chokepoint compare shop.yaml --fault zone-a --variant base --variant three-zones\n"
+      "  chokepoint compare may-2026 --story\n"
+      "  chokepoint compare plan.json records/first\n",
+      {"--against", "--fault", "--story", "--variant", "--set", "--markdown", "--fail-on",
+       "--json"}));
   add_common(*command, arguments.file, arguments.overrides, arguments.seed, flags->is_json);
   add_faults(*command, arguments.faults);
   command->get_option("--fault")->description(
-      "Play this fault once; repeatable (the scheduled faults, or else each recurring one in "
-      "turn)");
+      "Play a fault of the file, the loss of a place or component, or a bad day; repeatable (the "
+      "scheduled faults, or else each recurring one)");
   add_details(*command, flags->is_detailed);
   command
       ->add_flag("--story", arguments.tells_story,

@@ -10,11 +10,12 @@ Subcommand add_concentration(CLI::App& app) {
   const auto parsed = std::make_shared<ConcentrationArguments>();
   ConcentrationArguments& arguments = *parsed;
   CLI::App* command =
-      app.add_subcommand("concentration", "Count the systems that each provider's failure stops");
-  command->formatter(with_examples(
-      "  chokepoint concentration many-venues\n"
-      "  chokepoint concentration many-venues --provider cloud-a\n"
-      "  chokepoint concentration services/*.yaml ../shop --out concentration.html\n"));
+      app.add_subcommand("concentration", "Show how many of your systems depend on each provider");
+  command->formatter(
+      with_examples("  chokepoint concentration many-venues\n"
+                    "  chokepoint concentration many-venues --provider cloud-a\n"
+                    "  chokepoint concentration services/*.yaml ../shop --out concentration.html\n",
+                    {"--provider", "--by", "--variant", "--all", "--out", "--csv", "--json"}));
   command
       ->add_option("FILE", arguments.inputs,
                    "Scenarios, names from the library, or folders of systems")

@@ -8,8 +8,8 @@ namespace chokepoint::cli {
 Subcommand add_import(CLI::App& app) {
   const auto parsed = std::make_shared<ImportArguments>();
   ImportArguments& arguments = *parsed;
-  CLI::App* command = app.add_subcommand(
-      "import", "Draft a scenario from a repository, Terraform, manifests, traces or a diagram");
+  CLI::App* command =
+      app.add_subcommand("import", "Draft a scenario from a repository, traces or a diagram");
   command->formatter(with_examples(
       "  chokepoint import . --out shop.yaml\n"
       "  echo 'users -> web -> postgres' | chokepoint import - --out shop.yaml\n"
@@ -17,7 +17,8 @@ Subcommand add_import(CLI::App& app) {
       "  chokepoint import traces.json --out shop.yaml\n"
       "  kubectl get deploy,sts,ds,svc,cm,hpa,pdb,ing,pods,nodes,pv,pvc -A -o json | \\\n"
       "    chokepoint import traces.json - --out shop.yaml\n"
-      "  docker compose config | chokepoint import -\n"));
+      "  docker compose config | chokepoint import -\n",
+      {"--out", "--name", "--unit", "--values", "--var-file", "--var"}));
   command
       ->add_option("FILES", arguments.files,
                    "Files or folders: Terraform, CloudFormation, Kubernetes, Helm, Kustomize, "

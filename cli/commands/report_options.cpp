@@ -11,12 +11,13 @@ Subcommand add_report(CLI::App& app) {
   ReportArguments& arguments = *parsed;
   CLI::App* command =
       app.add_subcommand("report", "Write an HTML report of a design or of stored results");
-  command->formatter(
-      with_examples("  chokepoint report .\n"
-                    "  chokepoint report shop.yaml -o shop.html\n"
-                    "  chokepoint report shop.yaml --fault power-cut\n"
-                    "  chokepoint report shop.yaml --year --outages\n"
-                    "  chokepoint report records/first runs/late search.json\n"));
+  command->formatter(with_examples(
+      "  chokepoint report .\n"
+      "  chokepoint report shop.yaml -o shop.html\n"
+      "  chokepoint report shop.yaml --fault power-cut\n"
+      "  chokepoint report shop.yaml --year --outages\n"
+      "  chokepoint report records/first runs/late search.json\n",
+      {"--out", "--title", "--variant", "--fault", "--against", "--year", "--outages"}));
   command
       ->add_option("WHAT", arguments.inputs,
                    "Scenarios; files or folders to import; folders of runs, game days and sweeps; "

@@ -18,6 +18,7 @@
 #include "base/shell.h"
 #include "base/sorted.h"
 #include "cli/commands/bad_days.h"
+#include "cli/commands/fault_flag.h"
 #include "cli/commands/playing.h"
 #include "cli/commands/run_finding.h"
 #include "cli/commands/search.h"
@@ -34,7 +35,6 @@
 #include "cli/terminal/fail.h"
 #include "cli/terminal/progress.h"
 #include "cli/terminal/verdict_exit.h"
-#include "scenarios/model/design_name.h"
 #include "scenarios/model/readable.h"
 #include "sim/run.h"
 
@@ -104,8 +104,6 @@ std::string shown(const sim::PlayedCase& checked, const std::vector<v1::RunRecor
   switch (arguments.output) {
     case Output::text:
       return story(record, colour_for(io.out)) + at_ends + seed_warning +
-             (findings::has_no_verdict(record) ? ""
-                                               : exit_of_runs({&record, 1}, arguments).notice()) +
              "More: add --details, or write a page with `chokepoint report`.\n";
     case Output::details:
       return timeline(record, colour_for(io.out)) + at_ends + seed_warning;
@@ -352,6 +350,24 @@ Exit run_failures(const ScenarioSource& source, const v1::Scenario& design,
   return run_event(play, arguments, folder, io);
 }
 
+Status resolve_fault_flag(const v1::Scenario& design, const Io& io, RunArguments& arguments) {
+  if (!arguments.day.empty()) return Ok{};  // its faults are not in the file
+  const Result<NamedEvents> events = events_named(arguments.faults, design, io);
+  if (!events) return events.error();
+  if (events->has_only_faults()) return Ok{};
+  if (arguments.at_random || (arguments.fault_seed && events->day.empty()))
+    return Error{.message = "--at-random and --fault-seed apply only to the faults of the file",
+                 .hint = "leave that flag out"};
+  arguments.faults.clear();
+  arguments.failures = events->failures;
+  for (const std::string& fault : events->faults) arguments.failures.push_back("fault:" + fault);
+  arguments.day = events->day;
+  arguments.against = events->against;
+  arguments.finding = events->finding;
+  arguments.outage = events->outage;
+  return Ok{};
+}
+
 }  // namespace
 
 std::string reproduce_command(const RunArguments& arguments) {
@@ -378,9 +394,8 @@ Exit run(const RunArguments& given, const Io& io) {
       !allowed) {
     return fail(io, allowed.error());
   }
-  const bool repeats = !arguments.failures.empty() || !arguments.finding.empty();
-  if (arguments.variant == "base") arguments.variant.clear();
   const ScenarioSource source(arguments.file, io);
+  arguments.variant = arguments.variant == "base" ? "" : source.full_name(arguments.variant);
   const Finding<sim::Design> design =
       source.design({arguments.variant, arguments.overrides}, {.seed = arguments.seed,
                                                                .fault_seed = arguments.fault_seed,
@@ -389,9 +404,9 @@ Exit run(const RunArguments& given, const Io& io) {
   if (!design) return fail(io, design);
   const v1::Scenario& scenario = design.value.scenario;
   source.warn_of_ignored_fields({arguments.variant}, arguments.overrides);
-  if (!repeats && arguments.day.empty() && !DesignName::parse(arguments.variant).switches.empty() &&
-      scenario.expect().empty() && !source.load({}).scenario.expect().empty())
-    spdlog::warn("'expect' is not checked, because it describes the design without these switches");
+  if (Status read = resolve_fault_flag(scenario, io, arguments); !read)
+    return fail(io, read.error());
+  const bool repeats = !arguments.failures.empty() || !arguments.finding.empty();
   if (arguments.at_random && !scenario.has_horizon()) {
     return fail(io, Error{.message = "--at-random needs a scenario with a horizon",
                           .hint = "say how long to simulate: --set horizon=90d"});

@@ -13,16 +13,16 @@ Subcommand add_run(CLI::App& app) {
   const auto flags = std::make_shared<OutputFlags>();
   CLI::App* command =
       app.add_subcommand("run", "Simulate faults, and show whether the design holds");
-  command->formatter(
-      with_examples("  chokepoint run shop.yaml --fault power-cut\n"
-                    "  chokepoint run shop.yaml --fault power-cut --variant three-zones\n"
-                    "  chokepoint run shop.yaml --fault power-cut --set faults.power-cut.for=1h\n"
-                    "  chokepoint run shop.yaml --finding 1\n"
-                    "  chokepoint run shop.yaml --failure hang:checkout\n"
-                    "  chokepoint run shop.yaml --outage aws-use1-az4-2026\n"
-                    "  chokepoint run shop.yaml --fault power-cut --json | jq .measures\n"));
+  command->formatter(with_examples(
+      "  chokepoint run may-2026\n"
+      "  chokepoint run shop.yaml --fault zone-a --variant standby\n"
+      "  chokepoint run shop.yaml --fault power-cut --set faults.power-cut.for=1h\n"
+      "  chokepoint run shop.yaml --fault aws-use1-az4-2026\n",
+      {"--fault", "--variant", "--set", "--details", "--seeds", "--out", "--json", "--fail-on"}));
   add_common(*command, arguments.file, arguments.overrides, arguments.seed, flags->is_json);
-  command->add_option("--variant", arguments.variant, "Variant to simulate (base)")
+  command
+      ->add_option("--variant", arguments.variant,
+                   "Variant or switch to simulate; join several with + (base)")
       ->type_name("NAME");
   command
       ->add_option("--fault-seed", arguments.fault_seed,
@@ -31,6 +31,9 @@ Subcommand add_run(CLI::App& app) {
       ->check(CLI::NonNegativeNumber);
   add_hidden_alias(*command, "--circumstances-of", "--fault-seed");
   add_faults(*command, arguments.faults);
+  command->get_option("--fault")->description(
+      "What goes wrong: a fault of the file, a place or component that is lost, a bad day, a real "
+      "outage, or the number of a finding; repeatable");
   add_details(*command, flags->is_detailed);
   command->add_flag("--at-random", arguments.at_random,
                     "Repeat the faults with 'every' at random times");

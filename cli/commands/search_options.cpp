@@ -66,14 +66,12 @@ Subcommand add_search(CLI::App& app) {
   const auto flags = std::make_shared<OutputFlags>();
   CLI::App* command =
       app.add_subcommand("search", "Review a design: try its failures, and rank its weaknesses");
-  command->formatter(
-      with_examples("  chokepoint search .\n"
-                    "  chokepoint search . --patch safer.diff\n"
-                    "  chokepoint search shop.yaml\n"
-                    "  chokepoint search shop.yaml --fix safer\n"
-                    "  chokepoint search . --baseline origin/main --sarif findings.sarif\n"
-                    "  chokepoint search shop.yaml --variant base --variant three-zones\n"
-                    "  chokepoint search shop.yaml --capability order --max-failures 3\n"));
+  command->formatter(with_examples(
+      "  chokepoint search shop.yaml\n"
+      "  chokepoint search shop.yaml --fix safer\n"
+      "  chokepoint search . --patch safer.diff\n"
+      "  chokepoint search . --baseline origin/main --sarif findings.sarif\n",
+      {"--variant", "--set", "--capability", "--all", "--fix", "--baseline", "--patch", "--json"}));
   add_common(*command, arguments.file, arguments.overrides, arguments.seed, flags->is_json);
   command->add_option("--variant", arguments.variants, "Variant to review; repeatable (base)")
       ->type_name("NAME")

@@ -30,7 +30,7 @@ void add_seed(CLI::App& command, std::uint64_t& seed) {
 void add_overrides(CLI::App& command, std::vector<std::string>& overrides) {
   command
       .add_option("--set", overrides,
-                  "Set one field to a YAML value, such as components.web.replicas=3; repeatable")
+                  "Change a field, such as components.web.replicas=3; repeatable")
       ->type_name("PATH=VALUE")
       ->allow_extra_args(false);
 }
@@ -57,7 +57,8 @@ void add_fail_on(CLI::App& command, bool& fails_on_system) {
       .add_option_function<std::string>(
           "--fail-on",
           [&fails_on_system](const std::string& what) { fails_on_system = what == "system"; },
-          "With system, default objectives also set exit code 1 (objectives)")
+          "What sets exit code 1: a missed objective that you stated, or with system also a "
+          "default one (objectives)")
       ->check(CLI::IsMember({"objectives", "system"}));
 }
 

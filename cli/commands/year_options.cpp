@@ -15,7 +15,8 @@ Subcommand add_year(CLI::App& app) {
   command->formatter(
       with_examples("  chokepoint year first\n"
                     "  chokepoint year first --variant base --variant standby\n"
-                    "  chokepoint year first --set faults.payment-down.every=30d\n"));
+                    "  chokepoint year first --set faults.payment-down.every=30d\n",
+                    {"--variant", "--set", "--seeds", "--json"}));
   add_common(*command, arguments.file, arguments.overrides, arguments.seed, flags->is_json);
   command
       ->add_option("--variant", arguments.variants,

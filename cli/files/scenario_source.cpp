@@ -162,8 +162,10 @@ StatedValues ScenarioSource::stated_values(Selection selection) const {
 
 std::vector<std::string> ScenarioSource::variants_or_all(
     const std::vector<std::string>& variants) const {
-  if (!variants.empty()) return variants;
-  std::vector<std::string> all = load({}).variants;
+  std::vector<std::string> all = variants;
+  for (std::string& name : all) name = full_name(name);
+  if (!all.empty()) return all;
+  all = load({}).variants;
   all.insert(all.begin(), "base");
   return all;
 }
@@ -186,7 +188,7 @@ Finding<sim::Design> ScenarioSource::design(const Selection& selection,
                                             sim::RunOptions options) const {
   LoadResult loaded = load(selection);
   if (!loaded.errors.empty()) return loaded.errors;
-  options.variant = selection.variant == "base" ? "" : selection.variant;
+  options.variant = selection.variant == "base" ? "" : full_name(selection.variant);
   options.overrides = selection.overrides;
   options.digest = std::move(loaded.digest);
   return sim::Design{std::move(loaded.scenario), std::move(options), loader(selection)};

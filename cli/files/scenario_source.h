@@ -63,6 +63,11 @@ class ScenarioSource {
   // These variants; if there are none, "base" and all variants of the file.
   std::vector<std::string> variants_or_all(const std::vector<std::string>& variants) const;
 
+  // As ScenarioFile::full_name.
+  std::string full_name(const std::string& variant) const {
+    return file_ ? file_->full_name(variant) : variant;
+  }
+
   // As ScenarioFile::value_at.
   Result<std::string> value_at(const std::string& path) const;
 

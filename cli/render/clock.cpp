@@ -21,7 +21,9 @@ std::chrono::year_month_day date_of(std::chrono::sys_time<milliseconds> point) {
 
 }  // namespace
 
-Clock::Clock(const v1::RunRecord& record) : shows_seconds_(record.horizon_s() < 6 * kHour) {
+Clock::Clock(const v1::RunRecord& record)
+    : shows_seconds_(record.horizon_s() < 6 * kHour),
+      has_date_(findings::is_stated_start(record.start())) {
   if (const auto start = parse_instant(record.start())) start_ = *start;
 }
 
@@ -38,6 +40,7 @@ std::string Clock::time(double at_s) const {
 }
 
 std::string Clock::day(double at_s) const {
+  if (!has_date_) return fmt::format("day {}", 1 + (std::llround(at_s) / 86400));
   const auto date = date_of(point(at_s));
   return fmt::format("{} {}", static_cast<unsigned>(date.day()),
                      kMonths.at(static_cast<unsigned>(date.month()) - 1));
@@ -50,6 +53,7 @@ std::string Clock::date(double at_s) const {
 }
 
 std::string Clock::instant(double at_s) const {
+  if (!has_date_ && day(at_s) == day(0)) return time(at_s);
   return fmt::format("{} {}", day(at_s), time(at_s));
 }
 

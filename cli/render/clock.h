@@ -21,6 +21,9 @@ class Clock {
   // A start that is not an instant counts from 1970-01-01; the loader lets none pass.
   explicit Clock(const v1::RunRecord& record);
 
+  // Without a date, the clock counts from the start of "day 1".
+  bool has_date() const { return has_date_; }
+
   std::string time(double at_s) const;  // 23:48
   std::string day(double at_s) const;   // 7 May
   std::string date(double at_s) const;  // 2026-05-07
@@ -36,6 +39,7 @@ class Clock {
 
   std::chrono::sys_seconds start_{};
   bool shows_seconds_ = false;
+  bool has_date_ = true;
 };
 
 // Before any instant of a run, and on another day.

@@ -38,7 +38,6 @@ enum class Priority : std::uint8_t {
   second_reason,
   edit,
   first_question,
-  not_ranked,
   rest,
 };
 
@@ -120,15 +119,12 @@ class FirstScreen {
   }
 
   void add_rest() {
-    const std::string& conditions = overview_.conditions();
-    const int passed =
-        add_labelled(Priority::passed,
-                     "Passed: ", overview_.passed() + (conditions.empty() ? "" : " " + conditions));
+    const char* assumed = overview_.conditions().empty() ? "" : " --all lists what that assumes.";
+    const int passed = add_labelled(Priority::passed, "Passed: ", overview_.passed() + assumed);
     // What passed is true only with its exceptions.
-    if (!overview_.not_ranked().empty()) {
-      add(passed < 0 ? Priority::not_ranked : Priority::passed,
-          hanging_lines("Not counted: ", overview_.not_ranked(), colour_), passed);
-    }
+    if (passed >= 0 && !overview_.not_ranked().empty())
+      add(Priority::passed, hanging_lines("Not counted: ", overview_.not_ranked(), colour_),
+          passed);
     add_labelled(Priority::always, "Not judged: ", overview_.not_judged());
     add_labelled(Priority::load, "Load: ", overview_.load());
     const int most = std::min(overview_.questions_size(), sim::most_questions_shown(overview_));

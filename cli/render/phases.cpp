@@ -119,7 +119,7 @@ std::string phases(const v1::RunRecord& record, Colour colour) {
   const Clock clock(record);
   Table table({Align::right, Align::left, Align::left, Align::right, Align::left});
   if (!changes.empty()) {
-    table.add({{"UTC", Tone::dim},
+    table.add({{clock.has_date() ? "UTC" : "time", Tone::dim},
                {"since start", Tone::dim},
                {"event", Tone::dim},
                {"for", Tone::dim},

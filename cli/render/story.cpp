@@ -17,6 +17,7 @@
 #include "cli/render/swimlane.h"
 #include "cli/render/table.h"
 #include "cli/render/why.h"
+#include "scenarios/model/objectives.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -25,11 +26,12 @@ std::string money(double amount, const v1::RunRecord& record) {
   return reading(amount, v1::UNIT_MONEY, record.currency());
 }
 
-// 25.4 million; smaller numbers in full.
+// With three significant digits: 25.4 million or 367,000.
 std::string readable_count(double number) {
   if (number >= 1e9) return fmt::format("{:.3g} billion", number / 1e9);
-  return number >= 1e6 ? fmt::format("{:.3g} million", number / 1e6)
-                       : reading(std::round(number), v1::UNIT_NONE);
+  if (number >= 999500) return fmt::format("{:.3g} million", number / 1e6);
+  const double step = number >= 1e5 ? 1000 : number >= 1e4 ? 100 : number >= 1e3 ? 10 : 1;
+  return reading(std::round(number / step) * step, v1::UNIT_NONE);
 }
 
 std::string headline(const v1::RunRecord& record, const v1::RunFindings& found, Colour colour) {
@@ -66,18 +68,23 @@ std::string price(const v1::RunRecord& record, const v1::RunFindings& found) {
   return fmt::format("{}\n", fmt::join(wrap(text, kLineWidth), "\n"));
 }
 
-// Empty if all expectations are predictions.
-std::string inputs_among_expectations(const v1::RunRecord& record) {
-  const auto count = [&](v1::Basis basis) {
-    return std::ranges::count(record.verdicts(), basis, &v1::Verdict::basis);
-  };
-  const auto given = count(v1::BASIS_GIVEN);
-  const auto calibrated = count(v1::BASIS_CALIBRATED);
-  if (given + calibrated == 0) return "";
-  return fmt::format(
-      "Expectations: {} given as input, {} fitted and {} predicted. Only predictions test the "
-      "model.\n",
-      given, calibrated, record.verdicts_size() - given - calibrated);
+// Only predictions test the model. Empty if all expectations are predictions.
+std::string predicted_share(const v1::RunRecord& record) {
+  const auto predicted = std::ranges::count_if(record.verdicts(), [](const v1::Verdict& one) {
+    return one.basis() != v1::BASIS_GIVEN && one.basis() != v1::BASIS_CALIBRATED;
+  });
+  if (predicted == record.verdicts_size()) return "";
+  return predicted == 0 ? ", by fitting rather than prediction"
+                        : fmt::format(", {} by prediction", predicted);
+}
+
+// The verdict names it, and the headline has its figure.
+bool is_told_already(const v1::Verdict& missed, const v1::RunRecord& record) {
+  return record.judgement().answer() == v1::ANSWER_FAILS && !findings::has_no_verdict(record) &&
+         !findings::is_missed_within_limit(missed, record) &&
+         std::ranges::any_of(record.judgement().harm().capabilities(), [&](const auto& one) {
+           return missed.name() == objective_name("rto", one.capability());
+         });
 }
 
 std::string untested_lines(const v1::RunFindings& found, Colour colour) {
@@ -92,6 +99,7 @@ std::string untested_lines(const v1::RunFindings& found, Colour colour) {
 
 std::string expectations(const v1::RunRecord& record, const v1::RunFindings& found, Colour colour) {
   std::string missed;
+  std::string untold;
   int count = 0;
   bool are_objectives = true;
   const int all = record.verdicts_size() - found.untested_objectives_size();
@@ -99,27 +107,27 @@ std::string expectations(const v1::RunRecord& record, const v1::RunFindings& fou
     if (one.met()) continue;
     ++count;
     are_objectives &= findings::is_objective(one, record);
-    for (const std::string& line : wrap(findings::missed_verdict_text(one, record), kLineWidth - 2))
-      missed += "  " + line + "\n";
+    const std::string text = findings::missed_verdict_text(one, record);
+    for (const std::string& line : wrap(text, kLineWidth - 2)) missed += "  " + line + "\n";
+    if (is_told_already(one, record)) continue;
+    for (const std::string& line : wrap(text, kLineWidth))
+      untold += paint(line, Tone::bad, colour) + "\n";
   }
   // Beside a verdict that fails by a default objective, "met" would read like its opposite.
   const bool has_harm = !found.has_no_verdict() && sim::is_harmful(record.judgement().harm());
   if (all <= 0 || (count == 0 && has_harm && record.design().expect().empty())) return "";
   if (count == 0) {
-    return paint(all == 1 ? "The expectation is met."
-                          : findings::all_of_count(static_cast<std::size_t>(all)) +
-                                " expectations are met.",
-                 Tone::good, colour) +
-           "\n";
+    const std::string subject =
+        all == 1 ? "The expectation is"
+                 : findings::all_of_count(static_cast<std::size_t>(all)) + " expectations are";
+    return paint(subject + " met" + predicted_share(record) + ".", Tone::good, colour) + "\n";
   }
-  if (all == 1 && are_objectives)
-    return paint(missed.substr(2, missed.size() - 3), Tone::bad, colour) + "\n";
+  if (are_objectives) return untold;
   const std::string verdict = all == 1 ? "The expectation is missed"
                                        : fmt::format("{} of {} expectations {} missed", count, all,
                                                      count == 1 ? "is" : "are");
-  const std::string_view of_what = record.overrides().empty() || are_objectives
-                                       ? ""
-                                       : " (this run differs from the scenario as written)";
+  const std::string_view of_what =
+      record.overrides().empty() ? "" : " (this run differs from the scenario as written)";
   return paint(verdict, Tone::bad, colour) + fmt::format("{}:\n{}", of_what, missed);
 }
 
@@ -134,18 +142,18 @@ std::string story(const v1::RunRecord& record, Colour colour) {
   const v1::RunFindings found = findings::assess(record);
   const Clock clock(record);
   const std::string variant = record.variant().empty() ? "" : ", variant " + record.variant();
-  std::string text =
-      paint(fmt::format("{}{}: {} {} UTC, {}, seed {}", record.scenario(), variant, clock.date(0),
-                        clock.time(0), length_of(record.horizon_s()), record.seed()),
-            Tone::dim, colour) +
-      "\n\n";
+  const std::string start =
+      clock.has_date() ? fmt::format("{} {} UTC, ", clock.date(0), clock.time(0)) : "";
+  std::string text = paint(fmt::format("{}{}: {}{}, seed {}", record.scenario(), variant, start,
+                                       length_of(record.horizon_s()), record.seed()),
+                           Tone::dim, colour) +
+                     "\n\n";
   text += headline(record, found, colour) + price(record, found) + why(record, found, colour);
   if (!found.capabilities().empty()) text += "\n" + capability_lanes(record, colour);
   if ((record.has_judgement() && !found.has_no_verdict()) || record.verdicts_size() > 0) {
     text += "\n" + judgement_lines(record, colour) + expectations(record, found, colour) +
             untested_lines(found, colour);
   }
-  text += inputs_among_expectations(record);
   return text + range_bands(record.range_bands(), colour);
 }
 

@@ -76,8 +76,8 @@ std::string axis_text(const Clock& clock, double horizon_s, Colour colour) {
     last = tick;
   }
   while (width_of(marks) < kMargin + kSlots) marks += "╌";
-  return fmt::format("{}\n{}\n{}\n", clocks, paint(offsets, Tone::dim, colour),
-                     paint(marks, Tone::dim, colour));
+  return fmt::format("{}{}\n{}\n", clock.has_date() ? clocks + "\n" : "",
+                     paint(offsets, Tone::dim, colour), paint(marks, Tone::dim, colour));
 }
 
 std::string counted(std::size_t count, std::string_view what) {

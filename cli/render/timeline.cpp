@@ -21,8 +21,8 @@ std::string header(const v1::RunRecord& record, Colour colour) {
   const std::string variant = record.variant().empty() ? "base" : record.variant();
   std::string text = fmt::format("{} ({})   {}\n", paint(record.scenario(), Tone::strong, colour),
                                  variant, paint(verdict(record), verdict_tone(record), colour));
-  text += fmt::format("from {} {} UTC for {}, seed {}\n", clock.date(0), clock.time(0),
-                      length_of(record.horizon_s()), record.seed());
+  if (clock.has_date()) text += fmt::format("from {} {} UTC for ", clock.date(0), clock.time(0));
+  text += fmt::format("{}, seed {}\n", length_of(record.horizon_s()), record.seed());
   for (const std::string& change : record.overrides()) text += fmt::format("with {}\n", change);
   text += paint(fmt::format("digest {}  fingerprint {}  version {}", record.digest(),
                             record.fingerprint(), record.version()),

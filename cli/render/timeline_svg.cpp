@@ -45,8 +45,10 @@ class TimelinePicture {
     const std::string name =
         record_.scenario() + (record_.variant().empty() ? "" : ", variant " + record_.variant());
     add_text(kMargin, 36, "title", name);
-    add_text(kMargin, 58, "muted",
-             fmt::format("from {} {} UTC; {}", clock_.date(0), clock_.time(0), verdict(record_)));
+    add_text(
+        kMargin, 58, "muted",
+        (clock_.has_date() ? fmt::format("from {} {} UTC; ", clock_.date(0), clock_.time(0)) : "") +
+            verdict(record_));
     const Board board = board_of(record_);
     add_group("Capabilities", board.capabilities);
     add_group("Components", board.components);

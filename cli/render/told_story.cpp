@@ -12,7 +12,6 @@
 
 #include "cli/render/clock.h"
 #include "cli/render/table.h"
-#include "scenarios/loader/rules.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -29,14 +28,11 @@ std::string story_paragraph(const std::string& text, const std::string& mark, To
   return lines;
 }
 
-bool has_own_date(const v1::Story& story) {
-  return story.start() != rule_of(v1::Scenario::descriptor()->FindFieldByName("start")).default_();
-}
-
 std::string story_headline(const v1::Story& story, const Clock& clock, Colour colour) {
   const double at_s = story.harm_at_s();
-  const std::string date =
-      has_own_date(story) ? fmt::format("{} {:.4}: ", clock.day(at_s), clock.date(at_s)) : "";
+  const std::string date = findings::is_stated_start(story.start())
+                               ? fmt::format("{} {:.4}: ", clock.day(at_s), clock.date(at_s))
+                               : "";
   std::string title = story.title().empty() ? story.scenario() : story.title();
   if (title.find_last_of(".!?") + 1 != title.size()) title += '.';
   return story_paragraph(fmt::format("{}{} {}", date, title, story.designs(0).result().text()), "",
@@ -59,7 +55,7 @@ std::string story_moments(const v1::Story& story, const Clock& clock, Colour col
       rows.push_back({{time, Tone::dim}, {text}});
     }
   }
-  if (has_own_date(story)) rows.front().front().text += " UTC";
+  if (findings::is_stated_start(story.start())) rows.front().front().text += " UTC";
   Table table({Align::left, Align::left});
   for (const std::vector<Cell>& row : rows) table.add(row);
   return "\n" + table.text(colour);
@@ -148,7 +144,7 @@ std::string told_story(const v1::Story& story, const v1::RunRecord& first, Colou
   if (has_remedies && story.measure().empty()) {
     text += "\nNo design suffers any harm.\n";
   } else if (has_remedies) {
-    const bool has_happened = story.is_incident() && has_own_date(story);
+    const bool has_happened = story.is_incident() && findings::is_stated_start(story.start());
     const char* question = has_happened ? "What would have helped?" : "What would help?";
     text += fmt::format("\n{} Chokepoint simulates it with each of these changes:\n{}",
                         paint(question, Tone::strong, colour), story_bars(story, colour));

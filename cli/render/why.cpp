@@ -79,10 +79,11 @@ std::string why(const v1::RunRecord& record, const v1::RunFindings& found, Colou
   std::string text;
   for (int i = 0; i < std::min(found.explanations_size(), kMostChains); ++i) {
     const v1::OutageExplanation& reason = found.explanations(i);
-    const std::string down =
-        fmt::format("{} {} down from {} ({}) because of", titles_of(design, reason),
-                    reason.capabilities_size() == 1 ? "is" : "are", clock.instant(reason.from_s()),
-                    offset_of(reason.from_s()));
+    const std::string offset = offset_of(reason.from_s());
+    const std::string down = fmt::format(
+        "{} {} down from {} because of", titles_of(design, reason),
+        reason.capabilities_size() == 1 ? "is" : "are",
+        clock.has_date() ? fmt::format("{} ({})", clock.instant(reason.from_s()), offset) : offset);
     for (const std::string& line : wrap(down, kLineWidth - 2)) text += "  " + line + "\n";
     std::vector<std::string> parts = {reason.chain(), reason.trigger(), reason.coincidence()};
     std::vector<std::string> others(reason.further_causes().begin(), reason.further_causes().end());

@@ -176,11 +176,7 @@ std::string fault_verdicts(const v1::YearOfDesign& design, Colour colour) {
                  {one.reason()}});
     }
   }
-  const int all = design.judgements_size();
-  const std::string title =
-      fmt::format("The design holds in {} of {} fault{}, each alone and at its worst.", all - open,
-                  all, all == 1 ? "" : "s");
-  return "\n" + year_lines(title, Tone::strong, colour) + (open > 0 ? table.text(colour) : "") +
+  return (open > 0 ? "\n" + table.text(colour) : "") +
          (open > kMostRows ? fmt::format("  and {} more; see --json\n", open - kMostRows) : "");
 }
 
@@ -219,10 +215,11 @@ std::string year_text(const v1::YearReport& report, Colour colour) {
   }
   text += year_lines(report.headline(), Tone::strong, colour);
   text += year_lines(fmt::format("{}", fmt::join(summary, " ")), Tone::plain, colour);
+  const bool has_several_faults = report.designs(0).judgements_size() != 1;
   for (const v1::YearOfCapability& capability : report.designs(0).capabilities()) {
     text += "\n" + year_lines(capability.text(), Tone::strong, colour) +
             year_lines(capability.slo_text(), slo_tone(capability), colour) +
-            spent(capability, colour);
+            (has_several_faults ? spent(capability, colour) : "");
   }
   text += range_bands(report.designs(0).range_bands(), colour);
   text += fault_verdicts(report.designs(0), colour);

@@ -9,25 +9,10 @@
 namespace chokepoint::cli {
 namespace {
 
-class ExamplesFirst : public CLI::Formatter {
- public:
-  explicit ExamplesFirst(std::string examples) : examples_(std::move(examples)) {
-    constexpr std::size_t kOptionColumn = 34;
-    column_width(kOptionColumn);
-  }
-
-  std::string make_description(const CLI::App* app) const override {
-    return fmt::format("{}\n\nExamples:\n{}\n", app->get_description(), examples_);
-  }
-
- private:
-  std::string examples_;
-};
-
 // The subcommand that was reached, or the program itself.
 const CLI::App& reached(const CLI::App& app) {
   const auto subcommands = app.get_subcommands();
-  return subcommands.empty() ? app : *subcommands.front();
+  return subcommands.empty() ? app : reached(*subcommands.front());
 }
 
 std::vector<std::string> known_flags(const CLI::App& app) {
@@ -51,15 +36,13 @@ std::string flag_name(const std::string& word) { return word.substr(0, word.find
 
 }  // namespace
 
-std::shared_ptr<CLI::FormatterBase> with_examples(std::string examples) {
-  return std::make_shared<ExamplesFirst>(std::move(examples));
-}
-
 Error usage_error(const CLI::App& app, const CLI::ParseError& error) {
   const CLI::App& command = reached(app);
   const bool has_command = &command != &app;
-  const std::string help =
-      fmt::format("see chokepoint {}--help", has_command ? command.get_name() + " " : "");
+  std::string help = "--help";
+  for (const CLI::App* one = &command; one != &app; one = one->get_parent())
+    help.insert(0, one->get_name() + " ");
+  help.insert(0, "see chokepoint ");
   const std::vector<std::string> extra = app.remaining(true);
   if (extra.empty()) return {.message = error.what(), .hint = help};
 
@@ -70,7 +53,7 @@ Error usage_error(const CLI::App& app, const CLI::ParseError& error) {
   const std::vector<std::string> known = is_flag      ? known_flags(command)
                                          : is_command ? known_commands(app)
                                                       : std::vector<std::string>{};
-  const std::string meant = nearest(word, known);
+  const std::string meant = is_command && word == "simulate" ? "run" : nearest(word, known);
   return {.message = fmt::format("unknown {} '{}'",
                                  is_flag      ? "flag"
                                  : is_command ? "command"

@@ -23,13 +23,6 @@ class VerdictExit {
     return misses_stated_ || (fails_ && fails_on_system_) ? Exit::missed : Exit::met;
   }
 
-  // A line that explains the exit code 0 beside a verdict that fails; otherwise empty.
-  std::string notice() const {
-    return fails_ && code() == Exit::met ? "Missing a default objective does not change the exit "
-                                           "code, unless you add --fail-on system.\n"
-                                         : "";
-  }
-
  private:
   bool fails_on_system_;
   bool misses_stated_ = false;

@@ -1,7 +1,7 @@
 // Which run this is: scenario, design, time, and where the numbers come from.
 import { design_name } from '../records/differences.ts';
 import type { RunRecord } from '../generated/schema.ts';
-import { date_and_time } from '../text/clock.ts';
+import { date_and_time, has_date } from '../text/clock.ts';
 import { duration } from '../text/durations.ts';
 
 /** A run that repeats known facts is no prediction. */
@@ -23,7 +23,7 @@ export function Head({ record }: { record: RunRecord }) {
         <span>{is_base ? 'as it is' : design_name(record)}</span>
         {record.start && (
           <span>
-            {date_and_time(record.start)}, {duration(record.horizon_s)}
+            {has_date(record.start) && `${date_and_time(record.start)}, `}{duration(record.horizon_s)}
           </span>
         )}
       </p>

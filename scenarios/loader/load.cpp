@@ -169,8 +169,16 @@ class ScenarioFile::Parts {
                        line);
   }
 
+  // A variant wins over a switch of the same name.
+  DesignName design_named(const std::string& text) const {
+    DesignName name = DesignName::parse(text);
+    if (!designs_.contains(name.variant) && std::ranges::count(switches_.names(), name.variant) > 0)
+      name.switches.insert(name.switches.begin(), std::exchange(name.variant, ""));
+    return name;
+  }
+
   unsigned line_of_component(const std::string& variant, std::string_view name) const {
-    const auto design = designs_.find(DesignName::parse(variant).variant);
+    const auto design = designs_.find(design_named(variant).variant);
     if (!errors_.empty() || design == designs_.end()) return 0;
     const Entry* components = design->second.tree->find("components");
     const Entry* entry = components == nullptr ? nullptr : components->value->find(name);
@@ -183,13 +191,13 @@ class ScenarioFile::Parts {
     Problems none;
     std::deque<Source> texts;
     const NodePtr tree =
-        changed_tree(DesignName::parse(selection.variant), selection.overrides, texts, none);
+        changed_tree(design_named(selection.variant), selection.overrides, texts, none);
     return stated_values_in(*types_.applied_to(tree, none));
   }
 
   LoadResult load(const Selection& selection) {
     if (!errors_.empty()) return {.variants = variants_, .errors = errors_};
-    const DesignName name = DesignName::parse(selection.variant);
+    const DesignName name = design_named(selection.variant);
     if (std::optional<Error> unknown = unknown_part(name))
       return {.variants = variants_, .errors = {*std::move(unknown)}};
     LoadResult result{.variants = variants_};
@@ -430,8 +438,8 @@ class ScenarioFile::Parts {
     const std::vector<std::string> switches = switches_.names();
     if (!designs_.contains(name.variant)) {
       Error error = unknown("variant", "variants", name.variant, variants_);
-      if (std::ranges::count(switches, name.variant) > 0)
-        error.hint = fmt::format("it is a switch: write base+{}", name.variant);
+      if (const std::string meant = nearest(name.variant, switches); !meant.empty())
+        error.hint = fmt::format("did you mean '{}'?", meant);
       return error;
     }
     for (const std::string& one : name.switches) {
@@ -460,6 +468,10 @@ ScenarioFile::ScenarioFile(ScenarioFile&&) noexcept = default;
 const Errors& ScenarioFile::errors() const { return parts_->errors(); }
 Result<std::string> ScenarioFile::value_at(std::string_view path) const {
   return parts_->value_at(path);
+}
+std::string ScenarioFile::full_name(const std::string& variant) const {
+  const DesignName name = parts_->design_named(variant);
+  return name.switches.empty() ? variant : name.text();
 }
 unsigned ScenarioFile::line_of_component(const std::string& variant, std::string_view name) const {
   return parts_->line_of_component(variant, name);

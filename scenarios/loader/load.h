@@ -69,6 +69,8 @@ class ScenarioFile {
   // The value at a path of the base, and where it is written: "5s (shop.yaml:10)". Empty if that is
   // nowhere, also in no type. Error: an entry that does not exist (Code::not_found).
   Result<std::string> value_at(std::string_view path) const;
+  // "base+standby" for the switch "standby". Any other name stays.
+  std::string full_name(const std::string& variant) const;
   // The line that defines a component of this design; 0 if there is none.
   unsigned line_of_component(const std::string& variant, std::string_view name) const;
 

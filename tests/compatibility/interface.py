@@ -12,16 +12,28 @@ from google.protobuf import descriptor_pb2
 PROGRAMS = ["chokepoint", "chokepoint-agent", "chokepoint-controller", "chokepoint-proxy"]
 
 
+def help_of(folder, words, flag):
+    return subprocess.run([folder / words[0], *words[1:], flag], capture_output=True, text=True, check=True).stdout
+
+
+def rows_of(text):
+    for title, body in re.findall(r"^(\w[\w -]*):\n((?: .*\n)+)", text, re.M):
+        if title not in {"Examples", "Positionals"}:
+            yield from re.findall(r"^  (\S+)(.*)", body, re.M)
+
+
 def commands(folder, words):
-    text = subprocess.run([folder / words[0], *words[1:], "--help"], capture_output=True, text=True, check=True).stdout
+    text = help_of(folder, words, "--help")
+    children = [one for name, _ in rows_of(text) for one in name.split(",") if one and not one.startswith("-")]
+    for child in children:
+        yield from commands(folder, [*words, child])
+    if "More in --help-all" in text:
+        text = help_of(folder, words, "--help-all")
     flags = []
-    for title, body in re.findall(r"^(\w[\w ]*):\n((?: .*\n)+)", text, re.M):
-        for name, rest in re.findall(r"^  (\S+)(.*)", body, re.M):
-            if name.startswith("-"):
-                flags += name.split(",")
-                flags += [] if "REQUIRED" in rest else [name.split(",")[-1] + "?"]  # may be left out
-            elif title not in {"Examples", "Positionals"}:
-                yield from commands(folder, [*words, name])
+    for name, rest in rows_of(re.split(r"^(?:Main commands|Subcommands):", text, flags=re.M)[0] if children else text):
+        if name.startswith("-"):
+            flags += name.split(",")
+            flags += [] if "REQUIRED" in rest else [name.split(",")[-1] + "?"]  # may be left out
     yield "command " + " ".join(words), flags
 
 

@@ -145,7 +145,7 @@ class BadDays(Workspace):
         table = self.table("paired.yaml", "--against", "days.yaml")
         self.assertRegex(table["days"][0]["cells"][0]["harm_text"], r"^(49|50)\d ms slower$")
         self.assertEqual(table["remarks"],
-                         ["The list does not test a lost zone or more load.", "No bad day directly targets web."])
+                         ["The list does not test a lost zone or more load.", "No bad day hits all of web."])
 
     def test_a_guess_that_decides_is_unknown_in_a_year_too(self):
         self.write("today.yaml", shop({"in": "a", "standby": "b"}, faults=ZONE_A, capabilities={"buy": "web"}))

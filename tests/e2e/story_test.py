@@ -153,11 +153,6 @@ class AnyScenario(Stories):
         self.assertRegex(" ".join(self.chokepoint("compare", "shop.yaml").stdout.split()),
                          r"FAILS for base \(buy is down for [^)]*\) and moved \(see is down for")
 
-    def test_a_run_says_that_a_switch_drops_the_expectations(self):
-        self.scenario(**TWO_FAILURES, expect={"up": {"never": {"down": "buy"}}},
-                      switches={"more": {"change": {"components": {"web": {"replicas": 3}}}}})
-        self.assertIn("'expect' is not checked", self.chokepoint("run", "shop.yaml", "--variant", "base+more").stderr)
-
     def test_the_samples_count_the_retries_of_users(self):
         self.scenario(users={"people": {"rate": "20/s", "uses": "buy", "retries": 2}})
         columns = self.data("run", "shop.yaml")["samples"]["columns"]

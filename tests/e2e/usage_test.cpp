@@ -27,9 +27,10 @@ TEST(Usage, ShowsExamplesBeforeOptions) {
 TEST(Usage, NamesEveryCommandInItsHelp) {
   const Outcome outcome = chokepoint({"--help"});
 
-  for (const char* command : {"check", "run", "compare", "schema", "new"}) {
+  for (const char* command : {"check", "run", "compare", "new"}) {
     EXPECT_THAT(outcome.out, HasSubstr(std::string("\n  ") + command + " "));
   }
+  EXPECT_THAT(outcome.out, HasSubstr("\n  schema,upgrade,"));
 }
 
 // Wrong use ends with 2 and prints nothing on standard output, whatever is wrong.
@@ -50,6 +51,12 @@ TEST(Usage, PrefersFlagsToTheEnvironment) {
 TEST(Usage, WantsACommand) { expect_refused({}, "hint: see chokepoint --help"); }
 
 TEST(Usage, SuggestsTheNearestCommand) { expect_refused({"rnu", "x"}, "did you mean 'run'?"); }
+
+TEST(Usage, SuggestsRunForSimulate) { expect_refused({"simulate", "x"}, "did you mean 'run'?"); }
+
+TEST(Usage, SuggestsTheFlagOfASubcommand) {
+  expect_refused({"gameday", "run", starter(), "--dry-rnu"}, "did you mean '--dry-run'?");
+}
 
 TEST(Usage, SuggestsTheNearestFlag) {
   expect_refused({"run", starter(), "--sed", "1"}, "did you mean '--seed'?");

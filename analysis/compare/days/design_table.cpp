@@ -23,6 +23,7 @@
 #include "analysis/play/harm_ranges.h"
 #include "analysis/play/ranges/probe.h"
 #include "scenarios/model/defects.h"
+#include "scenarios/model/objectives.h"
 #include "scenarios/model/open_caches.h"
 #include "scenarios/model/price.h"
 #include "scenarios/model/readable.h"
@@ -69,6 +70,15 @@ std::optional<double> outage_limit_of(const v1::RunRecord& record, const std::st
   const auto limits =
       outage_limits(record.design(), options_for_run({record.design(), record}, {}));
   return limits.contains(capability) ? std::optional(limits.at(capability)) : std::nullopt;
+}
+
+// Absent if capabilities state different ones.
+std::optional<double> only_rpo_of(const v1::Scenario& design) {
+  std::set<double> limits;
+  for (const auto& [name, spec] : design.capabilities()) {
+    if (const v1::Slo slo = objectives_of(design, spec); slo.has_rpo()) limits.insert(slo.rpo());
+  }
+  return limits.size() == 1 ? std::optional(*limits.begin()) : std::nullopt;
 }
 
 std::string brief_tolerated_harm(const v1::RunRecord& record, const v1::RunFindings& found,
@@ -160,8 +170,9 @@ TableCell cell_of_run(const v1::RunRecord& record) {
         record, found, judgement.has_ledger() ? judgement.ledger() : ledger_of(record, found));
   }
   if (found.lost_writes_s() >= kDefaultRto && harm.lost_writes_s() <= 0 && !harm.loses_all_data())
-    text += fmt::format("{}{} of writes lost", text.empty() ? "" : ", ",
-                        findings::length_of(found.lost_writes_s()));
+    text += fmt::format("{}{} of writes lost{}", text.empty() ? "" : "; ",
+                        findings::length_of(found.lost_writes_s()),
+                        limit_beside(record, only_rpo_of(record.design())));
   return cell;
 }
 
@@ -348,8 +359,7 @@ void DesignTableBuilder::note_untried_events() {
   const std::vector<std::string> names = untried_components(context_.designs, all);
   table_.mutable_untried_components()->Assign(names.begin(), names.end());
   if (!names.empty())
-    table_.add_remarks(
-        fmt::format("No bad day directly targets {}.", findings::listed(names, "or")));
+    table_.add_remarks(fmt::format("No bad day hits all of {}.", findings::listed(names, "or")));
 }
 
 // Once for each design, before all other remarks.

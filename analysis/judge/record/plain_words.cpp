@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "analysis/judge/record/reading.h"
-#include "scenarios/loader/rules.h"
 #include "scenarios/model/design_name.h"
 #include "scenarios/model/incident.h"
 
@@ -42,9 +41,8 @@ std::string design_title(const v1::RunRecord& record) {
   }
   if (!parts.empty()) return findings::listed(parts);
   // An incident without a date is made up.
-  const bool has_date =
-      record.start() != rule_of(v1::Scenario::descriptor()->FindFieldByName("start")).default_();
-  return is_incident(design) && has_date ? "as it was" : "as it is";
+  return is_incident(design) && findings::is_stated_start(record.start()) ? "as it was"
+                                                                          : "as it is";
 }
 
 }  // namespace chokepoint::stories

@@ -6,6 +6,7 @@
 #include <array>
 #include <cmath>
 
+#include "scenarios/loader/rules.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/readable.h"
 
@@ -15,11 +16,12 @@ namespace {
 constexpr double kCountedWhole = 1000;  // larger ones are rounded to whole
 constexpr double kLargestExactCount = 1e15;
 
-// At least two significant digits of what is missing to 100 %: 63.54%, 99.9971%.
+// At least two significant digits of what is missing to 100 %: 0.14%, 63.54%, 99.9971%.
 std::string share(double value) {
   const double missing = 1 - value;
   if (missing < 0) return format_quantity(value, v1::UNIT_RATIO);
   if (missing < 1e-12) return "100%";
+  if (value < 0.1) return fmt::format("{:.2g}%", value * 100);
   if (value < 0.99) return fmt::format("{:.4g}%", value * 100);
   const int digits = 1 - static_cast<int>(std::floor(std::log10(missing * 100)));
   return fmt::format("{:.{}f}%", value * 100, digits);
@@ -34,6 +36,10 @@ std::string count(double value) {
 }  // namespace
 
 std::string length_of(double seconds) { return readable_duration(seconds); }
+
+bool is_stated_start(const std::string& start) {
+  return start != rule_of(v1::Scenario::descriptor()->FindFieldByName("start")).default_();
+}
 
 std::string agreeing(std::string text, std::size_t count) {
   for (std::size_t bar = text.find('|'); bar != std::string::npos; bar = text.find('|', bar + 1)) {

@@ -13,6 +13,9 @@ namespace chokepoint::findings {
 // 40 s, 5 min, 4 h 25 min, 24 h: readable_duration.
 std::string length_of(double seconds);
 
+// False for the `start` of a scenario that states none. No screen shows that date.
+bool is_stated_start(const std::string& start);
+
 // Durations as by length_of; shares near 100 % with as many nines as they have (99.9971%); counts
 // from a thousand on as whole numbers in groups of three (94,123,456); money in words (6.98 billion
 // EUR); everything else as format_quantity writes it. Without a currency, money is in USD.

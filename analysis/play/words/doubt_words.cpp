@@ -123,8 +123,8 @@ std::string doubted_reason(const v1::Scenario& design, const v1::Judgement& judg
   const char* end = point.ends_with('.') || point.ends_with('?') ? "" : ".";
   if (judgement.answer() == v1::ANSWER_HOLDS)
     return fmt::format("It holds as it is written, but this is unknown: {}{}", point, end);
-  return fmt::format("{} That is only one possible run, because this is unknown: {}{}",
-                     judgement.reason(), point, end);
+  return fmt::format("{} But that depends on an open question: {}{}", judgement.reason(), point,
+                     end);
 }
 
 }  // namespace chokepoint::sim

@@ -125,7 +125,8 @@ void describe_concentration(const ConcentrationGaps& gaps, v1::Concentration& re
   add(gaps.summaries, "Left out, because it only counts the others: {}.");
   add(gaps.described_elsewhere,
       "What one file says about {} is applied to those that say nothing.");
-  add(gaps.bare_vendors, "No file says what is behind {}, so a provider there may stop more.");
+  add(gaps.bare_vendors,
+      "The files do not say which providers {} use. A shared one would stop more systems.");
   add(possible,
       "Only a setting names {}. To confirm a call, add `CALLER -> NAME` to chokepoint.calls.");
   add(gaps.placeless, "No provider, region or zone is named by {}.");

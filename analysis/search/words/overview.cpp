@@ -152,7 +152,7 @@ std::string not_ranked_text(const v1::SearchReport& report) {
       names.push_back(failure.name());
   }
   if (names.empty()) return "";
-  return fmt::format("losing all of {} at once, which would hurt any design.", any_of_list(names));
+  return fmt::format("the complete loss of {}, which would hurt any design.", any_of_list(names));
 }
 
 void add_unjudged_parts(v1::SearchReport& report) {

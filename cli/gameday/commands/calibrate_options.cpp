@@ -16,7 +16,8 @@ Subcommand add_calibrate(CLI::App& app) {
       with_examples("  chokepoint calibrate shop.yaml records --out shop.yaml\n"
                     "  chokepoint calibrate zone-loss.yaml records/first \\\n"
                     "    --free components.book.quorum.election.to=1s..6s \\\n"
-                    "    --out calibrated.yaml\n"));
+                    "    --out calibrated.yaml\n",
+                    {"--out", "--variant", "--name", "--free", "--json"}));
   command->add_option("SCENARIO", arguments.file, "Scenario that the game days played")->required();
   command
       ->add_option("GAMEDAY", arguments.game_days, "Game days and measurements, or folders of them")

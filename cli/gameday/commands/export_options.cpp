@@ -17,7 +17,8 @@ Subcommand add_export(CLI::App& app) {
       "  kubectl get deploy,sts,ds,svc,cm,hpa,pdb,ing,pods,nodes,pv,pvc -A -o json \\\n"
       "    > cluster.json\n"
       "  chokepoint export shop.yaml --as chaos-mesh --cluster cluster.json -o faults.yaml\n"
-      "  chokepoint export shop.yaml --as aws-fis --name zone-a=eu-west-1a\n"));
+      "  chokepoint export shop.yaml --as aws-fis --name zone-a=eu-west-1a\n",
+      {"--as", "--fault", "--variant", "--cluster", "--name", "--namespace", "--out"}));
   using controller::ChaosTool;
   controller::ExportOptions& options = arguments.options;
   command->add_option("FILE", arguments.file, "Scenario; - is standard input")->required();

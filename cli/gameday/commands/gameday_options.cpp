@@ -141,7 +141,8 @@ void add_plan(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
       gameday.add_subcommand("plan", "Simulate and list the planned faults; inject nothing");
   command->formatter(with_examples(
       "  chokepoint gameday plan shop.yaml --fault power-cut --for 1min --out plan.json\n"
-      "  chokepoint gameday plan shop.yaml --deployment staging.yaml --out plan.json\n"));
+      "  chokepoint gameday plan shop.yaml --deployment staging.yaml --out plan.json\n",
+      {"--fault", "--for", "--variant", "--set", "--deployment", "--out", "--json"}));
   add_planning(*command, request, is_json);
   command->add_flag("--alone", request.run.plan.request.plays_only_chosen,
                     "Leave out the scheduled faults that you did not choose, as `run` does");
@@ -155,11 +156,16 @@ void add_play(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
   CLI::App* command =
       gameday.add_subcommand("run", "Check, plan and play a game day, and write its results");
   command->formatter(with_examples(
-      "  chokepoint gameday run shop.yaml --fault power-cut --for 1min --junit result.xml\n"
-      "  chokepoint gameday run shop.yaml --finding place:eu/zone-a --dry-run\n"));
+      "  chokepoint gameday run shop.yaml --fault zone-a --for 1min --dry-run\n"
+      "  chokepoint gameday run shop.yaml --fault db --local --probe "
+      "buy=http://127.0.0.1:8080/buy\n"
+      "  chokepoint gameday run shop.yaml --against design-review --junit result.xml\n",
+      {"--fault", "--for", "--against", "--dry-run", "--variant", "--local", "--probe",
+       "--fail-on"}));
   add_planning(*command, request, is_json);
   command->get_option("--fault")->description(
-      "Inject only this fault; repeatable (the scheduled faults)");
+      "What to inject: a fault of the file, a place or component that is lost, a bad day, or the "
+      "number of a finding; repeatable (the scheduled faults)");
   GameDayRunArguments& arguments = request.run;
   command->add_option("--out", arguments.folder, "Folder for the results (records/DATE-FAULT)")
       ->type_name("FOLDER");
@@ -196,7 +202,8 @@ void add_measure(CLI::App& gameday, GameDayRequest& request, bool& is_json) {
       "measure", "Play short faults, and write what they show into the scenario");
   command->formatter(with_examples(
       "  chokepoint gameday measure shop.yaml --dry-run\n"
-      "  chokepoint gameday measure shop.yaml --local --probe buy=http://127.0.0.1:8080/buy\n"));
+      "  chokepoint gameday measure shop.yaml --local --probe buy=http://127.0.0.1:8080/buy\n",
+      {"--dry-run", "--only", "--budget", "--for", "--name", "--out", "--local", "--probe"}));
   MeasureArguments& arguments = request.measure;
   command->add_option("FILE", request.run.plan.file, "Scenario, or files to import")->required();
   command->add_option("--budget", request.budget, "Limit for all faults together (5min)")
@@ -296,6 +303,8 @@ Exit run_gameday(const CLI::App& gameday, GameDayRequest& request, Output output
   request.run.plan.output = request.others.output = output;
   if (name == "plan" || name == "run") {
     if (Status read = read_planning_flags(request); !read) return fail(io, read.error());
+    if (Status read = resolve_fault_flag(request.run.plan, io); !read)
+      return fail(io, read.error());
     if (const Errors errors = add_faults_of_day(request.run.plan, io); !errors.empty())
       return fail(io, errors);
     if (name == "plan") return gameday_plan(request.run.plan, io);
@@ -344,7 +353,9 @@ Subcommand add_gameday(CLI::App& app) {
   GameDayArguments& arguments = request.others;
   const auto add = [&](const char* name, const char* about, const char* example = "") {
     CLI::App* command = gameday->add_subcommand(name, about);
-    command->formatter(with_examples(fmt::format("  chokepoint gameday {}{}\n", name, example)));
+    command->formatter(with_examples(
+        fmt::format("  chokepoint gameday {}{}\n", name, example),
+        {"--out", "--detach", "--reason", "--details", "--json", "--setup", "--cluster"}));
     add_controller(*command, request.session);
     command->add_flag("--json", is_json, "Print only the controller's answer, as JSON");
     return command;

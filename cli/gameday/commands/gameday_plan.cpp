@@ -7,6 +7,7 @@
 
 #include "base/atomic_file.h"
 #include "cli/commands/bad_days.h"
+#include "cli/commands/fault_flag.h"
 #include "cli/commands/playing.h"
 #include "cli/files/output_guard.h"
 #include "cli/gameday/commands/gameday.h"
@@ -74,6 +75,30 @@ Result<double> pace_of(const std::string& text) {
   }
   return Error{.message = fmt::format("--pace must be a factor such as 60x, not '{}'", text),
                .hint = "with 60x, a minute of the scenario passes in a second"};
+}
+
+Status resolve_fault_flag(GameDayPlanArguments& arguments, const Io& io) {
+  constexpr double kUsualLoss = 60;  // seconds, unless --for says otherwise
+  controller::PlanRequest& request = arguments.request;
+  if (request.faults.empty() || !is_rereadable(arguments.file)) return Ok{};
+  const LoadResult loaded = ScenarioSource(arguments.file, io, ScenarioSource::Import::quiet)
+                                .load({request.variant, request.overrides});
+  if (!loaded.errors.empty()) return Ok{};  // the planner reports them
+  Result<NamedEvents> events = events_named(request.faults, loaded.scenario, io);
+  if (!events) return events.error();
+  if (events->has_only_faults()) return Ok{};
+  if (request.faults.size() == 1 && events->failures.size() > events->lost.size())
+    events->finding = std::exchange(events->failures, {}).front();
+  if (!events->outage.empty() || events->failures.size() > events->lost.size() ||
+      (!events->finding.empty() && !request.finding.empty()))
+    return Error{
+        .message = "a game day plays faults, lost places or components, one bad day or one finding",
+        .hint = "write what you want to inject under 'faults' of the scenario"};
+  add_faults_for_lost(*events, kUsualLoss, request.faults, request.overrides);
+  if (!events->finding.empty()) request.finding = events->finding;
+  arguments.day = events->day;
+  arguments.against = events->against;
+  return Ok{};
 }
 
 Errors add_faults_of_day(GameDayPlanArguments& arguments, const Io& io) {

@@ -9,13 +9,12 @@ Subcommand add_init(CLI::App& app) {
   const auto parsed = std::make_shared<InitArguments>();
   InitArguments& arguments = *parsed;
   CLI::App* command = app.add_subcommand("init", "Write the set-up files for game days");
-  command->formatter(with_examples(
-      "  chokepoint init shop.yaml --host a=zone-a --host b=zone-b \\\n"
-      "    --controller 10.0.0.7 --probe buy=http://shop.staging/buy\n"
-      "  chokepoint init shop.yaml                     # on one staging host\n"
-      "  kubectl get deploy,sts,ds,svc,cm,hpa,pdb,ing,pods,nodes,pv,pvc -A -o json \\\n"
-      "    > cluster.json\n"
-      "  chokepoint init shop.yaml --cluster cluster.json\n"));
+  command->formatter(
+      with_examples("  chokepoint init shop.yaml                     # on one staging host\n"
+                    "  chokepoint init shop.yaml --host a=zone-a --host b=zone-b \\\n"
+                    "    --controller 10.0.0.7 --probe buy=http://shop.staging/buy\n",
+                    {"--host", "--controller", "--probe", "--cluster", "--target", "--calls",
+                     "--http", "--out"}));
   const auto repeatable = [&](const char* name, std::vector<std::string>& values, const char* form,
                               const std::string& about) {
     return command->add_option(name, values, about + "; repeatable")

@@ -6,6 +6,7 @@ chokepoint_script_test(LargeWork.long_work long_work_test.py)
 chokepoint_script_test(LargeWork.sweep_submit sweep_submit_test.py)
 chokepoint_script_test(Slurm.GivesTheBytesOfALocalRunThoughANodeDies slurm_test.py ${program}
   LABELS system slow apt-slurm PROCESSORS 1 COST 100 RESOURCE_LOCK one-row)
+chokepoint_script_test(CommandLine.IsEasyToLearn command_line_test.py)
 chokepoint_script_test(Stories.ComeFromTheRuns story_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(Stories.CountVenuesAndTryEachRemedyOnEachDay bad_days_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(UserFiles.AreSavedSafely saves_test.py LABELS root)

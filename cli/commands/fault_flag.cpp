@@ -1,0 +1,127 @@
+#include "cli/commands/fault_flag.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <optional>
+
+#include "analysis/compare/outages/catalog.h"
+#include "analysis/search/repeat/named_failures.h"
+#include "base/sorted.h"
+#include "cli/commands/bad_days.h"
+#include "scenarios/model/names.h"
+#include "scenarios/model/nearest.h"
+#include "scenarios/model/quantity.h"
+#include "scenarios/text/yaml.h"
+
+namespace chokepoint::cli {
+namespace {
+
+std::optional<std::string> loss_of(const std::string& word, const Names& names) {
+  static const std::map<Kind, const char*> kinds = {{Kind::place, "place"},
+                                                    {Kind::component, "component"},
+                                                    {Kind::replica, "replica"},
+                                                    {Kind::standby, "standby"}};
+  const std::optional<Named> named = names.find(word);
+  if (!named || !kinds.contains(named->kind)) return std::nullopt;
+  return fmt::format("{}:{}", kinds.at(named->kind), word);
+}
+
+// By name, with the list of each.
+std::map<std::string, std::string> library_days(const Io& io) {
+  std::map<std::string, std::string> days;
+  for (const char* list : {"bad-days", "design-review"}) {
+    for (const sim::Day& day : days_in(list, io).value) days.try_emplace(day.spec.name(), list);
+  }
+  return days;
+}
+
+// The catalogue also finds an outage by a part of its name, which here may be a misspelt fault.
+bool is_outage(const std::string& word) {
+  const Result<v1::RealOutage> outage = sim::find_outage(word);
+  return outage && (outage->name() == word || word.starts_with("20"));
+}
+
+bool is_digits(const std::string& word) {
+  return !word.empty() && word.find_first_not_of("0123456789") == std::string::npos;
+}
+
+}  // namespace
+
+bool is_rereadable(const std::string& file) {
+  std::error_code ignored;
+  return file != "-" && !std::filesystem::is_other(file, ignored);
+}
+
+Result<NamedEvents> events_named(const std::vector<std::string>& words, const v1::Scenario& design,
+                                 const Io& io) {
+  const Names names(design);
+  NamedEvents events;
+  for (const std::string& word : words) {
+    if (design.faults().contains(word)) {
+      events.faults.push_back(word);
+      continue;
+    }
+    if (const std::optional<std::string> loss = loss_of(word, names)) {
+      events.failures.push_back(*loss);
+      events.lost.push_back(word);
+      continue;
+    }
+    const bool has_kind = word.find(':') != std::string::npos;
+    if (has_kind && word.find('+') == std::string::npos && sim::parse_failures({word})) {
+      events.failures.push_back(word);
+      continue;
+    }
+    const std::map<std::string, std::string> days = library_days(io);
+    if (has_kind || is_digits(word)) {
+      events.finding = word;
+    } else if (days.contains(word)) {
+      events.day = word;
+      events.against = days.at(word);
+    } else if (is_outage(word)) {
+      events.outage = word;
+    } else {
+      std::vector<std::string> known = sorted_names(design.faults());
+      for (const auto& more :
+           {names.of(Kind::place), names.of(Kind::component), sorted_names(days)})
+        known.insert(known.end(), more.begin(), more.end());
+      if (const std::string meant = nearest(word, known); !meant.empty())
+        return Error{.code = Code::not_found,
+                     .message = fmt::format("there is no fault '{}'", word),
+                     .hint = fmt::format("did you mean '{}'?", meant)};
+      events.faults.push_back(word);
+      continue;
+    }
+    if (words.size() > 1)
+      return Error{.message = fmt::format("'{}' cannot be combined with another --fault", word),
+                   .hint = "a bad day, a finding and an outage are played alone"};
+  }
+  return events;
+}
+
+void add_faults_for_lost(const NamedEvents& events, double seconds,
+                         std::vector<std::string>& faults, std::vector<std::string>& overrides) {
+  faults = events.faults;
+  for (const std::string& part : events.lost) {
+    std::string name = part + "-lost";
+    std::ranges::replace(name, '/', '-');
+    overrides.push_back(fmt::format("faults.{}={{down: {}, for: {}, every: 1y}}", name,
+                                    yaml_scalar(part), format_duration(seconds)));
+    faults.push_back(std::move(name));
+  }
+}
+
+void unschedule_others(const v1::Scenario& design, const std::vector<std::string>& faults,
+                       std::vector<std::string>& overrides) {
+  for (const std::string& name : sorted_names(design.faults())) {
+    const v1::Fault& fault = design.faults().at(name);
+    if (!fault.has_at() || std::ranges::count(faults, name) > 0) continue;
+    overrides.push_back(fmt::format("faults.{}.at=null", name));
+    if (!fault.has_every()) overrides.push_back(fmt::format("faults.{}.every=1y", name));
+  }
+  if (!design.expect().empty()) overrides.emplace_back("expect=null");
+}
+
+}  // namespace chokepoint::cli

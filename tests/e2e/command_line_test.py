@@ -1,0 +1,114 @@
+"""Help fits one screen, --fault names any event, and first screens say each thing once."""
+
+import json
+import re
+import unittest
+
+from workspace import Workspace
+
+PLACED = {"components": {"web": {"in": ["a", "b"], "replicas": 2, "needs": "db"}, "db": {"in": "a", "replicas": 1}}}
+DEPLOYMENT = {"deployment": "staging", "components": {"db": {"members": [{"agent": "one", "service": "db"}]}},
+              "probes": {"buy": {"every": "500ms"}}}
+
+
+class Help(Workspace):
+    def commands(self, *words):
+        text = self.chokepoint(*words, "--help").stdout
+        yield words, text
+        listed = re.search(r"^Commands:\n((?: .*\n)+)", text, re.M)
+        names = re.findall(r"^  (\S+)", listed[1], re.M) if listed else []
+        for name in names + re.findall(r"(?<=[ ,])[a-z]+(?=,)", text.partition("--help-all:")[2].split("\n\n")[0]):
+            yield from self.commands(*words, name)
+
+    def test_each_help_fits_one_screen_and_names_every_flag(self):
+        screens = dict(self.commands())
+        self.assertGreater(len(screens), 35)
+        for words, text in screens.items():
+            with self.subTest(words):
+                self.assertLessEqual(text.count("\n"), 32)
+                self.assertLessEqual(max(map(len, text.splitlines())), 100)
+                self.assertLessEqual(len(re.findall(r"^  -\S+ .*  \w", text, re.M)), 9)
+                self.assertNotRegex(text, "Excludes|UINT|INT in")
+                if "Commands:" not in text:
+                    explained = re.findall(r"^  (?:-\w,)?(--[\w-]+)", self.chokepoint(*words, "--help-all").stdout, re.M)
+                    self.assertEqual(set(explained) - set(re.findall(r"--[\w-]+", text)), set())
+
+
+class FaultFlag(Workspace):
+    def setUp(self):
+        super().setUp()
+        self.scenario(**PLACED, switches={"more": {"change": {"components": {"web": {"replicas": 3}}}}})
+
+    def output(self, *words):
+        done = self.chokepoint(*words, "--json")
+        self.assertIn(done.returncode, (0, 1), done.stderr)
+        return done.stdout
+
+    def test_it_plays_what_the_other_flags_play(self):
+        for word, flags in [("a", ["--failure", "place:a"]), ("db", ["--failure", "component:db"]),
+                            ("hang:db", ["--failure", "hang:db"]), ("1", ["--finding", "1"]),
+                            ("bad-release", ["--against", "design-review", "--day", "bad-release"]),
+                            ("aws-use1-az4-2026", ["--outage", "aws-use1-az4-2026"])]:
+            with self.subTest(word):
+                self.assertEqual(self.output("run", "shop.yaml", "--fault", word), self.output("run", "shop.yaml", *flags))
+
+    def test_a_fault_of_the_file_wins_over_a_day_of_the_same_name(self):
+        self.scenario(**PLACED, faults={"zone-lost": {"at": "1min", "for": "2min", "down": "db"}})
+        record = json.loads(self.output("run", "shop.yaml", "--fault", "zone-lost"))
+        self.assertLess(record["horizon_s"], 3600)
+
+    def test_mistakes_get_a_next_step(self):
+        for words, says in [(["--fault", "wbe"], "did you mean 'web'?"),
+                            (["--fault", "1", "--fault", "lost"], "played alone"),
+                            (["--fault", "db", "--fault-seed", "2"], "only to the faults of the file")]:
+            done = self.chokepoint("run", "shop.yaml", *words)
+            self.assertEqual(done.returncode, 2)
+            self.assertIn(says, done.stderr)
+
+    def test_compare_and_a_plan_lose_a_component(self):
+        records = json.loads(self.output("compare", "shop.yaml", "--fault", "db", "--variant", "base", "--variant", "more"))
+        self.assertEqual([one["judgement"]["faults"] for one in records], [["db-lost"]] * 2)
+        self.write("staging.yaml", DEPLOYMENT)
+        plan = json.loads(self.output("gameday", "plan", "shop.yaml", "--fault", "db", "--alone", "--for", "20s",
+                                      "--deployment", "staging.yaml"))
+        self.assertEqual(plan["faults"], ["db-lost"])
+        self.assertEqual({one["duration_s"] for one in plan["injections"]}, {20})
+
+    def test_a_switch_is_a_variant(self):
+        for command in ("run", "compare"):
+            self.assertEqual(self.output(command, "shop.yaml", "--variant", "more"),
+                             self.output(command, "shop.yaml", "--variant", "base+more"))
+
+
+class FirstScreens(Workspace):
+    def test_only_a_stated_date_is_shown(self):
+        self.scenario()
+        for flags in ([], ["--details"]):
+            self.assertNotRegex(self.chokepoint("run", "shop.yaml", *flags).stdout, "2026|Jan|UTC")
+        self.scenario(start="2027-03-02T08:00:00Z")
+        self.assertIn("2027-03-02 08:00:00 UTC", self.chokepoint("run", "shop.yaml").stdout)
+
+    def test_a_missed_rto_is_told_once(self):
+        self.scenario(capabilities={"buy": {"needs": "web", "slo": {"target": "99%", "rto": "1min"}}})
+        self.assertEqual(len(re.findall(r"\brto\b", self.chokepoint("run", "shop.yaml").stdout, re.I)), 1)
+
+    def test_a_cell_has_the_longest_delay_also_of_a_rare_capability(self):
+        self.scenario(components={"web": {"needs": {"db": {"only_for": [{"buy": "1x"}, {"pay": "3x"}]}}}, "db": {}},
+                      capabilities={"buy": "web", "pay": "web"}, horizon="3min",
+                      users={"many": {"rate": "10/s", "uses": "buy"}, "few": {"rate": "0.3/s", "uses": "pay"}},
+                      faults={"late": {"every": "1y", "for": "90s", "slow": "db", "by": "450ms"}})
+        self.assertRegex(self.chokepoint("compare", "shop.yaml").stdout, r"1\.[34] s slower")
+
+    def test_a_plan_misses_the_rto_whenever_its_harm_exceeds_it(self):
+        self.write("staging.yaml", DEPLOYMENT)
+        for rto in range(8, 14):
+            self.scenario(capabilities={"buy": {"needs": "web", "slo": {"target": "99%", "rto": f"{rto}s"}}},
+                          faults={"errors": {"every": "1y", "for": "30s", "failing": "db", "share": "50%"}},
+                          users={"people": {"rate": "2/s", "uses": "buy"}})
+            text = self.chokepoint("gameday", "plan", "shop.yaml", "--fault", "errors", "--deployment", "staging.yaml").stdout
+            if float(re.search(r"outage of ([\d.]+) s to", text)[1]) > rto:
+                self.assertIn("missed in 10 of 10 runs", text)
+
+
+if __name__ == "__main__":
+    unittest.main()
