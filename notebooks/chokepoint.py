@@ -225,6 +225,8 @@ def simulate(scenario=None, variant=None, seed=1, *, fault: str | Sequence[str] 
     with tempfile.TemporaryDirectory() as folder:
         record = _json("run", [scenario], changes, _MET_OR_MISSED, variant=variant or None, seed=seed, out=f"{folder}/run",
                        fault=fault, failure=failure, finding=finding, exact=exact)
+        if "replays" in record:
+            raise ChokepointError(f"'{fault}' is a real outage, which has several cases; use `chokepoint run --outage`")
         return replace(_read(pathlib.Path(folder) / "run"), warning=_warn_without_fault(record), _storylines=_storylines(record))
 
 
@@ -314,7 +316,7 @@ def compare(scenario: Source, variant: str | Sequence[str] | None = None,
     Without `fault`, it plays the faults that have a time. If none has, it plays no fault, and then each recurring one.
     """
     rows = []
-    for record in _json("compare", [scenario], changes, _MET_OR_MISSED, variant=variant, fault=fault, seed=seed, **options):
+    for record in _compared_runs(scenario, changes, variant=variant, fault=fault, seed=seed, **options):
         if "played_faults" in record:
             runs = [{**run, "faults": [run["fault"]] if run["fault"] else [], "longest_outage_s": run["recovery_s"]}
                     for run in record["played_faults"]["results"]]
@@ -359,7 +361,7 @@ def compare_phases(scenario: Source, variant: str | Sequence[str] | None = None,
                    *, fault: str | Sequence[str] | None = None, seed: int = 1, **options: object) -> pd.DataFrame:
     """Run.phases() of each design. Where compare() has several runs of a design, this is the worst."""
     rows = []
-    for record in _json("compare", [scenario], changes, _MET_OR_MISSED, variant=variant, fault=fault, seed=seed, **options):
+    for record in _compared_runs(scenario, changes, variant=variant, fault=fault, seed=seed, **options):
         _warn_without_fault(record)
         rows += [{**row, "variant": _variant(record)} for row in _phase_rows(record, _storylines(record))]
     return _frame(rows, ["variant", *_PHASE_COLUMNS])
@@ -370,7 +372,7 @@ def compare_capabilities(scenario: Source, variant: str | Sequence[str] | None =
                          seed: int = 1, **options: object) -> pd.DataFrame:
     """What users lose, one row per design and capability. Where compare() has several runs of a design, this is the worst."""
     rows = []
-    for record in _json("compare", [scenario], changes, _MET_OR_MISSED, variant=variant, fault=fault, seed=seed, **options):
+    for record in _compared_runs(scenario, changes, variant=variant, fault=fault, seed=seed, **options):
         _warn_without_fault(record)
         rows += [{**one, "variant": _variant(record), "faults": record["judgement"]["faults"]}
                  for one in record["findings"]["capabilities"]]
@@ -631,6 +633,13 @@ def _json(command: str, scenarios: Sequence[Source], changes: Mapping[str, objec
 
 def _design_table(designs: Sequence[Source], against: Source, changes: Mapping[str, object] | None, /, **options: object) -> Any:
     return _json("compare", designs, changes, _MET_OR_MISSED, against=[against], **options)
+
+
+def _compared_runs(scenario: Source, changes: Mapping[str, object] | None, **options: object) -> list[Any]:
+    records = _json("compare", [scenario], changes, _MET_OR_MISSED, **options)
+    if not isinstance(records, list):
+        raise ChokepointError("a bad day gives a table, and no single runs; use compare_days()")
+    return records
 
 
 def _storylines(record: Mapping[str, Any]) -> list[Any]:

@@ -323,21 +323,36 @@ Exit tell_story(const ScenarioSource& source, CompareArguments arguments, const 
   return exit_for(records, arguments).code();
 }
 
-Status resolve_fault_flag(const Io& io, CompareArguments& arguments) {
-  if (arguments.faults.empty() || !is_rereadable(arguments.file)) return Ok{};
-  const ScenarioSource source(arguments.file, io, ScenarioSource::Import::quiet);
-  const std::vector<std::string> designs = source.variants_or_all(arguments.variants);
-  v1::Scenario known = source.load({designs.front(), arguments.overrides}).scenario;
-  for (const std::string& design : designs) {
-    const v1::Scenario other = source.load({design, arguments.overrides}).scenario;
-    known.mutable_faults()->insert(other.faults().begin(), other.faults().end());
+// Has the faults and parts of all compared designs. Absent if one cannot be read in advance.
+std::optional<v1::Scenario> union_of_designs(const CompareArguments& arguments, const Io& io) {
+  std::vector<std::string> files = arguments.other_files;
+  files.push_back(arguments.file);
+  v1::Scenario all;
+  for (const std::string& file : files) {
+    if (!is_rereadable(file)) return std::nullopt;
+    const ScenarioSource source(file, io, ScenarioSource::Import::quiet);
+    if (!source.load({}).errors.empty()) return std::nullopt;
+    std::vector<std::string> designs = source.variants_or_all(arguments.variants);
+    designs.emplace_back("base");
+    for (const std::string& design : designs)
+      all.MergeFrom(source.load({design, arguments.overrides}).scenario);
   }
-  const Result<NamedEvents> events = events_named(arguments.faults, known, io);
+  return all;
+}
+
+Status resolve_fault_flag(const Io& io, CompareArguments& arguments) {
+  const std::optional<v1::Scenario> known =
+      arguments.faults.empty() ? std::nullopt : union_of_designs(arguments, io);
+  if (!known) return Ok{};
+  const Result<NamedEvents> events = events_named(arguments.faults, *known, io);
   if (!events) return events.error();
   if (events->failures.size() > events->lost.size() || !events->finding.empty() ||
       !events->outage.empty() || (!events->day.empty() && arguments.tells_story))
     return Error{.message = "this comparison plays only faults, and lost places or components",
                  .hint = "pass the same --fault to `chokepoint run`, once for each design"};
+  if (!events->lost.empty() && !arguments.other_files.empty())
+    return Error{.message = "several files can be compared only on a fault or a bad day",
+                 .hint = "write the loss in a file of bad days, and pass that with --against"};
   add_faults_for_lost(*events, sim::kFailureLasts, arguments.faults, arguments.overrides);
   arguments.plays_scheduled = events->lost.empty();
   if (events->day.empty()) return Ok{};

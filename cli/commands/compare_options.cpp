@@ -48,9 +48,9 @@ Subcommand add_compare(CLI::App& app) {
       ->excludes("--story");
   add_fail_on(*command, arguments.fails_on_system);
   command
-      ->add_option(
-          "--variant", arguments.variants,
-          "Variant to compare with the first one named; repeatable (base and all variants)")
+      ->add_option("--variant", arguments.variants,
+                   "Variant or switch to compare with the first one named; repeatable (base and "
+                   "all variants)")
       ->type_name("NAME")
       ->allow_extra_args(false);
   return {command, [parsed, flags](const Io& io) {

@@ -29,10 +29,19 @@ std::optional<std::string> loss_of(const std::string& word, const Names& names) 
   return fmt::format("{}:{}", kinds.at(named->kind), word);
 }
 
+std::string unused_fault_name(std::string part, const Names& names) {
+  std::ranges::replace(part, '/', '-');
+  std::string name = part + "-lost";
+  for (int number = 2; names.find(name); ++number) name = fmt::format("{}-lost-{}", part, number);
+  return name;
+}
+
 // By name, with the list of each.
-std::map<std::string, std::string> library_days(const Io& io) {
+std::map<std::string, std::string> days_to_choose(const std::string& against, const Io& io) {
+  using Lists = std::vector<std::string>;
   std::map<std::string, std::string> days;
-  for (const char* list : {"bad-days", "design-review"}) {
+  for (const std::string& list :
+       against.empty() ? Lists{"bad-days", "design-review"} : Lists{against}) {
     for (const sim::Day& day : days_in(list, io).value) days.try_emplace(day.spec.name(), list);
   }
   return days;
@@ -56,7 +65,7 @@ bool is_rereadable(const std::string& file) {
 }
 
 Result<NamedEvents> events_named(const std::vector<std::string>& words, const v1::Scenario& design,
-                                 const Io& io) {
+                                 const Io& io, const std::string& against) {
   const Names names(design);
   NamedEvents events;
   for (const std::string& word : words) {
@@ -64,9 +73,11 @@ Result<NamedEvents> events_named(const std::vector<std::string>& words, const v1
       events.faults.push_back(word);
       continue;
     }
-    if (const std::optional<std::string> loss = loss_of(word, names)) {
-      events.failures.push_back(*loss);
-      events.lost.push_back(word);
+    const std::string part = word.substr(word.find(':') + 1);  // all of a word without a kind
+    if (const std::optional<std::string> loss = loss_of(part, names);
+        loss && (part == word || loss == word)) {
+      if (events.lost.try_emplace(part, unused_fault_name(part, names)).second)
+        events.failures.push_back(*loss);
       continue;
     }
     const bool has_kind = word.find(':') != std::string::npos;
@@ -74,7 +85,7 @@ Result<NamedEvents> events_named(const std::vector<std::string>& words, const v1
       events.failures.push_back(word);
       continue;
     }
-    const std::map<std::string, std::string> days = library_days(io);
+    const std::map<std::string, std::string> days = days_to_choose(against, io);
     if (has_kind || is_digits(word)) {
       events.finding = word;
     } else if (days.contains(word)) {
@@ -87,7 +98,12 @@ Result<NamedEvents> events_named(const std::vector<std::string>& words, const v1
       for (const auto& more :
            {names.of(Kind::place), names.of(Kind::component), sorted_names(days)})
         known.insert(known.end(), more.begin(), more.end());
-      if (const std::string meant = nearest(word, known); !meant.empty())
+      std::string meant = nearest(word, known);
+      for (const std::string& name : names.of(Kind::component)) {
+        if (meant.empty() && !nearest(word, {design.components().at(name).title()}).empty())
+          meant = name;
+      }
+      if (!meant.empty())
         return Error{.code = Code::not_found,
                      .message = fmt::format("there is no fault '{}'", word),
                      .hint = fmt::format("did you mean '{}'?", meant)};
@@ -104,12 +120,10 @@ Result<NamedEvents> events_named(const std::vector<std::string>& words, const v1
 void add_faults_for_lost(const NamedEvents& events, double seconds,
                          std::vector<std::string>& faults, std::vector<std::string>& overrides) {
   faults = events.faults;
-  for (const std::string& part : events.lost) {
-    std::string name = part + "-lost";
-    std::ranges::replace(name, '/', '-');
+  for (const auto& [part, name] : events.lost) {
     overrides.push_back(fmt::format("faults.{}={{down: {}, for: {}, every: 1y}}", name,
                                     yaml_scalar(part), format_duration(seconds)));
-    faults.push_back(std::move(name));
+    faults.push_back(name);
   }
 }
 
@@ -121,6 +135,7 @@ void unschedule_others(const v1::Scenario& design, const std::vector<std::string
     overrides.push_back(fmt::format("faults.{}.at=null", name));
     if (!fault.has_every()) overrides.push_back(fmt::format("faults.{}.every=1y", name));
   }
+  if (design.has_horizon()) overrides.emplace_back("horizon=null");
   if (!design.expect().empty()) overrides.emplace_back("expect=null");
 }
 

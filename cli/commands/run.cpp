@@ -350,17 +350,37 @@ Exit run_failures(const ScenarioSource& source, const v1::Scenario& design,
   return run_event(play, arguments, folder, io);
 }
 
+void note_scheduled_faults(const v1::Scenario& design, const NamedEvents& events) {
+  std::vector<std::string> others = sorted_names(design.faults());
+  std::erase_if(others, [&](const std::string& name) {
+    return !design.faults().at(name).has_at() || std::ranges::count(events.faults, name) > 0;
+  });
+  const bool are_known = std::ranges::all_of(
+      events.faults, [&](const std::string& name) { return design.faults().contains(name); });
+  if (others.empty() || !are_known || (events.has_only_faults() && events.faults.empty())) return;
+  spdlog::info("the file's scheduled faults {}: {}",
+               events.has_only_faults() ? "happen too" : "do not happen", fmt::join(others, ", "));
+}
+
 Status resolve_fault_flag(const v1::Scenario& design, const Io& io, RunArguments& arguments) {
   if (!arguments.day.empty()) return Ok{};  // its faults are not in the file
-  const Result<NamedEvents> events = events_named(arguments.faults, design, io);
+  const Result<NamedEvents> events = events_named(arguments.faults, design, io, arguments.against);
   if (!events) return events.error();
+  if (!arguments.against.empty() && events->day.empty())
+    return Error{.message = "--against requires --day", .hint = "name one of its days"};
+  if (arguments.in_my_region && arguments.outage.empty() && events->outage.empty())
+    return Error{.message = "--in-my-region requires --outage", .hint = "see `chokepoint outages`"};
+  if (!events->failures.empty() && !events->faults.empty())
+    return Error{
+        .message = fmt::format("'{}' cannot be combined with a failure", events->faults[0]),
+        .hint = "write both under 'faults' of the scenario"};
+  note_scheduled_faults(design, *events);
   if (events->has_only_faults()) return Ok{};
   if (arguments.at_random || (arguments.fault_seed && events->day.empty()))
     return Error{.message = "--at-random and --fault-seed apply only to the faults of the file",
                  .hint = "leave that flag out"};
   arguments.faults.clear();
   arguments.failures = events->failures;
-  for (const std::string& fault : events->faults) arguments.failures.push_back("fault:" + fault);
   arguments.day = events->day;
   arguments.against = events->against;
   arguments.finding = events->finding;

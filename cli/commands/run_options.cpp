@@ -50,18 +50,14 @@ Subcommand add_run(CLI::App& app) {
       ->excludes(seeds);
   command->add_flag("--ends", arguments.shows_ends,
                     "Also show each run at the ends of the ranges; --json then prints an array");
-  CLI::Option* outage =
-      command
-          ->add_option(
-              "--outage", arguments.outage,
-              "Play a real outage, or 'all', instead of the faults; see `chokepoint outages`")
-          ->type_name("NAME")
-          ->check([](const std::string& name) { return name.empty() ? "needs a name" : ""; })
-          ->excludes("--fault", "--at-random", "--fault-seed");
   command
-      ->add_flag("--in-my-region", arguments.in_my_region,
-                 "Play the outage as if it had hit your regions")
-      ->needs(outage);
+      ->add_option("--outage", arguments.outage,
+                   "Play a real outage, or 'all', instead of the faults; see `chokepoint outages`")
+      ->type_name("NAME")
+      ->check([](const std::string& name) { return name.empty() ? "needs a name" : ""; })
+      ->excludes("--fault", "--at-random", "--fault-seed");
+  command->add_flag("--in-my-region", arguments.in_my_region,
+                    "Play the outage as if it had hit your regions");
   CLI::Option* finding =
       command
           ->add_option("--finding", arguments.finding,
@@ -80,6 +76,7 @@ Subcommand add_run(CLI::App& app) {
   }
   add_day(*command, arguments.against, arguments.day)
       ->excludes("--at-random", "--outage", "--failure");
+  command->get_option("--against")->remove_needs(command->get_option("--day"));  // or --fault
   add_fail_on(*command, arguments.fails_on_system);
   return {command, [parsed, flags, seeds](const Io& io) {
             parsed->tries_other_seeds = seeds->empty();

@@ -193,8 +193,9 @@ Status explain_report(const ScenarioSource& source, const Selection& selection,
 Finding<std::vector<v1::SearchReport>> search_designs(const ScenarioSource& source,
                                                       const SearchArguments& arguments,
                                                       const Io& io, SearchDisplay* display) {
-  std::vector<std::string> variants = arguments.variants;
-  if (variants.empty()) variants.emplace_back("base");
+  const std::vector<std::string> variants = arguments.variants.empty()
+                                                ? std::vector<std::string>{"base"}
+                                                : source.variants_or_all(arguments.variants);
   for (const std::string& path : record_paths(arguments.game_days)) {
     if (const Status checked = check_result_links(path, repository_options(io)); !checked)
       return checked.error();

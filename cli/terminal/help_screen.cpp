@@ -66,6 +66,7 @@ class HelpScreen : public CLI::Formatter {
     if (mode != CLI::AppFormatMode::Normal) return Formatter::make_help(app, std::move(name), mode);
     std::multimap<std::ptrdiff_t, std::string> rows;  // by position in `common_`
     std::vector<std::string> others;
+    std::vector<std::string> other_commands;
     std::string commands;
     for (const CLI::Option* option : app->get_options()) {
       if (option->get_group().empty() || !option->nonpositional()) continue;
@@ -83,14 +84,13 @@ class HelpScreen : public CLI::Formatter {
       if (is_common(command->get_name())) {
         commands += make_subcommand(command);
       } else {
-        others.insert(std::ranges::find(others, '-', [](const auto& one) { return one[0]; }),
-                      command->get_name());
+        other_commands.push_back(command->get_name());
       }
     }
     const std::string footer = app->get_footer();
     return make_description(app) + make_usage(app, name) + positional_rows(*app) +
            help_section("Commands", commands) + help_section("Options", flags) +
-           help_section("More in --help-all", name_index(others)) +
+           help_section("More in --help-all", name_index(other_commands) + name_index(others)) +
            (footer.empty() ? "" : "\n" + footer + "\n");
   }
 

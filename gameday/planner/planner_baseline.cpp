@@ -101,7 +101,9 @@ void GameDayPlanner::learn_from(const v1::Baseline& baseline) {
 }
 
 Status GameDayPlanner::allow_for_load(const std::vector<v1::PlannedRate>& rates) {
-  if (!baseline_ || arguments_.pace != 1) return Ok{};
+  const bool sets_users = std::ranges::any_of(
+      arguments_.overrides, [](const std::string& own) { return own.starts_with("users."); });
+  if (!baseline_ || arguments_.pace != 1 || sets_users) return Ok{};
   std::optional<v1::Correction> extra =
       extra_load(scenario(), rates, deployment(), OtherLoad(*baseline_, load_rate_));
   if (!extra) return Ok{};

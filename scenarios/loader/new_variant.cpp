@@ -72,7 +72,8 @@ Result<Yaml> variant_entry(std::string_view scenario, const NewVariant& variant)
   const NodePtr copied = below(variants, variant.of);
   if (!variant.of.empty() && copied == nullptr) {
     return Error{.code = Code::not_found,
-                 .message = fmt::format("there is no variant '{}'", variant.of)};
+                 .message = fmt::format("there is no variant '{}'", variant.of),
+                 .hint = "a new variant can extend only the base or a variant, and not a switch"};
   }
   const auto* const type = v1::Scenario::descriptor();
   const NodePtr base = spelt_out(root, type);

@@ -85,6 +85,12 @@ class Remarks {
         }),
         "the standby is always over 'max_behind', so it never takes over by itself: {}",
         "make 'max_behind' longer than 'behind'");
+    add(having([](const v1::Component& c) {
+          return c.health_check().deep() && !c.health_check().has_includes_optional() &&
+                 std::ranges::any_of(c.needs(), &v1::Need::optional);
+        }),
+        "a deep health check that is assumed to pass while an optional dependency is down: {}",
+        "if it then fails, write 'includes_optional: true' at the health check");
     add(having(has_minority_quorum),
         "a quorum that is no majority, so both sides of a partition can accept writes: {}",
         "write 'quorum: majority'");

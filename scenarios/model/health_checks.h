@@ -31,4 +31,11 @@ inline bool checks_remove_only_replica(const v1::Component& spec) {
   return spec.health_check().removes_only_replica() && !spec.has_standby();
 }
 
+// The longest time in seconds that health checks add to a failover.
+inline double detection_time_of(const v1::Component& spec) {
+  const v1::HealthCheck& check = spec.health_check();
+  return spec.standby().includes_detection() ? 0
+                                             : (check.misses() * check.every()) + check.timeout();
+}
+
 }  // namespace chokepoint

@@ -5,6 +5,7 @@
 
 #include "scenarios/model/alternatives.h"
 #include "scenarios/model/caches.h"
+#include "scenarios/model/calls.h"
 #include "scenarios/model/lost_replicas.h"
 #include "scenarios/model/needs.h"
 #include "sim/components/component.h"
@@ -83,7 +84,12 @@ bool Need::is_deceived() const { return to_.lies() > 0 && !spec_.verified() && !
 double Need::answer_time(const Rack* from) const {
   if (!is_called() || is_bypassed()) return 0;
   // A late queue still accepts messages.
-  if (!spec_.optional() && works_ <= 0 && !is_late()) return kNever;
+  const bool is_checked = spec_.optional() && owner_.spec().health_check().includes_optional();
+  if ((!spec_.optional() || is_checked) && works_ <= 0 && !is_late()) return kNever;
+  if (is_checked && response_times(*this, {from}, Queues::measured)
+                            .within(timeout_of(owner_.spec(), spec_))
+                            .answered() < kHealthyShare)
+    return kNever;
   return response_times_with_retries(*this, {from}).median();
 }
 

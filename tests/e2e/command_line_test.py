@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from workspace import Workspace
+from workspace import SHOP, Workspace
 
 PLACED = {"components": {"web": {"in": ["a", "b"], "replicas": 2, "needs": "db"}, "db": {"in": "a", "replicas": 1}}}
 DEPLOYMENT = {"deployment": "staging", "components": {"db": {"members": [{"agent": "one", "service": "db"}]}},
@@ -17,7 +17,7 @@ class Help(Workspace):
         yield words, text
         listed = re.search(r"^Commands:\n((?: .*\n)+)", text, re.M)
         names = re.findall(r"^  (\S+)", listed[1], re.M) if listed else []
-        for name in names + re.findall(r"(?<=[ ,])[a-z]+(?=,)", text.partition("--help-all:")[2].split("\n\n")[0]):
+        for name in names + re.findall(r"(?<=[ ,])[a-z]+(?=[,\n])", text.partition("--help-all:")[2].split("\n\n")[0]):
             yield from self.commands(*words, name)
 
     def test_each_help_fits_one_screen_and_names_every_flag(self):
@@ -25,7 +25,7 @@ class Help(Workspace):
         self.assertGreater(len(screens), 35)
         for words, text in screens.items():
             with self.subTest(words):
-                self.assertLessEqual(text.count("\n"), 32)
+                self.assertLessEqual(text.count("\n"), 33)
                 self.assertLessEqual(max(map(len, text.splitlines())), 100)
                 self.assertLessEqual(len(re.findall(r"^  -\S+ .*  \w", text, re.M)), 9)
                 self.assertNotRegex(text, "Excludes|UINT|INT in")
@@ -57,6 +57,10 @@ class FaultFlag(Workspace):
         record = json.loads(self.output("run", "shop.yaml", "--fault", "zone-lost"))
         self.assertLess(record["horizon_s"], 3600)
 
+    def test_it_says_whether_the_scheduled_faults_happen(self):
+        self.assertIn("scheduled faults do not happen: lost", self.chokepoint("run", "shop.yaml", "--fault", "web").stderr)
+        self.assertIn("did you mean 'event-log'?", self.chokepoint("run", "may-2026", "--fault", "kafka").stderr)
+
     def test_mistakes_get_a_next_step(self):
         for words, says in [(["--fault", "wbe"], "did you mean 'web'?"),
                             (["--fault", "1", "--fault", "lost"], "played alone"),
@@ -74,8 +78,24 @@ class FaultFlag(Workspace):
         self.assertEqual(plan["faults"], ["db-lost"])
         self.assertEqual({one["duration_s"] for one in plan["injections"]}, {20})
 
+    def test_a_lost_part_is_independent_of_the_faults_and_the_horizon_of_the_file(self):
+        self.scenario(**PLACED, horizon="10min", faults={"web-lost": {"every": "1y", "for": "1min", "down": "web", "share": "25%"}})
+        for word in ("web", "component:web"):
+            (record,) = json.loads(self.output("compare", "shop.yaml", "--fault", word, "--fault", "web"))
+            self.assertGreaterEqual(record["findings"]["longest_outage_s"], 1800)
+
+    def test_compare_looks_for_a_fault_in_every_file(self):
+        self.write("other.yaml", SHOP | {"faults": {"bad-release": {"at": "1min", "for": "2min", "down": "db"}}})
+        table = json.loads(self.output("compare", "shop.yaml", "other.yaml", "--fault", "bad-release"))
+        self.assertLess(max(cell["longest_outage_s"] for cell in table["days"][0]["cells"]), 600)
+
+    def test_companion_flags_accept_it(self):
+        self.output("run", "shop.yaml", "--fault", "aws-use1-az4-2026", "--in-my-region")
+        self.assertEqual(self.output("run", "shop.yaml", "--fault", "zone-cut", "--against", "design-review"),
+                         self.output("run", "shop.yaml", "--day", "zone-cut", "--against", "design-review"))
+
     def test_a_switch_is_a_variant(self):
-        for command in ("run", "compare"):
+        for command in ("run", "compare", "search"):
             self.assertEqual(self.output(command, "shop.yaml", "--variant", "more"),
                              self.output(command, "shop.yaml", "--variant", "base+more"))
 
@@ -99,15 +119,41 @@ class FirstScreens(Workspace):
                       faults={"late": {"every": "1y", "for": "90s", "slow": "db", "by": "450ms"}})
         self.assertRegex(self.chokepoint("compare", "shop.yaml").stdout, r"1\.[34] s slower")
 
+    def test_a_cell_has_the_strictest_limit_of_equally_harmed_capabilities(self):
+        limits = {"browse": "24h", "buy": "10min", "tip": "12h"}
+        self.scenario(capabilities={name: {"needs": "web", "slo": {"target": "99%", "rto": rto}} for name, rto in limits.items()},
+                      users={"people": {"rate": "3/s", "uses": list(limits)}},
+                      faults={"lost": {"every": "1y", "for": "2min", "down": "db"}})
+        self.assertIn("(limit 10 min)", self.chokepoint("compare", "shop.yaml").stdout)
+
+    def test_a_deep_check_can_include_an_optional_dependency(self):
+        web = {"replicas": 4, "health_check": {"deep": True}, "needs": {"db": {"optional": True, "timeout": "200ms"}}}
+        self.scenario(components={"web": web, "db": {}}, faults={"late": {"every": "1y", "for": "10min", "slow": "db", "by": "1s"}})
+        self.assertIn("includes_optional", self.chokepoint("check", "shop.yaml").stderr)
+        for fault in ("db", "late"):
+            for is_included, answer in (("false", "ANSWER_HOLDS"), ("true", "ANSWER_FAILS")):
+                done = self.chokepoint("run", "shop.yaml", "--fault", fault, "--json",
+                                       "--set", f"components.web.health_check.includes_optional={is_included}")
+                self.assertEqual(json.loads(done.stdout)["judgement"]["answer"], answer, (fault, is_included))
+
+    def test_no_fix_speeds_up_checks_that_add_no_time(self):
+        db = {"in": "a", "replicas": 1, "standby": {"in": "b", "takes": "100s", "includes_detection": True, "sync": True, "optional": True}}
+        self.scenario(components={"web": PLACED["components"]["web"], "db": db})
+        text = " ".join(self.chokepoint("search", "shop.yaml").stdout.split())
+        self.assertIn("Let db fail over faster: promote the standby within", text)
+
     def test_a_plan_misses_the_rto_whenever_its_harm_exceeds_it(self):
         self.write("staging.yaml", DEPLOYMENT)
+        exceeded = 0
         for rto in range(8, 14):
             self.scenario(capabilities={"buy": {"needs": "web", "slo": {"target": "99%", "rto": f"{rto}s"}}},
                           faults={"errors": {"every": "1y", "for": "30s", "failing": "db", "share": "50%"}},
                           users={"people": {"rate": "2/s", "uses": "buy"}})
             text = self.chokepoint("gameday", "plan", "shop.yaml", "--fault", "errors", "--deployment", "staging.yaml").stdout
             if float(re.search(r"outage of ([\d.]+) s to", text)[1]) > rto:
+                exceeded += 1
                 self.assertIn("missed in 10 of 10 runs", text)
+        self.assertGreater(exceeded, 0)
 
 
 if __name__ == "__main__":

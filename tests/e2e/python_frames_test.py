@@ -142,6 +142,12 @@ class RunTest(unittest.TestCase):
             alone = chokepoint.simulate("first", variant, fault="zone-a-lost").phases("buy")
             self.assertEqual(phases[phases["variant"] == variant].values[:, 1:].tolist(), alone.values.tolist())
 
+    def test_a_day_or_an_outage_as_fault_raises_the_reason(self):
+        with self.assertRaisesRegex(chokepoint.ChokepointError, "compare_days"):
+            chokepoint.compare("first", fault="bad-release")
+        with self.assertRaisesRegex(chokepoint.ChokepointError, "real outage"):
+            chokepoint.simulate("first", fault="aws-use1-az4-2026")
+
     def test_a_gauge_is_a_column_and_an_unknown_one_raises_the_choices(self):
         run = chokepoint.simulate("retry-storm")
         waiting = run.column("waiting", "shop")

@@ -66,7 +66,7 @@ class Library(Repeating):
 
     def test_a_late_recovery_is_played_for_good_and_misses_its_objectives(self):
         done = self.chokepoint("run", "recovery", "--failure", "place:east")
-        self.assertIn("the failure has no end", done.stderr)
+        self.assertIn("the failure lasts until it is repaired", done.stderr)
         self.assertRegex(done.stdout, r"Ordering is down for 4 h \d+ min")
         self.assertEqual(done.returncode, 1)
 

@@ -57,8 +57,8 @@ TEST(SearchCommand, ListsThreeFindingsAndExplainsOne) {
   EXPECT_THAT(part(outcome.out, "Why 2 happens: ", "\n\n"),
               AllOf(HasSubstr("shop.yaml:11  a new version of web is not tried"),
                     HasSubstr("(rollout: 3min)"), HasSubstr("Tested: browsing stays within")));
-  EXPECT_THAT(outcome.out,
-              AllOf(Not(HasSubstr("\n4. ")), HasSubstr("add --all"), HasSubstr("Not counted")));
+  EXPECT_THAT(outcome.out, AllOf(Not(HasSubstr("\n4. ")), HasSubstr("add --all"),
+                                 Not(HasSubstr("Not counted"))));
 }
 
 TEST(SearchCommand, GivesAnArrayToOtherTools) {

@@ -67,7 +67,7 @@ class Replays(Stories):
         self.scenario(**TWO_FAILURES | {"faults": {"early": {"at": "10min", "for": "5min", "down": "db"},
                                                    "late": {"at": "1h", "for": "30min", "down": "db"}}})
         self.assertRegex(self.prose("run", "shop.yaml"), r"Buying is down for 35 min.* buying is down from "
-                         r"1 Jan 00:10.* late → the database → web at first because of early")
+                         r"\+10 min.* late → the database → web at first because of early")
 
     def test_a_lane_shows_a_missed_p95_and_unusual_latency(self):
         for delay, objective in (("10ms", {"slo": {"target": "99%", "p95": "105ms"}}), ("2s", {})):
@@ -301,7 +301,7 @@ class Switches(Stories):
 
     def test_unknown_names_are_refused(self):
         self.assertRegex(self.refusal("run", "may-2026", "--variant", "base+zone"), "(?s)no switch 'zone'.*'zones'")
-        self.assertIn("write base+zones", self.refusal("run", "may-2026", "--variant", "zones"))
+        self.assertIn("did you mean 'zones'?", self.refusal("run", "may-2026", "--variant", "zone"))
         self.assertIn("base+SWITCH", self.refusal("run", "may-2026", "--set", "switches.log.title=x"))
 
     def test_each_incident_has_switches_that_matter_and_no_review(self):

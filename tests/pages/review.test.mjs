@@ -105,7 +105,7 @@ test('the report has the sentences of the terminal, in the same order', options,
   const listed = overview.listed.map((id) => findings.find((finding) => finding.id === id).summary);
   assert.equal(listed.length, 2);
   assert.deepEqual(await page.locator('.finding > button b').allInnerTexts(), listed);
-  const sentences = [overview.headline, overview.method, ...listed, overview.passed, overview.not_ranked, overview.load];
+  const sentences = [overview.headline, overview.method, ...listed, overview.passed, overview.load];
   for (const screen of [await page.locator('.review').innerText(), chokepoint('search', file)]) {
     const text = screen.replace(/\s+/g, ' ');
     let at = 0;

@@ -311,7 +311,8 @@ def check_first_scenario(root: Path):
     """The scenario of the guide for architects is its template, to the letter."""
     page, first = root / "docs/guides/architects.md", root / "scenarios/templates/exchange.yaml"
     if page.exists() and first.exists():
-        if f"```yaml\n{first.read_text(encoding='utf-8')}```" not in page.read_text(encoding="utf-8"):
+        written = first.read_text(encoding="utf-8").replace("starter.yaml", "exchange.yaml")  # as `new` does
+        if f"```yaml\n{written}```" not in page.read_text(encoding="utf-8"):
             yield "docs/guides/architects.md: its first scenario is not scenarios/templates/exchange.yaml"
 
 

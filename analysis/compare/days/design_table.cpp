@@ -84,8 +84,14 @@ std::optional<double> only_rpo_of(const v1::Scenario& design) {
 std::string brief_tolerated_harm(const v1::RunRecord& record, const v1::RunFindings& found,
                                  const v1::Ledger& ledger) {
   const auto& all = ledger.capabilities();
-  const auto worst = std::ranges::max_element(all, {}, [](const v1::RequestAccount& one) {
+  const auto harm_of = [](const v1::RequestAccount& one) {
     return std::max(one.longest_outage_s(), one.lost_s());
+  };
+  const double most_s = all.empty() ? 0 : harm_of(*std::ranges::max_element(all, {}, harm_of));
+  // Of capabilities with about the same harm, the one with the strictest limit.
+  const auto worst = std::ranges::max_element(all, {}, [&](const v1::RequestAccount& one) {
+    return std::tuple(harm_of(one) >= 0.9 * most_s,
+                      -outage_limit_of(record, one.capability()).value_or(0), harm_of(one));
   });
   const std::string text =
       worst == all.end() ? "" : brief_downtime(worst->longest_outage_s(), worst->lost_s());

@@ -9,6 +9,7 @@
 #include "analysis/design/remedies/move.h"
 #include "analysis/judge/record/reading.h"
 #include "scenarios/model/caches.h"
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/shards.h"
 #include "sim/limits.h"
@@ -56,11 +57,13 @@ void shorten_to(v1::DrawnDuration& duration, double seconds) {
 void speed_up(v1::Component& spec, const FailoverPace& pace, const FailoverWait& wait) {
   v1::HealthCheck& check = *spec.mutable_health_check();
   check.clear_disabled();
-  check.set_every(std::min(check.every(), pace.check_every));
-  check.set_timeout(std::min(check.timeout(), pace.check_timeout));
-  check.set_misses(std::min(check.misses(), kFewMisses));
-  if (wait.has_lost_nodes && check.has_node_grace())
-    shorten_to(*check.mutable_node_grace(), kShortNodeGrace);
+  if (detection_time_of(spec) > 0) {
+    check.set_every(std::min(check.every(), pace.check_every));
+    check.set_timeout(std::min(check.timeout(), pace.check_timeout));
+    check.set_misses(std::min(check.misses(), kFewMisses));
+    if (wait.has_lost_nodes && check.has_node_grace())
+      shorten_to(*check.mutable_node_grace(), kShortNodeGrace);
+  }
   if (wait.has_takeover && spec.has_standby())
     shorten_to(*spec.mutable_standby()->mutable_takes(), pace.takeover);
   if (spec.one_of().empty() || is_cache(spec) || spec.ttl() <= pace.ttl) return;
@@ -71,8 +74,9 @@ void speed_up(v1::Component& spec, const FailoverPace& pace, const FailoverWait&
 double failover_seconds(const v1::Component& spec, const FailoverWait& wait) {
   const v1::HealthCheck& check = spec.health_check();
   if (check.disabled()) return kNever;
-  double seconds = check.misses() * check.every() + check.timeout();
-  if (wait.has_lost_nodes && check.has_node_grace()) seconds = longest_of(check.node_grace());
+  double seconds = detection_time_of(spec);
+  if (wait.has_lost_nodes && check.has_node_grace() && seconds > 0)
+    seconds = longest_of(check.node_grace());
   if (wait.has_takeover) seconds += longest_of(spec.standby().takes());
   return seconds + (spec.one_of().empty() || is_cache(spec) ? 0 : spec.ttl());
 }

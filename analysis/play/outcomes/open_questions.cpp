@@ -34,6 +34,7 @@
 #include "analysis/play/outcomes/gray_flaws.h"
 #include "analysis/play/outcomes/surges.h"
 #include "base/sorted.h"
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/scheduling.h"
@@ -115,10 +116,9 @@ std::optional<v1::Doubt> unjudged_failover(const DesignView& view, const Outcome
     if (!view.design.components().contains(name) || !is_cloud_resource(view.design, name))
       return std::nullopt;
     const v1::Component& spec = view.spec(name);
-    const v1::HealthCheck& check = spec.health_check();
     const double takes = spec.standby().takes().to();
     if (!has_drawn_failover(spec) || takes > kSlowFailover) return std::nullopt;
-    slowest = std::max(slowest, check.misses() * check.every() + check.timeout() + takes);
+    slowest = std::max(slowest, detection_time_of(spec) + takes);
   }
   const auto is_explained = [&](const v1::CapabilityHarm& one) {
     return !one.has_rto_s() && !one.until_repaired() && !one.only_for_good() &&

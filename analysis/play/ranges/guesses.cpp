@@ -14,6 +14,7 @@
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/value_paths.h"
 #include "scenarios/model/caches.h"
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/lost_replicas.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/objectives.h"
@@ -73,7 +74,7 @@ bool is_left_late(const DesignView& view, const std::string& name) {
   const v1::Component& spec = view.spec(name);
   const v1::HealthCheck& check = spec.health_check();
   if (check.disabled() || (spec.has_standby() && !spec.standby().automatic())) return true;
-  double seconds = (check.every() * check.misses()) + check.timeout();
+  double seconds = detection_time_of(spec);
   if (spec.has_standby()) seconds += spec.standby().takes().to();
   for (const std::string& caller : view.direct_callers(name)) {
     for (const v1::Need& need : view.spec(caller).needs()) {

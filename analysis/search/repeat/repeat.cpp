@@ -47,7 +47,8 @@ std::string length_note(const v1::Scenario& scenario, const Failures& failures,
   std::set<std::string> played;
   for (const auto& [name, fault] : record.design().faults()) {
     if (!fault.has_at()) continue;
-    if (!fault.has_for_() && !fault.has_empty()) return title + "; the failure has no end";
+    if (!fault.has_for_() && !fault.has_empty())
+      return title + "; the failure lasts until it is repaired";
     played.insert(name);
   }
   if (played.empty()) return title + "; nothing needs it, so the run leaves it out";

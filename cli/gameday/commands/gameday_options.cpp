@@ -126,7 +126,8 @@ void add_planning(CLI::App& command, GameDayRequest& request, bool& is_json) {
       .add_option("--for", request.duration,
                   "Let the faults last this long; they keep their order and overlaps")
       ->type_name("DURATION");
-  command.add_option("--variant", arguments.request.variant, "Variant to simulate (base)")
+  command
+      .add_option("--variant", arguments.request.variant, "Variant or switch to simulate (base)")
       ->type_name("NAME");
   command.add_option("--pace", request.pace, "Pace; 60x plays one scenario minute per second (1x)");
   command.add_option("--seeds", arguments.request.seeds, "Number of runs for the prediction (10)")

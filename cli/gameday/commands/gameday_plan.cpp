@@ -80,9 +80,11 @@ Result<double> pace_of(const std::string& text) {
 Status resolve_fault_flag(GameDayPlanArguments& arguments, const Io& io) {
   constexpr double kUsualLoss = 60;  // seconds, unless --for says otherwise
   controller::PlanRequest& request = arguments.request;
-  if (request.faults.empty() || !is_rereadable(arguments.file)) return Ok{};
-  const LoadResult loaded = ScenarioSource(arguments.file, io, ScenarioSource::Import::quiet)
-                                .load({request.variant, request.overrides});
+  if ((request.faults.empty() && request.variant.empty()) || !is_rereadable(arguments.file))
+    return Ok{};
+  const ScenarioSource source(arguments.file, io, ScenarioSource::Import::quiet);
+  request.variant = source.full_name(request.variant);
+  const LoadResult loaded = source.load({request.variant, request.overrides});
   if (!loaded.errors.empty()) return Ok{};  // the planner reports them
   Result<NamedEvents> events = events_named(request.faults, loaded.scenario, io);
   if (!events) return events.error();

@@ -27,7 +27,7 @@ struct GameDayPlanArguments {
 // plan that may start, Exit::invalid for a wrong file or a plan with errors, which are printed.
 Exit gameday_plan(const GameDayPlanArguments& arguments, const Io& io);
 
-// Moves what --fault names to the argument for its kind.
+// Moves what --fault names to the argument for its kind, and completes the name of a switch.
 Status resolve_fault_flag(GameDayPlanArguments& arguments, const Io& io);
 
 // Turns `day` into overrides and faults of the request.
