@@ -10,7 +10,6 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 DEV, RELEASE = ROOT / "build/dev", ROOT / "build/release"
 LAST_RELEASE = "81eb3849"
-REAL_INPUTS = ("CHOKEPOINT_GRAPH", "CHOKEPOINT_SYSTEMS", "CHOKEPOINT_VAULTS")
 
 Command = list[str | Path]
 
@@ -89,8 +88,6 @@ def main() -> int:
     parser.add_argument("--runs", type=int, help="of each measurement")
     parser.add_argument("--baseline", default=LAST_RELEASE, metavar="COMMIT", help=f"to compare with ({LAST_RELEASE})")
     options = parser.parse_args()
-    if options.write and (unset := [name for name in REAL_INPUTS if name not in os.environ]):
-        parser.error(f"the tables would lose their rows on real files; set {', '.join(unset)} (docs/performance.md)")
     failed = []
     for script, *arguments in small_commands() if options.small else whole_commands(options):
         print(f"\n== {script}", flush=True)

@@ -108,6 +108,9 @@ class FirstScreens(Workspace):
         self.scenario(start="2027-03-02T08:00:00Z")
         self.assertIn("2027-03-02 08:00:00 UTC", self.chokepoint("run", "shop.yaml").stdout)
 
+    def test_a_phase_says_that_one_of_its_causes_ends_early(self):
+        self.assertRegex(" ".join(self.chokepoint("run", "may-2026").stdout.split()), r"Kafka \(first 3\d min\)")
+
     def test_a_missed_rto_is_told_once(self):
         self.scenario(capabilities={"buy": {"needs": "web", "slo": {"target": "99%", "rto": "1min"}}})
         self.assertEqual(len(re.findall(r"\brto\b", self.chokepoint("run", "shop.yaml").stdout, re.I)), 1)
@@ -130,6 +133,8 @@ class FirstScreens(Workspace):
         web = {"replicas": 4, "health_check": {"deep": True}, "needs": {"db": {"optional": True, "timeout": "200ms"}}}
         self.scenario(components={"web": web, "db": {}}, faults={"late": {"every": "1y", "for": "10min", "slow": "db", "by": "1s"}})
         self.assertIn("includes_optional", self.chokepoint("check", "shop.yaml").stderr)
+        self.write("days.yaml", {"bad_days": "ours", "days": [{"name": "lie", "phases": [{"lying": "db", "for": "5min"}]}]})
+        self.assertIn("assumed to notice false answers", self.chokepoint("compare", "shop.yaml", "--against", "days.yaml").stdout)
         for fault in ("db", "late"):
             for is_included, answer in (("false", "ANSWER_HOLDS"), ("true", "ANSWER_FAILS")):
                 done = self.chokepoint("run", "shop.yaml", "--fault", fault, "--json",

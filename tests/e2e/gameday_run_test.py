@@ -70,6 +70,8 @@ class Run(PatientShop):
         self.assertTrue(done.stdout.startswith("Verdict for stops: FAILS."), done.stdout)
         self.assertNotIn("exit code", done.stdout)
         (results,) = (self.folder / "records").iterdir()
+        shown = self.finish([self.bin / "chokepoint", "gameday", "show", results])
+        self.assertTrue(shown.stdout.startswith("Verdict for stops: FAILS."), shown.stdout + shown.stderr)
         for name, source in (("all.html", "records"), ("one.html", results)):
             page = self.finish([self.bin / "chokepoint", "report", source, "--out", name])
             self.assertEqual(page.returncode, 0, page.stderr)

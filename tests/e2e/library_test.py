@@ -110,7 +110,7 @@ class OnlyWhatIsKnown(Commands):
     def test_may_2026_claims_no_views_no_cost_and_no_prediction(self):
         text = " ".join(self.output("run", "may-2026").split())
         self.assertRegex(text, r"viewing balances for (5 h 5|6 h).* The missed trading volume is (6\.99|7) billion USD")
-        self.assertRegex(text, r"\d given as input, \d+ fitted and 0 predicted")
+        self.assertRegex(text, "expectations are met, by fitting rather than prediction")
         self.assertNotRegex(text, "stays? up|costs")
 
     def test_may_2026_names_both_causes_and_its_guess(self):

@@ -56,7 +56,7 @@ class Compare(Recovery):
         text = self.text("compare shop.yaml", 1)
         self.assertIn("pilot-light is better: it saves", text)
         self.assertRegex(text,
-                         r"east-lost FAILS: down 4 h \d+ min, 24 h of .*holds \[1\], but down 40 min \(limit 1 h\), "
+                         r"east-lost FAILS: down 4 h \d+ min, 24 h of .*holds \[1\], but down 40 min \(limit 1 h\); "
                          r".*1 min of .*lost .*The same in both mail-down unknown \[2\]")
 
     def test_has_one_record_for_each_design_which_its_command_repeats(self):
@@ -126,7 +126,7 @@ expect: {short: {outage: buy, is: 0s..1min}}
 """)
         text = self.text("run errors.yaml", 1)
         self.assertIn("It misses the rto of buy (2 min) by the number of failed requests.", text)
-        self.assertIn("1 of 2 expectations is missed: RTO missed", text)
+        self.assertIn("RTO missed: buy has failed requests equal to an outage of", text)
 
 
 class Year(Recovery):

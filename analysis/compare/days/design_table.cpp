@@ -362,6 +362,14 @@ void DesignTableBuilder::note_untried_events() {
   if (const std::vector<std::string> events = untried_events(context_.designs, all);
       !events.empty())
     table_.add_remarks(fmt::format("The list does not test {}.", findings::listed(events, "or")));
+  const auto has_deep_check = [](const v1::Scenario& design) {
+    return std::ranges::any_of(design.components(),
+                               [](const auto& one) { return one.second.health_check().deep(); });
+  };
+  if (std::ranges::any_of(all, &v1::Fault::has_lying) &&
+      std::ranges::any_of(context_.designs, has_deep_check))
+    table_.add_remarks(
+        "A deep health check is assumed to notice false answers. Many real ones do not.");
   const std::vector<std::string> names = untried_components(context_.designs, all);
   table_.mutable_untried_components()->Assign(names.begin(), names.end());
   if (!names.empty())

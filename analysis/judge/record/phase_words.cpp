@@ -154,11 +154,23 @@ class PhaseTeller {
     return "";
   }
 
+  // " (first 35 min)" for a cause that is back long before the phase ends.
+  std::string early_end(const std::string& name) const {
+    double end_s = phase_.from_s();
+    for (const v1::RoleSpan& span : run_.spans_of(name)) {
+      if (span.role() == v1::ROLE_CAUSE && seconds_in(phase_, span) > 0) end_s = span.to_s();
+    }
+    const double lasts_s = end_s - phase_.from_s();
+    return lasts_s > 0 && 2 * lasts_s < length_s() ? " (first " + length_of(lasts_s) + ")" : "";
+  }
+
   // "locks and Kafka", or for a single one also what ends its wait.
   std::string causes() const {
     constexpr int kMostNamed = 3;
     std::vector<std::string> names;
-    for (const std::string& name : phase_.causes()) names.push_back(title_of_part(design_, name));
+    for (const std::string& name : phase_.causes())
+      names.push_back(title_of_part(design_, name) +
+                      (phase_.causes_size() > 1 ? early_end(name) : ""));
     if (std::ssize(names) > kMostNamed) {
       names.resize(kMostNamed);
       names.back() = fmt::format("{} more", phase_.causes_size() - kMostNamed + 1);

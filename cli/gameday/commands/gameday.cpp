@@ -9,11 +9,13 @@
 
 #include "base/atomic_file.h"
 #include "base/shell.h"
+#include "cli/commands/compare.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/run_folder.h"
 #include "cli/gameday/commands/learning.h"
 #include "cli/gameday/commands/watching.h"
 #include "cli/gameday/files/game_day_files.h"
+#include "cli/gameday/files/record_folders.h"
 #include "cli/gameday/remote/controller_client.h"
 #include "cli/gameday/render/gameday_plan.h"
 #include "cli/gameday/render/gameday_result.h"
@@ -275,6 +277,13 @@ Exit gameday_page(const GameDayArguments& arguments, const Io& io) {
 }
 
 Exit gameday_show(const GameDayArguments& arguments, const Io& io) {
+  // `gameday run` ends its own controller, and leaves a folder.
+  if (arguments.id.find('/') != std::string::npos && has_record(arguments.id) &&
+      arguments.folder.empty()) {
+    CompareArguments stored{.file = arguments.id + "/plan.json", .output = arguments.output};
+    stored.other_files = {arguments.id};
+    return compare(stored, io);
+  }
   return with_controller(arguments, io, [&](ControllerClient& client) {
     return finish(client, arguments, arguments.id, io);
   });

@@ -387,6 +387,8 @@ Subcommand add_gameday(CLI::App& app) {
   add("list", "List all game days and their results");
   add_out(add_id(
       add("show", "Show the verdict of a game day, what it hit, and what users saw", " ID")));
+  gameday->get_subcommand("show")->get_option("ID")->description(
+      "Game day ID from `gameday list`, or the path of its results folder");
   add("agents", "List agents and their allowed targets");
   add("page", "Print a one-time link to the controller's live page, with your rights");
   for (const char* name : {"run", "plan", "start", "watch", "abort", "show"}) {

@@ -146,10 +146,12 @@ Result<v1::ControllerAddress> running_controller(const SessionOptions& options) 
   const Result<SetupFolder> setup = read_setup_folder(folder);
   if (!setup) return setup.error();
   if (std::optional<v1::ControllerAddress> address = find_controller(*setup)) return *address;
-  return Error{.code = Code::unavailable,
-               .message = "no controller answers at " + setup->endpoint.text(),
-               .hint = fmt::format("start it: cd {} && chokepoint-controller run --config {}",
-                                   shell_quoted(folder), kControllerFile)};
+  return Error{
+      .code = Code::unavailable,
+      .message = "no controller answers at " + setup->endpoint.text(),
+      .hint = fmt::format("a stored day needs none: `gameday show records/NAME`; otherwise start "
+                          "it: cd {} && chokepoint-controller run --config {}",
+                          shell_quoted(folder), kControllerFile)};
 }
 
 // Agents dial again soon after the controller has started. A node that stays without one is no
