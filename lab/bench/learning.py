@@ -64,7 +64,7 @@ def cost(program: Path, folder: Path, *words: str) -> tuple[float, float]:
     with (folder / "log").open("wb") as log:
         command = subprocess.Popen([program, *words], cwd=folder, stdout=log, stderr=log)
     _, status, usage = os.wait4(command.pid, 0)
-    if status != 0:
+    if os.waitstatus_to_exitcode(status) not in (0, 1):  # 1: a hypothesis is left
         sys.exit((folder / "log").read_text(encoding="utf-8")[-5000:])
     return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
 

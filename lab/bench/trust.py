@@ -110,8 +110,6 @@ def main() -> None:
     parser.add_argument("--small", action="store_true", help="only show that it works")
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
-    if options.write and not options.files:
-        parser.error("--write needs --files, or the table would lose a row")
     program = options.build / "bin/chokepoint"
     rows = []
     if options.files:

@@ -79,7 +79,8 @@ class FaultFlag(Workspace):
         self.assertEqual({one["duration_s"] for one in plan["injections"]}, {20})
 
     def test_a_lost_part_is_independent_of_the_faults_and_the_horizon_of_the_file(self):
-        self.scenario(**PLACED, horizon="10min", faults={"web-lost": {"every": "1y", "for": "1min", "down": "web", "share": "25%"}})
+        self.scenario(**PLACED, horizon="10min",
+                      faults={"web-lost": {"every": "1y", "for": "1min", "down": "web", "share": "25%"}})
         for word in ("web", "component:web"):
             (record,) = json.loads(self.output("compare", "shop.yaml", "--fault", word, "--fault", "web"))
             self.assertGreaterEqual(record["findings"]["longest_outage_s"], 1800)
@@ -131,7 +132,8 @@ class FirstScreens(Workspace):
 
     def test_a_deep_check_can_include_an_optional_dependency(self):
         web = {"replicas": 4, "health_check": {"deep": True}, "needs": {"db": {"optional": True, "timeout": "200ms"}}}
-        self.scenario(components={"web": web, "db": {}}, faults={"late": {"every": "1y", "for": "10min", "slow": "db", "by": "1s"}})
+        self.scenario(components={"web": web, "db": {}},
+                      faults={"late": {"every": "1y", "for": "10min", "slow": "db", "by": "1s"}})
         self.assertIn("includes_optional", self.chokepoint("check", "shop.yaml").stderr)
         self.write("days.yaml", {"bad_days": "ours", "days": [{"name": "lie", "phases": [{"lying": "db", "for": "5min"}]}]})
         self.assertIn("assumed to notice false answers", self.chokepoint("compare", "shop.yaml", "--against", "days.yaml").stdout)
@@ -142,7 +144,8 @@ class FirstScreens(Workspace):
                 self.assertEqual(json.loads(done.stdout)["judgement"]["answer"], answer, (fault, is_included))
 
     def test_no_fix_speeds_up_checks_that_add_no_time(self):
-        db = {"in": "a", "replicas": 1, "standby": {"in": "b", "takes": "100s", "includes_detection": True, "sync": True, "optional": True}}
+        db = {"in": "a", "replicas": 1,
+              "standby": {"in": "b", "takes": "100s", "includes_detection": True, "sync": True, "optional": True}}
         self.scenario(components={"web": PLACED["components"]["web"], "db": db})
         text = " ".join(self.chokepoint("search", "shop.yaml").stdout.split())
         self.assertIn("Let db fail over faster: promote the standby within", text)

@@ -98,7 +98,8 @@ class Concentration(Workspace):
         self.assertIn("wallet is down", self.chokepoint(*shlex.split(effect["command"])[1:]).stdout)
         self.assertIn("What one file says about rpc-one and rpc-two",
                       self.chokepoint("concentration", "swap.yaml", "wallet.yaml").stdout)
-        self.assertIn("The files do not say which providers rpc-one and rpc-two", self.chokepoint("concentration", "wallet.yaml").stdout)
+        self.assertIn("The files do not say which providers rpc-one and rpc-two",
+                      self.chokepoint("concentration", "wallet.yaml").stdout)
 
     def test_a_vendor_with_an_alternative_that_worked_is_not_the_way(self):
         vendors = {"cdn": {"type": "external", "in": "cloud-a/east"}, "rpc-one": {"type": "external", "in": "cloud-a/east"},
