@@ -82,7 +82,6 @@ std::string story_bars(const v1::Story& story, Colour colour) {
   });
   const double largest = std::max(designs[0]->amount(), designs[1]->amount());
   Table table({Align::left, Align::left, Align::left});
-  table.add({{""}, {story.measure(), Tone::dim}, {""}});
   for (const v1::StoryDesign* design : designs) {
     std::vector<std::string> others(design->benefits().begin(), design->benefits().end());
     others.insert(others.end(), design->drawbacks().begin(), design->drawbacks().end());
@@ -146,8 +145,8 @@ std::string told_story(const v1::Story& story, const v1::RunRecord& first, Colou
   } else if (has_remedies) {
     const bool has_happened = story.is_incident() && findings::is_stated_start(story.start());
     const char* question = has_happened ? "What would have helped?" : "What would help?";
-    text += fmt::format("\n{} Chokepoint simulates it with each of these changes:\n{}",
-                        paint(question, Tone::strong, colour), story_bars(story, colour));
+    text += fmt::format("\n{} With each change, {}:\n{}", paint(question, Tone::strong, colour),
+                        story.measure(), story_bars(story, colour));
   }
   text += story_other_faults(story, colour) + story_days(story, colour);
   std::istringstream lesson(story.lesson());
