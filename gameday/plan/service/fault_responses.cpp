@@ -61,11 +61,12 @@ std::optional<FaultResponses> fault_responses_of(const v1::RunRecord& record,
                                                  const std::string& capability) {
   std::map<std::string, FaultPeriod> periods = fault_periods_of(record);
   if (periods.size() > 1) periods.erase("");  // consequences, which no agent injects
-  const auto is_in_fault = [&](double at_s) {
+  const auto meets_fault = [&](double from_s, double to_s) {
     return std::ranges::any_of(periods, [&](const auto& one) {
-      return one.second.from_s <= at_s && at_s < one.second.to_s;
+      return one.second.from_s <= to_s && from_s < one.second.to_s;
     });
   };
+  const auto is_in_fault = [&](double at_s) { return meets_fault(at_s, at_s); };
   const ServiceSamples samples(record, capability);
   const double step = record.samples().step_s();
   const double first_fault_s = fault_period_of(record).from_s;
@@ -88,10 +89,13 @@ std::optional<FaultResponses> fault_responses_of(const v1::RunRecord& record,
     if (samples.response_s(i) <= 0) continue;
     for (const ResponseDistribution::Answers& some : answers_in(samples, i)) {
       if (some.count <= 0) continue;
+      const double began_s = ended_s - some.response_s * pace;  // known to one step
       if ((i + 1) * step <= first_fault_s) {
         before.push_back(some);
-      } else {
-        (is_in_fault(ended_s - some.response_s * pace) ? during : after).push_back(some);
+      } else if (is_in_fault(began_s)) {
+        during.push_back(some);
+      } else if (!meets_fault(began_s - step, ended_s)) {
+        after.push_back(some);
       }
     }
   }
