@@ -113,6 +113,7 @@ struct Estimate {
 Estimate quantile_of(const std::vector<double>& sorted, double share) {
   constexpr double kErrorsApart = 2;
   constexpr double kLeastReach = .3;
+  constexpr double kFewestToTrim = 5;
   constexpr double kJitterOfHost = .005;  // seconds
   const auto count = static_cast<double>(sorted.size());
   const auto at = [&](double rank) {
@@ -120,7 +121,11 @@ Estimate quantile_of(const std::vector<double>& sorted, double share) {
   };
   const double reach = std::max(kLeastReach, kErrorsApart * std::sqrt(share * (1 - share) / count));
   const double value = at(share);
-  const double spread = std::max(at(share + reach) - value, value - at(share - reach));
+  // One stall of the host says nothing about the figure, so the extreme samples are left out.
+  const std::size_t left_out = count >= kFewestToTrim ? 1 : 0;
+  const double high = std::min(at(share + reach), sorted[sorted.size() - 1 - left_out]);
+  const double low = std::max(at(share - reach), sorted[left_out]);
+  const double spread = std::max(high - value, value - low);
   return {value, std::max(kJitterOfHost, spread / kErrorsApart)};
 }
 

@@ -85,6 +85,21 @@ TEST(Changes, CountAThirdMoreLatencyButNotAFifth) {
   EXPECT_THAT(harm_changes(before, day_with({.delay_s = .36})).worse, IsEmpty());
 }
 
+TEST(Changes, AreNotHiddenByOneStallInAShortFault) {
+  const auto short_day = [](double delay_s, double stall_s) {
+    v1::RunRecord day = day_with({.delay_s = delay_s, .until_s = 12});
+    day.mutable_injections(1)->set_at_s(12);
+    day.mutable_samples()->mutable_columns(SampledRecord::kTail)->mutable_values()->at(9) +=
+        stall_s;
+    return day;
+  };
+  EXPECT_THAT(harm_changes(short_day(.45, .3), short_day(.75, 0)).worse,
+              ElementsAre("buy answers in 755 ms instead of 455 ms"));
+  EXPECT_THAT(harm_changes(short_day(.45, 0), short_day(.75, .3)).worse,
+              ElementsAre("buy answers in 755 ms instead of 455 ms"));
+  EXPECT_THAT(harm_changes(short_day(.45, 0), short_day(.45, .3)).worse, IsEmpty());
+}
+
 TEST(Changes, CompareThePartThatBothDaysPlayed) {
   const HarmChanges faster =
       harm_changes(day_with({.delay_s = 2.4}), guarded_day({.delay_s = 1.2}, 10));
