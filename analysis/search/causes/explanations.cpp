@@ -28,8 +28,6 @@ namespace chokepoint::sim {
 namespace {
 
 constexpr std::size_t kFindingsWithCauses = 10;
-// Of the work for causes, because that screen lists only three findings.
-constexpr double kShareOfFirstScreen = 1. / 3;
 
 // A search has simulated its failures, or could have.
 bool can_be_played(const v1::Finding& finding) {
@@ -165,8 +163,8 @@ class Explainer {
   const Explained extent_;
   v1::SearchReport& report_;
   bool is_screen_full_ = false;  // it explains only one finding
-  WorkBudget cause_budget_{options_.work_of_step *
-                           (extent_ == Explained::first_screen ? kShareOfFirstScreen : 1)};
+  // The same for every extent, so that the first screen and JSON explain the same finding.
+  WorkBudget cause_budget_{options_.work_of_step};
   WorkBudget fix_budget_{options_.work_of_step};
   const DesignView view_{written_.design, options_.judge_options()};
   MoveTrials trials_{written_.design, written_.load, options_};
