@@ -68,6 +68,7 @@ class CaseJudge {
   v1::Judgement judge_against_rest(const v1::RunRecord& record);
   v1::Judgement judge_in_full(const v1::RunRecord& record);
   Job job_with_later_seed(std::size_t offset) const;
+  v1::TargetHarm harm_of_later_run(const v1::RunRecord& run, const v1::Judgement& judgement) const;
   bool fails_with_more_load();
   void try_further_seeds();
   void add_risk(std::vector<v1::RunRecord> runs, std::vector<SeedOutcome> outcomes);

@@ -120,6 +120,17 @@ v1::TargetHarm harm_of_run(const v1::RunRecord& record, const v1::Judgement& jud
   return harm;
 }
 
+void extend_lasting_outages(const v1::RunRecord& record, const v1::TargetHarm& whole,
+                            v1::TargetHarm& harm) {
+  for (HarmRange& range : *harm.mutable_ranges()) {
+    const bool lasts = std::ranges::any_of(record.outages(), [&](const v1::Outage& outage) {
+      return outage.is_lasting() && outage.capability() == range.capability();
+    });
+    if (const HarmRange longer = range_like(whole, range); lasts && longer.value() > range.value())
+      range = longer;
+  }
+}
+
 HarmRange range_like(const v1::TargetHarm& harm, const HarmRange& like) {
   for (const HarmRange& range : harm.ranges()) {
     if (range.kind() == like.kind() && range.capability() == like.capability()) return range;

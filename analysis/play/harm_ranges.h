@@ -16,6 +16,11 @@ inline constexpr double kBoundlessHarm = 365 * 86400.0;
 // Each range is a point: a line of the judgement's ledger.
 v1::TargetHarm harm_of_run(const v1::RunRecord& record, const v1::Judgement& judgement);
 
+// For a run that was ended early: an outage that still lasts counts at least as in `whole`, which
+// is the harm of a longer run of the same case.
+void extend_lasting_outages(const v1::RunRecord& record, const v1::TargetHarm& whole,
+                            v1::TargetHarm& harm);
+
 // The range of the same kind and capability; all zero if there is none.
 v1::HarmRange range_like(const v1::TargetHarm& harm, const v1::HarmRange& like);
 

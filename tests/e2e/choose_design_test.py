@@ -56,6 +56,27 @@ class Choice(DayWorkspace):
         self.assertEqual(cell["status_text"], "holds")
         self.assertRegex(cell["harm_text"], r"^1 h.* late \(limit 4 h\)$")
 
+    def test_a_collapse_without_an_end_counts_as_a_day_with_every_seed(self):
+        self.day({"cut_off": "db", "frozen": True, "for": "20s"})
+        design = service({"users": {"people": {"rate": "30/s", "uses": "buy"}}},
+                         db=database(capacity="50/s", backlog=1000))
+        design["components"]["web"]["needs"] = {"db": {"timeout": "500ms", "retries": 5}}
+        cell = self.table(retrying=design, plain=service(db=database()))["days"][0]["cells"][0]
+        self.assertGreater(cell["judgement"]["seeds"], 1)
+        self.assertEqual([one["value"] for one in cell["harms"][0]["ranges"]], [86400])
+
+    def test_a_difference_is_not_blamed_on_the_outage_of_another_capability(self):
+        def design(takes):
+            return {"scenario": "shop", "places": ["a", "b"], "components": {"db": database(), "index": database(takes)},
+                    "capabilities": {"buy": "db", "find": "index"},
+                    "users": {"people": {"rate": "5/s", "uses": ["buy", "find"]}}}
+        self.day({"down": "a", "for": "2h"})
+        self.write("old.yaml", design("10min"))
+        self.write("new.yaml", design("2min"))
+        text = " ".join(self.chokepoint("compare", "old.yaml", "new.yaml", "--against", "days.yaml").stdout.split())
+        self.assertIn("of downtime for find instead of", text)
+        self.assertNotIn("→ db", text)
+
     def test_an_unknown_day_gets_the_names_of_a_long_list(self):
         done = self.chokepoint("run", "first", "--against", "design-review", "--day", "load-triples")
         self.assertIn("surge", done.stderr)
