@@ -47,7 +47,7 @@ class RunJudge {
     harm.set_split_brain_s(ledger_.split_brain_s());
     for (const v1::Measure& lost : record_.measures()) {
       if (lost.name() == findings::kLostWrites && lost.value() > harm.lost_writes_s() &&
-          !is_within_rpo(lost.subject(), lost.value()))
+          lost.value() > rpo_of(run_.design, lost.subject()).value_or(0))
         harm.set_lost_writes_s(lost.value());
     }
     for (const v1::CapabilityImpact& impact : found_.capabilities()) {
@@ -130,24 +130,6 @@ class RunJudge {
       seconds += std::max(0.0, std::min(to, interval.to_s()) - std::max(from, interval.from_s()));
     }
     return seconds;
-  }
-
-  // The strictest `rpo` of the capabilities that need the component allows this loss. If none needs
-  // it, any `rpo` may allow it.
-  bool is_within_rpo(const std::string& component, double lost_writes_s) const {
-    std::set<double> own;
-    std::set<double> all;
-    bool is_needed = false;
-    for (const auto& [name, spec] : run_.design.capabilities()) {
-      const bool needs_it = needed_for(name, run_.design).contains(component);
-      is_needed |= needs_it;
-      const v1::Slo slo = objectives_of(run_.design, spec);
-      if (!slo.has_rpo()) continue;
-      all.insert(slo.rpo());
-      if (needs_it) own.insert(slo.rpo());
-    }
-    if (is_needed) return !own.empty() && lost_writes_s <= *own.begin();
-    return !all.empty() && lost_writes_s <= *all.rbegin();
   }
 
   // The response time that misses the `p95`, in the whole run or during its faults.
@@ -338,6 +320,22 @@ v1::Harm judge_run(const JudgedRun& run, const v1::RunFindings& found, const Usu
 double share_of_limit(const JudgedRun& run, const v1::RunFindings& found, const Usual& usual,
                       const JudgeOptions& options) {
   return RunJudge(run, found, usual, options).share_of_limit();
+}
+
+std::optional<double> rpo_of(const v1::Scenario& design, const std::string& component) {
+  std::set<double> own;
+  std::set<double> all;
+  bool is_needed = false;
+  for (const auto& [name, spec] : design.capabilities()) {
+    const bool needs_it = needed_for(name, design).contains(component);
+    is_needed |= needs_it;
+    const v1::Slo slo = objectives_of(design, spec);
+    if (!slo.has_rpo()) continue;
+    all.insert(slo.rpo());
+    if (needs_it) own.insert(slo.rpo());
+  }
+  if (is_needed) return own.empty() ? std::nullopt : std::optional(*own.begin());
+  return all.empty() ? std::nullopt : std::optional(*all.rbegin());
 }
 
 double strictest_rto(const v1::Scenario& design, const JudgeOptions& options) {

@@ -52,6 +52,10 @@ v1::Harm judge_run(const JudgedRun& run, const v1::RunFindings& found, const Usu
 double share_of_limit(const JudgedRun& run, const v1::RunFindings& found, const Usual& usual,
                       const JudgeOptions& options = {});
 
+// The strictest `rpo` of the capabilities that need the component. If none needs it, the most
+// lenient of all. Absent if no such `rpo` is stated.
+std::optional<double> rpo_of(const v1::Scenario& design, const std::string& component);
+
 // The strictest `rto` of the judged capabilities, stated or default.
 double strictest_rto(const v1::Scenario& design, const JudgeOptions& options);
 

@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "analysis/compare/outages/catalog.h"
+#include "analysis/search/repeat/finding_choice.h"
 #include "analysis/search/repeat/named_failures.h"
 #include "base/sorted.h"
 #include "cli/commands/bad_days.h"
@@ -36,13 +37,16 @@ std::string unused_fault_name(std::string part, const Names& names) {
   return name;
 }
 
-// By name, with the list of each.
-std::map<std::string, std::string> days_to_choose(const std::string& against, const Io& io) {
+using ListOfDay = std::map<std::string, std::string>;  // by the name of the day
+
+Result<ListOfDay> days_to_choose(const std::string& against, const Io& io) {
   using Lists = std::vector<std::string>;
-  std::map<std::string, std::string> days;
+  ListOfDay days;
   for (const std::string& list :
        against.empty() ? Lists{"bad-days", "design-review"} : Lists{against}) {
-    for (const sim::Day& day : days_in(list, io).value) days.try_emplace(day.spec.name(), list);
+    const Finding<std::vector<sim::Day>> listed = days_in(list, io);
+    if (!listed) return listed.errors.front();
+    for (const sim::Day& day : listed.value) days.try_emplace(day.spec.name(), list);
   }
   return days;
 }
@@ -51,10 +55,6 @@ std::map<std::string, std::string> days_to_choose(const std::string& against, co
 bool is_outage(const std::string& word) {
   const Result<v1::RealOutage> outage = sim::find_outage(word);
   return outage && (outage->name() == word || word.starts_with("20"));
-}
-
-bool is_digits(const std::string& word) {
-  return !word.empty() && word.find_first_not_of("0123456789") == std::string::npos;
 }
 
 }  // namespace
@@ -85,18 +85,19 @@ Result<NamedEvents> events_named(const std::vector<std::string>& words, const v1
       events.failures.push_back(word);
       continue;
     }
-    const std::map<std::string, std::string> days = days_to_choose(against, io);
-    if (has_kind || is_digits(word)) {
+    const Result<ListOfDay> days = days_to_choose(against, io);
+    if (!days) return days.error();
+    if (has_kind || sim::finding_number_in(word)) {
       events.finding = word;
-    } else if (days.contains(word)) {
+    } else if (days->contains(word)) {
       events.day = word;
-      events.against = days.at(word);
+      events.against = days->at(word);
     } else if (is_outage(word)) {
       events.outage = word;
     } else {
       std::vector<std::string> known = sorted_names(design.faults());
       for (const auto& more :
-           {names.of(Kind::place), names.of(Kind::component), sorted_names(days)})
+           {names.of(Kind::place), names.of(Kind::component), sorted_names(*days)})
         known.insert(known.end(), more.begin(), more.end());
       std::string meant = nearest(word, known);
       for (const std::string& name : names.of(Kind::component)) {

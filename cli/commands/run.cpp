@@ -363,13 +363,16 @@ void note_scheduled_faults(const v1::Scenario& design, const NamedEvents& events
 }
 
 Status resolve_fault_flag(const v1::Scenario& design, const Io& io, RunArguments& arguments) {
-  if (!arguments.day.empty()) return Ok{};  // its faults are not in the file
+  const Error needs_outage{.message = "--in-my-region requires --outage",
+                           .hint = "see `chokepoint outages`"};
+  // The faults of a day are not in the file.
+  if (!arguments.day.empty()) return arguments.in_my_region ? Status(needs_outage) : Ok{};
   const Result<NamedEvents> events = events_named(arguments.faults, design, io, arguments.against);
   if (!events) return events.error();
   if (!arguments.against.empty() && events->day.empty())
     return Error{.message = "--against requires --day", .hint = "name one of its days"};
   if (arguments.in_my_region && arguments.outage.empty() && events->outage.empty())
-    return Error{.message = "--in-my-region requires --outage", .hint = "see `chokepoint outages`"};
+    return needs_outage;
   if (!events->failures.empty() && !events->faults.empty())
     return Error{
         .message = fmt::format("'{}' cannot be combined with a failure", events->faults[0]),

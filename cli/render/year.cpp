@@ -64,6 +64,10 @@ std::string spent(const v1::YearOfCapability& capability, Colour colour) {
   return table.is_empty() ? "" : table.text(colour);
 }
 
+bool is_shown_without_fault(const v1::YearOfFault& cause) {
+  return cause.faults().empty() && cause.lost_s() >= kShownFrom;
+}
+
 // " (2 h to 5 h)" over the scenario's ranges; empty without any.
 std::string lost_time_band(const v1::YearOfDesign& design, const v1::YearOfCapability& year) {
   for (const v1::ResultBand& band : design.range_bands().bands()) {
@@ -215,11 +219,13 @@ std::string year_text(const v1::YearReport& report, Colour colour) {
   }
   text += year_lines(report.headline(), Tone::strong, colour);
   text += year_lines(fmt::format("{}", fmt::join(summary, " ")), Tone::plain, colour);
-  const bool has_several_faults = report.designs(0).judgements_size() != 1;
   for (const v1::YearOfCapability& capability : report.designs(0).capabilities()) {
+    // The summary already names the only fault of a design.
+    const bool has_one_cause = report.designs(0).judgements_size() == 1 &&
+                               std::ranges::none_of(capability.faults(), is_shown_without_fault);
     text += "\n" + year_lines(capability.text(), Tone::strong, colour) +
             year_lines(capability.slo_text(), slo_tone(capability), colour) +
-            (has_several_faults ? spent(capability, colour) : "");
+            (has_one_cause ? "" : spent(capability, colour));
   }
   text += range_bands(report.designs(0).range_bands(), colour);
   text += fault_verdicts(report.designs(0), colour);

@@ -6,6 +6,7 @@
 
 #include "analysis/judge/judge.h"
 #include "analysis/judge/objectives.h"
+#include "analysis/judge/record/request_ledger.h"
 #include "base/sorted.h"
 #include "gameday/plan/exposure.h"
 #include "gameday/plan/faults/schedule.h"
@@ -64,13 +65,10 @@ bool limits_harm(const v1::PlannedObjective& objective) {
          measure != "onset" && !is_share_of_run(measure);
 }
 
-// The plan promises failed tests by the share of failed requests, and an `rto` limits these tests.
+// A probe also counts the requests that fail without any fault, which the judge excuses.
 bool fails_too_many_tests(const v1::PlannedObjective& objective, const v1::RunRecord& run) {
   return objective.name() == objective_name("rto", objective.capability()) &&
-         std::ranges::any_of(run.measures(), [&](const v1::Measure& one) {
-           return one.subject() == objective.capability() && one.name() == "success_ratio" &&
-                  (1 - one.value()) * run.horizon_s() > objective.at_most();
-         });
+         sim::RequestLedger(run, objective.capability()).lost_s().value_or(0) > objective.at_most();
 }
 
 std::vector<v1::PlannedObjective> from_expectations(const v1::Scenario& written,

@@ -59,12 +59,12 @@ def stage(program: Path, folder: Path, faults: list[str]) -> None:
         (day / "record.json").write_text(json.dumps(record), encoding="utf-8")
 
 
-def cost(program: Path, folder: Path, *words: str) -> tuple[float, float]:
+def cost(program: Path, folder: Path, *words: str, exit_codes: tuple[int, ...] = (0,)) -> tuple[float, float]:
     """Processor seconds of all processes, and the peak megabytes of the largest."""
     with (folder / "log").open("wb") as log:
         command = subprocess.Popen([program, *words], cwd=folder, stdout=log, stderr=log)
     _, status, usage = os.wait4(command.pid, 0)
-    if os.waitstatus_to_exitcode(status) not in (0, 1):  # 1: a hypothesis is left
+    if os.waitstatus_to_exitcode(status) not in exit_codes:
         sys.exit((folder / "log").read_text(encoding="utf-8")[-5000:])
     return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
 
@@ -83,7 +83,8 @@ def main() -> None:
         (folder / "market.yaml").write_text(SCENARIO, encoding="utf-8")
         stage(program, folder, faults)
         search, _ = cost(program, folder, "search", "market.yaml")
-        seconds, megabytes = cost(program, folder, "calibrate", "market.yaml", "records")
+        seconds, megabytes = cost(program, folder, "calibrate", "market.yaml", "records",
+                                  exit_codes=(0, 1))  # 1: a hypothesis is left
     row = (f"`calibrate`, {len(faults) + 1} observations of ten components", f"{seconds:.1f} CPU s, {megabytes:.0f} MB",
            f"{seconds / search:.1f} times a search of that design")
     publish("learning", [row], 1, options.build, options.write)

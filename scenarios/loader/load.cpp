@@ -438,7 +438,9 @@ class ScenarioFile::Parts {
     const std::vector<std::string> switches = switches_.names();
     if (!designs_.contains(name.variant)) {
       Error error = unknown("variant", "variants", name.variant, variants_);
-      if (const std::string meant = nearest(name.variant, switches); !meant.empty())
+      std::vector<std::string> both = variants_;
+      both.insert(both.end(), switches.begin(), switches.end());
+      if (const std::string meant = nearest(name.variant, both); !meant.empty())
         error.hint = fmt::format("did you mean '{}'?", meant);
       return error;
     }

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "chokepoint/v1/component.pb.h"
+#include "chokepoint/v1/scenario.pb.h"
 
 namespace chokepoint {
 
@@ -13,6 +14,11 @@ namespace chokepoint {
 inline double missed_check_takes(const v1::HealthCheck& check, bool is_refused) {
   constexpr double kYear = 365 * 86400;
   return is_refused && check.timeout() < kYear ? 0 : check.timeout();
+}
+
+inline bool has_deep_checks(const v1::Scenario& design) {
+  return std::ranges::any_of(design.components(),
+                             [](const auto& one) { return one.second.health_check().deep(); });
 }
 
 // It has a standby that takes over without people.

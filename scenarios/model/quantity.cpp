@@ -127,7 +127,7 @@ std::string shorter(const Token& token) {
   constexpr LongUnit kLongUnits[] = {{"second", 1, "s"}, {"sec", 1, "s"},  {"minute", 1, "min"},
                                      {"min", 1, "min"},  {"hour", 1, "h"}, {"hr", 1, "h"},
                                      {"day", 1, "d"},    {"week", 7, "d"}, {"month", 30, "d"},
-                                     {"year", 1, "y"}};
+                                     {"year", 1, "y"},   {"w", 7, "d"},    {"wk", 7, "d"}};
   std::string_view unit = token.unit;
   unit.remove_prefix(std::min(unit.find_first_not_of(" \t"), unit.size()));
   if (spelling_of(unit) != nullptr || spelling_of_money(unit) != nullptr) {

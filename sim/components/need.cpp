@@ -83,8 +83,8 @@ bool Need::is_deceived() const { return to_.lies() > 0 && !spec_.verified() && !
 
 double Need::answer_time(const Rack* from) const {
   if (!is_called() || is_bypassed()) return 0;
-  // A late queue still accepts messages.
   const bool is_checked = spec_.optional() && owner_.spec().health_check().includes_optional();
+  // A late queue still accepts messages.
   if ((!spec_.optional() || is_checked) && works_ <= 0 && !is_late()) return kNever;
   if (is_checked && response_times(*this, {from}, Queues::measured)
                             .within(timeout_of(owner_.spec(), spec_))

@@ -64,10 +64,17 @@ class FaultFlag(Workspace):
     def test_mistakes_get_a_next_step(self):
         for words, says in [(["--fault", "wbe"], "did you mean 'web'?"),
                             (["--fault", "1", "--fault", "lost"], "played alone"),
+                            (["--day", "zone-lost", "--in-my-region"], "requires --outage"),
+                            (["--fault", "zone-lost", "--against", "absent.yaml"], "absent.yaml"),
                             (["--fault", "db", "--fault-seed", "2"], "only to the faults of the file")]:
             done = self.chokepoint("run", "shop.yaml", *words)
             self.assertEqual(done.returncode, 2)
             self.assertIn(says, done.stderr)
+
+    def test_a_misspelt_variant_gets_the_nearest_variant_or_switch(self):
+        self.scenario(variants={"stand-by": {}}, switches={"standbys": {"change": {"horizon": "1h"}}})
+        for word, meant in (("stand-bi", "stand-by"), ("standbyss", "standbys")):
+            self.assertIn(f"did you mean '{meant}'?", self.chokepoint("run", "shop.yaml", "--variant", word).stderr)
 
     def test_compare_and_a_plan_lose_a_component(self):
         records = json.loads(self.output("compare", "shop.yaml", "--fault", "db", "--variant", "base", "--variant", "more"))
@@ -129,6 +136,26 @@ class FirstScreens(Workspace):
                       users={"people": {"rate": "3/s", "uses": list(limits)}},
                       faults={"lost": {"every": "1y", "for": "2min", "down": "db"}})
         self.assertIn("(limit 10 min)", self.chokepoint("compare", "shop.yaml").stdout)
+
+    def test_a_cell_has_the_rpo_of_the_store_that_lost_writes(self):
+        store = {"type": "database", "in": "a", "standby": {"in": "b", "behind": "2min", "takes": "10s"}}
+        self.scenario(components={"db": store, "notes": store},
+                      capabilities={name: {"needs": needs, "slo": {"target": "99%", "rto": "1h", "rpo": rpo}}
+                                    for name, needs, rpo in (("buy", "db", "5min"), ("jot", "notes", "3min"))},
+                      faults={"lost": {"every": "1y", "for": "20min", "down": "db/0"}})
+        self.assertIn("of writes lost (limit 5 min)", " ".join(self.chokepoint("compare", "shop.yaml").stdout.split()))
+
+    def test_a_year_names_the_loss_without_any_fault_beside_its_only_fault(self):
+        faults = {"lost": {"every": "30d", "for": "1h", "down": "db"}}
+        self.scenario(faults=faults)
+        self.assertNotIn(" each\n", self.chokepoint("year", "shop.yaml").stdout)
+        self.scenario(faults=faults, components={"web": {"needs": "db"}, "db": {"replicas": 1, "capacity": "0.9/s"}})
+        self.assertIn("without any fault", self.chokepoint("year", "shop.yaml").stdout)
+
+    def test_the_caller_of_an_optional_dependency_that_lies_does_not_wait(self):
+        self.scenario(components={"web": {"needs": {"db": {"optional": True}}}, "db": {}},
+                      faults={"lie": {"at": "5min", "for": "5min", "lying": "db"}})
+        self.assertIn("lie → db → web (uses the false answers)", self.chokepoint("run", "shop.yaml").stdout)
 
     def test_a_deep_check_can_include_an_optional_dependency(self):
         web = {"replicas": 4, "health_check": {"deep": True}, "needs": {"db": {"optional": True, "timeout": "200ms"}}}

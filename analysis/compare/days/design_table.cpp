@@ -11,6 +11,7 @@
 #include "analysis/design/failures/failures.h"
 #include "analysis/design/spared_parts.h"
 #include "analysis/judge/harm.h"
+#include "analysis/judge/judge.h"
 #include "analysis/judge/ledger.h"
 #include "analysis/judge/planned_work.h"
 #include "analysis/judge/record/findings.h"
@@ -23,7 +24,7 @@
 #include "analysis/play/harm_ranges.h"
 #include "analysis/play/ranges/probe.h"
 #include "scenarios/model/defects.h"
-#include "scenarios/model/objectives.h"
+#include "scenarios/model/health_checks.h"
 #include "scenarios/model/open_caches.h"
 #include "scenarios/model/price.h"
 #include "scenarios/model/readable.h"
@@ -72,13 +73,12 @@ std::optional<double> outage_limit_of(const v1::RunRecord& record, const std::st
   return limits.contains(capability) ? std::optional(limits.at(capability)) : std::nullopt;
 }
 
-// Absent if capabilities state different ones.
-std::optional<double> only_rpo_of(const v1::Scenario& design) {
-  std::set<double> limits;
-  for (const auto& [name, spec] : design.capabilities()) {
-    if (const v1::Slo slo = objectives_of(design, spec); slo.has_rpo()) limits.insert(slo.rpo());
-  }
-  return limits.size() == 1 ? std::optional(*limits.begin()) : std::nullopt;
+// The `rpo` of the component that has lost these writes.
+std::optional<double> rpo_of_loss(const v1::RunRecord& record, double lost_writes_s) {
+  const auto loss = std::ranges::find_if(record.measures(), [&](const v1::Measure& one) {
+    return one.name() == findings::kLostWrites && one.value() == lost_writes_s;
+  });
+  return loss == record.measures().end() ? std::nullopt : rpo_of(record.design(), loss->subject());
 }
 
 std::string brief_tolerated_harm(const v1::RunRecord& record, const v1::RunFindings& found,
@@ -178,7 +178,7 @@ TableCell cell_of_run(const v1::RunRecord& record) {
   if (found.lost_writes_s() >= kDefaultRto && harm.lost_writes_s() <= 0 && !harm.loses_all_data())
     text += fmt::format("{}{} of writes lost{}", text.empty() ? "" : "; ",
                         findings::length_of(found.lost_writes_s()),
-                        limit_beside(record, only_rpo_of(record.design())));
+                        limit_beside(record, rpo_of_loss(record, found.lost_writes_s())));
   return cell;
 }
 
@@ -362,12 +362,8 @@ void DesignTableBuilder::note_untried_events() {
   if (const std::vector<std::string> events = untried_events(context_.designs, all);
       !events.empty())
     table_.add_remarks(fmt::format("The list does not test {}.", findings::listed(events, "or")));
-  const auto has_deep_check = [](const v1::Scenario& design) {
-    return std::ranges::any_of(design.components(),
-                               [](const auto& one) { return one.second.health_check().deep(); });
-  };
   if (std::ranges::any_of(all, &v1::Fault::has_lying) &&
-      std::ranges::any_of(context_.designs, has_deep_check))
+      std::ranges::any_of(context_.designs, has_deep_checks))
     table_.add_remarks(
         "A deep health check is assumed to notice false answers. Many real ones do not.");
   const std::vector<std::string> names = untried_components(context_.designs, all);

@@ -57,7 +57,7 @@ void shorten_to(v1::DrawnDuration& duration, double seconds) {
 void speed_up(v1::Component& spec, const FailoverPace& pace, const FailoverWait& wait) {
   v1::HealthCheck& check = *spec.mutable_health_check();
   check.clear_disabled();
-  if (detection_time_of(spec) > 0) {
+  if (!spec.standby().includes_detection()) {
     check.set_every(std::min(check.every(), pace.check_every));
     check.set_timeout(std::min(check.timeout(), pace.check_timeout));
     check.set_misses(std::min(check.misses(), kFewMisses));
@@ -75,7 +75,7 @@ double failover_seconds(const v1::Component& spec, const FailoverWait& wait) {
   const v1::HealthCheck& check = spec.health_check();
   if (check.disabled()) return kNever;
   double seconds = detection_time_of(spec);
-  if (wait.has_lost_nodes && check.has_node_grace() && seconds > 0)
+  if (wait.has_lost_nodes && check.has_node_grace() && !spec.standby().includes_detection())
     seconds = longest_of(check.node_grace());
   if (wait.has_takeover) seconds += longest_of(spec.standby().takes());
   return seconds + (spec.one_of().empty() || is_cache(spec) ? 0 : spec.ttl());

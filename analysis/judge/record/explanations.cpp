@@ -47,8 +47,8 @@ using sim::has_causes;
 using sim::way_to;
 using Way = sim::RecordedWay;
 
-// `links` adds the components that wait for another, which a run does not record as troubled.
-std::string chain(const Way& way, const v1::Chain& links = {}) {
+// `links` adds the callers of an optional dependency, which a run does not record as troubled.
+std::string chain(const Way& way, const v1::Chain& links = {}, bool is_lie = false) {
   std::vector<std::string> names;
   auto next = links.links().begin();
   for (const v1::Link* link : way) {
@@ -56,7 +56,7 @@ std::string chain(const Way& way, const v1::Chain& links = {}) {
         std::ranges::find(next, links.links().end(), link->subject(), &v1::ChainLink::subject);
     for (; same != links.links().end() && next <= same; ++next) {
       if (next != same && next->relation() == v1::RELATION_WAITS_FOR)
-        names.push_back(next->subject() + " (waits)");
+        names.push_back(next->subject() + (is_lie ? " (uses the false answers)" : " (waits)"));
     }
     if (link->scope() != "capability") names.push_back(name_in_chain(*link));
   }
@@ -275,7 +275,9 @@ void explain(const v1::Outage& outage, const v1::RunRecord& record, const sim::R
   if (std::optional<v1::Chain> links = sim::chain_along(way, relations, outage.capability()))
     *next.mutable_links() = *std::move(links);
   const v1::Outage named = with_long_overloads(outage, record);
-  next.set_chain(chain(way_to(*named.links().rbegin(), named), next.links()));
+  const auto fault = record.design().faults().find(way.front()->subject());
+  const bool is_lie = fault != record.design().faults().end() && fault->second.has_lying();
+  next.set_chain(chain(way_to(*named.links().rbegin(), named), next.links(), is_lie));
   if (next.chain().empty()) next.set_chain(faults_during(outage, record));
   const v1::Link* first_cause = way_to(*first.links().rbegin(), first).front();
   const Way trigger = first_cause->subject() == way.front()->subject()

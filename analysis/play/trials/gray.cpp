@@ -17,6 +17,7 @@
 #include "analysis/design/failures/gray_estimate.h"
 #include "analysis/judge/harm.h"
 #include "base/sorted.h"
+#include "scenarios/model/health_checks.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -70,16 +71,13 @@ void spare_gray_runs(const FailureSpace& space, std::vector<SinglePlan>& plans) 
   using Run = SinglePlan::Run;
   constexpr std::size_t kMostRuns = 2;  // for predicted harm, and as many for the others
   constexpr double kSurelyHarmless = kSustainedErrorShare / 2;
-  const bool has_deep_checks =
-      std::ranges::any_of(space.scenario.components(),
-                          [](const auto& one) { return one.second.health_check().deep(); });
+  const bool checks_deeply = has_deep_checks(space.scenario);
   std::size_t harmful = 0;
   std::size_t harmless = 0;
   bool can_hold = true;  // then each failure that may do harm needs a run
   for (SinglePlan& plan : plans) {
     const v1::Candidate& failure = space.candidates[plan.index];
-    const bool has_estimate =
-        !is_gray_zone(failure) || (!is_gray_delay(failure) && !has_deep_checks);
+    const bool has_estimate = !is_gray_zone(failure) || (!is_gray_delay(failure) && !checks_deeply);
     if (plan.run == Run::needless || !has_estimate || is_gray_alternative(failure) ||
         meets_ejection(space, failure))
       continue;

@@ -19,15 +19,6 @@
 namespace chokepoint::sim {
 namespace {
 
-// Empty for an id.
-std::optional<std::size_t> finding_number_in(const std::string& name) {
-  if (name.empty() || name.find_first_not_of("0123456789") != std::string::npos)
-    return std::nullopt;
-  std::size_t number = std::numeric_limits<std::size_t>::max();
-  std::from_chars(name.data(), name.data() + name.size(), number);
-  return number;
-}
-
 ChosenFinding chosen_as(const std::string& name, const v1::Finding& finding) {
   const std::string id = name == finding.id() ? "" : fmt::format(" (id {})", finding.id());
   return {.failures = {finding.failures().begin(), finding.failures().end()},
@@ -155,6 +146,14 @@ Result<ChosenFinding> choose_by_id(const std::string& id, const Selection& selec
 }
 
 }  // namespace
+
+std::optional<std::size_t> finding_number_in(const std::string& name) {
+  if (name.empty() || name.find_first_not_of("0123456789") != std::string::npos)
+    return std::nullopt;
+  std::size_t number = std::numeric_limits<std::size_t>::max();
+  std::from_chars(name.data(), name.data() + name.size(), number);
+  return number;
+}
 
 Result<ChosenFinding> choose_finding(const std::string& name, const Selection& selection,
                                      const SearchSelection& search) {

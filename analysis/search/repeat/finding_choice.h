@@ -1,6 +1,7 @@
 #pragma once
 // Which finding an id or a number names, for `run` and game days.
 
+#include <cstddef>
 #include <functional>
 #include <optional>
 #include <string>
@@ -27,6 +28,9 @@ struct ChosenFinding {
   // Only for a number: why a script of an earlier version may get another finding.
   std::vector<std::string> script_warnings = {};
 };
+
+// Absent for an id.
+std::optional<std::size_t> finding_number_in(const std::string& name);
 
 // A number counts in the selected design. An id or alias is sought without the selection's changes
 // first, so that it names the same failures after a fix; then with them, and then in the base.

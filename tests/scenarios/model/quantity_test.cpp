@@ -125,6 +125,7 @@ TEST(Quantity, ShortensUnitsThatAreWrittenOut) {
   EXPECT_THAT(quantity_refusal("5mins", v1::UNIT_DURATION), HasSubstr("write 5min"));
   EXPECT_THAT(quantity_refusal("4 hours", v1::UNIT_DURATION), HasSubstr("write 4h"));
   EXPECT_THAT(quantity_refusal("2 weeks", v1::UNIT_DURATION), HasSubstr("write 14d"));
+  EXPECT_THAT(quantity_refusal("1w", v1::UNIT_DURATION), HasSubstr("write 7d"));
   EXPECT_THAT(quantity_refusal("30 EUR", v1::UNIT_MONEY), HasSubstr("write 30EUR"));
 }
 
