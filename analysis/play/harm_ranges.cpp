@@ -86,6 +86,16 @@ void add_requests(const v1::RequestAccount& account, const v1::CapabilityImpact&
     slow->set_error(slow_s * (kClearFactor - 1) / kStandardErrors);
 }
 
+void add_causes_of_outages(const v1::RunFindings& found, v1::TargetHarm& harm) {
+  for (const v1::OutageExplanation& why : found.explanations()) {
+    const std::string& cause = why.loops().empty() ? why.chain() : why.loops(0);
+    if (!harm.has_cause()) harm.set_cause(cause);
+    for (HarmRange& range : *harm.mutable_ranges()) {
+      if (std::ranges::count(why.capabilities(), range.capability()) > 0) range.set_cause(cause);
+    }
+  }
+}
+
 }  // namespace
 
 v1::TargetHarm harm_of_run(const v1::RunRecord& record, const v1::Judgement& judgement) {
@@ -114,9 +124,7 @@ v1::TargetHarm harm_of_run(const v1::RunRecord& record, const v1::Judgement& jud
     add_requests(*account, impact, share_served_elsewhere(record.design(), ledger, *account),
                  own == missed.capabilities().end() ? v1::CapabilityHarm() : *own, harm);
   }
-  if (found.explanations().empty()) return harm;
-  const v1::OutageExplanation& why = found.explanations(0);
-  harm.set_cause(why.loops().empty() ? why.chain() : why.loops(0));
+  add_causes_of_outages(found, harm);
   return harm;
 }
 

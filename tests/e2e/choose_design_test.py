@@ -67,15 +67,14 @@ class Choice(DayWorkspace):
 
     def test_a_difference_is_not_blamed_on_the_outage_of_another_capability(self):
         def design(takes):
-            return {"scenario": "shop", "places": ["a", "b"], "components": {"db": database(), "index": database(takes)},
+            return {"scenario": "shop", "places": ["a", "b"], "components": {"db": database("10min"), "index": database(takes)},
                     "capabilities": {"buy": "db", "find": "index"},
                     "users": {"people": {"rate": "5/s", "uses": ["buy", "find"]}}}
         self.day({"down": "a", "for": "2h"})
-        self.write("old.yaml", design("10min"))
+        self.write("old.yaml", design("9min"))
         self.write("new.yaml", design("2min"))
         text = " ".join(self.chokepoint("compare", "old.yaml", "new.yaml", "--against", "days.yaml").stdout.split())
-        self.assertIn("of downtime for find instead of", text)
-        self.assertNotIn("→ db", text)
+        self.assertRegex(text, r"of downtime for find instead of [\w ]+ \(bad → a → index\)")
 
     def test_an_unknown_day_gets_the_names_of_a_long_list(self):
         done = self.chokepoint("run", "first", "--against", "design-review", "--day", "load-triples")

@@ -2,10 +2,8 @@
 
 #include <algorithm>
 #include <set>
-#include <string>
 #include <utility>
 
-#include "analysis/judge/record/thresholds.h"
 #include "analysis/play/harm_ranges.h"
 #include "scenarios/model/user_share.h"
 
@@ -31,23 +29,10 @@ HarmRange point_like(HarmRange range, double value) {
   return range;
 }
 
-// The cause is that of the longest outage, so it says nothing about a capability that loses less.
-std::string cause_for(const v1::TargetHarm& harm, const std::string& capability) {
-  double own_s = 0;
-  double most_s = 0;
-  for (const HarmRange& range : harm.ranges()) {
-    if (range.kind() != HarmRange::KIND_DOWNTIME) continue;
-    most_s = std::max(most_s, range.value());
-    if (range.capability() == capability) own_s = range.value();
-  }
-  return own_s * kClearFactor >= most_s ? harm.cause() : "";
-}
-
 // Several ranges of one target can belong to one entry, as do the members of a pool.
 void add_hit(const v1::TargetHarm& harm, const HarmRange& range, BookEntry& entry) {
   if (entry.empty() || entry.back().target != harm.target()) {
-    entry.push_back({harm.target(), cause_for(harm, range.capability()),
-                     harm.has_weight() ? harm.weight() : 1, range});
+    entry.push_back({harm.target(), harm.has_weight() ? harm.weight() : 1, range});
     return;
   }
   HarmRange& sum = entry.back().range;
@@ -94,7 +79,7 @@ void Books::add_harm(std::size_t design, const v1::TargetHarm& harm, DayHarm& da
   const auto note_outage = [&](const HarmRange& range) {
     BookEntry& worst = day.entries[{AccountLine::KIND_USER_SHARE}];
     if (worst.empty() || worst.front().value() < users_hit(range))
-      worst = {{harm.target(), harm.cause(), 1, point_like(range, users_hit(range))}};
+      worst = {{harm.target(), 1, point_like(range, users_hit(range))}};
   };
   // The store of one shard holds only the writes of its users.
   double users = 0;

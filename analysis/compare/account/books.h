@@ -18,7 +18,6 @@ using LineKind = v1::AccountLine::Kind;
 // One kind of harm at one choice of targets.
 struct TargetHit {
   std::string target = {};
-  std::string cause = {};
   double weight = 1;  // see TargetHarm
   v1::HarmRange range = {};
 

@@ -102,8 +102,8 @@ DayDifference Comparison::difference_of(const HarmChange& change, int design, in
   if (change.key.line == v1::AccountLine::KIND_MISSED_OBJECTIVES && harm.has_risk()) {
     difference.set_cause(
         fmt::format("it fails in {} of {} runs", harm.risk().bad_runs(), harm.risk().runs()));
-  } else if (!change.worse().cause.empty() && !change.key.capability.empty()) {
-    difference.set_cause(change.worse().cause);
+  } else if (!change.worse().range.cause().empty() && !change.key.capability.empty()) {
+    difference.set_cause(change.worse().range.cause());
   }
   return difference;
 }

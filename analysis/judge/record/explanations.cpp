@@ -47,7 +47,8 @@ using sim::has_causes;
 using sim::way_to;
 using Way = sim::RecordedWay;
 
-// `links` adds the callers of an optional dependency, which a run does not record as troubled.
+// `links` adds the components that wait for another, which a run does not record as troubled. If
+// the fault is a lie, they pass on its answers instead.
 std::string chain(const Way& way, const v1::Chain& links = {}, bool is_lie = false) {
   std::vector<std::string> names;
   auto next = links.links().begin();
