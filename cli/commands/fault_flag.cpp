@@ -39,13 +39,14 @@ std::string unused_fault_name(std::string part, const Names& names) {
 
 using ListOfDay = std::map<std::string, std::string>;  // by the name of the day
 
-Result<ListOfDay> days_to_choose(const std::string& against, const Io& io) {
+// A file or folder with the name of a built-in list is no error, because the user has not named it.
+Finding<ListOfDay> days_to_choose(const std::string& against, const Io& io) {
   using Lists = std::vector<std::string>;
   ListOfDay days;
   for (const std::string& list :
        against.empty() ? Lists{"bad-days", "design-review"} : Lists{against}) {
     const Finding<std::vector<sim::Day>> listed = days_in(list, io);
-    if (!listed) return listed.errors.front();
+    if (!listed && !against.empty()) return listed.errors;
     for (const sim::Day& day : listed.value) days.try_emplace(day.spec.name(), list);
   }
   return days;
@@ -85,19 +86,20 @@ Result<NamedEvents> events_named(const std::vector<std::string>& words, const v1
       events.failures.push_back(word);
       continue;
     }
-    const Result<ListOfDay> days = days_to_choose(against, io);
-    if (!days) return days.error();
+    const Finding<ListOfDay> listed = days_to_choose(against, io);
+    if (!listed) return listed.errors.front();
+    const ListOfDay& days = listed.value;
     if (has_kind || sim::finding_number_in(word)) {
       events.finding = word;
-    } else if (days->contains(word)) {
+    } else if (days.contains(word)) {
       events.day = word;
-      events.against = days->at(word);
+      events.against = days.at(word);
     } else if (is_outage(word)) {
       events.outage = word;
     } else {
       std::vector<std::string> known = sorted_names(design.faults());
       for (const auto& more :
-           {names.of(Kind::place), names.of(Kind::component), sorted_names(*days)})
+           {names.of(Kind::place), names.of(Kind::component), sorted_names(days)})
         known.insert(known.end(), more.begin(), more.end());
       std::string meant = nearest(word, known);
       for (const std::string& name : names.of(Kind::component)) {

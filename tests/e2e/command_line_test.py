@@ -71,6 +71,10 @@ class FaultFlag(Workspace):
             self.assertEqual(done.returncode, 2)
             self.assertIn(says, done.stderr)
 
+    def test_a_folder_with_the_name_of_a_list_is_in_nobodys_way(self):
+        (self.folder / "design-review").mkdir()
+        self.assertEqual(self.output("run", "shop.yaml", "--fault", "1"), self.output("run", "shop.yaml", "--finding", "1"))
+
     def test_a_misspelt_variant_gets_the_nearest_variant_or_switch(self):
         self.scenario(variants={"stand-by": {}}, switches={"standbys": {"change": {"horizon": "1h"}}})
         for word, meant in (("stand-bi", "stand-by"), ("standbyss", "standbys")):

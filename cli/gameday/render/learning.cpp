@@ -6,10 +6,12 @@
 #include <algorithm>
 #include <cctype>
 #include <cstddef>
+#include <set>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "analysis/judge/record/reading.h"
 #include "base/escape.h"
 #include "base/shell.h"
 #include "cli/render/paragraph.h"
@@ -145,19 +147,21 @@ std::string explanation_of_day(const v1::Learning& learning, int day, const std:
 
 std::string learning_text(const v1::Learning& learning, const LearnedFile& design, Colour colour) {
   std::string hypotheses;
+  std::set<int> with_hypothesis;
   for (const v1::Hypothesis& one : learning.hypotheses()) {
-    const auto day = static_cast<int>(one.changes(0).explains(0));
-    hypotheses += hypothesis_text(one, learning.observations(day).title(), design);
+    std::vector<std::string> titles;
+    for (const std::uint32_t day : one.changes(0).explains()) {
+      with_hypothesis.insert(static_cast<int>(day));
+      titles.push_back(learning.observations(static_cast<int>(day)).title());
+    }
+    hypotheses += hypothesis_text(one, findings::listed(titles), design);
   }
   std::string rejected;
   for (const std::string& one : learning.rejected()) rejected += paragraph(one, "  ");
   std::string open;
   for (int i = 0; i < learning.observations_size(); ++i) {
     const v1::TestedObservation& seen = learning.observations(i);
-    if (std::ranges::any_of(learning.hypotheses(), [&](const v1::Hypothesis& one) {
-          return one.changes(0).explains(0) == static_cast<std::uint32_t>(i);
-        }))
-      continue;
+    if (with_hypothesis.contains(i)) continue;
     if (!seen.is_explained()) open += paragraph(seen.title(), "  ");
     for (const std::string& difference : seen.differences())
       open += paragraph(difference, "      ");
