@@ -206,7 +206,7 @@ def measure(binaries, folder, agents, rows, idle):
          f"{len(injected)} of {agents}"),
         ("- and reverted, p50 / p99",
          f"{percentile(reverted, 0.5) * 1000:.0f} / {percentile(reverted, 0.99) * 1000:.0f} ms",
-         f"the game day of 6 s took {took:.1f} s"),
+         f"with a fault of 2 s, the game day took {took:.1f} s"),
         ("- peak memory", f"{peak:.0f} MB", ""),
     ]
 
