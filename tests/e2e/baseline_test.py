@@ -56,7 +56,8 @@ class AfterAFailover(Shop):
     lease = 10
 
     def spawn(self, name, command):
-        self.write("server.py", SERVER)
+        if name == "shop":  # a later write would empty the file while the shop reads it
+            self.write("server.py", SERVER)
         return super().spawn(name, command)
 
     def start_agent(self):
