@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(chokepoint VERSION 0.9.0 LANGUAGES CXX
+project(chokepoint VERSION 0.10.0 LANGUAGES CXX
         DESCRIPTION "Finds single points of failure before they cause an outage")
 
 if(POLICY CMP0167)
