@@ -61,6 +61,7 @@ FOLDER_ORDER = [Path(layer, room, folder) for layer, rooms in ROOMS.items() for 
 # The only code of cli that may include the controller or the agents.
 GAME_DAY_CLI = "cli/gameday"
 MOST_TOP_FOLDERS = 18
+ARCHITECTURE = Path("docs/ARCHITECTURE.md")
 # third-party header prefix -> folders that may see it
 PRIVATE = {
     "simgrid": ["sim", "tests/sim", "lab/bench/peers"],
@@ -118,11 +119,12 @@ def points_up(includer: Path, included: Path):
 
 
 def check_folders(root: Path, names):
-    """The top level stays small, each folder of a room has a place in the order, and the map names them all."""
+    """The top level stays small, and each folder of a room has a place in the order and in its layer's README."""
     tops = sorted({name.parts[0] for name in names if len(name.parts) > 1 and not name.parts[0].startswith(".")} - {"build"})
     if len(tops) > MOST_TOP_FOLDERS:
         yield f"the top level has {len(tops)} folders, at most {MOST_TOP_FOLDERS}"
-    folders = sorted({name.parent for name in names if name.parts[0] in ROOMS and name.name != "CMakeLists.txt"})
+    folders = sorted({name.parent for name in names
+                      if name.parts[0] in ROOMS and name.name not in {"CMakeLists.txt", "README.md"}})
     for folder in folders:
         if folder not in FOLDER_ORDER:
             yield f"{folder}: give it a place in ROOMS"
@@ -130,12 +132,17 @@ def check_folders(root: Path, names):
         if name.parts[0] == "tests" and len(name.parts) > 3 and name.parts[1] in ROOMS:
             if Path(*name.parent.parts[1:]) not in FOLDER_ORDER:
                 yield f"{name}: a test stands in the folder of the code that it tests"
-    page = root / "docs/ARCHITECTURE.md"
-    if page.exists():
-        mapped = quotations(page.read_text(encoding="utf-8"))
-        for folder in [*tops, *map(str, folders)]:
-            if folder not in mapped:
-                yield f"docs/ARCHITECTURE.md: the map lacks '{folder}'"
+    if ARCHITECTURE not in names:
+        return
+    maps = {ARCHITECTURE: tops}
+    for top in tops:
+        maps[Path(top, "README.md")] = [str(folder) for folder in folders if folder.parts[0] == top]
+    for page, expected in maps.items():
+        if page not in names:
+            yield f"{page} is missing: each top folder says what its job is"
+            continue
+        mapped = quotations(text_of(root, page))
+        yield from (f"{page}: the map lacks '{folder}'" for folder in expected if folder not in mapped)
 
 
 def check_includes(name: Path, text: str):
@@ -233,21 +240,20 @@ def check_paths(root: Path, name: Path, text: str):
 
 
 def check_architecture(root: Path, names):
-    """Symbols that the page quotes stand in the code, and every path that it quotes is one of the tree."""
-    page = root / "docs" / "ARCHITECTURE.md"
-    if not page.exists():
-        return
-    code = "\n".join(text_of(root, name) for name in names
-                     if name.suffix in CODE and name.parts[0] != "tests")
-    for quoted in quotations(page.read_text(encoding="utf-8")):
-        if (root / quoted).exists() or " " in quoted:
-            continue
-        if "/" in quoted:
-            if not (root / quoted.split("/")[0]).is_dir():  # else check_paths says it
-                yield f"docs/ARCHITECTURE.md: '{quoted}' does not exist"
-        elif re.fullmatch(r"[A-Za-z_][\w:]*", quoted):
-            if not all(re.search(rf"\b{part}\b", code) for part in quoted.split("::")):
-                yield f"docs/ARCHITECTURE.md: no '{quoted}' in the code"
+    """What the architecture and the READMEs of the code's folders quote exists: symbols in the code, paths in the tree."""
+    layers = {Path(layer).parts[0] for layer in MAY_INCLUDE}
+    pages = [ARCHITECTURE, *(Path(layer, "README.md") for layer in sorted(layers))]
+    words = set(re.findall(r"\w+", "\n".join(text_of(root, name) for name in names
+                                             if name.suffix in CODE and name.parts[0] != "tests")))
+    for page in (page for page in pages if page in names):
+        for quoted in quotations(text_of(root, page)):
+            if " " in quoted or quoted.startswith("/") or (root / quoted).exists() or (root / page.parent / quoted).exists():
+                continue
+            if "/" in quoted:
+                if not (root / quoted.split("/")[0]).is_dir():  # else check_paths says it
+                    yield f"{page}: '{quoted}' does not exist"
+            elif re.fullmatch(r"[A-Za-z_][\w:]*", quoted) and not words.issuperset(re.findall(r"\w+", quoted)):
+                yield f"{page}: no '{quoted}' in the code"
 
 
 def check_tests(root: Path, names):

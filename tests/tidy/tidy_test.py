@@ -45,7 +45,8 @@ class Tidy(unittest.TestCase):
         for name in ("analysis/extras/a.cpp", "analysis/play/extras/a.cpp", "gameday/a.cpp"):
             self.expect({name: ""}, "give it a place in ROOMS")
         self.expect({"tests/analysis/extras/a_test.cpp": ""}, "the folder of the code that it tests")
-        self.expect({"docs/ARCHITECTURE.md": "`docs`, `gameday`", "gameday/learn/a.cpp": ""}, "the map lacks 'gameday/learn'")
+        self.expect({"docs/ARCHITECTURE.md": "`gameday/learn`", "gameday/README.md": "", "gameday/learn/a.cpp": ""},
+                    "gameday/README.md: the map lacks 'gameday/learn'")
 
     def test_lets_game_days_use_only_the_judge(self):
         self.expect({"gameday/verdict/a.cpp": '#include "analysis/play/play.h"\n'}, "only the judge")
@@ -63,6 +64,7 @@ class Tidy(unittest.TestCase):
     def test_keeps_the_top_level_small_and_on_the_map(self):
         self.expect({f"part{number}/a.txt": "" for number in range(19)}, "19 folders")
         self.expect({"docs/ARCHITECTURE.md": "`docs`", "sim/a.cpp": ""}, "the map lacks 'sim'")
+        self.expect({"docs/ARCHITECTURE.md": "`docs`, `sim`", "sim/a.cpp": ""}, "sim/README.md is missing")
 
     def test_refuses_agents_and_controller_that_know_each_other_or_the_simulator(self):
         self.expect({"agents/a.cpp": '#include "sim/run.h"\n'}, "agents must not include sim")
@@ -120,6 +122,11 @@ class Tidy(unittest.TestCase):
 
     def test_refuses_symbols_in_the_architecture_that_do_not_exist(self):
         self.expect({"docs/ARCHITECTURE.md": "see `run_away`\n", "sim/a.cpp": "int run;\n"}, "run_away")
+
+    def test_checks_the_readme_of_a_folder_like_the_architecture(self):
+        found = self.complaints({"README.md": "[x](sim/README.md)", "sim/world/a.cpp": "int run;\n",
+                                 "sim/README.md": "`run`, `run_away`, `world/a.cpp`, `world/gone.cpp`, `/etc/hosts`"})
+        self.assertEqual(found, ["sim/README.md: no 'run_away' in the code", "sim/README.md: 'world/gone.cpp' does not exist"])
 
     def test_refuses_guarantees_of_security_without_a_test(self):
         guarantees = "user: [{attempt: a, test: Core.ObeysUs}, {attempt: b, test: Core.ObeysYou}, {attempt: c}]\n"

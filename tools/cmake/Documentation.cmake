@@ -17,7 +17,8 @@ install(DIRECTORY docs notebooks DESTINATION ${documentation} COMPONENT chokepoi
         REGEX "/(__pycache__|\\.ipynb_checkpoints)$" EXCLUDE)
 install(DIRECTORY scenarios/cloud scenarios/deployments scenarios/recipes scenarios/sweeps scenarios/schema
         DESTINATION ${documentation}/scenarios COMPONENT chokepoint)
-foreach(folder IN ITEMS agents controller pages sim lab/staging lab/validation)
+foreach(folder IN ITEMS agents analysis base cli controller gameday import infra lab lab/staging lab/validation packages
+                        pages repository scenarios sim tests tools)
   install(FILES ${folder}/README.md DESTINATION ${documentation}/${folder} COMPONENT chokepoint)
 endforeach()
 foreach(path IN ITEMS agents/proxy/http.h packages/apt/build.txt packages/python/wheel_backend.py scenarios/types.yaml
