@@ -44,6 +44,13 @@ void add_url_secrets(std::string_view line, std::vector<std::string_view>& secre
   }
 }
 
+// Whether the rest of a line, after a key, begins a list of a program and its arguments.
+bool has_program(std::string_view rest) {
+  const std::size_t list = skip(rest, ": ", 0);
+  return rest.starts_with(':') && rest.substr(list).starts_with('[') &&
+         rest.substr(skip(rest, "[ \"'", list)).starts_with('/');
+}
+
 // The line has an error, so its quotes and brackets cannot be trusted to end the value: the secret
 // is the rest of the line.
 std::string_view named_secret(std::string_view line) {
@@ -52,7 +59,7 @@ std::string_view named_secret(std::string_view line) {
     const std::string name = lower_case(line.substr(at, end - at));
     at = end;
     const bool is_opaque = std::ranges::find(kOpaqueKeys, name) != kOpaqueKeys.end();
-    if (!is_opaque && !is_credential_name(name)) continue;
+    if (!is_opaque && !is_credential_name(name) && !has_program(line.substr(end))) continue;
     const std::size_t next = skip(line, " \t\"'", end);
     if (next == line.size()) break;
     if (name.starts_with("--") || name == "bearer") return line.substr(skip(line, "=, \"'", next));

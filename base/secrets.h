@@ -11,7 +11,8 @@ namespace chokepoint {
 bool is_credential_name(std::string_view name);
 
 // Views into `line`: the user information and query of URLs, the values of keys and flags that are
-// named like credentials, and the values of `command`, `env` and `headers`. They may overlap.
+// named like credentials, the values of `command`, `env` and `headers`, and lists that begin with
+// a program's path. They may overlap.
 std::vector<std::string_view> find_secrets(std::string_view line);
 
 // The line with an asterisk for each character of a secret, so that columns stay.

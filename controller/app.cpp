@@ -16,6 +16,7 @@
 #include "controller/api/server.h"
 #include "controller/cluster/clean_up.h"
 #include "controller/http/http_server.h"
+#include "controller/probes/known_secrets.h"
 #include "scenarios/loader/load_message.h"
 #include "scenarios/loader/trusted_file.h"
 
@@ -63,6 +64,7 @@ Exit run(const std::string& path) {
   allow_connections();
   const Result<v1::ControllerConfig> config = config_in(path);
   if (!config) return report(config.error());
+  remember_secrets(*config);
   if (Status right = check_config(*config); !right) return report(right.error());
   log_to_standard_error("chokepoint-controller");
 

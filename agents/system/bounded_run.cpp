@@ -9,6 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <chrono>
@@ -26,8 +27,9 @@
 namespace chokepoint::agents {
 namespace {
 
-constexpr std::size_t kKeptOutput = 300;  // bytes at its end
-constexpr int kNotRun = 127;              // as in a shell
+constexpr std::size_t kKeptOutput = 8192;  // bytes at its end
+constexpr std::size_t kShownOutput = 300;
+constexpr int kNotRun = 127;  // as in a shell
 
 // A change of the user clears the signal, so it is set twice.
 void die_with(pid_t parent) {
@@ -84,9 +86,13 @@ bool wait_for_end(pid_t child, int output, double timeout_s, std::string& tail) 
 }
 
 // Protocol Buffers refuse texts that are not UTF-8, and the tail can begin within a character.
-std::string last_line_of(std::string tail) {
+std::string last_line_of(std::string tail, const SecretMask& secrets) {
   tail.erase(tail.find_last_not_of(" \r\n") + 1);
-  return escape_line(std::string_view(tail).substr(tail.rfind('\n') + 1));
+  // A cut could make a secret unrecognisable, so it comes last.
+  tail = secrets.masked_output(tail);
+  tail.erase(0, tail.rfind('\n') + 1);
+  return escape_line(
+      std::string_view(tail).substr(tail.size() - std::min(tail.size(), kShownOutput)));
 }
 
 }  // namespace
@@ -116,7 +122,7 @@ RunResult run_bounded(const BoundedRun& run) {
     if (!has_ended) ::waitpid(child, nullptr, WNOHANG);
   }
   step("command: ended");
-  const std::string line = last_line_of(tail);
+  const std::string line = last_line_of(tail, run.secrets);
   const std::string said = line.empty() ? "" : ": " + line;
   if (!has_ended) return {{}, "no end within " + exact_duration(run.timeout_s) + said};
   if (!WIFEXITED(status)) return {{}, fmt::format("signal {}{}", WTERMSIG(status), said)};

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "base/secret_mask.h"
 #include "chokepoint/v1/journal.pb.h"
 
 namespace chokepoint::agents {
@@ -20,6 +21,7 @@ struct BoundedRun {
   std::filesystem::path mark;
   double timeout_s = 0;
   bool keeps_mark = false;  // after exit code 0, for what the program has left in the background
+  SecretMask secrets = {};  // hidden in RunResult::text
 };
 
 struct RunResult {

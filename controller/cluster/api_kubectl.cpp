@@ -8,6 +8,7 @@
 
 #include "controller/cluster/kube_api.h"
 #include "controller/probes/command_run.h"
+#include "controller/probes/known_secrets.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -71,10 +72,11 @@ class Kubectl final : public KubeApi {
                    {.separates_errors = true, .keeps_output = true, .most_output = kLargestOutput})
             .run(deadline);
     if (outcome.has_ended && outcome.exit_code == 0) return std::move(outcome.output);
-    return Error{.code = Code::unavailable,
-                 .message = "kubectl: " + (outcome.last_error.empty() ? describe(outcome, deadline)
-                                                                      : outcome.last_error),
-                 .hint = "the controller needs a kubectl that reaches the cluster of the agents"};
+    return Error{
+        .code = Code::unavailable,
+        .message = "kubectl: " + (outcome.last_error.empty() ? describe(outcome, deadline)
+                                                             : without_secrets(outcome.last_error)),
+        .hint = "the controller needs a kubectl that reaches the cluster of the agents"};
   }
 
   static Result<Json> parsed(const Result<std::string>& output) {

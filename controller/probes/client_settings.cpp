@@ -11,6 +11,8 @@
 #include <system_error>
 
 #include "base/descriptor.h"
+#include "base/secrets.h"
+#include "controller/probes/known_secrets.h"
 #include "scenarios/loader/trusted_file.h"
 
 namespace chokepoint::controller {
@@ -26,6 +28,10 @@ bool is_printable_ascii(std::string_view text) {
 Result<std::string> header_text(const std::string& name, const v1::HeaderValue& header) {
   Result<std::string> value = header.has_file() ? read_secret_line(header.file()) : header.value();
   if (!value) return value;
+  if (header.has_file() || !header.scheme().empty() || is_credential_name(name)) {
+    remember_secret(value->substr(value->rfind(' ') + 1));  // without its scheme
+  }
+  remember_private(*value);
   const std::string text = header.scheme().empty() ? *value : header.scheme() + " " + *value;
   if (is_printable_ascii(text) && text.size() <= kLongestHeaderValue) return text;
   return Error{.message = fmt::format("the value of the header '{}' is invalid", name),
@@ -102,19 +108,6 @@ Status check_settings(const ClientSettings& settings) {
   }
   if (const auto headers = read_headers(settings); !headers) return headers.error();
   return Ok{};
-}
-
-std::string redacted(std::string text, const std::vector<Header>& headers) {
-  constexpr std::size_t kShortestSecret = 4;
-  for (const auto& [name, value] : headers) {
-    const std::string secret = value.substr(value.rfind(' ') + 1);  // without its scheme
-    if (secret.size() < kShortestSecret) continue;
-    for (std::size_t at = text.find(secret); at != std::string::npos;
-         at = text.find(secret, at + secret.size())) {
-      text.replace(at, secret.size(), secret.size(), '*');
-    }
-  }
-  return text;
 }
 
 }  // namespace chokepoint::controller

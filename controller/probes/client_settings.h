@@ -38,7 +38,4 @@ Result<std::string> read_small_file(const std::string& path);
 // The only line of a file, without the white space around it. Errors: invalid_input, not_found.
 Result<std::string> read_secret_line(const std::string& path);
 
-// Text from a server, without the values of these headers.
-std::string redacted(std::string text, const std::vector<Header>& headers);
-
 }  // namespace chokepoint::controller

@@ -12,6 +12,8 @@
 #include <cerrno>
 #include <system_error>
 
+#include "controller/probes/known_secrets.h"
+
 namespace chokepoint::controller {
 namespace {
 
@@ -130,7 +132,7 @@ Status check_command(const google::protobuf::RepeatedPtrField<std::string>& word
 std::string describe(const CommandRun::Outcome& outcome, const Deadline& deadline) {
   if (!outcome.failure.empty()) return outcome.failure;
   const std::string& line = outcome.last_error.empty() ? outcome.last_line : outcome.last_error;
-  const std::string said = line.empty() ? "" : ": " + line;
+  const std::string said = line.empty() ? "" : ": " + without_secrets(line);
   if (!outcome.has_ended) return deadline.missed("end") + said;
   if (outcome.signal != 0) return fmt::format("ended by signal {}{}", outcome.signal, said);
   return fmt::format("exit code {}{}", outcome.exit_code, said);

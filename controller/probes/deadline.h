@@ -8,6 +8,7 @@
 #include <string>
 
 #include "controller/probes/asker.h"
+#include "controller/probes/known_secrets.h"
 #include "controller/probes/one_line.h"
 #include "scenarios/model/readable.h"
 
@@ -49,10 +50,13 @@ class Deadline {
             .took_s = took};
   }
   Answer bad(const std::string& why) const {
-    return {.is_good = false, .text = one_line(why), .took_s = took_s()};
+    return {.is_good = false, .text = one_line(without_secrets(why)), .took_s = took_s()};
   }
   Answer missing(const std::string& why) const {
-    return {.is_good = false, .text = one_line(why), .took_s = took_s(), .is_missing = true};
+    return {.is_good = false,
+            .text = one_line(without_secrets(why)),
+            .took_s = took_s(),
+            .is_missing = true};
   }
 
  private:

@@ -73,8 +73,7 @@ class GrpcHealthAsker final : public Asker {
     request.set_service(probe_.service());
     health::HealthCheckResponse response;
     const grpc::Status status = stub->Check(&context, request, &response);
-    return answer(deadline, {status.error_code(), redacted(status.error_message(), *headers)},
-                  response);
+    return answer(deadline, {status.error_code(), status.error_message()}, response);
   }
 
  private:

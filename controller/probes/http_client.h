@@ -47,8 +47,6 @@ class HttpClient {
                                                     HttpOptions options = {});
 
   HttpResponse send(HttpRequest request, const Deadline& deadline);
-  // The text without the header values of the last request.
-  std::string redact(std::string text) const { return redacted(std::move(text), headers_); }
 
  private:
   struct Cleanup {

@@ -25,7 +25,7 @@ class HttpAsker final : public Asker {
     if (!answer.is_good || response.status / 100 != 2) return answer;
     const std::string flaw = content_->judge_answer(response.body, response.is_cut,
                                                     steady_seconds(), response.content_type);
-    return flaw.empty() ? answer : deadline.bad(client_->redact(flaw));
+    return flaw.empty() ? answer : deadline.bad(flaw);
   }
 
   std::string awaits() const override { return content_->awaits(); }

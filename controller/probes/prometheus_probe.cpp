@@ -23,15 +23,13 @@ class PrometheusAsker final : public Asker {
     if (!answer.failure.empty()) return deadline.missing(answer.failure);
     constexpr int kOk = 200;
     if (answer.status != kOk) {  // with an error in JSON, if it is Prometheus that speaks
-      const auto said = series_values(client_->redact(answer.body));
+      const auto said = series_values(answer.body);
       return deadline.missing(fmt::format("status {}: {}", answer.status,
                                           said ? "a value all the same" : said.error().message));
     }
     if (answer.is_cut) return deadline.bad("the answer is longer than a MiB");
     const auto all = series_values(answer.body);
-    Answer result = all ? evaluate(*all, deadline) : deadline.bad(all.error().message);
-    if (!result.is_good) result.text = client_->redact(result.text);
-    return result;
+    return all ? evaluate(*all, deadline) : deadline.bad(all.error().message);
   }
 
  private:

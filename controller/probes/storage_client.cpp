@@ -64,8 +64,7 @@ StorageReply StorageClient::send(std::uint64_t value, std::uint64_t first) {
     if (!client) return {.answer = deadline.bad(client.error().message)};
     const HttpResponse response = (*client)->send(http_request_of(probe), deadline);
     const std::string error = protocol_error_in(parse_answer(response.body));
-    return {.answer = error.empty() ? http_answer(probe, response, deadline)
-                                    : deadline.bad((*client)->redact(error)),
+    return {.answer = error.empty() ? http_answer(probe, response, deadline) : deadline.bad(error),
             .output = response.body,
             .is_cut = response.is_cut,
             .is_not_found = response.status == kNotFound};

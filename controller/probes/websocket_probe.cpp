@@ -121,11 +121,7 @@ class WebSocketAsker final : public Asker {
       if (!probe_.heartbeat().has_every()) client_->send(*std::move(reply));
       return;
     }
-    std::string flaw = content_.judge_message(text, steady_seconds());
-    if (!flaw.empty()) {
-      const Result<std::vector<Header>> headers = read_headers(client_settings(probe_));
-      flaw = one_line(headers ? redacted(flaw, *headers) : headers.error().message);
-    }
+    const std::string flaw = content_.judge_message(text, steady_seconds());
     const std::scoped_lock lock(mutex_);
     refusal_ = flaw;
     if (!flaw.empty()) fail(flaw);

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "controller/probes/command_run.h"
+#include "controller/probes/known_secrets.h"
 #include "controller/probes/one_line.h"
 
 namespace chokepoint::controller {
@@ -56,7 +57,8 @@ Result<std::string> locate_primary(const std::string& name, const v1::Controller
   const std::set<std::string> agents = agents_with_address(registry, printed);
   if (agents.size() == 1) return *agents.begin();
   return failure(agents.empty()
-                     ? fmt::format("'{}' is no known agent", printed)
+                     ? fmt::format("'{}' is no known agent",
+                                   one_line(without_secrets(outcome.last_line), kLongestAgentName))
                      : fmt::format("{} agents have the address {}", agents.size(), printed));
 }
 

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "controller/probes/http_client.h"
+#include "controller/probes/known_secrets.h"
 #include "controller/probes/one_line.h"
 #include "gameday/plan/states.h"
 #include "gameday/plan/watch.h"
@@ -45,7 +46,7 @@ std::string post_to_webhook(const v1::Webhook& webhook, const std::string& body)
   const HttpResponse response =
       (*client)->send({.method = "POST", .body = body, .content_type = "application/json"},
                       Deadline(kWebhookTimeout));
-  if (response.status == 0) return one_line(response.failure);
+  if (response.status == 0) return one_line(without_secrets(response.failure));
   return response.status / 100 == kSuccessClass ? "" : fmt::format("status {}", response.status);
 }
 

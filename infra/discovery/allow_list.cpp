@@ -11,6 +11,7 @@
 #include "base/escape.h"
 #include "base/sorted.h"
 #include "infra/discovery/config_format.h"
+#include "scenarios/model/command_secrets.h"
 #include "scenarios/model/http_errors.h"
 #include "scenarios/model/names.h"
 #include "scenarios/text/yaml.h"
@@ -357,7 +358,7 @@ std::string describe_targets(const v1::AgentConfig& config) {
   });
   add(config.folders(), [](const auto& folder) { return "fill the disk of " + folder.path(); });
   add(config.commands(), [](const auto& command) {
-    return fmt::format("run as {}: {}", command.user(), fmt::join(command.start(), " "));
+    return fmt::format("run as {}: {}", command.user(), shown_program(command.start(), command));
   });
   if (config.load().cores() > 0 || config.load().memory() > 0) {
     rows.emplace_back("load", "use processor time or memory");

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "base/secrets.h"
 #include "base/sorted.h"
 #include "chokepoint/v1/controller.pb.h"
 #include "scenarios/loader/load_message.h"
@@ -110,10 +111,11 @@ Result<std::map<std::string, Yaml>> parse_probes(const std::vector<std::string>&
     const std::size_t scheme_end = url.find("://");
     const auto kind = kinds.find(url.substr(0, scheme_end));
     if (scheme_end == std::string::npos || kind == kinds.end() || url.ends_with("://")) {
-      return Error{.message = fmt::format("--probe '{}' must be CAPABILITY=URL", flag),
-                   .hint =
-                       "the URL begins with http://, https://, ws://, wss://, tcp:// or grpc://; "
-                       "for other protocols, write a `command` probe"};
+      return Error{
+          .message = fmt::format("--probe '{}' must be CAPABILITY=URL", mask_secrets(flag)),
+          .hint =
+              "the URL begins with http://, https://, ws://, wss://, tcp:// or grpc://; "
+              "for other protocols, write a `command` probe"};
     }
     if (!scenario.capabilities().contains(capability)) {
       return Error{

@@ -100,7 +100,7 @@ TEST_F(PrometheusProbe, ShowsNoHeaderThatTheServerRepeats) {
   status_ = 401;
   json_ = R"({"status":"error","error":"bad token s3cret-token"})";
   EXPECT_EQ(ask("at_least: 1, headers: {authorization: Bearer s3cret-token}").text,
-            "status 401: prometheus says: bad token ************");
+            "status 401: prometheus says: bad token ***");
 }
 
 TEST_F(PrometheusProbe, SaysWhatPrometheusSays) {
