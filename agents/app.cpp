@@ -10,19 +10,16 @@
 #include <vector>
 
 #include "agents/commands/apply.h"
+#include "agents/commands/emergency.h"
 #include "agents/commands/enrol.h"
 #include "agents/commands/enrol_start.h"
 #include "agents/commands/lab.h"
 #include "agents/commands/start.h"
 #include "agents/core/core.h"
-#include "agents/core/outcome.h"
-#include "agents/core/work.h"
-#include "agents/faults/touched.h"
 #include "agents/guardian/descriptors.h"
 #include "agents/local/check_config.h"
 #include "agents/local/preflight.h"
 #include "base/daemon/log.h"
-#include "base/escape.h"
 #include "scenarios/loader/load_message.h"
 #include "scenarios/loader/trusted_file.h"
 
@@ -37,6 +34,7 @@ struct Arguments {
   std::string id;
   std::string node;
   bool is_dry_run = false;
+  bool stops_watching = false;
 };
 
 Exit report_all(const Errors& errors) {
@@ -69,60 +67,13 @@ Exit apply(const Arguments& arguments) {
   });
 }
 
-// The agents of all folders that this configuration ever named are asked; without one, `otherwise`
-// answers from the journal alone.
-template <class Otherwise>
-Exit ask_all(const Arguments& arguments, const v1::ToAgent& command, Otherwise otherwise) {
+// Without --config, the command is about every journal of this host.
+template <class Work>
+Exit with_journals(const CLI::App& command, const Arguments& arguments, Work work) {
+  if (command.count("--config") == 0) return work(JournalChoice{});
   return with_config(arguments, [&](const v1::AgentConfig& config, const std::string& path) {
-    std::vector<v1::StandingFault> active;
-    for (const fs::path& folder : folders_of(config, path)) {
-      std::error_code error;
-      if (!fs::exists(folder, error)) continue;
-      auto agent = Connection::find(folder);
-      if (!agent && agent.error().code != Code::timed_out) return report(agent.error());
-      v1::AgentConfig here = config;
-      here.set_state(folder);
-      const bool is_there = agent && *agent;
-      const Result<v1::OrderOutcome> outcome =
-          is_there ? (*agent)->ask(command) : otherwise(here, path);
-      if (!outcome) return report(outcome.error());
-      if (const Status done = status_of(*outcome); !done) return report(done.error());
-      active.insert(active.end(), outcome->standing().begin(), outcome->standing().end());
-    }
-    if (active.empty()) fmt::print("no active faults\n");
-    for (const v1::StandingFault& fault : active) {
-      fmt::print("{}  {}  {}{}\n", fault.id(), escape_line(fault.object()),
-                 text_of(seen_in(fault.seen())),
-                 fault.has_touched() ? "  touched " + text_of(fault.touched()) : "");
-    }
-    return Exit::met;
+    return work(JournalChoice{.config = config, .config_path = path});
   });
-}
-
-Exit revert(const Arguments& arguments) {
-  v1::ToAgent command;
-  command.mutable_revert()->set_id(arguments.id);
-  const auto start_one = [&](const v1::AgentConfig& config,
-                             const std::string& path) -> Result<v1::OrderOutcome> {
-    Result<Connection> agent = Connection::open(config, path);
-    if (!agent) return agent.error();
-    return agent->ask(command);
-  };
-  return ask_all(arguments, command, start_one);
-}
-
-Exit status(const Arguments& arguments) {
-  v1::ToAgent command;
-  command.mutable_look();
-  const auto look = [](const v1::AgentConfig& config,
-                       const std::string& /*path*/) -> Result<v1::OrderOutcome> {
-    const Result<Journal> journal = Journal::open(config.state());
-    if (!journal) return journal.error();
-    v1::OrderOutcome outcome = done();
-    for (const auto& fault : look_at_all(*journal)) *outcome.add_standing() = fault;
-    return outcome;
-  };
-  return ask_all(arguments, command, look);
 }
 
 // Names have no dots, and those of nodes may have some.
@@ -243,10 +194,17 @@ int main_of(int argc, char** argv) {
       add("apply", "Inject faults one after the other, and revert each after its duration");
   apply_command->add_option("FAULT", arguments.faults, "YAML files, each with a fault")->required();
   apply_command->add_flag("--dry-run", arguments.is_dry_run, "Show the planned changes only");
-  CLI::App* revert_command = add("revert", "Revert all faults in the journal");
+  CLI::App* revert_command = add("revert", "Revert all faults on this host");
   revert_command->add_option("--id", arguments.id,
                              "Revert only the fault with this ID, from `status`");
-  CLI::App* status_command = add("status", "Verify and list the active faults");
+  revert_command->add_flag("--stop-watching", arguments.stops_watching,
+                           "Stop waiting for commands whose fault has not appeared");
+  CLI::App* status_command = add("status", "Verify and list the active faults on this host");
+  for (CLI::App* command : {revert_command, status_command}) {
+    command->get_option("--config")
+        ->description("Only the faults of this configuration")
+        ->default_str("");
+  }
   CLI::App* run_command = add("run", "Connect to the controller, and carry out its commands");
   run_command->add_option("--node", arguments.node,
                           "Kubernetes node; the name of the agent becomes AGENT/NODE");
@@ -265,8 +223,13 @@ int main_of(int argc, char** argv) {
   enrolment.config = arguments.config;
   if (*enrol_command) return static_cast<int>(enrol(enrolment));
   if (*apply_command) return static_cast<int>(apply(arguments));
-  if (*revert_command) return static_cast<int>(revert(arguments));
-  if (*status_command) return static_cast<int>(status(arguments));
+  if (*revert_command) {
+    return static_cast<int>(with_journals(*revert_command, arguments, [&](const auto& choice) {
+      return revert_faults(choice, arguments.id, arguments.stops_watching);
+    }));
+  }
+  if (*status_command)
+    return static_cast<int>(with_journals(*status_command, arguments, list_faults));
   if (*run_command) return static_cast<int>(run(arguments));
   if (*lab_command) return static_cast<int>(enter_lab(lab_command->remaining()));
   if (*preflight_command) return static_cast<int>(show_preflight());

@@ -123,6 +123,20 @@ server that the controller calls:
     result: no game day waits for it
     test: Controller.RunsLoadPostsToAWebhookAndKeepsAHistory
 
+own command:
+  - attempt: act only after its revert, whatever interrupts it
+    result: the agent watches and undoes it, or the exit code is 4
+    test: OwnFaults.AreRevertedAsAdvised
+  - attempt: stay active after a failed undo and a reboot
+    result: the printed command reverts it, without a configuration
+    test: OwnFaults.AreRevertedAsAdvised
+  - attempt: pass for reverted, although nothing can undo it
+    result: it is "done, and cannot be undone"
+    test: InjectionsOfACommand.AreRevertedOnlyIfItsCheckSawItAndItHasAnUndo
+  - attempt: print its secrets, as a fault, probe, invariant, primary or load command
+    result: they reach no screen, file, database, log, page or webhook
+    test: Secrets.ReachNothingThatWeWriteOrSend
+
 load command:
   - attempt: ignore SIGTERM
     result: its process group is killed after 2 s

@@ -42,6 +42,8 @@ std::string count_in(const v1::OrderOutcome& outcome) {
   return is_counted ? "; it touched " + text_of(outcome.touched()) : "";
 }
 
+void say_pending(const v1::OrderOutcome& outcome) { say(outcome.message()); }
+
 struct Applied {
   std::string id;
   std::string object;
@@ -87,7 +89,7 @@ class Application {
       if (agent_.is_closed() || (fault->is_answered && !fault->is_active)) continue;
       v1::ToAgent command;
       command.mutable_revert()->set_id(fault->id);
-      const Result<v1::OrderOutcome> outcome = agent_.ask(command);
+      const Result<v1::OrderOutcome> outcome = agent_.ask(command, say_pending);
       if (!outcome) return fail(outcome.error());
       if (const Status reverted = status_of(*outcome); !reverted) {
         fail(reverted.error());
@@ -126,6 +128,7 @@ class Application {
   }
 
   void hear(Applied& fault, const v1::OrderOutcome& outcome) {
+    if (outcome.code() == v1::OUTCOME_CODE_PENDING) return say_pending(outcome);
     fault.is_answered = true;
     fault.is_active = outcome.seen() == v1::SIGHT_INJECTED;
     if (fault.is_active) {
@@ -145,8 +148,15 @@ class Application {
   }
 
   static void say_reverted(const Applied& fault, const v1::OrderOutcome& outcome) {
-    say(fmt::format("{}: reverted and verified after {:.0f} ms{}", fault.object,
-                    outcome.took() * 1000, count_in(outcome)));
+    const v1::Touched& touched = outcome.touched();
+    if (touched.has_is_one_time() && touched.count() == 0) {
+      say(fault.object + ": ended early");
+    } else if (touched.is_one_time()) {
+      say(fault.object + ": done, and cannot be undone");
+    } else {
+      say(fmt::format("{}: reverted and verified after {:.0f} ms{}", fault.object,
+                      outcome.took() * 1000, count_in(outcome)));
+    }
     if (!outcome.message().empty()) say(fmt::format("{}: {}", fault.object, outcome.message()));
   }
 

@@ -23,7 +23,7 @@ constexpr std::chrono::milliseconds kBetweenAttempts(25);
 Error agent_died() {
   return {.code = Code::not_reverted,
           .message = "the agent died",
-          .hint = "its guardian reverts all faults; 'chokepoint-agent status' lists the rest"};
+          .hint = "its guardian reverts all faults; to be sure: chokepoint-agent revert"};
 }
 
 Result<std::optional<Connection>> Connection::find(const std::string& folder) {
@@ -82,14 +82,23 @@ std::string Connection::send(v1::ToAgent command) {
   return command.order();
 }
 
-Result<v1::OrderOutcome> Connection::ask(v1::ToAgent command) {
-  const std::string order = send(std::move(command));
+Result<v1::OrderOutcome> Connection::ask(
+    v1::ToAgent command, const std::function<void(const v1::OrderOutcome&)>& on_pending) {
+  return await(send(std::move(command)), on_pending);
+}
+
+Result<v1::OrderOutcome> Connection::await(
+    const std::string& order, const std::function<void(const v1::OrderOutcome&)>& on_pending) {
   while (!socket_.is_closed()) {
     v1::FromAgent answer;
     const auto message = socket_.receive(3600);
     if (!message || !answer.ParseFromString(*message) || !answer.has_outcome()) continue;
     if (answer.outcome().order() == order) return answer.outcome();
-    outcomes_.push_back(answer.outcome());
+    if (answer.outcome().code() != v1::OUTCOME_CODE_PENDING) {
+      outcomes_.push_back(answer.outcome());
+    } else if (on_pending) {
+      on_pending(answer.outcome());
+    }
   }
   return agent_died();
 }

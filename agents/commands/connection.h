@@ -2,6 +2,7 @@
 // A command's connection to the agent that owns the state folder.
 
 #include <deque>
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -26,8 +27,13 @@ class Connection {
   // What the agent said about itself.
   const v1::Hello& hello() const { return hello_; }
 
-  // Sends the command and waits for its outcome. Errors: unavailable when the agent dies.
-  Result<v1::OrderOutcome> ask(v1::ToAgent command);
+  // Sends the command and waits for its outcome. `on_pending` hears why a revert must wait.
+  // Errors: unavailable when the agent dies.
+  Result<v1::OrderOutcome> ask(v1::ToAgent command,
+                               const std::function<void(const v1::OrderOutcome&)>& on_pending = {});
+  // The same for a command that was sent.
+  Result<v1::OrderOutcome> await(const std::string& order,
+                                 const std::function<void(const v1::OrderOutcome&)>& on_pending);
   // Sends it only. Gives the ID that its outcome will have.
   std::string send(v1::ToAgent command);
 

@@ -17,6 +17,7 @@
 #include <fstream>
 
 #include "agents/guardian/descriptors.h"
+#include "agents/journal/registry.h"
 #include "agents/system/failure.h"
 #include "agents/system/process.h"
 #include "agents/system/wait.h"
@@ -35,24 +36,6 @@ Result<Descriptor> in_memory(const v1::AgentConfig& config) {
     return system_error("cannot pass the configuration on");
   }
   return file;
-}
-
-// Where agents say which folder they own; empty when nobody could keep a file there.
-fs::path registry() {
-  const char* const own = ::getenv("XDG_RUNTIME_DIR");
-  if (::geteuid() == 0) return "/run/chokepoint";
-  return own == nullptr ? fs::path() : fs::path(own) / "chokepoint";
-}
-
-// A file for each folder, with the path of the configuration and that of the folder.
-void enter_in_registry(const Journal& journal, const std::string& folder,
-                       const std::string& config_path) {
-  const fs::path all = registry();
-  struct stat status = {};
-  if (all.empty() || ::fstat(journal.folder(), &status) != 0) return;
-  ::mkdir(all.c_str(), 0755);
-  std::ofstream(all / fmt::format("{}-{}", status.st_dev, status.st_ino)) << config_path << '\n'
-                                                                          << folder << '\n';
 }
 
 // Becomes the guardian; returns only when it cannot.
@@ -105,7 +88,7 @@ Status start_agent(const v1::AgentConfig& config, const std::string& config_path
   const Result<Descriptor> passed = in_memory(config);
   if (!passed) return passed.error();
   const Descriptor program(::open("/proc/self/exe", O_RDONLY | O_CLOEXEC));
-  enter_in_registry(*journal, config.state(), config_path);
+  if (!config_path.empty()) register_journal(*journal, config.state(), config_path);
   const std::array<int, 4> given = {journal->folder(), passed->number(), listener->number(),
                                     program.number()};
   const double silence = std::max(kShortestSilence, config.lease() / 3);
@@ -160,18 +143,10 @@ Status end_owners(const fs::path& folder) {
 
 std::vector<fs::path> folders_of(const v1::AgentConfig& config, const std::string& config_path) {
   std::vector<fs::path> folders = {config.state()};
-  std::error_code error;
-  for (const auto& entry : fs::directory_iterator(registry(), error)) {
-    std::ifstream file(entry.path());
-    std::string path;
-    std::string folder;
-    std::getline(file, path);
-    std::getline(file, folder);
-    if (!fs::exists(folder, error)) {
-      ::unlink(entry.path().c_str());
-    } else if (path == config_path && folder != config.state()) {
-      folders.emplace_back(folder);
-    }
+  for (const RegisteredJournal& journal : registered_journals()) {
+    if (journal.owner == ::geteuid() && journal.config == config_path &&
+        journal.folder != config.state())
+      folders.push_back(journal.folder);
   }
   return folders;
 }

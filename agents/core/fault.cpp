@@ -90,6 +90,7 @@ bool Fault::advance() {
       return wait_for_workers();
     case Stage::reverting:
       return hear_revert();
+    case Stage::watching:
     case Stage::stuck:
       if (Clock::now() < due()) return false;
       start_reverting();
@@ -186,11 +187,14 @@ void Fault::start_reverting() {
   helper_.emplace(setup_->kept, [this](MessageSocket& core) {
     auto entry = setup_->journal.find(id_);
     if (!entry) entry = entry_;
-    v1::OrderOutcome outcome = done();
-    if (entry) outcome.set_hint(remainder_of_command(entry->undo().undo_command()));
-    const Status reverted = entry ? revert(setup_->journal, *entry) : setup_->journal.remove(id_);
-    core.send(reverted ? outcome : outcome_of(reverted.error()));
+    if (entry) return (void)core.send(revert(setup_->journal, *entry));
+    const Status removed = setup_->journal.remove(id_);
+    core.send(removed ? done() : outcome_of(removed.error()));
   });
+}
+
+std::string Fault::after_reason(const std::string& text) const {
+  return why_.message() + (why_.message().empty() || text.empty() ? "" : "; ") + text;
 }
 
 bool Fault::hear_revert() {
@@ -203,17 +207,20 @@ bool Fault::hear_revert() {
   }
   if (told->code() == v1::OUTCOME_CODE_DONE) {
     outcome_ = why_;
-    if (!told->hint().empty()) {
-      outcome_.set_message((why_.message().empty() ? "" : why_.message() + "; ") + told->hint());
-    }
+    remainder_ = told->hint();
+    outcome_.set_message(after_reason(remainder_));
+    if (told->has_touched()) touched_ = told->touched();
     outcome_.set_seen(v1::SIGHT_BASELINE);
     outcome_.set_took(seconds_since(begun_));
     return enter(Stage::over);
   }
+  if (told->code() == v1::OUTCOME_CODE_PENDING) {
+    outcome_ = pending(after_reason(told->message()));
+    return enter(Stage::watching);
+  }
   ++failures_;
   outcome_ = outcome_of({.code = Code::not_reverted,
-                         .message = (why_.message().empty() ? "" : why_.message() + "; ") +
-                                    fmt::format("cannot revert {}", told->message()),
+                         .message = after_reason("cannot revert " + told->message()),
                          .hint = told->hint()});
   return enter(Stage::stuck);
 }
@@ -236,7 +243,7 @@ void Fault::watch(std::vector<pollfd>& events) const {
 }
 
 Fault::Clock::time_point Fault::due() const {
-  if (stage_ == Stage::stuck) return entered_ + span_of(kPause);
+  if (stage_ == Stage::watching || stage_ == Stage::stuck) return entered_ + span_of(kPause);
   if (stage_ == Stage::ending && is_finishing_) return entered_ + span_of(kToFinish);
   if (stage_ < Stage::making || stage_ > Stage::active) return Clock::time_point::max();
   if (stage_ != Stage::active) return tick_;

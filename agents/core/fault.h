@@ -26,7 +26,8 @@ class Fault {
     active,
     ending,  // the workers report their last count, or are being killed
     reverting,
-    stuck,  // the last revert failed; there will be another one
+    watching,  // for a command that may act late; there will be another revert
+    stuck,     // the last revert failed; there will be another one
     over,
   };
 
@@ -49,8 +50,10 @@ class Fault {
   const std::string& id() const { return id_; }
   const std::string& object() const { return object_; }
   v1::StandingFault standing() const;
-  // How the injection went, once it is active; how the fault ended, once it is over or stuck.
+  // How the injection went, once it is active; why it is watching or stuck; how it ended.
   const v1::OrderOutcome& outcome() const { return outcome_; }
+  // What its revert has left for people to know; empty as a rule.
+  const std::string& remainder() const { return remainder_; }
   // Reverts that failed.
   int failures() const { return failures_; }
   double lease_age() const;
@@ -64,6 +67,7 @@ class Fault {
   bool hear_preparation();
   bool hold();
   bool hear_revert();
+  std::string after_reason(const std::string& text) const;
   bool wait_for_workers();
   void start_verifying();
   void start_reverting();
@@ -82,6 +86,7 @@ class Fault {
   std::optional<Worker> helper_;  // verifies, and later reverts
   v1::OrderOutcome outcome_;
   v1::OrderOutcome why_;
+  std::string remainder_;
   std::optional<v1::Touched> touched_;  // the latest count
   bool is_finishing_ = false;           // the maker may still report one
   int failures_ = 0;

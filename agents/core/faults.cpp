@@ -54,7 +54,7 @@ Faults::Faults(const Setup& setup, Clients& clients, Metrics& metrics)
 // Whether faults of an earlier core are being reverted. Until then, targets are not as they were.
 bool Faults::is_cleaning_up() const {
   return std::any_of(held_.begin(), held_.end(), [](const Held& held) {
-    return held.client == Clients::kNobody && held.fault.failures() == 0;
+    return held.client == Clients::kNobody && held.fault.failures() == 0 && held.news.empty();
   });
 }
 
@@ -126,6 +126,7 @@ void Faults::revert(int client, const std::string& order, const std::string& id)
   for (Held& held : held_) {
     if (!id.empty() && held.fault.id() != id) continue;
     revert.left.insert(held.fault.id());
+    held.news.clear();
     held.fault.end(client == held.client
                        ? done()
                        : ended({.code = Code::conflict, .message = "another command reverted it"}));
@@ -223,6 +224,8 @@ void Faults::take_note(Held& held) {
     metrics_.observe_inject(outcome.took());
     spdlog::info("injected {} after {:.0f} ms, and verified it", fault.id(), outcome.took() * 1000);
     clients_.answer(held.client, std::exchange(held.order, ""), fault.id(), outcome);
+  } else if (fault.stage() == Stage::watching) {
+    tell_news(held);
   } else if (fault.stage() == Stage::stuck) {
     if (fault.failures() == 1) spdlog::error("{}: {}", fault.id(), outcome.message());
     for (Revert& revert : reverts_) {
@@ -238,9 +241,22 @@ void Faults::take_note(Held& held) {
     for (Revert& revert : reverts_) {
       if (revert.left.erase(fault.id()) == 0) continue;
       revert.took = std::max(revert.took, outcome.took());
-      if (outcome.code() == v1::OUTCOME_CODE_DONE) revert.remainder += outcome.message();
+      if (!revert.remainder.empty() && !fault.remainder().empty()) revert.remainder += "; ";
+      revert.remainder += fault.remainder();
     }
   }
+}
+
+// A watch can take minutes, so those who wait for the revert hear why.
+void Faults::tell_news(Held& held) {
+  const v1::OrderOutcome& outcome = held.fault.outcome();
+  if (std::exchange(held.news, outcome.message()) == outcome.message()) return;
+  spdlog::warn("{}: {}", held.fault.id(), outcome.message());
+  std::set<int> waiting = {held.client == Clients::kNobody ? Clients::kController : held.client};
+  for (const Revert& revert : reverts_) {
+    if (revert.left.contains(held.fault.id())) waiting.insert(revert.client);
+  }
+  for (const int client : waiting) clients_.answer(client, "", held.fault.id(), outcome);
 }
 
 void Faults::remember_total(const Fault& fault) {

@@ -45,8 +45,9 @@ class Faults {
  private:
   struct Held {
     Fault fault;
-    int client;         // who injected it
-    std::string order;  // not answered yet; otherwise empty
+    int client;             // who injected it
+    std::string order;      // not answered yet; otherwise empty
+    std::string news = {};  // why the fault is watching, as its clients last heard
   };
   // Something that a worker finds out.
   struct Question {
@@ -61,8 +62,8 @@ class Faults {
     std::string id;  // empty: all
     std::set<std::string> left;
     std::optional<v1::OrderOutcome> failure = {};
-    double took = 0;
-    std::string remainder = {};  // what is left for people to look at  // the longest of them
+    double took = 0;             // the longest of them
+    std::string remainder = {};  // what is left for people to look at
   };
 
   bool is_cleaning_up() const;
@@ -77,6 +78,7 @@ class Faults {
   template <class Condition>
   void drop_waiting(const std::string& why, Condition condition);
   void take_note(Held& held);
+  void tell_news(Held& held);
   void settle(Held& held);
   void hear(const Question& question, const std::string& message);
   void answer_reverts();

@@ -63,6 +63,12 @@ v1::OrderOutcome ended(const Error& why) {
   return outcome;
 }
 
+v1::OrderOutcome pending(const std::string& why) {
+  v1::OrderOutcome outcome = outcome_of({.code = Code::not_reverted, .message = why});
+  outcome.set_code(v1::OUTCOME_CODE_PENDING);
+  return outcome;
+}
+
 Status status_of(const v1::OrderOutcome& outcome) {
   if (outcome.code() == v1::OUTCOME_CODE_DONE) return Ok{};
   return Error{

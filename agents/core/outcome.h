@@ -16,6 +16,8 @@ v1::OrderOutcome planned(const std::string& object, const std::vector<std::strin
                          double bytes);
 // The fault ended without a command.
 v1::OrderOutcome ended(const Error& why);
+// A revert that must still wait.
+v1::OrderOutcome pending(const std::string& why);
 
 // The other way: Ok for DONE. `ended` becomes Code::conflict.
 Status status_of(const v1::OrderOutcome& outcome);

@@ -8,7 +8,9 @@
 #include <chrono>
 
 #include "agents/core/outcome.h"
+#include "agents/faults/command_revert.h"
 #include "agents/faults/limits.h"
+#include "agents/journal/registry.h"
 #include "agents/system/network_namespace.h"
 #include "agents/system/process.h"
 #include "agents/system/step.h"
@@ -83,6 +85,34 @@ Error keep(Driver& driver, const v1::JournalEntry& entry, double lease, MessageS
   }
 }
 
+Error not_reverted(const v1::JournalEntry& entry, const Error& why) {
+  return {.code = Code::not_reverted,
+          .message = fmt::format("{}: {}", entry.object(), why.message),
+          .hint = why.hint};
+}
+
+Status undo_and_verify(const Journal& journal, const v1::JournalEntry& entry) {
+  step("revert: begin");
+  // A cover is only a mount, and no mount survives a reboot.
+  const std::string boot = boot_identity();
+  const bool has_rebooted = !boot.empty() && !entry.boot().empty() && entry.boot() != boot;
+  if (has_rebooted && entry.undo().has_remove_cover()) return journal.remove(entry.id());
+  if (Status reverted = revert(entry.undo()); !reverted)
+    return not_reverted(entry, reverted.error());
+  if (const Seen seen = look(entry.undo()); seen != Seen::baseline) {
+    return Error{.code = Code::not_reverted,
+                 .message = fmt::format("{} was reverted, but its state is: {}", entry.object(),
+                                        text_of(seen)),
+                 .hint = "check it; the agent tries again"};
+  }
+  step("revert: verified");
+  if (entry.undo().has_undo_command()) {
+    remove_command_folder(entry.undo().undo_command());
+    unregister_command(entry.undo().undo_command().folder());
+  }
+  return journal.remove(entry.id());
+}
+
 }  // namespace
 
 Result<Draft> draft(const v1::AgentConfig& config, const v1::PrimitiveFault& fault, Driver& driver,
@@ -126,27 +156,19 @@ Status verify(const v1::JournalEntry& entry) {
       .hint = "it was reverted"};
 }
 
-Status revert(const Journal& journal, const v1::JournalEntry& entry) {
+v1::OrderOutcome revert(const Journal& journal, const v1::JournalEntry& entry) {
   go_where_it_was_made(entry);
-  step("revert: begin");
-  // A cover is only a mount, and no mount survives a reboot.
-  const std::string boot = boot_identity();
-  const bool has_rebooted = !boot.empty() && !entry.boot().empty() && entry.boot() != boot;
-  if (has_rebooted && entry.undo().has_remove_cover()) return journal.remove(entry.id());
-  if (Status reverted = revert(entry.undo()); !reverted) {
-    return Error{.code = Code::not_reverted,
-                 .message = fmt::format("{}: {}", entry.object(), reverted.error().message),
-                 .hint = reverted.error().hint};
+  v1::OrderOutcome outcome = done();
+  if (entry.undo().has_undo_command()) {
+    const v1::UndoCommand& command = entry.undo().undo_command();
+    const Result<StartOutcome> start = settle_start(command);
+    if (!start) return outcome_of(not_reverted(entry, start.error()));
+    if (start->is_pending) return pending(fmt::format("{}: {}", entry.object(), start->remark));
+    outcome.set_hint(start->remark);
+    *outcome.mutable_touched() = touched_by_command(command, start->was_seen);
   }
-  if (const Seen seen = look(entry.undo()); seen != Seen::baseline) {
-    return Error{.code = Code::not_reverted,
-                 .message = fmt::format("{} was reverted, but its state is: {}", entry.object(),
-                                        text_of(seen)),
-                 .hint = "check it; the agent tries again"};
-  }
-  step("revert: verified");
-  if (entry.undo().has_undo_command()) remove_command_folder(entry.undo().undo_command());
-  return journal.remove(entry.id());
+  const Status reverted = undo_and_verify(journal, entry);
+  return reverted ? outcome : outcome_of(reverted.error());
 }
 
 std::vector<v1::StandingFault> look_at_all(const Journal& journal) {

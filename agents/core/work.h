@@ -30,8 +30,9 @@ Status make(const Journal& journal, const v1::JournalEntry& entry, Driver& drive
 // Errors: unavailable when the fault has no effect.
 Status verify(const v1::JournalEntry& entry);
 
-// Reverts, verifies, and removes the entry from the journal. Errors: not_reverted.
-Status revert(const Journal& journal, const v1::JournalEntry& entry);
+// Reverts, verifies, and removes the entry from the journal. The outcome is done, not reverted, or
+// pending while a command may act late. The hint of a done one says what people should know.
+v1::OrderOutcome revert(const Journal& journal, const v1::JournalEntry& entry);
 
 // What is active, as verified now.
 std::vector<v1::StandingFault> look_at_all(const Journal& journal);

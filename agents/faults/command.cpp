@@ -1,47 +1,28 @@
 // A team's own fault. The host lists its `start`, `check` and `undo`, and an order only names them.
-// Each fault has a folder beside the journal:
-//
-//   work/          the working folder of the programs; it belongs to their user
-//   running-PID    the mark of the program that this worker runs
-//   running-start  the mark of a lasting fault's `start`, until `check` confirms it
-//   begun          `start` may have run
-//   confirmed      `check` has confirmed a one-time action, which it need not be able to do twice
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <grp.h>
 #include <pwd.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <charconv>
 #include <chrono>
-#include <filesystem>
-#include <fstream>
-#include <thread>
 
+#include "agents/faults/command_program.h"
 #include "agents/faults/driver.h"
 #include "agents/faults/touched.h"
-#include "agents/journal/journal.h"
-#include "agents/system/bounded_run.h"
+#include "agents/journal/registry.h"
 #include "agents/system/failure.h"
-#include "agents/system/replace_file.h"
-#include "base/shell.h"
 #include "scenarios/loader/trusted_file.h"
-#include "scenarios/model/readable.h"
+#include "scenarios/model/command_secrets.h"
 
 namespace chokepoint::agents {
 namespace {
 
-namespace fs = std::filesystem;
 using CheckClock = std::chrono::steady_clock;
 using Program = google::protobuf::RepeatedPtrField<std::string>;
 
 constexpr std::chrono::seconds kCheckEvery(5);  // while the fault is in place
-constexpr std::chrono::milliseconds kShortestPause(50);
-constexpr std::chrono::milliseconds kLongestPause(2000);
-constexpr std::string_view kRunningMark = "running-";
-constexpr std::string_view kStartMark = "running-start";
 
 Status set_user(const std::string& name, v1::UndoCommand& undo) {
   uid_t number = 0;
@@ -79,88 +60,6 @@ Status set_user(const std::string& name, v1::UndoCommand& undo) {
   return Ok{};
 }
 
-Status make_fault_folder(const v1::UndoCommand& undo) {
-  const std::string work = undo.folder() + "/work";
-  for (const std::string& folder : {undo.folder(), work}) {
-    if (::mkdir(folder.c_str(), 0700) != 0 && errno != EEXIST)
-      return system_error("cannot create " + folder);
-  }
-  if (undo.settings().user() != ::geteuid() &&
-      ::chown(work.c_str(), undo.settings().user(), undo.settings().group()) != 0)
-    return system_error("cannot give the working folder to its user");
-  return Ok{};
-}
-
-bool has_mark(const v1::UndoCommand& undo, const char* name) {
-  std::error_code error;
-  return fs::exists(fs::path(undo.folder()) / name, error);
-}
-
-RunResult run_program(const Program& program, const v1::UndoCommand& undo,
-                      bool keeps_mark = false) {
-  // Programs take the first of two equal variables.
-  std::vector<std::string> environment(undo.command().environment().begin(),
-                                       undo.command().environment().end());
-  for (const std::string& usual : undo.environment()) {
-    const std::string name = usual.substr(0, usual.find('=') + 1);
-    if (std::ranges::none_of(environment, [&](const auto& own) { return own.starts_with(name); }))
-      environment.push_back(usual);
-  }
-  const fs::path folder = undo.folder();
-  return run_bounded({.words = {program.begin(), program.end()},
-                      .environment = std::move(environment),
-                      .settings = undo.settings(),
-                      .working_folder = folder / "work",
-                      .mark = keeps_mark ? folder / kStartMark
-                                         : folder / fmt::format("{}{}", kRunningMark, ::getpid()),
-                      .timeout_s = undo.command().timeout(),
-                      .keeps_mark = keeps_mark});
-}
-
-Seen seen_by(const RunResult& check) {
-  if (check.exit_code == 0) return Seen::injected;
-  return check.exit_code == 1 ? Seen::baseline : Seen::unknown;
-}
-
-// For a fault that has no folder: the check gets an empty one.
-RunResult check_without_folder(v1::UndoCommand undo) {
-  undo.set_folder(
-      fs::path(undo.folder()).replace_filename(fmt::format("{}check-{}", kUnfinished, ::getpid())));
-  const Status made = make_fault_folder(undo);
-  RunResult result =
-      made ? run_program(undo.command().check(), undo) : RunResult{{}, made.error().message};
-  remove_command_folder(undo);
-  return result;
-}
-
-// Runs `start` or `undo`, and then `check` until it sees the result.
-Status run_and_confirm(const char* name, const Program& program, Seen wanted,
-                       const v1::UndoCommand& undo) {
-  const auto failure = [](std::string message) {
-    return Error{.code = Code::unavailable,
-                 .message = std::move(message),
-                 .hint = "see 'commands' in the agent's configuration"};
-  };
-  const bool is_undo = wanted == Seen::baseline;
-  const RunResult result = run_program(program, undo, !is_undo && !undo.command().one_time());
-  if (result.exit_code != 0) {
-    // Many programs fail when there is nothing to undo.
-    if (is_undo && result.exit_code && seen_by(run_program(undo.command().check(), undo)) == wanted)
-      return Ok{};
-    return failure(fmt::format("its '{}' failed ({})", name, result.text));
-  }
-  const auto end = CheckClock::now() + std::chrono::duration<double>(undo.command().timeout());
-  for (auto pause = kShortestPause;; pause = std::min(kLongestPause, 2 * pause)) {
-    const RunResult check = run_program(undo.command().check(), undo);
-    if (seen_by(check) == wanted) return Ok{};
-    if (CheckClock::now() >= end) {
-      return failure(fmt::format("its 'check' did not confirm the '{}' within {} ({})", name,
-                                 exact_duration(undo.command().timeout()), check.text));
-    }
-    std::this_thread::sleep_for(pause);
-  }
-}
-
 class CommandDriver : public Driver {
  public:
   CommandDriver(const v1::AgentConfig& config, const v1::CommandFault& fault)
@@ -180,14 +79,12 @@ class CommandDriver : public Driver {
                                        {"undo", &target->undo()}}) {
       if (program->empty()) continue;
       if (Status runnable = check_program(*program, undo); !runnable) return runnable.error();
-      std::vector<std::string> words;
-      for (const std::string& word : *program) words.push_back(shell_quoted(word));
       prepared.plan.push_back(
-          fmt::format("{}, as {}: {}", key, target->user(), fmt::join(words, " ")));
+          fmt::format("{}, as {}: {}", key, target->user(), shown_program(*program, *target)));
     }
     if (target->one_time()) prepared.plan.emplace_back("it is a one-time action, without an undo");
     // A check that always succeeds would prove any fault.
-    if (const RunResult before = check_without_folder(undo); seen_by(before) != Seen::baseline) {
+    if (const RunResult before = run_check(undo); seen_by(before) != Seen::baseline) {
       return Error{.code = Code::conflict,
                    .message = fmt::format("the 'check' of the command {} {} ({})", name_,
                                           seen_by(before) == Seen::injected
@@ -201,16 +98,22 @@ class CommandDriver : public Driver {
 
   Status inject(const v1::Undo& whole, double /*lease*/) override {
     const v1::UndoCommand& undo = whole.undo_command();
-    if (Status made = make_fault_folder(undo); !made) return made;
-    std::ofstream(undo.folder() + "/begun").close();
-    if (Status started = run_and_confirm("start", undo.command().start(), Seen::injected, undo);
-        !started) {
-      Error error = started.error();
+    if (Status made = make_command_folder(undo); !made) return made;
+    register_command(undo.folder());
+    set_mark(undo, command_mark::kBegun);
+    const RunResult start = run_start(undo);
+    const bool is_accepted = start.exit_code == 0;
+    if (start.exit_code)
+      set_mark(undo, is_accepted ? command_mark::kAccepted : command_mark::kRejected);
+    const Status seen = is_accepted ? await_check("start", Seen::injected, undo)
+                                    : program_failure("start", start.text);
+    if (!seen) {
+      Error error = seen.error();
       error.message = fmt::format("command {}: {}", name_, error.message);
       return error;
     }
-    std::ofstream(undo.folder() + "/confirmed").close();
-    (void)remove_file(fs::path(undo.folder()) / kStartMark);
+    set_mark(undo, command_mark::kConfirmed);
+    clear_mark(undo, kStartMark);
     checked_ = CheckClock::now();
     return Ok{};
   }
@@ -218,7 +121,7 @@ class CommandDriver : public Driver {
   Result<double> advance(const v1::Undo& whole) override {
     const v1::UndoCommand& undo = whole.undo_command();
     if (undo.command().one_time() || CheckClock::now() < checked_ + kCheckEvery) return kNever;
-    const RunResult check = run_program(undo.command().check(), undo);
+    const RunResult check = run_check(undo);
     checked_ = CheckClock::now();
     if (seen_by(check) != Seen::baseline) return kNever;
     return Error{
@@ -228,9 +131,7 @@ class CommandDriver : public Driver {
   }
 
   std::optional<v1::Touched> touched(const v1::Undo& undo) override {
-    v1::Touched confirmed = touched_of(1, "checks");
-    confirmed.set_is_one_time(undo.undo_command().command().one_time());
-    return confirmed;
+    return touched_by_command(undo.undo_command(), true);
   }
 
  private:
@@ -251,39 +152,10 @@ std::unique_ptr<Driver> make_command(const v1::AgentConfig& config, const v1::Co
   return std::make_unique<CommandDriver>(config, fault);
 }
 
-// `check` cannot see half a start, so `undo` runs in any case.
-Status revert_command(const v1::UndoCommand& undo) {
-  std::error_code error;
-  for (const fs::directory_entry& entry : fs::directory_iterator(undo.folder(), error)) {
-    if (!entry.path().filename().string().starts_with(kRunningMark)) continue;
-    if (Status ended = end_marked_run(entry.path()); !ended) return ended;
-  }
-  if (undo.command().one_time()) {
-    if (Status removed = remove_file(undo.folder() + "/begun"); !removed) return removed;
-    return remove_file(undo.folder() + "/confirmed");
-  }
-  if (Status made = make_fault_folder(undo); !made) return made;
-  return run_and_confirm("undo", undo.command().undo(), Seen::baseline, undo);
-}
-
-Seen look_at_command(const v1::UndoCommand& undo) {
-  if (!undo.command().one_time()) {
-    return seen_by(has_mark(undo, "work") ? run_program(undo.command().check(), undo)
-                                          : check_without_folder(undo));
-  }
-  if (has_mark(undo, "confirmed")) return Seen::injected;
-  return has_mark(undo, "begun") ? Seen::unknown : Seen::baseline;
-}
-
-std::string remainder_of_command(const v1::UndoCommand& undo) {
-  if (!undo.command().one_time() || look_at_command(undo) != Seen::unknown) return "";
-  return "the one-time action was begun but not confirmed, and nothing undoes it: look at its "
-         "target";
-}
-
-void remove_command_folder(const v1::UndoCommand& undo) {
-  std::error_code ignored;
-  fs::remove_all(undo.folder(), ignored);
+v1::Touched touched_by_command(const v1::UndoCommand& undo, bool was_seen) {
+  v1::Touched touched = touched_of(was_seen ? 1 : 0, "checks");
+  touched.set_is_one_time(undo.command().one_time());
+  return touched;
 }
 
 }  // namespace chokepoint::agents

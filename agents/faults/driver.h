@@ -131,8 +131,7 @@ Status revert_value(const v1::RestoreValue& undo);
 Seen look_at_value(const v1::RestoreValue& undo);
 Status revert_command(const v1::UndoCommand& undo);
 Seen look_at_command(const v1::UndoCommand& undo);
-// What a revert will leave for people to look at; empty as a rule.
-std::string remainder_of_command(const v1::UndoCommand& undo);
+v1::Touched touched_by_command(const v1::UndoCommand& undo, bool was_seen);
 // Only after the revert is verified, because the check reads what the start has left there.
 void remove_command_folder(const v1::UndoCommand& undo);
 

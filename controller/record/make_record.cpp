@@ -187,8 +187,7 @@ class Writer {
     progress.set_agent(planned.agent());
     progress.set_step(note.step());
     const bool begins = note.step() == v1::INJECTION_STEP_INJECTED;
-    const bool ends =
-        note.step() == v1::INJECTION_STEP_REVERTED || note.step() == v1::INJECTION_STEP_ENDED;
+    const bool ends = has_ended(note.step());
     if (note.step() == v1::INJECTION_STEP_ORDERED) history.ordered_s = at;
     if (!begins && !ends) return;
     // A failover is confirmed only when its harm is over.
@@ -360,14 +359,19 @@ class Writer {
     if (!has_counts && !record_.game_day().has_objectives()) return;
     for (const v1::PlannedInjection& planned : plan_.injections()) {
       const InjectionHistory& history = histories_[planned.id()];
-      if (history.to_s && !history.from_s && primitive_fault(planned).has_command()) {
+      const v1::Touched& touched = history.last.touched();
+      const bool has_undo = touched.has_is_one_time() && !touched.is_one_time();
+      if (history.to_s && !history.from_s && primitive_fault(planned).has_command() && !has_undo &&
+          history.last.step() != v1::INJECTION_STEP_DONE) {
         record_.mutable_game_day()->add_warnings(
             fmt::format("the command {} on {} was cut short. If it is a one-time action, nothing "
                         "undoes it: look at its target",
                         primitive_fault(planned).command().command(), planned.agent()));
       }
       // A short fault can be over before its agent confirms it.
-      if (!history.from_s && history.last.step() != v1::INJECTION_STEP_REVERTED) continue;
+      if (!history.from_s && history.last.step() != v1::INJECTION_STEP_REVERTED &&
+          history.last.step() != v1::INJECTION_STEP_DONE)
+        continue;
       v1::InjectionImpact& impact = *record_.mutable_game_day()->add_impacts();
       impact.set_injection(planned.id());
       impact.set_agent(planned.agent());
@@ -382,8 +386,7 @@ class Writer {
       if (reach && (reach == v1::REACH_REACHED || !is_behind_feed(planned.cause())))
         impact.set_reach(*reach);
       if (!history.last.has_touched()) continue;
-      if (history.from_s && history.last.touched().has_is_one_time() &&
-          !history.last.touched().is_one_time()) {
+      if (history.from_s && has_undo) {
         impact.set_is_lasting_command(true);
         impact.set_has_begun_late((*history.from_s - history.ordered_s) / pace_of(record_) >
                                   std::max(1.0, planned.duration_s() / 5));

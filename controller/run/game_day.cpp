@@ -339,6 +339,9 @@ void GameDay::look_at(const v1::InjectionNote& note) {
                       note.step() == v1::INJECTION_STEP_ENDED ||
                       note.step() == v1::INJECTION_STEP_UNKNOWN;
   if (!is_off) return;
+  // The reason stays in the record, also if the revert succeeds later.
+  if (note.step() == v1::INJECTION_STEP_UNKNOWN)
+    return abort(fmt::format("injection {}: {}", note.id(), note.text()));
   abort(fmt::format("injection {} is {}{}{}", note.id(), text_of(note.step()),
                     note.text().empty() ? "" : ": ", note.text()));
 }

@@ -93,9 +93,19 @@ InjectionChange Injections::set(One& one, v1::InjectionStep step, const std::str
   return change;
 }
 
+InjectionChange Injections::set_gone(One& one, v1::InjectionStep step, const std::string& text,
+                                     double took_s) {
+  if (one.is_command && !one.was_seen) step = v1::INJECTION_STEP_ENDED;
+  if (one.is_one_time && one.was_seen) step = v1::INJECTION_STEP_DONE;
+  return set(one, step, text, took_s);
+}
+
 InjectionChange Injections::revert(One& one, double at_s) {
   one.revert_ordered_s = at_s;
-  InjectionChange change = set(one, v1::INJECTION_STEP_REVERT_ORDERED, "");
+  // Another attempt does not hide why the last one failed.
+  InjectionChange change = one.step == v1::INJECTION_STEP_UNKNOWN
+                               ? set(one, one.step, one.text)
+                               : set(one, v1::INJECTION_STEP_REVERT_ORDERED, "");
   const std::string fault = fault_id(one.planned.id());
   change.order = AgentOrder{.agent = one.planned.agent(), .message = {}};
   change.order->message.set_order(fmt::format("{}/revert-{}", fault, ++one.reverts));
@@ -161,14 +171,13 @@ std::optional<InjectionChange> Injections::take(const std::string& agent,
                                                 const v1::OrderOutcome& outcome) {
   if (!is_about(agent, outcome)) return std::nullopt;
   One& one = all_[by_fault_.find(outcome.id())->second];
+  one.take(outcome.touched());
   std::optional<InjectionChange> change = next_step(one, outcome);
   if (!outcome.has_touched()) return change;
   // A fault that ends by its duration can report its total after the answer to the revert.
-  const bool has_ended =
-      one.step == v1::INJECTION_STEP_REVERTED || one.step == v1::INJECTION_STEP_ENDED;
-  if (!change && has_ended && !one.has_total) change = set(one, one.step, one.text);
+  if (!change && has_ended(one.step) && !one.has_total) change = set(one, one.step, one.text);
   if (!change) return std::nullopt;
-  one.has_total = has_ended;
+  one.has_total = has_ended(one.step);
   *change->note.mutable_touched() = sanitized(outcome.touched());
   return change;
 }
@@ -177,6 +186,7 @@ std::optional<InjectionChange> Injections::next_step(One& one, const v1::OrderOu
   const bool is_about_injection = outcome.order() == outcome.id() + "/inject";
   const bool is_done = outcome.code() == v1::OUTCOME_CODE_DONE;
   if (is_about_injection && is_done && outcome.seen() == v1::SIGHT_INJECTED) {
+    one.was_seen = true;
     if (one.step == v1::INJECTION_STEP_ORDERED) {
       return set(one, v1::INJECTION_STEP_INJECTED, said(outcome), outcome.took());
     }
@@ -196,10 +206,10 @@ std::optional<InjectionChange> Injections::next_step(One& one, const v1::OrderOu
   const bool has_finished = is_done && one.planned.agent() == kClusterAgent;
   if (has_finished || one.step == v1::INJECTION_STEP_REVERT_ORDERED ||
       one.step == v1::INJECTION_STEP_UNKNOWN) {
-    return set(one, v1::INJECTION_STEP_REVERTED, said(outcome), outcome.took());
+    return set_gone(one, v1::INJECTION_STEP_REVERTED, said(outcome), outcome.took());
   }
   if (is_about_injection) return set(one, v1::INJECTION_STEP_REFUSED, said(outcome));
-  return set(one, v1::INJECTION_STEP_ENDED, said(outcome), outcome.took());
+  return set_gone(one, v1::INJECTION_STEP_ENDED, said(outcome), outcome.took());
 }
 
 std::vector<InjectionChange> Injections::take(const v1::Hello& hello) {
@@ -215,10 +225,10 @@ std::vector<InjectionChange> Injections::take(const v1::Hello& hello) {
       changes.push_back(revert(one, now_s_));
     } else if (!stands && should_stand) {
       changes.push_back(
-          set(one, v1::INJECTION_STEP_ENDED, "it was not active when its agent came back"));
+          set_gone(one, v1::INJECTION_STEP_ENDED, "it was not active when its agent came back"));
     } else if (!stands && is_out(one.step)) {
       changes.push_back(
-          set(one, v1::INJECTION_STEP_REVERTED, "it was not active when its agent came back"));
+          set_gone(one, v1::INJECTION_STEP_REVERTED, "it was not active when its agent came back"));
     }
   }
   return changes;
@@ -233,8 +243,8 @@ std::vector<InjectionChange> Injections::take(const std::string& agent,
     const bool stands = std::any_of(heartbeat.standing().begin(), heartbeat.standing().end(),
                                     [&](const auto& standing) { return standing.id() == fault; });
     if (stands) continue;
-    changes.push_back(
-        set(one, v1::INJECTION_STEP_REVERTED, "the agent reports that it is no longer active"));
+    changes.push_back(set_gone(one, v1::INJECTION_STEP_REVERTED,
+                               "the agent reports that it is no longer active"));
   }
   return changes;
 }
@@ -302,7 +312,11 @@ void Injections::replay(const v1::InjectionNote& note, double at_s) {
   One& one = all_[found->second];
   one.step = note.step();
   one.text = note.text();
-  if (note.step() == v1::INJECTION_STEP_REVERT_ORDERED) {
+  one.take(note.touched());
+  one.was_seen = one.was_seen || note.step() == v1::INJECTION_STEP_INJECTED;
+  // An unknown fault stays so when it is ordered to be reverted again.
+  if (note.step() == v1::INJECTION_STEP_REVERT_ORDERED ||
+      note.step() == v1::INJECTION_STEP_UNKNOWN) {
     one.revert_ordered_s = at_s;
     ++one.reverts;
   }

@@ -83,6 +83,14 @@ class Injections {
     std::string text = {};
     bool has_total = false;  // of what it touched
     bool is_command = false;
+    bool was_seen = false;  // by its agent, in place
+    bool is_one_time = false;
+
+    void take(const v1::Touched& touched) {
+      if (!is_command || !touched.has_is_one_time()) return;
+      was_seen = was_seen || touched.count() > 0;
+      is_one_time = touched.is_one_time();
+    }
 
     // A command first gets to finish its start, which its agent bounds.
     bool ends_on_time() const {
@@ -94,6 +102,9 @@ class Injections {
   std::size_t first_held() const;
   std::optional<InjectionChange> next_step(One& one, const v1::OrderOutcome& outcome);
   InjectionChange set(One& one, v1::InjectionStep step, const std::string& text, double took_s = 0);
+  // The same for a fault that is gone. Only what was in place, and has an undo, is "reverted".
+  InjectionChange set_gone(One& one, v1::InjectionStep step, const std::string& text,
+                           double took_s = 0);
   InjectionChange revert(One& one, double at_s);
 
   std::string game_day_;

@@ -38,6 +38,7 @@ Code code_of(v1::OutcomeCode code) {
     case v1::OUTCOME_CODE_TIMED_OUT:
       return Code::timed_out;
     case v1::OUTCOME_CODE_NOT_REVERTED:
+    case v1::OUTCOME_CODE_PENDING:
       return Code::not_reverted;
     case v1::OUTCOME_CODE_UNSPECIFIED:
     case v1::OUTCOME_CODE_DONE:

@@ -37,11 +37,17 @@ bool is_out(v1::InjectionStep step) {
     case v1::INJECTION_STEP_REFUSED:
     case v1::INJECTION_STEP_REVERTED:
     case v1::INJECTION_STEP_ENDED:
+    case v1::INJECTION_STEP_DONE:
     case v1::InjectionStep_INT_MIN_SENTINEL_DO_NOT_USE_:
     case v1::InjectionStep_INT_MAX_SENTINEL_DO_NOT_USE_:
       return false;
   }
   return true;
+}
+
+bool has_ended(v1::InjectionStep step) {
+  return step == v1::INJECTION_STEP_REVERTED || step == v1::INJECTION_STEP_ENDED ||
+         step == v1::INJECTION_STEP_DONE;
 }
 
 std::string_view text_of(v1::GameDayState state) {
@@ -92,7 +98,10 @@ std::string_view text_of(v1::InjectionStep step) {
       return "reverted (verified)";
     case v1::INJECTION_STEP_ENDED:
       return "ended early";
+    case v1::INJECTION_STEP_DONE:
+      return "done, and cannot be undone";
     case v1::INJECTION_STEP_UNKNOWN:
+      return "not reverted";
     case v1::InjectionStep_INT_MIN_SENTINEL_DO_NOT_USE_:
     case v1::InjectionStep_INT_MAX_SENTINEL_DO_NOT_USE_:
       break;

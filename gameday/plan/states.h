@@ -12,6 +12,8 @@ namespace chokepoint::controller {
 bool is_final(v1::GameDayState state);
 // A fault in such a step is in place, or perhaps in place.
 bool is_out(v1::InjectionStep step);
+// It was ordered and not refused, and its agent holds it no longer.
+bool has_ended(v1::InjectionStep step);
 // "running", "not reverted".
 std::string_view text_of(v1::GameDayState state);
 // "injected, and seen to be".

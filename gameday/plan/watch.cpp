@@ -77,7 +77,7 @@ bool users_are_not_back(const v1::Recovery& recovery) {
 }
 
 std::string text_of(const v1::Recovery& recovery) {
-  if (recovery.is_watching()) return "all faults are reverted; watching until users are back";
+  if (recovery.is_watching()) return "no fault is active; watching until users are back";
   if (users_are_not_back(recovery)) {
     std::string text =
         fmt::format("users are NOT back: {} still failed {} after the last revert",
@@ -87,7 +87,7 @@ std::string text_of(const v1::Recovery& recovery) {
                           fmt::join(recovery.failed_before(), ", "));
     return text;
   }
-  if (recovery.back_after_s() < 0.05) return "users were back when the last fault was reverted";
+  if (recovery.back_after_s() < 0.05) return "users were back when the last fault ended";
   return fmt::format("users were back {} after the last revert",
                      tenths_text(recovery.back_after_s()));
 }

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "gameday/plan/faults/actions.h"
+#include "gameday/plan/states.h"
 #include "gameday/verdict/observation.h"
 #include "scenarios/model/readable.h"
 
@@ -74,8 +75,8 @@ Overruns overruns_of(const std::vector<v1::PlannedInjection>& plan, const v1::Ru
     const auto& steps = times[planned.id()];
     if (!steps.contains(v1::INJECTION_STEP_INJECTED)) continue;
     sim::TimeSpan span{(planned.at_s() + planned.duration_s()) * pace_of(record), end_s};
-    for (const auto end : {v1::INJECTION_STEP_REVERTED, v1::INJECTION_STEP_ENDED}) {
-      if (steps.contains(end)) span.to_s = std::min(span.to_s, steps.at(end));
+    for (const auto& [step, at_s] : steps) {
+      if (has_ended(step)) span.to_s = std::min(span.to_s, at_s);
     }
     // The time of a one-time action is the system's, and that of an `undo` is not.
     const bool has_undo = std::ranges::any_of(record.game_day().impacts(), [&](const auto& one) {

@@ -50,7 +50,7 @@ export function Faults({ day, agents }: { day: ShowReply; agents: AgentStatus[] 
               <li key={host.agent}>
                 <b>{host.agent}</b>{' '}
                 {host.is_unknown ? (
-                  <small class="bad">state unknown</small>
+                  <small class="bad">not reverted</small>
                 ) : (
                   <small>lease {duration(Math.max(0, Math.round(host.lease_s - host.silent_s)))}</small>
                 )}

@@ -14,6 +14,11 @@ export function needs_attention(status: GameDayStatus): boolean {
   return NOT_OVER.includes(status.state);
 }
 
+/** A revert has failed or must wait, even if the controller still hopes for it. */
+export function is_not_reverted(status: GameDayStatus): boolean {
+  return state_of(status) === 'NOT_REVERTED' || status.injections.some(({ step }) => step === 'INJECTION_STEP_UNKNOWN');
+}
+
 /** The fault is active, or may be. */
 export function is_active(step: string): boolean {
   return ACTIVE.includes(step);

@@ -5,7 +5,7 @@ import { list_of, plural } from '../text/names.ts';
 import { courses_of, error_in_words, is_as_predicted } from './course.ts';
 import { type ActiveFault, active_faults } from './faults.ts';
 import type { AgentStatus, Live, ShowReply } from './controller.ts';
-import { state_of } from './states.ts';
+import { is_not_reverted, state_of } from './states.ts';
 
 export interface Story {
   /** "zone-loss is running:" */
@@ -28,9 +28,9 @@ function faults_in_words(day: ShowReply, faults: ActiveFault[]): string {
   const time = (at_s: number) => clock(local_start(day), at_s, day.status.length_s < 1800);
   const number = faults.reduce((sum, fault) => sum + fault.hosts.length, 0);
   if (number === 0) {
-    if (day.status.recovery) return recovery_in_words(day.status.recovery);
+    if (day.status.recovery) return `${faults_are_over(day)} ${recovery_in_words(day.status.recovery)}`;
     const next = Math.min(...day.plan.injections.map((one) => one.at_s).filter((at_s) => at_s > day.status.at_s));
-    return Number.isFinite(next) ? `The next fault starts at ${time(next)}.` : `All faults are reverted. It ends at ${time(day.status.length_s)}.`;
+    return Number.isFinite(next) ? `The next fault starts at ${time(next)}.` : `${faults_are_over(day)} It ends at ${time(day.status.length_s)}.`;
   }
   const end = time(Math.max(...faults.map((fault) => fault.to_s)));
   return number === 1 ? `1 fault active, it ends by ${end}.` : `${number} faults active, all end by ${end}.`;
@@ -46,6 +46,14 @@ function exceeded_objectives(day: ShowReply): string[] {
     return !at_least && at_most !== undefined && value > at_most;
   });
   return exceeded.map((objective) => objective.name);
+}
+
+/** For a game day without active faults. */
+function faults_are_over({ status }: ShowReply): string {
+  const done = status.injections.filter(({ step }) => step === 'INJECTION_STEP_DONE');
+  if (done.length === 0) return 'No fault is active.';
+  const others = done.length < status.injections.length ? ' No other fault is active.' : '';
+  return `The one-time action on ${list_of([...new Set(done.map(({ agent }) => agent))])} is done, and cannot be undone.${others}`;
 }
 
 function running(day: ShowReply, agents: AgentStatus[]): Story {
@@ -67,7 +75,7 @@ function running(day: ShowReply, agents: AgentStatus[]): Story {
 function ended(day: ShowReply): Story {
   const { scenario, reason, at_s, recovery } = day.status;
   const start = local_start(day);
-  const reverted = start ? `It ended on ${date(start, at_s)} at ${clock(start, at_s)}, and all its faults are reverted.` : 'Nothing was injected.';
+  const reverted = start ? `It ended on ${date(start, at_s)} at ${clock(start, at_s)}. ${faults_are_over(day)}` : 'Nothing was injected.';
   const then = `${reason ? `Reason: ${reason}. ` : ''}${reverted}${recovery ? ` ${recovery_in_words(recovery)}` : ''}`;
   if (users_are_not_back(recovery)) return { start: `${scenario} has ended, and`, end: 'users are not back', tone: 'bad', then };
   switch (state_of(day.status)) {
@@ -92,25 +100,32 @@ function ended(day: ShowReply): Story {
   }
 }
 
+const MOST_ERRORS = 3;
+
 function story_of_day(day: ShowReply, agents: AgentStatus[]): Story {
   const { scenario, reason } = day.status;
   const faults = active_faults(day.plan, day.status, agents);
   const hosts = [...new Set(faults.flatMap((fault) => fault.hosts.map((host) => host.agent)))];
+  if (is_not_reverted(day.status)) {
+    const errors = day.status.injections.filter(({ step, text }) => step === 'INJECTION_STEP_UNKNOWN' && text).map(({ agent, text }) => `${agent}: ${text}. `);
+    return {
+      start: 'A fault of',
+      end: `${scenario} may still be active`,
+      tone: 'bad',
+      then: `${[...new Set(errors)].slice(0, MOST_ERRORS).join('')}Look at ${list_of(hosts)}: chokepoint-agent revert reverts everything on a host.`,
+    };
+  }
   switch (state_of(day.status)) {
     case 'STEADYING':
       return { start: `${scenario} is about to start.`, end: '', tone: '', then: 'The controller checks first that everything works.' };
     case 'RUNNING':
       return running(day, agents);
     case 'REVERTING':
-      if (day.status.recovery) return { start: `${scenario} is`, end: 'aborted', tone: 'poor', then: `${recovery_in_words(day.status.recovery)} Reason: ${reason}.` };
+      if (hosts.length === 0) {
+        const users = day.status.recovery ? ` ${recovery_in_words(day.status.recovery)}` : '';
+        return { start: `${scenario} is`, end: 'aborted', tone: 'poor', then: `${faults_are_over(day)}${users} Reason: ${reason}.` };
+      }
       return { start: `${scenario} is`, end: 'being reverted', tone: 'poor', then: `${plural(hosts.length, 'host')} still ${hosts.length === 1 ? 'has' : 'have'} faults. ${reason}.` };
-    case 'NOT_REVERTED':
-      return {
-        start: 'A fault of',
-        end: `${scenario} may still be active`,
-        tone: 'bad',
-        then: `Look at ${list_of(hosts)}: chokepoint-agent revert reverts everything on a host.`,
-      };
     default:
       return ended(day);
   }
@@ -120,7 +135,7 @@ const URGENT = ['NOT_REVERTED', 'REVERTING', 'RUNNING', 'STEADYING'];
 
 /** The most urgent game day first; the others in the second sentence. */
 export function story_of(live: Live, days: ShowReply[]): Story {
-  const rank = (day: ShowReply) => (URGENT.indexOf(state_of(day.status)) + URGENT.length + 1) % (URGENT.length + 1);
+  const rank = (day: ShowReply) => (URGENT.indexOf(is_not_reverted(day.status) ? 'NOT_REVERTED' : state_of(day.status)) + URGENT.length + 1) % (URGENT.length + 1);
   const [first, ...others] = [...days].sort((a, b) => rank(a) - rank(b));
   if (!first) return { start: 'No game day is running.', end: '', tone: '', then: 'There has not been one yet.' };
   const story = story_of_day(first, live.agents);

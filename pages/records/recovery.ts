@@ -9,10 +9,10 @@ export function users_are_not_back(recovery: Recovery | undefined): boolean {
 }
 
 export function recovery_in_words(recovery: Recovery): string {
-  if (recovery.is_watching) return 'All faults are reverted. The probes go on until users are back.';
+  if (recovery.is_watching) return 'The probes go on until users are back.';
   if (users_are_not_back(recovery)) {
     return `Users are NOT back: ${list_of(recovery.not_back)} still failed ${duration(recovery.watched_s)} after the last revert.`;
   }
-  if (recovery.back_after_s < 0.05) return 'Users were back when the last fault was reverted.';
+  if (recovery.back_after_s < 0.05) return 'Users were back when the last fault ended.';
   return `Users were back ${duration(recovery.back_after_s)} after the last revert.`;
 }

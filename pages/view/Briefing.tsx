@@ -46,6 +46,9 @@ function Parts({ parts }: { parts: Briefing_Part[] }) {
 export function Briefing({ briefing, picture, children }: { briefing: Told; picture?: ComponentChildren; children?: ComponentChildren }) {
   const { title, answer, reason, subject, parts } = briefing;
   const details = parts.filter(is_detail);
+  // Alarms, such as a fault that is not reverted, lead the parts. They must not hide below the picture.
+  const main = parts.filter((part) => !is_detail(part));
+  const alarms = Math.max(0, main.findIndex(({ items }) => items.some(({ tone }) => tone !== 'TONE_BAD')));
   // A verdict that holds has no reason, although the map below it may show an outage.
   const objective = parts.find((part) => part.title === 'objectives')?.items.find(({ text }) => text.startsWith('met'));
   const basis = reason || (objective && `Objectives ${objective.text}`);
@@ -54,10 +57,11 @@ export function Briefing({ briefing, picture, children }: { briefing: Told; pict
       <h2>
         {title}: <em class={answer && TONES[answer.tone]}>{answer?.text}</em>
       </h2>
+      <Parts parts={main.slice(0, alarms)} />
       {basis && <p class="day-reason">{basis}</p>}
       <p class="soft">{subject}</p>
       {picture}
-      <Parts parts={parts.filter((part) => !is_detail(part))} />
+      <Parts parts={main.slice(alarms)} />
       {(children || details.length > 0) && (
         <details class="day-details">
           <summary>Details: {[...details.map((part) => part.title), ...(children ? ['bands of the prediction'] : [])].join(', ')}</summary>

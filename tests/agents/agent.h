@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "agents/core/outcome.h"
 #include "agents/core/work.h"
 #include "agents/local/check_config.h"
 
@@ -44,7 +45,7 @@ class Agent {
     Status made = make(journal_, drafted->entry, *injected.driver, config_->lease());
     if (made) made = verify(drafted->entry);
     if (made) return injected;
-    const Status reverted = agents::revert(journal_, drafted->entry);
+    const Status reverted = revert_entry(drafted->entry);
     return reverted ? made.error() : reverted.error();
   }
 
@@ -55,13 +56,13 @@ class Agent {
 
   Status revert(const std::string& id) {
     const auto entry = journal_.find(id);
-    return entry ? agents::revert(journal_, *entry) : Status(Ok{});
+    return entry ? revert_entry(*entry) : Status(Ok{});
   }
   Status revert(const Injected& injected) { return revert(injected.id); }
   Status revert_all() {
     Status all = Ok{};
     for (const v1::JournalEntry& entry : journal_.entries()) {
-      const Status reverted = agents::revert(journal_, entry);
+      const Status reverted = revert_entry(entry);
       if (!reverted && all) all = reverted;
     }
     return all;
@@ -80,6 +81,14 @@ class Agent {
   }
 
  private:
+  Status revert_entry(const v1::JournalEntry& entry) {
+    while (true) {
+      const v1::OrderOutcome outcome = agents::revert(journal_, entry);
+      if (outcome.code() != v1::OUTCOME_CODE_PENDING) return status_of(outcome);
+      ::usleep(50'000);
+    }
+  }
+
   static std::string new_id() {
     static int number = 0;
     return std::to_string(::getpid()) + "n" + std::to_string(++number);

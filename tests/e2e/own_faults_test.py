@@ -159,44 +159,43 @@ class Recipes(OnOneHost):
 
 
 class Kills(OnOneHost):
-    def kill_during(self, step, program, *, one_time=False):
+    def kill_during(self, step, *, one_time=False):
         """Returns what the command said."""
         on, at = self.folder / "on", self.folder / "at"
         lasting = {"undo": [self.script("undo", f"echo undo > {at}; sleep 1; rm -f {on}")]}
         self.describe(MANAGED, "for: 2s, down: db", own={
-            "plays": {"down": "db"}, "user": "root", "check": ["/usr/bin/test", "-e", str(on)],
+            "plays": {"down": "db"}, "user": "root", "timeout": "5s", "check": ["/usr/bin/test", "-e", str(on)],
             "start": [self.script("start", f"echo start > {at}; (sleep 1; touch {on}) & wait; echo fault > {at}")],
             **({"one_time": True} if one_time else lasting)})
         at.write_text("")
         run = subprocess.Popen(RUN, cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         self.assertTrue(wait(lambda: at.read_text().strip() == step, 100))
         # The core is the oldest process of its name after the guardian.
-        os.kill(min(pid for pid, name in chokepoint_processes().items() if name.startswith(program)), signal.SIGKILL)
+        os.kill(min(pid for pid, name in chokepoint_processes().items() if name.startswith("chokepoint-agen")), signal.SIGKILL)
         said = run.communicate(timeout=100)[0]
         self.assertTrue(wait(lambda: not chokepoint_processes(), 100))
         self.assertFalse(wait(on.exists, 1.5), said)
         self.assertEqual(list((self.folder / "gameday/local/journal").glob("[fcn]*-*")), [], said)
         return said
 
-    def test_the_fault_is_undone_whoever_dies_and_whenever(self):
+    def test_the_next_core_undoes_the_fault(self):
         self.serve("replica", 8080)
-        for program in ("chokepoint-cont", "chokepoint-agen"):
-            for step in ("start", "fault", "undo"):
-                with self.subTest(program=program, step=step):
-                    self.kill_during(step, program)
+        for step in ("start", "fault", "undo"):
+            with self.subTest(step=step):
+                self.kill_during(step)
 
     def test_half_a_one_time_action_is_reported(self):
         self.serve("replica", 8080)
-        self.assertIn("nothing undoes it", " ".join(self.kill_during("start", "chokepoint-agen", one_time=True).split()))
+        self.assertIn("nothing undoes it", " ".join(self.kill_during("start", one_time=True).split()))
 
 
 class SlowCommands(OnOneHost):
     PLAIN = "{app: {replicas: 1, needs: {db: {timeout: 1s}}}, db: {type: database, external: true}}"
 
-    def lasting(self, fault, start, undo="rm -f /run/on"):
+    def lasting(self, fault, start, undo="rm -f /run/on", **more):
         self.describe(self.PLAIN, fault, own={
             "plays": {"down": "db"}, "user": "root", "start": [self.script("start", start)],
-            "check": ["/usr/bin/test", "-e", "/run/on"], "undo": [self.script("undo", undo)]})
+            "check": ["/usr/bin/test", "-e", "/run/on"], "undo": [self.script("undo", undo)], **more})
 
     def setUp(self):
         super().setUp()
@@ -212,8 +211,8 @@ class SlowCommands(OnOneHost):
         self.assertNotEqual(self.play(codes=(0, 1, 3)), "FAILS", self.said)
 
     def test_a_start_that_fails_after_a_renewal_of_the_lease_tells_why(self):
-        self.lasting("for: 5s, down: db", "sleep 2; echo access denied; exit 3")
-        self.assertIn("access denied", " ".join(self.command(*RUN, codes=(2, 3, 4)).split()))
+        self.lasting("for: 5s, down: db", "sleep 2; echo access denied; exit 3", timeout="6s")
+        self.assertIn("access denied", " ".join(self.command(*RUN, codes=(3,)).split()))
 
 
 class Data(OnOneHost):
@@ -295,16 +294,22 @@ class Exchange(InNamespaces):
             gateway.wait()
 
 
-if __name__ == "__main__":
-    if sys.argv[2:] == ["Exchange"]:  # it has namespaces of its own
-        skip_without_staging()
-        unittest.main(argv=[sys.argv[0], "Exchange"], verbosity=2)
+def run_in_namespaces():
+    """With registries of journals of its own, so that a `revert` reaches no other test."""
     if INSIDE not in os.environ:
         if os.geteuid() != 0 or subprocess.run([*NEW_NAMESPACES, "true"], check=False).returncode != 0:
             print("skipped: needs root and namespaces")
             sys.exit(77)
         os.execvpe(NEW_NAMESPACES[0], [*NEW_NAMESPACES, "--mount-proc", "--kill-child", sys.executable, *sys.argv],
                    {**os.environ, INSIDE: "yes"})
-    subprocess.run(["mount", "-t", "tmpfs", "run", "/run"], check=True)
+    for folder in ("/run", "/var/lib"):
+        subprocess.run(["mount", "-t", "tmpfs", "own", folder], check=True)
     ip("link", "set", "lo", "up")
     unittest.main(argv=[sys.argv[0], *sys.argv[2:]], verbosity=2)
+
+
+if __name__ == "__main__":
+    if sys.argv[2:] == ["Exchange"]:  # it has namespaces of its own
+        skip_without_staging()
+        unittest.main(argv=[sys.argv[0], "Exchange"], verbosity=2)
+    run_in_namespaces()

@@ -22,18 +22,31 @@ after(async () => {
 });
 
 /** The page of a recorded latency game day, with this objective and this number of touched packets. */
-function report(p95, count) {
+function report(p95, count, change = () => {}) {
   const [plan, record] = ['plan', 'record'].map((name) => JSON.parse(readFileSync(new URL(`../e2e/played/tickets/zone-slow/${name}.json`, import.meta.url), 'utf8')));
   plan.objectives = [{ name: 'p95 of <buy>', capability: 'buy', measure: 'response_p95', at_most: p95, unit: 'UNIT_DURATION' }];
   record.game_day.impacts = [{ injection: '001', agent: 'a', cause: 'zone-slow', count, unit: 'packets' }];
   record.game_day.previous_id = 'tickets-1';
   record.game_day.changes = ['objectives: missed, was met'];
+  change(record);
   const folder = mkdtempSync(join(root, 'day-'));
   writeFileSync(join(folder, 'plan.json'), JSON.stringify(plan));
   writeFileSync(join(folder, 'record.json'), JSON.stringify(record));
   execFileSync(process.env.CHOKEPOINT, ['report', folder, '-o', `${folder}.html`], { stdio: 'ignore' });
   return pathToFileURL(`${folder}.html`).href;
 }
+
+test('a failed undo stands above the picture', options, async () => {
+  const url = report(0.2, 412, (record) => {
+    record.outcome = 'OUTCOME_NOT_REVERTED';
+    const injection = { id: '001', agent: 'a', step: 'INJECTION_STEP_UNKNOWN' };
+    record.events.push({ kind: 'EVENT_KIND_FAULT', subject: 'zone-slow', text: '001 on a: not reverted, no token', injection });
+  });
+  const { page } = await open(browser, url, { width: 1440, theme: 'light' });
+  const text = (await page.locator('.game-day').innerText()).replace(/\s+/g, ' ');
+  assert.match(text, /^Verdict for zone-slow: \w+ NOT REVERTED a fault may still be active on a\. .*no token/);
+  assert.ok((await page.getByText('no token').first().boundingBox()).y < 400);
+});
 
 test('a game day opens with its verdict, its charts, what was hit and what users saw', options, async () => {
   const url = report(0.2, 412);

@@ -97,7 +97,7 @@ test('an aborted game day says whether users are back', () => {
     one.status.recovery = { not_back: [], ...recovery };
     return story_of(live, [one]);
   };
-  assert.match(story('REVERTING', { is_watching: true }).then, /^All faults are reverted\. The probes go on/);
+  assert.match(story('REVERTING', { is_watching: true }).then, /^No fault is active\. The probes go on/);
   assert.match(story('ABORTED', { users_are_back: true, back_after_s: 12 }).then, /Users were back 12 s after the last revert/);
   const down = story('ABORTED', { not_back: ['trade'], watched_s: 120 });
   assert.deepEqual([down.end, down.tone], ['users are not back', 'bad']);
@@ -111,6 +111,24 @@ test('a trial has no prediction to meet', () => {
     return story_of(live, [one]).end;
   };
   assert.deepEqual(['RUNNING', 'INCONCLUSIVE'].map(end), ['a trial, which only measures', 'finished a trial']);
+});
+
+test('a failed undo shows with its error while the controller still waits', () => {
+  const one = day({ at_s: 50, state: 'REVERTING', step: 'UNKNOWN' });
+  Object.assign(one.status.injections[0], { agent: 'a1', text: "its 'undo' failed (exit code 3: no token)" });
+  const { end, tone, then } = story_of(live, [one]);
+  assert.deepEqual([end, tone], ['zone-loss may still be active', 'bad']);
+  assert.match(then, /^a1: its 'undo' failed \(exit code 3: no token\)/);
+});
+
+test('a one-time action is never called reverted', () => {
+  for (const state of ['RUNNING', 'REVERTING', 'ABORTED']) {
+    const one = day({ at_s: 50, state, step: 'DONE' });
+    for (const injection of one.status.injections) injection.agent = 'a1';
+    const { start, end, then } = story_of(live, [one]);
+    assert.match(then, /The one-time action on a1 is done, and cannot be undone\./);
+    assert.doesNotMatch(`${start} ${end} ${then}`, /reverted/);
+  }
 });
 
 test('a fault that may be left comes first', () => {

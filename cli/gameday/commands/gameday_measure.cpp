@@ -116,7 +116,7 @@ class MeasureRun {
 
   Exit measure(const v1::SearchReport& before) {
     const DeferredInterruptions deferred;
-    const Result<ControllerSession> session =
+    Result<ControllerSession> session =
         ControllerSession::open(arguments_.plan.session, planner_.scenario(), io_);
     if (!session) return player_.refuse({session.error()});
     address_ = session->address();
@@ -150,7 +150,8 @@ class MeasureRun {
     if (is_interrupted() && measurement_.stopped().empty())
       measurement_.set_stopped("the command was interrupted");
     describe();
-    return is_interrupted() && exit != Exit::not_reverted ? Exit::interrupted : exit;
+    return session->close(is_interrupted() && exit != Exit::not_reverted ? Exit::interrupted
+                                                                         : exit);
   }
 
   Errors plan(const v1::SearchReport& before) {

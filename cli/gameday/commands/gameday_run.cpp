@@ -61,7 +61,7 @@ class GameDayRun {
     const Exit exit = [&] {
       Result<ControllerSession> session =
           ControllerSession::open(arguments_.plan.session, planner_.scenario(), io_);
-      return session ? run_with(*session) : refuse({session.error()});
+      return session ? session->close(run_with(*session)) : refuse({session.error()});
     }();
     if (end_.reply && exit != Exit::not_reverted)
       explain_missed_predictions(arguments_.plan.file, folder_, arguments_.plan.output, io_);

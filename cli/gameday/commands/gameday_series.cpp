@@ -65,7 +65,7 @@ class SeriesRun {
     for (SeriesDay& day : *series_.mutable_days()) {
       if (may_go_on() && day.stage() == SeriesDay::STAGE_PLANNED) play(day);
     }
-    const Exit exit = finish();
+    const Exit exit = session->close(finish());
     if (exit != Exit::not_reverted)
       explain_missed_predictions(arguments_.plan.file, folder_, arguments_.plan.output, io_);
     return exit;
@@ -89,7 +89,7 @@ class SeriesRun {
                 Error{.code = Code::not_reverted,
                       .message = fmt::format("a fault of {} may still be active", started->name()),
                       .hint = "resume when the controller answers, or run on each host: "
-                              "chokepoint-agent status"});
+                              "chokepoint-agent revert"});
   }
 
   bool is_of_this_design(const v1::Series& other) const {
@@ -191,7 +191,7 @@ class SeriesRun {
         return stop("during", day, reason_from(end.refusals.front()));
       day.clear_game_day_id();
       return stop("during", day,
-                  "this controller does not know how it ended; run 'chokepoint-agent status' on "
+                  "this controller does not know how it ended; run 'chokepoint-agent revert' on "
                   "each host, and resume once more if no fault is active");
     }
     const bool is_search = end.reply && end.reply->plan().is_size_search();

@@ -79,7 +79,8 @@ Result<ManagedProcess> ManagedProcess::start(const Launch& launch) {
   const Descriptor log(
       ::open(launch.log.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600));
   if (!log.is_open()) return system_error(errno, "write", launch.log);
-  std::array<std::string, 4> command = {*program, "run", "--config", fs::absolute(launch.config)};
+  std::array<std::string, 4> command = {*program, launch.command, "--config",
+                                        fs::absolute(launch.config)};
   const std::array<char*, 5> words = {command[0].data(), command[1].data(), command[2].data(),
                                       command[3].data(), nullptr};
   // Blocked, so that no handler of this program runs in the child.
@@ -119,19 +120,26 @@ Status ManagedProcess::check_running() {
 }
 
 Status ManagedProcess::stop() {
-  using Clock = std::chrono::steady_clock;
   if (has_ended()) return Ok{};
   ::kill(pid_, SIGTERM);
+  return wait();
+}
+
+Status ManagedProcess::wait() {
+  using Clock = std::chrono::steady_clock;
   const Clock::time_point deadline = Clock::now() + std::chrono::minutes(1);
   while (!has_ended() && Clock::now() < deadline) {
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
   }
   const pid_t left = std::exchange(pid_, -1);
   if (left < 0 && status_ != static_cast<int>(Exit::not_reverted)) return Ok{};
-  return Error{.code = Code::not_reverted,
-               .message = left < 0 ? launch_.program + " could not revert all faults"
-                                   : fmt::format("{} (PID {}) does not end", launch_.program, left),
-               .hint = fmt::format("a fault may still be active; see {}", launch_.log.string())};
+  return Error{
+      .code = Code::not_reverted,
+      .message = left < 0 ? launch_.program + " could not revert all faults"
+                          : fmt::format("{} (PID {}) does not end", launch_.program, left),
+      .hint = fmt::format("a fault may still be active: run `chokepoint-agent revert` on its host, "
+                          "and see {}",
+                          launch_.log.string())};
 }
 
 }  // namespace chokepoint::cli

@@ -19,10 +19,11 @@ class ManagedProcess {
     std::filesystem::path config;
     std::filesystem::path working_folder;
     std::filesystem::path log;  // replaced
+    std::string command = "run";
   };
 
-  // Runs `PROGRAM run --config CONFIG` in a new session, so that Ctrl-C does not reach it. It gets
-  // SIGTERM when the calling thread ends, even by SIGKILL. Errors: not_found, unavailable.
+  // Runs `PROGRAM COMMAND --config CONFIG` in a new session, so that Ctrl-C does not reach it. It
+  // gets SIGTERM when the calling thread ends, even by SIGKILL. Errors: not_found, unavailable.
   static Result<ManagedProcess> start(const Launch& launch);
 
   ManagedProcess(ManagedProcess&& other) noexcept
@@ -35,9 +36,13 @@ class ManagedProcess {
   // An error with the end of its log once it has ended.
   Status check_running();
 
-  // Sends SIGTERM and waits. It never kills: the process may still be reverting. Error: it does not
-  // end, or it could not revert all faults.
+  // Waits for up to a minute. Error: it does not end, or it could not revert all faults.
+  Status wait();
+  // Sends SIGTERM first. It never kills: the process may still be reverting.
   Status stop();
+
+  // Absent while it runs, and after a signal has ended it.
+  std::optional<int> exit_code() const { return status_; }
 
  private:
   ManagedProcess(Launch launch, pid_t pid) : launch_(std::move(launch)), pid_(pid) {}

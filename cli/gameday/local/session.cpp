@@ -27,6 +27,7 @@
 #include "cli/terminal/signals.h"
 #include "gameday/plan/deployment/component_pods.h"
 #include "gameday/plan/states.h"
+#include "scenarios/text/yaml.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -207,6 +208,20 @@ struct ControllerSession::Started {
     }
   }
 
+  // Whether the agent's journal is empty at last. A dead agent has left that to us.
+  Status end_agent(ManagedProcess& own) {
+    if (controller) (void)controller->stop();  // the agent knows better what is left
+    if (Status stopped = own.stop(); !stopped || own.exit_code() == 0) return stopped;
+    Result<ManagedProcess> revert = ManagedProcess::start({.program = "chokepoint-agent",
+                                                           .config = folder / "agent.yaml",
+                                                           .working_folder = ".",
+                                                           .log = folder / "revert.log",
+                                                           .command = "revert"});
+    if (!revert) return revert.error();
+    const Status reverted = revert->wait();
+    return !reverted || revert->exit_code() == 0 ? reverted : revert->check_running();
+  }
+
   // `role` is "controller" or "agent".
   Status start(std::optional<ManagedProcess>& process, const std::string& role,
                const std::string& config, const fs::path& working_folder) const {
@@ -239,6 +254,16 @@ struct ControllerSession::Started {
     return Ok{};
   }
 
+  // The copies of the configurations have the user's secrets. A revert needs only the journal.
+  void forget_configs() const {
+    std::error_code ignored;
+    fs::remove(folder / "controller.yaml", ignored);
+    if (!agent) return;
+    const Yaml bare =
+        Yaml::map({{"agent", "local"}, {"state", fs::absolute(folder / "journal").string()}});
+    (void)write_file(folder / "agent.yaml", bare.lines(), {.mode = 0600});
+  }
+
   Status check_processes() {
     for (std::optional<ManagedProcess>* process : {&controller, &agent}) {
       if (!process->has_value()) continue;
@@ -260,6 +285,18 @@ ControllerSession::ControllerSession(v1::ControllerAddress address,
 ControllerSession::ControllerSession(ControllerSession&&) noexcept = default;
 ControllerSession& ControllerSession::operator=(ControllerSession&&) noexcept = default;
 ControllerSession::~ControllerSession() = default;
+
+Exit ControllerSession::close(Exit exit) {
+  const std::unique_ptr<Started> started = std::move(started_);
+  if (!started || !started->agent) return exit;
+  if (const Status clean = started->end_agent(*started->agent); !clean) {
+    fail(started->io, clean.error());
+    return Exit::not_reverted;
+  }
+  if (exit != Exit::not_reverted) return exit;
+  (void)print(started->io.err, "the agent has ended since, and has left no fault active\n");
+  return is_interrupted() ? Exit::interrupted : Exit::aborted;
+}
 
 Result<ControllerSession> ControllerSession::open(const SessionOptions& options,
                                                   const v1::Scenario& scenario, const Io& io) {
@@ -324,6 +361,7 @@ Result<ControllerSession> ControllerSession::open_local(const SessionOptions& op
                              .hint = "its log is " + (folder / "agent.log").string()},
                             io);
   }
+  started->forget_configs();
   if (!ready) return ready.error();
   return ControllerSession(std::move(address), std::move(started));
 }
@@ -343,9 +381,9 @@ Result<ControllerSession> ControllerSession::open_folder(const SessionOptions& o
     Result<Descriptor> lock = lock_private_folder(folder);
     if (!lock) return lock.error();
     started = std::make_unique<Started>(folder, *std::move(lock), io);
-    if (Status ready = started->start_controller(*config, options.folder, setup->here); !ready) {
-      return ready.error();
-    }
+    const Status listens = started->start_controller(*config, options.folder, setup->here);
+    started->forget_configs();
+    if (!listens) return listens.error();
     (void)print(io.err, fmt::format("started the controller at {}\n", setup->endpoint.text()));
     address = setup->client;
     address->set_address(setup->here.text());

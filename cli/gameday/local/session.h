@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "base/exit.h"
 #include "base/result.h"
 #include "chokepoint/v1/agent.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
@@ -53,6 +54,10 @@ class ControllerSession {
   // See ClusterLink::move_out_of. It refuses while another game day runs.
   Status move_controller(const std::vector<std::string>& places, const v1::ClusterState& cluster,
                          const Io& io);
+
+  // Ends what it started, and gives the command's last exit code. With an agent of its own, that is
+  // Exit::not_reverted exactly if a fault is left in the agent's journal.
+  Exit close(Exit exit);
 
   ControllerSession(ControllerSession&&) noexcept;
   ControllerSession& operator=(ControllerSession&&) noexcept;

@@ -15,8 +15,6 @@ namespace {
 std::string reason_for_exit(const GameDayResult& result) {
   const v1::Comparison& comparison = result.comparison;
   const v1::Outcome outcome = result.record.outcome();
-  if (result.exit == Exit::not_reverted)
-    return outcome == v1::OUTCOME_NOT_REVERTED ? "" : "because the controller was lost";
   if (!comparison.has_judgement() || outcome == v1::OUTCOME_UNSPECIFIED) return "";
   const v1::Answer answer = comparison.judgement().answer();
   if (result.exit == Exit::met && answer != v1::ANSWER_HOLDS)
@@ -39,12 +37,10 @@ std::string result_screen(const GameDayResult& result, bool has_details, Colour 
   namespace words = controller::words;
   v1::Briefing briefing = words::result_briefing(result.record, result.comparison, result.planned);
   if (const std::string reason = reason_for_exit(result); !reason.empty()) {
-    const char* hint =
-        result.exit == Exit::not_reverted ? "" : "; see `gameday run --fail-on system`";
-    words::add_part(
-        "exit code", words::kAll,
-        {words::item(fmt::format("{}, {}{}", static_cast<int>(result.exit), reason, hint))},
-        briefing);
+    words::add_part("exit code", words::kAll,
+                    {words::item(fmt::format("{}, {}; see `gameday run --fail-on system`",
+                                             static_cast<int>(result.exit), reason))},
+                    briefing);
   }
   if (!has_details)
     return short_briefing(briefing, colour, worst_down_lanes(result.comparison, colour));

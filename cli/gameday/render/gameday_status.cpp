@@ -153,7 +153,7 @@ std::vector<std::string> GameDayNews::since_last(const v1::GameDayStatus& status
   std::string state(controller::text_of(status.state()));
   if (!status.reason().empty()) state += ": " + status.reason();
   if (!is_over) add("", paint(state, tone_of_state(status.state()), colour));
-  add_injections(status, lines);
+  add_injections(status, colour, lines);
   for (const v1::PlannedWork& one : status.due()) {
     add(fmt::format("work {} {}", one.by(), one.action()),
         fmt::format("manual step, due at {}: {}", clock_of(one.to_s()),
@@ -165,7 +165,8 @@ std::vector<std::string> GameDayNews::since_last(const v1::GameDayStatus& status
 }
 
 // Agents answer one after another. To tell that in one line, news wait briefly for the others.
-void GameDayNews::add_injections(const v1::GameDayStatus& status, std::vector<std::string>& lines) {
+void GameDayNews::add_injections(const v1::GameDayStatus& status, Colour colour,
+                                 std::vector<std::string>& lines) {
   constexpr double kLongestWait = 1;
   std::vector<const v1::InjectionStatus*> changed;
   bool is_awaited = false;
@@ -173,7 +174,9 @@ void GameDayNews::add_injections(const v1::GameDayStatus& status, std::vector<st
     const bool is_ordered =
         one.step() == v1::INJECTION_STEP_ORDERED || one.step() == v1::INJECTION_STEP_REVERT_ORDERED;
     is_awaited = is_awaited || is_ordered;
-    if (!is_ordered && one.step() != steps_[one.id()]) changed.push_back(&one);
+    const auto& [step, text] = steps_[one.id()];
+    const bool has_new_failure = one.step() == v1::INJECTION_STEP_UNKNOWN && one.text() != text;
+    if (!is_ordered && (one.step() != step || has_new_failure)) changed.push_back(&one);
   }
   if (changed.empty()) return;
   if (!waits_since_s_) waits_since_s_ = status.at_s();
@@ -184,13 +187,16 @@ void GameDayNews::add_injections(const v1::GameDayStatus& status, std::vector<st
   waits_since_s_.reset();
   std::map<std::pair<v1::InjectionStep, std::string>, std::set<std::string>> agents;
   for (const v1::InjectionStatus* one : changed) {
-    steps_[one->id()] = one->step();
+    steps_[one->id()] = {one->step(), one->text()};
     agents[{one->step(), one->text()}].insert(one->agent());
   }
   for (const auto& [what, names] : agents) {
-    lines.push_back(fmt::format("{} on {}{}{}", controller::text_of(what.first),
-                                controller::words::some_of({names.begin(), names.end()}),
-                                what.second.empty() ? "" : ": ", what.second));
+    const auto& [step, text] = what;
+    const std::string line = fmt::format(
+        "{}{} on {}{}{}", controller::text_of(step), step == v1::INJECTION_STEP_DONE ? "," : "",
+        controller::words::some_of({names.begin(), names.end()}), text.empty() ? "" : ": ", text);
+    lines.push_back(
+        paint(line, step == v1::INJECTION_STEP_UNKNOWN ? Tone::bad : Tone::plain, colour));
   }
 }
 
@@ -254,8 +260,8 @@ Error controller_lost(const Error& error, const v1::GameDayStatus& last) {
               error.message, clock_of(last.at_s()), fmt::join(active, ", ")),
           .hint = std::ranges::count(active, controller::kClusterAgent) > 0
                       ? "leases end them, and the next controller restores changed objects"
-                      : "each agent reverts its faults when its lease ends; to check, run "
-                        "`chokepoint-agent status` on its host"};
+                      : "each agent reverts its faults when its lease ends; to be sure, run "
+                        "`chokepoint-agent revert` on its host"};
 }
 
 std::string previews(const v1::GameDayPlan& plan,

@@ -19,13 +19,14 @@ class GameDayNews {
   std::vector<std::string> since_last(const v1::GameDayStatus& status, Colour colour);
 
  private:
-  void add_injections(const v1::GameDayStatus& status, std::vector<std::string>& lines);
+  void add_injections(const v1::GameDayStatus& status, Colour colour,
+                      std::vector<std::string>& lines);
   void add_capabilities(const v1::GameDayStatus& status, Colour colour,
                         std::vector<std::string>& lines);
 
   // What was last told of each thing.
   std::map<std::string, std::string> said_;
-  std::map<std::string, v1::InjectionStep> steps_;
+  std::map<std::string, std::pair<v1::InjectionStep, std::string>> steps_;
   struct Harm {
     std::pair<bool, bool> told;  // down, and slow
     double seen_s = 0;

@@ -228,17 +228,4 @@ Items played_hits(const v1::RunRecord& record, const std::vector<v1::PlannedInje
       kTogether * record.game_day().pace());
 }
 
-// Only the events have the orders that no agent confirmed.
-std::vector<std::string> agents_without_revert(const v1::RunRecord& record) {
-  std::map<std::string, v1::InjectionProgress> latest;  // by id
-  for (const v1::Event& event : record.events()) {
-    if (const auto progress = injection_progress_of(event)) latest[progress->id()] = *progress;
-  }
-  std::set<std::string> agents;
-  for (const auto& [id, progress] : latest) {
-    if (is_out(progress.step())) agents.insert(progress.agent());
-  }
-  return {agents.begin(), agents.end()};
-}
-
 }  // namespace chokepoint::controller::words

@@ -16,9 +16,6 @@ Items planned_hits(const v1::GameDayPlan& plan);
 // first. `planned` may be empty; up to version 0.5, only the plan says what the agents did.
 Items played_hits(const v1::RunRecord& record, const std::vector<v1::PlannedInjection>& planned);
 
-// The agents that got an order, and have neither refused it nor verified its revert. Sorted.
-std::vector<std::string> agents_without_revert(const v1::RunRecord& record);
-
 // The packets that these injections never drop.
 Items left_alone(const std::vector<v1::PlannedInjection>& planned);
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <string>
 #include <utility>
@@ -15,6 +16,7 @@
 #include "gameday/verdict/observation.h"
 #include "gameday/verdict/system_verdict.h"
 #include "gameday/verdict/verdicts.h"
+#include "gameday/verdict/words/fault_ends.h"
 #include "gameday/verdict/words/hits.h"
 #include "gameday/verdict/words/users_saw.h"
 #include "scenarios/model/readable.h"
@@ -66,23 +68,6 @@ void add_headline(const v1::RunRecord& record, const v1::Comparison& comparison,
   briefing.set_reason(readable_text(comparison.judgement().reason()));
 }
 
-Items alarm(const v1::RunRecord& record) {
-  if (record.outcome() != v1::OUTCOME_NOT_REVERTED) return {};
-  const std::vector<std::string> agents = agents_without_revert(record);
-  if (agents == std::vector<std::string>{kClusterAgent}) {
-    return {item(
-        "a fault may still be active in the cluster. Leases end it, and the next "
-        "controller restores changed objects. That is done when `kubectl get "
-        "nodes,configmaps -A -l chokepoint-undo` lists nothing. Nobody has checked that all pods "
-        "are back: see `kubectl get pods -A`.",
-        v1::Briefing::TONE_BAD)};
-  }
-  return {item(fmt::format("a fault may still be active{}{}. On each host, run `chokepoint-agent "
-                           "status`, then `chokepoint-agent revert`.",
-                           agents.empty() ? "" : " on ", some_of(agents, agents.size())),
-               v1::Briefing::TONE_BAD)};
-}
-
 bool are_faults_over(const v1::RunRecord& record) {
   return record.outcome() != v1::OUTCOME_UNSPECIFIED &&
          record.outcome() != v1::OUTCOME_NOT_REVERTED;
@@ -101,13 +86,6 @@ Items traffic(const v1::RunRecord& record) {
   }
   std::ranges::stable_sort(items, std::greater(), &Item::tone);
   return items;
-}
-
-Item verified_reverts(const v1::GameDayOrigin& day) {
-  if (!day.aftermath().not_back().empty())
-    return item("the faults have ended, but staging is not as before", v1::Briefing::TONE_BAD);
-  return item(fmt::format("the agents have verified each revert{}",
-                          day.has_aftermath() ? ", and everything is running again" : ""));
 }
 
 Items not_back(const v1::RunRecord& record, const std::string& reason) {
@@ -137,9 +115,7 @@ Items reverts(const v1::RunRecord& record, const v1::Comparison& comparison) {
   Items items;
   if (!comparison.is_whole() && !record.game_day().ended().empty())
     items.push_back(item(record.game_day().ended(), v1::Briefing::TONE_DOUBTFUL));
-  if (are_faults_over(record) && !record.injections().empty() &&
-      agents_without_revert(record).empty())
-    items.push_back(verified_reverts(record.game_day()));
+  if (are_faults_over(record)) std::ranges::move(ended_faults(record), std::back_inserter(items));
   const v1::Recovery& recovery = record.game_day().recovery();
   if (record.game_day().has_recovery()) {
     items.push_back(item(text_of(recovery), users_are_not_back(recovery)
@@ -275,7 +251,7 @@ v1::Briefing result_briefing(const v1::RunRecord& record, const v1::Comparison& 
                              const std::vector<v1::PlannedInjection>& planned) {
   v1::Briefing briefing;
   add_headline(record, comparison, briefing);
-  add_part("NOT REVERTED", kAll, alarm(record), briefing);
+  add_part("NOT REVERTED", kAll, active_fault_alarm(record), briefing);
   add_part("NOT BACK", 3, not_back(record, comparison.judgement().reason()), briefing);
   Items hits = played_hits(record, planned);
   if (hits.empty()) hits.push_back(item("no agent has confirmed a fault"));

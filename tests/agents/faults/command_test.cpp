@@ -85,11 +85,46 @@ TEST_F(ACommand, ThatFloodsItsOutputGivesAShortMessage) {
 }
 
 TEST_F(ACommand, CountsOnlyIfItsCheckSeesAChange) {
-  EXPECT_THAT(refusal_of(agent_with("true", "exit 1", "true")), HasSubstr("did not confirm"));
   EXPECT_THAT(refusal_of(agent_with("touch $H/on", "true", "touch $H/undone")),
               HasSubstr("sees the fault before its start"));
   EXPECT_THAT(refusal_of(agent_with("touch $H/on", "echo no route; exit 2", "true")),
               HasSubstr("cannot tell whether the fault is in place (exit code 2: no route)"));
+}
+
+TEST_F(ACommand, ThatHasStartedStaysInTheJournalUntilItsFaultComes) {
+  Agent agent = agent_with("true", "test -e $H/on", "rm -f $H/on");
+
+  EXPECT_EQ(agent.inject(fault_).error().code, Code::not_reverted);
+  EXPECT_EQ(agent.standing()->at(0).seen, Seen::unknown);
+  EXPECT_THAT(agent.revert_all().error().message, HasSubstr("may still act"));
+
+  host_.write("on", "");
+  EXPECT_TRUE(agent.revert_all());
+  EXPECT_FALSE(fs::exists(host_.folder() / "on"));
+}
+
+TEST_F(ACommand, ThatWasKilledIsNotGoneWhileItsTargetRefusesTheUndo) {
+  Agent agent = agent_with("sleep 600", "exit 1", "test -e $H/may || { echo busy; exit 3; }");
+
+  EXPECT_THAT(agent.inject(fault_).error().message,
+              AllOf(HasSubstr("may still act"), HasSubstr("exit code 3: busy")));
+
+  host_.write("may", "");
+  EXPECT_TRUE(agent.revert_all());
+}
+
+TEST_F(ACommand, ThatFailsButActsLateIsUndone) {
+  const std::string acts_after_undo =
+      "test -e $H/on || { mv $H/asked $H/on 2> /dev/null; exit 1; }";
+  EXPECT_THAT(refusal_of(agent_with("touch $H/asked; exit 3", "test -e $H/on",
+                                    acts_after_undo + "; rm $H/on")),
+              HasSubstr("its 'start' failed"));
+}
+
+TEST_F(ACommand, ShowsNoVariableInItsOutputEvenWhereThatIsCut) {
+  const std::string message =
+      refusal_of(agent_with("printf 'no login with %s %0280d' $H 0; exit 3", "exit 1", "true"));
+  EXPECT_THAT(message, HasSubstr("with *** 000"));
 }
 
 TEST_F(ACommand, StaysInTheJournalUntilItsCheckSeesItGone) {

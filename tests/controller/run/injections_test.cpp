@@ -104,6 +104,38 @@ TEST_F(InjectionsOfTwo, AreNotOverWhileARevertIsUnknown) {
   EXPECT_TRUE(injections_.is_anything_out());
 }
 
+TEST_F(InjectionsOfTwo, KeepTheErrorOfARevertWhenItIsOrderedAgain) {
+  injections_.take("a1", injected(inject_first()));
+  const v1::ToAgent revert = injections_.due(4)[0].order->message;
+  v1::OrderOutcome failed = outcome(revert, v1::OUTCOME_CODE_NOT_REVERTED, v1::SIGHT_UNKNOWN);
+  failed.set_message("no token");
+  injections_.take("a1", failed);
+
+  EXPECT_NE(injections_.revert_all(5)[0].order->message.order(), revert.order());
+
+  EXPECT_EQ(step(0), v1::INJECTION_STEP_UNKNOWN);
+  EXPECT_EQ(injections_.status()[0].text(), "no token");
+}
+
+TEST(InjectionsOfACommand, AreRevertedOnlyIfItsCheckSawItAndItHasAnUndo) {
+  const auto last_step = [](bool was_seen, bool is_one_time) {
+    v1::GameDayPlan plan;
+    add_fault(plan, "001", "a1", 0, 1);
+    plan.mutable_injections(0)->set_fault("duration: 60s\ncommand: {command: own}\n");
+    Injections injections(plan, "day-1");
+    injections.due(0);
+    v1::OrderOutcome gone = reverted(injections.revert_all(0.5).at(0).order->message);
+    gone.mutable_touched()->set_count(was_seen ? 1 : 0);
+    gone.mutable_touched()->set_is_one_time(is_one_time);
+    injections.take("a1", gone);
+    return injections.status()[0].step();
+  };
+  EXPECT_EQ(last_step(true, false), v1::INJECTION_STEP_REVERTED);
+  EXPECT_EQ(last_step(true, true), v1::INJECTION_STEP_DONE);
+  EXPECT_EQ(last_step(false, false), v1::INJECTION_STEP_ENDED);
+  EXPECT_EQ(last_step(false, true), v1::INJECTION_STEP_ENDED);
+}
+
 TEST_F(InjectionsOfTwo, AreUnknownWhenNobodyAnswersInTime) {
   injections_.take("a1", injected(inject_first()));
   injections_.due(4);

@@ -53,6 +53,12 @@ chokepoint_script_test(SystemVerdict.WholeProcess system_verdict_test.py ${bin} 
 chokepoint_script_test(OwnFaults.RecipesAreAsPredicted own_faults_test.py ${bin} Recipes
   LABELS system apt-databases apt-staging PROCESSORS 1)
 chokepoint_script_test(OwnFaults.AreUndoneWhoeverDies own_faults_test.py ${bin} Kills LABELS system PROCESSORS 1)
+foreach(way IN ITEMS ctrl_c timeout killed_agent killed_controller)
+  chokepoint_script_test(OwnFaults.Interrupted.${way} interrupted_commands_test.py ${bin} Interrupted.test_${way}
+    LABELS system PROCESSORS 1)
+endforeach()
+chokepoint_script_test(OwnFaults.AreRevertedAsAdvised interrupted_commands_test.py ${bin} Aftermath LABELS system PROCESSORS 1)
+chokepoint_script_test(Secrets.ReachNothingThatWeWriteOrSend secrets_test.py ${bin} LABELS system PROCESSORS 1)
 chokepoint_script_test(OwnFaults.ThatAreSlow own_faults_test.py ${bin} SlowCommands LABELS system PROCESSORS 1)
 chokepoint_script_test(SystemVerdict.WrongDataAndStandIns own_faults_test.py ${bin} Data LABELS system PROCESSORS 1)
 chokepoint_script_test(SystemVerdict.DoubledOrdersOnTheExchange own_faults_test.py ${bin} Exchange
