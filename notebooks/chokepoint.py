@@ -57,6 +57,9 @@ _SOME_WITHOUT_RESULT = (0, 3)
 _MEASURES_OF_0_1 = {"members_off_mean": "replicas_off_mean", "members_off_peak": "replicas_off_peak",
                     "lowest_stake": "lowest_turnout"}
 _FILE_OPTIONS = ("against", "baseline", "values")
+# In these mappings a name may stand alone, as in {"places": {"zone-a": None}}.
+_NAMES_WITHOUT_SETTINGS = ("components", "members", "needs", "one_of", "only_for", "origins", "places", "runbook", "trip_of",
+                           "types", "uses")
 _ONE_LINE_OF_TEXT = re.compile(r"\s*[{\[]|\s*[\w-]+:\s|.*->")  # JSON, YAML, or the arrows of a diagram
 _SCENARIO_NAME = re.compile(r"""(?:^|[{,])\s*["']?scenario["']?:\s*["']?([a-z0-9][a-z0-9-]{0,99})""", re.M)
 _PHASE_COLUMNS = ["capability", "from_s", "to_s", "event", "effect", "causes", "down_s", "impaired_s", "stolen", "is_lasting",
@@ -485,6 +488,18 @@ def _plain(value: Any) -> Any:
     return value if isinstance(value, int) else str(value)
 
 
+def _without_none(value: Any, has_names: bool = False) -> Any:
+    """A plain value without the fields that are None. A name keeps its None, and so does a variant, where it removes."""
+    if isinstance(value, list):
+        return [_without_none(item, has_names) for item in value]
+    if not isinstance(value, dict):
+        return value
+    if has_names:
+        return {name: _without_none(settings) for name, settings in value.items()}
+    return {key: one if key in ("variants", "switches") else _without_none(one, key in _NAMES_WITHOUT_SETTINGS)
+            for key, one in value.items() if one is not None}
+
+
 def _text(value: object) -> str:
     """A value as the command line takes it. A string stays as it is, so it may be YAML."""
     plain = _plain(value)
@@ -517,7 +532,7 @@ def _content(source: Any) -> str | None:
         is_text = "\n" in source or (_ONE_LINE_OF_TEXT.match(source) and not os.path.lexists(source))
         return source if is_text else None
     if isinstance(source, Mapping) or (isinstance(source, list) and source and not isinstance(source[0], (str, os.PathLike))):
-        return json.dumps(_plain(source), indent=1, ensure_ascii=False)  # an error quotes its line, so lines are short
+        return json.dumps(_without_none(_plain(source)), indent=1, ensure_ascii=False)  # an error quotes its line, so lines are short
     raise ChokepointError(f"give a file, a name in the library, a dictionary, or text in YAML or JSON, not {source!r:.60}")
 
 

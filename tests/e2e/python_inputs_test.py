@@ -46,6 +46,14 @@ class SourceTest(InFolder):
         digest = chokepoint.simulate("shop.yaml").record["digest"]
         self.assertEqual([chokepoint.simulate(form).record["digest"] for form in forms], [digest] * len(forms))
 
+    def test_none_leaves_a_field_out(self):
+        sparse = {**SHOP, "title": None, "teams": None, "places": {"hall": None},
+                  "components": {"web": {"in": "hall", "startup": "0s", "capacity": None, "standby": None}},
+                  "faults": {"cut": {**SHOP["faults"]["cut"], "every": None}, "spare": None}}
+        self.assertEqual(chokepoint.simulate(sparse).record["digest"], chokepoint.simulate(SHOP).record["digest"])
+        calm = {**SHOP, "variants": {"calm": {"faults": {"cut": None}}}}
+        self.assertFalse(chokepoint.simulate(calm, "calm").record["design"].get("faults"))
+
     def test_every_function_takes_a_dictionary_and_a_line(self):
         functions = {"shop": (SHOP, ["search", "findings", "compare", "compare_capabilities", "compare_phases",
                                      "concentration", "concentration_effects"]),
