@@ -1,11 +1,15 @@
 #include "scenarios/loader/changed_meanings.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/sorted.h"
+#include "scenarios/loader/conditions.h"
 #include "scenarios/loader/path.h"
 #include "scenarios/loader/remarks.h"
 #include "scenarios/model/needs.h"
@@ -50,12 +54,10 @@ std::vector<QueueNeed> queue_needs(const v1::Scenario& scenario) {
   return found;
 }
 
-}  // namespace
-
 // Up to version 0.7, a need with `within` only watched the wait. Now it sends messages, and fails
 // while its queue is down. That is what the only source of a queue must mean. Any other may be a
 // reader.
-Errors changed_meanings(const Node& tree, const v1::Scenario& scenario) {
+Errors needs_that_now_send(const Node& tree, const v1::Scenario& scenario) {
   const std::vector<QueueNeed> needs = queue_needs(scenario);
   std::map<std::string, int> sources;  // by queue
   for (const QueueNeed& one : needs) sources[one.need->name()] += one.gets_requests ? 1 : 0;
@@ -80,6 +82,44 @@ Errors changed_meanings(const Node& tree, const v1::Scenario& scenario) {
        "without it: " +
            names_in_remark(names),
        "write 'calls: 0%' if it only reads what the queue delivers, or 'calls: 1x' if it sends"})};
+}
+
+// Up to version 0.8, a component was `failing` while it lacked replicas, and `slow` while it was
+// strained. Both now follow what its callers meet. A threshold shows that this is meant.
+Errors conditions_that_now_watch_calls(const Node& tree, const v1::Scenario& scenario) {
+  std::vector<std::string> names;
+  Problem warning;
+  for (const WrittenCondition& one : conditions_in(scenario)) {
+    const v1::Condition& condition = *one.condition;
+    const bool is_slow = condition.has_slow();
+    const std::string& name = is_slow ? condition.slow() : condition.failing();
+    const auto spec = scenario.components().find(name);
+    if (spec == scenario.components().end() || condition.has_share() || condition.by() > 0)
+      continue;
+    if (spec->second.replicas().most() < 2 && spec->second.members().size() < 2) continue;
+    if (names.empty()) {
+      warning.at = locate(tree, one.path / (is_slow ? "slow" : "failing")).key;
+      warning.hint = fmt::format(
+          "write 'degraded: {}' to watch its replicas, or add 'share: {}' to watch its calls", name,
+          is_slow ? "5%" : "1%");
+    }
+    if (std::ranges::count(names, name) == 0) names.push_back(name);
+  }
+  if (names.empty()) return {};
+  warning.message =
+      "since version 0.9, 'failing' and 'slow' watch the calls to a component, and no longer its "
+      "replicas: " +
+      names_in_remark(names);
+  return {error_from(warning)};
+}
+
+}  // namespace
+
+Errors changed_meanings(const Node& tree, const v1::Scenario& scenario) {
+  Errors warnings = needs_that_now_send(tree, scenario);
+  for (Error& one : conditions_that_now_watch_calls(tree, scenario))
+    warnings.push_back(std::move(one));
+  return warnings;
 }
 
 }  // namespace chokepoint

@@ -1,6 +1,7 @@
 """A file that an earlier release read differently gets a warning, until it states what it means."""
 
 import json
+import re
 import unittest
 from pathlib import Path
 
@@ -74,6 +75,30 @@ class Within(ReleasedFiles):
         components = self.result("run new.yaml --variant stall")["design"]["components"].values()
         calls = [need["calls"] for one in components for need in one["needs"] if "within" in need]
         self.assertEqual(set(calls), {0})
+
+
+class FailingAndSlow(ReleasedFiles):
+    releases = []
+
+    def warnings(self, **more):
+        Path("design.yaml").write_text(json.dumps({
+            "scenario": "shop", "components": {"web": {"replicas": 4, "needs": "db"}, "db": {}}, "capabilities": {"buy": "web"},
+            "users": {"people": {"rate": "10/s", "uses": "buy"}}, "horizon": "5min"} | more, indent=1))
+        said = [self.call(f"{command} design.yaml", (0, 1)).stderr for command in ("check", "run")]
+        return [len(re.findall(r"(?s)design.yaml:\d+[^\n]*since version 0.9.*?degraded: web", one)) for one in said]
+
+    def team(self, condition):
+        return {"ops": {"watches": condition, "runbook": {"more": {"scale": "web", "by": 2}}}}
+
+    def test_a_condition_on_several_replicas_gets_one_warning(self):
+        self.assertEqual(self.warnings(teams=self.team({"failing": "web"})), [1, 1])
+        when = {"any": [{"slow": "web"}, {"failing": "web"}]}
+        self.assertEqual(self.warnings(faults={"next": {"when": when, "down": "db"}}), [1, 1])
+
+    def test_a_threshold_or_another_subject_gets_none(self):
+        for condition in ({"failing": "web", "share": "1%"}, {"slow": "web", "by": "1s"}, {"degraded": "web"},
+                          {"failing": "buy"}, {"failing": "db"}):
+            self.assertEqual(self.warnings(teams=self.team(condition)), [0, 0], condition)
 
 
 if __name__ == "__main__":
