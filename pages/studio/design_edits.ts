@@ -122,7 +122,7 @@ export function without_fault(draft: Draft, target: string, harm: Harm): string 
 export function with_fault(draft: Draft, target: string, harm: Harm, units: Units): string {
   if (gesture_fault(draft, target, harm)) return draft.text;
   const horizon = [draft.variant, ''].map((variant) => text_of(value_at(parse(draft.text), path_in(variant, ['horizon'])))).find(Boolean);
-  const horizon_s = number_of(horizon?.replaceAll(' ', '') ?? '', units) ?? draft.design?.horizon ?? Infinity;
+  const horizon_s = number_of(horizon ?? '', units) ?? draft.design?.horizon ?? Infinity;
   const [at, length] = [Math.min(300, horizon_s / 6), Math.min(1800, horizon_s / 3)].map((seconds) => written_duration(Math.ceil(seconds)));
   return with_entry(draft, ['faults'], free_name(draft, fault_name(target, harm)), `{at: ${at}, for: ${length}, ${harm}: ${target}${HARMS[harm]}}`);
 }

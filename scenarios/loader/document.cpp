@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "scenarios/loader/document_text.h"
+#include "scenarios/loader/split_numbers.h"
 #include "scenarios/yaml/lines.h"
 #include "scenarios/yaml/tree.h"
 
@@ -15,6 +16,7 @@ namespace chokepoint {
 namespace {
 
 constexpr std::size_t kSmallMap = 16;  // up to here a look at each key is as quick as an index
+constexpr std::string_view kMergeKey = "<<";
 
 // Turns the reader's tree into nodes, and reports what has no meaning in our files.
 class NodeConverter {
@@ -69,13 +71,22 @@ class NodeConverter {
       const yaml::Value& key = children[i];
       const Position at = key.is_alias ? position_of(key) : convert(key)->at;
       NodePtr value = counted(convert(children[i + 1]), map);
+      if (std::optional<Problem> split = split_value(children.subspan(i + 2), *value)) {
+        problems_.add(*split);
+        const std::uint32_t end = split->at.offset + split->at.length;
+        value = finished(
+            Node{.kind = Node::Kind::scalar,
+                 .at = split->at,
+                 .text = std::string(source_.text().substr(split->at.offset, split->at.length))});
+        while (i + 2 < children.size() && children[i + 2].begin < end) {
+          i += 2;
+          convert(children[i + 1]);  // it may have an anchor
+        }
+      }
       if (key.is_collection()) {
         problems_.add({at, "a key must be a name, not a list or a mapping", ""});
       } else if (key.kind == yaml::Kind::null || key.text().empty()) {
         problems_.add({at, "a key must not be empty", ""});
-      } else if (key.text() == "<<") {
-        problems_.add({at, "merge keys (<<) are not supported",
-                       "write the fields out, or use a variant: it is merged over its base"});
       } else if (const auto [first, is_new] = offsets.emplace(key.text(), at.offset); is_new) {
         // The value of a key that is alone on its line stands at that key.
         if (!written.is_flow && lacks_colon(key, children[i + 1])) {
@@ -88,6 +99,43 @@ class NodeConverter {
                        fmt::format("it is there already, in line {}", line)});
       }
     }
+    if (offsets.contains(kMergeKey)) resolve_merge_key(map);
+  }
+
+  // In {price: 100,000 USD}, the second piece is a key without a colon. `later` is what follows the
+  // value in its mapping.
+  std::optional<Problem> split_value(std::span<const yaml::Value> later, const Node& value) const {
+    const bool follows_directly =
+        !later.empty() && later[0].begin == value.at.offset + value.at.length + 1;
+    return follows_directly && lacks_colon(later[0], later[1]) ? split_number(value) : std::nullopt;
+  }
+
+  // Written keys win, then the earlier mapping of a list (yaml.org/type/merge.html). Each entry
+  // keeps its place in the text, and comes where its key first appears.
+  void resolve_merge_key(Node& map) {
+    std::vector<Entry> entries;
+    std::unordered_map<std::string, std::size_t> indices;
+    const auto add = [&](const Entry& entry, bool wins) {
+      const auto [index, is_new] = indices.emplace(entry.key, entries.size());
+      if (is_new) entries.push_back(entry);
+      if (wins) entries[index->second] = entry;
+    };
+    for (const Entry& entry : map.entries) {
+      if (entry.key != kMergeKey) {
+        add(entry, true);
+        continue;
+      }
+      const bool is_list = entry.value->kind == Node::Kind::list;
+      for (const NodePtr& merged : is_list ? entry.value->items : std::vector{entry.value}) {
+        if (merged->kind != Node::Kind::map) {
+          problems_.add({entry.at, "a merge key (<<) takes a mapping, or a list of mappings",
+                         "write '<<: *name', and '&name' in front of the mapping to copy"});
+        }
+        for (const Entry& inherited : merged->entries) add(inherited, false);
+      }
+    }
+    map.entries = std::move(entries);
+    map.has_merge_key = true;
   }
 
   bool lacks_colon(const yaml::Value& key, const yaml::Value& value) const {

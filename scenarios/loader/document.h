@@ -35,6 +35,7 @@ struct Node {
   std::uint64_t size = 1;                  // values in it, itself included, aliases expanded
   int depth = 1;                           // levels in it, itself included, aliases expanded
   bool is_short = false;                   // a mapping that was written as a scalar or a list
+  bool has_merge_key = false;              // its entries may be written elsewhere
 
   const Entry* find(std::string_view key) const;
 };
@@ -54,10 +55,10 @@ inline constexpr std::size_t kMaxBytes = std::size_t{64} << 20U;
 inline constexpr int kMaxDepth = 64;
 inline constexpr std::uint64_t kMaxAliased = 1'000'000;  // values that aliases add by expansion
 
-// Parses the one document in the text; an empty text gives a null node. Duplicate keys, merge keys,
-// keys that are no names, tags and a second document are reported and left out; what cannot be read
-// on from (a syntax error, one of the bounds above) is reported and gives nullptr.
-// What stands before `from` is not looked at.
+// Parses the one document in the text; an empty text gives a null node. Merge keys are resolved.
+// Duplicate keys, keys that are no names, tags and a second document are reported and left out;
+// what cannot be read on from (a syntax error, one of the bounds above) is reported and gives
+// nullptr. What stands before `from` is not looked at.
 NodePtr parse_document(const Source& source, Problems& problems, std::size_t from = 0);
 
 }  // namespace chokepoint

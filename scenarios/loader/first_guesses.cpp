@@ -11,6 +11,7 @@
 #include "scenarios/loader/types.h"
 #include "scenarios/model/measures.h"
 #include "scenarios/model/nearest.h"
+#include "scenarios/model/numerals.h"
 #include "scenarios/model/products.h"
 #include "scenarios/model/quantity.h"
 
@@ -243,6 +244,19 @@ Guess what_was_meant(const Entry& entry, std::string_view owner, const MessageRu
 
 std::string advice_on_value(std::string_view text, const FieldDescriptor* field) {
   const v1::Unit unit = rule_of(field).unit();
+  if (field->name() == "every") {
+    const Result<Number> rate = parse_quantity(text, v1::UNIT_RATE);
+    if (rate && rate->value > 0 && std::isfinite(1 / rate->value))
+      return fmt::format("write the time between two: {}", format_duration(1 / rate->value));
+  }
+  if (field->type() == FieldDescriptor::TYPE_UINT32) {
+    std::string_view behind = text;
+    const std::optional<Numeral> count = take_numeral(behind);
+    if (count && behind.empty() && count->has_comma() && field->is_repeated())
+      return fmt::format("write a list in brackets: [{}]", text);
+    if (count && behind.empty() && count->has_comma() && !count->with_decimal_point.empty())
+      return fmt::format("write a count without commas: {}", count->with_decimal_point);
+  }
   double number = 0;
   const char* const end = text.data() + text.size();
   const auto [rest, error] = std::from_chars(text.data(), end, number);
@@ -261,7 +275,7 @@ std::string advice_on_value(std::string_view text, const FieldDescriptor* field)
   if (unit == v1::UNIT_RATIO && behind.empty() && number <= 1) {
     return fmt::format("write {}", format_quantity(number, unit));
   }
-  if (unit == v1::UNIT_RATE && lists("rps qps tps req/s requests/s", behind)) {
+  if (unit == v1::UNIT_RATE && lists("rps qps tps", behind)) {
     return fmt::format("write {}/s", number);
   }
   return {};

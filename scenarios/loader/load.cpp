@@ -18,6 +18,7 @@
 #include "scenarios/loader/digest.h"
 #include "scenarios/loader/format_version.h"
 #include "scenarios/loader/ignored_fields.h"
+#include "scenarios/loader/intervals.h"
 #include "scenarios/loader/library.h"
 #include "scenarios/loader/merge.h"
 #include "scenarios/loader/overrides.h"
@@ -356,8 +357,6 @@ class ScenarioFile::Parts {
   }
 
   Errors changed_meanings_in(const NodePtr& tree, const v1::Scenario& scenario) const {
-    const auto has_queue = [](const auto& entry) { return entry.second.has_queue(); };
-    if (std::ranges::none_of(scenario.components(), has_queue)) return {};
     Problems none;
     return changed_meanings(*types_.applied_to(tree, none), scenario);
   }
@@ -373,6 +372,7 @@ class ScenarioFile::Parts {
     add_other_software(scenario);
     const Validation validation{read, scenario, remarks == nullptr};
     validate(validation);
+    check_fault_intervals(validation);
     if (problems.empty()) {
       set_usual_rates(scenario);
       check_workload(validation);

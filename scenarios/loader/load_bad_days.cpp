@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "scenarios/loader/intervals.h"
 #include "scenarios/loader/read_message.h"
 #include "scenarios/loader/validation.h"
 #include "scenarios/model/target_selector.h"
@@ -87,6 +88,7 @@ Errors load_bad_days(std::string_view text, const std::string& name, v1::BadDays
     }
     for (int phase = 0; phase < day.phases_size(); ++phase)
       check_day_phase(*read, path / "phases" / phase, day.phases(phase));
+    check_day_interval(*read, day, path);
   }
   return problems.take();
 }

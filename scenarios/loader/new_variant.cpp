@@ -161,8 +161,9 @@ Result<std::string> with_replaced(std::string_view scenario, const std::string& 
 Result<std::string> with_appended(std::string_view scenario, const Yaml& entry) {
   YamlEditor editor(scenario);
   if (editor.append(kVariants, entry)) return editor.text();
-  return Error{.message = "cannot add a variant to a scenario in this layout",
-               .hint = "write 'variants' as a mapping of its own, not as an alias or its anchor"};
+  return Error{
+      .message = "cannot add a variant to a scenario in this layout",
+      .hint = "write 'variants' as a mapping of its own, not as an alias, its anchor or a merge"};
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "scenarios/loader/read_scalar.h"
 #include "scenarios/loader/rules.h"
+#include "scenarios/model/numerals.h"
 #include "scenarios/model/spellings.h"
 
 namespace chokepoint {
@@ -15,7 +16,7 @@ namespace {
 
 using google::protobuf::FieldDescriptor;
 
-constexpr std::string_view kNumber = R"([0-9]+(\.[0-9]*)?([eE][-+]?[0-9]+)?)";
+constexpr std::string_view kNumber = R"([0-9]+(,[0-9]{3})*(\.[0-9]*)?([eE][-+]?[0-9]+)?)";
 constexpr std::string_view kInstant =
     "[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}(([Tt]| +)[0-9]{1,2}:[0-9]{2}(:[0-9]{2}([.][0-9]*)?)?"
     " *([Zz]|UTC|[-+][0-9]{1,2}(:?[0-9]{2})?)?)?";
@@ -23,14 +24,31 @@ constexpr std::string_view kTimeOfDay = "[0-9]{2}:[0-9]{2}(:[0-9]{2})?";
 constexpr std::string_view kName = "[a-z0-9][a-z0-9-]*";
 
 // A number and whatever unit: which ones there are is said where the unit is known.
-constexpr std::string_view kAnyQuantity = "[-$€£]?[0-9][0-9.]*[a-zA-Z/%$€£][0-9a-zA-Z/%$€£]*";
+constexpr std::string_view kAnyQuantity =
+    R"((-|[$€£] ?|[A-Z]{3} ?)?[0-9][0-9.,]*\s*[a-zA-Z/%$€£°µ×]([-+0-9a-zA-Z/%$€£°µ\s]|\.[0-9])*)";
+constexpr std::string_view kCurrencyPattern = "([A-Z]{3}|[$€£])";
 
+// A rate is written without its slash, and a plural as "days?".
 std::string units_of(v1::Unit unit) {
-  std::vector<std::string_view> units;
+  std::vector<std::string> units;
   for (const UnitSpelling& spelling : spellings()) {
-    if (spelling.unit == unit) units.push_back(spelling.text);
+    if (spelling.unit != unit) continue;
+    const std::string name = spelling.text.substr(unit == v1::UNIT_RATE ? 1 : 0);
+    if (!units.empty() && name == units.back() + "s") {
+      units.back() += "s?";
+    } else {
+      units.push_back(name);
+    }
   }
   return fmt::format("({})", fmt::join(units, "|"));
+}
+
+std::string period_pattern() { return R"((\s*/\s*|\s+(per|an?) ))" + units_of(v1::UNIT_RATE); }
+
+std::string multiplied_number_pattern() {
+  std::vector<std::string_view> words;
+  for (const Multiplier& multiplier : multipliers()) words.push_back(multiplier.text);
+  return fmt::format(R"({}(\s*({}))?)", kNumber, fmt::join(words, "|"));
 }
 
 // Without ^ and $. Empty for plain numbers.
@@ -38,14 +56,14 @@ std::string quantity_pattern(v1::Unit unit) {
   if (unit == v1::UNIT_NONE) return {};
   if (unit == v1::UNIT_ANY) return std::string(kAnyQuantity);
   if (unit == v1::UNIT_MONEY) {
-    return fmt::format(R"([$€£]{0}(k|M|bn|tn)?|{0}(k|M|bn|tn)?([A-Z]{{3}}|[$€£]))", kNumber);
+    return fmt::format(R"(({0}\s*{1}|{1}\s*{0})({2})?)", kCurrencyPattern,
+                       multiplied_number_pattern(), period_pattern());
   }
-  const std::string units = units_of(unit);
+  if (unit == v1::UNIT_RATE)
+    return fmt::format(R"({}(\s*req(uests)?)?{})", multiplied_number_pattern(), period_pattern());
+  if (unit == v1::UNIT_DURATION) return fmt::format(R"(( ?{}\s*{})+)", kNumber, units_of(unit));
   const bool may_be_negative = unit == v1::UNIT_TEMPERATURE || unit == v1::UNIT_TEMPERATURE_RATE;
-  const std::string before = unit == v1::UNIT_DURATION ? fmt::format("([0-9]+{})*", units)
-                             : may_be_negative         ? "-?"
-                                                       : "";
-  return fmt::format("{}{}{}", before, kNumber, units);
+  return fmt::format(R"({}{}\s*{})", may_be_negative ? "-?" : "", kNumber, units_of(unit));
 }
 
 // What typed_ends takes between two ends. A hyphen after a space alone may be a minus sign.
@@ -55,7 +73,8 @@ constexpr std::string_view kHyphenPattern = "(- *| +- +)";
 
 // A quantity as the lower of two ends, where it may leave out its unit.
 std::string or_bare(const std::string& quantity) {
-  return fmt::format("{}{}-?{}", quantity, quantity.empty() ? "" : "|", kNumber);
+  return fmt::format("{}{}-?{}", quantity, quantity.empty() ? "" : "|",
+                     multiplied_number_pattern());
 }
 
 std::string two_ends_pattern(const std::string& least, const std::string& most) {
@@ -164,8 +183,8 @@ Json stated_range_schema(v1::Unit unit, bool with_dots) {
   const std::string end =
       is_duration ? fmt::format("{}|{}|{}", quantity, kInstant, kTimeOfDay) : quantity;
   const std::string upper = is_duration ? end + "|never" : end;
-  const std::string words =
-      fmt::format("at (least|most) +({0})|between +({0}|-?{1}) +and +({2})", end, kNumber, upper);
+  const std::string words = fmt::format("at (least|most) +({0})|between +({0}|-?{1}) +and +({2})",
+                                        end, multiplied_number_pattern(), upper);
   if (!with_dots) return text_like(words);
   std::string forms = fmt::format("{0}|({1}){2}|{2}({1})|{3}", words, end, kDotsPattern,
                                   two_ends_pattern(bare, quantity));
@@ -183,9 +202,14 @@ Json units_schema() {
         v1::UNIT_TEMPERATURE, v1::UNIT_TEMPERATURE_RATE}) {
     for (const UnitSpelling& spelling : spellings()) {
       if (spelling.unit != kind) continue;
-      kinds[word_for(kind)][std::string(spelling.text)] =
-          json_number(spelling.times / spelling.per);
+      kinds[word_for(kind)][spelling.text] = json_number(spelling.times / spelling.per);
     }
+  }
+  // The periods of a price, which is stored per year.
+  const double year = kinds[word_for(v1::UNIT_DURATION)]["y"];
+  for (const UnitSpelling& spelling : spellings()) {
+    if (spelling.unit == v1::UNIT_RATE)
+      kinds[word_for(v1::UNIT_MONEY)][spelling.text] = json_number(year / spelling.per);
   }
   return kinds;
 }

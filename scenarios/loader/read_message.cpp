@@ -11,11 +11,13 @@
 #include "base/assert.h"
 #include "base/instant.h"
 #include "chokepoint/v1/scenario.pb.h"
+#include "chokepoint/v1/sweep.pb.h"
 #include "scenarios/loader/first_guesses.h"
 #include "scenarios/loader/read_scalar.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/short_forms.h"
 #include "scenarios/loader/spell_out.h"
+#include "scenarios/loader/split_numbers.h"
 #include "scenarios/loader/stated_ranges.h"
 #include "scenarios/model/range_text.h"
 
@@ -213,6 +215,7 @@ class Reader {
     if (value && is_of_currency(*value, node)) return store(*value, message, target);
     unread_.add(spot.path);
     if (value || !problems_.wants(node.at)) return;
+    if (std::optional<Problem> split = split_number(node)) return problems_.add(std::move(*split));
     std::string advice = advice_on_value(node.text, field);
     if (advice.empty() && (is_end(field) || may_be_range(spot.path, target)))
       advice = advice_on_hyphen(node.text);
@@ -342,6 +345,12 @@ class Reader {
   void read_list(const Node& node, const Spot& spot, const FieldDescriptor* field,
                  Message& message) {
     if (node.items.empty()) return refuse_emptiness(spot, field);
+    // The lists of a sweep hold values of any kind, as text.
+    const bool is_of_sweep = field->file() == v1::Sweep::descriptor()->file();
+    for (std::size_t i = 0; is_of_sweep && i < node.items.size(); ++i) {
+      if (const std::optional<Problem> split = split_number_in_list(*node.items[i]))
+        return refuse(split->at, spot.path, split->message, split->hint);
+    }
     for (std::size_t i = 0; i < node.items.size(); ++i) {
       const Path path = spot.path / i;
       const Node& item = *node.items[i];

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <cmath>
 #include <optional>
@@ -11,9 +12,11 @@
 #include "base/assert.h"
 #include "base/boolean.h"
 #include "base/instant.h"
+#include "chokepoint/v1/component.pb.h"
 #include "scenarios/loader/rules.h"
 #include "scenarios/loader/stated_ranges.h"
 #include "scenarios/model/nearest.h"
+#include "scenarios/model/price_text.h"
 
 namespace chokepoint {
 namespace {
@@ -41,10 +44,13 @@ std::optional<Error> outside_range(double value, std::string_view text, const v1
       .hint = rule.example().empty() ? "" : example_hint(rule)};
 }
 
-Result<Scalar> read_number(std::string_view text, const v1::FieldRule& rule) {
+Result<Scalar> read_number(std::string_view text, const FieldDescriptor* field,
+                           const v1::FieldRule& rule) {
   if (text == "never" && rule.plausible().range().ends_with("never"))
     return Scalar{Number{kNeverSeconds, rule.unit()}};
-  const Result<Number> number = parse_quantity(text, rule.unit());
+  const bool is_price = field->containing_type() == v1::Price::descriptor();
+  const Result<Number> number =
+      is_price ? parse_with_period(text, rule.unit()) : parse_quantity(text, rule.unit());
   if (!number) return with_example(number.error(), rule);
   if (auto error = outside_range(number->value, text, rule)) return *error;
   return Scalar{*number};
@@ -99,6 +105,16 @@ Result<Scalar> read_text(std::string_view text, const v1::FieldRule& rule) {
     return Error{.message = fmt::format("'{}' is not one of {}", text, fmt::join(allowed, ", "))};
   }
   return Scalar{std::string(text)};
+}
+
+// A block scalar (`>` or `|`) ends in a line break, which is no part of prose. A title is one line.
+std::string without_layout(std::string_view text, const FieldDescriptor* field) {
+  constexpr std::array<std::string_view, 7> kProse = {"title",   "about",    "assumes", "source",
+                                                      "sources", "question", "text"};
+  if (std::ranges::count(kProse, field->name()) == 0) return std::string(text);
+  std::string prose(text.substr(0, text.find_last_not_of('\n') + 1));
+  if (field->name() == "title") std::ranges::replace(prose, '\n', ' ');
+  return prose;
 }
 
 bool is_name(std::string_view name) {
@@ -170,13 +186,13 @@ Result<Scalar> read_scalar(std::string_view text, const FieldDescriptor* field,
                            const v1::FieldRule& rule) {
   switch (field->type()) {
     case FieldDescriptor::TYPE_DOUBLE:
-      return read_number(text, rule);
+      return read_number(text, field, rule);
     case FieldDescriptor::TYPE_UINT32:
       return read_count(text, rule);
     case FieldDescriptor::TYPE_BOOL:
       return read_bool(text);
     case FieldDescriptor::TYPE_STRING:
-      return read_text(text, rule);
+      return read_text(without_layout(text, field), rule);
     case FieldDescriptor::TYPE_ENUM:
       return read_enum(text, field->enum_type());
     default:

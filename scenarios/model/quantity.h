@@ -18,11 +18,12 @@ struct Number {
 };
 
 // Reads one quantity of the wanted kind; UNIT_ANY takes whatever unit is written. Errors
-// (Code::invalid_input, without a place): not a number, no unit ("a bare number needs a unit"), a
-// unit of another kind, an unknown unit (with the nearest known one as hint).
-// Durations have one or more parts, units getting smaller, a fraction at most in the last: 1h30m,
-// 1m23.5s; `m` and `min` are minutes, `y` is 365.25 days. Money is in any currency of three
-// letters, with k, M, bn, tn: 290USD, 7bnEUR, $290, 7bn€.
+// (Code::invalid_input, without a place): not a number, no unit, a unit of another kind, an unknown
+// unit, digits that can be read in two ways. A hint is an example, or has the value of the text.
+// It reads all that format_quantity and readable.h write. Durations have one or more parts, units
+// getting smaller, a fraction at most in the last: 1h30m, 1 min 23.5 s; `m` is minutes, `y` is
+// 365.25 days and `mo` a twelfth of that. Money is in any currency of three letters. Rates and
+// money take multipliers and thousands separators: 10k/s, $290, 7bn€, 100,000 USD.
 Result<Number> parse_quantity(std::string_view text, v1::Unit wanted);
 
 // Shortest text that a person would write and parse_quantity reads: 28min, 5h51m, 250ms, 70%,

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "base/instant.h"
+#include "scenarios/model/numerals.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/spellings.h"
 
@@ -65,8 +66,11 @@ std::string format_seconds(std::int64_t milliseconds) {
 }
 
 std::string format_money(double value, std::string_view currency) {
-  std::string text = scaled(value, v1::UNIT_MONEY, {"USD", "kUSD", "MUSD", "bnUSD", "tnUSD"});
-  return text.replace(text.size() - 3, 3, currency);
+  Multiplier best{"", 1};
+  for (const Multiplier& one : multipliers()) {
+    if (one.times > best.times && std::fabs(value / one.times) >= 1) best = one;
+  }
+  return fmt::format("{}{}{}", rounded(value / best.times), best.text, currency);
 }
 
 std::string format_instant_of(double value) {

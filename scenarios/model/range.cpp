@@ -5,6 +5,7 @@
 #include <cmath>
 #include <optional>
 
+#include "scenarios/model/price_text.h"
 #include "scenarios/model/range_text.h"
 
 namespace chokepoint {
@@ -26,12 +27,12 @@ bool is_whole(const Range& range) {
 Result<Range> parse_range(std::string_view text) {
   const std::optional<TypedEnds> ends = typed_ends(text);
   if (!ends) return Error{.message = "has no range"};
-  const Result<Number> from = parse_quantity(ends->least.text, v1::UNIT_ANY);
+  const Result<Number> from = parse_with_period(ends->least.text, v1::UNIT_ANY);
   if (!from) {
     return Error{.message =
                      "has a range that does not begin with a quantity: " + from.error().message};
   }
-  const Result<Number> to = parse_quantity(ends->most.text, v1::UNIT_ANY);
+  const Result<Number> to = parse_with_period(ends->most.text, v1::UNIT_ANY);
   if (!to)
     return Error{.message = "has a range that does not end with a quantity: " + to.error().message};
   if (from->unit != to->unit || from->currency != to->currency)

@@ -3,8 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
+#include "scenarios/model/numerals.h"
+#include "scenarios/model/price_text.h"
 #include "scenarios/model/quantity.h"
 
 namespace chokepoint {
@@ -31,13 +32,19 @@ TypedEnds ends_around(std::string_view text, std::size_t separator, std::size_t 
 
 // What follows the number, and a sign of a currency before it. Nothing if no number is there.
 std::optional<std::string_view> behind_number(std::string_view text) {
-  for (const std::string_view sign : {"$", "\u20ac", "\u00a3"}) {
-    if (text.starts_with(sign)) text.remove_prefix(sign.size());
+  take_currency(text);
+  return take_numeral(text) ? std::optional(text) : std::nullopt;
+}
+
+// "/s" for "k/s". `currency` is what stands before the number.
+std::string_view without_multiplier(std::string_view currency, std::string_view unit) {
+  const std::string_view word = unit.substr(unit.starts_with(' ') ? 1 : 0);
+  for (const Multiplier& multiplier : multipliers()) {
+    if (!word.starts_with(multiplier.text)) continue;
+    const std::string_view rest = word.substr(multiplier.text.size());
+    if (parse_with_period(fmt::format("{}1{}", currency, rest), v1::UNIT_ANY)) return rest;
   }
-  if (text.find_first_of(kDecimalDigits) != (text.starts_with('-') ? 1 : 0)) return std::nullopt;
-  double number = 0;
-  const char* const rest = std::from_chars(text.data(), text.data() + text.size(), number).ptr;
-  return text.substr(static_cast<std::size_t>(rest - text.data()));
+  return unit;
 }
 
 // Its unit may be misspelt, but it is no part of a date, of a time or of an exponent.
@@ -75,12 +82,31 @@ std::optional<TypedEnds> typed_ends(std::string_view text) {
 }
 
 std::string with_unit_of(std::string_view least, std::string_view most) {
-  const Result<Number> lower = parse_quantity(least, v1::UNIT_NONE);
-  if (!lower || !parse_quantity(most, v1::UNIT_ANY)) return std::string(least);
+  const Result<Number> upper = parse_with_period(most, v1::UNIT_ANY);
+  if (!upper) return std::string(least);
+  const bool has_period = !parse_quantity(most, v1::UNIT_ANY);
+  if (has_period && parse_quantity(least, v1::UNIT_MONEY)) {
+    const std::size_t period = std::min(
+        {most.find('/'), most.find(" per "), most.find(" a "), most.find(" an "), most.size()});
+    return fmt::format("{}{}", least, most.substr(period));
+  }
+  std::string_view own_multiplier = least;
+  const std::optional<Numeral> lower = take_numeral(own_multiplier);
   // 1h30m has no single unit, and $5 has a part of it before the number.
   const std::string_view unit = behind_number(most).value_or("");
-  if (unit.find_first_of(kDecimalDigits) != std::string_view::npos) return std::string(least);
-  return fmt::format("{}{}{}", most.substr(0, most.find_first_of("-0123456789")), least, unit);
+  if (!lower || unit.find_first_of(kDecimalDigits) != std::string_view::npos)
+    return std::string(least);
+  const std::string_view currency = most.substr(0, most.find_first_of("-0123456789"));
+  const std::string whole = fmt::format("{}{}{}", currency, least, unit);
+  if (upper->unit != v1::UNIT_RATE && upper->unit != v1::UNIT_MONEY)
+    return own_multiplier.empty() ? whole : std::string(least);
+  // 5..10k/s begins at 5k/s, but 500..10k/s at 500/s.
+  const Result<Number> multiplied = parse_with_period(whole, upper->unit);
+  if (own_multiplier.empty() && multiplied && multiplied->value <= upper->value) return whole;
+  const std::string plain =
+      fmt::format("{}{}{}", currency, least, without_multiplier(currency, unit));
+  if (own_multiplier.empty()) return plain;
+  return without_multiplier("$", own_multiplier).empty() ? plain : std::string(least);
 }
 
 std::string advice_on_hyphen(std::string_view text) {

@@ -24,7 +24,7 @@ struct TypedEnds {
 // numbers, so -5degC, 1e-3, 2026-05-07 and zone-1 are no ranges.
 std::optional<TypedEnds> typed_ends(std::string_view text);
 
-// A bare lower end has the unit of the upper one: 1s for 1 and 30s.
+// A bare lower end has the unit of the upper one: 1s for 1 and 30s. A price also gets its period.
 std::string with_unit_of(std::string_view least, std::string_view most);
 
 // "write 08:00..09:00" where a hyphen may also be a minus sign or a time zone. Otherwise empty.

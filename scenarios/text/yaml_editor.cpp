@@ -54,6 +54,7 @@ bool is_flow_mapping(const Node& node) {
 
 // Its keys begin their lines, in one column and in order. So none comes from a merge.
 bool is_block_mapping(const Node& node) {
+  if (node.has_merge_key) return false;
   if (node.entries.empty() || node.at.offset != node.entries.front().at.offset) return false;
   const std::size_t column = node.at.offset - line_begin(node.at);
   return std::ranges::is_sorted(node.entries, {}, [](const Entry& one) { return one.at.offset; }) &&
@@ -255,6 +256,7 @@ void YamlEditor::append_in_braces(const std::string& section, const Yaml& entrie
 bool YamlEditor::append(const std::string& section, const Yaml& entries) {
   if (root_ == nullptr || root_->kind != Node::Kind::map) return false;
   const Entry* found = root_->find(section);
+  if (root_->has_merge_key || (found != nullptr && found->value->has_merge_key)) return false;
   const bool is_null = found != nullptr && found->value->kind == Node::Kind::null;
   if (found == nullptr || is_null
           ? is_flow_mapping(*root_)

@@ -6,7 +6,8 @@ import { load } from './load.mjs';
 
 const { Guide } = await load('studio/schema/guide.ts');
 const { handles_in } = await load('studio/editor/numbers.ts');
-const { nudged, scaled, written_duration } = await load('studio/schema/quantity.ts');
+const { quantity } = await load('text/numbers.ts');
+const { nudged, number_of, numbers_in, scaled, written_duration } = await load('studio/schema/quantity.ts');
 
 const schema = new URL('../../scenarios/schema/scenario.schema.json', import.meta.url);
 const guide = new Guide(JSON.parse(readFileSync(schema, 'utf8')));
@@ -33,6 +34,10 @@ for (const [path, text, steps, expected] of [
   [heating, '0.75degC/min', 1, '0.76degC/min'],
   [['users', 'all', 'rate'], '1200/s', 1, '1300/s'],
   [['capabilities', 'buy', 'value'], '367USD', 1, '380USD'],
+  [['capabilities', 'buy', 'value'], '100,000 USD', 1, '110000 USD'],
+  [['users', 'all', 'rate'], '10k/s', 1, '11k/s'],
+  [at, '1 min 30 s', 1, '1m31s'],
+  [at, '1,5 s', 1, '1,5 s'],
   [replicas, '3', 0, '3'],
 ]) {
   test(`${text} moved by ${steps} is ${expected}`, () => assert.equal(moved(path, text, steps), expected));
@@ -77,4 +82,31 @@ expect: {fast: {outage: buy, is: ..5min}}
 `;
   const numbers = handles_in(text, guide).map(({ from, to }) => text.slice(from, to));
   assert.deepEqual(numbers, ['3', '12', '5ms', '4', '5min']);
+});
+
+test('what the pages print is read back, and fits the schema', () => {
+  let state = 1;
+  const draw = () => 10 ** (-3 + (17 * (state = (state * 48271) % 2147483647)) / 2147483647);
+  const fields = {
+    duration: timeout, rate: ['users', 'all', 'rate'], ratio: share, money: ['capabilities', 'buy', 'value'], bytes: ['components', 'web', 'data'],
+    bandwidth: ['places', 'hall', 'bandwidth'], temperature_rate: heating,
+  };
+  for (const [kind, path] of Object.entries(fields)) {
+    const fits = (text) => guide.forms_at(path).some(({ pattern }) => pattern && new RegExp(pattern, 'u').test(text));
+    for (let i = 0; i < 300; ++i) {
+      const value = draw();
+      const text = quantity(value, `UNIT_${kind.toUpperCase()}`, 'EUR');
+      const read = number_of(text, guide.units(guide.range_at(path).unit));
+      assert.ok(Math.abs(read - value) <= 0.05 * value + 0.005, `${text} is read as ${read}`);
+      assert.ok(fits(text), text);
+      for (const range of [`${text}..${text}`, `between ${text} and ${text}`]) assert.deepEqual(numbers_in(range).map((end) => end.text), [text, text]);
+    }
+  }
+});
+
+test('typed quantities have the value that the loader gives them', () => {
+  for (const [kind, text, value] of [
+    ['duration', '6mo', 15778800], ['duration', '3 days', 259200], ['rate', '120 per minute', 2], ['rate', '10k/s', 1e4],
+    ['money', '8000USD/month', 96000], ['money', '$1.5M', 1.5e6], ['money', '5 MXN', 5], ['duration', '1,500 s', undefined],
+  ]) assert.equal(number_of(text, guide.units(kind)), value, text);
 });

@@ -82,3 +82,10 @@ test('an emptied field leaves a null only where a variant hides the base', () =>
   assert.match(unset(text, ['variants', 'own', 'components', 'db', 'timeout']), /db: \{timeout: null\}/);
   assert.equal(unset(text, ['variants', 'own', 'components', 'db', 'replicas']), text);
 });
+
+test('a component that others merge is deleted, and they keep their fields', () => {
+  const merging = 'components:\n  web: &web {replicas: 2, needs: [db, log]}\n  api:\n    <<: *web\n    threads: 4\n  db: {}\n  log: {}\n';
+  assert.equal(deleted({ text: merging, variant: '' }, guide, 'web'), 'components:\n  api:\n    replicas: 2\n    needs: [db, log]\n    threads: 4\n  db: {}\n  log: {}\n');
+  assert.doesNotMatch(deleted({ text: merging, variant: '' }, guide, 'db'), /db/);
+  assert.equal(renamed(merging, guide, 'db', 'store'), merging.replaceAll('db', 'store'));
+});

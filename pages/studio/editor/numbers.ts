@@ -20,7 +20,7 @@ const PIXELS_PER_STEP = 6;
 export function handles_in(text: string, guide: Guide): Handle[] {
   const found: Handle[] = [];
   for (const { node, path, is_key } of scalars(parse(text).contents)) {
-    if (is_key || !node.range || !/^([-$€£.]?[0-9.]|at least |at most |between )/.test(node.source ?? '')) continue;
+    if (is_key || !node.range || !/^(([-$€£.]|[A-Z]{3} ?)?[0-9.]|at least |at most |between )/.test(node.source ?? '')) continue;
     const range = guide.range_at(path);
     if (!range) continue;
     const start = node.range[0] + (text.startsWith(node.source!, node.range[0]) ? 0 : 1); // a quote

@@ -1,8 +1,8 @@
 // Writes the changes of a remedy into a text. Only what differs is written, so comments and layout stay.
-import { isAlias, isMap, isScalar, isSeq, visit } from 'yaml';
+import { isAlias, isMap, isPair, isScalar, isSeq, visit } from 'yaml';
 import type { Change, Fix } from '../../generated/schema.ts';
-import { append_item, apply, type Edit, remove_entry, set_value } from './edits.ts';
-import { key_of, type Node, type Pair, parse, type Path, path_in, resolved, text_of, type Tree, value_at } from './tree.ts';
+import { append_item, apply, type Edit, expand_merge, remove_entry, set_value } from './edits.ts';
+import { entry, key_of, MERGE_KEY, merged_entry, merged_maps, type Node, type Pair, pairs_of, parse, type Path, path_in, resolved, text_of, type Tree, value_at } from './tree.ts';
 
 const is_null = (node: Node | undefined) => node === undefined || (isScalar(node) && node.value === null);
 
@@ -10,14 +10,18 @@ const is_null = (node: Node | undefined) => node === undefined || (isScalar(node
 function one_line(tree: Tree, given: unknown): string {
   const node = resolved(tree, given as Node);
   if (isSeq(node)) return `[${node.items.map((item) => list_item(tree, item)).join(', ')}]`;
-  if (isMap(node)) return `{${node.items.map(({ key, value }) => `${one_line(tree, key)}: ${one_line(tree, value)}`).join(', ')}}`;
+  if (isMap(node)) return `{${pairs_of(tree, node).map((pair) => pair_line(tree, pair)).join(', ')}}`;
   const text = is_null(node) ? 'null' : (text_of(node) ?? '');
   return /^\w[\w./%+ -]*$/.test(text) ? text : JSON.stringify(text);
 }
 
+function pair_line(tree: Tree, { key, value }: Pair): string {
+  return `${one_line(tree, key)}: ${one_line(tree, value)}`;
+}
+
 /** A name with settings needs no braces in a list: [db: {timeout: 1s}]. */
 function list_item(tree: Tree, item: unknown): string {
-  return isMap(item) && item.items.length === 1 ? one_line(tree, item).slice(1, -1) : one_line(tree, item);
+  return isMap(item) && pairs_of(tree, item).length === 1 ? one_line(tree, item).slice(1, -1) : one_line(tree, item);
 }
 
 function edited(text: string, path: Path, edits: Edit[] | undefined): string {
@@ -25,20 +29,45 @@ function edited(text: string, path: Path, edits: Edit[] | undefined): string {
   return apply(text, edits);
 }
 
-/** Writes out the aliases through which an edit at the path would change other entries. */
-export function unshared(text: string, path: Path): string {
+/**
+ * Writes out the aliases and merge keys through which an edit at the path would change other entries, or miss its own.
+ * A value that is overwritten whole can stand beside its merge key.
+ */
+export function unshared(text: string, path: Path, is_overwritten = false): string {
   const tree = parse(text);
   const shared = new Set<unknown>(path.map((_, depth) => value_at(tree, path.slice(0, depth + 1))));
-  visit(value_at(tree, path) ?? null, { Node: (_, node) => void shared.add(node) });
+  const share = (node: unknown) => {
+    visit((node ?? null) as Node | null, { Node: (_, inside) => void shared.add(inside) });
+  };
+  share(value_at(tree, path));
+  const expanded = new Set<unknown>();
+  for (const [depth, step] of path.slice(0, is_overwritten ? -1 : undefined).entries()) {
+    const map = value_at(tree, path.slice(0, depth));
+    if (isMap(map) && merged_maps(tree, map).some((one) => merged_entry(tree, one, String(step)))) expanded.add(map);
+  }
+  // Anchors inside a merge key go with it.
+  for (let count = -1; count !== shared.size + expanded.size;) {
+    count = shared.size + expanded.size;
+    visit(tree, {
+      Map: (_, map) => {
+        const merge = entry(map, MERGE_KEY)?.value;
+        visit((merge ?? null) as Node | null, { Alias: (__, alias) => void (shared.has(alias.resolve(tree)) && expanded.add(map)) });
+        if (expanded.has(map)) share(merge);
+      },
+    });
+  }
   const edits: Edit[] = [];
-  visit(tree, (_, node) => {
+  visit(tree, (_, node, parents) => {
+    if (isPair(node) && key_of(node) === MERGE_KEY && expanded.has(parents[parents.length - 1])) return visit.SKIP;
+    if (isMap(node) && expanded.has(node)) edits.push(...expand_merge(text, node, (pair) => pair_line(tree, pair)));
     if (isAlias(node) && node.range && shared.has(node.resolve(tree))) edits.push({ from: node.range[0], to: node.range[1], insert: one_line(tree, node) });
+    return undefined;
   });
   return apply(text, edits);
 }
 
 export function overwrite(text: string, path: Path, value: string): string {
-  const own = unshared(text, path);
+  const own = unshared(text, path, true);
   return edited(own, path, set_value(own, path, value));
 }
 
@@ -48,8 +77,8 @@ function remove(text: string, path: Path): string {
 }
 
 /** A mapping, or a list such as [web, db: {timeout: 1s}], by name. Undefined for anything else, and for repeated names. */
-function entries_of(node: Node | undefined): Map<string, Node | undefined> | undefined {
-  if (isMap(node)) return new Map(node.items.map((pair) => [key_of(pair as Pair), pair.value as Node]));
+function entries_of(tree: Tree, node: Node | undefined): Map<string, Node | undefined> | undefined {
+  if (isMap(node)) return new Map(pairs_of(tree, node).map((pair) => [key_of(pair), pair.value as Node]));
   if (!isSeq(node)) return undefined;
   const entries = new Map<string, Node | undefined>();
   for (const item of node.items) {
@@ -78,7 +107,7 @@ function assign(text: string, path: Path, source: Tree, wanted: Node | undefined
   const tree = parse(text);
   const old = value_at(tree, path);
   if (one_line(tree, old) === one_line(source, wanted)) return text;
-  const [before, after] = [entries_of(old), entries_of(wanted)];
+  const [before, after] = [entries_of(tree, old), entries_of(source, wanted)];
   const names = [...(before?.keys() ?? [])];
   const is_extension = isMap(wanted) ? isMap(old) : names.length > 0 && names.every((name) => after?.has(name));
   if (!is_extension && isSeq(old) && isSeq(wanted) && old.items.length === wanted.items.length) {

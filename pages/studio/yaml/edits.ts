@@ -1,8 +1,8 @@
 // Changes of single values that leave every other byte as it is.
 
 import { isAlias, isMap, isScalar, isSeq } from 'yaml';
-import { entry, parse } from './tree.ts';
-import type { Node, Pair, Path, Tree, YAMLSeq } from './tree.ts';
+import { entry, MERGE_KEY, merged_entry, pairs_of, parse } from './tree.ts';
+import type { Node, Pair, Path, Tree, YAMLMap, YAMLSeq } from './tree.ts';
 
 /** Replaces the text between two offsets. Several edits all count from the text before them. */
 export interface Edit {
@@ -30,6 +30,8 @@ export function set_value(text: string, path: Path, value: string): Edit[] | und
   let node = tree.contents as Node | null;
   for (const [depth, step] of path.entries()) {
     const pair = pair_at(node, step);
+    // A new key would replace all that the merge key brings below it.
+    if (pair === undefined && depth < path.length - 1 && isMap(node) && merged_entry(tree, node, String(step))) return undefined;
     if (pair === undefined) return add(text, node, path.slice(depth), value);
     const next = pair.value as Node | null;
     const is_last = depth === path.length - 1;
@@ -111,6 +113,28 @@ export function remove_item(text: string, path: Path): Edit[] {
   if (list.flow) return [index === 0 ? { from: start(0), to: start(1), insert: '' } : { from: end(index - 1), to: end(index), insert: '' }];
   const dash = dash_before(text, items[index]!);
   return [{ from: dash - column_of(text, dash) - line_break(text).length, to: end_of_line(text, end(index)), insert: '' }];
+}
+
+/** Replaces the merge key of a mapping with the entries that it brings, in their order. `write` gives the text of one. */
+export function expand_merge(text: string, map: YAMLMap, write: (pair: Pair) => string): Edit[] {
+  const own = map.items as Pair[];
+  const index = own.findIndex((pair) => pair === entry(map, MERGE_KEY));
+  const start = (i: number) => (own[i].key as Node).range?.[0] ?? 0;
+  const end = (i: number) => text.slice(0, end_of_pair(own[i])).trimEnd().length;
+  const separator = map.flow ? ', ' : line_break(text) + ' '.repeat(column_of(text, start(index)));
+  const behind = own.map((): string[] => []);
+  let last = index;
+  for (const pair of pairs_of(parse(text), map)) {
+    if (own.includes(pair)) last = Math.max(last, own.indexOf(pair));
+    else behind[last].push(write(pair));
+  }
+  const edits = behind.flatMap((entries, i) => {
+    const at = map.flow ? end(i) : end_of_line(text, end(i));
+    return i === index ? [] : entries.map((one) => ({ from: at, to: at, insert: separator + one }));
+  });
+  if (behind[index].length > 0) return [...edits, { from: start(index), to: end(index), insert: behind[index].join(separator) }];
+  if (index + 1 < own.length) return [...edits, { from: start(index), to: start(index + 1), insert: '' }];
+  return [{ from: index > 0 ? end(index - 1) : start(0), to: end(index), insert: index > 0 || map.flow ? '' : '{}' }];
 }
 
 /** What the file itself says at the path: an alias stays an alias. */

@@ -44,6 +44,36 @@ export function resolved(tree: Tree, node: Node | null | undefined): Node | unde
   return (value as Node | undefined) ?? undefined;
 }
 
+export const MERGE_KEY = '<<';
+
+/** The mappings that the merge key of this one names. */
+export function merged_maps(tree: Tree, map: YAMLMap): YAMLMap[] {
+  const value = resolved(tree, entry(map, MERGE_KEY)?.value as Node | null);
+  return (isSeq(value) ? value.items.map((item) => resolved(tree, item as Node)) : [value]).filter((one) => isMap(one));
+}
+
+const known_pairs = new WeakMap<YAMLMap, Pair[]>();
+
+/** The entries with the merge key resolved, as in scenarios/loader/document.cpp. */
+export function pairs_of(tree: Tree, map: YAMLMap): Pair[] {
+  if (!entry(map, MERGE_KEY)) return map.items as Pair[];
+  const found = known_pairs.get(map);
+  if (found) return found;
+  known_pairs.set(map, []); // a mapping may merge itself while it is typed
+  const by_key = new Map<string, Pair>();
+  for (const pair of map.items as Pair[]) {
+    if (key_of(pair) !== MERGE_KEY) by_key.set(key_of(pair), pair);
+    else for (const one of merged_maps(tree, map).flatMap((other) => pairs_of(tree, other))) by_key.set(key_of(one), by_key.get(key_of(one)) ?? one);
+  }
+  known_pairs.set(map, [...by_key.values()]);
+  return [...by_key.values()];
+}
+
+/** As `entry`, but also what the merge key brings. */
+export function merged_entry(tree: Tree, map: YAMLMap, key: string): Pair | undefined {
+  return pairs_of(tree, map).find((pair) => key_of(pair) === key);
+}
+
 /**
  * The value at the path, or undefined. A list of names with settings, [web: {timeout: 2s}], is read as the mapping that
  * it stands for.
@@ -52,7 +82,7 @@ export function value_at(tree: Tree, path: Path): Node | undefined {
   let node = resolved(tree, tree.contents);
   for (const step of path) {
     if (isMap(node)) {
-      node = resolved(tree, entry(node, String(step))?.value as Node | null);
+      node = resolved(tree, merged_entry(tree, node, String(step))?.value as Node | null);
     } else if (isSeq(node) && typeof step === 'number') {
       node = resolved(tree, node.items[step] as Node);
     } else if (isSeq(node)) {
@@ -82,7 +112,7 @@ export function texts_of(tree: Tree, node: Node | undefined): string[] | undefin
 /** The keys of the mapping at the path; for a list of names, these names. */
 export function keys_at(tree: Tree, path: Path): string[] {
   const node = value_at(tree, path);
-  if (isMap(node)) return node.items.map((pair) => key_of(pair as Pair));
+  if (isMap(node)) return pairs_of(tree, node).map(key_of);
   return texts_of(tree, node)?.filter((text) => text !== '') ?? [];
 }
 
@@ -98,6 +128,11 @@ export function* scalars(node: Node | null | undefined, path: Path = []): Genera
     yield { path, node, is_key: false };
   } else if (isMap(node)) {
     for (const pair of node.items as Pair[]) {
+      if (key_of(pair) === MERGE_KEY) {
+        const is_own = ({ path: at }: Visited) => entry(node, String(at[path.length])) !== undefined;
+        for (const one of isSeq(pair.value) ? pair.value.items : [pair.value]) yield* [...scalars(one as Node | null, path)].filter((found) => !is_own(found));
+        continue;
+      }
       const inside = [...path, key_of(pair)];
       if (isScalar(pair.key)) yield { path: inside, node: pair.key, is_key: true };
       yield* scalars(pair.value as Node | null, inside);

@@ -1,5 +1,5 @@
 scenario: quantities
-horizon: 2 h
+horizon: 2,5 h
 places:
   z: {racks: 1.5, latency: 1e400s, bandwidth: 10Gb/s}
   y: {racks: 0, cooling: {heating: 0degC/min, trip: 40degF, normal: 24}}

@@ -36,6 +36,8 @@ components:
   visa: {type: external, timeout: 1s..30s, threads: 10.., capacity: at least 5/s, takes: at most 2s, backup: never}
   store: {replicas: between 2 and 4, needs: {db: {leaves_after: 0s..never, retries: ..2}}}
   typed: {replicas: 3-12, timeout: 1-30s, takes: 1ms to 5ms, startup: 1s – 9s, capacity: from 5 to 9/s, threads: 2...4}
+  printed: {timeout: 1 min 30 s, capacity: 10k/s, data: 1.5 GB, price: "8,000 USD/month", backup: between 2 h 5 min and 3 days}
+  priced: {price: 1 to 1.5 million USD a year, capacity: 5 per second, startup: 1 min..2 min}
   bank: {type: external, ttl: 5min}
 capabilities: {buy: {needs: [web, db], value: $40, slo: 99.9%}, look: web}
 users: {all: {rate: 100/s, uses: {buy: 100%}}, some: {clients: 2, think: 2s, uses: [buy, look]}}
@@ -54,6 +56,7 @@ variants: {other: {components: {db: {replicas: 3}, api: null}, horizon: 3h}}
 MISTAKES = {
     "an unknown key": ("components.web.replica", 4),
     "a number without unit": ("horizon", 2),
+    "a decimal comma": ("horizon", "1,5 h"),
     "a unit of another kind": ("horizon", "2MB"),
     "a range without a unit": ("components.payment.takes", "5..20"),
     "a typed range without a unit": ("components.typed.timeout", "1-30"),

@@ -46,6 +46,22 @@ class LoadSweep : public ::testing::Test {
       testing::UnitTest::GetInstance()->current_test_info()->name();
 };
 
+TEST_F(LoadSweep, TakesPrintedQuantitiesAndListsWithoutSpaces) {
+  sound(
+      "vary: {n: {set: components.web.replicas, values: [2,4,100]},\n"
+      "       t: {set: faults.crash.for, values: [1s,2s,1 min 30 s]}}\n");
+  const LoadedSweep loaded =
+      sound("draw: {p: {set: components.db.price, range: '1,000..2,000 USD/month'}}\n");
+  EXPECT_EQ(value_at(loaded.sweep.draw().at("p"), 0), "12kUSD");
+}
+
+TEST_F(LoadSweep, RefusesANumberThatItsListSplits) {
+  for (const std::string value : {"1,000", "1,500 USD", "$1,500", "1,5 s"}) {
+    EXPECT_THAT(refusal_of("vary: {n: {set: components.web.threads, values: [" + value + "]}}\n"),
+                HasSubstr("put it in quotes: \"" + value + "\""));
+  }
+}
+
 TEST_F(LoadSweep, TakesValuesThatNeedQuotes) {
   const LoadedSweep loaded = sound(R"(vary: {text: {set: about, values: ["@x", "a: b"]}})");
 

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <clocale>
+#include <tuple>
 
 namespace chokepoint {
 namespace {
@@ -116,22 +117,69 @@ TEST(Quantity, SaysWhatAQuantityOfAnotherKindIs) {
             "'5MB' is a size in bytes, not a duration | for example 30s");
 }
 
-TEST(Quantity, OffersTheNearestUnit) {
-  EXPECT_THAT(quantity_refusal("5minn", v1::UNIT_DURATION), HasSubstr("did you mean 'min'?"));
-  EXPECT_THAT(quantity_refusal("40degF", v1::UNIT_TEMPERATURE), HasSubstr("did you mean 'degC'?"));
+TEST(Quantity, ReadsWhatPeopleType) {
+  using Row = std::tuple<const char*, v1::Unit, double>;
+  for (const auto& [text, unit, value] : {
+           Row{"5 min", v1::UNIT_DURATION, 300},
+           Row{"5\u00a0mins\n", v1::UNIT_DURATION, 300},
+           Row{"2 h 5 min", v1::UNIT_DURATION, 7500},
+           Row{"1h 30m", v1::UNIT_DURATION, 5400},
+           Row{"3 days", v1::UNIT_DURATION, 259200},
+           Row{"2w", v1::UNIT_DURATION, 1209600},
+           Row{"6mo", v1::UNIT_DURATION, 15778800},
+           Row{"12 months", v1::UNIT_DURATION, 31557600},
+           Row{"1,000 years", v1::UNIT_DURATION, 31557600000},
+           Row{"10k/s", v1::UNIT_RATE, 10000},
+           Row{"1,200/s", v1::UNIT_RATE, 1200},
+           Row{"1.5 million/s", v1::UNIT_RATE, 1.5e6},
+           Row{"120 per minute", v1::UNIT_RATE, 2},
+           Row{"300 requests a second", v1::UNIT_RATE, 300},
+           Row{"5 req/s", v1::UNIT_RATE, 5},
+           Row{"70 %", v1::UNIT_RATIO, 0.7},
+           Row{"3 times", v1::UNIT_RATIO, 3},
+           Row{"1.5 GB", v1::UNIT_BYTES, 1.5e9},
+           Row{"350 MB/s", v1::UNIT_BANDWIDTH, 350e6},
+           Row{"-5 \u00b0C", v1::UNIT_TEMPERATURE, -5},
+           Row{"100,000 USD", v1::UNIT_MONEY, 1e5},
+           Row{"$1,234,567.50", v1::UNIT_MONEY, 1234567.5},
+           Row{"EUR 30", v1::UNIT_MONEY, 30},
+           Row{"30 \u20ac", v1::UNIT_MONEY, 30},
+           Row{"1.5 million USD", v1::UNIT_MONEY, 1.5e6},
+           Row{"5 MXN", v1::UNIT_MONEY, 5},
+           Row{"5MMXN", v1::UNIT_MONEY, 5e6},
+           Row{"1.500USD", v1::UNIT_MONEY, 1.5},
+       }) {
+    EXPECT_EQ(value_of(text, unit), value) << text;
+  }
 }
 
-TEST(Quantity, ShortensUnitsThatAreWrittenOut) {
-  EXPECT_THAT(quantity_refusal("5mins", v1::UNIT_DURATION), HasSubstr("write 5min"));
-  EXPECT_THAT(quantity_refusal("4 hours", v1::UNIT_DURATION), HasSubstr("write 4h"));
-  EXPECT_THAT(quantity_refusal("2 weeks", v1::UNIT_DURATION), HasSubstr("write 14d"));
-  EXPECT_THAT(quantity_refusal("1w", v1::UNIT_DURATION), HasSubstr("write 7d"));
-  EXPECT_THAT(quantity_refusal("30 EUR", v1::UNIT_MONEY), HasSubstr("write 30EUR"));
+TEST(Quantity, KeepsTheValueInEachHint) {
+  using Row = std::tuple<const char*, v1::Unit, const char*>;
+  for (const auto& [text, unit, hint] : {
+           Row{"1,5 s", v1::UNIT_DURATION, "| write 1.5 s"},
+           Row{"1 min 2,5 s", v1::UNIT_DURATION, "| write 1 min 2.5 s"},
+           Row{"1,500 s", v1::UNIT_DURATION, "| write 1500 s or 1.5 s"},
+           Row{"1,500", v1::UNIT_NONE, "| write 1500 or 1.5"},
+           Row{"99,999 %", v1::UNIT_RATIO, "| write 99999 % or 99.999 %"},
+           Row{"0,125 EUR", v1::UNIT_MONEY, "| write 0.125 EUR"},
+           Row{"1.500,00 EUR", v1::UNIT_MONEY, "| write 1500.00 EUR"},
+           Row{"1.500.000 EUR", v1::UNIT_MONEY, "| write 1500000 EUR"},
+           Row{"100.000 EUR", v1::UNIT_MONEY, "| write 100000 EUR or 100 EUR"},
+           Row{"1,500 million USD", v1::UNIT_MONEY, "or 1.5 million USD"},
+           Row{"$1.5m", v1::UNIT_MONEY, "| write $1.5M"},
+           Row{"2B EUR", v1::UNIT_MONEY, "| write 2bn EUR"},
+           Row{"6M", v1::UNIT_DURATION, "| write 6min or 6mo"},
+           Row{"5/m", v1::UNIT_RATE, "| write 5/min or 5/mo"},
+           Row{"5minn", v1::UNIT_DURATION, "| for example 30s"},
+           Row{"104degF", v1::UNIT_TEMPERATURE, "| for example 40degC"},
+       }) {
+    EXPECT_THAT(quantity_refusal(text, unit), ::testing::EndsWith(hint));
+  }
 }
 
 TEST(Quantity, RefusesWhatIsNoFiniteNumber) {
   for (const char* text : {"", "inf", "nan", "infs", "-inf", "abc", "+5s", "0x10", "-", ".", "5e",
-                           "1e999s", "--5s", "5s ", " 5s", "5 s", "1,200s", "1_200s"}) {
+                           "1e999s", "--5s", "1 200 s", "5,s", "1,200s", "1_200s"}) {
     EXPECT_FALSE(parse_quantity(text, v1::UNIT_DURATION)) << text;
   }
 }
