@@ -10,7 +10,6 @@
 #include "analysis/judge/judge.h"
 #include "analysis/judge/judgement.h"
 #include "analysis/judge/record/reading.h"
-#include "analysis/judge/record/stored_words.h"
 #include "base/sorted.h"
 #include "scenarios/model/bounds.h"
 #include "scenarios/model/needs.h"
@@ -41,7 +40,7 @@ std::string unmeasured_loss(const v1::RunRecord& record, const v1::Scenario& sce
   for (const v1::Event& event : record.events()) {
     const std::string& name = event.subject();
     if (!needed.contains(name)) continue;
-    const v1::DataEvent what = data_event_of(event);
+    const v1::DataEvent what = event.data();
     if (what == v1::DATA_EVENT_GONE) return fmt::format("total ('{}' has no backup)", name);
     const bool needs_backup = what == v1::DATA_EVENT_RESTORED || what == v1::DATA_EVENT_DESTROYED;
     if (unknown.empty() && needs_backup && !scenario.components().at(name).has_backup())

@@ -7,9 +7,9 @@
 
 namespace chokepoint::sim {
 
-// Fills the headline, the summary and the verdict on each capability from the figures alone, so it
-// also completes a report that an earlier version stored. If a design has a net gain, the last
-// entry of the summary compares the designs, and displays lead with it.
+// Fills the headline, the summary and the verdict on each capability from the figures alone. If a
+// design has a net gain, the last entry of the summary compares the designs, and displays lead with
+// it.
 void add_year_verdict(v1::YearReport& report);
 
 // It is over its budget, or misses an objective without an overlap of faults. Some overlap defeats

@@ -37,7 +37,7 @@
 #include "gameday/verdict/verdicts.h"
 #include "scenarios/model/design_name.h"
 #include "scenarios/model/incident.h"
-#include "scenarios/upgrade/results/result.h"
+#include "scenarios/upgrade/results/migration.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -40,7 +40,7 @@
 #include "scenarios/loader/text_file.h"
 #include "scenarios/model/example_fault.h"
 #include "scenarios/model/incident.h"
-#include "scenarios/upgrade/results/result.h"
+#include "scenarios/upgrade/results/migration.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -274,7 +274,7 @@ Exit add_input(const std::string& input, const ReportArguments& arguments, v1::R
   const Result<std::string> text = read_text_file(input);  // only once: it may be a pipe
   if (!text) return fail(io, text.error());
   if (!is_scenario(input, *text))
-    return exit_after(add_results_text(*text, input, report, &unshown));
+    return exit_after(add_results_text(*text, input, report, unshown));
   return simulate(scenarios.emplace_back(input, *text), arguments, report, io);
 }
 
@@ -282,7 +282,11 @@ std::string title_of(const v1::Report& report) {
   if (report.stories_size() > 0 && !report.stories(0).title().empty())
     return report.stories(0).title();
   if (report.runs_size() > 0) return report.runs(0).scenario();
-  if (report.game_days_size() > 0) return report.game_days(0).record().scenario();
+  if (report.stories_size() > 0) return report.stories(0).scenario();
+  for (const v1::ObservedGameDay& day : report.game_days()) {
+    if (day.has_record()) return day.record().scenario();
+    if (day.has_comparison()) return day.comparison().scenario();
+  }
   if (report.searches_size() > 0) return report.searches(0).scenario();
   if (report.years_size() > 0) return report.years(0).scenario();
   if (report.outage_reports_size() > 0) return report.outage_reports(0).scenario();
@@ -328,9 +332,11 @@ void add_overview_of_game_days(v1::Report& report) {
         ++in_tables;
     }
   }
-  if (report.game_days_size() <= std::max(1, in_tables)) return;
   std::vector<const v1::RunRecord*> records;
-  for (const v1::ObservedGameDay& day : report.game_days()) records.push_back(&day.record());
+  for (const v1::ObservedGameDay& day : report.game_days()) {
+    if (day.has_record()) records.push_back(&day.record());
+  }
+  if (std::ssize(records) <= std::max(1, in_tables)) return;
   if (const v1::Series series = controller::series_of(records); !series.days().empty()) {
     *report.add_design_tables() = sim::series_table(series);
     report.mutable_design_tables()->SwapElements(0, report.design_tables_size() - 1);
@@ -364,7 +370,6 @@ Exit report_from(const ReportArguments& arguments, const Io& io) {
     if (!table) return fail(io, table);
     *report.add_design_tables() = table.value;
   }
-  // The last is the newest, because the names of result folders begin with the time.
   if (!unshown.empty() && report.ByteSizeLong() == 0) return fail(io, unshown.back());
   for (const Error& why : unshown)
     spdlog::warn("left out: {}; {}", escape_line(why.message), escape_line(why.hint));

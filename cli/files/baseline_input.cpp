@@ -11,12 +11,11 @@
 #include "analysis/play/experiment/stored_runs.h"
 #include "base/build_id.h"
 #include "base/shell.h"
-#include "cli/files/report_input.h"
+#include "cli/files/stored_results.h"
 #include "cli/files/unknown_files.h"
 #include "import/files/named_paths.h"
 #include "scenarios/loader/library.h"
 #include "scenarios/loader/text_file.h"
-#include "scenarios/upgrade/results/result.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -200,7 +199,11 @@ Finding<sim::SearchBaseline> BaselineInput::select(const std::string& variant,
 }
 
 Errors BaselineInput::open_result(const std::string& text) {
-  if (const Status read = add_results_text(text, name_, stored_); !read) return {read.error()};
+  const auto results = stored_results(text, name_);
+  if (!results) return {results.error()};
+  for (const upgrade::StoredResult& one : *results) {
+    if (auto* review = one.as<v1::SearchReport>()) *stored_.add_searches() = std::move(*review);
+  }
   if (!stored_.searches().empty()) return {};
   return {Error{.message = fmt::format("the baseline {} is not the result of a search", name_),
                 .hint = "name the old design, or what 'chokepoint search --json' printed for it"}};

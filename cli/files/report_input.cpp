@@ -1,23 +1,25 @@
 #include "cli/files/report_input.h"
 
 #include <fmt/format.h>
-#include <google/protobuf/util/json_util.h>
 
 #include <algorithm>
 #include <filesystem>
-#include <nlohmann/json.hpp>
+#include <utility>
 
-#include "analysis/judge/record/stored_words.h"
-#include "analysis/search/words/overview.h"
+#include "analysis/compare/days/series_table.h"
 #include "analysis/year/sweep/summary.h"
-#include "base/shell.h"
+#include "chokepoint/v1/game_days.pb.h"
 #include "chokepoint/v1/measurement.pb.h"
+#include "cli/files/stored_results.h"
 #include "cli/files/sweep_folder.h"
 #include "cli/gameday/files/game_day_files.h"
 #include "cli/gameday/files/record_folders.h"
+#include "cli/gameday/render/gameday_plan.h"
+#include "cli/gameday/render/learning_briefing.h"
+#include "cli/render/fix_table.h"
+#include "gameday/verdict/words/plan_briefing.h"
 #include "gameday/verdict/words/result_briefing.h"
 #include "scenarios/loader/text_file.h"
-#include "scenarios/upgrade/results/result.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -38,92 +40,90 @@ Status add_sweep(const fs::path& folder, v1::Report& report) {
   return Ok{};
 }
 
+void add_observed(v1::RunRecord record, const v1::GameDayPlan* plan, v1::Report& report) {
+  if (!record.has_game_day()) {
+    *report.add_runs() = std::move(record);
+    return;
+  }
+  v1::ObservedGameDay& game_day = *report.add_game_days();
+  if (plan != nullptr) {
+    const Predicted predicted = predicted_by(*plan);
+    *game_day.mutable_comparison() =
+        controller::compare_with_game_day(predicted.prediction, record, predicted.needed);
+    *game_day.mutable_briefing() = controller::words::result_briefing(
+        record, game_day.comparison(), predicted.prediction.injections);
+    if (plan->has_playback()) game_day.set_playback(plan->playback());
+  }
+  *game_day.mutable_record() = std::move(record);
+}
+
 Status add_record(const fs::path& folder, v1::Report& report) {
   Result<v1::RunRecord> record = record_in(folder);
   if (!record) return record.error();
-  if (!record->has_game_day()) {
-    *report.add_runs() = *std::move(record);
-    return Ok{};
-  }
-  v1::ObservedGameDay& game_day = *report.add_game_days();
-  if (has(folder, "plan.json")) {
-    const Result<Predicted> predicted = predicted_in(folder);
-    if (!predicted) return predicted.error();
-    *game_day.mutable_comparison() =
-        controller::compare_with_game_day(predicted->prediction, *record, predicted->needed);
-    *game_day.mutable_briefing() = controller::words::result_briefing(
-        *record, game_day.comparison(), predicted->prediction.injections);
-    if (const auto plan = plan_in(folder / "plan.json"); plan && plan->has_playback())
-      game_day.set_playback(plan->playback());
-  }
-  *game_day.mutable_record() = *std::move(record);
+  const bool has_plan = record->has_game_day() && has(folder, "plan.json");
+  const Result<v1::GameDayPlan> plan = has_plan ? plan_in(folder / "plan.json") : v1::GameDayPlan();
+  if (!plan) return plan.error();
+  add_observed(*std::move(record), has_plan ? &*plan : nullptr, report);
   return Ok{};
 }
 
-template <class Message>
-bool read_into(const nlohmann::json& json, Message& message) {
-  google::protobuf::util::JsonParseOptions options;
-  options.ignore_unknown_fields = true;
-  return google::protobuf::util::JsonStringToMessage(json.dump(), &message, options).ok();
+// Pages rely on these sizes.
+bool is_consistent(const upgrade::StoredResult& result) {
+  if (const auto* table = result.as<v1::DesignTable>()) {
+    return std::ranges::all_of(table->days(), [&](const v1::TableDay& day) {
+      return day.cells_size() == table->designs_size();
+    });
+  }
+  if (const auto* reach = result.as<v1::Concentration>()) {
+    return std::ranges::all_of(reach->providers(), [&](const v1::ProviderReach& one) {
+      return one.effects_size() == reach->systems_size();
+    });
+  }
+  if (const auto* story = result.as<v1::Story>()) return !story->designs().empty();
+  if (const auto* shown = result.as<v1::ShowReply>()) return shown->record().has_game_day();
+  if (const auto* measured = result.as<v1::Measurement>()) return !measured->scenario().empty();
+  return true;
 }
 
-// The values of a measurement are in the variant that it wrote.
-Error unshown_measurement(const v1::Measurement& measurement, const std::string& path) {
-  return {
-      .message = fmt::format("{} is a measurement, and no page shows its trials", path),
-      .hint =
-          measurement.file().empty()
-              ? "it wrote no variant; name a scenario, or run `chokepoint gameday measure` again"
-              : fmt::format("show the measured model: chokepoint report {} --variant {}",
-                            shell_quoted(measurement.file()), shell_quoted(measurement.variant()))};
-}
-
-// Each kind of result has a field that none of the later ones has.
-bool add_message(const nlohmann::json& json, const std::string& path, v1::Report& report,
-                 Errors& unshown) {
-  if (!json.is_object()) return false;
-  if (json.contains("trials")) {
-    v1::Measurement measurement;
-    if (!read_into(json, measurement) || measurement.trials().empty()) return false;
-    unshown.push_back(unshown_measurement(measurement, path));
-    return true;
+// False for a kind that no page shows.
+bool add_result(const upgrade::StoredResult& result, v1::Report& report) {
+  if (auto* record = result.as<v1::RunRecord>()) {
+    add_observed(std::move(*record), nullptr, report);
+  } else if (auto* review = result.as<v1::SearchReport>()) {
+    *report.add_searches() = std::move(*review);
+  } else if (const auto* fix = result.as<v1::DaysFix>()) {
+    *report.add_design_tables() = table_of_fix(*fix);
+  } else if (const auto* table = result.as<v1::DesignTable>()) {
+    *report.add_design_tables() = *table;
+  } else if (const auto* story = result.as<v1::Story>()) {
+    *report.add_stories() = *story;
+  } else if (const auto* year = result.as<v1::YearReport>()) {
+    *report.add_years() = *year;
+  } else if (const auto* replays = result.as<v1::OutageReport>()) {
+    *report.add_outage_reports() = *replays;
+  } else if (const auto* concentration = result.as<v1::Concentration>()) {
+    *report.add_concentrations() = *concentration;
+  } else if (const auto* sweep = result.as<v1::SweepReport>()) {
+    *report.add_sweeps() = *sweep;
+  } else if (const auto* plan = result.as<v1::GameDayPlan>()) {
+    *report.add_game_days()->mutable_briefing() =
+        controller::words::plan_briefing(*plan, kAbortCommand);
+  } else if (const auto* shown = result.as<v1::ShowReply>()) {
+    add_observed(shown->record(), &shown->plan(), report);
+  } else if (const auto* comparison = result.as<v1::Comparison>()) {
+    *report.add_game_days()->mutable_comparison() = *comparison;
+  } else if (const auto* series = result.as<v1::Series>()) {
+    *report.add_design_tables() = sim::series_table(*series);
+  } else if (const auto* measurement = result.as<v1::Measurement>()) {
+    *report.add_game_days()->mutable_briefing() = measurement_briefing(*measurement);
+  } else if (const auto* calibration = result.as<v1::Calibration>()) {
+    *report.add_game_days()->mutable_briefing() = calibration_briefing(*calibration);
+    for (const v1::Comparison& after : calibration->after())
+      *report.add_game_days() = fitted_game_day(after);
+  } else {
+    return false;
   }
-  if (json.contains("moments")) {
-    unshown.push_back(
-        {.message = fmt::format("{} is a story, and lacks the runs that a page needs", path),
-         .hint = "name its scenario instead; the page then tells the story"});
-    return true;
-  }
-  if (json.contains("fingerprint")) {
-    v1::RunRecord record;
-    if (!read_into(json, record)) return false;
-    *(record.has_game_day() ? report.add_game_days()->mutable_record() : report.add_runs()) =
-        std::move(record);
-    return true;
-  }
-  if (json.contains("candidates")) {
-    v1::SearchReport& search = *report.add_searches();
-    if (!read_into(json, search)) return false;
-    sim::add_missing_types(search);
-    if (!search.has_overview()) sim::add_overview(search);
-    return true;
-  }
-  if (json.contains("days") && json.contains("notes"))
-    return read_into(json, *report.add_design_tables());
-  if (json.contains("providers") && json.contains("systems")) {
-    v1::Concentration& result = *report.add_concentrations();
-    return read_into(json, result) &&
-           std::ranges::all_of(result.providers(), [&](const v1::ProviderReach& one) {
-             return one.effects_size() == result.systems_size();
-           });
-  }
-  if (json.contains("designs")) return read_into(json, *report.add_years());
-  if (json.contains("replays")) return read_into(json, *report.add_outage_reports());
-  if (json.contains("runs_planned")) return read_into(json, *report.add_sweeps());
-  if (json.contains("is_inside")) {
-    return read_into(json, *report.add_game_days()->mutable_comparison());
-  }
-  return false;
+  return true;
 }
 
 }  // namespace
@@ -134,25 +134,23 @@ Status add_result_folder(const std::string& folder, v1::Report& report, Errors& 
     return add_record(folder, report);
   const fs::path file = fs::path(folder) / kMeasurementName;
   const Result<std::string> text = read_text_file(file);
-  return text ? add_results_text(*text, file, report, &unshown) : text.error();
+  return text ? add_results_text(*text, file, report, unshown) : text.error();
 }
 
-Status add_results_text(const std::string& stored, const std::string& path, v1::Report& report,
-                        Errors* unshown) {
-  std::vector<std::string> notes;
-  const Result<std::string> text = upgrade::upgrade_result(stored, path, notes);
-  if (!text) return text.error();
-  const nlohmann::json json = nlohmann::json::parse(*text, nullptr, false);
-  Errors ignored;
-  const auto add = [&](const nlohmann::json& one) {
-    return add_message(one, path, report, unshown == nullptr ? ignored : *unshown);
-  };
-  const bool is_known = json.is_array() ? std::all_of(json.begin(), json.end(), add) : add(json);
-  if (is_known) return Ok{};
-  return Error{.message = fmt::format("{} must be a scenario or a result", path),
-               .hint =
-                   "name a .yaml file, a folder of a run, game day or sweep, or what a command "
-                   "printed with --json"};
+Status add_results_text(const std::string& json, const std::string& path, v1::Report& report,
+                        Errors& unshown) {
+  const auto results = stored_results(json, path);
+  if (!results) return results.error();
+  for (const upgrade::StoredResult& result : *results) {
+    if (!is_consistent(result)) return upgrade::damaged_result_error(path, result.kind);
+    if (add_result(result, report)) continue;
+    unshown.push_back(
+        {.message = fmt::format("{} is of the kind '{}', which no page shows", path, result.kind),
+         .hint = result.as<v1::SweepFolder>() != nullptr
+                     ? "name its folder"
+                     : "name a scenario, or a result of a run, a design or a game day"});
+  }
+  return Ok{};
 }
 
 }  // namespace chokepoint::cli

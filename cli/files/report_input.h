@@ -9,12 +9,12 @@
 
 namespace chokepoint::cli {
 
-// Adds what is in the folder of a run, a game day, a sweep or a measurement. A result that no page
-// shows, such as a measurement, goes to `unshown` instead, with the reason and a next step.
+// Adds what is in the folder of a run, a game day, a sweep or a measurement.
 // Errors: cannot be read (as read_text_file), is none of these (Code::invalid_input).
 Status add_result_folder(const std::string& folder, v1::Report& report, Errors& unshown);
-// The same for what a command printed with --json.
-Status add_results_text(const std::string& stored, const std::string& path, v1::Report& report,
-                        Errors* unshown = nullptr);
+// The same for what a command printed with --json. A kind that no page shows, such as a list of
+// agents, goes to `unshown` instead.
+Status add_results_text(const std::string& json, const std::string& path, v1::Report& report,
+                        Errors& unshown);
 
 }  // namespace chokepoint::cli

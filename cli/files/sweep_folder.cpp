@@ -1,7 +1,6 @@
 #include "cli/files/sweep_folder.h"
 
 #include <fmt/format.h>
-#include <google/protobuf/util/json_util.h>
 
 #include <algorithm>
 #include <fstream>
@@ -9,12 +8,13 @@
 #include <sstream>
 
 #include "base/atomic_file.h"
+#include "cli/files/stored_results.h"
 #include "cli/render/json.h"
 #include "scenarios/loader/digest.h"
 #include "scenarios/loader/format_version.h"
 #include "scenarios/loader/sweep_points.h"
+#include "scenarios/loader/text_file.h"
 #include "scenarios/upgrade/results/folder.h"
-#include "scenarios/upgrade/results/result.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -79,8 +79,7 @@ Result<SweepFolder> SweepFolder::open(const fs::path& path, const LoadedSweep& l
 }
 
 Result<SweepFolder> SweepFolder::read(const fs::path& path) {
-  const Result<std::string> text = upgrade::read_result_file(path / kAbout);
-  if (!text && text.error().code == Code::conflict) return text.error();
+  const Result<std::string> text = read_text_file(path / kAbout);
   if (!text) {
     return Error{.code = text.error().code,
                  .message = fmt::format("{} must be the folder of a sweep: {}: {}", path.string(),
@@ -88,9 +87,10 @@ Result<SweepFolder> SweepFolder::read(const fs::path& path) {
                  .hint = "name what `chokepoint sweep run --out` wrote"};
   }
   if (upgrade::is_legacy_sweep_folder(*text)) return legacy_format_error(path);
-  v1::SweepFolder what;
-  const auto parsed = google::protobuf::util::JsonStringToMessage(*text, &what);
-  if (!parsed.ok() || digest_of(what.sweep(), what.scenario_text()) != what.digest()) {
+  const auto stored = stored_result_in<v1::SweepFolder>(path / kAbout);
+  if (!stored) return stored.error();
+  v1::SweepFolder what = stored->value_or(v1::SweepFolder());
+  if (digest_of(what.sweep(), what.scenario_text()) != what.digest()) {
     return Error{.message = fmt::format("{} is damaged", (path / kAbout).string()),
                  .hint = "name another folder, and run the sweep again"};
   }
@@ -112,9 +112,7 @@ Status SweepFolder::write(const v1::SweepShard& shard) const {
     Status written = write_file(path, bytes, {.exclusive = true});
     if (written || !fs::exists(path)) return written;  // otherwise another task was faster
   }
-  stored.clear_format_version();  // as 0.2.0 wrote it
-  const std::string existing = content_of(path);
-  if (existing == bytes || existing == stored.SerializeAsString()) return Ok{};
+  if (content_of(path) == bytes) return Ok{};
   const fs::path beside = path.string() + ".differs";
   if (Status written = write_file(beside, bytes); !written) return written;
   return Error{

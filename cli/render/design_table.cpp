@@ -41,14 +41,6 @@ bool has_prices(const v1::DesignTable& table) {
   return std::ranges::any_of(table.designs(), &v1::TableDesign::has_price);
 }
 
-// Tables up to version 0.8 and those of game days have no order.
-std::vector<int> days_in_order(const v1::DesignTable& table) {
-  std::vector<int> order(table.day_order().begin(), table.day_order().end());
-  for (int day = 0; table.day_order().empty() && day < table.days_size(); ++day)
-    order.push_back(day);
-  return order;
-}
-
 std::string difference_text(const v1::TableDesign& design, const char* word,
                             const v1::DayDifference& one) {
   return fmt::format("{} is {}{}{}: {} instead of {}{}", design.name(),
@@ -106,7 +98,8 @@ std::string columns_text(const v1::DesignTable& table, int first, int end, Colou
   });
   Table equal({Align::left, Align::left});
   const bool is_choice = table.designs_size() > 1 && !table.has_observed();
-  for (const int position : days_in_order(table)) {
+  for (const std::uint32_t ordered : table.day_order()) {
+    const auto position = static_cast<int>(ordered);
     const v1::TableDay& day = table.days(position);
     if (!sim::is_played(day)) continue;
     const std::vector<std::string> reasons = differences_on(table, position, first, end);

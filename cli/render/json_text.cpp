@@ -15,6 +15,7 @@
 
 #include "base/assert.h"
 #include "scenarios/loader/format_version.h"
+#include "scenarios/model/result_kinds.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -32,11 +33,13 @@ class JsonText {
   void add(const Message& message) {
     const Reflection& reflection = *message.GetReflection();
     const auto& type = *message.GetDescriptor();
-    // Only the outermost message says the format of the text.
+    // Only the outermost message says the kind and the format of the text.
+    const std::string_view kind = text_.empty() ? kind_of_message(type.name()) : "";
     const FieldDescriptor* version =
         text_.empty() ? type.FindFieldByName(kFormatVersionKey) : nullptr;
     text_ += '{';
-    bool is_first = true;
+    bool is_first = kind.empty();
+    if (!kind.empty()) text_.append("\"").append(kKindKey).append("\":\"").append(kind) += '"';
     for (int index = 0; index < type.field_count(); ++index) {
       const FieldDescriptor& field = *type.field(index);
       if (&field != version && field.has_presence() && !reflection.HasField(message, &field))

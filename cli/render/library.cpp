@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cli/render/table.h"
+#include "scenarios/model/result_kinds.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -36,7 +37,7 @@ std::string library_text(const std::vector<LibraryScenario>& scenarios, Colour c
 }
 
 std::string library_json(const std::vector<LibraryScenario>& scenarios) {
-  nlohmann::ordered_json all;
+  nlohmann::ordered_json all = {{kKindKey, kLibraryKind}};
   for (const LibraryScenario& scenario : scenarios) {
     all["scenarios"].push_back(library_entry(scenario));
   }

@@ -11,7 +11,6 @@
 #include "analysis/judge/playback.h"
 #include "analysis/judge/record/findings.h"
 #include "analysis/judge/record/missed_verdicts.h"
-#include "analysis/year/verdict.h"
 #include "base/assert.h"
 #include "base/significant.h"
 #include "cli/render/json_text.h"
@@ -66,6 +65,7 @@ void drop_unshown(v1::Judgement& judgement) {
 // The page takes the history of a run from its playback, and its expectations from the verdicts.
 void drop_unshown(v1::RunRecord& record) {
   if (record.has_design()) record.mutable_design()->clear_expect();
+  if (!record.has_design()) record.clear_judgement();  // it lacks the objectives
   if (record.has_judgement()) drop_unshown(*record.mutable_judgement());
   record.clear_injections();
   record.clear_intervals();
@@ -185,7 +185,6 @@ Result<std::string> report_page(v1::Report report) {
   if (!frame) return frame.error();
   add_run_findings(report);
   for (v1::YearReport& year : *report.mutable_years()) {
-    sim::add_year_verdict(year);
     for (v1::YearOfDesign& design : *year.mutable_designs()) {
       for (v1::Judgement& judgement : *design.mutable_judgements()) drop_unshown(judgement);
     }
@@ -215,12 +214,14 @@ Result<std::string> report_page(v1::Report report) {
     for (v1::StoryDesign& design : *story.mutable_combinations()) design.clear_lanes();
   }
   for (v1::ObservedGameDay& game_day : *report.mutable_game_days()) {
-    if (game_day.has_record() && !game_day.has_briefing())
-      *game_day.mutable_briefing() = controller::words::result_briefing(game_day.record());
-    v1::RunRecord& observed = *game_day.mutable_record();
-    v1::Course course = findings::course_of(observed, findings::assess(observed));
-    shorten(observed);
-    *observed.mutable_findings()->mutable_course() = std::move(course);
+    if (game_day.has_record()) {
+      v1::RunRecord& observed = *game_day.mutable_record();
+      if (!game_day.has_briefing())
+        *game_day.mutable_briefing() = controller::words::result_briefing(observed);
+      v1::Course course = findings::course_of(observed, findings::assess(observed));
+      shorten(observed);
+      *observed.mutable_findings()->mutable_course() = std::move(course);
+    }
     if (!game_day.has_comparison()) continue;
     for (v1::ComparedCapability& compared : *game_day.mutable_comparison()->mutable_capabilities())
       drop_unshown(compared);

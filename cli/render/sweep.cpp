@@ -185,7 +185,7 @@ class SweepTables {
     for (const v1::PointReport& point : report_.points()) {
       Cell tally =
           judged_runs_cell(point.runs_holding(), point.runs_failing(), point.runs_unknown());
-      if (tally.text.empty()) continue;  // shards up to version 0.3
+      if (tally.text.empty()) continue;  // no run has a verdict
       has_fault |= point.runs_without_fault() < point.runs();
       if (point.runs_without_fault() > 0)
         tally.text += fmt::format("; {} played no fault", point.runs_without_fault());

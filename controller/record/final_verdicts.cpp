@@ -7,7 +7,7 @@ namespace chokepoint::controller {
 GameDayVerdicts add_final_verdicts(const std::string& id, const v1::GameDayPlan& plan,
                                    std::vector<StoredNote>& notes) {
   v1::StateNote& result = *notes.back().note.mutable_state();
-  result.mutable_objectives();  // the record then has impacts, unlike one of version 0.2
+  result.mutable_objectives();  // the record then has impacts, even without counts
   GameDayVerdicts verdicts = judge_game_day(plan, make_record(id, plan, notes));
   *result.mutable_objectives() = verdicts.objectives;
   *result.mutable_prediction() = verdicts.prediction;

@@ -11,6 +11,7 @@
 
 #include "base/instant.h"
 #include "base/sorted.h"
+#include "controller/record/earlier_rules.h"
 #include "controller/record/latest_service.h"
 #include "controller/record/response_times.h"
 #include "gameday/plan/baseline/copies.h"
@@ -89,7 +90,7 @@ class Writer {
 
   double scenario_time(double at_s) const { return at_s * plan_.pace(); }
 
-  // As long as the probes went on. Up to version 0.4, a record ended with its scenario.
+  // As long as the probes went on. Without a watch for the recovery, it ends with its scenario.
   void set_length(const std::vector<const v1::GameDayNote*>& notes) {
     double last_s = 0;
     double started_wall = 0;
@@ -416,18 +417,6 @@ class Writer {
            state_ == v1::GAME_DAY_STATE_REVERTING || state_ == v1::GAME_DAY_STATE_NOT_REVERTED;
   }
 
-  // Game days of those versions recorded no recovery. They keep their verdicts on the start and the
-  // end of an outage, or else on the time with slow answers.
-  bool was_judged_up_to_0_4(const Compared& one) const {
-    if (!is_final(state_) || record_.game_day().has_recovery()) return false;
-    const std::string& capability = one.predicted.capability();
-    const std::string& name = one.predicted.measure();
-    const bool was_down = measure_of(record_, capability, "outage").value_or(0) > 0;
-    if (name == "onset" || name == "recovery_time") return was_down && one.predicted.share() >= 1;
-    return name == "slow_time" && !was_down &&
-           std::ranges::count(plan_.windows(), capability, &v1::DownWindow::capability) == 0;
-  }
-
   void judge() {
     if (is_cut_short()) record_.set_outcome(v1::OUTCOME_ABORTED);
     if (state_ == v1::GAME_DAY_STATE_NOT_REVERTED) record_.set_outcome(v1::OUTCOME_NOT_REVERTED);
@@ -435,20 +424,15 @@ class Writer {
     if (state_ == v1::GAME_DAY_STATE_MISSED) record_.set_outcome(v1::OUTCOME_MISSED);
     if (state_ == v1::GAME_DAY_STATE_NOT_EXERCISED) record_.set_outcome(v1::OUTCOME_NOT_EXERCISED);
     if (state_ == v1::GAME_DAY_STATE_INCONCLUSIVE) record_.set_outcome(v1::OUTCOME_INCONCLUSIVE);
-    // Version 0.2 judged fewer measures, and its results stay as they were.
-    const bool is_legacy = is_final(state_) && !record_.game_day().has_objectives();
-    const bool was_met =
-        is_legacy ? state_ == v1::GAME_DAY_STATE_MET
-                  : record_.game_day().prediction().result() == v1::GameDayVerdict::RESULT_MET;
+    const bool was_met = record_.game_day().prediction().result() == v1::GameDayVerdict::RESULT_MET;
     for (const Compared& one : compare(plan_, record_)) {
-      const bool is_former = was_judged_up_to_0_4(one);
-      if (one.predicted.measure() != "outage" && (is_legacy || !one.decides) && !is_former)
-        continue;
+      RowRule rule{.is_listed = one.decides || one.predicted.measure() == "outage",
+                   .is_met = one.is_inside()};
+      if (is_final(state_)) rule = earlier_rule_for(one, plan_, record_).value_or(rule);
+      if (!rule.is_listed) continue;
       v1::Verdict& verdict = *record_.add_verdicts();
       verdict.set_name(fmt::format("{}-{}", one.predicted.capability(), one.predicted.measure()));
-      const double resolution = resolution_of(plan_, one.predicted.capability());
-      verdict.set_met(was_met || (is_former ? one.observed && one.outside_by() <= resolution
-                                            : one.is_inside()));
+      verdict.set_met(was_met || rule.is_met);
       verdict.set_basis(v1::BASIS_PREDICTED);
       verdict.set_expected(text_of(one));
       if (one.observed) verdict.set_value(*one.observed);

@@ -18,8 +18,8 @@ void ResponseTimes::add(const v1::SampleNote& note, double at_s) {
                           .is_steady_check = is_steady_check});
     busy_s += seconds;
   }
-  // One test at a time can have begun at most one period before the previous note. Notes of version
-  // 0.3, which lack `longest_s`, keep their stored percentiles.
+  // One test at a time can have begun at most one period before the previous note. A note without
+  // `longest_s` comes from a probe whose tests never overlap.
   constexpr double kLongestPeriod = 1.5;
   if (note.has_longest_s() && !is_steady_check && busy_s > span + kLongestPeriod) overlaps_ = true;
 }

@@ -13,7 +13,6 @@
 #include "base/sorted.h"
 #include "controller/probes/one_line.h"
 #include "gameday/plan/faults/actions.h"
-#include "gameday/plan/stored_texts.h"
 #include "scenarios/model/pod_address.h"
 
 namespace chokepoint::controller {
@@ -95,7 +94,7 @@ std::optional<v1::SurveyedPart> unless_back(const v1::SurveyedPart& before,
 v1::Deployment deployment_to_survey(const v1::GameDayPlan& plan) {
   v1::Deployment deployment = plan.deployment();
   for (const v1::PlannedWork& work : plan.work())
-    deployment.mutable_components()->erase(rebuilt_by(work));
+    deployment.mutable_components()->erase(work.rebuilds());
   return deployment;
 }
 

@@ -9,7 +9,7 @@
 #include <cstring>
 #include <filesystem>
 
-#include "scenarios/upgrade/results/stored_plan.h"
+#include "scenarios/upgrade/results/release_steps.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -293,7 +293,7 @@ Result<std::vector<StoredGameDay>> Store::read_game_days(Statement rows) {
     one.by = rows.text(1);
     one.submitted_at = rows.real(2);
     one.plan.ParseFromString(rows.text(3));
-    upgrade::upgrade_plan(one.plan);
+    upgrade::migrate(one.plan);
   }
 }
 
@@ -307,6 +307,7 @@ Result<std::vector<StoredNote>> Store::read_notes(Statement rows) {
     one.id = rows.text(0);
     one.number = rows.integer(1);
     one.note.ParseFromString(rows.text(2));
+    upgrade::migrate(one.note);
   }
 }
 

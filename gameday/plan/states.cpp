@@ -1,7 +1,5 @@
 #include "gameday/plan/states.h"
 
-#include "gameday/plan/stored_texts.h"
-
 namespace chokepoint::controller {
 
 bool is_final(v1::GameDayState state) {
@@ -110,8 +108,7 @@ std::string_view text_of(v1::InjectionStep step) {
 }
 
 bool is_command(const v1::Event& event) {
-  const v1::InjectionStep step =
-      injection_progress_of(event).value_or(v1::InjectionProgress()).step();
+  const v1::InjectionStep step = event.injection().step();
   return step == v1::INJECTION_STEP_ORDERED || step == v1::INJECTION_STEP_REVERT_ORDERED;
 }
 

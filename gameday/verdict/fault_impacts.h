@@ -23,11 +23,11 @@ struct FaultImpact {
   bool is_path_unknown = false;
 };
 
-// The faults that were injected, by name. Records of version 0.2 have no counts.
+// The faults that were injected, by name.
 std::vector<FaultImpact> fault_impacts(const v1::RunRecord& record);
 
 // Those that may have reached nobody: they have no count, and no probe noticed an effect of their
-// own. Empty for records of version 0.2, which keep their verdict.
+// own. Empty for a record without impacts.
 std::vector<FaultImpact> unproven_faults(const v1::RunRecord& record);
 
 // "'redis-slow' touched 120 packets".

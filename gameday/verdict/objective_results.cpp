@@ -261,18 +261,10 @@ class ObjectiveCheck {
     return with(ObjectiveStatus::met, text);
   }
 
-  // Plans of version 0.3 do not say what the faults hit.
-  bool is_at_risk() const {
-    if (objective_.has_is_at_risk()) return objective_.is_at_risk();
-    const auto own =
-        std::ranges::find(terms_.objectives, objective_.name(), &v1::PlannedObjective::name);
-    return own != terms_.objectives.end() && own->is_at_risk() && !objective_.measure().empty();
-  }
-
   ObjectiveResult unobserved() const {
     const std::string& subject = stated_ ? stated_->capability : objective_.of();
     const bool is_about_writes = stated_ && stated_->kind == "rpo";
-    if (is_at_risk()) {
+    if (objective_.is_at_risk()) {
       return undecided(
           "", is_about_writes ? "no probe checks for lost writes" : "no probe tests it",
           fmt::format("give '{}' a {}probe", subject, is_about_writes ? "`writes` " : ""));

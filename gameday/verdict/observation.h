@@ -32,7 +32,8 @@ std::vector<v1::DownWindow> observed_down(const v1::RunRecord& record,
 std::vector<v1::ServiceLevel> observed_service(const v1::RunRecord& record,
                                                const std::string& capability);
 
-// The time that the samples cover. Up to version 0.4, it can exceed the record's horizon.
+// The time that the samples cover. Without a watch for the recovery, it can exceed the record's
+// horizon.
 double probed_s(const v1::RunRecord& record);
 
 // The share of failed requests, integrated over time. Absent without any test.

@@ -13,8 +13,7 @@
 namespace chokepoint::controller {
 namespace {
 
-// `predicted_met` omits the failures that users retry, which a probe sees. Up to version 0.4, it
-// omitted all failures outside of outages.
+// `predicted_met` omits the failures that users retry, which a probe sees.
 bool loses_more_than(double rto_s, const std::string& capability, const Prediction& prediction) {
   const auto lost = lost_time_band(prediction, capability, prediction.horizon_s);
   return lost && lost->high() > rto_s;

@@ -25,7 +25,7 @@ struct Prediction {
   std::vector<v1::DownWindow> windows;
   std::vector<v1::ServiceLevel> levels;
   double horizon_s = 0;
-  // The rest is known only from a plan. Plans of version 0.2 list no objectives.
+  // The rest is known only from a plan. One that names no fault lists no objectives.
   std::optional<std::vector<v1::PlannedObjective>> objectives;
   std::map<std::string, v1::Probe> probes;
   std::vector<v1::PlannedInjection> injections;

@@ -28,10 +28,6 @@ Promise promise_of(const Prediction& prediction, const std::string& capability) 
     const v1::Band* band = prediction.band(capability, percentile.measure);
     if (band != nullptr && band->share() >= 1) promise.responses.push_back({percentile, *band});
   }
-  if (prediction.band(capability, kAddedTail.measure) == nullptr) {
-    if (const auto band = estimated_added_tail(prediction, capability))
-      promise.responses.push_back({kAddedTail, *band});
-  }
   return promise;
 }
 

@@ -21,7 +21,7 @@ namespace {
 // An agent, what it did, and how many of the faults were to begin earlier.
 using Deeds = std::set<std::tuple<std::string, std::string, std::size_t>>;
 
-// When each fault was to begin or end, counted from the first. Records up to version 0.5 have only
+// When each fault was to begin or end, counted from the first. A record without extents has only
 // the time that was played.
 std::vector<double> planned_edges(const v1::RunRecord& record) {
   std::vector<double> edges;
@@ -72,7 +72,7 @@ Deeds deeds_of(const v1::RunRecord& record) {
   return deeds;
 }
 
-// For records up to version 0.5, which have no actions.
+// For records that name no actions.
 std::set<std::string> definitions_of_faults(const v1::RunRecord& record) {
   std::set<std::string> all;
   for (const std::string& fault : record.game_day().faults()) {

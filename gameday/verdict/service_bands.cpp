@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <numbers>
 
-#include "gameday/plan/service/fault_responses.h"
 #include "gameday/plan/service/service.h"
 #include "gameday/verdict/observation.h"
 
@@ -71,7 +70,7 @@ std::optional<v1::Band> lost_time_band(const Prediction& prediction, const std::
 std::optional<v1::Band> added_delay_band(const Prediction& prediction,
                                          const std::string& capability, double period_s) {
   if (const v1::Band* band = prediction.band(capability, kAddedDelay)) return *band;
-  // Plans of version 0.2 have only the levels, which are rounded up by at most the root of 2.
+  // Without that band there are only the levels, which are rounded up by at most the root of 2.
   const std::vector<v1::ServiceLevel> levels = prediction.levels_of(capability);
   const double usual = usual_level(levels);
   if (usual <= 0) return std::nullopt;
@@ -99,24 +98,6 @@ std::optional<PredictedLatency> predicted_latency(const Prediction& prediction,
       std::max({latency.slowest_s, high_or(prediction.band(capability, kTailResponse), 0),
                 high_or(prediction.band(capability, "response_p95"), 0)});
   return latency;
-}
-
-std::optional<v1::Band> estimated_added_tail(const Prediction& prediction,
-                                             const std::string& capability) {
-  const std::optional<PredictedLatency> latency = predicted_latency(prediction, capability);
-  if (!latency) return std::nullopt;
-  const v1::Band* p95 = prediction.band(capability, "response_p95");
-  const v1::Band* mean = prediction.band(capability, kAddedDelay);
-  // Levels are rounded up by at most the root of 2.
-  const double high = std::max({latency->slowest_s / std::numbers::sqrt2, high_or(p95, 0),
-                                high_or(prediction.band(capability, kTailResponse), 0)}) -
-                      latency->usual_s / std::numbers::sqrt2;
-  // Where requests fail, the mean delay may come from a few stragglers.
-  const bool has_low =
-      p95 != nullptr && mean != nullptr && high_or(prediction.band(capability, kDepth), 0) <= 0;
-  const double low =
-      has_low ? std::max(0.0, std::min(mean->low(), p95->low() - latency->usual_s)) : 0;
-  return duration_band(capability, kAddedTail.measure, low, (low + high) / 2, high);
 }
 
 }  // namespace chokepoint::controller

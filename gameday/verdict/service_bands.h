@@ -31,9 +31,4 @@ struct PredictedLatency {
 std::optional<PredictedLatency> predicted_latency(const Prediction& prediction,
                                                   const std::string& capability);
 
-// For plans up to version 0.7, which lack the band of kAddedTail: a wider one from their other
-// bands. Absent without predicted answers.
-std::optional<v1::Band> estimated_added_tail(const Prediction& prediction,
-                                             const std::string& capability);
-
 }  // namespace chokepoint::controller

@@ -15,8 +15,8 @@
 namespace chokepoint::controller {
 namespace {
 
-// Up to version 0.5, only the objectives of a plan say it. Without any, a changed length may be a
-// much shorter one.
+// If the record has no extents, only the objectives of its plan say it. Without any, a changed
+// length may be a much shorter one.
 double shortening_in(const Prediction& plan, const v1::RunRecord& record) {
   double total = 0;
   for (const v1::FaultExtent& one : record.game_day().extents()) total += one.shortened_by_s();
@@ -70,7 +70,7 @@ bool is_brief_delay(const v1::PlannedInjection& planned) {
 }  // namespace
 
 std::optional<StatedObjective> stated_objective(const v1::PlannedObjective& objective) {
-  // Plans of version 0.3 have the capability only in the name. Expectation names have no spaces.
+  // Only the name has the kind of the objective. Expectation names have no spaces.
   for (const std::string_view kind : {"rto", "p95", "rpo"}) {
     const std::string start = objective_name(kind, "");
     if (objective.name().starts_with(start))

@@ -70,15 +70,12 @@ DayVerdict if_proven(DayVerdict verdict, const Reasons& unproven) {
   return make_verdict(DayVerdict::RESULT_UNKNOWN, {unproven});
 }
 
-// A guard compares with the prediction of the plan, so it says nothing about another one. Up to
-// version 0.3, only the stored verdict shows that a guard has tripped.
+// A guard compares with the prediction of the plan, so it says nothing about another one.
 Reasons guard_reasons(const Prediction& prediction, const v1::RunRecord& record) {
   const v1::GameDayOrigin& day = record.game_day();
   if (prediction.digest != record.digest()) return {};
   if (day.guard().is_decided()) return {};  // the comparison shows the same
-  if (day.has_guard()) return {day.guard().text()};
-  if (record.has_judgement() || day.prediction().result() != DayVerdict::RESULT_MISSED) return {};
-  return {day.prediction().reasons().begin(), day.prediction().reasons().end()};
+  return day.has_guard() ? Reasons{day.guard().text()} : Reasons();
 }
 
 DayVerdict judge_objectives(const Prediction& prediction, const v1::RunRecord& record,

@@ -18,7 +18,7 @@ struct GameDayVerdicts {
   v1::GameDayVerdict prediction;
   // Limits of this result, one sentence each. They include those that the record has.
   std::vector<std::string> warnings;
-  // False for a plan of version 0.2, whose outcome depends only on the prediction.
+  // False if the prediction lists none. The outcome then depends only on the prediction.
   bool lists_objectives = true;
   // The judge's answer, as for a simulated run: unlike `objectives`, it counts default objectives
   // and no expectations. Absent if the objectives are not known.

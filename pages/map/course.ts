@@ -4,7 +4,7 @@ import { tone_of } from '../records/states.ts';
 
 const ROLES_OF_SCOPES: Partial<Record<string, Role>> = { fault: 'ROLE_HIT', component: 'ROLE_CAUSE', capability: 'ROLE_DOWN' };
 
-/** For a running game day and for older plans, which have no course. It has their states, and explains nothing. */
+/** For a running game day and any other record without a course. It has their states, and explains nothing. */
 export function plain_course(intervals: Interval[], horizon_s: number): Course {
   const parts = new Map<string, PartCourse>();
   const components = new Set(intervals.filter(({ scope }) => scope === 'component').map(({ subject }) => subject));

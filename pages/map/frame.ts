@@ -109,7 +109,7 @@ function capability_at(timeline: Timeline, name: string, at_s: number): PartStat
 
 function dots_at(timeline: Timeline, { name, standby }: MapNode, component: Component, at_s: number): Dot[] {
   if (component.members.length > 0) {
-    // Older records lack the states of members.
+    // Only a run that samples its components has the states of members.
     const is_known = timeline.peak('votes_total', name) > 0;
     return component.members.map((member): Dot => {
       const gauge = (metric: string) => timeline.gauge(metric, `${name}/${member.name}`, at_s);

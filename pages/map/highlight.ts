@@ -16,7 +16,7 @@ export interface Highlight {
   /** Components, and needs as "caller/callee". */
   weak: Set<string>;
   places: Set<string>;
-  /** Ids of the nodes on the recorded chains, and their calls as "caller/callee". Empty in results up to version 0.4. */
+  /** Ids of the nodes on the recorded chains, and their calls as "caller/callee". Empty for a finding without chains. */
   path: Set<string>;
   calls: Set<string>;
   /** For a theft: the compromised members of each node. `affected` is then the path of the theft. */

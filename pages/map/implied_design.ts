@@ -1,4 +1,4 @@
-// A record of version 0.1 has no design, and neither has a game day without a prediction.
+// The map of a record without a design, such as a game day without a prediction.
 import type { Capability, Component, Interval, Scenario } from '../generated/schema.ts';
 
 /** The parts that the intervals name. Their calls are unknown. */

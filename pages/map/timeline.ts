@@ -61,18 +61,16 @@ export class Timeline {
   /** Each injection lasts until its own revert. */
   private paired_injections(): Hit[] {
     const hits: Hit[] = [];
-    // A run of version 0.1 has no intervals of faults, and not all its reverts name their fault.
-    const is_oldest = !this.is_observed && !this.run.design;
     const open = new Map<string, Hit[]>();
     for (const { fault, target, towards, at_s, is_reverted, state } of this.run.injections) {
-      const key = [is_oldest ? '' : fault, target, towards, state].join('\n');
+      const key = [fault, target, towards, state].join('\n');
       if (is_reverted) {
         const hit = open.get(key)?.shift();
         if (hit) hit.to_s = at_s;
         continue;
       }
       // The simulator also injects what responders and other parts do.
-      if (!this.is_observed && (is_oldest ? !fault : this.history('fault', fault).length === 0)) continue;
+      if (!this.is_observed && this.history('fault', fault).length === 0) continue;
       // The target of a game day begins with the name of its agent.
       const hit = { fault, target: target.replace(/^.*?, /, ''), state: state.replace('STATE_', '').toLowerCase(), from_s: at_s, to_s: this.run.horizon_s };
       hits.push(hit);

@@ -26,17 +26,17 @@ export interface EventRow {
   cells: (EventVerdict | undefined)[];
 }
 
-/** Results of the first versions have only cut sets. */
+/** False for a search that has only cut sets. */
 export function has_review(search: SearchReport): boolean {
   return search.headline !== '' || search.findings.length > 0 || search.events.length > 0;
 }
 
-/** The designs of each section. Those with a table share one; results up to version 0.3 have a section each. */
+/** The designs of each section. Those with a table share one; the others have a section each. */
 export function sections_of(searches: SearchReport[], records: RunRecord[]): ReviewedDesign[][] {
   const designs = searches.map((search) => ({ search, record: records.find((run) => run.variant === search.variant) }));
   const tabled = designs.filter(({ search }) => search.events.length > 0);
-  const older = designs.filter((design) => !tabled.includes(design)).map((design) => [design]);
-  return tabled.length > 0 ? [tabled, ...older] : older;
+  const others = designs.filter((design) => !tabled.includes(design)).map((design) => [design]);
+  return tabled.length > 0 ? [tabled, ...others] : others;
 }
 
 /** Each design follows its baseline. Designs with the same baseline share its column. */

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Scenario, Story } from '../generated/schema.ts';
 import { date_and_time, has_date } from '../text/clock.ts';
+import { duration } from '../text/durations.ts';
 import { Sentence } from '../view/Sentence.tsx';
 import { RemedyTable } from './RemedyTable.tsx';
 import { has_happened, Switchboard, useStorySwitches } from './Switchboard.tsx';
@@ -60,4 +61,19 @@ export function Account({ story, design, leads, prefix, stage }: { story: Story;
       <Sources sources={design?.sources ?? {}} />
     </div>
   );
+}
+
+/** A story without its runs has no map, so it lists its moments and designs. */
+export function StoredStory({ story }: { story: Story }) {
+  const lists = (
+    <>
+      <ul>{story.moments.map(({ at_s, text }, i) => <li key={i}><b>{duration(at_s)}</b> {text}</li>)}</ul>
+      <dl class="remedies">
+        {story.designs.map(({ variant, title, result, cause }, i) => (
+          <div key={i}><dt>{title || variant}</dt><dd><Sentence statement={result} currency={story.currency} /> {cause}</dd></div>
+        ))}
+      </dl>
+    </>
+  );
+  return <Account story={story} leads={false} prefix={`${story.scenario}/`} stage={lists} />;
 }

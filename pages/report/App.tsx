@@ -14,7 +14,7 @@ import { Reproduce } from '../view/Reproduce.tsx';
 import { Review, type StagedDesign } from '../view/Review.tsx';
 import { Sweep } from '../view/Sweep.tsx';
 import { Year } from '../view/Year.tsx';
-import { Account } from './Account.tsx';
+import { Account, StoredStory } from './Account.tsx';
 import { DesignTable } from './DesignTable.tsx';
 import { OwnFaults } from './OwnFaults.tsx';
 import { Register } from './Register.tsx';
@@ -192,6 +192,7 @@ export function App({ report }: { report: AssessedReport }) {
   const lone_searches = report.searches.filter((search) => !report.runs.some((run) => run.scenario === search.scenario));
   const lone_reviews = [...new Set(lone_searches.map(({ scenario }) => scenario))].map((scenario) =>
     sections_of(lone_searches.filter((search) => search.scenario === scenario), []));
+  const lone_stories = report.stories.filter((story) => !report.runs.some((run) => run.scenario === story.scenario));
   const unfolded = scenarios.filter((records) => !is_folded(report, records[0]!.scenario));
   // A title of the user's own comes first.
   const table_leads = scenarios.length === 0 && has_table(lone_reviews[0] ?? []) && report.title === lone_searches[0].scenario;
@@ -202,6 +203,7 @@ export function App({ report }: { report: AssessedReport }) {
       {scenarios.map((records) => (
         <ScenarioPart key={records[0]!.scenario} report={report} records={records} />
       ))}
+      {lone_stories.map((story, i) => <StoredStory key={i} story={story} />)}
       {scenarios.length === 0 && report.concentrations.map((result, i) => <Concentration key={i} result={result} leads />)}
       {lone_reviews.map((sections, i) => (
         <Reviews key={i} sections={sections} records={[]} leads={table_leads && i === 0} />

@@ -35,11 +35,10 @@ function difference_on({ gains, losses }: TableDesign, position: number): string
 }
 
 export function DesignTable({ table }: { table: Table }) {
-  // Tables up to version 0.8 have no order of their days.
-  const positions = (table.day_order.length > 0 ? table.day_order : table.days.map((_, day) => day)).filter((day) => is_played(table.days[day]));
+  const positions = table.day_order.filter((day) => is_played(table.days[day]));
   const days = positions.map((day) => table.days[day]);
   const unplayed = table.days.filter((day) => !is_played(day));
-  // Tables up to version 0.7 have no ranking.
+  // A table without a ranking, such as that of game days, keeps the order of its columns.
   const order = table.ranking.length > 0 ? table.ranking : table.designs.map((_, design) => design);
   const [chosen, set_chosen] = useState(order.find((design) => design > 0) ?? 0);
   const grid = useRef<HTMLDivElement>(null);

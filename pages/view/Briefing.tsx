@@ -1,4 +1,4 @@
-// The result of a game day, in the words that the terminal has too.
+// A plan or a result of staging, in the words that the terminal has too.
 import type { ComponentChildren } from 'preact';
 import type { Briefing as Told, Briefing_Item, Briefing_Part } from '../generated/schema.ts';
 import { Fold } from './Fold.tsx';
@@ -55,7 +55,7 @@ export function Briefing({ briefing, picture, children }: { briefing: Told; pict
   return (
     <section class="game-day">
       <h2>
-        {title}: <em class={answer && TONES[answer.tone]}>{answer?.text}</em>
+        {title}{answer && <>: <em class={TONES[answer.tone]}>{answer.text}</em></>}
       </h2>
       <Parts parts={main.slice(0, alarms)} />
       {basis && <p class="day-reason">{basis}</p>}

@@ -26,9 +26,7 @@ function TurningPoint({ condition, currency }: { condition: Precondition; curren
 }
 
 export function Conditions({ search, has_scales }: { search: SearchReport; has_scales: boolean }) {
-  const { conditions, condition_lines, currency } = search;
-  // Results up to version 0.5 have no lines.
-  const lines = condition_lines.length > 0 ? condition_lines : conditions.map(({ text }) => text);
+  const { conditions, condition_lines: lines, currency } = search;
   const item = (condition: Precondition, i: number) => {
     const { text, path, is_simulated } = condition;
     const events = event_titles(condition, search);

@@ -7,7 +7,7 @@ import { quantity } from '../text/numbers.ts';
 import { Briefing } from './Briefing.tsx';
 import { Fold } from './Fold.tsx';
 import { GameDayStage } from './GameDayStage.tsx';
-import { faults_of, GameDayVerdicts, headline } from './GameDayVerdicts.tsx';
+import { GameDayVerdicts, headline } from './GameDayVerdicts.tsx';
 import { placed } from './Lane.tsx';
 import { ChartKey, ServiceChart, type Span } from './ServiceChart.tsx';
 
@@ -176,7 +176,7 @@ function Capability({ compared, comparison, is_latency }: { compared: ComparedCa
 function name_of({ record, comparison }: ObservedGameDay): string {
   const where = `${record?.scenario ?? comparison?.scenario} on ${record?.game_day?.deployment ?? comparison?.deployment ?? 'staging'}`;
   const date = record?.start ? `, ${record.start.slice(0, 16).replace('T', ' ')} UTC` : '';
-  const faults = faults_of(record);
+  const faults = record?.game_day?.faults ?? [];
   return `${where}${date}${faults.length > 0 ? `: ${list_of(faults)}` : ''}`;
 }
 

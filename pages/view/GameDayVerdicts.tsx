@@ -35,11 +35,6 @@ export function touched_text(amounts: { count?: string | undefined; unit: string
   return [...sums].filter(([, sum]) => sum > 0).map(([unit, sum]) => text_of(unit, sum)).join(', ');
 }
 
-/** The faults that were played. Records of version 0.2 name them only in their injections. */
-export function faults_of(record: RunRecord | undefined): string[] {
-  return [...new Set([...(record?.game_day?.faults ?? []), ...(record?.injections ?? []).map((one) => one.fault)])];
-}
-
 function Lines({ lines }: { lines: string[] }) {
   if (lines.length === 0) return null;
   return (
@@ -119,7 +114,7 @@ function Changes({ origin }: { origin: GameDayOrigin | undefined }) {
 
 export function GameDayVerdicts({ record, comparison }: { record: RunRecord | undefined; comparison: Comparison }) {
   const origin = record?.game_day;
-  const faults = faults_of(record);
+  const faults = origin?.faults ?? [];
   const warnings = comparison.warnings;
   const written = comparison.prediction_as_written;
   return (

@@ -17,7 +17,7 @@ export function AnswerWord({ of }: { of: Answered }) {
   return <><b><span class={tone ?? 'poor'}>holds if{open}</span></b> {first.text}</>;
 }
 
-/** Records up to version 0.3 have no judgement. */
+/** A provisional run has no judgement, and neither has one without a design. */
 export function Judgement({ judgement }: { judgement: Judged | undefined }) {
   if (!judgement) return null;
   const { faults, reason } = judgement;

@@ -54,7 +54,7 @@ function ChangedLine({ change: { path, value, location, written } }: { change: C
 
 function Why({ finding }: { finding: Finding }) {
   const { chain_text, reasons, cause, location } = finding;
-  // Results up to version 0.5 have only `cause`.
+  // A finding whose causes were not tested has only `cause`.
   if (reasons.length === 0) return <>{paragraphs([cause || chain_text])}<Line origin={location} /></>;
   return (
     <>

@@ -21,7 +21,7 @@ interface Scale {
   text: (value: number) => string;
   /** Undefined where nothing was measured. */
   value: (level: ServiceLevel) => number | undefined;
-  /** The same for the best run. Plans up to version 0.6 have only the worst. */
+  /** The same for the best run. Without it, the band is open on that side. */
   best: (level: ServiceLevel) => number;
 }
 

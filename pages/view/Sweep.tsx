@@ -38,7 +38,7 @@ function decisive(points: PointReport[], name: string): string[] {
     .map(([drawn, explained]) => `${drawn} (up to ${Math.round(explained * 100)}%)`);
 }
 
-/** Empty for results up to version 0.3. */
+/** Empty if no run has a verdict. */
 function verdict_of(point: PointReport): string {
   const counts = { holds: point.runs_holding, fails: point.runs_failing, unknown: point.runs_unknown, 'no fault': point.runs_without_fault };
   return Object.entries(counts)

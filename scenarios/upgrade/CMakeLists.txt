@@ -1,8 +1,9 @@
-# Converts the files of version 0.1.
+# Converts the files of version 0.1, and migrates the results of all earlier releases.
 find_package(nlohmann_json 3.11 REQUIRED)
 chokepoint_layer(upgrade LIGHT PUBLIC chokepoint::scenarios PRIVATE fmt::fmt nlohmann_json::nlohmann_json)
 # The controller links only these files.
 set_source_files_properties(results/deprecated_fields.cpp results/stored_plan.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(results/release_steps.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 set(schema ${PROJECT_SOURCE_DIR}/scenarios/schema)
 set(descriptors ${CMAKE_CURRENT_BINARY_DIR}/legacy.binpb)

@@ -7,6 +7,7 @@
 #include "scenarios/loader/text_file.h"
 #include "scenarios/upgrade/configuration.h"
 #include "scenarios/upgrade/results/folder.h"
+#include "scenarios/upgrade/results/migration.h"
 #include "scenarios/upgrade/results/result.h"
 #include "scenarios/upgrade/scenario/scenario.h"
 #include "scenarios/upgrade/sweep.h"

@@ -1,5 +1,5 @@
 chokepoint_test_program(chokepoint::traffic chokepoint::sim chokepoint::solvers chokepoint::judge chokepoint::scenarios
-  chokepoint::analysis chokepoint_cli_testing)
+  chokepoint::analysis chokepoint::upgrade chokepoint_cli_testing)
 chokepoint_optimized_first(analysis_tests)
 chokepoint_test_options(* LABELS sim)
 chokepoint_test_options(play/run/* search/repeat/* LABELS unit)

@@ -15,6 +15,8 @@ chokepoint_script_test(Compatibility.FilesOfVersion05Open release_0_5_test.py SH
 chokepoint_script_test(Compatibility.FilesOfVersion06Open release_0_6_test.py SHARES_RUNS LABELS long apt-python)
 chokepoint_script_test(Compatibility.FilesOfVersion07Open release_0_7_test.py SHARES_RUNS LABELS long apt-python)
 chokepoint_script_test(Compatibility.FilesOfVersion08Open release_0_8_test.py SHARES_RUNS LABELS long apt-python)
+chokepoint_script_test(Compatibility.FilesOfVersion09Open release_0_9_test.py SHARES_RUNS LABELS long apt-python)
+chokepoint_script_test(Compatibility.ReportOpensEachKindOfResult result_kinds_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(Compatibility.ChangedMeaningsGetAWarning changed_meanings_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(Compatibility.FindingsKeepTheirIds finding_ids_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(Compatibility.ExitCodesRemain exit_codes_test.py SHARES_RUNS LABELS long)

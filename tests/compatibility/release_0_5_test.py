@@ -92,13 +92,11 @@ class Release05(release_0_4_final_test.Release04Final):
         shutil.copy(MEASUREMENT, "printed.json")
         hint = f"chokepoint report {stored['file']} --variant measured"
         for path in (MEASUREMENT, "all/first", "all", "printed.json"):
-            self.assertRegex(self.call(f"report {path}", codes=(2,)).stderr, f"json is a measurement.*\n.*{hint}")
+            self.call(f"report {path}")
+            self.assertIn(hint, Path("report.html").read_text())
         Path("printed.json").write_text(json.dumps({**stored, "file": "", "variant": ""}))
-        self.assertIn("it wrote no variant", self.call("report printed.json", codes=(2,)).stderr)
-        self.assertFalse(Path("report.html").exists())
-        shutil.copytree("game-day/missed", "all/second")
-        self.assertRegex(self.call("report all").stderr, f"left out: all/first/measurement.json .*{hint}")
-        self.assertTrue(Path("report.html").exists())
+        self.call("report printed.json")
+        self.assertIn("It wrote no variant", Path("report.html").read_text())
 
     def test_a_database_keeps_its_trials_and_recoveries(self):
         def shown(folder, ids):

@@ -1,5 +1,4 @@
 #include <gmock/gmock.h>
-#include <google/protobuf/util/json_util.h>
 #include <gtest/gtest.h>
 
 #include <chrono>
@@ -12,6 +11,7 @@
 #include "tests/cli/temporary_folder.h"
 #include "tests/e2e/process.h"
 #include "tests/e2e/staged_days.h"
+#include "tests/printed_result.h"
 
 namespace chokepoint::e2e {
 namespace {
@@ -48,8 +48,7 @@ class CalibrateCommand : public ::testing::Test {
     more.push_back("--json");
     const Outcome outcome = calibrate(more);
     v1::Calibration calibration;
-    EXPECT_TRUE(google::protobuf::util::JsonStringToMessage(outcome.out, &calibration).ok())
-        << outcome.out << outcome.err;
+    EXPECT_TRUE(parse_printed(outcome.out, &calibration).ok()) << outcome.out << outcome.err;
     return calibration;
   }
 
@@ -86,7 +85,7 @@ TEST_F(CalibrateCommand, AFitNarrowsItsRangeAndOtherRangesStay) {
   EXPECT_EQ(fitted.exit, 0) << fitted.out << fitted.err;
   v1::RunRecord record;
   const Outcome run = chokepoint({"run", scenario(), "--variant", "fitted", "--json"});
-  ASSERT_TRUE(google::protobuf::util::JsonStringToMessage(run.out, &record).ok()) << run.err;
+  ASSERT_TRUE(parse_printed(run.out, &record).ok()) << run.err;
   ASSERT_EQ(record.design().ranges_size(), 2);
   for (const v1::ValueRange& range : record.design().ranges())
     EXPECT_LT(range.most(), 6) << range.path();

@@ -1,5 +1,4 @@
 #include <gmock/gmock.h>
-#include <google/protobuf/util/json_util.h>
 #include <gtest/gtest.h>
 
 #include <regex>
@@ -7,6 +6,7 @@
 #include "chokepoint/v1/page.pb.h"
 #include "tests/cli/temporary_folder.h"
 #include "tests/e2e/process.h"
+#include "tests/printed_result.h"
 
 namespace chokepoint::e2e {
 namespace {
@@ -52,7 +52,7 @@ TEST(Check, GivesMistakesAsData) {
   const Outcome outcome = chokepoint({"check", ten_mistakes(), starter(), "--json"});
 
   v1::Mistakes found;
-  ASSERT_TRUE(google::protobuf::util::JsonStringToMessage(outcome.out, &found).ok());
+  ASSERT_TRUE(parse_printed(outcome.out, &found).ok());
   EXPECT_EQ(outcome.exit, 2);
   EXPECT_EQ(outcome.err, "");
   const auto errors = std::count_if(found.mistakes().begin(), found.mistakes().end(),

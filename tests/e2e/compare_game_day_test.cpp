@@ -1,11 +1,11 @@
 #include <gmock/gmock.h>
-#include <google/protobuf/util/json_util.h>
 #include <gtest/gtest.h>
 
 #include "chokepoint/v1/comparison.pb.h"
 #include "tests/cli/temporary_folder.h"
 #include "tests/e2e/process.h"
 #include "tests/e2e/staged_days.h"
+#include "tests/printed_result.h"
 
 namespace chokepoint::e2e {
 namespace {
@@ -63,7 +63,7 @@ TEST_F(CompareWithAGameDay, PrintsTheComparisonWithJson) {
   const Outcome outcome = chokepoint({"compare", path("run"), path("day"), "--json"});
 
   v1::Comparison comparison;
-  ASSERT_TRUE(google::protobuf::util::JsonStringToMessage(outcome.out, &comparison).ok());
+  ASSERT_TRUE(parse_printed(outcome.out, &comparison).ok());
   EXPECT_EQ(comparison.game_day(), "gd-1");
   EXPECT_TRUE(comparison.is_inside());
   EXPECT_EQ(comparison.capabilities_size(), 2);

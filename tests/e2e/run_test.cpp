@@ -1,5 +1,4 @@
 #include <gmock/gmock.h>
-#include <google/protobuf/util/json_util.h>
 #include <gtest/gtest.h>
 
 #include <sstream>
@@ -7,6 +6,7 @@
 #include "chokepoint/v1/record.pb.h"
 #include "tests/cli/temporary_folder.h"
 #include "tests/e2e/process.h"
+#include "tests/printed_result.h"
 
 namespace chokepoint::e2e {
 namespace {
@@ -17,7 +17,7 @@ using ::testing::Not;
 
 v1::RunRecord record_of(const Outcome& outcome) {
   v1::RunRecord record;
-  const auto status = google::protobuf::util::JsonStringToMessage(outcome.out, &record);
+  const auto status = parse_printed(outcome.out, &record);
   EXPECT_TRUE(status.ok()) << status.ToString();
   return record;
 }

@@ -9,6 +9,7 @@
 #include "scenarios/loader/load.h"
 #include "tests/cli/temporary_folder.h"
 #include "tests/e2e/process.h"
+#include "tests/printed_result.h"
 
 namespace chokepoint::e2e {
 namespace {
@@ -56,7 +57,7 @@ void stage(const StagedDay& day, const std::string& folder) {
   for (const std::string& change : day.truth) words.insert(words.end(), {"--set", change});
   const Outcome run = chokepoint(words);
   v1::RunRecord record;
-  ASSERT_TRUE(json::JsonStringToMessage(run.out, &record).ok()) << run.err;
+  ASSERT_TRUE(parse_printed(run.out, &record).ok()) << run.err;
   record.clear_overrides();  // nobody knows the truth
   record.set_digest(load_scenario(day.scenario, {.variant = day.variant}).digest);
   v1::GameDayOrigin& origin = *record.mutable_game_day();

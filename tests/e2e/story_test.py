@@ -262,8 +262,8 @@ class Switches(Stories):
         self.scenario(**TWO_FAILURES)
         self.write("story.json", self.data("compare", "shop.yaml", "--story"))
         done = self.chokepoint("report", "story.json")
-        self.assertEqual(done.returncode, 2)
-        self.assertIn("story.json is a story", done.stderr)
+        self.assertEqual((done.returncode, done.stderr), (0, ""))
+        self.assertIn('"stories":[{"scenario":"shop"', (self.folder / "report.html").read_text())
 
     def test_two_switches_may_remove_the_same_entry(self):
         change = {"change": {"faults": {"lost": None}}}

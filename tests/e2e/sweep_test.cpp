@@ -1,5 +1,4 @@
 #include <gmock/gmock.h>
-#include <google/protobuf/util/json_util.h>
 
 #include <chrono>
 #include <csignal>
@@ -10,6 +9,7 @@
 #include "tests/cli/temporary_folder.h"
 #include "tests/e2e/process.h"
 #include "tests/patience.h"
+#include "tests/printed_result.h"
 
 namespace chokepoint::e2e {
 namespace {
@@ -171,8 +171,7 @@ TEST_F(SweepCommand, GivesALineForEachRunToOtherTools) {
               AllOf(HasSubstr("\nbase,1,"), HasSubstr("\ntwo,20,"), HasSubstr("expect.short")));
   EXPECT_EQ(std::count(csv.begin(), csv.end(), '\n'), 41);
   v1::SweepReport read;
-  ASSERT_TRUE(
-      google::protobuf::util::JsonStringToMessage(report("out", {"--json"}).out, &read).ok());
+  ASSERT_TRUE(parse_printed(report("out", {"--json"}).out, &read).ok());
   EXPECT_EQ(read.points_size(), 2);
   EXPECT_EQ(read.runs_done(), 40U);
 }

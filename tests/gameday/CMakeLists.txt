@@ -1,4 +1,5 @@
-chokepoint_test_program(chokepoint::traffic chokepoint::sim chokepoint::judge chokepoint::scenarios chokepoint::gameday)
+chokepoint_test_program(chokepoint::traffic chokepoint::sim chokepoint::judge chokepoint::scenarios chokepoint::gameday
+  chokepoint::upgrade)
 chokepoint_optimized_first(gameday_tests)
 chokepoint_test_options(* LABELS unit)
 chokepoint_test_options(learn/corrections_test.cpp learn/drawn_staging_test.cpp learn/learner_test.cpp

@@ -46,6 +46,7 @@ ROOMS = {
         "compare": "outages account days . concentration",
         "story": ".",
         "year": ". sweep",
+        "migration": ".",
     },
     "gameday": {
         "plan": "service faults . baseline deployment",

@@ -221,6 +221,8 @@ v1::DesignTable series_table(const v1::Series& series) {
   v1::DesignTable table = std::move(builder).finish_without_choice();
   table.set_observed(static_cast<std::uint32_t>(observed));
   table.set_headline(series_headline(series));
+  for (int day = 0; day < table.days_size(); ++day)
+    table.add_day_order(static_cast<std::uint32_t>(day));
   for (const std::string& name : days_that(series, has_regressed)) table.add_worse_days(name);
   const auto is_left = [](const SeriesDay& day) { return is_pending(day) || day.was_playable(); };
   if (const auto left = days_that(series, is_left).size(); left > 0 || !series.stopped().empty())

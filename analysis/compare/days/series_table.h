@@ -20,8 +20,8 @@ bool is_pending(const v1::SeriesDay& day);
 // The name of the day in the list, which all its choices of targets share.
 const std::string& name_in_list(const v1::SeriesDay& day);
 
-// Whether the row of an earlier series is this one. Up to version 0.8, the one choice that was
-// played had the name of its day, and so has a row that stands for all its skipped choices.
+// Whether the row of an earlier series is this one. A day's only choice has the name of that day,
+// and so has a row that stands for all its skipped choices.
 bool is_same_row(const v1::SeriesDay& earlier, const v1::SeriesDay& day);
 
 // A sentence that names the rows which agents cannot inject; empty without any.

@@ -27,11 +27,6 @@ void VariantTable::add_calm(const std::vector<v1::RunRecord>& runs,
 
 void VariantTable::add(const std::string& day, int design, const v1::RunRecord& run,
                        const std::vector<v1::TargetHarm>& harms, bool is_added) {
-  if (!run.has_judgement()) {  // a record up to version 0.3
-    v1::RunRecord judged = run;
-    *judged.mutable_judgement() = judgement_of(run.design(), run, {});
-    return add(day, design, judged, harms, is_added);
-  }
   const auto& faults = designs_[static_cast<std::size_t>(design)].faults();
   v1::BadDay written;
   written.set_name(day);

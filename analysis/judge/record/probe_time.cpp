@@ -37,9 +37,9 @@ double RequestLedger::usual_test_interval_s() const {
   return per_sample > 0 ? step_s_ / per_sample : 0;
 }
 
-// Each test stands for one interval of its probe, however late it ends. But command probes, and all
-// probes of version 0.2, skip tests while one waits. The skipped time fails like the tests of those
-// blocks that have too few.
+// Each test stands for one interval of its probe, however late it ends. But some probes, such as
+// commands, skip tests while one waits. The skipped time fails like the tests of those blocks that
+// have too few.
 std::optional<double> RequestLedger::lost_s_of_probe(const ProbeSchedule& probe) const {
   const double interval = probe.every_s > 0 ? probe.every_s : usual_test_interval_s();
   TestBlock all;

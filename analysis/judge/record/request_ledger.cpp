@@ -112,12 +112,7 @@ double RequestLedger::lost_share(TimeSpan span) const {
 
 std::optional<double> RequestLedger::lost_s(const ProbeSchedule& probe) const {
   if (const std::optional<double> unserved = measure("unserved_time")) return unserved;
-  if (record_.has_game_day()) {
-    if (const std::optional<double> probed = lost_s_of_probe(probe)) return probed;
-  }
-  // Runs up to version 0.8 have only the share of all requests.
-  const std::optional<double> succeeded = measure("success_ratio");
-  return succeeded ? std::optional((1 - *succeeded) * record_.horizon_s()) : std::nullopt;
+  return record_.has_game_day() ? lost_s_of_probe(probe) : std::nullopt;
 }
 
 // The samples count each request once, although those of clients stand for different times.

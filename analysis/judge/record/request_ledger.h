@@ -41,7 +41,7 @@ class RequestLedger {
     double p95_s = 0;
   };
 
-  // With `p95_s`, the stated limit, records up to version 0.5 yield a lower bound for `slow`.
+  // With `p95_s`, the stated limit, a record without `too_slow` yields a lower bound for `slow`.
   RequestLedger(const v1::RunRecord& record, const std::string& capability,
                 std::optional<double> p95_s = {});
 

@@ -17,7 +17,6 @@
 #include "analysis/judge/record/plain_words.h"
 #include "analysis/judge/record/reading.h"
 #include "analysis/judge/record/sentence.h"
-#include "analysis/judge/record/stored_words.h"
 #include "scenarios/model/user_share.h"
 
 namespace chokepoint::findings {
@@ -336,7 +335,7 @@ Statement all_clear(const v1::RunRecord& record, const v1::RunFindings& found) {
 std::vector<std::string> components_with_event(const v1::RunRecord& record, v1::DataEvent what) {
   std::set<std::string> names;
   for (const v1::Event& event : record.events()) {
-    if (sim::data_event_of(event) == what) names.insert(event.subject());
+    if (event.data() == what) names.insert(event.subject());
   }
   return {names.begin(), names.end()};
 }

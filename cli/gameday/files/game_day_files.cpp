@@ -1,16 +1,13 @@
 #include "cli/gameday/files/game_day_files.h"
 
 #include <fmt/format.h>
-#include <google/protobuf/util/json_util.h>
 
 #include <filesystem>
 
 #include "analysis/judge/record/played_design.h"
+#include "cli/files/stored_results.h"
 #include "gameday/verdict/optional_needs.h"
 #include "scenarios/loader/text_file.h"
-#include "scenarios/model/deprecated.h"
-#include "scenarios/upgrade/results/result.h"
-#include "scenarios/upgrade/results/stored_plan.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -19,14 +16,6 @@ namespace fs = std::filesystem;
 
 constexpr const char* kPlan = "plan.json";
 constexpr const char* kRecord = "record.json";
-
-// Fields of a newer program are ignored.
-template <class Message>
-bool read_into(const std::string& text, Message& message) {
-  google::protobuf::util::JsonParseOptions options;
-  options.ignore_unknown_fields = true;
-  return google::protobuf::util::JsonStringToMessage(text, &message, options).ok();
-}
 
 bool is_folder(const std::string& path) {
   std::error_code none;
@@ -51,57 +40,45 @@ bool is_record(const v1::RunRecord& record) {
   return !record.scenario().empty() && !record.fingerprint().empty();
 }
 
-Result<v1::GameDayPlan> parse_plan(const std::string& text, const std::string& path) {
-  v1::GameDayPlan plan;
-  if (!read_into(text, plan) || !is_plan(plan)) {
-    return Error{
-        .message = fmt::format("{} must be a plan", path),
-        .hint = "make one: chokepoint gameday plan SCENARIO --deployment D --out plan.json"};
-  }
-  // Controllers of 0.2 and 0.3 would hash these.
-  plan.clear_format_version();
-  clear_deprecated_fields(plan);
-  return plan;
+Result<v1::GameDayPlan> checked_plan(v1::GameDayPlan plan, const std::string& path) {
+  if (is_plan(plan)) return plan;
+  return Error{.message = fmt::format("{} must be a plan", path),
+               .hint = "make one: chokepoint gameday plan SCENARIO --deployment D --out plan.json"};
 }
 
 }  // namespace
 
 Result<v1::GameDayPlan> plan_in(const std::string& path) {
-  const Result<std::string> text = upgrade::read_result_file(path);
-  if (!text) return text.error();
-  return parse_plan(*text, path);
+  const auto plan = stored_result_in<v1::GameDayPlan>(path);
+  if (!plan) return plan.error();
+  return checked_plan(plan->value_or(v1::GameDayPlan()), path);
 }
 
 Result<v1::GameDayPlan> plan_to_start_in(const std::string& path) {
-  const Result<std::string> text = upgrade::read_result_file(path);
+  const Result<std::string> text = read_text_file(path);
   if (!text) return text.error();
-  if (upgrade::is_legacy_plan_json(*text)) return upgrade::legacy_plan_error();
-  return parse_plan(*text, path);
+  const Result<v1::GameDayPlan> plan = upgrade::read_plan_to_start(*text, path);
+  return plan ? checked_plan(*plan, path) : plan;
 }
 
 Result<v1::RunRecord> record_in(const std::string& path) {
   const std::string file = file_in(path, kRecord);
-  const Result<std::string> text = upgrade::read_result_file(file);
-  if (!text) return text.error();
-  v1::RunRecord record;
-  if (!read_into(*text, record) || !is_record(record)) {
-    return Error{.message = fmt::format("{} must be a record", file),
-                 .hint =
-                     "name what `chokepoint gameday start --out` or `chokepoint run --out` "
-                     "wrote"};
-  }
-  return record;
+  auto stored = stored_result_in<v1::RunRecord>(file);
+  if (!stored) return stored.error();
+  v1::RunRecord record = std::move(*stored).value_or(v1::RunRecord());
+  if (is_record(record)) return record;
+  return Error{
+      .message = fmt::format("{} must be a record", file),
+      .hint = "name what `chokepoint gameday start --out` or `chokepoint run --out` wrote"};
 }
 
 Result<v1::Measurement> measurement_in(const std::string& file) {
-  const Result<std::string> text = upgrade::read_result_file(file);
-  if (!text) return text.error();
-  v1::Measurement measurement;
-  if (!read_into(*text, measurement) || measurement.scenario().empty()) {
-    return Error{.message = fmt::format("{} must be a measurement", file),
-                 .hint = "name what `chokepoint gameday measure` wrote"};
-  }
-  return measurement;
+  const auto stored = stored_result_in<v1::Measurement>(file);
+  if (!stored) return stored.error();
+  v1::Measurement measurement = stored->value_or(v1::Measurement());
+  if (!measurement.scenario().empty()) return measurement;
+  return Error{.message = fmt::format("{} must be a measurement", file),
+               .hint = "name what `chokepoint gameday measure` wrote"};
 }
 
 LoadResult design_of(const v1::GameDayPlan& plan) {

@@ -16,7 +16,7 @@ namespace chokepoint::cli {
 
 // Of a plan. Errors: cannot be read (as read_text_file), is no plan (Code::invalid_input).
 Result<v1::GameDayPlan> plan_in(const std::string& path);
-// The same, but it refuses a plan of version 0.1.
+// The same as it was written, so that its hash fits. It refuses one that no controller can start.
 Result<v1::GameDayPlan> plan_to_start_in(const std::string& path);
 
 // A record, or the record.json of a folder. Errors as above.
@@ -30,8 +30,7 @@ struct Predicted {
   // By the scenario's file; empty if there is none any more, or another.
   controller::NeededComponents needed;
   v1::ResultBands range_bands = {};
-  // Those that a game day of this design can have: of the played part, or, up to version 0.7, of
-  // the whole scenario.
+  // Those that a game day of this design can have: of the played part, or of the whole scenario.
   std::set<std::string> digests = {};
 };
 

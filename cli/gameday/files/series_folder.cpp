@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <google/protobuf/util/json_util.h>
 #include <sys/file.h>
 
 #include <algorithm>
@@ -14,24 +13,18 @@
 #include "base/atomic_file.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/run_folder.h"
+#include "cli/files/stored_results.h"
 #include "cli/gameday/files/game_day_files.h"
 #include "cli/gameday/files/record_folders.h"
 #include "cli/gameday/render/series_junit.h"
 #include "cli/render/design_table.h"
 #include "cli/render/json.h"
 #include "gameday/verdict/series_day.h"
-#include "scenarios/loader/text_file.h"
 
 namespace chokepoint::cli {
 namespace {
 
 constexpr const char* kReplacedRecordName = "last-time.json";
-
-bool parse_stored(const std::string& text, google::protobuf::Message& message) {
-  google::protobuf::util::JsonParseOptions options;
-  options.ignore_unknown_fields = true;
-  return google::protobuf::util::JsonStringToMessage(text, &message, options).ok();
-}
 
 }  // namespace
 
@@ -42,15 +35,13 @@ bool has_series(const std::filesystem::path& folder) {
 }
 
 Result<v1::Series> series_in(const std::filesystem::path& folder) {
-  const Result<std::string> text = read_text_file(folder / kSeriesName);
-  if (!text) return text.error();
-  v1::Series series;
+  const auto stored = stored_result_in<v1::Series>(folder / kSeriesName);
+  if (!stored) return stored.error();
+  v1::Series series = stored->value_or(v1::Series());
   const auto is_subfolder = [](const v1::SeriesDay& day) {
     return !day.name().empty() && day.name().find_first_of("/.") == std::string::npos;
   };
-  if (parse_stored(*text, series) && !series.days().empty() &&
-      std::ranges::all_of(series.days(), is_subfolder))
-    return series;
+  if (!series.days().empty() && std::ranges::all_of(series.days(), is_subfolder)) return series;
   return Error{
       .message = fmt::format("{} is damaged", (folder / kSeriesName).string()),
       .hint = "the folders of its days can still be read; start a new series in another folder"};
@@ -117,9 +108,8 @@ Status keep_replaced_record(const std::filesystem::path& day) {
 }
 
 std::optional<v1::RunRecord> replaced_record_in(const std::filesystem::path& day) {
-  const Result<std::string> text = read_text_file(day / kReplacedRecordName);
-  v1::RunRecord record;
-  return text && parse_stored(*text, record) ? std::optional(record) : std::nullopt;
+  const auto record = stored_result_in<v1::RunRecord>(day / kReplacedRecordName);
+  return record ? *record : std::nullopt;
 }
 
 Status save_series(const std::filesystem::path& folder, const v1::Series& series) {

@@ -17,7 +17,7 @@ struct BandValues {
   v1::Unit unit = v1::UNIT_NONE;
 };
 
-// The bands are added even if no run has a value, since only older plans may lack them.
+// The bands are added even if no run has a value, because the migration estimates missing ones.
 void add_response_bands(const std::vector<v1::RunRecord>& records, const std::string& capability,
                         std::vector<v1::Band>& bands) {
   std::vector<FaultResponses> runs;
@@ -90,7 +90,7 @@ std::vector<v1::Band> bands_of(const std::vector<v1::RunRecord>& records) {
       band.set_share(static_cast<double>(sorted.size()) / static_cast<double>(records.size()));
       band.set_unit(found->second.unit);
     }
-    if (values.contains({capability, kSlowTime})) add_response_bands(records, capability, bands);
+    add_response_bands(records, capability, bands);
   }
   return bands;
 }

@@ -103,9 +103,7 @@ std::optional<double> first_try_success_of(const v1::RunRecord& record,
 }
 
 bool is_auxiliary(std::string_view measure) {
-  // Only plans up to version 0.4 have the last two.
-  return measure == kTailResponse || measure == kAddedDelay || measure == kFirstTrySuccess ||
-         measure == "late_time" || measure == "tail_late_time";
+  return measure == kTailResponse || measure == kAddedDelay || measure == kFirstTrySuccess;
 }
 
 bool is_late(double response_s, double than_s) {

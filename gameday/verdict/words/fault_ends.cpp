@@ -10,7 +10,6 @@
 
 #include "gameday/plan/faults/actions.h"
 #include "gameday/plan/states.h"
-#include "gameday/plan/stored_texts.h"
 
 namespace chokepoint::controller::words {
 namespace {
@@ -26,13 +25,13 @@ struct FaultEnd {
 std::map<std::string, FaultEnd> fault_ends(const v1::RunRecord& record) {
   std::map<std::string, FaultEnd> ends;  // by the id of the injection
   for (const v1::Event& event : record.events()) {
-    const auto progress = injection_progress_of(event);
-    if (!progress) continue;
-    FaultEnd& end = ends[progress->id()];
-    end = {.last = *progress,
+    if (!event.has_injection()) continue;
+    const v1::InjectionProgress& progress = event.injection();
+    FaultEnd& end = ends[progress.id()];
+    end = {.last = progress,
            .fault = event.subject(),
            .text = event.text(),
-           .was_injected = end.was_injected || progress->step() == v1::INJECTION_STEP_INJECTED};
+           .was_injected = end.was_injected || progress.step() == v1::INJECTION_STEP_INJECTED};
   }
   return ends;
 }

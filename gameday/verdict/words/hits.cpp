@@ -14,7 +14,6 @@
 #include "gameday/plan/faults/actions.h"
 #include "gameday/plan/faults/cluster_faults.h"
 #include "gameday/plan/states.h"
-#include "gameday/plan/stored_texts.h"
 
 namespace chokepoint::controller::words {
 namespace {

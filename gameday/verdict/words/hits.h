@@ -13,7 +13,7 @@ namespace chokepoint::controller::words {
 Items planned_hits(const v1::GameDayPlan& plan);
 
 // The same for what agents have confirmed, in scenario time. Hits without a verified revert come
-// first. `planned` may be empty; up to version 0.5, only the plan says what the agents did.
+// first. `planned` may be empty; it names the actions if the record has none.
 Items played_hits(const v1::RunRecord& record, const std::vector<v1::PlannedInjection>& planned);
 
 // The packets that these injections never drop.

@@ -32,16 +32,6 @@ Item answer_item(v1::Answer answer) {
   return item("unknown", v1::Briefing::TONE_DOUBTFUL);
 }
 
-// Records of version 0.2 name the faults only in their injections.
-std::vector<std::string> faults_played(const v1::RunRecord& record) {
-  std::vector<std::string> faults(record.game_day().faults().begin(),
-                                  record.game_day().faults().end());
-  for (const v1::Injection& one : record.injections()) {
-    if (std::ranges::count(faults, one.fault()) == 0) faults.push_back(one.fault());
-  }
-  return faults;
-}
-
 std::string result_subject(const v1::RunRecord& record) {
   constexpr std::size_t kToMinutes = std::string_view("2026-05-07T23:20").size();
   const v1::GameDayOrigin& day = record.game_day();
@@ -56,7 +46,8 @@ std::string result_subject(const v1::RunRecord& record) {
 
 void add_headline(const v1::RunRecord& record, const v1::Comparison& comparison,
                   v1::Briefing& briefing) {
-  const std::string faults = some_of(faults_played(record));
+  const auto& played = record.game_day().faults();
+  const std::string faults = some_of({played.begin(), played.end()});
   briefing.set_title(faults.empty() ? "Verdict" : "Verdict for " + faults);
   briefing.set_subject(result_subject(record));
   if (!comparison.has_judgement()) {

@@ -1,11 +1,9 @@
 #include "scenarios/upgrade/results/result.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 
 #include "scenarios/loader/format_version.h"
-#include "scenarios/loader/text_file.h"
 #include "scenarios/upgrade/results/stored_plan.h"
 #include "scenarios/upgrade/scenario/sections.h"
 
@@ -168,15 +166,6 @@ bool upgrade_message(Tree& result, Notes& notes) {
 
 }  // namespace
 
-bool is_result(const std::string& json) {
-  const Tree tree = parse_json(json);
-  const Tree& first = tree.is_array() && !tree.empty() ? tree.front() : tree;
-  constexpr std::array kKeys = {"fingerprint",  "suspects",  "candidates",  "designs",
-                                "runs_planned", "is_inside", "plan_sha256", "record",
-                                "parameters",   "replays",   "trials"};
-  return std::ranges::any_of(kKeys, [&](const char* key) { return first.contains(key); });
-}
-
 bool is_legacy_plan_json(const std::string& json) {
   return has_legacy_deployment(parse_json(json));
 }
@@ -195,13 +184,6 @@ Result<std::string> upgrade_result(const std::string& json, const std::string& n
   return is_legacy ? tree.dump() + "\n" : json;
 } catch (const Tree::exception&) {
   return malformed_error(name);
-}
-
-Result<std::string> read_result_file(const std::filesystem::path& path) {
-  const Result<std::string> json = read_text_file(path);
-  if (!json) return json.error();
-  Notes ignored;
-  return upgrade_result(*json, path, ignored);
 }
 
 }  // namespace chokepoint::upgrade

@@ -17,6 +17,7 @@
 #include "analysis/judge/record/findings.h"
 #include "analysis/play/own_faults.h"
 #include "analysis/play/play.h"
+#include "scenarios/upgrade/results/release_steps.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -295,6 +296,7 @@ TEST(Ledger, AStoredRunYieldsWhatItHas) {
   v1::RunRecord record = LedgerShop().run();
   auto& measures = *record.mutable_measures();
   measures.erase(std::ranges::find(measures, "unserved_time", &v1::Measure::name));
+  upgrade::migrate(record, {0, 8});
   EXPECT_NEAR(ledger_of(record, findings::assess(record)).capabilities(0).lost_s(), 540, 40);
 }
 

@@ -10,6 +10,7 @@
 #include "cli/gameday/render/gameday_status.h"
 #include "gameday/plan/faults/actions.h"
 #include "gameday/verdict/comparison.h"
+#include "scenarios/upgrade/results/release_steps.h"
 #include "tests/cli/golden.h"
 #include "tests/gameday/verdict/probed_day.h"
 
@@ -50,6 +51,7 @@ class GameDayScreens : public ::testing::Test {
     controller::add_objective(plan_, "rto of buy", "longest_outage", 2).set_predicted_met(0);
     day_ = controller::probed_day(kStop);
     day_.set_start("2026-05-07T23:20:00Z");
+    day_.mutable_game_day()->add_faults("trouble");
     day_.mutable_game_day()->clear_impacts();
     day_.mutable_game_day()->mutable_recovery()->set_users_are_back(true);
     for (const char* agent : {"a", "b", "c"}) {
@@ -207,6 +209,7 @@ TEST_F(GameDayScreens, AFaultWithoutAVerifiedRevertComesFirst) {
     event.set_kind(v1::EVENT_KIND_FAULT);
     event.set_text(text);
   }
+  upgrade::migrate(day_);
 
   const std::string screen = flat(result(Exit::not_reverted));
 

@@ -7,6 +7,7 @@
 
 #include "scenarios/model/deprecated.h"
 #include "tests/cli/sample_record.h"
+#include "tests/printed_result.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -17,8 +18,7 @@ using ::testing::Not;
 TEST(RecordJson, ReadsBackAsTheSameRecord) {
   v1::RunRecord read;
 
-  const auto status =
-      google::protobuf::util::JsonStringToMessage(record_json(testing::hall_outage()), &read);
+  const auto status = parse_printed(record_json(testing::hall_outage()), &read);
   read.clear_findings();
 
   ASSERT_TRUE(status.ok()) << status.ToString();

@@ -6,6 +6,7 @@
 
 #include "gameday/verdict/compare.h"
 #include "gameday/verdict/words/plan_briefing.h"
+#include "scenarios/upgrade/results/release_steps.h"
 #include "tests/gameday/verdict/probed_day.h"
 
 namespace chokepoint::controller {
@@ -119,6 +120,7 @@ TEST(Promise, OfAnOlderPlanComesFromItsOtherBands) {
   v1::RunRecord run;
   add_measure(run, "buy", "response_p95", 0.405);
   *plan.add_bands() = bands_of({run}).front();
+  upgrade::migrate(plan);
 
   EXPECT_TRUE(keeps_promise(plan, probed_day({.delay_s = 0.4})));
   EXPECT_FALSE(keeps_promise(plan, probed_day({.delay_s = 0.8})));

@@ -11,6 +11,7 @@
 #include "gameday/verdict/observation.h"
 #include "gameday/verdict/optional_needs.h"
 #include "gameday/verdict/score.h"
+#include "scenarios/upgrade/results/release_steps.h"
 #include "tests/gameday/verdict/probed_day.h"
 #include "tests/scenarios/loader/scenario_text.h"
 
@@ -159,6 +160,7 @@ TEST(PredictionVerdict, OfAnOlderAbortedGameDayStaysMissed) {
   v1::RunRecord day = aborted_day(kDown, "a guard");
   day.mutable_game_day()->mutable_prediction()->set_result(kMissed);
   day.mutable_game_day()->mutable_prediction()->add_reasons("a guard");
+  upgrade::migrate(day);
 
   EXPECT_EQ(judge_game_day(plan_for(kDown), day).prediction.result(), kMissed);
 }
@@ -239,7 +241,7 @@ TEST(ObjectivesVerdict, NeverCountsWhatProbesDidNotSee) {
 TEST(ObjectivesVerdict, IsUnknownWhenNoProbeTestsOne) {
   v1::GameDayPlan plan = plan_for({});
   add_objective(plan, "rto of buy", "longest_outage", 2);
-  add_objective(plan, "rto of pay", "longest_outage", 2).clear_capability();
+  add_objective(plan, "rto of pay", "", 2).set_is_at_risk(true);
 
   const GameDayVerdicts verdicts = judge_game_day(plan, probed_day({}));
 
