@@ -91,6 +91,9 @@ hostile operator:
   - attempt: do more than the role allows
     result: refused and logged
     test: Access.OfObserversIsToLookingAndToTakingBack
+  - attempt: lift a stop at once, so that a colleague's series goes on
+    result: the series ends, and only `--resume` continues it
+    test: Series.EndsAtAStopBetweenItsDays
 
 changed bundle:
   - attempt: name a target in the bundle
@@ -152,6 +155,18 @@ local user:
   - attempt: listen on the port of a controller without certificates
     result: the agent hangs up
     test: Attend.ObeysNoControllerOfAnotherUser
+  - attempt: read the live page or its data without a link
+    result: refused, with the command that prints a link
+    test: LocalAccess.ShowsAndStopsNothingWithoutALink
+  - attempt: do so, or stop game days there, as root or as the controller's user
+    result: refused
+    test: DataOfAController.NeedsALinkEvenForRootAndTheControllersUser
+  - attempt: use a link that has been used
+    result: refused
+    test: LocalAccess.OpensOneSessionForEachLink
+  - attempt: learn hosts, faults or results from the controller's metrics
+    result: they are totals without names
+    test: DataOfAController.NamesNoHostFaultOrGameDayInItsOpenMetrics
   - attempt: change the agent's file that `gameday run --local` reads as root
     result: refused
     test: DerivedSetup.OneHost
@@ -205,6 +220,9 @@ neighbouring container:
   - attempt: send headers that never end
     result: the connection is closed
     test: Http2Limits.EndHeadersThatNeverEnd
+  - attempt: read the live page or the metrics without a link or a certificate
+    result: refused
+    test: RemoteAccess.IsClosedToEverybodyElse
 
 container that is a target:
   - attempt: replace a configured file by a link to a file of the host

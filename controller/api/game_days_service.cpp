@@ -129,6 +129,14 @@ grpc::Status GameDaysService::Lift(grpc::ServerContext* context, const v1::LiftR
                [&](const std::string& /*who*/) { return game_days_.lift(); });
 }
 
+grpc::Status GameDaysService::MayContinue(grpc::ServerContext* context,
+                                          const v1::MayContinueRequest* request,
+                                          v1::MayContinueReply* reply) {
+  return serve(authorizer_, callers_.find(context->peer()), "MayContinue", kEverybody, "", false,
+               reply,
+               [&](const std::string& /*who*/) { return game_days_.may_continue(*request); });
+}
+
 grpc::Status GameDaysService::List(grpc::ServerContext* context, const v1::ListRequest* /*request*/,
                                    v1::ListReply* reply) {
   return serve(authorizer_, callers_.find(context->peer()), "List", kEverybody, "", false, reply,

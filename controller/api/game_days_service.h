@@ -45,6 +45,8 @@ class GameDaysService final : public v1::GameDays::Service {
                     v1::StopReply* reply) override;
   grpc::Status Lift(grpc::ServerContext* context, const v1::LiftRequest* request,
                     v1::StopReply* reply) override;
+  grpc::Status MayContinue(grpc::ServerContext* context, const v1::MayContinueRequest* request,
+                           v1::MayContinueReply* reply) override;
   grpc::Status List(grpc::ServerContext* context, const v1::ListRequest* request,
                     v1::ListReply* reply) override;
   grpc::Status Show(grpc::ServerContext* context, const v1::ShowRequest* request,

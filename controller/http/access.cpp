@@ -8,6 +8,7 @@ namespace chokepoint::controller {
 namespace {
 
 const std::set<Role> kReaders = {Role::operator_, Role::observer};
+constexpr char kGetLink[] = "open the page with a new link: chokepoint gameday page";
 
 Error denied(std::string message, std::string hint) {
   return {.code = Code::denied, .message = std::move(message), .hint = std::move(hint)};
@@ -54,15 +55,21 @@ Result<Identity> Access::admit_reader(const Request& request) {
     auto found = caller_with_session(request);
     if (!found) return found.error();
     caller = *std::move(found);
+  } else if (caller.certificates.empty()) {
+    return refuse(request, "Read",
+                  denied("the request has no session and no certificate", kGetLink));
   }
   std::vector<Authorizer::Judged> judged = {
       authorizer_.judge(caller, "Read", kReaders, request.path)};
-  if (!judged.front().entry.allowed && tls_ == nullptr && !request.has_header(kTokenHeader)) {
-    return Identity{.role = Role::observer};
-  }
   // The page reads each second, so the audit log contains only refusals.
   if (!judged.front().entry.allowed) authorizer_.write(judged);
   return identity_of(judged.front().admission);
+}
+
+Status Access::admit_scraper(const Request& request) {
+  if (tls_ == nullptr && check_source(request)) return Ok{};
+  const Result<Identity> who = admit_reader(request);
+  return who ? Status(Ok{}) : who.error();
 }
 
 Result<std::string> Access::open_session(const Request& request) {
@@ -76,12 +83,10 @@ Result<std::string> Access::open_session(const Request& request) {
   if (owner) {
     caller.certificates = owner->certificates;
     caller.user = owner->user;
+  } else if (caller.certificates.empty()) {
+    return refuse(request, call, denied("this link has been used, or is too old", kGetLink));
   }
   const auto admitted = identity_of(authorizer_.admit(caller, call, kReaders, ""));
-  if (!admitted && caller.certificates.empty()) {
-    return denied("this link has been used, or is too old",
-                  "open the page with a new link: chokepoint gameday page");
-  }
   if (!admitted) return admitted.error();
   return sessions_.open(caller);
 }
@@ -96,10 +101,7 @@ Result<Identity> Access::admit_operator(const Request& request, const std::strin
 
 Result<Caller> Access::caller_with_session(const Request& request) {
   auto caller = sessions_.find(request.header(kTokenHeader));
-  if (!caller) {
-    return denied("there is no such session, or it has ended",
-                  "open the page with a new link: chokepoint gameday page");
-  }
+  if (!caller) return denied("there is no such session, or it has ended", kGetLink);
   caller->address = request.caller.address;
   return *std::move(caller);
 }

@@ -6,6 +6,9 @@
 // from its own page or from no page at all. Actions also need the secret of a session in a header,
 // which no other page knows.
 //
+// The user who owns a connection gets no rights from that, not even root: a tunnel or proxy of
+// that user would pass them on to everybody who can reach it.
+//
 // Thread rule: any thread.
 
 #include <string>
@@ -17,7 +20,7 @@
 
 namespace chokepoint::controller {
 
-// On each POST. The secret of a link to open a session, and the secret of the session from then on.
+// The secret of a link to open a session, and the secret of the session from then on.
 inline constexpr char kTokenHeader[] = "x-chokepoint-token";
 
 class Access {
@@ -34,9 +37,13 @@ class Access {
   // Errors (denied): another host, or the page of another site.
   Status check_source(const Request& request) const;
 
-  // Who reads. Without TLS everybody on this host may, and is a nameless observer without a
-  // session. Errors: those of check_source and Authorizer.
+  // The owner of the session, or of the certificate of the connection. Errors: denied without
+  // either; those of check_source and Authorizer.
   Result<Identity> admit_reader(const Request& request);
+
+  // Prometheus cannot use a link, so without TLS everybody on this host may read the metrics.
+  // With TLS, as admit_reader.
+  Status admit_scraper(const Request& request);
 
   // Opens a session for the owner of a link, or of the certificate of the connection. Writes it to
   // the audit log. Returns its secret. Errors: as above; denied without the header, or if the link

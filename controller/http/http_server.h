@@ -12,8 +12,8 @@
 //   POST /api/v1/session            opens a session and returns its secret
 //   POST /api/v1/stop               as `chokepoint gameday stop`; the body is the reason
 //
-// On the loopback interface it uses plain HTTP, and everybody on this host can read. On any other
-// address it uses TLS and asks for certificates. access.h says who can do what.
+// On the loopback interface it uses plain HTTP, and on any other address TLS. Everything below /api
+// needs a link or a certificate; access.h says who can do what.
 //
 // Each connection carries one request. The server reads all of it before anybody answers, so slow
 // callers only occupy a connection, and the listener closes these when it needs room.

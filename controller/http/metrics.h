@@ -1,5 +1,6 @@
 #pragma once
-// Prometheus metrics of a controller. Thread rule: any thread.
+// Prometheus metrics of a controller. Every local user can read them, so they are totals without
+// labels: they name no host, fault or game day, and contain no result. Thread rule: any thread.
 
 #include <memory>
 #include <string>

@@ -58,16 +58,17 @@ Response Routes::answer_get(const Request& request) {
   if (const auto file = page_files().find(path); file != page_files().end()) {
     return page_response(file->second);
   }
-  if (path != "/metrics" && !path.starts_with("/api/v1/")) return unknown_path();
+  if (path == "/metrics") {
+    if (Status may = access_.admit_scraper(request); !may) return refusal(may.error());
+    return {.type = "text/plain; version=0.0.4", .content = served_.metrics.text(now())};
+  }
+  if (!path.starts_with("/api/v1/")) return unknown_path();
   const Result<Identity> who = access_.admit_reader(request);
   return who ? answer_reader(request, *who) : refusal(who.error());
 }
 
 Response Routes::answer_reader(const Request& request, const Identity& who) {
   const std::string& path = request.path;
-  if (path == "/metrics") {
-    return {.type = "text/plain; version=0.0.4", .content = served_.metrics.text(now())};
-  }
   if (path == "/api/v1/live") return json_response<v1::Live>(live(who));
   if (path == "/api/v1/agents") {
     return json_response<v1::AgentsReply>(served_.game_days.agents());

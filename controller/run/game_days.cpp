@@ -30,7 +30,6 @@ namespace {
 
 constexpr double kToEnd = 15;  // that game days have when the controller ends
 constexpr std::size_t kLongestName = 32;
-constexpr std::size_t kLongestReason = 500;  // bytes, why somebody aborts or stops
 
 // Never given twice, so that no agent takes an order for one that it carried out long ago.
 std::string new_id(const std::string& scenario) {
@@ -156,12 +155,7 @@ void GameDays::forget_done() {
 }
 
 Status GameDays::may_begin() {
-  const auto stop = store_.stop();
-  if (!stop) return stop.error();
-  if (*stop) {
-    return denied(fmt::format("{} stopped all game days: {}", (*stop)->by, (*stop)->reason),
-                  "chokepoint gameday lift, when it is over");
-  }
+  if (Status allowed = check_stop(); !allowed) return allowed;
   if (!store_.is_full()) return Ok{};
   return Error{.code = Code::unavailable,
                .message = "the controller's disk is full",
@@ -225,7 +219,9 @@ Result<v1::LocatePrimaryReply> GameDays::locate(const std::string& command) {
 Result<v1::BaselineReply> GameDays::baseline(const v1::Deployment& deployment,
                                              const IsCancelled& is_cancelled) {
   if (Status fit = check_handed_in(deployment); !fit) return fit.error();
-  return measure(deployment, is_cancelled);
+  const double last_stop_at = stops_.last_stop_at();
+  return measure(deployment,
+                 [&] { return is_cancelled() || stops_.last_stop_at() != last_stop_at; });
 }
 
 v1::BaselineReply GameDays::measure(const v1::Deployment& deployment,
@@ -374,48 +370,6 @@ Result<v1::GameDayStatus> GameDays::start(const v1::StartRequest& request) {
     objects_[stored->id].insert(object_of(planned));
   }
   return game_day->status();
-}
-
-Result<v1::GameDayStatus> GameDays::abort(const std::string& id, const std::string& reason,
-                                          const std::string& by) {
-  std::shared_ptr<GameDay> game_day;
-  {
-    const std::lock_guard lock(mutex_);
-    const auto found = running_.find(id);
-    if (found != running_.end()) game_day = found->second;
-  }
-  if (!game_day) return status(id);  // nothing of it is in place
-  if (game_day->only_watches()) game_day->stop_watching();
-  game_day->abort(fmt::format("{} aborted it{}{}", by, reason.empty() ? "" : ": ",
-                              one_line(reason, kLongestReason)));
-  return game_day->status();
-}
-
-Result<v1::StopReply> GameDays::stop(const std::string& said_reason, const std::string& by) {
-  const std::string reason = one_line(said_reason, kLongestReason);
-  const std::string said =
-      fmt::format("{} stopped all game days{}{}", by, reason.empty() ? "" : ": ", reason);
-  const auto abort_all = [&] {
-    const std::lock_guard lock(mutex_);
-    for (auto& [id, game_day] : running_) game_day->abort(said);
-  };
-  abort_all();  // even when the stop cannot be written down
-  const Status written = store_.set_stop(StandingStop{.by = by, .reason = reason});
-  {
-    const std::lock_guard starting(starting_);  // whoever was just about to begin
-    abort_all();
-  }
-  if (!written) return written.error();
-  v1::StopReply reply;
-  reply.set_is_stopped(true);
-  reply.set_by(by);
-  reply.set_reason(reason);
-  return reply;
-}
-
-Result<v1::StopReply> GameDays::lift() {
-  if (Status written = store_.set_stop(std::nullopt); !written) return written.error();
-  return v1::StopReply();
 }
 
 std::optional<v1::GameDayStatus> GameDays::status_of_running(const std::string& id) {

@@ -17,6 +17,7 @@
 #include "controller/registry/registry.h"
 #include "controller/run/game_day.h"
 #include "controller/run/preflight.h"
+#include "controller/run/stop_log.h"
 #include "controller/run/webhook.h"
 #include "controller/store/store.h"
 
@@ -47,6 +48,7 @@ class GameDays {
                                   const std::string& by);
   Result<v1::StopReply> stop(const std::string& reason, const std::string& by);
   Result<v1::StopReply> lift();
+  Result<v1::MayContinueReply> may_continue(const v1::MayContinueRequest& request);
   Result<v1::GameDayStatus> status(const std::string& id);
   // Adds the events of a game day with a number above `last` to its status, and advances `last`.
   // Events that cannot be read now come with a later call.
@@ -78,6 +80,8 @@ class GameDays {
   Result<StoredGameDay> find(const std::string& id);
   std::optional<v1::GameDayStatus> status_of_running(const std::string& id);
   Result<v1::GameDayStatus> status_of(const StoredGameDay& stored);
+  // Errors: denied until a stop is lifted.
+  Status check_stop();
   // No stop, and room to write down what happens.
   Status may_begin();
   // Targets of the plan that another game day uses, and its agents that have an active fault.
@@ -89,6 +93,7 @@ class GameDays {
   Store& store_;
   Registry& registry_;
   NoteListener listener_;
+  StopLog stops_;
   std::unique_ptr<LiveCluster> cluster_;  // null without one
   std::optional<ClusterAgent> cluster_agent_;
   std::optional<WebhookSender> webhook_;  // before the game days, which use it

@@ -157,7 +157,11 @@ class Controller:
     def notes(self):
         """All that were written down so far, in their order."""
         notes = []
-        with urllib.request.urlopen(f"http://127.0.0.1:{self.http}/api/v1/events", timeout=30) as answer:
+        origin, link = self.chokepoint("page", "--controller", f"127.0.0.1:{self.port}").stdout.strip().split("#")
+        with urllib.request.urlopen(urllib.request.Request(f"{origin}api/v1/session", b"", {"X-Chokepoint-Token": link}),
+                                    timeout=30) as session:
+            request = urllib.request.Request(f"{origin}api/v1/events", headers={"X-Chokepoint-Token": session.read()})
+        with urllib.request.urlopen(request, timeout=30) as answer:
             for line in answer:
                 if line.startswith(b": ping"):
                     return notes

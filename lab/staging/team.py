@@ -7,6 +7,7 @@ printed, for people to do.
 
 import http.client
 import json
+import subprocess
 import sys
 import time
 
@@ -24,15 +25,21 @@ def say(at, text):
     print(f"{at:7.1f}s team: {text}", flush=True)
 
 
-def game_days():
+def ask(method: str, path: str, token: str) -> str:
     link = http.client.HTTPConnection(*CONTROLLER_HTTP, timeout=2)
     try:
-        link.request("GET", "/api/v1/game-days")
-        return json.loads(link.getresponse().read())["game_days"]
-    except (OSError, http.client.HTTPException, ValueError, KeyError):
-        return []  # a controller that is being started again
+        link.request(method, path, headers={"X-Chokepoint-Token": token})
+        answer = link.getresponse()
+        if answer.status == http.HTTPStatus.FORBIDDEN:
+            raise PermissionError(path)
+        return answer.read().decode()
     finally:
         link.close()
+
+
+def open_session() -> str:
+    page = subprocess.run(["chokepoint", "gameday", "page"], text=True, capture_output=True, check=False)
+    return ask("POST", "/api/v1/session", page.stdout.strip().partition("#")[2])
 
 
 class Day:
@@ -42,9 +49,20 @@ class Day:
         self.plan = plan
         self.is_over = False
         self.zero = None
+        self.session = ""
+
+    def game_days(self) -> list[dict]:
+        try:
+            self.session = self.session or open_session()
+            return json.loads(ask("GET", "/api/v1/game-days", self.session))["game_days"]
+        except PermissionError:
+            self.session = ""  # a restart of the controller has ended it
+            return []
+        except (OSError, http.client.HTTPException, ValueError, KeyError):
+            return []  # a controller that is being started again
 
     def look(self):
-        of_ours = [one for one in game_days()
+        of_ours = [one for one in self.game_days()
                    if (one["scenario"], one["variant"]) == (self.plan["scenario"], self.plan["variant"])]
         running = [one for one in of_ours if one["state"] == RUNNING]
         if running:

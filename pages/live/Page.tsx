@@ -23,13 +23,33 @@ function Problem({ watch }: { watch: Watch }) {
   );
 }
 
+function NeedsLink({ reason }: { reason: string }) {
+  document.title = 'This page needs a link';
+  return (
+    <main>
+      <p class="problem" role="alert">
+        {reason}
+      </p>
+      <section class="happening">
+        <h1>This page needs a link.</h1>
+        <p>
+          Run <code>chokepoint gameday page</code>, and paste the link into the address bar of this tab.
+        </p>
+        <p>
+          To stop all game days without the page: <code>chokepoint gameday stop</code>
+        </p>
+      </section>
+    </main>
+  );
+}
+
 export function Page({ watch }: { watch: Watch }) {
+  if (watch.refusal.value) return <NeedsLink reason={watch.notice.value || watch.refusal.value} />;
   const live = watch.live.value;
   const days = watch.days.value;
   if (!live) return <main>{watch.problem.value ? <Problem watch={watch} /> : <p class="hint">Asking the controller…</p>}</main>;
   const story = story_of(live, days);
   document.title = `${story.start} ${story.end}`;
-  const is_running = days.some((day) => needs_attention(day.status));
   return (
     <main>
       <header class="page-head">
@@ -37,11 +57,11 @@ export function Page({ watch }: { watch: Watch }) {
           <b>{live.controller}</b>
           <span>live</span>
         </p>
-        <p>{live.user ? `${live.user}, ${live.can_stop ? 'operator' : 'observer'}` : 'read only'}</p>
+        <p>{`${live.user}, ${live.can_stop ? 'operator' : 'observer'}`}</p>
       </header>
       <Problem watch={watch} />
       {watch.notice.value && <p class="problem">{watch.notice.value}</p>}
-      {is_running && <Stop controller={watch.controller} can_stop={live.can_stop} />}
+      {!live.stop && <Stop key="stop" watch={watch} can_stop={live.can_stop} />}
       <section class="happening" role="status">
         <h1>
           {story.start} {story.end && <em class={story.tone}>{story.end}</em>}
@@ -50,7 +70,7 @@ export function Page({ watch }: { watch: Watch }) {
         <p>{story.then}</p>
         {live.stop && (
           <p>
-            New game days are blocked. To allow them again: <code>chokepoint gameday lift</code>
+            {live.stop.by} has stopped all game days. To allow them again: <code>chokepoint gameday lift</code>
           </p>
         )}
       </section>

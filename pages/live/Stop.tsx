@@ -1,10 +1,11 @@
 // One big Stop. It asks once more, with the answer in another place, so that a double click stops nothing.
+// It is offered while no game day runs too, because the next day of a series may be about to begin.
 import { useState } from 'preact/hooks';
-import type { Controller } from './controller.ts';
+import type { Watch } from './watch.ts';
 
 type Step = 'ready' | 'sure?' | 'stopping';
 
-export function Stop({ controller, can_stop }: { controller: Controller; can_stop: boolean }) {
+export function Stop({ watch, can_stop }: { watch: Watch; can_stop: boolean }) {
   const [step, go] = useState<Step>('ready');
   const [error, set_error] = useState('');
   if (!can_stop) {
@@ -18,11 +19,11 @@ export function Stop({ controller, can_stop }: { controller: Controller; can_sto
     go('stopping');
     set_error('');
     try {
-      await controller.stop(); // the page changes with the next news
+      await watch.stop();
     } catch (problem) {
       set_error((problem as Error).message);
-      go('ready');
     }
+    go('ready');
   };
   return (
     <div class="stop">

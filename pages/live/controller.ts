@@ -9,6 +9,7 @@ export type ShowReply = v1.ShowReply & Required<Pick<v1.ShowReply, 'plan' | 'sta
 const TOKEN = 'X-Chokepoint-Token';
 const ANSWERS_WITHIN_MS = 5000;
 
+/** The controller has denied access. The message omits its next step, because the page says how to get a link. */
 export class Refused extends Error {}
 
 async function ask(path: string, options: RequestInit = {}): Promise<Response> {
@@ -20,17 +21,21 @@ async function ask(path: string, options: RequestInit = {}): Promise<Response> {
   }
   if (answer.ok) return answer;
   const [message = '', hint] = (await answer.text()).trim().split('\n');
-  const text = `${message.slice(0, 1).toUpperCase()}${message.slice(1)}.${hint ? ` Next step: ${hint}` : ''}`;
-  throw new (answer.status === 403 ? Refused : Error)(text);
+  const text = `${message.slice(0, 1).toUpperCase()}${message.slice(1)}.`;
+  throw answer.status === 403 ? new Refused(text) : new Error(hint ? `${text} Next step: ${hint}` : text);
 }
 
 export class Controller {
   private session = sessionStorage.getItem('session') ?? '';
 
-  /** Uses up the link that opened this page, if there is one. */
+  /** Whether the address bar holds a link that this page has not tried yet. */
+  has_link(): boolean {
+    return location.hash.length > 1;
+  }
+
+  /** Opens a session with the link in the address bar. If that fails, the present session stays. */
   async use_link(): Promise<void> {
-    const link = location.hash.slice(1);
-    if (!link) return;
+    const link = encodeURIComponent(location.hash.slice(1));
     history.replaceState(null, '', location.pathname);
     await this.open_session(link);
   }
@@ -49,10 +54,10 @@ export class Controller {
   }
 
   /** Reverts the faults of all game days and blocks new ones. */
-  async stop(): Promise<void> {
+  async stop(): Promise<v1.StopReply> {
     // Without a link, the certificate of the browser counts.
     if (!this.session) await this.open_session('certificate');
-    await ask('/api/v1/stop', { method: 'POST', headers: { [TOKEN]: this.session } });
+    return (await ask('/api/v1/stop', { method: 'POST', headers: { [TOKEN]: this.session } })).json();
   }
 
   private async open_session(secret: string): Promise<void> {
@@ -71,8 +76,8 @@ export class Controller {
       return await answer.json();
     } catch (error) {
       if (!(error instanceof Refused) || !this.session) throw error;
-      this.keep(''); // it has ended: go on without it
-      return this.read(path);
+      this.keep(''); // the session has ended, but the browser may have a certificate
+      return this.read<T>(path).catch((again: Error) => Promise.reject(again instanceof Refused ? error : again));
     }
   }
 }

@@ -6,10 +6,6 @@ import { Controller } from './controller.ts';
 import { Page } from './Page.tsx';
 import { Watch } from './watch.ts';
 
-const controller = new Controller();
-const watch = new Watch(controller);
+const watch = new Watch(new Controller());
 render(<Page watch={watch} />, document.getElementById('page')!);
-controller
-  .use_link()
-  .catch((error: Error) => (watch.notice.value = error.message))
-  .finally(() => watch.run());
+void watch.run();

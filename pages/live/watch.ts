@@ -1,7 +1,7 @@
 // Asks the controller once a second what happens. It does not use the event stream: a browser opens at most six
 // connections to a host, and streams in a few forgotten tabs would keep the Stop button waiting.
-import { signal } from '@preact/signals';
-import type { Controller, Live, ShowReply } from './controller.ts';
+import { batch, signal } from '@preact/signals';
+import { type Controller, type Live, Refused, type ShowReply } from './controller.ts';
 import { lacks_current_outage } from './course.ts';
 import { needs_attention } from './states.ts';
 
@@ -18,19 +18,63 @@ export class Watch {
 
   /** Why the link to this page did not work. */
   readonly notice = signal('');
+  /** Why the controller shows this page nothing. */
+  readonly refusal = signal('');
 
-  constructor(readonly controller: Controller) {}
+  constructor(private readonly controller: Controller) {}
 
   async run(): Promise<never> {
     for (;;) {
+      if (this.controller.has_link()) await this.use_link();
       try {
         await this.look();
         this.problem.value = undefined;
+        this.refusal.value = '';
       } catch (error) {
-        this.problem.value = { text: (error as Error).message, since: this.problem.peek()?.since ?? new Date() };
+        if (error instanceof Refused) this.lock(error.message);
+        else this.problem.value = { text: (error as Error).message, since: this.problem.peek()?.since ?? new Date() };
       }
-      await new Promise((done) => setTimeout(done, EVERY_MS));
+      await this.pause();
     }
+  }
+
+  /** Stops all game days, and shows that before the next news. */
+  async stop(): Promise<void> {
+    const stop = await this.controller.stop();
+    const live = this.live.peek();
+    if (live) this.live.value = { ...live, stop };
+  }
+
+  private async use_link(): Promise<void> {
+    try {
+      await this.controller.use_link();
+      this.notice.value = '';
+      this.refusal.value = '';
+    } catch (error) {
+      this.notice.value = (error as Error).message;
+    }
+  }
+
+  /** Forgets all that the page has shown. */
+  private lock(reason: string): void {
+    batch(() => {
+      if (this.live.peek()) this.notice.value = '';
+      this.refusal.value = reason;
+      this.problem.value = undefined;
+      this.live.value = undefined;
+      this.days.value = [];
+    });
+  }
+
+  /** A new link ends the pause. After a refusal nothing else does, since each further one would go to the audit log. */
+  private async pause(): Promise<void> {
+    if (this.controller.has_link()) return;
+    const listening = new AbortController();
+    await new Promise((done) => {
+      addEventListener('hashchange', done, { signal: listening.signal });
+      if (!this.refusal.peek()) setTimeout(done, EVERY_MS);
+    });
+    listening.abort();
   }
 
   private async look(): Promise<void> {

@@ -82,7 +82,8 @@ class Interface(ReleasedFiles):
 
     def assert_routes(self, port, routes):
         for route in routes:
-            answered = {200} if route.startswith("GET") else {200, 400, 401, 403}  # we send no token
+            is_open = route.startswith("GET") and "/api/v1/" not in route
+            answered = {200} if is_open else {200, 400, 401, 403}  # we send no token
             self.assertIn(status(port, route), answered, route)
         self.assertEqual(status(port, "POST /api/v1/absent"), 404)
 

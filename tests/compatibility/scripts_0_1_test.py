@@ -110,7 +110,11 @@ class Json(ReleasedFiles):
         controller, port = self.start_controller("0.1/database")
         shown = self.result(f"gameday show slow-zone-1 --out shown {controller}")
         opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        with opener.open(f"http://127.0.0.1:{port}/api/v1/game-days/slow-zone-1") as reply:
+        api = f"http://127.0.0.1:{port}/api/v1"
+        opener.addheaders = [("X-Chokepoint-Token", self.result(f"gameday page {controller}")["url"].partition("#")[2])]
+        with opener.open(f"{api}/session", b"") as reply:
+            opener.addheaders = [("X-Chokepoint-Token", reply.read().decode())]
+        with opener.open(f"{api}/game-days/slow-zone-1") as reply:
             served = json.load(reply)
         old = read_json("0.1/played.json")
         for new in [shown["record"], served["record"], read_json("shown/record.json")]:

@@ -138,6 +138,9 @@ class ThreeHosts(InNamespaces):
         self.assertTrue(wait(lambda: run.poll() is not None or not answers(f"http://{HOSTS['a']}:8080/"), 100))
         self.assertIsNone(run.poll(), "the game day has ended before the zone was lost")
         self.assertTrue(answers(f"http://{HOSTS['b']}:8080/"))
+        self.assertEqual([answers(f"http://127.0.0.1:9464/{path}") for path in ("metrics", "api/v1/live")], [True, False])
+        origin, secret = self.command(BIN / "chokepoint", "gameday", "page").strip().split("#")
+        self.assertTrue(answers(urllib.request.Request(f"{origin}api/v1/session", b"", {"X-Chokepoint-Token": secret})))
         self.assertEqual(run.wait(100), 0)
         self.assertTrue(answers(f"http://{HOSTS['a']}:8080/"))
         impacts = self.game_day("result")["impacts"]
@@ -254,8 +257,9 @@ class NamedController(InNamespaces):
                      "--probe", "buy=http://127.0.0.1:8000/", "--out", folder)
 
     def start_controller(self, folder):
-        self.start("env", "-C", folder, BIN / "chokepoint-controller", "run", "--config", "controller.yaml")
+        controller = self.start("env", "-C", folder, BIN / "chokepoint-controller", "run", "--config", "controller.yaml")
         self.assertTrue(wait(lambda: answers("http://127.0.0.1:9464/healthz"), 60))
+        return controller
 
     def gameday(self, *words, address=ADDRESS, codes=(0,)):
         return self.command(BIN / "chokepoint", "gameday", *words, "--controller", address, codes=codes)
@@ -265,6 +269,18 @@ class NamedController(InNamespaces):
         self.gameday("list")
         self.gameday("list", address="localhost:7000")
         self.assertNotIn("cannot derive", self.gameday("run", "shop.yaml", "--fault", "zone-a-lost", "--dry-run", codes=(2,)))
+
+    def test_a_stop_is_lifted_after_its_controller_has_ended(self):
+        controller = self.start_controller("gameday")
+        self.gameday("stop", "--reason=a real outage")
+        controller.terminate()
+        controller.wait()
+
+        self.assertIn("allowed again", self.command(BIN / "chokepoint", "gameday", "lift"))
+
+        self.assertEqual(chokepoint_processes(), {})
+        self.start_controller("gameday")
+        self.assertNotIn("a real outage", self.gameday("list", "--json"))
 
     def test_at_another_address_gets_them_only_with_setup(self):
         shutil.copytree(self.folder / "gameday", self.folder / "moved")

@@ -61,7 +61,7 @@ class GameDay(Shop):
         self.controller.kill()
         self.controller.wait()
         self.assertTrue(wait(self.answers, LEASE + LATE), self.logs())
-        self.start_controller()
+        self.controller = self.start_controller()
         self.assertTrue(wait(self.is_connected, 15))
         self.ends_as(identity, "ABORTED")
         self.nothing_is_in_place()
@@ -179,7 +179,7 @@ class Refusals(PatientShop):
     def test_nothing_that_is_no_game_day(self):
         done = self.gameday("show", "nobody")
         self.refused(done, "there is no game day 'nobody'")
-        with self.assertRaises(urllib.error.HTTPError):
+        with self.assertRaisesRegex(urllib.error.HTTPError, "404"):
             self.page("/api/v1/game-days/nobody")
 
 

@@ -113,6 +113,26 @@ class Kills(OnKnownShop):
         self.assert_nothing_is_left()
         self.assertIn("measured:", self.scenario.read_text())
 
+    def test_a_stop_between_two_trials_ends_the_measurement(self):
+        run = self.measure_until(lambda: not answers(URLS["order"]), "--only", "mail")
+        run.send_signal(signal.SIGSTOP)
+        address = yaml.safe_load((self.folder / "gameday/local/controller.yaml").read_text())["listen"]
+
+        def gameday(*words):
+            return self.command(BIN / "chokepoint", "gameday", *words, "--controller", address, codes=(0, 3))
+
+        gameday("watch", json.loads(gameday("list", "--json"))["game_days"][-1]["id"])
+        injected = (self.folder / "gameday/local/agent.log").read_text().count("injecting ")
+        gameday("stop")
+        gameday("lift")
+        run.send_signal(signal.SIGCONT)
+
+        self.assertEqual(run.wait(100), 3)
+        self.assertEqual((self.folder / "gameday/local/agent.log").read_text().count("injecting "), injected)
+        (record,) = self.folder.glob("records/*/measurement.json")
+        self.assertIn("stopped all game days", json.loads(record.read_text())["stopped"])
+        self.assert_nothing_is_left()
+
     def test_a_killed_agent_leaves_no_delay(self):
         run = self.measure_until(lambda: "queue" in self.rules() or "netem" in self.command("tc", "qdisc"), "--only", "mail")
         self.kill("chokepoint-agen")

@@ -75,6 +75,56 @@ class Series(PatientShop):
         log = self.folder / "command.log"
         self.assertTrue(wait(lambda: log.read_text().count("injected (verified)") >= number, 3 * HANG), self.logs())
 
+    def hold(self, command, number=1):
+        """Pauses the command in that fault, so that it stays between two days when the controller has ended this one."""
+        self.assertTrue(wait(lambda: self.injections() == number, 3 * HANG), self.logs())
+        command.send_signal(signal.SIGSTOP)
+
+    def ended_day(self):
+        """Waits for the end of the latest game day, and returns its ID."""
+        identity = json.loads(self.gameday("list", "--json").stdout)["game_days"][-1]["id"]
+        self.gameday("watch", identity)
+        return identity
+
+
+class Stops(Series):
+    def test_a_stop_or_abort_between_two_days_ends_the_series(self):
+        self.days(*(pause(name, seconds) for name, seconds in (("a", 2), ("b", 3), ("c", 4), ("d", 5))))
+
+        def play_until(number, end, reason, *words):
+            command = self.start("--out=week", *words)
+            self.hold(command, number)
+            end(self.ended_day())
+            command.send_signal(signal.SIGCONT)
+            self.assertIn(reason, self.result(command, 3)["headline"])
+            self.assertEqual(self.injections(), number)
+
+        play_until(1, lambda _: self.gameday("stop", "--reason=a real outage"), "stopped all game days: a real outage")
+        stored = (self.folder / "week/series.json").read_bytes()
+        self.result(self.start("--out=week", "--resume"), 2)
+        self.assertIn("chokepoint gameday lift", (self.folder / "command.log").read_text())
+        self.assertEqual((self.folder / "week/series.json").read_bytes(), stored)
+        self.gameday("lift")
+
+        play_until(2, lambda _: (self.gameday("stop"), self.gameday("lift")), "stopped all game days", "--resume")
+        play_until(3, lambda identity: self.gameday("abort", identity), "aborted it", "--resume")
+
+        table = self.result(self.start("--out=week", "--resume"), 0)
+        self.assertEqual([day["cells"][1]["status_text"] for day in table["days"]], ["holds"] * 4)
+        self.assertEqual(self.injections(), 4)
+        self.nothing_is_in_place()
+
+    def test_a_stop_ends_the_measurement_of_the_healthy_system(self):
+        self.days(pause("a", 2), pause("b", 3))
+        self.write("guards.yaml", GUARDS.replace("steady_before: 500ms", "steady_before: 10min"))
+        command = self.start("--out=week")
+        self.assertTrue(wait(lambda: "MeasureBaseline" in [entry["call"] for entry in self.audit()], 3 * HANG), self.logs())
+
+        self.gameday("stop")
+
+        self.assertIn("stopped all game days", self.result(command, 3)["headline"])
+        self.assertEqual(self.injections(), 0)
+
 
 class Table(Series):
     def test_plays_the_mildest_first_and_reports_once(self):

@@ -67,6 +67,7 @@ class Shop(unittest.TestCase):
     answer_within = 1  # seconds, after which the shop counts as down
     host = "127.0.0.1"  # of the controller
     credentials = {}  # of people: authority, certificate, key
+    session = session_of = None  # of the live page, and the controller that knows it
 
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -184,9 +185,22 @@ class Shop(unittest.TestCase):
         except OSError:
             return False
 
-    def page(self, path):
-        with urllib.request.urlopen(f"http://127.0.0.1:{self.http}{path}", timeout=HANG) as answer:
+    def fetch(self, path, token, method="GET"):
+        request = urllib.request.Request(f"http://127.0.0.1:{self.http}{path}", method=method,
+                                         headers={"X-Chokepoint-Token": token})
+        with urllib.request.urlopen(request, timeout=HANG) as answer:
             return answer.read().decode()
+
+    def link(self):
+        return self.gameday("page").stdout.strip()
+
+    def page(self, path):
+        """Reads as the live page does, with one session for each controller process."""
+        if self.session_of is not self.controller:
+            self.fetch("/healthz", "")
+            self.session = self.fetch("/api/v1/session", self.link().partition("#")[2], "POST")
+            self.session_of = self.controller
+        return self.fetch(path, self.session)
 
     def is_connected(self):
         try:
@@ -239,7 +253,10 @@ class Shop(unittest.TestCase):
     def steps(self, identity, injection="001"):
         """What was written down of an injection, in order."""
         steps = []
-        with urllib.request.urlopen(f"http://127.0.0.1:{self.http}/api/v1/events", timeout=10) as events:
+        self.page("/healthz")  # opens the session
+        request = urllib.request.Request(f"http://127.0.0.1:{self.http}/api/v1/events",
+                                         headers={"X-Chokepoint-Token": self.session})
+        with urllib.request.urlopen(request, timeout=10) as events:
             for line in events:
                 if line.startswith(b": ping"):
                     break

@@ -26,9 +26,6 @@ class Staged(Certificates, Shop):
             print(self.link(), flush=True)
         self.nothing_is_in_place()
 
-    def link(self):
-        return self.gameday("page").stdout.strip()
-
 
 if __name__ == "__main__":
     result = unittest.TextTestRunner().run(Staged())

@@ -16,23 +16,32 @@ const chromium_path = '/usr/bin/chromium';
 const needed = [`${bin}/chokepoint`, `${bin}/chokepoint-controller`, `${bin}/chokepoint-agent`, chromium_path];
 const skip = !needed.every((path) => existsSync(path));
 
-let browser, staging, links;
+let browser;
+const stagings = [];
 
 before(async () => {
   if (skip) return;
-  staging = spawn('/usr/bin/python3', [here('../e2e/staged_game_day.py'), bin], { stdio: ['pipe', 'pipe', 'inherit'] });
-  links = createInterface({ input: staging.stdout })[Symbol.asyncIterator]();
   const { chromium } = require_from_pages('playwright-core');
   browser = await chromium.launch({ executablePath: chromium_path, args: ['--no-sandbox'] });
 });
 
 after(async () => {
   await browser?.close();
-  if (staging?.exitCode === null) staging.kill();
+  for (const staging of stagings) if (staging.exitCode === null) staging.kill('SIGINT');
 });
 
+/** Starts a script of tests/e2e, which answers each line with one line. */
+function stage(script) {
+  const staging = spawn('/usr/bin/python3', [here(`../e2e/${script}`), bin], { stdio: ['pipe', 'pipe', 'inherit'] });
+  stagings.push(staging);
+  const exit = new Promise((ends) => staging.on('exit', ends));
+  const lines = createInterface({ input: staging.stdout })[Symbol.asyncIterator]();
+  const next = async () => (await lines.next()).value ?? assert.fail(`${script} has failed`);
+  return { next, ask: (line) => (staging.stdin.write(`${line}\n`), next()), end: () => (staging.stdin.end(), exit) };
+}
+
 async function open(link) {
-  const page = await browser.newPage();
+  const page = await browser.newPage({ ignoreHTTPSErrors: true });
   page.mistakes = [];
   page.on('pageerror', (error) => page.mistakes.push(error.message));
   page.on('console', (message) => message.type() === 'error' && page.mistakes.push(message.text()));
@@ -41,8 +50,26 @@ async function open(link) {
   return page;
 }
 
+async function assert_needs_link(page) {
+  await page.getByRole('heading', { name: 'This page needs a link.' }).waitFor();
+  const text = await page.locator('body').innerText();
+  assert.match(text, /chokepoint gameday page/);
+  assert.doesNotMatch(text, /shop|practice|host/);
+  assert.equal(await page.getByRole('button').count(), 0);
+}
+
+/** Enters a link in the address bar of an open tab, and waits for its session. */
+async function paste(page, link) {
+  await page.evaluate(() => (window.is_same_document = true));
+  await page.goto(link);
+  await page.getByText('maria, operator').waitFor();
+  assert.ok(await page.evaluate(() => window.is_same_document), 'the tab was not reloaded');
+  assert.equal(new URL(page.url()).hash, '');
+}
+
 test('a game day is watched and stopped', { skip, timeout: 120_000 }, async () => {
-  const link = (await links.next()).value;
+  const staging = stage('staged_game_day.py');
+  const link = await staging.next();
   const origin = new URL(link).origin;
 
   const operator = await open(link);
@@ -56,11 +83,13 @@ test('a game day is watched and stopped', { skip, timeout: 120_000 }, async () =
   await operator.getByText('maria, operator').waitFor();
   assert.equal(new URL(operator.url()).hash, '', 'the secret leaves the address');
 
-  // A link works once, and without one the page only shows.
-  const observer = await open(link);
-  await observer.getByText('This link has been used', { exact: false }).waitFor();
-  await observer.getByText('You are watching.', { exact: false }).waitFor();
-  assert.equal(await observer.getByRole('button', { name: 'Stop' }).count(), 0);
+  // A link works once, and without one the page shows nothing.
+  await assert_needs_link(await open(origin));
+  const colleague = await open(link);
+  await colleague.getByText('This link has been used').waitFor();
+  await assert_needs_link(colleague);
+  await paste(colleague, await staging.ask('link'));
+  await colleague.getByText('shop-stops is running').waitFor();
 
   // A page of another site can neither read nor stop.
   const other = createServer((_request, response) => response.setHeader('Content-Type', 'text/html').end('<p>evil</p>'));
@@ -90,9 +119,41 @@ test('a game day is watched and stopped', { skip, timeout: 120_000 }, async () =
 
   await operator.getByText('shop-stops was ended early.').waitFor();
   await operator.getByText('maria stopped all game days', { exact: false }).waitFor();
-  await observer.getByText('shop-stops was ended early.').waitFor();
+  await colleague.getByText('shop-stops was ended early.').waitFor();
   assert.deepEqual(operator.mistakes, []);
 
-  staging.stdin.end();
-  assert.equal(await new Promise((ends) => staging.on('exit', ends)), 0, 'the shop is open again');
+  assert.equal(await staging.end(), 0, 'the shop is open again');
+});
+
+test('a tab outlives its controller, and stops a series between two days', { skip, timeout: 300_000 }, async () => {
+  const staging = stage('staged_series.py');
+  const page = await open(await staging.ask('link'));
+  await staging.ask('restart');
+  await assert_needs_link(page);
+  await page.getByText('There is no such session, or it has ended.').waitFor();
+  await paste(page, await staging.ask('link'));
+
+  // The question stays open from before the first day until after it.
+  const stop = page.getByRole('button', { name: 'Stop', exact: true });
+  await stop.click();
+  await staging.ask('play_first_day');
+  await page.getByRole('heading', { name: /^shop is running/ }).waitFor();
+  await page.getByText(/It ended on /).waitFor();
+  await page.getByRole('button', { name: 'Keep running' }).click();
+  await stop.click();
+  await page.getByRole('button', { name: 'Stop now' }).click();
+  await page.getByText('maria has stopped all game days.').waitFor();
+  assert.equal(await page.getByRole('button', { name: 'Stop' }).count(), 0);
+  assert.match(await staging.ask('expect_a_stop'), /before second: maria stopped all game days/);
+  await staging.ask('lift');
+  await stop.waitFor();
+
+  await staging.ask('restart_with_tls');
+  const link = await staging.ask('link');
+  assert.match(link, /^https:/);
+  const remote = await open(new URL(link).origin);
+  await assert_needs_link(remote);
+  await paste(remote, link);
+
+  assert.equal(await staging.end(), 0);
 });

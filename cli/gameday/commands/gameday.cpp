@@ -62,13 +62,17 @@ Exit exit_of_state(v1::GameDayState state) {
   return Exit::aborted;  // a state of a newer controller
 }
 
-// Connects, and does something with it.
 template <class Work>
-Exit with_controller(const GameDayArguments& arguments, const Io& io, Work work) {
-  const Result<ControllerSession> session = ControllerSession::attach(arguments.session);
+Exit with_session(const Result<ControllerSession>& session, const Io& io, Work work) {
   if (!session) return fail(io, session.error());
   const auto client = ControllerClient::dial(session->address());
   return client ? work(**client) : fail(io, client.error());
+}
+
+// Connects, and does something with it.
+template <class Work>
+Exit with_controller(const GameDayArguments& arguments, const Io& io, Work work) {
+  return with_session(ControllerSession::attach(arguments.session), io, work);
 }
 
 // Prints what a call came back with.
@@ -247,7 +251,8 @@ Exit gameday_stop(const GameDayArguments& arguments, const Io& io) {
 }
 
 Exit gameday_lift(const GameDayArguments& arguments, const Io& io) {
-  return with_controller(arguments, io, [&](ControllerClient& client) {
+  const auto session = ControllerSession::attach_or_start(arguments.session, io);
+  return with_session(session, io, [&](ControllerClient& client) {
     return show_reply(arguments, io, client.lift(),
                       [](const v1::StopReply&) { return "new game days are allowed again\n"; });
   });

@@ -120,8 +120,12 @@ class MeasureRun {
         ControllerSession::open(arguments_.plan.session, planner_.scenario(), io_);
     if (!session) return player_.refuse({session.error()});
     address_ = session->address();
-    if (const Errors errors = plan(before); !errors.empty() || is_interrupted())
-      return player_.refuse(errors);
+    if (Status allowed = player_.check_stop(address_); !allowed)
+      return player_.refuse({allowed.error()});
+    const Errors errors = plan(before);
+    if (Status allowed = player_.check_stop(address_); !allowed)
+      return player_.refuse({allowed.error()});
+    if (!errors.empty() || is_interrupted()) return player_.refuse(errors);
     describe();
     if (arguments_.is_dry_run) return Exit::met;
     (void)print(io_.err, measurement_plan(measurement_, colour_for(io_.err)) +
@@ -254,17 +258,30 @@ class MeasureRun {
       std::this_thread::sleep_for(std::chrono::milliseconds(100));
   }
 
+  // Exit::aborted if somebody has stopped the measurement.
+  Exit check_stop() {
+    const Status allowed = player_.check_stop(address_);
+    if (allowed) return Exit::met;
+    measurement_.set_stopped(allowed.error().message);
+    (void)fail(io_, allowed.error());
+    return Exit::aborted;
+  }
+
   Exit play(controller::PlannedTrial planned) {
+    if (const Exit exit = check_stop(); exit != Exit::met) {
+      agenda_->add_unplayed(planned, "the measurement ended early");
+      return exit;
+    }
     const auto client = ControllerClient::dial(address_);
     if (client) {
       std::optional<controller::PlannedTrial> aimed = agenda_->aim(planned, lookup_at(**client));
-      if (!aimed) return Exit::met;
+      if (!aimed) return check_stop();
       planned = *std::move(aimed);
       // A host's limits may allow only the first steps.
       const bool is_new_delay = planned.trial.is_step() || planned.trial.burst() > 0;
       if (const auto refusal = is_new_delay ? refusal_for(planned, **client) : std::nullopt) {
         agenda_->add_unplayed(planned, reason_in(*refusal));
-        return Exit::met;
+        return check_stop();
       }
     }
     (void)print(io_.err, planned.title + "\n");

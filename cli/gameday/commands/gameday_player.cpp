@@ -17,6 +17,8 @@ namespace chokepoint::cli {
 Result<std::string> GameDayPlayer::start(ControllerClient& client, const v1::GameDayPlan& plan) {
   const Result<v1::SubmitReply> submitted = client.submit(plan);
   if (!submitted) return submitted.error();
+  stops_->add_game_day(submitted->id());
+  if (Status allowed = stops_->check(client); !allowed) return allowed.error();
   if (is_interrupted()) return Error{.message = "interrupted"};
   if (Status noted = on_submitted_ ? on_submitted_(submitted->id()) : Ok{}; !noted)
     return noted.error();

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -11,6 +12,7 @@
 #include "base/exit.h"
 #include "chokepoint/v1/game_days.pb.h"
 #include "cli/gameday/remote/controller_client.h"
+#include "cli/gameday/remote/stop_check.h"
 #include "cli/terminal/io.h"
 #include "cli/terminal/signals.h"
 #include "scenarios/loader/load.h"
@@ -25,9 +27,15 @@ class GameDayPlayer {
 
   // For a series. `on_submitted` gets each ID before anything is injected, and can prevent that.
   using OnSubmitted = std::function<Status(const std::string&)>;
-  void join_series(OnSubmitted on_submitted) { on_submitted_ = std::move(on_submitted); }
+  void join_series(std::shared_ptr<StopCheck> stops, OnSubmitted on_submitted) {
+    stops_ = std::move(stops);
+    on_submitted_ = std::move(on_submitted);
+  }
 
-  // Returns the ID.
+  // Errors: denied if somebody has stopped or aborted the command's game days; see StopCheck.
+  Status check_stop(const v1::ControllerAddress& address) { return stops_->check(address); }
+
+  // Returns the ID. Starts nothing after a stop or an abort.
   Result<std::string> start(ControllerClient& client, const v1::GameDayPlan& plan);
   // Adds its events to `notes`, unless that is null. Errors: not_reverted if the controller is
   // lost.
@@ -42,6 +50,7 @@ class GameDayPlayer {
   const Io& io_;
   const News news_;
   InterruptionNotice notice_;
+  std::shared_ptr<StopCheck> stops_ = std::make_shared<StopCheck>();
   OnSubmitted on_submitted_;
 };
 

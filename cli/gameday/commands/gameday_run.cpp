@@ -68,8 +68,9 @@ class GameDayRun {
     return exit;
   }
 
-  GameDayEnd run_in_series(ControllerSession& session, GameDayPlayer::OnSubmitted on_submitted) && {
-    player_.join_series(std::move(on_submitted));
+  GameDayEnd run_in_series(ControllerSession& session, std::shared_ptr<StopCheck> stops,
+                           GameDayPlayer::OnSubmitted on_submitted) && {
+    player_.join_series(std::move(stops), std::move(on_submitted));
     const Errors errors = load();
     end_.exit = errors.empty() ? run_with(session) : refuse(errors);
     return std::move(end_);
@@ -116,7 +117,13 @@ class GameDayRun {
     return player_.refuse(errors);
   }
 
+  // A dry run lists a stop among its other problems.
+  Status check_stop(const ControllerSession& session) {
+    return arguments_.is_dry_run ? Ok{} : player_.check_stop(session.address());
+  }
+
   Exit run_with(ControllerSession& session) {
+    if (Status allowed = check_stop(session); !allowed) return refuse({allowed.error()});
     if (const Errors errors = planner_.bind(&session.address()); !errors.empty()) {
       return refuse(errors);
     }
@@ -124,6 +131,7 @@ class GameDayRun {
     Errors problems = planner_.measure_baseline(session.address());
     end_.was_steady = problems.empty();
     if (is_interrupted()) return refuse({});
+    if (Status allowed = check_stop(session); !allowed) return refuse({allowed.error()});
     const Finding<v1::GameDayPlan> planned = planner_.plan();
     if (!planned) return refuse(planned.errors);
     plan_ = planned.value;
@@ -342,8 +350,10 @@ Finding<v1::GameDayPlan> check_game_day(const GameDayRunArguments& arguments,
 }
 
 GameDayEnd play_in_series(const GameDayRunArguments& arguments, ControllerSession& session,
-                          GameDayPlayer::OnSubmitted on_submitted, const Io& io) {
-  return GameDayRun(arguments, io).run_in_series(session, std::move(on_submitted));
+                          std::shared_ptr<StopCheck> stops, GameDayPlayer::OnSubmitted on_submitted,
+                          const Io& io) {
+  return GameDayRun(arguments, io)
+      .run_in_series(session, std::move(stops), std::move(on_submitted));
 }
 
 GameDayEnd collect_game_day(const GameDayRunArguments& arguments, ControllerClient& client,

@@ -2,6 +2,7 @@
 // chokepoint gameday run: checks, plans and plays a game day, and writes its results.
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -44,7 +45,8 @@ struct GameDayEnd {
 
 // As gameday_run, for a caller that holds the session and defers interruptions.
 GameDayEnd play_in_series(const GameDayRunArguments& arguments, ControllerSession& session,
-                          GameDayPlayer::OnSubmitted on_submitted, const Io& io);
+                          std::shared_ptr<StopCheck> stops, GameDayPlayer::OnSubmitted on_submitted,
+                          const Io& io);
 
 // Follows a game day that an earlier command has started to its end, and writes its results.
 GameDayEnd collect_game_day(const GameDayRunArguments& arguments, ControllerClient& client,

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -56,6 +57,10 @@ class SeriesRun {
     if (const auto client = ControllerClient::dial(session->address()); !client)
       return refuse(client.error());
     session_ = &*session;
+    // The result of a day that was left running can be collected during a stop too.
+    if (const Status allowed = stops_->check(session->address());
+        !allowed && (arguments_.is_dry_run || started_day() == nullptr))
+      return refuse(allowed.error());
     if (const Status claimed = arguments_.is_dry_run ? Ok{} : claim_outputs(); !claimed)
       return refuse(claimed.error());
     take_over_earlier_days();
@@ -63,7 +68,7 @@ class SeriesRun {
     if (arguments_.is_dry_run) return end_dry_run();
     if (may_go_on()) (void)print(io_.err, series_plan_text(series_, colour_for(io_.err)));
     for (SeriesDay& day : *series_.mutable_days()) {
-      if (may_go_on() && day.stage() == SeriesDay::STAGE_PLANNED) play(day);
+      if (day.stage() == SeriesDay::STAGE_PLANNED && may_begin(day)) play(day);
     }
     const Exit exit = session->close(finish());
     if (exit != Exit::not_reverted)
@@ -79,12 +84,26 @@ class SeriesRun {
       series_.set_stopped(fmt::format("{} {}: {}", when, day.name(), reason));
   }
 
+  // Also asks the controller whether somebody has stopped the series.
+  bool may_begin(const SeriesDay& day) {
+    if (!may_go_on()) return false;
+    if (const Status allowed = stops_->check(session_->address()); !allowed)
+      stop("before", day, reason_from(allowed.error()));
+    return may_go_on();
+  }
+
+  // The day that the resumed series left running, or null.
+  const SeriesDay* started_day() const {
+    const auto started =
+        std::ranges::find(earlier_.days(), SeriesDay::STAGE_STARTED, &SeriesDay::stage);
+    return started == earlier_.days().end() ? nullptr : &*started;
+  }
+
   // Ends the command before anything is played or written.
   Exit refuse(const Error& error) const {
     const Exit exit = GameDayPlayer(io_).refuse({error});
-    const auto started =
-        std::ranges::find(earlier_.days(), SeriesDay::STAGE_STARTED, &SeriesDay::stage);
-    if (started == earlier_.days().end()) return exit;
+    const SeriesDay* started = started_day();
+    if (started == nullptr) return exit;
     return fail(io_,
                 Error{.code = Code::not_reverted,
                       .message = fmt::format("a fault of {} may still be active", started->name()),
@@ -222,7 +241,11 @@ class SeriesRun {
   void check_days() {
     (void)print(io_.err, "checking which days can be injected\n");
     for (SeriesDay& day : *series_.mutable_days()) {
-      if (may_go_on() && day.stage() == SeriesDay::STAGE_PLANNED) days_.check(*session_, day);
+      if (!may_go_on() || day.stage() != SeriesDay::STAGE_PLANNED) continue;
+      SeriesDay checked = day;
+      days_.check(*session_, checked);
+      // The controller refuses every day during a stop, and that must not skip one.
+      if (checked.stage() != SeriesDay::STAGE_SKIPPED || may_begin(day)) day = std::move(checked);
     }
     join_skipped_choices(series_);
     sim::order_series(series_);
@@ -245,7 +268,7 @@ class SeriesRun {
   SeriesHistory history() const { return {series_, folder_, *session_}; }
 
   Exit end_dry_run() const {
-    if (is_interrupted()) return GameDayPlayer(io_).refuse({});
+    if (!may_go_on()) return GameDayPlayer(io_).refuse({{.message = series_.stopped()}});
     const Status printed = print(io_.out, arguments_.plan.output == Output::json
                                               ? message_json(series_)
                                               : series_plan_text(series_, colour_for(io_.out)));
@@ -287,7 +310,7 @@ class SeriesRun {
     day.set_stage(SeriesDay::STAGE_PLANNED);
     if (is_interrupted()) return;
     day.set_reason(reason);
-    if (!end.was_steady) stop("before", day, reason);
+    if (may_begin(day) && !end.was_steady) stop("before", day, reason);
   }
 
   void play(SeriesDay& day) {
@@ -301,7 +324,7 @@ class SeriesRun {
       if (!saved) day.set_stage(SeriesDay::STAGE_PLANNED);
       return saved;
     };
-    note_end(play_in_series(arguments_of(day), *session_, on_submitted, progress_), day);
+    note_end(play_in_series(arguments_of(day), *session_, stops_, on_submitted, progress_), day);
     if (const Status saved = save_series(folder_, series_); !saved)
       stop("after", day, reason_from(saved.error()));
   }
@@ -365,6 +388,7 @@ class SeriesRun {
   std::filesystem::path folder_;
   std::optional<Descriptor> lock_;
   ControllerSession* session_ = nullptr;
+  std::shared_ptr<StopCheck> stops_ = std::make_shared<StopCheck>();
   v1::Series series_;
   v1::Series earlier_;  // the one that is resumed
 };

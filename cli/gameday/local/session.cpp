@@ -366,30 +366,39 @@ Result<ControllerSession> ControllerSession::open_local(const SessionOptions& op
   return ControllerSession(std::move(address), std::move(started));
 }
 
+Result<ControllerSession> ControllerSession::find_or_start(const SetupFolder& setup,
+                                                           const SessionOptions& options,
+                                                           const v1::Scenario& scenario,
+                                                           const Io& io) {
+  if (std::optional<v1::ControllerAddress> address = find_controller(setup)) {
+    if (options.changes_probes()) return probes_need_own_controller();
+    return ControllerSession(*std::move(address), nullptr);
+  }
+  const Result<std::string> config = folder_controller_config(options, scenario);
+  if (!config) return config.error();
+  const fs::path folder = fs::path(options.folder) / "run";
+  Result<Descriptor> lock = lock_private_folder(folder);
+  if (!lock) return lock.error();
+  auto started = std::make_unique<Started>(folder, *std::move(lock), io);
+  const Status listens = started->start_controller(*config, options.folder, setup.here);
+  started->forget_configs();
+  if (!listens) return listens.error();
+  (void)print(io.err, fmt::format("started the controller at {}\n", setup.endpoint.text()));
+  v1::ControllerAddress address = setup.client;
+  address.set_address(setup.here.text());
+  return ControllerSession(std::move(address), std::move(started));
+}
+
 Result<ControllerSession> ControllerSession::open_folder(const SessionOptions& options,
                                                          const v1::Scenario& scenario,
                                                          const Io& io) {
   const Result<SetupFolder> setup = read_setup_folder(options.folder);
   if (!setup) return setup.error();
-  std::optional<v1::ControllerAddress> address = find_controller(*setup);
-  if (address && options.changes_probes()) return probes_need_own_controller();
-  std::unique_ptr<Started> started;
-  if (!address) {
-    const Result<std::string> config = folder_controller_config(options, scenario);
-    if (!config) return config.error();
-    const fs::path folder = fs::path(options.folder) / "run";
-    Result<Descriptor> lock = lock_private_folder(folder);
-    if (!lock) return lock.error();
-    started = std::make_unique<Started>(folder, *std::move(lock), io);
-    const Status listens = started->start_controller(*config, options.folder, setup->here);
-    started->forget_configs();
-    if (!listens) return listens.error();
-    (void)print(io.err, fmt::format("started the controller at {}\n", setup->endpoint.text()));
-    address = setup->client;
-    address->set_address(setup->here.text());
-  }
+  Result<ControllerSession> session = find_or_start(*setup, options, scenario, io);
+  if (!session) return session;
+  Started* const started = session->started_.get();
   const Status ready = wait_for_agents(
-      *address,
+      session->address(),
       {.names = setup->agents,
        .is_new_controller = started != nullptr,
        .check_processes = [&] { return started ? started->check_processes() : Status(Ok{}); },
@@ -399,7 +408,15 @@ Result<ControllerSession> ControllerSession::open_folder(const SessionOptions& o
                            shell_quoted((fs::path(options.folder) / kPkiFolder).string()))},
       io);
   if (!ready) return ready.error();
-  return ControllerSession(*std::move(address), std::move(started));
+  return session;
+}
+
+Result<ControllerSession> ControllerSession::attach_or_start(const SessionOptions& options,
+                                                             const Io& io) {
+  if (options.is_in_cluster || options.has_explicit_controller || !has_certificates(options.folder))
+    return attach(options);
+  const Result<SetupFolder> setup = read_setup_folder(options.folder);
+  return setup ? find_or_start(*setup, options, v1::Scenario(), io) : setup.error();
 }
 
 Result<ControllerSession> ControllerSession::attach(const SessionOptions& options) {

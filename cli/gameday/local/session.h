@@ -11,6 +11,7 @@
 #include "chokepoint/v1/scenario.pb.h"
 #include "cli/gameday/cluster/cluster_link.h"
 #include "cli/gameday/local/probes.h"
+#include "cli/gameday/local/setup_folder.h"
 #include "cli/terminal/io.h"
 
 namespace chokepoint::cli {
@@ -51,6 +52,10 @@ class ControllerSession {
   // explicit. Errors: unavailable if the folder's controller does not answer; a damaged folder.
   static Result<ControllerSession> attach(const SessionOptions& options);
 
+  // As attach, but starts the folder's controller if none answers. A stop outlives the controller
+  // that `gameday run` has started, and only a running one can lift it.
+  static Result<ControllerSession> attach_or_start(const SessionOptions& options, const Io& io);
+
   // See ClusterLink::move_out_of. It refuses while another game day runs.
   Status move_controller(const std::vector<std::string>& places, const v1::ClusterState& cluster,
                          const Io& io);
@@ -77,6 +82,9 @@ class ControllerSession {
                                               const v1::Scenario& scenario, const Io& io);
   static Result<ControllerSession> open_folder(const SessionOptions& options,
                                                const v1::Scenario& scenario, const Io& io);
+  static Result<ControllerSession> find_or_start(const SetupFolder& setup,
+                                                 const SessionOptions& options,
+                                                 const v1::Scenario& scenario, const Io& io);
 
   v1::ControllerAddress address_;
   std::unique_ptr<Started> started_;

@@ -153,6 +153,10 @@ Result<v1::StopReply> ControllerClient::lift() {
   return parts_->call(&v1::GameDays::Stub::Lift, v1::LiftRequest());
 }
 
+Result<v1::MayContinueReply> ControllerClient::may_continue(const v1::MayContinueRequest& request) {
+  return parts_->call(&v1::GameDays::Stub::MayContinue, request);
+}
+
 Result<v1::ListReply> ControllerClient::list() {
   return parts_->call(&v1::GameDays::Stub::List, v1::ListRequest());
 }

@@ -34,6 +34,7 @@ class ControllerClient {
   Result<v1::GameDayStatus> abort(const std::string& id, const std::string& reason);
   Result<v1::StopReply> stop(const std::string& reason);
   Result<v1::StopReply> lift();
+  Result<v1::MayContinueReply> may_continue(const v1::MayContinueRequest& request);
   Result<v1::ListReply> list();
   Result<v1::ShowReply> show(const std::string& id);
   Result<v1::OpenPageReply> open_page();

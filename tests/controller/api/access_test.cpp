@@ -70,6 +70,13 @@ const std::map<std::string, std::function<grpc::Status(const Channel&)>>& calls(
            return stub.Lift(&context, {}, &reply);
          });
        }},
+      {"MayContinue",
+       [](const Channel& channel) {
+         return people(channel, [](Stub& stub, Context& context) {
+           v1::MayContinueReply reply;
+           return stub.MayContinue(&context, {}, &reply);
+         });
+       }},
       {"Abort",
        [](const Channel& channel) {
          return people(channel, [](Stub& stub, Context& context) {
@@ -183,13 +190,13 @@ class Access : public Served {
 TEST_F(Access, OfOperatorsIsToEverythingThatPeopleDo) {
   expect(issue_and_dial(Role::operator_, "maria"),
          {"Submit", "Check", "LocatePrimary", "MeasureBaseline", "Start", "Lift", "Abort", "Stop",
-          "Agents", "Watch", "List", "Show", "OpenPage", "PostSeries"},
+          "Agents", "Watch", "MayContinue", "List", "Show", "OpenPage", "PostSeries"},
          grpc::StatusCode::PERMISSION_DENIED, "role operator is not allowed", "maria");
 }
 
 TEST_F(Access, OfObserversIsToLookingAndToTakingBack) {
   expect(issue_and_dial(Role::observer, "olaf"),
-         {"Abort", "Stop", "Agents", "Watch", "List", "Show", "OpenPage"},
+         {"Abort", "Stop", "Agents", "Watch", "MayContinue", "List", "Show", "OpenPage"},
          grpc::StatusCode::PERMISSION_DENIED, "role observer is not allowed", "olaf");
 }
 
@@ -281,7 +288,7 @@ TEST_F(Access, IsThatOfOurUserWithoutCertificates) {
   expect(grpc::CreateChannel("127.0.0.1:" + std::to_string(server_->port()),
                              grpc::InsecureChannelCredentials()),
          {"Submit", "Check", "LocatePrimary", "MeasureBaseline", "Start", "Lift", "Abort", "Stop",
-          "Agents", "Watch", "List", "Show", "OpenPage", "PostSeries", "Attend"},
+          "Agents", "Watch", "MayContinue", "List", "Show", "OpenPage", "PostSeries", "Attend"},
          grpc::StatusCode::OK, "", "user " + std::to_string(::geteuid()));
 
   const Authorizer& authorizer = server_->authorizer();

@@ -46,11 +46,17 @@ class LocalAccess : public ServedPage {
   httplib::Client client_;
 };
 
-TEST_F(LocalAccess, LetsEverybodyOnThisHostReadButNotStop) {
-  const auto [status, live] = get(client_, "/api/v1/live");
-
-  EXPECT_EQ(status, 200);
-  EXPECT_THAT(live, HasSubstr("\"can_stop\":false"));
+TEST_F(LocalAccess, ShowsAndStopsNothingWithoutALink) {
+  for (const std::string path : {"/api/v1/live", "/api/v1/game-days", "/api/v1/game-days/x"}) {
+    SCOPED_TRACE(path);
+    const auto [status, text] = get(client_, path);
+    EXPECT_EQ(status, 403);
+    EXPECT_THAT(text, HasSubstr("chokepoint gameday page"));
+    EXPECT_EQ(last_refusal().call, "Read");
+    EXPECT_EQ(get(client_, path, with_token("")).first, 403);
+  }
+  EXPECT_EQ(get(client_, "/metrics").first, 200);
+  EXPECT_EQ(get(client_, "/metrics", {{"Host", "evil.example"}}).first, 403);
   EXPECT_EQ(post(client_, "/api/v1/stop", {}).first, 403);
   EXPECT_FALSE(is_stopped());
   EXPECT_EQ(last_refusal().call, "Stop");
@@ -117,8 +123,8 @@ TEST_F(LocalAccess, IsClosedToPagesOfOtherSites) {
   };
   for (httplib::Headers headers : foreign) {
     SCOPED_TRACE(headers.begin()->second);
-    EXPECT_EQ(get(client_, "/api/v1/live", headers).first, 403);
     headers.emplace(kTokenHeader, secret);
+    EXPECT_EQ(get(client_, "/api/v1/live", headers).first, 403);
     EXPECT_EQ(post(client_, "/api/v1/stop", headers).first, 403);
     EXPECT_EQ(post(client_, "/api/v1/session", headers).first, 403);
     EXPECT_FALSE(last_refusal().detail.empty());

@@ -3,8 +3,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <httplib.h>
+#include <unistd.h>
 
 #include <nlohmann/json.hpp>
+#include <sstream>
 #include <thread>
 
 #include "controller/http/access.h"
@@ -16,6 +18,7 @@ namespace chokepoint::controller {
 namespace {
 
 using ::testing::HasSubstr;
+using ::testing::MatchesRegex;
 using ::testing::Not;
 
 class DataOfAController : public ::testing::Test {
@@ -37,7 +40,14 @@ class DataOfAController : public ::testing::Test {
     http_ = *std::move(http);
   }
 
-  httplib::Client client() const { return httplib::Client("127.0.0.1", http_->port()); }
+  httplib::Client client_without_link() const {
+    return httplib::Client("127.0.0.1", http_->port());
+  }
+  httplib::Client client() const {
+    httplib::Client linked = client_without_link();
+    linked.set_default_headers({{kTokenHeader, session_}});
+    return linked;
+  }
   std::string body(const std::string& path, int status = 200) const {
     const auto answer = client().Get(path);
     EXPECT_TRUE(answer);
@@ -70,6 +80,7 @@ class DataOfAController : public ::testing::Test {
   std::unique_ptr<GameDays> game_days_;
   std::unique_ptr<Authorizer> authorizer_;
   PageSessions sessions_;
+  std::string session_ = sessions_.open({.user = ::geteuid()});
   std::unique_ptr<HttpServer> http_;
 };
 
@@ -110,11 +121,40 @@ TEST_F(DataOfAController, ContainsAgentsAndGameDaysAsJson) {
   EXPECT_THAT(body("/api/v1/game-days/day-2", 404), HasSubstr("no game day 'day-2'"));
 }
 
-TEST_F(DataOfAController, LetsEveryLocalUserStopWithoutCertificates) {
+TEST_F(DataOfAController, NamesNoHostFaultOrGameDayInItsOpenMetrics) {
+  std::atomic<int> in_place = 0;
+  const auto agent = std::make_shared<StagedAgent>(registry_, "a1", in_place);
+  agent->join();
+  v1::GameDayNote note;
+  note.mutable_injection()->set_id("001");
+  note.mutable_injection()->set_step(v1::INJECTION_STEP_INJECTED);
+  metrics_.observe(note);
+
+  const auto answer = client_without_link().Get("/metrics");
+
+  ASSERT_EQ(answer->status, 200);
+  EXPECT_THAT(answer->body, HasSubstr("chokepoint_controller_agents_connected 1"));
+  std::istringstream lines(answer->body);
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with('#')) continue;
+    EXPECT_THAT(line, MatchesRegex(R"(chokepoint_controller_[a-z_]+(\{le="[^"]+"\})? [0-9.]+)"));
+  }
+}
+
+// Without certificates, the user of this test is an operator of the command line.
+TEST_F(DataOfAController, NeedsALinkEvenForRootAndTheControllersUser) {
   const auto post = [this](const std::string& path, const std::string& token) {
-    return client().Post(path, {{kTokenHeader, token}}, "a test", "text/plain");
+    return client_without_link().Post(path, {{kTokenHeader, token}}, "a test", "text/plain");
   };
-  const auto session = post("/api/v1/session", "none");
+  for (const char* path : {"/api/v1/live", "/api/v1/game-days", "/api/v1/game-days/day-1"})
+    EXPECT_EQ(client_without_link().Get(path)->status, 403) << path;
+  for (const char* token : {"", "none", "certificate"}) {
+    EXPECT_EQ(post("/api/v1/session", token)->status, 403) << token;
+    EXPECT_EQ(post("/api/v1/stop", token)->status, 403) << token;
+  }
+  EXPECT_FALSE(store_->stop()->has_value());
+
+  const auto session = post("/api/v1/session", sessions_.make_link({.user = ::geteuid()}));
   ASSERT_EQ(session->status, 200) << session->body;
 
   EXPECT_EQ(post("/api/v1/stop", session->body)->status, 200);

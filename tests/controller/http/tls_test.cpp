@@ -49,7 +49,9 @@ TEST_F(RemoteAccess, IsClosedToEverybodyElse) {
   for (const std::string path : {"/metrics", "/api/v1/live", "/api/v1/agents", "/api/v1/game-days",
                                  "/api/v1/game-days/x", "/api/v1/events"}) {
     SCOPED_TRACE(path);
-    EXPECT_EQ(get(*client(), path).first, 403);
+    const auto [status, text] = get(*client(), path);
+    EXPECT_EQ(status, 403);
+    EXPECT_THAT(text, HasSubstr("chokepoint gameday page"));
     EXPECT_THAT(last_refusal().detail, HasSubstr("no certificate"));
     EXPECT_EQ(get(*agent, path).first, 403);
   }

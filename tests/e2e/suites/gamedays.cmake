@@ -20,6 +20,7 @@ chokepoint_script_test(GameDayRun.PlaysAndRevertsAfterSignals gameday_run_test.p
   LABELS long PROCESSORS 1 COST 100)
 chokepoint_script_test(Series.EndsInOneTable series_test.py ${bin} Table LABELS system PROCESSORS 1)
 chokepoint_script_test(Series.PlaysEachTargetAndKeepsItsHistory series_test.py ${bin} Weeks LABELS system PROCESSORS 1)
+chokepoint_script_test(Series.EndsAtAStopBetweenItsDays series_test.py ${bin} Stops LABELS system PROCESSORS 1)
 chokepoint_script_test(Series.SurvivesCrashes series_test.py ${bin} Crashes LABELS system PROCESSORS 1 COST 150)
 chokepoint_script_test(Series.NamesARegressionOfTheShop ${PROJECT_SOURCE_DIR}/lab/staging/shop/play.py
   --bin ${bin} --on hosts --series LABELS system slow apt-compose apt-prometheus apt-staging PROCESSORS 1 COST 300)
