@@ -16,8 +16,8 @@
 #include <tuple>
 #include <utility>
 
+#include "base/encoding.h"
 #include "base/shell.h"
-#include "base/utf16.h"
 
 namespace chokepoint {
 namespace {
@@ -251,7 +251,8 @@ Status AtomicFile::claim(std::span<const AtomicFile> claimed) {
   if (error == 0 && is_read) error = read_fully(original_.number(), previous_);
   if (error != 0) return system_error(error, "write", path_);
   // Callers get a UTF-16 file as UTF-8.
-  if (!expected || *expected == previous_ || *expected == utf8_from_utf16(previous_)) return Ok{};
+  if (!expected || *expected == previous_ || *expected == decode_text(previous_, Decoding::exact))
+    return Ok{};
   return changed_meanwhile(path_);
 }
 

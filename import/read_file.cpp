@@ -94,7 +94,15 @@ std::optional<Rejection> read_decoded(const Input& input, DecodedInput& decoded,
   if (std::optional<Error> foreign = unreadable_format(input.name, head))
     return Rejection{Rejection::Kind::unconverted, *std::move(foreign),
                      is_deployment_format(input.name, head)};
-  return is_binary ? unrelated_file("it is not text in UTF-8 or UTF-16") : unrelated_file();
+  if (!is_binary) return unrelated_file();
+  Rejection binary = unrelated_file("it is not text in UTF-8 or UTF-16 with a byte order mark");
+  // macOS keeps the attributes of a file in a binary file, whose name begins with a dot.
+  if ((extension == ".yaml" || extension == ".yml" || extension == ".json") &&
+      !std::filesystem::path(input.name).filename().string().starts_with('.')) {
+    binary.kind = Rejection::Kind::unconverted;
+    binary.error.hint = "save it as UTF-8";
+  }
+  return binary;
 }
 
 }  // namespace

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <boost/beast/core/string.hpp>
 #include <boost/beast/http/basic_parser.hpp>
 #include <boost/beast/http/status.hpp>
-#include <cctype>
 #include <limits>
 #include <stdexcept>
 
@@ -20,8 +20,7 @@ constexpr int kHttp10 = 10;
 constexpr std::string_view kLineEnd = "\r\n";
 
 bool names_audience(std::string field) {
-  for (char& letter : field)
-    letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  boost::to_lower(field);
   const auto has = [&](const char* word) { return field.find(word) != std::string::npos; };
   return std::ranges::any_of(
              std::array{"host", "auth", "cookie", "key", "token", "session", "account", "tenant"},

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <cctype>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <charconv>
 #include <nlohmann/json.hpp>
 #include <sstream>
@@ -41,9 +41,7 @@ std::string text_in(const Json& value) { return value.is_string() ? value.get<st
 // "/v1.41" for the header "Api-Version: 1.41"; empty without a valid one.
 std::string version_prefix(std::string head) {
   constexpr std::string_view kHeader = "\r\napi-version:";
-  for (char& letter : head) {
-    letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  }
+  boost::to_lower(head);
   const std::size_t found = head.find(kHeader);
   if (found == std::string::npos) return "";
   std::string version;

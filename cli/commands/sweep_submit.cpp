@@ -13,6 +13,7 @@
 #include "base/atomic_file.h"
 #include "base/program_path.h"
 #include "base/shell.h"
+#include "base/subprocess.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/sweep_folder.h"
 #include "cli/terminal/fail.h"
@@ -182,10 +183,7 @@ Result<Job> kubernetes_job(const SweepFolder& folder, const SubmitArguments& arg
 
 // Ends this process with the command; comes back only if it is not there.
 Error replace_process(const std::vector<std::string>& words) {
-  std::vector<char*> pointers;
-  pointers.reserve(words.size() + 1);
-  for (const std::string& word : words) pointers.push_back(const_cast<char*>(word.c_str()));
-  pointers.push_back(nullptr);
+  const std::vector<char*> pointers = c_strings_of(words);
   ::execvp(pointers.front(), pointers.data());
   std::string command;
   for (const std::string& word : words)

@@ -10,11 +10,11 @@
 
 #include "analysis/play/own_faults.h"
 #include "analysis/play/play.h"
+#include "base/encoding.h"
 #include "base/escape.h"
 #include "base/processors.h"
 #include "base/shell.h"
 #include "base/sorted.h"
-#include "base/utf16.h"
 #include "cli/files/system_files.h"
 #include "import/draft/draft.h"
 #include "import/files/named_paths.h"
@@ -60,7 +60,7 @@ ScenarioSource::ScenarioSource(const std::string& file, const Io& io, Import mod
   } else if (text && may_import && is_system_text(file, *text)) {  // a pipe
     import_from({file}, io, *text);
   } else if (text) {
-    text_ = utf8_from_utf16(*text);  // for a pipe
+    text_ = decode_text(*text, Decoding::exact);  // for a pipe
     file_.emplace(text_, name_);
   } else {
     unreadable_.push_back(text.error());

@@ -4,7 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cctype>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <vector>
 
 #include "analysis/judge/harm.h"
@@ -22,10 +22,8 @@ using Effect = v1::ProviderEffect;
 // EFFECT_NOT_STATED gives "not stated".
 std::string effect_word(const Effect& effect) {
   std::string word = Effect::Effect_Name(effect.effect()).substr(sizeof("EFFECT"));
-  std::ranges::transform(word, word.begin(), [](unsigned char letter) {
-    return letter == '_' ? ' ' : static_cast<char>(std::tolower(letter));
-  });
-  return word;
+  std::ranges::replace(word, '_', ' ');
+  return boost::to_lower_copy(word);
 }
 
 }  // namespace

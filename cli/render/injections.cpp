@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <set>
 #include <tuple>
 #include <vector>
@@ -107,10 +108,8 @@ std::string subject_of(const Group& group) {
 // STATE_CUT_OFF: "cut off".
 std::string words_of(v1::State state) {
   std::string name = v1::State_Name(state).substr(std::string_view("STATE_").size());
-  for (char& letter : name) {
-    letter = letter == '_' ? ' ' : static_cast<char>(std::tolower(letter));
-  }
-  return name;
+  std::ranges::replace(name, '_', ' ');
+  return boost::to_lower_copy(name);
 }
 
 // How much of it, where that says more than the state alone.

@@ -1,6 +1,7 @@
 #include "cli/render/table.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <cctype>
 #include <initializer_list>
 #include <numeric>
@@ -85,8 +86,6 @@ std::string padded(const Cell& cell, Align align, std::size_t width, Colour colo
   return align == Align::left ? text + space : space + text;
 }
 
-void trim_end(std::string& line) { line.erase(line.find_last_not_of(' ') + 1); }
-
 }  // namespace
 
 std::vector<std::string> wrap(std::string_view text, std::size_t width) {
@@ -153,7 +152,7 @@ std::string Table::row_text(const std::vector<Cell>& row, const std::vector<std:
       row_line += padded(part, columns_[i], widths[i], colour);
       row_line.append(kColumnGap, ' ');
     }
-    trim_end(row_line);
+    boost::trim_right(row_line);
     text += row_line + "\n";
   }
   return text;

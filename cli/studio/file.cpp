@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cctype>
 
 #include "base/atomic_file.h"
@@ -42,7 +43,7 @@ StudioSource studio_source(const std::string& argument) {
                       fs::is_directory(fs::absolute(path, ignored).parent_path(), ignored);
   if (!is_new) return {.path = path};
   std::string name = hyphenated(path.stem().string());
-  for (char& letter : name) letter = static_cast<char>(std::tolower(letter));
+  boost::to_lower(name);
   const bool is_name =
       std::isalpha(static_cast<unsigned char>(name[0])) != 0 && !name.ends_with('-');
   return {.path = path, .built_in = fmt::format("scenario: {}\n", is_name ? name : "my-design")};

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <boost/algorithm/string/case_conv.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
@@ -14,14 +15,6 @@ namespace beast = boost::beast;
 namespace http = boost::beast::http;
 
 constexpr std::chrono::milliseconds kBetweenEvents(100);
-
-std::string lower(beast::string_view text) {
-  std::string lower(text);
-  for (char& c : lower) {
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  }
-  return lower;
-}
 
 std::string head_of(const Response& response) {
   const auto status = http::int_to_status(static_cast<unsigned>(response.status));
@@ -83,7 +76,8 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
                     .body = message.body(),
                     .caller = connection_->caller()};
     for (const auto& field : message) {
-      request.headers.emplace(lower(field.name_string()), std::string(field.value()));
+      request.headers.emplace(boost::to_lower_copy(std::string(field.name_string())),
+                              std::string(field.value()));
     }
     return request;
   }

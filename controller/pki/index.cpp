@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "base/instant.h"
+#include "base/split.h"
 
 namespace chokepoint::controller::pki {
 namespace {
@@ -18,19 +19,9 @@ using std::chrono::sys_seconds;
 constexpr std::string_view kTitle = "# serial role name valid-until addresses\n";
 constexpr std::string_view kNone = "-";
 
-std::vector<std::string> split(std::string_view text, char separator) {
-  std::vector<std::string> parts;
-  for (std::size_t from = 0; from <= text.size();) {
-    const std::size_t end = std::min(text.find(separator, from), text.size());
-    parts.emplace_back(text.substr(from, end - from));
-    from = end + 1;
-  }
-  return parts;
-}
-
 std::optional<Entry> entry_of(std::string_view line) {
   constexpr std::size_t kFields = 5;
-  const std::vector<std::string> fields = split(line, ' ');
+  const std::vector<std::string> fields = split_fields(line, ' ');
   if (fields.size() != kFields) return std::nullopt;
   const std::optional<Role> role = role_of(fields[1]);
   const Result<sys_seconds> valid_until = parse_instant(fields[3]);
@@ -41,7 +32,7 @@ std::optional<Entry> entry_of(std::string_view line) {
               .role = *role,
               .name = fields[2],
               .valid_until = static_cast<double>(valid_until->time_since_epoch().count())};
-  if (fields[4] != kNone) entry.addresses = split(fields[4], ',');
+  if (fields[4] != kNone) entry.addresses = split_fields(fields[4], ',');
   return entry;
 }
 
@@ -61,7 +52,7 @@ std::string text_of(const Index& index) {
 
 Result<Index> index_of(std::string_view text) {
   Index index;
-  std::vector<std::string> lines = split(text, '\n');
+  std::vector<std::string> lines = split_fields(text, '\n');
   const bool is_whole = text.starts_with(kTitle) && text.ends_with('\n');
   if (!is_whole) return Error{.message = "its first line or the end of its last one is missing"};
   lines.pop_back();

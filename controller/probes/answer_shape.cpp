@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cctype>
 #include <cmath>
 #include <initializer_list>
@@ -83,8 +84,7 @@ bool is_decimal_digit(unsigned char c) { return std::isdigit(c) != 0; }
 
 // Whether the key ends with one of the words, as "retCode" and "error_code" do with "code".
 bool key_ends_with(const std::string& key, std::initializer_list<std::string_view> words) {
-  std::string lower = key;
-  for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  const std::string lower = boost::to_lower_copy(key);
   return std::ranges::any_of(words, [&](std::string_view word) { return lower.ends_with(word); });
 }
 

@@ -6,11 +6,13 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <cerrno>
 #include <string_view>
 #include <system_error>
 
 #include "base/descriptor.h"
+#include "base/encoding.h"
 #include "base/secrets.h"
 #include "controller/probes/known_secrets.h"
 #include "scenarios/loader/trusted_file.h"
@@ -63,14 +65,9 @@ Result<std::string> read_small_file(const std::string& path) {
 }
 
 Result<std::string> read_secret_line(const std::string& path) {
-  constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
-  constexpr const char* kWhiteSpace = " \t\r\n";
   Result<std::string> content = read_small_file(path);
   if (!content) return content;
-  std::string line = *std::move(content);
-  if (line.starts_with(kByteOrderMark)) line.erase(0, kByteOrderMark.size());
-  line.erase(line.find_last_not_of(kWhiteSpace) + 1);
-  line.erase(0, line.find_first_not_of(kWhiteSpace));
+  std::string line = boost::trim_copy(std::string(without_byte_order_mark(*content)));
   if (!line.empty() && is_printable_ascii(line)) return line;
   return Error{
       .message = fmt::format("{} must contain one line of printable ASCII characters", path),

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cctype>
 #include <utility>
 
@@ -41,13 +42,6 @@ void count_in(Counts& counts, std::string_view name) {
   }
 }
 
-std::string lower_case(std::string_view text) {
-  std::string lower(text);
-  for (char& letter : lower)
-    letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  return lower;
-}
-
 // The first name in the value of this attribute.
 std::string_view first_name_of(std::string_view tag, std::string_view attribute) {
   const std::size_t at = tag.find(attribute);
@@ -74,7 +68,8 @@ struct TextParts {
   // Returns the name of the element, or nothing for an end tag or a declaration.
   std::string add_tag(std::string_view tag) {
     if (tag.empty() || std::isalpha(static_cast<unsigned char>(tag.front())) == 0) return "";
-    std::string name = lower_case(tag.substr(0, tag.find_first_of(" \t\r\n/")));
+    std::string name =
+        boost::to_lower_copy(std::string(tag.substr(0, tag.find_first_of(" \t\r\n/"))));
     std::string_view kind = first_name_of(tag, " class=");
     const char* mark = kind.empty() ? "#" : ".";
     if (kind.empty()) kind = first_name_of(tag, " id=");
@@ -109,7 +104,8 @@ TextParts parts_of(std::string_view body) {
 }
 
 std::string media_type_of(std::string_view content_type) {
-  return lower_case(content_type.substr(0, content_type.find_first_of("; ")));
+  return boost::to_lower_copy(
+      std::string(content_type.substr(0, content_type.find_first_of("; "))));
 }
 
 void keep_shared(const Counts& more, Counts& shared) {

@@ -5,6 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "base/split.h"
+
 namespace chokepoint::controller {
 namespace {
 
@@ -14,16 +16,6 @@ using google::protobuf::Message;
 Error refusal(const std::string& text, const std::string& why) {
   return {.message = fmt::format("--free: '{}' {}", text, why),
           .hint = "write PATH=FROM..TO, for example components.book.quorum.boot=100ms..10s"};
-}
-
-std::vector<std::string> parts_of(const std::string& path) {
-  std::vector<std::string> parts;
-  for (std::size_t from = 0; from <= path.size();) {
-    const std::size_t dot = std::min(path.find('.', from), path.size());
-    parts.push_back(path.substr(from, dot - from));
-    from = dot + 1;
-  }
-  return parts;
 }
 
 std::optional<double> number_of(const Message& message, const FieldDescriptor& field) {
@@ -96,7 +88,7 @@ Result<FreeParameter> parse_parameter(const std::string& text) {
 
 std::optional<double> number_at(const v1::Scenario& scenario, const std::string& path) {
   const Message* message = &scenario;
-  const std::vector<std::string> parts = parts_of(path);
+  const std::vector<std::string> parts = split_fields(path, '.');
   for (std::size_t i = 0; i < parts.size(); ++i) {
     const FieldDescriptor* field = message->GetDescriptor()->FindFieldByName(parts[i]);
     if (field == nullptr) return std::nullopt;

@@ -3,6 +3,7 @@
 
 #include <sstream>
 
+#include "base/encoding.h"
 #include "base/secrets.h"
 #include "import/changes/listing.h"
 #include "import/changes/locations.h"
@@ -29,11 +30,12 @@ void add_later_namesakes(const std::set<std::string>& labels, const Revision& re
 // A comment on a line of its own is about the next line that is no comment.
 void list_acceptances_in(const std::string& file, std::string content, Revision& revision) {
   static const RE2 kComment(
-      R"((?:^|\s|\xBF)(?:#|//)\s*chokepoint:\s*accept\b:?\s*(?:until[=: ]\s*(\d\S*?):?(?:\s+|$))?(.*?)\s*$)",
+      R"((?:^|\s)(?:#|//)\s*chokepoint:\s*accept\b:?\s*(?:until[=: ]\s*(\d\S*?):?(?:\s+|$))?(.*?)\s*$)",
       RE2::Latin1);
   static const RE2 kLaterDay(R"((?i)(?:until|expires)\W{0,4}(\d{4}-\d+-\d+))", RE2::Latin1);
   static const RE2 kLineEnd(R"(\r\n?)", RE2::Latin1);
   static const RE2 kNoBreakSpace(R"(\xC2\xA0)", RE2::Latin1);
+  content.erase(0, byte_order_mark_of(content).size());
   RE2::GlobalReplace(&content, kLineEnd, "\n");
   RE2::GlobalReplace(&content, kNoBreakSpace, " ");
   std::istringstream lines(content);

@@ -3,6 +3,7 @@
 #include <functional>
 #include <utility>
 
+#include "base/split.h"
 #include "import/changes/listing.h"
 #include "import/changes/settings.h"
 #include "import/cloud/pattern.h"
@@ -52,7 +53,7 @@ class ReferenceFinder {
         if (!is_of_pods && !cloud::matches(kind, object.kind)) continue;
         const Json& start = is_of_pods ? at(pod_template(object), "spec") : object.spec();
         const std::string paths = text(at(row, "at"));
-        for (const std::string_view path : cloud::split(paths, "|"))
+        for (const std::string_view path : split(paths, "|"))
           visit(object, row, start, path, is_of_pods ? "" : "spec", start);
       }
     }

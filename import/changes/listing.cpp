@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/split.h"
 #include "import/changes/difference.h"
 #include "import/cloud/catalog.h"
 #include "import/cloud/cloudformation.h"
@@ -65,7 +66,7 @@ void list_cluster(Revision& revision) {
 // Only whole lines go, because the format of the file is unknown.
 std::string without_comments(const std::string& content) {
   std::string kept;
-  for (const std::string_view line : cloud::split(content, "\r\n")) {
+  for (const std::string_view line : split(content, "\r\n")) {
     const std::size_t first = line.find_first_not_of(" \t");
     if (first != std::string_view::npos && (line[first] != '#' || line.starts_with("#!")))
       kept.append(line).push_back('\n');

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/encoding.h"
 #include "base/landlock.h"
 #include "import/changes/breakage.h"
 #include "import/cloud/pattern.h"
@@ -184,8 +185,8 @@ FileVersions versions_of_file(const std::string& file, const Revision& before,
 }
 
 bool has_code(const std::string& line) {
-  static const RE2 kNoCode(R"((?:\xEF\xBB\xBF)?\s*(?:(?:#|//|---).*)?)", RE2::Latin1);
-  return !RE2::FullMatch(line, kNoCode);
+  static const RE2 kNoCode(R"(\s*(?:(?:#|//|---).*)?)", RE2::Latin1);
+  return !RE2::FullMatch(without_byte_order_mark(line), kNoCode);
 }
 
 v1::Origin EditLocator::locate_edit(const Edit& edit, const Declaration& whole) {

@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/split.h"
 #include "import/changes/change.h"
 #include "import/changes/listing.h"
 #include "import/changes/settings.h"
@@ -41,8 +42,7 @@ bool is_overruled(const std::string& field, const Json& section) {
 // Empty for other lists.
 std::string field_of_pair(std::string list, const std::string& name) {
   if (!matches("set|*attributes|*parameters|*optionsettings", list)) return {};
-  for (const std::string_view step : cloud::split(name, "."))
-    list = field_below(list, std::string(step));
+  for (const std::string_view step : split(name, ".")) list = field_below(list, std::string(step));
   return list;
 }
 

@@ -1,5 +1,6 @@
 // Applies `removals` of settings.yaml: entries for users, and other things that must not just go.
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <map>
 #include <tuple>
 #include <utility>
@@ -17,7 +18,7 @@ using Items = std::set<std::string>;  // host names, or else the declaration its
 Items items_of(const Json& row, const Declaration& one) {
   const auto has = [&](const char* key) {
     return any_field(one.value, "", [&](const std::string& field, const Json& value) {
-      return matches(text(row[key]), field + "=" + cloud::lower_case(text(value)));
+      return matches(text(row[key]), field + "=" + boost::to_lower_copy(text(value)));
     });
   };
   if (!matches(text(row["type"]), one.type) || is_lookup(one) ||
@@ -72,7 +73,7 @@ class RemovalJudge {
     const Difference& difference = edit.difference;
     const auto is_read = [&](const std::string& field, const Json& value) {
       return matches(text(at(row, "hosts")), field) ||
-             matches(text(at(row, "when")), field + "=" + cloud::lower_case(text(value)));
+             matches(text(at(row, "when")), field + "=" + boost::to_lower_copy(text(value)));
     };
     return !row.contains("whole") && difference.before != nullptr &&
            any_field(*difference.before, difference.field, is_read);

@@ -10,6 +10,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/encoding.h"
 #include "import/changes/locations.h"
 #include "import/changes/settings.h"
 #include "import/files/border.h"
@@ -28,8 +29,9 @@ std::string key_in_line(const std::string& line) {
 
 // Without its comment and its layout.
 std::string code_in_line(std::string line) {
-  static const RE2 kMargins(R"((?s)(^|\s)(#|//).*|^(\xEF\xBB\xBF)?\s*|\s+$)", RE2::Latin1);
+  static const RE2 kMargins(R"((?s)(^|\s)(#|//).*|^\s*|\s+$)", RE2::Latin1);
   static const RE2 kBlanks(R"(\s+)", RE2::Latin1);
+  line.erase(0, byte_order_mark_of(line).size());
   for (int round = 0; round < 2; ++round) RE2::GlobalReplace(&line, kMargins, "");
   RE2::GlobalReplace(&line, kBlanks, " ");
   return line;

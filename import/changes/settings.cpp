@@ -3,6 +3,7 @@
 #include <re2/re2.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <functional>
 #include <sstream>
 #include <utility>
@@ -109,8 +110,9 @@ std::optional<Level> level_in_row(const Json& row, const Json& value) {
   if (value.is_null()) return std::nullopt;
   std::optional<Level> level = row.contains("present") ? Level{1, "yes"}
                                : value.is_array()      ? list_level(row, value)
-                               : is_open(value)        ? std::nullopt
-                                                : word_level(row, cloud::lower_case(text(value)));
+                               : is_open(value)
+                                   ? std::nullopt
+                                   : word_level(row, boost::to_lower_copy(text(value)));
   const std::string name = text(at(row, "name"));
   if (level && row.contains("count") && name == kReplicas)
     return replica_level(std::stoi(level->text), {});

@@ -9,6 +9,8 @@
 #include <string_view>
 #include <utility>
 
+#include "base/encoding.h"
+#include "base/split.h"
 #include "import/changes/listing.h"
 #include "import/cloud/pattern.h"
 #include "import/files/border.h"
@@ -29,12 +31,12 @@ using WordLines = std::vector<WordLine>;
 // The lines of each YAML document; a file of another format is one.
 std::vector<WordLines> word_lines_of(const std::string& content) {
   std::vector<WordLines> documents(1);
-  std::istringstream lines(content.substr(content.starts_with("\xEF\xBB\xBF") ? 3 : 0));
+  std::istringstream lines(decode_text(content, Decoding::lenient));
   std::uint32_t number = 0;
   for (std::string text; std::getline(lines, text);) {
     WordLine line{.words = {}, .depth = 2 * text.find_first_not_of(" \t"), .number = ++number};
     if (text.starts_with("---")) documents.emplace_back();
-    for (const std::string_view word : cloud::split(text, " \t\r\"',")) {
+    for (const std::string_view word : split(text, " \t\r\"',")) {
       if (word.starts_with('#') || word == "//" || word == "---") break;
       line.words += (line.words.empty() ? "" : " ") + std::string(word);
     }

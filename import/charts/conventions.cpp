@@ -2,7 +2,7 @@
 // its workloads and defaults; for another one, the values must show them.
 
 #include <algorithm>
-#include <cctype>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cstddef>
 #include <optional>
 #include <set>
@@ -115,7 +115,7 @@ Json variable_of(const Keys& keys, const std::string& value) {
   for (const std::string& key : keys) {
     for (const std::string& word : split_words(key)) name += (name.empty() ? "" : "_") + word;
   }
-  for (char& c : name) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  boost::to_upper(name);
   return {{"name", name}, {"value", value}};
 }
 

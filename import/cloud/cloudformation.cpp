@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "base/split.h"
 #include "import/cloud/catalog.h"
 #include "import/cloud/intrinsics.h"
 #include "import/cloud/lines.h"

@@ -3,7 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 
+#include "base/split.h"
 #include "import/cloud/catalog.h"
 #include "import/cloud/intrinsics.h"
 #include "import/cloud/pattern.h"
@@ -35,7 +37,7 @@ bool is_zone_id(std::string_view value) { return matches("*-az*", value) && is_p
 // the building fsn1-dc14 in the location fsn1.
 std::string other_place(std::string_view value) {
   if (value.empty() || is_unknown(value)) return {};
-  std::string name = lower_case(value.substr(value.rfind(':') + 1));
+  std::string name = boost::to_lower_copy(std::string(value.substr(value.rfind(':') + 1)));
   if (matches("*-dc*", name) && is_digits(name.substr(name.rfind("-dc") + 3)))
     name.resize(name.rfind("-dc"));
   return is_place_name(name) ? name : "";
@@ -51,7 +53,7 @@ std::string region_in(std::string_view value, std::string_view provider) {
     const std::string location = field_name(value);
     return is_place_name(location) && matches(pattern("azure_regions"), location) ? location : "";
   }
-  const std::string name = lower_case(last_part(value));
+  const std::string name = boost::to_lower_copy(std::string(last_part(value)));
   const std::size_t digit = name.find_first_of("0123456789");
   if (digit == name.npos || !matches(pattern("regions"), name) || !is_place_name(name)) return {};
   return name.substr(0, name.find_first_not_of("0123456789", digit));

@@ -3,10 +3,12 @@
 #include <google/protobuf/stubs/strutil.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <iterator>
 #include <set>
 #include <utility>
 
+#include "base/split.h"
 #include "import/cloud/catalog.h"
 #include "import/cloud/lines.h"
 #include "import/cloud/pattern.h"
@@ -86,7 +88,7 @@ std::vector<std::string> hosts_of(const Resource& resource) {
   const Kind kind(resource);
   const std::string_view fields = kind.get("hosts");
   for (const std::string_view domain : split(kind.get("domain"), "|")) {
-    const std::string name = lower_case(resource.value("name"));
+    const std::string name = boost::to_lower_copy(std::string(resource.value("name")));
     if (!name.empty() && !is_unknown(name)) hosts.push_back(name + "." + std::string(domain));
   }
   for (const Attribute& attribute : resource.attributes) {
@@ -100,7 +102,7 @@ std::vector<std::string> hosts_of(const Resource& resource) {
     for (std::string_view host : split(value, ",")) {
       host = host.substr(0, host.find_first_of(":/"));
       if (host.ends_with('.')) host.remove_suffix(1);
-      if (host.find('.') != host.npos) hosts.push_back(lower_case(host));
+      if (host.find('.') != host.npos) hosts.push_back(boost::to_lower_copy(std::string(host)));
     }
   }
   return hosts;
@@ -111,7 +113,8 @@ IdentityIndex::IdentityIndex(const std::vector<Resource>& resources) {
     const Resource& resource = resources[id];
     const auto add = [&](std::string_view identity, Evidence evidence) {
       if (is_unknown(identity)) return;
-      std::vector<Link>& owners = owners_[lower_case(without_api_prefix(identity))];
+      std::vector<Link>& owners =
+          owners_[boost::to_lower_copy(std::string(without_api_prefix(identity)))];
       if (owners.empty() || owners.back().other != id) {
         owners.push_back({.other = id, .evidence = evidence});
       }
@@ -157,7 +160,7 @@ void IdentityIndex::add_word_matches(std::string_view word, std::vector<Link>& l
 std::vector<Link> IdentityIndex::find(std::string_view value) const {
   std::vector<Link> links;
   if (value.size() > kLongestIdentity) return links;
-  const std::string lower = lower_case(value);
+  const std::string lower = boost::to_lower_copy(std::string(value));
   const std::string_view token = without_api_prefix(lower);
   if (add_matches(token, links)) return links;
   const std::size_t arn = token.rfind("arn:");

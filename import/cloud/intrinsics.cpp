@@ -6,6 +6,7 @@
 #include <charconv>
 
 #include "base/boolean.h"
+#include "base/split.h"
 #include "import/cloud/pattern.h"
 
 namespace chokepoint::import::cloud {

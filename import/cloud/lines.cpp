@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/split.h"
 #include "import/cloud/pattern.h"
 
 namespace chokepoint::import::cloud {

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "base/split.h"
 #include "import/cloud/catalog.h"
 #include "import/cloud/pattern.h"
 #include "import/facts.h"

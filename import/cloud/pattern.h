@@ -10,11 +10,6 @@ namespace chokepoint::import::cloud {
 // Whether the whole text matches one of the alternatives in `a|b*`. `*` is any text.
 bool matches(std::string_view pattern, std::string_view text);
 
-// The non-empty parts between any of the separators.
-std::vector<std::string_view> split(std::string_view text, std::string_view separators);
-
-std::string lower_case(std::string_view text);
-
 // Lower-case letters and digits only, so that `multi_az` equals `MultiAZ`.
 std::string field_name(std::string_view key);
 

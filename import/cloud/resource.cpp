@@ -1,9 +1,11 @@
 #include "import/cloud/resource.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <set>
 
 #include "base/boolean.h"
+#include "base/split.h"
 #include "import/cloud/pattern.h"
 
 namespace chokepoint::import::cloud {
@@ -110,7 +112,7 @@ bool Resource::satisfies(std::string_view condition) const {
     return std::ranges::any_of(values(term.substr(0, equals)), [&](std::string_view one) {
       const std::string_view wanted = term.substr(equals + 1);
       const std::optional<bool> flag = parse_boolean(one);
-      return matches(wanted, lower_case(one)) ||
+      return matches(wanted, boost::to_lower_copy(std::string(one))) ||
              (flag && matches(wanted, *flag ? "true" : "false"));
     });
   };

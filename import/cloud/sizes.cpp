@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "base/split.h"
 #include "import/cloud/lines.h"
 #include "import/cloud/pattern.h"
 

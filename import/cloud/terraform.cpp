@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "base/split.h"
 #include "import/cloud/pattern.h"
 #include "import/cloud/plan_references.h"
 

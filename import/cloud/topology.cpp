@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "base/split.h"
 #include "import/cloud/identities.h"
 #include "import/cloud/lines.h"
 #include "import/cloud/naming.h"

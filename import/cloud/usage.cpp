@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <map>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "base/secrets.h"
+#include "base/split.h"
 #include "import/cloud/lines.h"
 #include "import/cloud/pattern.h"
 #include "import/cloud/routing.h"
@@ -31,7 +33,8 @@ struct Grant {
 using Grants = std::map<std::string, Grant>;  // by the name of the target
 
 bool any_matches(std::string_view patterns, const std::vector<std::string_view>& values) {
-  return std::ranges::any_of(values, [&](auto one) { return matches(patterns, lower_case(one)); });
+  return std::ranges::any_of(
+      values, [&](auto one) { return matches(patterns, boost::to_lower_copy(std::string(one))); });
 }
 
 class Permissions {

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "base/split.h"
 #include "import/cloud/naming.h"
 #include "import/cloud/pattern.h"
 

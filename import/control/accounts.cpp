@@ -1,7 +1,7 @@
 #include "import/control/accounts.h"
 
 #include <algorithm>
-#include <cctype>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cmath>
 #include <cstddef>
 #include <cstdlib>
@@ -42,7 +42,7 @@ std::string short_chain_name(std::string_view chain) {
 std::string normal_address(std::string_view address) {
   std::string normal(address);
   if (!is_hexadecimal(address)) return normal;
-  for (char& c : normal) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  boost::to_lower(normal);
   return normal;
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/trim.hpp>
 #include <cctype>
 #include <set>
 #include <tuple>
@@ -26,12 +27,6 @@ struct Diagram {
   Language language = Language::none;
   std::string_view text = {};
 };
-
-std::string_view trimmed(std::string_view text) {
-  constexpr const char* kBlanks = " \t\r\n";
-  const std::size_t from = std::min(text.find_first_not_of(kBlanks), text.size());
-  return text.substr(from, text.find_last_not_of(kBlanks) + 1 - from);
-}
 
 std::string_view line_at(std::string_view text, std::size_t at) {
   return text.substr(at, text.find('\n', at) - at);
@@ -166,10 +161,10 @@ class Reader {
            !begins_with_arrow(rest()) && !rest().starts_with(":::") && !rest().starts_with("@{")) {
       ++at_;
     }
-    std::string_view name = trimmed(text_.substr(start, at_ - start));
+    std::string name = boost::trim_copy(std::string(text_.substr(start, at_ - start)));
     // In `a e1@--> b`, e1 is the name of the arrow.
     if (language_ == Language::mermaid) name = name.substr(0, name.find_first_of(" \t"));
-    return std::string(name);
+    return name;
   }
 
   // [label="PostgreSQL", shape=cylinder] or {shape: cyl}, with the bracket open.
@@ -269,7 +264,7 @@ class Reader {
         const std::string_view title = line_at(text_, at_);
         skip_line();
         Ids members = read_frame(false);
-        drawing_.frame(std::string(trimmed(title.substr(0, title.find('[')))), members);
+        drawing_.frame(boost::trim_copy(std::string(title.substr(0, title.find('[')))), members);
         return members;
       }
     }
@@ -351,7 +346,8 @@ class Reader {
 void read_sequence(std::string_view text, Drawing& drawing) {
   std::set<std::pair<std::string, std::string>> asked;
   for (std::size_t at = 0; at < text.size(); at += line_at(text, at).size() + 1) {
-    const std::string_view line = trimmed(line_at(text, at));
+    const std::string trimmed = boost::trim_copy(std::string(line_at(text, at)));
+    const std::string_view line = trimmed;
     const std::string_view ends = line.substr(0, line.find(':'));
     const std::size_t arrow = std::min(ends.find("->"), ends.find("-)"));
     const std::size_t alias = line.find(" as ");
@@ -360,13 +356,13 @@ void read_sequence(std::string_view text, Drawing& drawing) {
       name.remove_prefix(std::min(name.find(' '), name.size()));
       const bool is_actor = begins_with(line, "actor");
       if (alias == std::string_view::npos && !is_actor) continue;
-      drawing.declare(std::string(trimmed(name)),
+      drawing.declare(boost::trim_copy(std::string(name)),
                       std::string(alias == std::string_view::npos ? name : line.substr(alias + 4)),
                       is_actor ? Drawing::Role::person : Drawing::Role::plain);
     } else if (arrow != std::string_view::npos && !line.starts_with("%%")) {
-      std::string caller(trimmed(ends.substr(0, arrow)));
+      std::string caller = boost::trim_copy(std::string(ends.substr(0, arrow)));
       const std::size_t to = std::min(ends.find_first_not_of("->)+ ", arrow), ends.size());
-      std::string callee(trimmed(ends.substr(to)));
+      std::string callee = boost::trim_copy(std::string(ends.substr(to)));
       // A dotted arrow is an answer, and so is what the called one sends back.
       const bool is_answer = caller.ends_with('-') || asked.contains({callee, caller});
       if (is_answer || caller.empty() || callee.empty()) continue;

@@ -1,6 +1,7 @@
 #include "import/diagrams/plantuml.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <cctype>
 #include <cstddef>
 #include <map>
@@ -16,11 +17,6 @@ namespace {
 
 constexpr std::size_t kLongestStatement = 4000;
 constexpr std::size_t kDeepestBoundary = 50;
-
-std::string stripped(std::string_view text, const char* around = " \t\r") {
-  text.remove_prefix(std::min(text.find_first_not_of(around), text.size()));
-  return std::string(text.substr(0, text.find_last_not_of(around) + 1));
-}
 
 bool is_word_character(char c) {
   return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_';
@@ -50,7 +46,7 @@ std::vector<std::string> plantuml_statements(std::string_view text) {
   std::istringstream lines{std::string(text)};
   std::string end;
   for (std::string line; std::getline(lines, line);) {
-    line = stripped(line.substr(0, kLongestStatement));
+    line = boost::trim_copy(line.substr(0, kLongestStatement));
     if (!end.empty()) {
       std::erase(line, ' ');
       if (line.ends_with(end)) end.clear();
@@ -90,12 +86,12 @@ std::vector<std::string> macro_arguments(std::string_view text) {
   // Named arguments may stand anywhere.
   std::ranges::stable_partition(arguments, [](const std::string& argument) {
     static const std::set<std::string> kLeading = {"$alias", "$from", "$to", "$label"};
-    const std::string name = stripped(argument.substr(0, argument.find('=')));
+    const std::string name = boost::trim_copy(argument.substr(0, argument.find('=')));
     return !name.starts_with('$') || kLeading.contains(name);
   });
   for (std::string& argument : arguments) {
-    if (stripped(argument).starts_with('$')) argument.erase(0, argument.find('=') + 1);
-    argument = stripped(argument, " \t\"");
+    if (boost::trim_copy(argument).starts_with('$')) argument.erase(0, argument.find('=') + 1);
+    argument = boost::trim_copy_if(argument, boost::is_any_of(" \t\""));
   }
   arguments.resize(std::max<std::size_t>(arguments.size(), 5));
   return arguments;
@@ -134,8 +130,8 @@ std::string take_element(std::string& rest) {
                                  (end > 0 && rest[end] == '.' && is_word_character(rest[end + 1]))))
       ++end;
   }
-  std::string name = stripped(rest.substr(0, end), " []\"():");
-  rest = stripped(rest.substr(end));
+  std::string name = boost::trim_copy_if(rest.substr(0, end), boost::is_any_of(" []\"():"));
+  rest = boost::trim_copy(rest.substr(end));
   return name;
 }
 
@@ -158,7 +154,7 @@ std::string take_connector(std::string& rest) {
   end = skip(end, "|>*\\/");
   if (rest.find_first_of("ox(", end) == end && rest[end + 1] == ' ') ++end;
   std::string connector = rest.substr(0, end);
-  rest = stripped(rest.substr(end));
+  rest = boost::trim_copy(rest.substr(end));
   return connector;
 }
 
@@ -168,7 +164,7 @@ class PlantUmlReader {
 
   void read(const std::string& line) {
     const std::string word = leading_word(line);
-    const std::string rest = stripped(line.substr(word.size()));
+    const std::string rest = boost::trim_copy(line.substr(word.size()));
     if (line.starts_with('}')) {
       close_frame();
     } else if (!word.empty() && std::isupper(static_cast<unsigned char>(word[0])) != 0 &&
@@ -178,7 +174,7 @@ class PlantUmlReader {
       const auto role = role_of_keyword(word);
       if (word == "interface" || line.starts_with("()")) {
         interfaces_.insert(
-            read_declaration(role ? rest : stripped(line.substr(2)), Drawing::Role::plain));
+            read_declaration(role ? rest : boost::trim_copy(line.substr(2)), Drawing::Role::plain));
       } else if (role || line.find_first_of("[:") == 0 || line.ends_with('{')) {
         read_declaration(
             rest, role.value_or(line[0] == ':' ? Drawing::Role::person : Drawing::Role::plain));
@@ -248,7 +244,7 @@ class PlantUmlReader {
     std::string label = take_element(rest);
     std::string id = label;
     if (const std::size_t alias = (" " + rest).find(" as "); alias != std::string::npos) {
-      rest = stripped(rest.substr(alias + 3));
+      rest = boost::trim_copy(rest.substr(alias + 3));
       std::string& second = rest.find_first_of("\"[") == 0 ? label : id;
       second = take_element(rest);
     }

@@ -11,7 +11,8 @@
 #include <utility>
 #include <vector>
 
-#include "import/cloud/pattern.h"
+#include "base/encoding.h"
+#include "base/split.h"
 #include "scenarios/model/places.h"
 
 namespace chokepoint::import {
@@ -26,7 +27,7 @@ DraftPath first_keys(DraftPath path, std::size_t count) {
 }
 
 void add_mentions(const std::string& text, Mentions& mentions) {
-  for (const std::string_view word : cloud::split(text, " .,:=()[]{}<>\n")) {
+  for (const std::string_view word : split(text, " .,:=()[]{}<>\n")) {
     mentions.emplace(word);
   }
 }
@@ -68,7 +69,7 @@ class Leftovers {
       for (DraftPath path = entry.path; !path.empty(); path.pop_back()) current_.insert(path);
     }
     // The editor's offsets do not count a byte order mark.
-    const std::string_view body = std::string_view(text).substr(text.starts_with("\uFEFF") ? 3 : 0);
+    const std::string_view body = without_byte_order_mark(text);
     for (const DraftPath& path : editor_.paths()) {
       if (path.size() > 1 || !editor_.find(path)->child_indent) read_line(path, body);
     }

@@ -6,8 +6,6 @@
 #include <iterator>
 #include <utility>
 
-#include "base/utf16.h"
-
 namespace chokepoint::import {
 namespace {
 
@@ -51,22 +49,18 @@ class DecodedInput::Inflater {
 };
 
 DecodedInput::DecodedInput(std::istream& source) : source_(source) {
-  undecoded_ = read_raw();
-  if (undecoded_.starts_with("\x1F\x8B")) {
+  std::string bytes = read_raw();
+  if (bytes.starts_with("\x1F\x8B")) {
     inflater_ = std::make_unique<Inflater>();
-    inflater_->feed(std::exchange(undecoded_, {}));
-    undecoded_ = read_inflated();
+    inflater_->feed(std::move(bytes));
+    bytes = read_inflated();
   }
-  // Without a byte order mark, the zero byte of the first character tells (YAML 1.2, section 5.2).
-  const std::size_t zero = undecoded_.find('\0');
-  if (undecoded_.starts_with("\xFF\xFE") || zero == 1) encoding_ = Encoding::utf16_little;
-  if (undecoded_.starts_with("\xFE\xFF") || zero == 0) encoding_ = Encoding::utf16_big;
+  head_ = decoder_.decode(std::move(bytes), /*is_last=*/false);
   while (head_.size() < kHeadBytes) {
     const std::string more = read_text();
     if (more.empty()) break;
     head_ += more;
   }
-  if (head_.starts_with("\xEF\xBB\xBF")) head_.erase(0, 3);
   setg(head_.data(), head_.data(), head_.data() + head_.size());
 }
 
@@ -93,10 +87,14 @@ std::string DecodedInput::read_inflated() {
 }
 
 std::string DecodedInput::read_text() {
-  undecoded_ += read_inflated();
-  if (encoding_ == Encoding::utf8) return std::exchange(undecoded_, {});
-  std::string text = take_utf16(undecoded_, encoding_ == Encoding::utf16_big);
-  if (text.empty() && !undecoded_.empty() && error_.empty()) error_ = "the UTF-16 text is cut off";
+  std::string text;
+  for (bool is_last = false; text.empty() && !is_last;) {
+    std::string bytes = read_inflated();
+    is_last = bytes.empty();
+    text = decoder_.decode(std::move(bytes), is_last);
+  }
+  if (text.empty() && decoder_.is_cut_off() && error_.empty())
+    error_ = "the UTF-16 text is cut off";
   return text;
 }
 

@@ -1,11 +1,13 @@
 #pragma once
-// Turns a file into plain UTF-8 while it is read: gzip, UTF-16 and byte order marks.
+// Unpacks gzip and decodes the text while a file is read.
 
 #include <istream>
 #include <memory>
 #include <streambuf>
 #include <string>
 #include <string_view>
+
+#include "base/encoding.h"
 
 namespace chokepoint::import {
 
@@ -23,7 +25,6 @@ class DecodedInput : public std::streambuf {
   const std::string& error() const { return error_; }
 
  private:
-  enum class Encoding { utf8, utf16_little, utf16_big };
   class Inflater;
 
   int_type underflow() override;
@@ -37,8 +38,7 @@ class DecodedInput : public std::streambuf {
 
   std::istream& source_;
   std::unique_ptr<Inflater> inflater_;
-  Encoding encoding_ = Encoding::utf8;
-  std::string undecoded_;
+  TextDecoder decoder_{Decoding::lenient};
   std::string head_;
   std::string chunk_;
   std::string error_;

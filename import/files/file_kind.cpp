@@ -4,9 +4,10 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cstddef>
 
+#include "base/encoding.h"
 #include "base/shell.h"
 #include "import/control/collector.h"
 #include "scenarios/loader/document.h"
@@ -119,6 +120,11 @@ bool has_signature(std::string_view head, std::string_view signatures) {
   });
 }
 
+// The head of a file is decoded, so the bytes of a binary signature must be too.
+std::string decoded_signatures(const ForeignFormat& format) {
+  return decode_text(std::string(format.signatures), Decoding::lenient);
+}
+
 // A scenario or a result in JSON.
 bool is_own_json(std::string_view head) {
   return has_signature(head, "\"scenario\"") &&
@@ -130,7 +136,7 @@ bool is_own_json(std::string_view head) {
 
 std::string extension_of(const std::filesystem::path& path) {
   std::string extension = (path.extension() == ".gz" ? path.stem() : path).extension().string();
-  for (char& c : extension) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  boost::to_lower(extension);
   return extension;
 }
 
@@ -155,7 +161,7 @@ std::optional<Error> unreadable_format(const std::filesystem::path& path, std::s
   const bool is_named = has_unreadable_name(path);
   for (const ForeignFormat& format : kForeignFormats) {
     if (is_named ? !has_file_name(path, format.names)
-                 : !has_signature(head.substr(0, kSignatureBytes), format.signatures))
+                 : !has_signature(head.substr(0, kSignatureBytes), decoded_signatures(format)))
       continue;
     const std::string file = shell_quoted(path.string());
     const std::string folder =

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/encoding.h"
 #include "base/utf8.h"
 #include "import/hcl/limits.h"
 
@@ -13,7 +14,7 @@ namespace chokepoint::import::hcl {
 namespace {
 
 std::string with_plain_line_breaks(std::string_view text) {
-  if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
+  text = without_byte_order_mark(text);
   std::string plain;
   for (std::size_t end = 0; (end = text.find('\r')) != text.npos; text.remove_prefix(end + 1)) {
     plain += text.substr(0, end);

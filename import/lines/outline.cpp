@@ -3,7 +3,6 @@
 #include <re2/re2.h>
 
 #include <algorithm>
-#include <ranges>
 #include <utility>
 
 #include "base/result.h"
@@ -18,51 +17,12 @@ constexpr std::uint64_t kMaxOutlinedAliases = 100'000;
 constexpr int kMaxSkippedLines = 30;  // of a template, whose branches need not fit together
 constexpr std::size_t kNowhere = std::string::npos;
 
-class OutlineBuilder {
- public:
-  explicit OutlineBuilder(std::uint32_t base) : base_(base) {}
-
-  Outline build(const yaml::Value& value) {
-    const std::uint32_t begin = base_ + value.begin;
-    Outline node{.kind = value.kind,
-                 .is_flow = value.is_flow,
-                 .is_alias = value.is_alias,
-                 .key_begin = begin,
-                 .begin = begin,
-                 .end = base_ + value.end,
-                 .content = begin};
-    if (value.anchor > 0 && !value.is_alias) anchors_[value.anchor] = begin;
-    if (value.is_alias && anchors_.contains(value.anchor)) node.content = anchors_[value.anchor];
-    if (value.kind == yaml::Kind::scalar) node.text = value.text();
-    if (!value.is_collection()) return node;
-    const std::span<const yaml::Value> children = value.children();
-    const std::size_t stride = value.kind == yaml::Kind::map ? 2 : 1;
-    node.children.reserve(children.size() / stride);
-    for (std::size_t i = 0; i < children.size(); i += stride) {
-      Outline& child = node.children.emplace_back(build(children[i + stride - 1]));
-      if (stride == 1 || children[i].is_collection()) continue;
-      child.key = children[i].text();
-      child.key_begin = base_ + children[i].begin;
-    }
-    return node;
-  }
-
- private:
-  std::uint32_t base_;
-  std::map<std::uint32_t, std::uint32_t> anchors_;  // offsets, by number
-};
-
-// The text begins at the offset `base` of its file.
-std::optional<yaml::Mistake> read_outlines(std::string_view text, std::size_t base,
-                                           std::vector<Outline>& documents) {
-  documents.clear();
-  if (text.starts_with("\uFEFF")) return read_outlines(text.substr(3), base + 3, documents);
-  const yaml::Options options{
-      .allows_several_documents = true, .merges_keys = true, .max_aliased = kMaxOutlinedAliases};
-  return yaml::read_documents(text, options, [&](const yaml::Value& root) {
-    if (root.is_collection())
-      documents.push_back(OutlineBuilder(static_cast<std::uint32_t>(base)).build(root));
-  });
+// A template with masked actions need not be valid YAML.
+yaml::Options outline_options(bool is_template) {
+  return {.allows_several_documents = true,
+          .merges_keys = true,
+          .repairs_invalid = is_template,
+          .max_aliased = kMaxOutlinedAliases};
 }
 
 // Hides the actions of a Go template, and keeps all offsets. Those that print a part of a line
@@ -117,19 +77,6 @@ std::vector<const Outline*> indexed_children(const Outline& node, const Step& st
 
 }  // namespace
 
-const Outline* Outline::find(std::string_view wanted) const {
-  if (kind != yaml::Kind::map) return nullptr;
-  for (const Outline& child : std::views::reverse(children)) {
-    if (child.key == wanted) return &child;
-  }
-  return nullptr;
-}
-
-std::string Outline::text_at(std::string_view wanted) const {
-  const Outline* child = find(wanted);
-  return child == nullptr ? std::string() : child->text;
-}
-
 bool fits_template(std::string_view text, std::string_view value) {
   const std::size_t first = text.find(kActionMask);
   if (first == kNowhere) return text == value;
@@ -169,13 +116,14 @@ void OutlinedFile::parse(std::string text) const {
   static const RE2 kUnquotedAction(R"((?m)^[^"'#\n]*\{\{)");
   read.is_template = is_template_ || RE2::PartialMatch(read.text, kUnquotedAction);
   std::string masked = read.is_template ? masked_template(read.text) : read.text;
-  std::optional<yaml::Mistake> mistake = read_outlines(masked, 0, read.documents);
+  const yaml::Options options = outline_options(read.is_template);
+  std::optional<yaml::Mistake> mistake = yaml::read_outlines(masked, 0, options, read.documents);
   for (int i = 0; mistake && read.is_template && i < kMaxSkippedLines; ++i) {
     const std::size_t begin = yaml::line_begin(masked, std::min(mistake->offset, masked.size()));
     const std::size_t length = yaml::line_end(masked, begin) - begin;
     if (masked.find_first_not_of(' ', begin) >= begin + length) break;
     masked.replace(begin, length, length, ' ');
-    mistake = read_outlines(masked, 0, read.documents);
+    mistake = yaml::read_outlines(masked, 0, options, read.documents);
   }
   read.is_readable = !mistake;
   if (mistake) read.documents.clear();
@@ -206,7 +154,8 @@ const std::vector<Outline>& OutlinedFile::documents_in(const Outline& scalar) co
   // The line between two documents must not be indented.
   static const RE2 kSeparator(R"((?m)^( +)---)");
   RE2::GlobalReplace(&inner, kSeparator, R"(---\1)");
-  if (read_outlines(inner, begin, entry->second)) entry->second.clear();
+  if (yaml::read_outlines(inner, begin, outline_options(is_template()), entry->second))
+    entry->second.clear();
   return entry->second;
 }
 

@@ -4,14 +4,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <memory>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "scenarios/yaml/tree.h"
+#include "scenarios/yaml/outline.h"
 
 namespace chokepoint::import {
 
@@ -24,24 +23,7 @@ struct Step {
 
 using Steps = std::vector<Step>;
 
-struct Outline {
-  yaml::Kind kind = yaml::Kind::null;
-  bool is_flow = false;
-  bool is_alias = false;
-  std::uint32_t key_begin = 0;  // byte offsets in the file; an item has no key, so it is `begin`
-  std::uint32_t begin = 0;
-  std::uint32_t end = 0;
-  std::uint32_t content = 0;  // `begin`, except that an alias has that of its anchor
-  std::string key = {};
-  std::string text = {};  // of a scalar
-  std::vector<Outline> children = {};
-  // Of a large node, once it has been searched: the positions of its children, by key or name.
-  mutable std::shared_ptr<const std::multimap<std::string, std::size_t>> index = {};
-
-  // The last child with this key, or null.
-  const Outline* find(std::string_view wanted) const;
-  std::string text_at(std::string_view wanted) const;
-};
+using yaml::Outline;
 
 // In the outline of a template, it replaces each character of an action that prints a value.
 inline constexpr char kActionMask = '^';

@@ -1,7 +1,7 @@
 #include "import/manifests/forward_auth.h"
 
 #include <algorithm>
-#include <cctype>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <sstream>
 #include <utility>
 
@@ -15,16 +15,10 @@ using kubernetes::Object;
 
 namespace {
 
-std::string lowered(std::string text) {
-  for (char& letter : text)
-    letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  return text;
-}
-
 // Adds the names in "sso@docker, compress", without their providers.
 void add_middleware_names(std::string list, std::vector<std::string>& names) {
   std::ranges::replace(list, ',', ' ');
-  std::istringstream words(lowered(std::move(list)));
+  std::istringstream words(boost::to_lower_copy(list));
   for (std::string name; words >> name;) names.push_back(name.substr(0, name.find('@')));
 }
 
@@ -79,7 +73,7 @@ ForwardAuth::ForwardAuth(const std::vector<ComposeProject>& projects) {
   for (const ComposeProject& project : projects) {
     for (const auto& [name, service] : project.services) {
       for (const auto& label : at(service.spec, "labels").items()) {
-        const std::string key = lowered(label.key());
+        const std::string key = boost::to_lower_copy(label.key());
         if (!key.starts_with(prefix)) continue;
         Middleware& middleware =
             middlewares_[key.substr(prefix.size(), key.find('.', prefix.size()) - prefix.size())];
@@ -87,7 +81,8 @@ ForwardAuth::ForwardAuth(const std::vector<ComposeProject>& projects) {
         if (key.ends_with(".chain.middlewares"))
           add_middleware_names(text(label.value()), middleware.chain);
       }
-      std::istringstream options(lowered(command_line(Json(), at(service.spec, "command"))));
+      std::istringstream options(
+          boost::to_lower_copy(command_line(Json(), at(service.spec, "command"))));
       for (std::string option; options >> option;) {
         const std::size_t found = option.find(entry_option);
         if (option.starts_with("--entrypoints.") && found != std::string::npos)
@@ -120,7 +115,7 @@ std::vector<Setting> ForwardAuth::settings_of(const ComposeService& service) con
   std::vector<std::string> names;
   std::set<std::string> addresses;
   for (const auto& label : at(service.spec, "labels").items()) {
-    const std::string key = lowered(label.key());
+    const std::string key = boost::to_lower_copy(label.key());
     const std::string value = text(label.value());
     if (key.starts_with("caddy") && key.ends_with(".forward_auth"))
       addresses.insert(value.find("://") == std::string::npos ? "http://" + value : value);

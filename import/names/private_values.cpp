@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cctype>
 #include <vector>
 
@@ -78,14 +79,8 @@ bool is_all_digits(std::string_view text) {
   return !text.empty() && std::ranges::all_of(text, is_digit_sign);
 }
 
-std::string in_small_letters(std::string_view text) {
-  std::string lower;
-  for (const unsigned char c : text) lower += static_cast<char>(std::tolower(c));
-  return lower;
-}
-
 bool is_listed(std::string_view word, std::string_view list) {
-  return !word.empty() && list.find(" " + in_small_letters(word) + " ") != kAbsent;
+  return !word.empty() && list.find(" " + boost::to_lower_copy(std::string(word)) + " ") != kAbsent;
 }
 
 bool is_action(std::string_view text) {
@@ -183,7 +178,7 @@ bool is_random_word(std::string_view word) {
     return true;
   }
   if (!is_mixed && word.size() >= 16 && numbers >= 2) return true;
-  return has_rare_pairs(in_small_letters(word));
+  return has_rare_pairs(boost::to_lower_copy(std::string(word)));
 }
 
 bool has_id_number(std::string_view run, std::size_t digits) {
@@ -319,7 +314,8 @@ std::size_t first_literal(std::string_view statement) {
 
 // Where the arguments of a command of a key-value store begin.
 std::size_t first_argument(std::string_view name, bool is_of_store) {
-  const std::size_t start = in_small_letters(name.substr(0, 6)) == "redis " ? 6 : 0;
+  const std::size_t start =
+      boost::to_lower_copy(std::string(name.substr(0, 6))) == "redis " ? 6 : 0;
   const std::size_t end = name.find_first_of(kBlanks, start);
   if (end == kAbsent) return kAbsent;
   const std::string_view command = name.substr(start, end - start);
@@ -346,12 +342,12 @@ std::string public_host(std::string_view host) {
     const std::size_t at = offset_in(host, run);
     if (at < done) continue;
     const std::string_view label = host.substr(at, host.find('.', at) - at);
-    std::string token = in_small_letters(run);
+    std::string token = boost::to_lower_copy(std::string(run));
     if (begins_with_uuid(label)) {
-      token = in_small_letters(label.substr(0, 36));
-    } else if (begins_with_key(in_small_letters(label)) ||
+      token = boost::to_lower_copy(std::string(label.substr(0, 36)));
+    } else if (begins_with_key(boost::to_lower_copy(std::string(label))) ||
                (label.size() >= kShortestHostToken && is_split_token(label))) {
-      token = in_small_letters(label);
+      token = boost::to_lower_copy(std::string(label));
     } else if (run.size() < kShortestHostToken || !(is_random_word(run) || is_random_word(token))) {
       continue;
     }
@@ -445,7 +441,7 @@ std::string public_operation(std::string_view name, bool is_of_store) {
     const std::size_t end = std::min(name.find_first_of(kBlanks, from), name.size());
     std::string_view word = name.substr(from, end - from);
     const bool follows_credential =
-        in_small_letters(before) == "bearer" ||
+        boost::to_lower_copy(std::string(before)) == "bearer" ||
         (before.ends_with(':') && is_credential_name(before.substr(0, before.size() - 1)));
     bool is_last = follows_credential;
     if (follows_credential) {

@@ -3,7 +3,7 @@
 #include <arpa/inet.h>
 
 #include <algorithm>
-#include <cctype>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <set>
 #include <vector>
 
@@ -15,9 +15,7 @@ namespace {
 // As the sources write it.
 std::string canonical_host(std::string_view host) {
   if (host.ends_with('.')) host.remove_suffix(1);
-  std::string lower;
-  for (const unsigned char c : public_host(host)) lower += static_cast<char>(std::tolower(c));
-  return lower;
+  return boost::to_lower_copy(public_host(host));
 }
 
 std::vector<std::string> dns_labels(const std::string& host) {

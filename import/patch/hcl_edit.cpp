@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <cstddef>
 #include <initializer_list>
 #include <iterator>
@@ -10,12 +11,12 @@
 #include <utility>
 #include <vector>
 
+#include "base/encoding.h"
 #include "import/hcl/syntax.h"
 
 namespace chokepoint::import {
 namespace {
 
-constexpr std::string_view kHclByteOrderMark = "\xEF\xBB\xBF";
 constexpr std::size_t kNoOffset = std::string::npos;
 
 bool begins_character(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80U; }
@@ -35,10 +36,6 @@ std::size_t find_unquoted(std::string_view line, std::initializer_list<std::stri
     if (line[i] == '\\') ++i;
   }
   return kNoOffset;
-}
-
-std::string without_final_blanks(std::string_view text) {
-  return std::string(text.substr(0, text.find_last_not_of(" \t") + 1));
 }
 
 // The arguments of a file or block, or the members of an object.
@@ -70,8 +67,8 @@ HclBody body_of(const hcl::Expression& object) {
 class HclEditor {
  public:
   HclEditor(std::string_view text, const std::string& file, std::string_view value)
-      : file_(file), value_(value), has_mark_(text.starts_with(kHclByteOrderMark)) {
-    if (has_mark_) text.remove_prefix(kHclByteOrderMark.size());
+      : file_(file), value_(value), mark_(byte_order_mark_of(text)) {
+    text.remove_prefix(mark_.size());
     while (!text.empty()) {
       const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
       const std::string_view ending =
@@ -82,7 +79,7 @@ class HclEditor {
   }
 
   std::string text() const {
-    std::string all(has_mark_ ? kHclByteOrderMark : "");
+    std::string all(mark_);
     for (const Row& row : rows_) all += row.text + row.ending;
     return all;
   }
@@ -150,7 +147,7 @@ class HclEditor {
   // Returns whether the comments of these lines were aligned as `tofu fmt` does it.
   bool align_comments(std::size_t first, std::size_t last, bool moves) {
     const auto code_of = [&](std::size_t i) {
-      return without_final_blanks(rows_[i].text.substr(0, comment_at(i)));
+      return boost::trim_right_copy(rows_[i].text.substr(0, comment_at(i)));
     };
     std::size_t width = 0;
     for (std::size_t i = first; i <= last; ++i) width = std::max(width, characters_in(code_of(i)));
@@ -244,7 +241,7 @@ class HclEditor {
       const std::size_t close = line.rfind('}', comment_at(index));
       if (close == kNoOffset || close < next) return false;
       if (close > next) {
-        const std::string argument = without_final_blanks(line.substr(next, close - next));
+        const std::string argument = boost::trim_right_copy(line.substr(next, close - next));
         lines.insert(lines.begin(), {indent + "  " + argument, ""});
       }
       lines.push_back(indent + line.substr(close));
@@ -256,7 +253,7 @@ class HclEditor {
 
   const std::string& file_;
   std::string_view value_;
-  bool has_mark_;
+  std::string_view mark_;
   std::vector<Row> rows_ = {};
 };
 

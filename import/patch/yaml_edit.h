@@ -1,6 +1,6 @@
 #pragma once
 // Writes one value into a manifest, a values file, a kustomization or the template of a chart. All
-// other bytes stay. Unlike the editor of scenarios, it reaches into lists, braces and inline YAML.
+// other bytes stay. A slot may lead into lists, braces and inline YAML.
 
 #include <string>
 #include <string_view>

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/subprocess.h"
 #include "import/files/file_kind.h"
 #include "import/manifests/kinds.h"
 #include "import/manifests/kubernetes.h"
@@ -100,7 +101,7 @@ Rendering Renderer::produce(const Source& source, bool is_sketch) {
 }
 
 std::optional<Path> Renderer::tool(const std::string& name) const {
-  return may_render_ ? find_tool(name) : std::nullopt;
+  return may_render_ ? find_on_path(name) : std::nullopt;
 }
 
 std::string Renderer::absence_of(const std::string& name) const {

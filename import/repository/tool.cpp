@@ -1,26 +1,21 @@
 #include "import/repository/tool.h"
 
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
-#include <poll.h>
+#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
-#include <sys/wait.h>
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdlib>
 #include <fstream>
 #include <mutex>
-#include <sstream>
 #include <system_error>
 
-#include "base/child_process.h"
-#include "base/descriptor.h"
 #include "base/landlock.h"
+#include "base/subprocess.h"
 #include "import/files/border.h"
 
 namespace chokepoint::import::repository {
@@ -28,8 +23,6 @@ namespace {
 
 constexpr rlim_t kMaxToolMemory = rlim_t{4} << 30U;
 constexpr std::size_t kMaxCopiedBytes = std::size_t{256} << 20U;
-constexpr int kToolPollMs = 20;
-constexpr int kCannotConfine = 126;
 
 // Makes socket(2) fail for this process and its children. It needs no privileges.
 bool forbid_sockets() {
@@ -44,78 +37,20 @@ bool forbid_sockets() {
          ::prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0;
 }
 
-// In the child. The parent has threads, so only async-signal-safe functions are allowed.
-[[noreturn]] void exec_tool(char* const* words, char* const* environment, const char* folder,
-                            const ReadLimit& reading, int output, int errors) {
-  ::setpgid(0, 0);
-  ::dup2(output, STDOUT_FILENO);
-  ::dup2(errors, STDERR_FILENO);
-  ::dup2(::open("/dev/null", O_RDONLY), STDIN_FILENO);
-  if (!reading.enforce()) ::_exit(kCannotConfine);
-  ::syscall(SYS_close_range, STDERR_FILENO + 1, ~0U, 0);
+bool confine_tool(const ReadLimit& reading) {
   const rlimit memory{kMaxToolMemory, kMaxToolMemory};
   ::setrlimit(RLIMIT_DATA, &memory);
-  if (::chdir(folder) != 0 || !forbid_sockets()) ::_exit(kCannotConfine);
-  ::execve(words[0], words, environment);
-  ::_exit(kCannotConfine);
+  return reading.enforce() && forbid_sockets();
 }
 
-struct ToolPipe {
-  ToolPipe() {
-    std::array<int, 2> ends = {-1, -1};
-    if (::pipe2(ends.data(), O_CLOEXEC) != 0) return;
-    reader = Descriptor(ends[0]);
-    writer = Descriptor(ends[1]);
-  }
-
-  void read_some() {
-    std::array<char, 65536> chunk{};
-    const ssize_t count = ::read(reader.number(), chunk.data(), chunk.size());
-    if (count > 0) content.append(chunk.data(), static_cast<std::size_t>(count));
-    if (count == 0 || (count < 0 && errno != EINTR)) reader.reset();
-  }
-
-  Descriptor reader;
-  Descriptor writer;
-  std::string content;
-};
-
-bool is_interrupt_pending() {
-  sigset_t pending;
-  ::sigpending(&pending);
-  return std::ranges::any_of(kInterruptions,
-                             [&](int number) { return ::sigismember(&pending, number) == 1; });
-}
-
-// The child stays a zombie, so that no other process can get the number of its group.
-bool has_exited(pid_t child) {
-  siginfo_t state{};
-  return ::waitid(P_PID, static_cast<id_t>(child), &state, WEXITED | WNOHANG | WNOWAIT) != 0 ||
-         state.si_pid != 0;
-}
-
-// Reads until the child ends. Returns why it must be stopped earlier, or "".
-std::string collect_output(pid_t child, ToolPipe& output, ToolPipe& errors,
-                           std::chrono::milliseconds limit) {
-  const auto deadline = std::chrono::steady_clock::now() + limit;
-  while (true) {
-    const bool has_ended = has_exited(child);
-    std::array<pollfd, 2> events = {
-        {{output.reader.number(), POLLIN, 0}, {errors.reader.number(), POLLIN, 0}}};
-    const bool is_open = output.reader.is_open() || errors.reader.is_open();
-    const int ready = ::poll(events.data(), events.size(), is_open && !has_ended ? kToolPollMs : 1);
-    if (ready == 0 && has_ended) return {};
-    if (events[0].revents != 0) output.read_some();
-    if (events[1].revents != 0) errors.read_some();
-    if (output.content.size() + errors.content.size() > kMaxToolOutput) {
-      return fmt::format("it printed more than {} MB", kMaxToolOutput >> 20U);
-    }
-    if (std::chrono::steady_clock::now() > deadline) {
-      return fmt::format("it took more than {:g} seconds",
-                         static_cast<double>(limit.count()) / 1e3);
-    }
-    if (is_interrupt_pending()) return "it was interrupted";
-  }
+// Why a tool was stopped; empty if it was not.
+std::string reason_for_stop(SubprocessResult::End end, std::chrono::milliseconds limit) {
+  using End = SubprocessResult::End;
+  if (end == End::too_much_output)
+    return fmt::format("it printed more than {} MB", kMaxToolOutput >> 20U);
+  if (end == End::timed_out)
+    return fmt::format("it took more than {:g} seconds", static_cast<double>(limit.count()) / 1e3);
+  return end == End::interrupted ? "it was interrupted" : "";
 }
 
 // What a tool needs to start: itself, interpreters and libraries.
@@ -141,28 +76,6 @@ std::vector<std::filesystem::path> software_for(const std::filesystem::path& pro
 }
 
 }  // namespace
-
-std::vector<char*> pointers_to(std::vector<std::string>& texts) {
-  std::vector<char*> pointers;
-  pointers.reserve(texts.size() + 1);
-  for (std::string& one : texts) pointers.push_back(one.data());
-  pointers.push_back(nullptr);
-  return pointers;
-}
-
-std::optional<std::filesystem::path> find_tool(const std::string& name) {
-  const char* const path = std::getenv("PATH");
-  std::istringstream entries(path == nullptr ? "" : path);
-  for (std::string entry; std::getline(entries, entry, ':');) {
-    std::filesystem::path program = std::filesystem::path(entry) / name;
-    std::error_code ignored;
-    if (program.is_absolute() && std::filesystem::is_regular_file(program, ignored) &&
-        ::access(program.c_str(), X_OK) == 0) {
-      return program;
-    }
-  }
-  return std::nullopt;
-}
 
 Sandbox::Sandbox() {
   std::error_code error;
@@ -251,34 +164,24 @@ Result<std::string> Sandbox::run_here(const std::filesystem::path& program,
   std::vector<std::string> words = {program.string()};
   words.insert(words.end(), arguments.begin(), arguments.end());
   const std::string home = (folder_ / ".home").string();
-  std::vector<std::string> environment = {"HOME=" + home, "TMPDIR=" + home, "KUBECONFIG=/dev/null",
-                                          "HELM_NO_PLUGINS=1", "PATH=/usr/bin:/bin"};
-  const std::vector<char*> word_pointers = pointers_to(words);
-  const std::vector<char*> environment_pointers = pointers_to(environment);
+  const std::vector<std::string> environment = {"HOME=" + home, "TMPDIR=" + home,
+                                                "KUBECONFIG=/dev/null", "HELM_NO_PLUGINS=1",
+                                                "PATH=/usr/bin:/bin"};
   std::vector<std::filesystem::path> readable = software_for(program);
   readable.push_back(folder_);
   const ReadLimit reading(readable);
-  ToolPipe output;
-  ToolPipe errors;
-  const pid_t child = output.reader.is_open() && errors.reader.is_open() ? fork_tied_child() : -1;
-  if (child < 0) return Error{.code = Code::unavailable, .message = "it cannot be started"};
-  if (child == 0) {
-    exec_tool(word_pointers.data(), environment_pointers.data(), folder_.c_str(), reading,
-              output.writer.number(), errors.writer.number());
-  }
-  ::setpgid(child, child);
-  output.writer.reset();
-  errors.writer.reset();
-  const std::string stopped = collect_output(child, output, errors, limit);
-  ::kill(-child, SIGKILL);
-  int status = 0;
-  while (::waitpid(child, &status, 0) < 0 && errno == EINTR) {
-  }
-  errors_ = errors.content;
-  if (!stopped.empty()) return Error{.code = Code::timed_out, .message = stopped};
-  if (WIFEXITED(status) && WEXITSTATUS(status) == 0) return std::move(output.content);
-  const bool never_ran = WIFEXITED(status) && WEXITSTATUS(status) == kCannotConfine;
-  return Error{.message = never_ran ? "it cannot be started" : ""};
+  Result<SubprocessResult> run =
+      run_subprocess({.words = words,
+                      .environment = environment,
+                      .folder = folder_,
+                      .is_detached = true,
+                      .confine = [&] { return confine_tool(reading); }},
+                     {.time_limit = limit, .most_output = kMaxToolOutput});
+  errors_ = run ? run->errors : "";
+  if (!run) return Error{.message = "it cannot be started"};
+  if (run->has_succeeded) return std::move(run->output);
+  const std::string stopped = reason_for_stop(run->end, limit);
+  return stopped.empty() ? Error{} : Error{.code = Code::timed_out, .message = stopped};
 }
 
 }  // namespace chokepoint::import::repository

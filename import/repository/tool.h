@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <filesystem>
 #include <map>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,12 +16,6 @@ namespace chokepoint::import::repository {
 
 inline constexpr int kMaxToolSeconds = 60;
 inline constexpr std::size_t kMaxToolOutput = std::size_t{64} << 20U;
-
-// The program on PATH. Relative entries do not count, because they lead into the repository.
-std::optional<std::filesystem::path> find_tool(const std::string& name);
-
-// The list that execve takes.
-std::vector<char*> pointers_to(std::vector<std::string>& words);
 
 // A private temporary folder, in which tools run. Interrupts wait until it has been removed.
 class Sandbox {

@@ -4,10 +4,10 @@
 #include <re2/re2.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <system_error>
 #include <utility>
 
-#include "import/cloud/pattern.h"
 #include "import/files/records.h"
 #include "import/hcl/limits.h"
 #include "import/hcl/unknown.h"
@@ -63,7 +63,8 @@ bool InstalledModule::is_outdated(const std::string& wanted_source,
   }
   if (source.empty()) return false;
   if (RE2::FullMatch(wanted_source, kRegistry)) {
-    return !cloud::lower_case(source).ends_with(cloud::lower_case(wanted_source));
+    return !boost::to_lower_copy(std::string(source))
+                .ends_with(boost::to_lower_copy(std::string(wanted_source)));
   }
   return RE2::PartialMatch(wanted_source, kReference, &wanted) &&
          RE2::PartialMatch(source, kReference, &found) && wanted != found;

@@ -44,7 +44,6 @@ Value file_content(Module& module, const std::string& name) {
   }
   Result<std::string> text = read_source_text(*path);
   if (!text) throw hcl::Failure("the file cannot be read");
-  if (text->starts_with("\xEF\xBB\xBF")) text->erase(0, 3);
   module.evaluation.evaluator.spend(text->size() / hcl::kBytesPerWeight);
   return Value::of_text(*std::move(text));
 }

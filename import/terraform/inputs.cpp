@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <optional>
 #include <system_error>
 #include <utility>
@@ -119,8 +120,9 @@ class InputReader {
       if (value.is_null()) continue;
       inputs.values[name] = value;
       inputs.from_example.push_back(name);
-      inputs.may_example_decide |= value.kind() != hcl::Value::Kind::string ||
-                                   cloud::matches(kDecidingVariables, cloud::lower_case(name));
+      inputs.may_example_decide |=
+          value.kind() != hcl::Value::Kind::string ||
+          cloud::matches(kDecidingVariables, boost::to_lower_copy(std::string(name)));
     }
   }
 
@@ -145,7 +147,7 @@ class InputReader {
       const bool is_placeholder =
           value.kind() == hcl::Value::Kind::string &&
           (value.text().empty() || cloud::matches("<*|*xxx*|*your*|*change*me*|*replace*",
-                                                  cloud::lower_case(value.text())));
+                                                  boost::to_lower_copy(std::string(value.text()))));
       return is_placeholder || value.is_null() ? hcl::Value()
                                                : hcl::converted(value, declared_type(name));
     } catch (const hcl::Failure&) {
@@ -170,7 +172,7 @@ class InputReader {
 }  // namespace
 
 bool is_example_file(const fs::path& file) {
-  const std::string name = cloud::lower_case(file.filename().string());
+  const std::string name = boost::to_lower_copy(file.filename().string());
   return cloud::matches("*tfvars*", name) &&
          cloud::matches("*example*|*sample*|*template*|*.dist|*.tpl|*.tmpl", name);
 }

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/secrets.h"
+#include "base/split.h"
 #include "import/cloud/pattern.h"
 #include "import/hcl/limits.h"
 #include "import/hcl/types.h"
@@ -235,7 +236,7 @@ std::optional<Value> Module::member(std::string_view name) {
 std::vector<std::string> Module::names() {
   std::vector<std::string> all;
   for (const auto& [label, output] : source_.outputs) {
-    for (const std::string_view name : cloud::split(label, "|")) {
+    for (const std::string_view name : split(label, "|")) {
       if (name.find('*') == name.npos) all.emplace_back(name);
     }
   }

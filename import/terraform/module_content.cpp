@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "base/split.h"
 #include "import/cloud/pattern.h"
 #include "import/cloud/sizes.h"
 #include "import/facts.h"
@@ -32,7 +33,7 @@ std::string content_by_name(std::string_view name) {
 
 bool is_supporting_module(const std::string& source) {
   return cloud::matches("*security-group*|*key-pair*", source) ||
-         std::ranges::any_of(cloud::split(source, "/-_.?"), [](std::string_view word) {
+         std::ranges::any_of(split(source, "/-_.?"), [](std::string_view word) {
            return cloud::matches("iam|label|acm|kms|ecr|cloudwatch|tfstate|naming", word);
          });
 }

@@ -8,6 +8,7 @@
 
 #include "base/escape.h"
 #include "base/shell.h"
+#include "base/split.h"
 #include "import/cloud/geography.h"
 #include "import/cloud/pattern.h"
 #include "import/cloud/sizes.h"
@@ -34,7 +35,7 @@ constexpr std::string_view kReplicaFields =
 
 // Adds the fields of a condition of the catalog to a pattern.
 void add_fields_of(std::string_view condition, std::string& pattern) {
-  for (std::string_view term : cloud::split(condition, " ")) {
+  for (std::string_view term : split(condition, " ")) {
     if (term.starts_with('!')) term.remove_prefix(1);
     pattern += "|" + std::string(term.substr(0, term.find('=')));
   }

@@ -4,11 +4,11 @@
 #include <re2/re2.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <system_error>
 #include <utility>
 
-#include "base/utf16.h"
-#include "import/cloud/pattern.h"
+#include "base/encoding.h"
 #include "import/hcl/sources.h"
 #include "import/terraform/module.h"
 #include "import/terraform/roots.h"
@@ -145,7 +145,7 @@ fs::path local_folder(const fs::path& caller, const std::string& source) {
     if (!fs::exists(next, error) && is_inside(found)) {
       for (const fs::path& entry : entries_of(found.empty() ? "." : found)) {
         const fs::path name = entry.filename();
-        if (cloud::lower_case(name.string()) == cloud::lower_case(part.string()))
+        if (boost::to_lower_copy(name.string()) == boost::to_lower_copy(part.string()))
           next = found / name;
       }
     }
@@ -173,7 +173,7 @@ bool is_local_source(const std::string& source) {
 Result<std::string> read_source_text(const fs::path& path) {
   Result<std::string> bytes = read_bytes(path, kMaxBytes);
   if (!bytes) return bytes;
-  return utf8_from_utf16(*std::move(bytes));
+  return decode_text(*std::move(bytes), Decoding::lenient);
 }
 
 std::vector<fs::path> files_in(const fs::path& folder) {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <re2/re2.h>
 
+#include <boost/algorithm/string/case_conv.hpp>
 #include <deque>
 #include <utility>
 
@@ -74,7 +75,7 @@ std::string registry_address(const std::string& source) {
   static const RE2 kGitHub(
       R"((?:git::)?(?:\w+://)?(?:git@)?github\.com[:/]([\w-]+)/terraform-([a-z0-9]+)-([\w-]+))"
       R"((?:\.git)?(?://([\w./-]*)|/)?(?:\?.*)?)");
-  const std::string lower = cloud::lower_case(source);
+  const std::string lower = boost::to_lower_copy(std::string(source));
   std::string owner;
   std::string name;
   std::string provider;

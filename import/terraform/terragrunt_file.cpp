@@ -4,6 +4,7 @@
 #include <re2/re2.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <system_error>
 #include <utility>
 
@@ -296,7 +297,7 @@ Value TerragruntFile::read_values(const std::string& name) {
 }
 
 Value TerragruntFile::stage_for(const std::string& variable, const std::string& fallback) const {
-  const std::string name = cloud::lower_case(variable);
+  const std::string name = boost::to_lower_copy(std::string(variable));
   const bool is_certain = cloud::matches("env|environment|stage|t*_env|t*_environment", name);
   const bool has_other_stage = cloud::matches("*env|*environment|*stage", name) &&
                                cloud::matches("staging|stage|dev|development|local", fallback);

@@ -1,7 +1,7 @@
 #include "import/traces/attributes.h"
 
 #include <algorithm>
-#include <cctype>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cmath>
 #include <cstdlib>
 #include <initializer_list>
@@ -28,7 +28,7 @@ const std::string& first_of(const Attributes& attributes,
 // The host of a URL or of host:port, without credentials. Empty for the local machine.
 std::string peer_host(const std::string& written) {
   std::string address = public_host(host_of_address(written));
-  for (char& c : address) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  boost::to_lower(address);
   const bool is_local = address == "localhost" || address.starts_with("127.") || address == "::1";
   return is_local ? std::string() : address;
 }

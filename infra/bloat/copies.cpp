@@ -4,11 +4,13 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cctype>
 #include <charconv>
 #include <set>
 #include <utility>
 
+#include "base/encoding.h"
 #include "scenarios/yaml/lines.h"
 
 namespace chokepoint::bloat {
@@ -64,8 +66,7 @@ void add_entry_fields(std::string_view text, const Part& part, const std::string
   if (part.kind != Part::Kind::map || depth == 2) return;
   for (const Part& inner : part.parts) {
     std::string key(inner.key.in(text));
-    std::ranges::transform(key, key.begin(),
-                           [](unsigned char one) { return static_cast<char>(std::tolower(one)); });
+    boost::to_lower(key);
     add_entry_fields(text, inner, path.empty() ? key : fmt::format("{}.{}", path, key), depth + 1,
                      fields);
   }
@@ -194,7 +195,7 @@ std::string separator_in(std::string_view text, const Part& list) {
     const std::string indent(text.substr(blanks, last - blanks));
     return list.layout == Part::Layout::blanks ? indent : indent.empty() ? ", " : "," + indent;
   }
-  const std::size_t line = std::max(yaml::line_begin(text, last), after_byte_order_mark(text));
+  const std::size_t line = std::max(yaml::line_begin(text, last), byte_order_mark_of(text).size());
   std::string indent(text.substr(line, last - line));
   std::ranges::replace_if(
       indent, [](char one) { return one != '\t'; }, ' ');  // as in "- a: 1"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
+#include <boost/algorithm/string/predicate.hpp>
 #include <tuple>
 #include <utility>
 
@@ -118,9 +118,8 @@ const Part* part_at(std::string_view text, const Part& from, std::string_view pa
 bool is_switch_word(std::string_view value) {
   constexpr std::array<std::string_view, 8> kWords = {"true", "false", "on",      "off",
                                                       "yes",  "no",    "enabled", "disabled"};
-  return std::ranges::any_of(kWords, [&](std::string_view word) {
-    return std::ranges::equal(value, word, {}, [](unsigned char one) { return std::tolower(one); });
-  });
+  return std::ranges::any_of(kWords,
+                             [&](std::string_view word) { return boost::iequals(value, word); });
 }
 
 std::optional<FoundList> largest_list(std::string_view text, const Part& root,

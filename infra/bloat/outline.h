@@ -12,7 +12,6 @@
 namespace chokepoint::bloat {
 
 inline constexpr int kDeepestOutline = 500;
-inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
 // Offsets in the text, which is shorter than 4 GB.
 struct Span {
@@ -62,10 +61,6 @@ std::optional<Outline> outline_lines(std::string_view text, std::string_view for
 std::optional<Part> outline_value(std::string_view text, std::size_t& at, int depth = 0);
 // The same for a key. It has several steps if dots join them.
 std::vector<Span> outline_key(std::string_view text, std::size_t& at);
-
-inline std::size_t after_byte_order_mark(std::string_view text) {
-  return text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0;
-}
 
 // Without white space at its ends.
 inline Span trimmed(std::string_view text, Span span) {

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/encoding.h"
 #include "infra/bloat/outline.h"
 
 namespace chokepoint::bloat {
@@ -11,7 +12,7 @@ namespace {
 std::vector<Part> csv_rows(std::string_view text, char separator) {
   std::vector<Part> rows;
   Part row{.kind = Part::Kind::map};
-  std::size_t row_begin = after_byte_order_mark(text);
+  std::size_t row_begin = byte_order_mark_of(text).size();
   std::size_t begin = row_begin;
   bool is_quoted = false;
   for (std::size_t at = begin; at <= text.size(); ++at) {

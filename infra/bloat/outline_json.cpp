@@ -2,6 +2,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "base/encoding.h"
 #include "infra/bloat/outline.h"
 #include "scenarios/yaml/lines.h"
 
@@ -84,7 +85,7 @@ std::optional<Part> outline_value(std::string_view text, std::size_t& at, int de
 
 std::optional<Outline> outline_json(std::string_view text) {
   if (!nlohmann::json::accept(text)) return std::nullopt;
-  std::size_t at = yaml::next_token(text, after_byte_order_mark(text));
+  std::size_t at = yaml::next_token(text, byte_order_mark_of(text).size());
   std::optional<Part> root = outline_value(text, at);
   if (!root) return std::nullopt;
   return Outline{.root = *std::move(root)};

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/encoding.h"
 #include "infra/bloat/outline.h"
 #include "scenarios/yaml/lines.h"
 
@@ -11,7 +12,7 @@ namespace {
 // Trimmed, and without empty lines and comments.
 std::vector<Span> entry_lines(std::string_view text) {
   std::vector<Span> lines;
-  for (std::size_t at = after_byte_order_mark(text); at < text.size();) {
+  for (std::size_t at = byte_order_mark_of(text).size(); at < text.size();) {
     const std::size_t end = yaml::line_end(text, at);
     const Span line = trimmed(text, {at, end});
     if (line.end > line.begin && !yaml::is_one_of(text[line.begin], "#;!")) lines.push_back(line);

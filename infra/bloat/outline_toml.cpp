@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/encoding.h"
 #include "infra/bloat/outline.h"
 #include "scenarios/yaml/lines.h"
 
@@ -13,7 +14,7 @@ class TomlOutline {
   explicit TomlOutline(std::string_view text) : text_(text) {}
 
   std::optional<Outline> read() {
-    for (at_ = yaml::next_token(text_, after_byte_order_mark(text_)); at_ < text_.size();
+    for (at_ = yaml::next_token(text_, byte_order_mark_of(text_).size()); at_ < text_.size();
          at_ = yaml::next_token(text_, at_)) {
       const std::size_t begin = at_;
       if (!(text_[at_] == '[' ? read_header() : read_pair())) return std::nullopt;

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/utf16.h"
+#include "base/encoding.h"
 #include "infra/bloat/copies.h"
 #include "infra/bloat/tree.h"
 #include "infra/bloat/xml.h"
@@ -71,7 +71,8 @@ Result<Room> ini(const std::string& original, const v1::FileTarget& file, bool i
   const std::string text = with_end_of_line(original);
   const std::string head = "[" + file.under() + "]";
   for (std::size_t line = 0; line < text.size(); line = text.find('\n', line) + 1) {
-    const std::size_t begin = text.find_first_not_of(" \t\xEF\xBB\xBF", line);
+    const std::size_t begin =
+        text.find_first_not_of(" \t", std::max(line, byte_order_mark_of(text).size()));
     if (text.compare(begin, head.size(), head) != 0) continue;
     // In TOML, a line that begins with a bracket can also be part of a value.
     const std::size_t next = text.find(is_toml ? "\n" : "\n[", line);
@@ -119,7 +120,7 @@ Result<Room> room_for_made_up(const std::string& original, const v1::FileTarget&
 
 std::optional<Room> room_in_own_list(const std::string& original, const std::string& format,
                                      const std::string& under) {
-  const std::string text = format == "yaml" ? utf8_from_utf16(original) : original;
+  const std::string text = format == "yaml" ? decode_text(original, Decoding::exact) : original;
   const std::optional<Outline> outline = format == "yaml"   ? outline_yaml(text)
                                          : format == "json" ? outline_json(text)
                                          : format == "toml" ? outline_toml(text)

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/utf16.h"
+#include "base/encoding.h"
 #include "scenarios/yaml/lines.h"
 #include "scenarios/yaml/tree.h"
 
@@ -77,7 +77,7 @@ const yaml::Value* find_anchored(const yaml::Value& value, std::uint32_t anchor)
 std::size_t column_of_entries(std::string_view text, const yaml::Value& collection) {
   const std::size_t at = first_entry_of(text, collection);
   const std::size_t line = yaml::line_begin(text, at);
-  return at - line - (text.substr(line).starts_with("\xEF\xBB\xBF") ? 3 : 0);
+  return at - line - byte_order_mark_of(text.substr(line)).size();
 }
 
 // Puts the mark after the last entry and keeps all other bytes. Returns what separates entries.
@@ -167,7 +167,7 @@ Result<Room> json_room(const std::string& original, const v1::FileTarget& file, 
 }
 
 Result<Room> yaml_room(const std::string& original, const v1::FileTarget& file, bool is_nested) {
-  const std::string text = utf8_from_utf16(original);
+  const std::string text = decode_text(original, Decoding::exact);
   std::optional<Result<Room>> room;  // in the first document
   const std::optional<yaml::Mistake> mistake = yaml::read_documents(
       text, {.max_depth = 500},

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <cctype>
 #include <sstream>
 
@@ -23,7 +24,7 @@ std::string strip_line_ends(const std::string& text) {
   std::string stripped;
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {
-    stripped += line.substr(0, line.find_last_not_of(" \t\r") + 1) + "\n";
+    stripped += boost::trim_right_copy(line) + "\n";
   }
   return stripped;
 }

@@ -1,12 +1,15 @@
 #include "infra/discovery/config_format.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cctype>
 #include <cstddef>
 #include <filesystem>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <vector>
+
+#include "base/encoding.h"
 
 namespace chokepoint::discovery {
 namespace {
@@ -67,9 +70,7 @@ std::string format_of_name(const std::string& path) {
                                                       {".env", "env"},
                                                       {".properties", "properties"}};
   std::string name = std::filesystem::path(path).filename();
-  std::ranges::transform(name, name.begin(), [](unsigned char letter) {
-    return static_cast<char>(std::tolower(letter));
-  });
+  boost::to_lower(name);
   const auto known = formats.find(name.substr(std::min(name.rfind('.'), name.size())));
   if (known != formats.end()) return known->second;
   return name.starts_with(".env.") ? "env" : "";
@@ -77,7 +78,7 @@ std::string format_of_name(const std::string& path) {
 
 std::string config_format(const std::string& path, std::string_view content) {
   if (std::string named = format_of_name(path); !named.empty()) return named;
-  if (content.starts_with("\xEF\xBB\xBF")) content.remove_prefix(3);
+  content = without_byte_order_mark(content);
   const std::vector<std::string_view> lines = significant_lines(content);
   if (path.ends_with(".map")) return format_of_map(lines);
   if (lines.empty()) return path.ends_with(".txt") || path.ends_with(".list") ? "lines" : "";

@@ -2,26 +2,17 @@
 
 #include <algorithm>
 #include <charconv>
-#include <cstdio>
-#include <memory>
+#include <chrono>
 #include <nlohmann/json.hpp>
 #include <sstream>
 #include <string_view>
 
+#include "base/split.h"
+#include "base/subprocess.h"
 #include "scenarios/model/products.h"
 
 namespace chokepoint::discovery {
 namespace {
-
-// What a command prints; nothing if it fails.
-std::string command_output(const char* command) {
-  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> output(::popen(command, "r"), ::pclose);
-  std::string text;
-  for (int character = 0; output && (character = std::fgetc(output.get())) != EOF;) {
-    text += static_cast<char>(character);
-  }
-  return text;
-}
 
 // The number from 1 to 65535 with which the text begins, or 0.
 int leading_number(std::string_view text) {
@@ -39,8 +30,7 @@ std::string text_field(const nlohmann::json& container, const char* name) {
 // Of "com.docker.compose.service=web,other=x".
 std::string compose_label(const std::string& labels, const std::string& name) {
   const std::string prefix = "com.docker.compose." + name + "=";
-  std::istringstream each(labels);
-  for (std::string one; std::getline(each, one, ',');) {
+  for (const std::string& one : split_fields(labels, ',')) {
     if (one.starts_with(prefix)) return one.substr(prefix.size());
   }
   return "";
@@ -72,8 +62,10 @@ Running at_called_port(const Running& running) {
 }  // namespace
 
 void add_containers(Candidates& found) {
-  std::istringstream lines(
-      command_output("timeout 5 docker ps --no-trunc --format '{{json .}}' 2> /dev/null"));
+  const Result<SubprocessResult> docker =
+      run_subprocess({.words = {"docker", "ps", "--no-trunc", "--format", "{{json .}}"}},
+                     {.time_limit = std::chrono::seconds(5)});
+  std::istringstream lines(docker ? docker->output : "");
   for (std::string line; std::getline(lines, line);) {
     const auto container = nlohmann::json::parse(line, nullptr, /*allow_exceptions=*/false);
     if (!container.is_object()) continue;

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <chrono>
 #include <map>
 #include <set>
@@ -44,7 +44,7 @@ std::string workload_of_pod(const Object& pod) {
     kind = parent;
     name.resize(name.size() - ending.size());
   }
-  std::ranges::transform(kind, kind.begin(), [](unsigned char one) { return std::tolower(one); });
+  boost::to_lower(kind);
   return fmt::format("{}/{}/{}", pod.space, kind, name);
 }
 

@@ -197,7 +197,8 @@ NodePtr parse_document(const Source& source, Problems& problems, std::size_t fro
   }
   NodePtr root = finished(Node{.at = {&source, static_cast<std::uint32_t>(from), 1}});
   const std::optional<yaml::Mistake> mistake = yaml::read_documents(
-      source.text(), {.from = from, .max_depth = kMaxDepth, .max_aliased = kMaxAliased},
+      source.text(),
+      {.from = from, .repairs_invalid = true, .max_depth = kMaxDepth, .max_aliased = kMaxAliased},
       [&](const yaml::Value& value) { root = NodeConverter(source, problems).convert(value); });
   if (!mistake) return root;
   const Position at = {&source, static_cast<std::uint32_t>(mistake->offset),

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "base/utf8.h"
 #include "scenarios/loader/document.h"
 
 namespace chokepoint {
@@ -39,21 +40,6 @@ std::size_t quoted_length(std::string_view rest) {
     }
   }
   return kNotClosed;
-}
-
-// Length of the well-formed character of UTF-8 in front; 0 when it is not one.
-std::size_t character_length(std::string_view rest) {
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(rest[i]); };
-  const unsigned char lead = byte(0);
-  if (lead < 0x80) return 1;
-  const std::size_t length = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : 2;
-  if (lead < 0xC2 || lead > 0xF4 || rest.size() < length) return 0;
-  for (std::size_t i = 1; i < length; ++i) {
-    if ((byte(i) & 0xC0U) != 0x80U) return 0;
-  }
-  const bool overlong = (lead == 0xE0 && byte(1) < 0xA0) || (lead == 0xF0 && byte(1) < 0x90);
-  const bool outside = (lead == 0xED && byte(1) > 0x9F) || (lead == 0xF4 && byte(1) > 0x8F);
-  return overlong || outside ? 0 : length;
 }
 
 bool is_control(char c) {
@@ -96,7 +82,7 @@ std::optional<Problem> problem_of_text(const Source& source) {
     return Problem{{&source, 0, 1}, fmt::format("larger than {} MiB", kMaxBytes >> 20U), ""};
   }
   for (std::size_t i = 0; i < text.size();) {
-    const std::size_t length = character_length(text.substr(i, 4));
+    const std::size_t length = decode_utf8(text.substr(i, 4)).bytes;
     if (length == 0) {
       return Problem{position(source, i, 1), "not UTF-8 text", "save the file as UTF-8"};
     }

@@ -4,7 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cctype>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <initializer_list>
 #include <set>
 #include <utility>
@@ -86,11 +86,9 @@ std::string as_paragraphs(std::initializer_list<std::string> texts) {
 
 // A term in the spelling of a field: "Health check" becomes health_check.
 std::string as_field_name(std::string_view term) {
-  std::string name;
-  for (const unsigned char letter : term) {
-    name += letter == ' ' ? '_' : static_cast<char>(std::tolower(letter));
-  }
-  return name;
+  std::string name(term);
+  std::ranges::replace(name, ' ', '_');
+  return boost::to_lower_copy(name);
 }
 
 // The row of docs/reference/glossary.md for a term; empty if there is none.

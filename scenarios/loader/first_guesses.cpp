@@ -4,7 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cctype>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <charconv>
 #include <cmath>
 
@@ -204,9 +204,8 @@ std::string advice_on_missing(const Node& node, const google::protobuf::FieldDes
 
 std::string advice_on_type(std::string_view type) {
   std::string name(type);
-  std::ranges::transform(name, name.begin(), [](unsigned char c) {
-    return c == '_' ? '-' : static_cast<char>(std::tolower(c));
-  });
+  boost::to_lower(name);
+  std::ranges::replace(name, '_', '-');
   for (const OtherWords& other : kOtherWords) {
     if (!lists(other.words, name)) continue;
     if (other.type == "service") return "leave 'type' out: it is a service";

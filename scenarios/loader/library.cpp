@@ -5,7 +5,7 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <system_error>
 
 #include "scenarios/loader/text_file.h"
@@ -25,9 +25,7 @@ std::string_view without_schema_line(std::string_view text) {
 // The scenarios whose names are close to `word` or contain it, as a question; empty if none is.
 std::string suggest_library_names(std::string word) {
   constexpr std::size_t kShortestPart = 3;
-  for (char& letter : word) {
-    letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  }
+  boost::to_lower(word);
   std::vector<std::string> near;
   for (const LibraryScenario& scenario : library()) {
     const std::vector<std::string> names = {std::string(scenario.name),

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "base/encoding.h"
 #include "base/secrets.h"
 #include "scenarios/loader/file_kinds.h"
 
@@ -10,7 +11,8 @@ namespace chokepoint {
 namespace {
 
 bool has_chokepoint_key(std::string_view line) {
-  for (const std::string_view prefix : {"\xEF\xBB\xBF", "- ", "{"}) {
+  line = without_byte_order_mark(line);
+  for (const std::string_view prefix : {"- ", "{"}) {
     if (line.starts_with(prefix)) line.remove_prefix(prefix.size());
   }
   for (const char* key :

@@ -1,6 +1,7 @@
 #include "scenarios/loader/rules.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cctype>
 #include <map>
 
@@ -65,8 +66,7 @@ std::string written(const EnumValueDescriptor* value) {
   const auto words =
       std::count_if(type.begin(), type.end(), [](unsigned char c) { return std::isupper(c) != 0; });
   std::string name = value->name().substr(type.size() + static_cast<std::size_t>(words));
-  std::transform(name.begin(), name.end(), name.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  boost::to_lower(name);
   return name;
 }
 

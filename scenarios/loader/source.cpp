@@ -3,16 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/encoding.h"
 #include "scenarios/yaml/lines.h"
 
 namespace chokepoint {
 namespace {
-
-std::string_view without_byte_order_mark(std::string_view text) {
-  constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
-  if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
-  return text;
-}
 
 int characters(std::string_view text) {
   return static_cast<int>(std::count_if(text.begin(), text.end(), begins_character));

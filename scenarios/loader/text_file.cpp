@@ -8,7 +8,7 @@
 #include <fstream>
 #include <utility>
 
-#include "base/utf16.h"
+#include "base/encoding.h"
 #include "scenarios/loader/document.h"
 
 namespace chokepoint {
@@ -42,7 +42,7 @@ Result<std::string> read_text_file(const std::filesystem::path& path) {
   }
   if (file.bad()) return unreadable(path, Code::unavailable, "cannot be read");
   if (text.size() > kMaxBytes) return text;
-  return utf8_from_utf16(std::move(text));
+  return decode_text(std::move(text), Decoding::exact);
 }
 
 }  // namespace chokepoint

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cctype>
 #include <map>
 
@@ -103,12 +104,6 @@ const ProductTable& product_table() {
   return kTable;
 }
 
-std::string in_lower_case(std::string_view name) {
-  std::string lower(name);
-  std::ranges::transform(lower, lower.begin(), [](unsigned char c) { return std::tolower(c); });
-  return lower;
-}
-
 }  // namespace
 
 Replication replication_named(std::string_view name) {
@@ -183,7 +178,7 @@ bool suggests_singleton(std::string_view text) {
 }
 
 bool is_inside_product(std::string_view name, std::size_t word, std::size_t at) {
-  const std::string lower = in_lower_case(name.substr(word));
+  const std::string lower = boost::to_lower_copy(std::string(name.substr(word)));
   return std::ranges::any_of(product_table().single_words, [&](const std::string& one) {
     const std::size_t end = word + one.size();
     return end > at && lower.starts_with(one) &&

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <charconv>
 #include <iterator>
 #include <limits>
@@ -70,8 +70,7 @@ std::optional<std::size_t> count_in(const std::string& word) {
 
 Result<TargetSelector> parse_selector(std::string_view target) {
   std::string lower(target);
-  for (char& letter : lower)
-    letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  boost::to_lower(lower);
   std::istringstream stream(lower);
   const std::vector<std::string> words(std::istream_iterator<std::string>{stream}, {});
   const Error unreadable{

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cctype>
 #include <charconv>
 #include <string_view>
@@ -48,8 +49,7 @@ bool needs_quotes(const std::string& text, bool is_string) {
       !std::ranges::all_of(text, [&](char c) { return is_alphanumeric_or(c, " ./_-+%$"); })) {
     return true;
   }
-  std::string lower = text;
-  for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  const std::string lower = boost::to_lower_copy(text);
   constexpr std::array kBooleans = {"y", "n", "yes", "no", "on", "off", "true", "false"};
   return lower == "null" ||
          (is_string && (std::ranges::count(kBooleans, lower) > 0 || is_number_or_date(lower)));
@@ -197,7 +197,11 @@ bool Yaml::is_block(std::size_t column) const {
 
 std::string Yaml::flow(bool is_json) const {
   if (kind_ == Kind::null) return "null";
-  if (kind_ == Kind::plain && !is_json) return text_;
+  const bool is_count = !text_.empty() &&
+                        text_.find_first_not_of("0123456789") == std::string::npos &&
+                        (text_ == "0" || text_[0] != '0');
+  const bool is_json_literal = is_count || text_ == "true" || text_ == "false";
+  if (kind_ == Kind::plain && (!is_json || is_json_literal)) return text_;
   if (kind_ == Kind::plain || kind_ == Kind::quoted) return double_quoted(text_);
   std::string inside;
   for (std::size_t i = 0; i < children_.size(); ++i) {

@@ -78,7 +78,7 @@ class Yaml {
 
   // The value in flow style.
   std::string line() const { return flow(false); }
-  // The same as JSON, with all scalars as strings. The tree must have no literals.
+  // The same as JSON. All scalars but unquoted counts and booleans are strings.
   std::string json() const { return flow(true); }
   // The entries or items in block style, each with a line end.
   std::string lines(std::size_t indent = 0) const;

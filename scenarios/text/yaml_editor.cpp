@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/encoding.h"
+#include "scenarios/yaml/lines.h"
+
 namespace chokepoint {
 namespace {
 
@@ -64,6 +67,31 @@ bool is_block_mapping(const Node& node) {
          });
 }
 
+// The end of its last character that is no blank.
+std::size_t end_of_node(std::string_view text, const yaml::Outline& node) {
+  if (node.is_flow || node.is_alias || node.kind == yaml::Kind::scalar)
+    return text.find_last_not_of(" \t\r\n", node.end - 1) + 1;
+  std::size_t end = node.key_begin + 1;
+  for (const yaml::Outline& child : node.children) end = std::max(end, end_of_node(text, child));
+  return end;
+}
+
+// A merged key may stand anywhere above, so this is not always that of the last child.
+std::size_t last_key_of(const yaml::Outline& map) {
+  return std::ranges::max_element(map.children, {}, &yaml::Outline::key_begin)->key_begin;
+}
+
+std::size_t column_of(std::string_view text, std::size_t offset) {
+  return offset - yaml::line_begin(text, offset);
+}
+
+// Whether the text begins with a brace and a key in double quotes.
+bool begins_as_json(std::string_view text) {
+  const std::size_t first = yaml::next_token(text, 0);
+  return yaml::byte_at(text, first) == '{' &&
+         yaml::byte_at(text, yaml::next_token(text, first + 1)) == '"';
+}
+
 }  // namespace
 
 std::vector<std::string> split_lines(std::string_view text) {
@@ -102,8 +130,11 @@ std::pair<std::string_view, std::string_view> split_comment(std::string_view lin
   return {without_blanks(line.substr(0, at)), without_blanks(line.substr(at))};
 }
 
-YamlEditor::YamlEditor(std::string_view text)
-    : source_("text", text, 0), byte_order_mark_(text.starts_with("\uFEFF") ? "\uFEFF" : "") {
+YamlEditor::YamlEditor(std::string_view text) : YamlEditor(text, true) {}
+
+YamlEditor::YamlEditor(std::string_view text, bool has_fields)
+    : source_("text", text, 0), byte_order_mark_(byte_order_mark_of(text)) {
+  if (!has_fields) return;
   Problems problems;
   root_ = parse_document(source_, problems);
   if (!problems.empty()) root_ = nullptr;
@@ -227,30 +258,83 @@ void YamlEditor::replace(const Path& field, const Yaml& entries) {
   }
 }
 
-// The entries go before the last key, where no comment and no trailing comma can be in the way.
-void YamlEditor::append_in_braces(const std::string& section, const Yaml& entries) {
-  const std::string_view text = source_.text();
-  const bool is_json = is_flow_mapping(*root_) && !root_->entries.empty() &&
-                       text[root_->entries.front().at.offset] == '"';
-  const Entry* found = root_->find(section);
-  const Yaml added = found == nullptr ? Yaml::map({{section, entries}}) : entries;
-  std::string line = is_json ? added.json() : added.line();
-  const Node& map = found == nullptr ? *root_ : *found->value;
-  if (found != nullptr && map.kind == Node::Kind::null) {
-    const std::size_t begin = text.find(':', found->at.offset) + 1;
-    const std::size_t word = text.find_first_not_of(" \t", begin);
-    const std::size_t end = text.find_first_not_of("nulNUL~", word);
-    splices_[{begin, end == word ? begin : end, false}] = " " + line;
-    return;
+bool YamlEditor::set_scalar(const yaml::Outline& scalar, const std::string& value) {
+  std::string_view written = source_.text().substr(scalar.begin, scalar.end - scalar.begin);
+  if (!scalar.is_alias) {
+    const std::size_t start = written.rfind(scalar.text);
+    if (start == kNoOffset || scalar.text.empty()) return false;
+    written = written.substr(start, scalar.text.size());
   }
+  splice(written, value);
+  return true;
+}
+
+void YamlEditor::add_lines(std::size_t offset, const std::string& lines) {
+  const std::string_view text = source_.text();
+  const bool begins_line = offset == text.size() && (text.empty() || text.ends_with('\n'));
+  splices_[{offset, offset, false}] +=
+      begins_line ? lines : "\n" + lines.substr(0, lines.size() - 1);
+}
+
+bool YamlEditor::add(const yaml::Outline& node, const yaml::Outline* parent, const Yaml& added) {
+  const std::string_view text = source_.text();
+  const bool has_key = parent != nullptr && parent->kind == yaml::Kind::map;
+  if (node.is_alias || node.kind == yaml::Kind::scalar) return false;
+  if (node.kind == yaml::Kind::null) return has_key && fill_null(node, *parent, added);
+  if (node.is_flow) {
+    add_in_brackets(node, added);
+  } else if (node.kind == yaml::Kind::list) {
+    const std::size_t dash = text.rfind('-', node.children.front().begin - 1);
+    add_lines(yaml::line_end(text, end_of_node(text, node)), added.lines(column_of(text, dash)));
+  } else {
+    // A new key of a section comes first, where no action of a template encloses it.
+    add_lines(yaml::line_end(text, has_key ? node.key_begin : end_of_node(text, node)),
+              added.lines(column_of(text, last_key_of(node))));
+  }
+  return true;
+}
+
+bool YamlEditor::fill_null(const yaml::Outline& null, const yaml::Outline& parent,
+                           const Yaml& added) {
+  const std::string_view text = source_.text();
+  const std::size_t colon = text.find(':', null.key_begin + null.key.size());
+  const bool is_spelled = null.end > null.begin;
+  if (colon == kNoOffset || (is_spelled && !yaml::is_one_of(text[null.begin], "~nN"))) return false;
+  const std::size_t end = is_spelled ? null.end : colon + 1;
+  const std::string line = parent.is_flow && begins_as_json(text) ? added.json() : added.line();
+  const bool stays_in_line = parent.is_flow || (!line.starts_with('{') && !line.starts_with('['));
+  splices_[{colon + 1, end, false}] = stays_in_line ? " " + line : "";
+  if (!stays_in_line)
+    add_lines(yaml::line_end(text, end), added.lines(column_of(text, null.key_begin) + 2));
+  return true;
+}
+
+// Entries go before the last key, where no comment and no trailing comma can be in the way.
+void YamlEditor::add_in_brackets(const yaml::Outline& node, const Yaml& added) {
+  const std::string_view text = source_.text();
+  std::size_t at = text.find_first_of("{[", node.begin) + 1;
+  const bool has_keys = node.kind == yaml::Kind::map && !node.children.empty();
+  if (has_keys) at = std::max(at, last_key_of(node));
+  const bool is_json = begins_as_json(text) || (has_keys && text[at] == '"');
+  std::string line = is_json ? added.json() : added.line();
   line = line.substr(1, line.size() - 2);
-  std::size_t at = map.at.offset + std::size_t{1};
-  if (!map.entries.empty()) {
-    at = map.entries.back().at.offset;
-    const std::size_t before = text.find_last_not_of(" \t", at - 1);
-    line += "," + std::string(text[before] == '\n' ? text.substr(before, at - before) : " ");
+  if (has_keys) {
+    const std::string_view margin = text.substr(0, at).substr(yaml::line_begin(text, at));
+    line += without_blanks(margin).empty() ? ",\n" + std::string(margin) : ", ";
+  } else if (!node.children.empty()) {
+    at = end_of_node(text, node.children.back());
+    line.insert(0, ", ");
   }
   splices_[{at, at, false}] = line;
+}
+
+bool YamlEditor::append_in_braces(const std::string& section, const Yaml& entries) {
+  std::vector<yaml::Outline> documents;
+  if (yaml::read_outlines(source_.text(), 0, {.repairs_invalid = true}, documents)) return false;
+  const yaml::Outline& root = documents.front();
+  const yaml::Outline* found = root.find(section);
+  return found == nullptr ? add(root, nullptr, Yaml::map({{section, entries}}))
+                          : add(*found, &root, entries);
 }
 
 bool YamlEditor::append(const std::string& section, const Yaml& entries) {
@@ -261,8 +345,7 @@ bool YamlEditor::append(const std::string& section, const Yaml& entries) {
   if (found == nullptr || is_null
           ? is_flow_mapping(*root_)
           : found->value->at.offset > found->at.offset && is_flow_mapping(*found->value)) {
-    append_in_braces(section, entries);
-    return true;
+    return append_in_braces(section, entries);
   }
   const Field* top = find({});
   if (top == nullptr) return false;
@@ -279,11 +362,8 @@ bool YamlEditor::append(const std::string& section, const Yaml& entries) {
   const bool has_alias = found->value.use_count() > 1;  // aliases share their anchor's node
   if (field.value.starts_with('&') && !has_alias && !field.node->entries.empty()) {
     const Position& first = field.node->entries.front().at;
-    if (field.value.find('{') != kNoOffset) {
-      append_in_braces(section, entries);
-    } else {
-      splices_[{at, at, true}] += entries.lines(first.offset - line_begin(first));
-    }
+    if (field.value.find('{') != kNoOffset) return append_in_braces(section, entries);
+    splices_[{at, at, true}] += entries.lines(first.offset - line_begin(first));
     return true;
   }
   if (!field.child_indent && !(is_null && field.is_one_line)) return false;

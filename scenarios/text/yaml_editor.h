@@ -1,6 +1,7 @@
 #pragma once
 // The YAML editor: changes, adds and removes single entries of a text. All other bytes stay, and
-// new lines get the text's line ends. Paths and fields always describe the original text.
+// new lines get the text's line ends. Paths, fields and nodes always describe the original text,
+// without its byte order mark.
 
 #include <cstddef>
 #include <functional>
@@ -14,6 +15,7 @@
 
 #include "scenarios/loader/document.h"
 #include "scenarios/text/yaml.h"
+#include "scenarios/yaml/outline.h"
 
 namespace chokepoint {
 
@@ -41,7 +43,10 @@ class YamlEditor {
     std::size_t end = 0;
   };
 
+  // For one of Chokepoint's own files, whose fields are found by their paths.
   explicit YamlEditor(std::string_view text);
+  // For any other YAML, also a template. It has no fields, so the caller brings the nodes.
+  static YamlEditor without_fields(std::string_view text) { return {text, false}; }
   YamlEditor(const YamlEditor&) = delete;  // its tree points into it
   YamlEditor& operator=(const YamlEditor&) = delete;
 
@@ -69,16 +74,28 @@ class YamlEditor {
   // follows it, they end the document. JSON stays JSON. False if the layout allows no addition.
   bool append(const std::string& section, const Yaml& entries);
 
+  // These reach into lists and brackets. They return false if the node allows no such edit.
+  // Replaces the text of a scalar. Its anchor, tag and quotes stay.
+  bool set_scalar(const yaml::Outline& scalar, const std::string& value);
+  // Adds the entries or items of `added` to a collection, or writes it in place of null.
+  bool add(const yaml::Outline& node, const yaml::Outline* parent, const Yaml& added);
+  // Adds whole lines at the end of a line, or of the text.
+  void add_lines(std::size_t offset, const std::string& lines);
+
   std::string text() const;
 
  private:
   // The offsets of what is replaced, and whether the new text begins a line.
   using Stretch = std::tuple<std::size_t, std::size_t, bool>;
 
+  YamlEditor(std::string_view text, bool has_fields);
+
   void index_children(const Node& map, const Path& path);
   void splice(std::string_view part, std::string text);
   void erase_value(const Field& field);
-  void append_in_braces(const std::string& section, const Yaml& entries);
+  bool append_in_braces(const std::string& section, const Yaml& entries);
+  bool fill_null(const yaml::Outline& null, const yaml::Outline& parent, const Yaml& added);
+  void add_in_brackets(const yaml::Outline& node, const Yaml& added);
 
   Source source_;
   std::string byte_order_mark_;

@@ -5,11 +5,11 @@
 #include <yaml.h>
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 #include <new>
 #include <vector>
 
+#include "base/encoding.h"
 #include "base/utf8.h"
 
 namespace chokepoint::yaml {
@@ -24,15 +24,6 @@ bool needs_mask(std::uint32_t code) {
   return (code < 0x20 && code != '\t' && code != '\n' && code != '\r') ||
          (code >= 0x7F && code < 0xA0) || code == 0x2028 || code == 0x2029 || code == 0xFFFE ||
          code == 0xFFFF;
-}
-
-CodePoint from_windows_1252(char byte) {
-  constexpr std::array<std::uint16_t, 32> kUnlikeLatin1 = {
-      0x20AC, 0x0081, 0x201A, 0x0192, 0x201E, 0x2026, 0x2020, 0x2021, 0x02C6, 0x2030, 0x0160,
-      0x2039, 0x0152, 0x008D, 0x017D, 0x008F, 0x0090, 0x2018, 0x2019, 0x201C, 0x201D, 0x2022,
-      0x2013, 0x2014, 0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0x009D, 0x017E, 0x0178};
-  const std::uint32_t code = static_cast<unsigned char>(byte);
-  return {.value = code >= 0x80 && code < 0xA0 ? kUnlikeLatin1[code - 0x80] : code, .bytes = 1};
 }
 
 std::string unmasked(std::string_view text) {
@@ -112,8 +103,7 @@ class Feed {
       ++index_;
       return;
     }
-    CodePoint next = decode_utf8(text_.substr(offset_));
-    if (next.bytes == 0) next = from_windows_1252(text_[offset_]);
+    const CodePoint next = first_character(text_.substr(offset_));
     // Files that were joined keep their byte order marks.
     const bool begins_line =
         offset_ == 0 || text_[offset_ - 1] == '\n' || text_[offset_ - 1] == '\r';

@@ -78,6 +78,16 @@ bool lacks_key(std::string_view text, const SyntaxError& error) {
   return is_one_of(byte_at(text, last), "\r\n,[{");
 }
 
+bool is_last_key_without_colon(std::string_view text, const SyntaxError& error) {
+  if (error.problem != "could not find expected ':'" ||
+      is_one_of(byte_at(text, error.context_at), "[{&*!")) {
+    return false;
+  }
+  const std::string_view rest =
+      text.substr(next_token(text, end_of_scalar(text, error.context_at)));
+  return rest.empty() || rest.starts_with("---") || rest.starts_with("...");
+}
+
 // The problem that explains the error best, in the words of the parser.
 std::string_view cause_of(std::string_view text, const SyntaxError& error) {
   const char found = byte_at(text, error.at);
@@ -108,6 +118,15 @@ std::optional<Mistake> no_break_space_in(std::string_view text, const Value& sca
   return no_break_space_at(scalar.begin + space);
 }
 
+std::optional<Mistake> control_character_in(std::string_view text) {
+  const auto found = std::ranges::find_if(text, [](unsigned char byte) {
+    return byte < ' ' && byte != '\t' && byte != '\n' && byte != '\r';
+  });
+  if (found == text.end()) return std::nullopt;
+  return Mistake{static_cast<std::size_t>(found - text.begin()), 1, "a control character",
+                 "delete it, or write it in double quotes as an escape such as \\e"};
+}
+
 Mistake mistake_of(std::string_view text, const SyntaxError& found) {
   const SyntaxError error = at_next_colon(text, found);
   if (error.problem == "found unexpected end of stream" ||
@@ -125,6 +144,10 @@ Mistake mistake_of(std::string_view text, const SyntaxError& found) {
   }
   if (const std::optional<std::size_t> space = no_break_space_near(text, at)) {
     return no_break_space_at(*space);
+  }
+  if (is_last_key_without_colon(text, error)) {
+    return {error.context_at, end_of_scalar(text, error.context_at) - error.context_at,
+            "a key without a colon", "add ':' and its value, or delete the line"};
   }
   if (lacks_key(text, error)) return {at, 1, "a key must not be empty"};
   const bool is_unexpected = error.problem.starts_with("did not find expected");

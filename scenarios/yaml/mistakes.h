@@ -16,4 +16,7 @@ Mistake mistake_of(std::string_view text, const SyntaxError& error);
 // line into one scalar. Files that no schema checks would lose that line without an error.
 std::optional<Mistake> no_break_space_in(std::string_view text, const Value& scalar);
 
+// The first ASCII control character that YAML forbids.
+std::optional<Mistake> control_character_in(std::string_view text);
+
 }  // namespace chokepoint::yaml

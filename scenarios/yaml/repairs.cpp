@@ -21,6 +21,19 @@ Repair mask(std::string_view text, std::size_t offset) {
   return {offset, {1, masked(text[offset])}};
 }
 
+Repair invalid(Repair repair) {
+  repair.is_valid_yaml = false;
+  return repair;
+}
+
+// Whether only a tab puts its line deeper than the line before it.
+bool is_indenting_tab(std::string_view text, std::size_t tab) {
+  const std::size_t line = line_begin(text, tab);
+  const std::string_view before = previous_line(text, tab);
+  return skip_over(text, line, " ") == tab && !before.empty() && !before.starts_with("---") &&
+         tab - line <= skip_over(before, 0, " ");
+}
+
 bool begins_block_entry(std::string_view text, std::size_t offset) {
   while (is_one_of(byte_at(text, offset), "&!")) {
     offset = skip_over(text, text.find_first_of(kWhiteSpace, offset), " \t");
@@ -55,10 +68,12 @@ std::optional<Repair> repair_tab(std::string_view text, const SyntaxError& error
       return repair_leading_tab(text, error);
     }
     if (!is_one_of(first, "\r\n#")) return std::nullopt;
-    return Repair{error.at, {next - error.at, ""}};
+    return invalid({error.at, {next - error.at, ""}});
   }
-  if (is_one_of(first, "\r\n#,]}") || error.bracket != 0) return spaces;
+  if (is_one_of(first, "\r\n#")) return spaces;
   const bool follows_scalar = error.problem.starts_with("found a tab character");
+  spaces.is_valid_yaml = !follows_scalar && !is_indenting_tab(text, error.at);
+  if (is_one_of(first, ",]}") || error.bracket != 0) return spaces;
   if (follows_scalar || begins_block_entry(text, next)) return std::nullopt;
   return spaces;
 }
@@ -98,13 +113,25 @@ std::optional<Repair> repair_document_start(std::string_view text, const SyntaxE
   const std::size_t last = text.substr(0, error.at).find_last_not_of(kWhiteSpace);
   if (is_one_of(byte_at(text, error.at), ",]}:") || error.at == text.size()) return std::nullopt;
   if (byte_at(text, error.at) == '{' && byte_at(text, last) == '}') {
-    return insertion(error.at, "\n--- ");
+    return invalid(insertion(error.at, "\n--- "));
   }
   const std::size_t line = line_begin(text, error.at);
   if (skip_over(text, line, " ") != error.at || !is_between_documents(text, error.at)) {
     return std::nullopt;
   }
-  return insertion(line, "---\n");
+  const Repair start = insertion(line, "---\n");
+  return previous_line(text, error.at).starts_with("...") ? start : invalid(start);
+}
+
+// Makes a comment of an unknown directive, or of the lone `%` that zsh prints after an output.
+std::optional<Repair> repair_directive(std::string_view text, const SyntaxError& error) {
+  const std::size_t line = line_begin(text, error.at);
+  const Repair comment{line, {1, "#"}};
+  if (skip_over(text, line + 1, kWhiteSpace) == text.size()) return invalid(comment);
+  if (!is_between_documents(text, error.at)) return std::nullopt;
+  std::size_t next = line;
+  while (byte_at(text, next) == '%') next = next_token(text, line_end(text, next));
+  return text.substr(next).starts_with("---") ? comment : invalid(comment);
 }
 
 // Whether the line ends with a colon, an anchor or a tag.
@@ -120,12 +147,12 @@ std::optional<Repair> repair_missing_colon(std::string_view text, const SyntaxEr
   const bool is_plain = !is_one_of(byte_at(text, begin), "[{&*!\"'");
   const bool has_comment = byte_at(text, next) == '#';
   if ((!is_plain || has_comment) && awaits_value(previous_line(text, begin))) {
-    return insertion(begin, " ");  // a value in the column of its key
+    return invalid(insertion(begin, " "));  // a value in the column of its key
   }
   const std::string_view rest = text.substr(next_token(text, end));
   const bool ends_document = rest.empty() || rest.starts_with("---") || rest.starts_with("...");
   if (is_one_of(byte_at(text, begin), "[{&*!") || !ends_document) return std::nullopt;
-  return insertion(end, ":");  // a last key without a value
+  return invalid(insertion(end, ":"));  // a last key without a value
 }
 
 std::optional<Repair> repair_in_flow(std::string_view text, const SyntaxError& error) {
@@ -135,7 +162,7 @@ std::optional<Repair> repair_in_flow(std::string_view text, const SyntaxError& e
     return mask(text, error.at);  // [--listen, :8080]
   }
   if (lacks_value && found == ',') {  // [a, , b]
-    return error.bracket == '[' ? insertion(error.at, "~") : Repair{error.at, {1, " "}};
+    return invalid(error.bracket == '[' ? insertion(error.at, "~") : Repair{error.at, {1, " "}});
   }
   return std::nullopt;
 }
@@ -162,19 +189,16 @@ std::optional<Repair> repair_of(std::string_view text, const SyntaxError& error)
     if (word < error.at && is_one_of(text[word], "&*")) return repair_name(text, word);
   }
   if (problem == "did not find expected whitespace or line break" && is_one_of(found, "[]{}\"|>")) {
-    return insertion(error.at, " ");  // !If[a, b, c]
+    return invalid(insertion(error.at, " "));  // !If[a, b, c]
   }
-  if (problem == "found unknown escape character" && next == '\'') return Repair{error.at, {1, ""}};
+  if (problem == "found unknown escape character" && next == '\'')
+    return invalid({error.at, {1, ""}});
   if (problem == "found invalid Unicode character escape code") {
     return repair_surrogates(text, error.at);
   }
   if (problem.ends_with("directive name") || problem == "found incompatible YAML document" ||
       problem == "found unexpected non-alphabetical character") {
-    // zsh prints a lone `%` after the output that people copy.
-    const bool is_end_mark =
-        skip_over(text, line_begin(text, error.at) + 1, kWhiteSpace) == text.size();
-    if (!is_end_mark && !is_between_documents(text, error.at)) return std::nullopt;
-    return Repair{line_begin(text, error.at), {1, "#"}};
+    return repair_directive(text, error);
   }
   if (problem == "did not find expected <document start>") {
     return repair_document_start(text, error);

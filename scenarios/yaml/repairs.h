@@ -1,6 +1,6 @@
 #pragma once
-// libyaml refuses some texts that YAML 1.2 allows or that releases up to 0.3 read. A repair spells
-// such a place in a way that libyaml reads with the same meaning.
+// libyaml refuses some texts that YAML 1.2 allows, and some invalid ones that stored scenarios may
+// contain. A repair spells such a place in a way that libyaml reads with the same meaning.
 
 #include <cstddef>
 #include <optional>
@@ -13,6 +13,7 @@ namespace chokepoint::yaml {
 struct Repair {
   std::size_t offset = 0;
   Replacement replacement = {};
+  bool is_valid_yaml = true;  // false if YAML 1.2 forbids the original text
 };
 
 // Nothing if the text is really wrong.

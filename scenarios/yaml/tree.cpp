@@ -5,7 +5,7 @@
 // - An alias means the last anchor of that name in its document.
 // - In a merge, written keys win, then the earlier mapping of a list. Merged mappings bring their
 //   own merges. A `<<` with any other value is an ordinary key.
-// - The forms of repairs.h are read, although PyYAML refuses them.
+// - The valid forms of repairs.h are read, although PyYAML refuses them.
 // Like PyYAML, it refuses empty keys, keys that span lines without `?`, and a top-level block
 // scalar without indentation.
 #include "scenarios/yaml/tree.h"
@@ -220,6 +220,7 @@ class DocumentReader {
   std::optional<Mistake> read() {
     while (!parse()) {
     }
+    if (!mistake_ && !options_.repairs_invalid) return control_character_in(text_);
     return std::move(mistake_);
   }
 
@@ -260,6 +261,7 @@ class DocumentReader {
 
   bool apply(std::optional<Repair> repair) {
     if (!repair || repair->offset < std::max(start_, options_.from)) return false;
+    if (!repair->is_valid_yaml && !options_.repairs_invalid) return false;
     reparsed_ += repair->offset - start_;
     return reparsed_ <= kMaxReparsedBytes &&
            replacements_.emplace(repair->offset, std::move(repair->replacement)).second;

@@ -39,7 +39,8 @@ struct Value {
 struct Options {
   std::size_t from = 0;  // the text before this offset is ignored
   bool allows_several_documents = false;
-  bool merges_keys = false;  // otherwise `<<` is an ordinary key
+  bool merges_keys = false;      // otherwise `<<` is an ordinary key
+  bool repairs_invalid = false;  // reads the invalid forms of repairs.h, and control characters
   int max_depth = 64;
   std::uint64_t max_aliased = 1'000'000;  // values that aliases add, in all documents together
 };

@@ -41,10 +41,26 @@ class ImportFiles(unittest.TestCase):
         for text in (COMPOSE, GRAPH, "wéb → db\n"):
             plain = text.encode()
             expected = self.command("import", "-", stdin=plain)
-            for data in (text.encode("utf-8-sig"), text.encode("utf-16-be"),
+            for data in (text.encode("utf-8-sig"), ("\ufeff" + text).encode("utf-16-be"),
                          gzip.compress(text.replace("\n", "\r\n").encode("utf-16")),
                          gzip.compress(plain[:9]) + gzip.compress(plain[9:])):
                 self.assertEqual(self.command("import", "-", stdin=data), expected)
+
+    def test_utf16_needs_its_byte_order_mark(self):
+        self.assertIn("byte order mark", self.command("import", "-", stdin=COMPOSE.encode("utf-16-le"), code=2))
+        write("deploy/compose.yaml", COMPOSE)
+        write("deploy/more.yaml", COMPOSE.encode("utf-16-le"))
+        self.assertIn("byte order mark", self.command("import", "deploy", "--out", "draft.yaml"))
+
+    def test_windows_1252_gives_the_same_draft(self):
+        self.assertEqual(self.command("import", "-", stdin="wéb -> café".encode("cp1252")),
+                         self.command("import", "-", stdin="wéb -> café".encode()))
+
+    def test_the_gate_fails_a_file_that_is_no_longer_yaml(self):
+        write("old/compose.yaml", "services: {web: {image: web}}\nvolumes:\n")
+        for ending in ("volumes\n", "volumes: [a, , b]\n", "volumes:\n{}\n"):
+            write("new/compose.yaml", "services: {web: {image: web}}\n" + ending)
+            self.command("search", "new", "--baseline", "old", code=1)
 
     def test_characters_may_span_chunks(self):
         text = '[{"pad": "' + "😀a" * 300_000 + '"},' + GRAPH[1:]
@@ -73,6 +89,7 @@ class ImportFiles(unittest.TestCase):
 
     def test_other_formats_are_named(self):
         for data, name in ((b"<mxfile><diagram/></mxfile>", "draw.io"), (b"PK\3\4\0", "terraform show -json"),
+                           (b"\x89PNG\r\n\0", "picture"), (b"\x28\xb5\x2f\xfd\0", "zstd"),
                            (b'{"Traces": [{"Segments": []}]}', "X-Ray"), (b"\n\x20\n\x0cservice.name\x12", "protobuf"),
                            (b'resource "a" "b" {\n password = "badger33"\n}', "Terraform source"),
                            (b'{"traces": [{"rootServiceName": "a"}]}', "Tempo"), (b'{"data": []}', "found nothing")):

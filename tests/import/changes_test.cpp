@@ -12,9 +12,9 @@
 #include <random>
 #include <regex>
 
+#include "base/subprocess.h"
 #include "import/changes/difference.h"
 #include "import/paths.h"
-#include "import/repository/tool.h"
 #include "tests/paths.h"
 
 namespace chokepoint::import::changes {
@@ -157,8 +157,8 @@ class RepositoryLaws : public ::testing::TestWithParam<const char*> {
  protected:
   void SetUp() override {
     const std::string name = fs::path(GetParam()).filename();
-    if ((name == "chart" && !repository::find_tool("helm")) ||
-        (name == "overlays" && !repository::find_tool("kustomize")))
+    if ((name == "chart" && !find_on_path("helm")) ||
+        (name == "overlays" && !find_on_path("kustomize")))
       GTEST_SKIP() << "its tool is not installed";
     for (const fs::path& copy : {old_, new_}) {
       fs::create_directories(copy);

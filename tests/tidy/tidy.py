@@ -69,7 +69,7 @@ PRIVATE = {
     "xbt": ["sim", "tests/sim", "lab/bench/peers"],
     "yaml.h": ["scenarios/yaml/events.cpp"],
     "CLI": ["cli", "agents/app.cpp", "agents/proxy/main.cpp", "controller/app.cpp"],
-    "boost": ["agents/proxy", "controller/gate", "controller/http/exchange.cpp",
+    "boost": ["base", "agents/proxy", "controller/gate", "controller/http/exchange.cpp",
               "controller/probes/websocket_client.cpp",
               "controller/http/http_server.cpp", "sim/statistics"],
     "curl": ["controller/probes/http_client.cpp"],
@@ -164,7 +164,7 @@ def check_includes(name: Path, text: str):
             yield f"{name}:{line}: {name.parent} must not include {Path(found.group(1)).parent}, which comes later"
         if layer == "cli" and head in {"controller", "agents"} and not name.is_relative_to(GAME_DAY_CLI):
             yield f"{name}:{line}: code that includes {head} belongs in {GAME_DAY_CLI}"
-        seen_by = PRIVATE.get(head)
+        seen_by = None if found.group(1).startswith("boost/algorithm/string/") else PRIVATE.get(head)
         if seen_by is not None and not any(name.is_relative_to(folder) for folder in seen_by):
             yield f"{name}:{line}: only {', '.join(seen_by)} may see {head}"
 

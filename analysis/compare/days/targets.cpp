@@ -1,6 +1,7 @@
 #include "analysis/compare/days/targets.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cctype>
 #include <map>
 #include <optional>
@@ -294,10 +295,8 @@ std::vector<std::string> targets_named(const v1::Scenario& design, const std::st
 }
 
 SimilarTarget similar_target(const v1::Scenario& design, const std::string& name) {
-  std::string lower = name;
-  for (char& letter : lower)
-    letter =
-        letter == '_' ? '-' : static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  std::string lower = boost::to_lower_copy(name);
+  std::ranges::replace(lower, '_', '-');
   std::string spaced = lower;
   std::ranges::replace(spaced, '-', ' ');
   if (parse_selector(spaced)) return {spaced, true};

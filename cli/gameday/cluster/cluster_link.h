@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "base/memory_file.h"
 #include "chokepoint/v1/agent.pb.h"
 #include "chokepoint/v1/cluster.pb.h"
 #include "cli/gameday/cluster/kubectl.h"

@@ -6,7 +6,6 @@
 #include <string>
 #include <vector>
 
-#include "base/descriptor.h"
 #include "base/result.h"
 
 namespace chokepoint::cli {
@@ -16,19 +15,6 @@ using KubectlWords = std::vector<std::string>;
 // Runs it to its end, and gives its standard output. Errors: not_found without a kubectl;
 // unavailable, with its last complaint.
 Result<std::string> kubectl(const KubectlWords& words, const std::string& input = "");
-
-// A file in memory, which ends with this object. It keeps keys off the disk.
-class MemoryFile {
- public:
-  explicit MemoryFile(const std::string& content = "");
-
-  int descriptor() const { return file_.number(); }
-  std::string path() const;
-  std::string content() const;
-
- private:
-  Descriptor file_;
-};
 
 // `kubectl port-forward`, on a free port of the loopback interface. It ends with this object, and
 // with the calling thread. Ctrl-C does not end it: the command still has to abort its game day.

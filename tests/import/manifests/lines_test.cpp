@@ -15,6 +15,7 @@
 #include <string>
 #include <vector>
 
+#include "base/subprocess.h"
 #include "import/draft/draft.h"
 #include "import/patch/yaml_edit.h"
 #include "import/paths.h"
@@ -52,9 +53,7 @@ class SourceLines : public testing::Test {
   }
   void TearDown() override { std::filesystem::current_path(before_); }
 
-  static bool has_tools() {
-    return repository::find_tool("helm") && repository::find_tool("kustomize");
-  }
+  static bool has_tools() { return find_on_path("helm") && find_on_path("kustomize"); }
 
   static Facts imported() {
     Result<Imported> read = read_paths({"."}, {});
@@ -387,6 +386,8 @@ TEST(YamlEdit, KeepsTheLayout) {
   EXPECT_EQ(edited("a: |\n  text\n\n# end\n", {"b"}), "a: |\n  text\nb: 2\n\n# end\n");
   EXPECT_EQ(edited("a: |\n  x: 1\nz: 1\n", {"a", "b"}), "a: |\n  x: 1\n  b: 2\nz: 1\n");
   EXPECT_EQ(edited("{\"a\": {\"z\": 1}}", {"a", "b"}), "{\"a\": {\"b\": 2, \"z\": 1}}");
+  EXPECT_EQ(edited("{\"a\": {}}", {"a", "b"}), "{\"a\": {\"b\": 2}}");
+  EXPECT_EQ(edited("\uFEFFa: 1\n", {"b"}, 4), "\uFEFFa: 1\nb: 2\n");
   EXPECT_EQ(edited("r: [{name: x, count: 1}]\n", {"r", "name=z", "count"}),
             "r: [{name: x, count: 1}, {name: z, count: 2}]\n");
   EXPECT_EQ(edited("a:\n  {{- if .x }}\n  z: {{ .y }}\n  {{- end }}\n", {"a", "b"}),

@@ -18,36 +18,57 @@ std::string spelled(const Value& value) {
 }
 
 // All documents, then the mistake and its offset.
-std::string outcome_of(const std::string& text) {
+std::string outcome_of(const std::string& text, bool repairs_invalid = true) {
   std::string all;
-  const auto mistake = read_documents(text, {.allows_several_documents = true},
-                                      [&](const Value& root) { all += spelled(root); });
+  const auto mistake =
+      read_documents(text, {.allows_several_documents = true, .repairs_invalid = repairs_invalid},
+                     [&](const Value& root) { all += spelled(root); });
   return mistake ? all + mistake->message + " at " + std::to_string(mistake->offset) : all;
 }
 
-TEST(YamlTree, ReadsWhatEarlierReleasesReadAndLibyamlRefuses) {
-  for (const auto& [text, tree] : std::initializer_list<std::pair<std::string, std::string>>{
-           {"{a:, b:}", "{<a>~<b>~}"},
-           {"[a:, b:]", "[{<a>~}{<b>~}]"},
-           {"[a:b, :80, ::1, c: {d: e}]", "[<a:b><:80><::1>{<c>{<d><e>}}]"},
-           {"[a, , b]", "[<a>~<b>]"},
-           {"a: [b,\n\tc\n\t]", "{<a>[<b><c>]}"},
-           {"a:\n\t# b\n-\tc\n", "{<a>[<c>]}"},
-           {"\t{\"a\": 1}", "{<a><1>}"},
-           {"a: |\n  \tb\n  c\n", "{<a><\tb\nc\n>}"},
-           {"a: >\n  \tb\n  c\n  d\n", "{<a><\tb\nc d\n>}"},
-           {"a:\n[b, c]\nd:\n'e'\n", "{<a>[<b><c>]<d><e>}"},
-           {"a: &b\n{}\nc: *b\n%", "{<a>{}<c>{}}"},
-           {"a: 1\nb\n", "{<a><1><b>~}"},
-           {"[&a.b 1, &a:b 2, &a@b 3, *a.b, *a:b, *a@b]", "[<1><2><3><1><2><3>]"},
-           {"%YAML 1.3\n%FOO\n---\na", "<a>"},
-           {"%YAML 1.2\na: 1\n...\nb: 2\n", "{<a><1>}{<b><2>}"},
-           {"{a: 1}\n{b: 2}", "{<a><1>}{<b><2>}"},
-           {R"("it\'s")", "<it's>"},
-           {"!If[a, b]", "[<a><b>]"},
-           {"a: b\u2028c\u0085d\x1B # \u2029e", "{<a><b\u2028c\u0085d\x1B>}"}}) {
-    EXPECT_EQ(outcome_of(text), tree) << text;
+using TextsAndTrees = std::initializer_list<std::pair<std::string, std::string>>;
+
+TEST(YamlTree, ReadsValidYamlThatLibyamlRefuses) {
+  for (const auto& [text, tree] :
+       TextsAndTrees{{"{a:, b:}", "{<a>~<b>~}"},
+                     {"[a:, b:]", "[{<a>~}{<b>~}]"},
+                     {"[a:b, :80, ::1, c: {d: e}]", "[<a:b><:80><::1>{<c>{<d><e>}}]"},
+                     {"a:\n\t# b\n-\tc\n", "{<a>[<c>]}"},
+                     {"a:\n \tb\n", "{<a><b>}"},
+                     {"\t{\"a\": 1}", "{<a><1>}"},
+                     {"a: |\n  \tb\n  c\n", "{<a><\tb\nc\n>}"},
+                     {"a: >\n  \tb\n  c\n  d\n", "{<a><\tb\nc d\n>}"},
+                     {"[&a.b 1, &a:b 2, &a@b 3, *a.b, *a:b, *a@b]", "[<1><2><3><1><2><3>]"},
+                     {"%YAML 1.3\n%FOO\n---\na", "<a>"},
+                     {"a: 1\n...\nb: 2\n", "{<a><1>}{<b><2>}"},
+                     {"a: b\u2028c\u0085d # \u2029e", "{<a><b\u2028c\u0085d>}"}}) {
+    EXPECT_EQ(outcome_of(text, false), tree) << text;
   }
+}
+
+TEST(YamlTree, RepairsInvalidYamlOnlyOnRequest) {
+  for (const auto& [text, tree] : TextsAndTrees{{"[a, , b]", "[<a>~<b>]"},
+                                                {"{a: 1, , b: 2}", "{<a><1><b><2>}"},
+                                                {"a: [b,\n\tc\n\t]", "{<a>[<b><c>]}"},
+                                                {"a:\n\tb\n", "{<a><b>}"},
+                                                {"a:\n[b, c]\nd:\n'e'\n", "{<a>[<b><c>]<d><e>}"},
+                                                {"a: &b\n{}\nc: *b\n", "{<a>{}<c>{}}"},
+                                                {"a: 1\n%", "{<a><1>}"},
+                                                {"a: 1\nb\n", "{<a><1><b>~}"},
+                                                {"a: 1\nb\n---\nc: 1\n", "{<a><1><b>~}{<c><1>}"},
+                                                {"%YAML 1.2\na: 1\n", "{<a><1>}"},
+                                                {"%FOO\na: 1\n", "{<a><1>}"},
+                                                {"{a: 1}\n{b: 2}", "{<a><1>}{<b><2>}"},
+                                                {R"("it\'s")", "<it's>"},
+                                                {"!If[a, b]", "[<a><b>]"},
+                                                {"a: b\x1B", "{<a><b\x1B>}"}}) {
+    EXPECT_EQ(outcome_of(text), tree) << text;
+    EXPECT_THAT(outcome_of(text, false), ::testing::HasSubstr(" at ")) << text;
+  }
+}
+
+TEST(YamlTree, PointsAtALastKeyWithoutAColon) {
+  EXPECT_EQ(outcome_of("a: 1\nb\n# c\n---\nd: 1\n", false), "a key without a colon at 5");
 }
 
 TEST(YamlTree, RepairsNothingInTexts) {
