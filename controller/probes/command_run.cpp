@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 #include <poll.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
@@ -12,6 +11,7 @@
 #include <cerrno>
 #include <system_error>
 
+#include "base/subprocess.h"
 #include "controller/probes/known_secrets.h"
 
 namespace chokepoint::controller {
@@ -21,45 +21,6 @@ constexpr int kDeathMs = 500;               // in which what is killed is gone, 
 constexpr std::size_t kLongestLine = 1024;  // bytes that are kept of one
 
 std::string message_of(int error) { return std::generic_category().message(error); }
-
-// What posix_spawn wants to know.
-class Preparation {
- public:
-  Preparation(int input, int output, int errors) {
-    constexpr int kFirstOther = 3;
-    ::posix_spawn_file_actions_init(&actions_);
-    if (input < 0) {
-      ::posix_spawn_file_actions_addopen(&actions_, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
-    } else {
-      ::posix_spawn_file_actions_adddup2(&actions_, input, STDIN_FILENO);
-    }
-    ::posix_spawn_file_actions_adddup2(&actions_, output, STDOUT_FILENO);
-    ::posix_spawn_file_actions_adddup2(&actions_, errors, STDERR_FILENO);
-    ::posix_spawn_file_actions_addclosefrom_np(&actions_, kFirstOther);
-    ::posix_spawnattr_init(&attributes_);
-    sigset_t none;
-    sigset_t all;
-    ::sigemptyset(&none);
-    ::sigfillset(&all);
-    ::posix_spawnattr_setsigmask(&attributes_, &none);
-    ::posix_spawnattr_setsigdefault(&attributes_, &all);
-    ::posix_spawnattr_setflags(&attributes_,
-                               POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-  }
-  ~Preparation() {
-    ::posix_spawn_file_actions_destroy(&actions_);
-    ::posix_spawnattr_destroy(&attributes_);
-  }
-  Preparation(const Preparation&) = delete;
-  Preparation& operator=(const Preparation&) = delete;
-
-  const posix_spawn_file_actions_t* actions() const { return &actions_; }
-  const posix_spawnattr_t* attributes() const { return &attributes_; }
-
- private:
-  posix_spawn_file_actions_t actions_{};
-  posix_spawnattr_t attributes_{};
-};
 
 // The last line that is not empty, of what comes in pieces.
 class LastLine {
@@ -151,18 +112,18 @@ bool CommandRun::start(Descriptor& output, Descriptor& errors, Outcome& outcome)
     outcome.failure = fmt::format("cannot make a pipe: {}", message_of(errno));
     return false;
   }
-  std::vector<char*> words;
-  for (std::string& word : words_) words.push_back(word.data());
-  words.push_back(nullptr);
-  const Preparation preparation(options_.lifeline, written.number(),
-                                (errors_written.is_open() ? errors_written : written).number());
-  const int error = ::posix_spawn(&process_, words.front(), preparation.actions(),
-                                  preparation.attributes(), words.data(), environ);
-  if (error != 0) {
-    process_ = -1;
-    outcome.failure = fmt::format("cannot run {}: {}", words_.front(), message_of(error));
+  const Result<pid_t> started =
+      start_subprocess({.words = words_,
+                        .input = options_.lifeline,
+                        .output = written.number(),
+                        .errors = (errors_written.is_open() ? errors_written : written).number(),
+                        .is_detached = true,
+                        .parent_death_signal = 0});
+  if (!started) {
+    outcome.failure = fmt::format("cannot run {}: {}", words_.front(), started.error().message);
     return false;
   }
+  process_ = *started;
   handle_ = Descriptor(static_cast<int>(::syscall(SYS_pidfd_open, process_, 0)));
   if (!handle_.is_open()) {
     outcome.failure = fmt::format("cannot watch {}: {}", words_.front(), message_of(errno));
