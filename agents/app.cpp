@@ -183,7 +183,6 @@ int main_of(int argc, char** argv) {
     CLI::App* command = app.add_subcommand(name, about);
     command->add_option("--config", arguments.config, "Configuration of the agent")
         ->capture_default_str();
-    command->add_flag("--local")->group("");  // accepted since 0.1, without effect
     return command;
   };
   EnrolArguments enrolment;

@@ -1,4 +1,4 @@
-# Renderings of records: text, CSV, JSON and pictures. They know nothing of how a record came about.
+# Renderings of records: text, CSV, JSON and pages. They know nothing of how a record came about.
 file(GLOB render_sources CONFIGURE_DEPENDS render/*.cpp gameday/render/*.cpp)
 add_library(chokepoint_render STATIC ${render_sources})
 add_library(chokepoint::render ALIAS chokepoint_render)

@@ -44,18 +44,6 @@ std::vector<ListedName> take_names(re2::StringPiece& rest) {
   return names;
 }
 
-// Version 0.6 took `(optional)` only at the end of a line, and applied it to all its calls.
-void warn_of_older_meaning(const std::vector<ListedName>& callees, const Line& place,
-                           CallList& list) {
-  if (callees.size() < 2 || !callees.back().is_optional ||
-      std::ranges::count_if(callees, &ListedName::is_optional) > 1)
-    return;
-  list.warnings.push_back(fmt::format(
-      "{0}:{1}: (optional) applies only to {2}, but version 0.6 applied it to the whole line; give "
-      "{2} a line of its own, or mark each optional name",
-      place.file, place.line, callees.back().name));
-}
-
 // Returns what is wrong with the statement; nothing if its calls were added.
 std::string add_statement(const std::string& statement, const Line& place, CallList& list) {
   static const RE2 kArrow(R"(-+(/?)-*>)");
@@ -64,7 +52,6 @@ std::string add_statement(const std::string& statement, const Line& place, CallL
   if (callers.empty()) return "a line must begin with the name of a part";
   if (std::ranges::any_of(callers, &ListedName::is_optional))
     return "(optional) must follow the name of a part that is called";
-  std::vector<ListedName> called;
   do {
     std::string slash;
     if (!RE2::Consume(&rest, kArrow, &slash)) return "an arrow must follow " + callers.back().name;
@@ -84,10 +71,8 @@ std::string add_statement(const std::string& statement, const Line& place, CallL
                               std::move(line)});
       }
     }
-    called.insert(called.end(), callees.begin(), callees.end());
     callers = std::move(callees);
   } while (!rest.empty());
-  warn_of_older_meaning(called, place, list);
   return "";
 }
 
@@ -142,7 +127,6 @@ Result<CallList> parse_call_list(std::string_view text, const std::string& file)
 void add_call_list(CallList list, Facts& facts) {
   std::ranges::move(list.calls, std::back_inserter(facts.listed.calls));
   std::ranges::move(list.complete, std::back_inserter(facts.listed.complete));
-  std::ranges::move(list.warnings, std::back_inserter(facts.unapplied));
 }
 
 Result<std::set<fs::path>> read_call_lists(const std::vector<std::string>& named,

@@ -160,8 +160,7 @@ struct ListedCall {
 
 struct CallList {
   std::vector<ListedCall> calls = {};
-  Lines complete = {};                     // the lines that say so
-  std::vector<std::string> warnings = {};  // about lines that version 0.6 read otherwise
+  Lines complete = {};  // the lines that say so
 };
 
 struct Facts {

@@ -37,6 +37,7 @@ import json
 import os
 import pathlib
 import re
+import shlex
 import shutil
 import subprocess
 import tempfile
@@ -54,8 +55,6 @@ _MET = (0,)
 _MET_OR_MISSED = (0, 1)
 _MET_OR_REFUSED = (0, 2)
 _SOME_WITHOUT_RESULT = (0, 3)
-_MEASURES_OF_0_1 = {"members_off_mean": "replicas_off_mean", "members_off_peak": "replicas_off_peak",
-                    "lowest_stake": "lowest_turnout"}
 _FILE_OPTIONS = ("against", "baseline", "values")
 # In these mappings a name may stand alone, as in {"places": {"zone-a": None}}.
 _NAMES_WITHOUT_SETTINGS = ("components", "members", "needs", "one_of", "only_for", "origins", "places", "runbook", "trip_of",
@@ -102,7 +101,6 @@ class Run:
     series: pd.DataFrame  # t_s, scope, subject, metric, value, utc
     intervals: pd.DataFrame  # from_s, to_s, scope, subject, state, cause, from_utc, to_utc
     events: pd.DataFrame  # at_s, kind, subject, text, cause, utc
-    picture: str = ""  # the swimlanes, as SVG
     warning: str = ""  # the text of the NoFaultWarning, if there was one
     _storylines: list = field(default_factory=list)  # only the output of --json has them
 
@@ -116,7 +114,6 @@ class Run:
 
         An unknown measure raises ChokepointError. An unknown subject only warns, because another variant may have it.
         """
-        name = _MEASURES_OF_0_1.get(name, name)
         for measure in self.record["measures"]:
             if (measure["name"], measure["subject"]) == (name, subject):
                 return measure["value"]
@@ -173,10 +170,6 @@ class Run:
         table["observed"] = table["observed"].str.replace(r"([hm]\d+)\.\d+s", r"\1s", regex=True)  # whole seconds
         return table.set_index("name")
 
-    def verdicts(self):
-        """The expectations, with `met` also under its name of version 0.1, `held`."""
-        return self.expectations().assign(held=lambda table: table["met"])
-
 
 def program():
     """Path of the program: $CHOKEPOINT, the newest build in this repository, the one installed with this module, or on PATH."""
@@ -204,7 +197,7 @@ def library(name):
     return copy
 
 
-def simulate(scenario=None, variant=None, seed=1, *, fault: str | Sequence[str] | None = None,
+def simulate(scenario, variant=None, seed=1, *, fault: str | Sequence[str] | None = None,
              failure: str | Sequence[str] | None = None, finding: str | int | None = None,
              changes: Mapping[str, object] | None = None, exact: bool = False, **more_changes):
     """Runs one design of a scenario. Changes name single values by their path:
@@ -221,10 +214,6 @@ def simulate(scenario=None, variant=None, seed=1, *, fault: str | Sequence[str] 
     With `exact`, it simulates each request separately. That is slow, but checks a result near a capacity.
     """
     changes = {**_changes(changes), **more_changes}
-    if scenario is None:
-        if "path" not in changes:
-            raise TypeError("simulate() needs a scenario")
-        scenario = changes.pop("path")  # the name of this argument in 0.1
     with tempfile.TemporaryDirectory() as folder:
         record = _json("run", [scenario], changes, _MET_OR_MISSED, variant=variant or None, seed=seed, out=f"{folder}/run",
                        fault=fault, failure=failure, finding=finding, exact=exact)
@@ -316,18 +305,14 @@ def compare(scenario: Source, variant: str | Sequence[str] | None = None,
             **options: object) -> pd.DataFrame:
     """Whether each design holds, fails or is unknown. One row per run: a design, and the `faults` that were played together.
 
-    Without `fault`, it plays the faults that have a time. If none has, it plays no fault, and then each recurring one.
+    Without `fault`, it plays the faults that have a time. If none has, it plays each recurring one.
+    A run without faults then has rows only if a design does not hold in it.
     """
-    rows = []
-    for record in _compared_runs(scenario, changes, variant=variant, fault=fault, seed=seed, **options):
-        if "played_faults" in record:
-            runs = [{**run, "faults": [run["fault"]] if run["fault"] else [], "longest_outage_s": run["recovery_s"]}
-                    for run in record["played_faults"]["results"]]
-        else:
-            runs = [{**record["findings"], **record["judgement"], "reproduce": record["reproduce"],
-                     "is_lasting": any(one["is_lasting"] for one in record["findings"]["capabilities"])}]
-        rows += [{**run, "variant": _variant(record), "answer": _word(run["answer"]), "command": run["reproduce"]}
-                 for run in runs]
+    table = _json("compare", [scenario], changes, _MET_OR_MISSED, variant=variant, fault=fault, seed=seed, **options)
+    rows = [{**cell, **cell["judgement"], "variant": design["name"], "answer": _word(cell["judgement"]["answer"]),
+             "is_lasting": cell.get("is_lasting", False), "command": cell["reproduce"],
+             "lost_writes_s": cell["judgement"].get("ledger", {}).get("lost_writes_s", 0)}
+            for position, design in enumerate(table["designs"]) for cell in _played_cells(table, position)]
     return _frame(rows, ["variant", "faults", "answer", "longest_outage_s", "is_lasting", "lost_writes_s", "reason", "command"])
 
 
@@ -364,7 +349,7 @@ def compare_phases(scenario: Source, variant: str | Sequence[str] | None = None,
                    *, fault: str | Sequence[str] | None = None, seed: int = 1, **options: object) -> pd.DataFrame:
     """Run.phases() of each design. Where compare() has several runs of a design, this is the worst."""
     rows = []
-    for record in _compared_runs(scenario, changes, variant=variant, fault=fault, seed=seed, **options):
+    for record in _worst_runs(scenario, changes, variant=variant, fault=fault, seed=seed, **options):
         _warn_without_fault(record)
         rows += [{**row, "variant": _variant(record)} for row in _phase_rows(record, _storylines(record))]
     return _frame(rows, ["variant", *_PHASE_COLUMNS])
@@ -375,7 +360,7 @@ def compare_capabilities(scenario: Source, variant: str | Sequence[str] | None =
                          seed: int = 1, **options: object) -> pd.DataFrame:
     """What users lose, one row per design and capability. Where compare() has several runs of a design, this is the worst."""
     rows = []
-    for record in _compared_runs(scenario, changes, variant=variant, fault=fault, seed=seed, **options):
+    for record in _worst_runs(scenario, changes, variant=variant, fault=fault, seed=seed, **options):
         _warn_without_fault(record)
         rows += [{**one, "variant": _variant(record), "faults": record["judgement"]["faults"]}
                  for one in record["findings"]["capabilities"]]
@@ -634,8 +619,10 @@ def _flags(**options: object) -> list[str]:
     return flags
 
 
-def _json(command: str, scenarios: Sequence[Source], changes: Mapping[str, object] | None,
-          good: Sequence[int], /, **options: object) -> Any:
+@contextlib.contextmanager
+def _json_with_inputs(command: str, scenarios: Sequence[Source], changes: Mapping[str, object] | None,
+                      good: Sequence[int], /, **options: object) -> Iterator[Any]:
+    """The result of a command. The files that it has read exist until the block ends, so its runs can be repeated."""
     if options.get("story"):
         raise ChokepointError("a story is no table: use compare_phases(), or run `chokepoint compare --story` in a terminal")
     with tempfile.TemporaryDirectory() as folder:
@@ -643,18 +630,31 @@ def _json(command: str, scenarios: Sequence[Source], changes: Mapping[str, objec
         for name in _FILE_OPTIONS:
             if (given := options.get(name)) is not None:
                 options[name] = _as_files(given if isinstance(given, (list, tuple)) else [given], folder)
-        return json.loads(_call([command, *files, "--json", *_flags(set=_changes(changes)), *_flags(**options)], good))
+        yield json.loads(_call([command, *files, "--json", *_flags(set=_changes(changes)), *_flags(**options)], good))
+
+
+def _json(command: str, scenarios: Sequence[Source], changes: Mapping[str, object] | None,
+          good: Sequence[int], /, **options: object) -> Any:
+    with _json_with_inputs(command, scenarios, changes, good, **options) as result:
+        return result
 
 
 def _design_table(designs: Sequence[Source], against: Source, changes: Mapping[str, object] | None, /, **options: object) -> Any:
     return _json("compare", designs, changes, _MET_OR_MISSED, against=[against], **options)
 
 
-def _compared_runs(scenario: Source, changes: Mapping[str, object] | None, **options: object) -> list[Any]:
-    records = _json("compare", [scenario], changes, _MET_OR_MISSED, **options)
-    if not isinstance(records, list):
-        raise ChokepointError("a bad day gives a table, and no single runs; use compare_days()")
-    return records
+def _played_cells(table: Mapping[str, Any], design: int) -> list[Any]:
+    return [day["cells"][design] for day in table["days"] if "judgement" in day["cells"][design]]
+
+
+def _worst_runs(scenario: Source, changes: Mapping[str, object] | None, **options: object) -> list[Any]:
+    """The record of each design's worst run. A table holds no records, so its commands repeat these runs."""
+    with _json_with_inputs("compare", [scenario], changes, _MET_OR_MISSED, **options) as table:
+        commands = []
+        for position, design in enumerate(table["designs"]):
+            cells = _played_cells(table, position)
+            commands += [design["worst_run"]] if "worst_run" in design else [cell["reproduce"] for cell in cells]
+        return [json.loads(_call([*shlex.split(command)[1:], "--json"], _MET_OR_MISSED)) for command in commands]
 
 
 def _storylines(record: Mapping[str, Any]) -> list[Any]:
@@ -723,4 +723,4 @@ def _read(folder):
     events = pd.DataFrame([json.loads(line) for line in lines],
                           columns=["at_s", "kind", "subject", "text", "cause"])
     events["utc"] = to_utc(events["at_s"])
-    return Run(record, series, intervals, events, (folder / "timeline.svg").read_text(encoding="utf-8"))
+    return Run(record, series, intervals, events)

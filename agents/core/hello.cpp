@@ -46,8 +46,6 @@ v1::Hello hello_of(const v1::AgentConfig& config, const std::string& version) {
   add_targets(hello, "command", config.commands());
   add_offers(hello, config);
   hello.set_lease(config.lease());
-  hello.set_counts_traffic(true);
-  hello.set_surveys(true);
   if (config.has_pods()) *hello.mutable_pods() = config.pods();
   return hello;
 }

@@ -319,7 +319,7 @@ Status revert_rule(const v1::EndRule& undo) {
 std::optional<v1::Touched> count_in_proxy(const v1::EndRule& undo) {
   const Result<proxy::Rule> rule = rule_of(undo);
   const Result<proxy::Answer> answer = order(undo.control(), "status");
-  if (!rule || !answer || answer->id != rule->id || answer->unit.empty()) return std::nullopt;
+  if (!rule || !answer || answer->id != rule->id) return std::nullopt;
   const auto reset = undo.table().empty() ? std::nullopt : tallied_packets(kInet, undo.table());
   v1::Touched touched = touched_of(answer->touched + (reset ? reset->count() : 0), answer->unit);
   touched.set_unread_connections(answer->unread);

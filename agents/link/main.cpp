@@ -236,8 +236,9 @@ std::string serve(const v1::ControllerAddress& controller, MessageSocket& core) 
     return fmt::format("the certificate of {} must have the role 'controller'; nothing was changed",
                        controller.address());
   }
-  return fmt::format("the call to {} ended: {}", controller.address(),
-                     status.ok() ? "the controller hung up" : status.error_message());
+  return fmt::format("the call to {} ended: {}{}{}", controller.address(),
+                     status.ok() ? "the controller hung up" : status.error_message(),
+                     status.error_details().empty() ? "" : "; ", status.error_details());
 }
 
 }  // namespace

@@ -70,8 +70,8 @@ struct Answer {
   std::uint16_t listen = 0;   // port
   std::uint64_t touched = 0;  // since the rule began
   std::uint64_t open = 0;     // connections
-  std::string unit;  // of `touched`; empty from proxies of version 0.2, which count witnesses too
-  std::uint64_t unread = 0;  // connections since the rule began that do not speak HTTP/1
+  std::string unit;           // of `touched`
+  std::uint64_t unread = 0;   // connections since the rule began that do not speak HTTP/1
   std::vector<std::string> skipped_methods;  // since the rule began; see StaleCalls
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Answer, refused, id, listen, touched, open, unit,

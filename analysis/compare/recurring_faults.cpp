@@ -1,9 +1,8 @@
 #include "analysis/compare/recurring_faults.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <span>
 #include <tuple>
@@ -15,88 +14,34 @@
 #include "analysis/judge/judgement.h"
 #include "analysis/judge/record/findings.h"
 #include "analysis/judge/record/no_fault.h"
-#include "scenarios/model/user_share.h"
 
 namespace chokepoint::sim {
 namespace {
 
-// Expectations are no objectives, but they change the exit code.
-std::string reason_with_expectations(const v1::RunRecord& record, const std::string& reason) {
-  std::vector<std::string> missed;
-  for (const v1::Verdict& verdict : record.verdicts()) {
-    if (!verdict.met() && record.design().expect().contains(verdict.name()))
-      missed.push_back(verdict.name());
-  }
-  if (missed.empty()) return reason;
-  return fmt::format("{}{}It misses the expectation{} {}.", reason, reason.empty() ? "" : " ",
-                     missed.size() > 1 ? "s" : "", short_list(missed));
-}
-
-// Collects the judge's answers for one design.
-class PlayedDesign {
+// The worst run of one design so far.
+class WorstRun {
  public:
-  // `calm` is the run without faults, and `at_peak` its result of judge_at_peak.
-  PlayedDesign(v1::RunRecord calm, const v1::Judgement& at_peak);
+  // The run without faults has no `fault`.
+  void add(const std::string& fault, const v1::RunRecord& record, const v1::Judgement& judgement) {
+    const RunRank harm = rank_of_run(judgement, findings::assess(record));
+    const Rank rank{record.outcome() == v1::OUTCOME_MISSED, harm.front(), !fault.empty(), harm};
+    if (rank_ && rank <= *rank_) return;
+    rank_ = rank;
+    faults_.assign(record.judgement().faults().begin(), record.judgement().faults().end());
+    command_ = record.reproduce();
+  }
 
-  void add(const std::string& fault, v1::RunRecord record);
-
-  // The worst run, with the results of all runs. So its outcome is that of the design.
-  v1::RunRecord worst_record() const;
+  const std::vector<std::string>& faults() const { return faults_; }
+  const std::string& command() const { return command_; }
 
  private:
   // A missed verdict, because it decides the exit code; the answer; a fault; the harm.
-  using WorstRank = std::tuple<bool, double, bool, RunRank>;
+  using Rank = std::tuple<bool, double, bool, RunRank>;
 
-  WorstRank add_result(const std::string& fault, const v1::RunRecord& record,
-                       const v1::Judgement& judgement);
-
-  v1::PlayedFaults played_;
-  v1::RunRecord worst_;
-  WorstRank worst_rank_;
+  std::optional<Rank> rank_;
+  std::vector<std::string> faults_;
+  std::string command_;
 };
-
-PlayedDesign::PlayedDesign(v1::RunRecord calm, const v1::Judgement& at_peak)
-    : worst_(std::move(calm)) {
-  worst_rank_ = add_result("", worst_, at_peak);
-}
-
-PlayedDesign::WorstRank PlayedDesign::add_result(const std::string& fault,
-                                                 const v1::RunRecord& record,
-                                                 const v1::Judgement& judgement) {
-  const v1::RunFindings found = findings::assess(record);
-  v1::FaultResult& result = *played_.add_results();
-  result.set_fault(fault);
-  result.set_answer(judgement.answer());
-  result.set_reason(reason_with_expectations(record, judgement.reason()));
-  result.set_recovery_s(found.longest_outage_s());
-  const auto longest = std::ranges::max_element(found.capabilities(), {}, [](const auto& one) {
-    return std::pair(one.longest_outage_s(), users_hit(one));
-  });
-  if (longest != found.capabilities().end()) copy_user_share(*longest, result);
-  result.set_is_lasting(
-      std::ranges::any_of(found.capabilities(), &v1::CapabilityImpact::is_lasting));
-  result.set_lost_writes_s(found.lost_writes_s());
-  *result.mutable_verdicts() = record.verdicts();
-  result.set_outcome(record.outcome());
-  result.set_reproduce(record.reproduce());
-  const RunRank rank = rank_of_run(judgement, found);
-  return {record.outcome() == v1::OUTCOME_MISSED, rank.front(), !fault.empty(), rank};
-}
-
-void PlayedDesign::add(const std::string& fault, v1::RunRecord record) {
-  const WorstRank rank = add_result(fault, record, record.judgement());
-  if (rank <= worst_rank_) return;
-  worst_rank_ = rank;
-  worst_ = std::move(record);
-}
-
-v1::RunRecord PlayedDesign::worst_record() const {
-  v1::RunRecord record = worst_;
-  *record.mutable_played_faults() = played_;
-  std::ranges::sort(*record.mutable_played_faults()->mutable_results(), {},
-                    &v1::FaultResult::fault);
-  return record;
-}
 
 struct FaultCell {
   std::string fault;
@@ -138,12 +83,11 @@ bool has_only_recurring_faults(const std::vector<v1::RunRecord>& runs) {
 Result<RecurringFaults> play_recurring_faults(const FaultsRequest& request, Effort effort) {
   const std::vector<v1::RunRecord>& calm = request.calm;
   VariantTable table(request.file, calm.front().seed());
-  std::vector<PlayedDesign> designs;
+  std::vector<WorstRun> worst;
   std::vector<v1::Judgement> at_peak;
-  designs.reserve(calm.size());
   for (const v1::RunRecord& record : calm) {
     table.add_design(record);
-    designs.emplace_back(record, at_peak.emplace_back(judge_at_peak(record, effort)));
+    worst.emplace_back().add("", record, at_peak.emplace_back(judge_at_peak(record, effort)));
   }
   table.add_calm(calm, at_peak);
 
@@ -159,9 +103,9 @@ Result<RecurringFaults> play_recurring_faults(const FaultsRequest& request, Effo
     if (index + 1 < cells.size() && cells[index + 1].fault == cells[index].fault) return Ok{};
     for (Played& one : std::exchange(row, {})) {
       const auto& [fault, design, is_added] = cells[finished++];
-      v1::RunRecord record = request.label(design, fault, std::move(one.worst()));
+      const v1::RunRecord record = request.label(design, fault, std::move(one.worst()));
       table.add(fault, static_cast<int>(design), record, one.harms, is_added);
-      designs[design].add(fault, std::move(record));
+      worst[design].add(fault, record, record.judgement());
     }
     return Ok{};
   };
@@ -170,8 +114,9 @@ Result<RecurringFaults> play_recurring_faults(const FaultsRequest& request, Effo
   if (!done && !(effort.is_cancelled && effort.is_cancelled())) return done.error();
   std::set<std::string> left;
   for (const FaultCell& cell : std::span(cells).subspan(finished)) left.insert(cell.fault);
-  RecurringFaults played{{}, std::move(table).finish(left.size()).table};
-  for (const PlayedDesign& design : designs) played.worst.push_back(design.worst_record());
+  RecurringFaults played{std::move(table).finish(left.size()).table, worst.front().faults()};
+  for (int design = 0; const WorstRun& run : worst)
+    played.table.mutable_designs(design++)->set_worst_run(run.command());
   return played;
 }
 

@@ -25,8 +25,8 @@ struct FaultsRequest {
 };
 
 struct RecurringFaults {
-  std::vector<v1::RunRecord> worst;  // the worst run of each design, with the results of all
   v1::DesignTable table;
+  std::vector<std::string> worst_faults;  // those of the first design's worst run
 };
 
 // If the work is cancelled, the table has the finished rows.

@@ -6,7 +6,6 @@
 #include <cmath>
 #include <tuple>
 
-#include "analysis/design/failures/failure_sets.h"
 #include "analysis/design/failures/failures.h"
 #include "analysis/design/stated_copies.h"
 #include "analysis/judge/record/stored_words.h"
@@ -110,15 +109,9 @@ void add_retention(const std::vector<v1::SourceLine>& lines, ProtectionList& lis
   }
 }
 
-// Whether a finding about destroyed data says that the backup is absent or unknown.
-bool lacks_backup(const v1::Finding& finding) {
-  return finding.harm().loses_all_data() ||
-         std::ranges::count(finding.causes(), v1::FLAW_UNKNOWN_BACKUP, &v1::Cause::flaw) > 0;
-}
-
-double targets_level(const auto& source, const std::string& name) {
-  if (has_gap(source, name, BalancerGap::targets)) return protections::kNoTargets;
-  return has_gap(source, name, BalancerGap::rules) ? protections::kNoRules
+double targets_level(const v1::Scenario& design, const std::string& name) {
+  if (has_gap(design, name, BalancerGap::targets)) return protections::kNoTargets;
+  return has_gap(design, name, BalancerGap::rules) ? protections::kNoRules
                                                    : protections::kHasTargets;
 }
 
@@ -158,39 +151,6 @@ std::vector<v1::Protection> protections_of(const v1::Scenario& design) {
     if (origin.type() != kStoppedOrigin || design.components().contains(name)) continue;
     list.start(name, true);
     list.add(protections::kRunning, 0, "no replicas");
-  }
-  return std::move(list).sorted();
-}
-
-std::vector<v1::Protection> protections_of(const v1::SearchReport& stored) {
-  if (!stored.protections().empty())
-    return {stored.protections().begin(), stored.protections().end()};
-  // Results without a table are from versions that destroyed no data and listed no gaps.
-  const bool has_table = !stored.events().empty();
-  ProtectionList list;
-  for (const v1::Candidate& failure : stored.candidates()) {
-    list.start(failure.name(), true);
-    const v1::Finding* finding = finding_with(stored, failure);
-    const bool spared_users =
-        reported_harm(stored, failure).value_or(v1::Harm()).capabilities().empty();
-    if (failure.kind() == kinds::kComponent) {
-      list.add(protections::kRunning, 1);
-      if (has_table) list.add(protections::kTargets, targets_level(stored, failure.name()));
-    } else if (failure.kind() == kinds::kDestroyed) {
-      if (has_table && (finding == nullptr || !lacks_backup(*finding)))
-        list.add(protections::kBackupAge, protections::kBackupOfAnyAge, "a backup");
-    } else if (spared_users && failure.kind() == kinds::kDrain) {
-      list.add(protections::kBudget, 1, "harmless drains");
-    } else if (spared_users && failure.kind() == kinds::kNode) {
-      list.add(protections::kSpread, 1, "no weak node");
-    } else if (spared_users && failure.kind() == kinds::kRelease) {
-      list.add(protections::kStrategy, 1, "harmless releases");
-      list.add(protections::kReadiness, 1, "harmless releases");
-    }
-  }
-  for (const std::string& name : stored.unused()) {
-    list.start(name, false);
-    list.add(protections::kRunning, 1);
   }
   return std::move(list).sorted();
 }

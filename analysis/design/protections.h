@@ -14,9 +14,6 @@ namespace chokepoint::sim {
 // Sorted by component and name. A protection that cannot apply to a component is left out.
 std::vector<v1::Protection> protections_of(const v1::Scenario& design);
 
-// Those of a stored result. For versions that stored none, what its findings show.
-std::vector<v1::Protection> protections_of(const v1::SearchReport& stored);
-
 // Its fewest replicas, and its standby.
 unsigned count_copies(const v1::Component& spec);
 

@@ -1,8 +1,6 @@
 // The seeds that confirm a difference are always simulated, and never reused:
 // - Against a design, both run with the same 10 to 48 seeds, until a sign test gives p < 0.001.
 // - Against a stored result, the new design must be clearly worse with each of 24 seeds.
-// - Against a result of 0.3, both are judged as 0.3 did: without `rto`, and with failures of 30
-//   minutes. Against 0.1 or 0.2, only outages that last as long as a crash are compared.
 //
 // An outage without an end is worse than any that a runbook ends. A component that replaces a
 // removed one, with no more harm, counts as renamed. A lost node, a drain, a release, destroyed
@@ -35,7 +33,6 @@
 #include "analysis/search/words/finding_words.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/readable.h"
-#include "scenarios/model/user_share.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -66,18 +63,6 @@ double sign_test(unsigned worse, unsigned better) {
     term *= static_cast<double>(tosses - tails) / (tails + 1);
   }
   return sum;
-}
-
-// The outages that any version of the simulator shows: those for most of the failure.
-v1::Harm plain_outages(const v1::Harm& harm) {
-  v1::Harm plain;
-  for (const v1::CapabilityHarm& one : harm.capabilities()) {
-    if (one.only_for_good() || one.outage_s() < kFailureLasts * .9) continue;
-    v1::CapabilityHarm& outage = *plain.add_capabilities();
-    outage.set_capability(one.capability());
-    outage.set_lost_s(kFailureLasts * users_hit(one));
-  }
-  return plain;
 }
 
 // If these failures have got worse, the finding names them instead of its worst failure.
@@ -153,8 +138,6 @@ class BaselineGate {
   // The first seed is that of the baseline, with which an unchanged design repeats its result.
   Status confirm() {
     options_.seeds = 1;
-    options_.judges_objectives = baseline_.report.judges_objectives();
-    options_.judges_waiting = baseline_.report.judges_waiting();
     if (Status done = finish_stored_runs(); !done) return done;
     for (unsigned count = 1; !suspects_.empty(); ++count) {
       options_.seed = baseline_.report.seed() + count - 1;
@@ -178,16 +161,12 @@ class BaselineGate {
   }
 
   bool is_worse(const v1::Harm& harm, const v1::Harm& before) const {
-    const bool is_legacy = has_only_cut_sets(baseline_.report);
-    return is_clearly_worse(is_legacy ? plain_outages(harm) : harm, before, known_.margin());
+    return is_clearly_worse(harm, before, known_.margin());
   }
 
   // Whether the silence of the baseline about these failures means anything.
   bool is_comparable(const Failures& failures) const {
     const v1::SearchReport& old = baseline_.report;
-    if (has_only_cut_sets(old)) return std::ranges::all_of(failures, is_crash);
-    const bool is_joint_surge = failures.size() > 1 && failures.back().kind() == kinds::kSurge;
-    if (is_joint_surge && old.events().empty()) return false;
     if (!knows_disruptions(old, baseline_.design.has_value(), failures)) return false;
     return baseline_.design || old.singles_left_out() == 0;
   }
@@ -217,9 +196,6 @@ class BaselineGate {
         is_compared = true;
         continue;
       }
-      // Results without a table are from versions that destroyed no data.
-      if (set.failures(0).kind() == kinds::kDestroyed && baseline_.report.events().empty())
-        continue;
       const v1::FailureSet before = known_.counterpart(finding, set);
       // A slow restore is no worse than an unknown one.
       const v1::EventVerdict* data = row_of(baseline_.report, events::kData);
@@ -262,7 +238,6 @@ class BaselineGate {
   // The loss of a whole part counts where the baseline survived it: a second region is gone, or an
   // optional need has become required.
   void screen_inherent(v1::Finding& finding) {
-    if (has_only_cut_sets(baseline_.report)) return;
     for (v1::FailureSet& set : failure_sets(finding)) {
       const Failures failures = failures_in(set);
       const std::set<std::string> ignored = additions_.capabilities_in(finding, set.harm());
@@ -371,8 +346,7 @@ class BaselineGate {
         titles.push_back("attackers rob " + row.theft().vaults(0));
         continue;
       }
-      const bool has_held = before == nullptr ? !baseline_.report.events().empty()
-                                              : before->answer() == v1::ANSWER_HOLDS;
+      const bool has_held = before == nullptr || before->answer() == v1::ANSWER_HOLDS;
       if (row.answer() != v1::ANSWER_UNKNOWN || row.is_inherent() || !has_held ||
           row.doubt().unknown() == v1::UNKNOWN_CONDITIONS)
         continue;
@@ -401,16 +375,7 @@ class BaselineGate {
     const auto uncertain = std::ranges::count_if(found, [](const v1::Finding& finding) {
       return finding.baseline().state() == v1::BASELINE_STATE_UNCERTAIN;
     });
-    if (has_only_cut_sets(baseline_.report)) {
-      result.add_caveats(
-          "The baseline is from an older version, so only long outages after crashes are compared. "
-          "Lost replicas, hangs, errors and thefts are not. Store a new baseline.");
-    } else if (!baseline_.report.judges_objectives()) {
-      result.add_caveats(
-          "The baseline is from an older version, so 'rto' and objectives without a failure are "
-          "not "
-          "compared. Store a new baseline.");
-    } else if (uncertain > 0) {
+    if (uncertain > 0) {
       result.add_caveats(
           baseline_.design
               ? "Findings marked 'maybe worse' were worse with too few seeds to rule out chance."
@@ -430,12 +395,6 @@ class BaselineGate {
       result.add_caveats(
           "A stored result has no files, so broken references and changes that do not reach the "
           "model are not shown. To see them, name a Git revision or the old files.");
-    }
-    if (!baseline_.design && baseline_.report.protections().empty() &&
-        !baseline_.report.events().empty()) {
-      result.add_caveats(
-          "The baseline lists no protections, so an older backup, or a second cause of a known "
-          "weakness, may be hidden. Store a new baseline.");
     }
     settle_accounts(design_, baseline_, removed, add_new_unknowns(result), report_);
   }
@@ -460,6 +419,14 @@ bool is_regression(const v1::Finding& finding) {
 
 Status compare_with_baseline(const v1::Scenario& design, const SearchBaseline& baseline,
                              const SearchOptions& options, v1::SearchReport& report) {
+  if (!baseline.report.judges_waiting()) {
+    return Error{.code = Code::conflict,
+                 .message = fmt::format(
+                     "the baseline {} is from a version that judged by other rules", baseline.name),
+                 .hint =
+                     "store it again: search the old design with --json; or name that design, "
+                     "or its Git revision, with --baseline"};
+  }
   if (baseline.report.min_outage_s() != report.min_outage_s()) {
     const double before = baseline.report.min_outage_s();
     return Error{
@@ -475,14 +442,11 @@ Status compare_with_baseline(const v1::Scenario& design, const SearchBaseline& b
                  .hint = "store it again without --time-limit, or name the old design"};
   }
   const auto is_ranked = [](const v1::Finding& finding) { return !finding.is_inherent(); };
-  const auto ranked = std::ranges::count_if(report.findings(), is_ranked);
   if (Status added = add_untried_releases(design, baseline.report, options, report); !added)
     return added;
   if (Status done = BaselineGate(design, baseline, options, report).compare(); !done) return done;
   std::stable_partition(report.mutable_findings()->begin(), report.mutable_findings()->end(),
                         is_ranked);
-  if (std::ranges::count_if(report.findings(), is_ranked) != ranked)
-    report.set_headline(report.baseline().headline());
   return Ok{};
 }
 

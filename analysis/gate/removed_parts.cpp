@@ -59,10 +59,9 @@ std::vector<v1::SourceChange> removed_parts(const v1::Scenario& design,
     for (const v1::Need& need : old.capabilities().at(name).needs())
       add_need(name, need.name(), needed);
   }
-  // Results without a table are from versions that did not list unused components.
   for (const v1::Protection& one : before) {
     const std::string& name = one.component();
-    if (!baseline.report.events().empty() && std::ranges::count(report.unused(), name) > 0 &&
+    if (std::ranges::count(report.unused(), name) > 0 &&
         std::ranges::count(baseline.report.unused(), name) == 0 && !is_listed(name))
       add(name, "every need for " + name);
   }

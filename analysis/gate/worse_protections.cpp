@@ -204,7 +204,8 @@ bool follows_from_design(const v1::Cause& cause) {
 }  // namespace
 
 std::vector<v1::Protection> protections_of(const SearchBaseline& baseline) {
-  return baseline.design ? protections_of(*baseline.design) : protections_of(baseline.report);
+  if (baseline.design) return protections_of(*baseline.design);
+  return {baseline.report.protections().begin(), baseline.report.protections().end()};
 }
 
 void add_worse_protections(const v1::Scenario& design, const SearchBaseline& baseline,

@@ -24,8 +24,8 @@ bool suffers_more(const v1::CapabilityHarm& one, const v1::Harm& other, const Ha
     if (old.capability() != one.capability() && !margin.unmatched.contains(one.capability()))
       continue;
     // Any recovery is better than none, however long the experiments were.
-    if (margin.knows_repair && !other.is_estimate() && is_whole_failure_long(one) &&
-        is_whole_failure_long(old) && one.until_repaired() != old.until_repaired())
+    if (!other.is_estimate() && is_whole_failure_long(one) && is_whole_failure_long(old) &&
+        one.until_repaired() != old.until_repaired())
       return one.until_repaired();
     const bool are_only_slow = one.lost_s() <= 0 && old.lost_s() <= 0 && old.has_p95_s();
     if (are_only_slow && clearly_exceeds(one.p95_s(), old.p95_s(), 0)) return true;

@@ -39,8 +39,6 @@ struct HarmMargin {
   double min_outage = kDefaultRto;
   // Capabilities that only one design has. They are compared with the worst one of the other.
   std::set<std::string> unmatched = {};
-  // Whether the other harm says if it lasts until a repair. Results up to version 0.3 do not.
-  bool knows_repair = true;
 };
 
 // Whether any capability, the data or the money suffers over a quarter more than in `other`.

@@ -58,7 +58,7 @@ class RunJudge {
       *harm.add_capabilities() = one;
       add_aftermath(impact, harm);
     }
-    if (options_.judges_waiting) add_waiting_work(run_, usual_, options_, harm);
+    add_waiting_work(run_, usual_, options_, harm);
     Losses(run_.design).sort(harm);
     return harm;
   }

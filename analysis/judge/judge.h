@@ -33,8 +33,7 @@ struct JudgedRun {
 struct JudgeOptions {
   std::vector<std::string> capabilities = {};  // empty: all
   double default_rto = kDefaultRto;
-  bool reads_rto = true;       // false: the default applies to all capabilities
-  bool judges_waiting = true;  // false: work may wait in queues, as up to version 0.4
+  bool reads_rto = true;  // false: the default applies to all capabilities
 };
 
 bool is_judged(const std::string& capability, const JudgeOptions& options);

@@ -53,7 +53,7 @@ Result<std::vector<v1::Harm>> try_failures(const v1::Scenario& scenario,
     const v1::SearchRun& run = (*results)[index];
     v1::Harm harm = run.harm();
     if (std::ranges::count(sets[index], kinds::kNothing, &v1::Candidate::kind) > 0)
-      harm = options.judges_objectives ? calm_harm(scenario, runner.baseline()) : v1::Harm();
+      harm = calm_harm(scenario, runner.baseline());
     harms.push_back(worded_harm(scenario, losses, sets[index], run, harm));
   }
   return harms;

@@ -70,9 +70,7 @@ CheckedFile check_file(const std::string& file, const ScenarioSource& source,
     const Result<std::string> text = read_text_file(file);
     const auto list = text ? import::parse_call_list(*text, file) : text.error();
     if (!list) return {.kind = nullptr, .loaded = {.errors = {list.error()}}};
-    Errors remarks;
-    for (const std::string& warning : list->warnings) remarks.push_back({.message = warning});
-    return {.kind = nullptr, .loaded = {.remarks = std::move(remarks)}};
+    return {.kind = nullptr, .loaded = {}};
   }
   CheckedFile checked{.kind = &file_kinds().front(), .loaded = source.load({})};
   if (checked.loaded.errors.empty()) {

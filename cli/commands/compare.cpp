@@ -140,19 +140,15 @@ std::string runs_screen(const Records& records, const v1::DesignTable& table, Ou
       return comparison(records, colour) + design_judgements(records, colour) +
              no_fault_notice(records, colour) + choice_text(records, table, colour);
     case Output::json:
-      return records_json(records);
+      return message_json(table);
   }
   return {};
 }
 
-VerdictExit exit_for(const Records& records, const CompareArguments& arguments) {
+Exit exit_for(const Records& records, const CompareArguments& arguments) {
   VerdictExit exit(arguments.fails_on_system);
-  for (const v1::RunRecord& record : records) {
-    exit.add(record);
-    for (const v1::FaultResult& one : record.played_faults().results())
-      exit.add(one.outcome(), one.answer());
-  }
-  return exit;
+  for (const v1::RunRecord& record : records) exit.add(record);
+  return exit.code();
 }
 
 Finding<sim::RecurringFaults> play_recurring_faults(const ScenarioSource& source,
@@ -183,12 +179,13 @@ Exit compare_in_each_fault(const ScenarioSource& source, const CompareArguments&
   const CancelOnCtrlC ctrl_c;
   const auto played = play_recurring_faults(source, arguments, calm, io);
   if (!played) return fail(io, played);
-  const auto& [worst, table] = played.value;
-  const VerdictExit exit = exit_for(worst, arguments);
+  const v1::DesignTable& table = played.value.table;
+  VerdictExit exit(arguments.fails_on_system);
+  exit.add(table);
   const Colour colour = colour_for(io.out);
   const bool has_details = arguments.output == Output::details;
   std::string text = arguments.output == Output::json
-                         ? records_json(worst)
+                         ? message_json(table)
                          : design_table_text(table, has_details, colour);
   if (has_details) text += "\nWhen nothing fails:\n" + comparison(calm, colour);
   return show_table(table, text, arguments, io).value_or(exit.code());
@@ -291,7 +288,7 @@ Exit tell_story(const ScenarioSource& source, CompareArguments arguments, const 
   if (designs && sim::has_only_recurring_faults(records)) {
     const auto first = play_recurring_faults(source, arguments, {records.front()}, io);
     if (!first) return fail(io, first);
-    const auto& played = first.value.worst.front().judgement().faults();
+    const auto& played = first.value.worst_faults;
     for (std::string& fault : findings::untimed_faults(records.front().design())) {
       if (std::ranges::count(played, fault) > 0) arguments.faults.push_back(std::move(fault));
     }
@@ -320,7 +317,7 @@ Exit tell_story(const ScenarioSource& source, CompareArguments arguments, const 
           ? message_json(story)
           : told_story(story, records.front(), colour) + no_fault_notice(records, colour);
   if (Status printed = print(io.out, text); !printed) return fail(io, printed.error());
-  return exit_for(records, arguments).code();
+  return exit_for(records, arguments);
 }
 
 // Has the faults and parts of all compared designs. Absent if one cannot be read in advance.
@@ -417,8 +414,7 @@ Exit compare(const CompareArguments& given, const Io& io) {
   const ScenarioSource source(arguments.file, io);
   source.warn_of_ignored_fields(source.variants_or_all(arguments.variants), arguments.overrides);
   if (arguments.tells_story) return tell_story(source, arguments, io);
-  if (arguments.variants.empty() && arguments.output == Output::text && source.is_from_library())
-    arguments.variants = designs_of_file(source);
+  if (arguments.variants.empty()) arguments.variants = source.designs();
   const Finding<sim::ComparedRuns> runs = simulate_designs(source, arguments, io);
   if (!runs) return fail(io, runs);
   const Records& records = runs.value.records;
@@ -426,7 +422,7 @@ Exit compare(const CompareArguments& given, const Io& io) {
     return compare_in_each_fault(source, arguments, records, io);
   const v1::DesignTable table = sim::compare_runs(runs.value.assessed(), arguments.file).table;
   std::string text = compared_reviews(source, arguments, records, io);
-  const Exit exit = exit_for(records, arguments).code();
+  const Exit exit = exit_for(records, arguments);
   // The runs are shown too if they decide the exit code, or were asked for.
   if (text.empty() || arguments.output == Output::details || exit != Exit::met) {
     text = runs_screen(records, table, arguments.output, colour_for(io.out)) +

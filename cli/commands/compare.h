@@ -22,11 +22,11 @@ namespace chokepoint::cli {
 struct CompareArguments {
   std::string file = {};                      // "-" is standard input; or what was predicted
   std::vector<std::string> other_files = {};  // further designs, or the record of a game day
-  std::vector<std::string> variants = {};   // "base" is the base; empty: the base and all variants
-  std::vector<std::string> overrides = {};  // path=value, in every design
-  std::vector<std::string> faults = {};     // that happen once, in every design
+  std::vector<std::string> variants = {};     // "base" is the base; empty: the designs of the file
+  std::vector<std::string> overrides = {};    // path=value, in every design
+  std::vector<std::string> faults = {};       // that happen once, in every design
   std::uint64_t seed = 1;
-  Output output = Output::text;        // json: an array of records in the order of the variants
+  Output output = Output::text;        // json: a DesignTable
   bool plays_examples = true;          // the faults that an import has invented
   bool plays_scheduled = true;         // the other faults that have a time
   bool tells_story = false;            // in plain words; json: a Story

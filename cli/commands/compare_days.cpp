@@ -18,7 +18,6 @@
 #include "cli/render/provisional_table.h"
 #include "cli/terminal/signals.h"
 #include "cli/terminal/verdict_exit.h"
-#include "scenarios/model/design_name.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -50,7 +49,7 @@ std::string column_name(const DesignSources& sources, const ScenarioSource& sour
 std::vector<std::string> variants_to_compare(const DesignSources& sources,
                                              const ScenarioSource& source,
                                              std::vector<std::string> named) {
-  if (sources.size() == 1) return named.empty() ? designs_of_file(source) : named;
+  if (sources.size() == 1) return named.empty() ? source.designs() : named;
   std::erase_if(named, [&](const std::string& variant) {
     const auto has_it = [&](const ScenarioSource* one) {
       return one->load({variant}).errors.empty();
@@ -126,16 +125,6 @@ std::string table_screen(const v1::DesignTable& table, Output output, const Io& 
 
 }  // namespace
 
-std::vector<std::string> designs_of_file(const ScenarioSource& source) {
-  const v1::Scenario base = source.load({}).scenario;
-  if (!source.is_from_library() || base.switches_size() <= kMaxCombinedSwitches)
-    return source.variants_or_all({});
-  std::vector<std::string> names = {"base"};
-  for (const v1::Switch& one : base.switches())
-    names.push_back(one.has_variant() ? one.variant() : DesignName{"", {one.name()}}.text());
-  return names;
-}
-
 Finding<v1::DesignTable> table_of_days(const DesignSources& sources,
                                        const CompareArguments& arguments, const Io& io) {
   const auto is_about_fault = [](const std::string& change) {
@@ -207,10 +196,7 @@ Exit compare_days(const CompareArguments& arguments, const Io& io) {
   const Finding<v1::DesignTable> table = table_of_days(sources, arguments, io);
   if (!table) return fail(io, table);
   VerdictExit exit(arguments.fails_on_system);
-  for (const v1::TableDay& day : table.value.days()) {
-    for (const v1::TableCell& cell : day.cells())
-      exit.add(cell.outcome(), cell.judgement().answer());
-  }
+  exit.add(table.value);
   const std::string screen = table_screen(table.value, arguments.output, io);
   if (const std::optional<Exit> early = show_table(table.value, screen, arguments, io))
     return *early;

@@ -23,8 +23,4 @@ std::optional<Exit> show_table(const v1::DesignTable& table, const std::string& 
 
 Exit compare_days(const CompareArguments& arguments, const Io& io);
 
-// All designs of a file. A showcase of the library stands for its switches, because its other
-// variants serve its story and the lessons.
-std::vector<std::string> designs_of_file(const ScenarioSource& source);
-
 }  // namespace chokepoint::cli

@@ -76,7 +76,7 @@ std::string with_ends_json(std::vector<v1::RunRecord> records,
 }
 
 Status write_files(RunFolder& folder, const v1::RunRecord& record, const std::string& path) {
-  const std::vector<RunFile> files = sparing_foreign_picture(path, files_of(record));
+  const std::vector<RunFile> files = files_of(record);
   if (Status written = folder.write(files); !written) return written;
   std::vector<std::string_view> names;
   for (const RunFile& file : files) names.push_back(file.name);

@@ -3,7 +3,6 @@
 #include "cli/commands/run.h"
 #include "cli/commands/shared_options.h"
 #include "cli/terminal/help.h"
-#include "cli/terminal/hidden_alias.h"
 
 namespace chokepoint::cli {
 
@@ -29,7 +28,6 @@ Subcommand add_run(CLI::App& app) {
                    "Separate seed for placements and failures (that of --seed)")
       ->type_name("SEED")
       ->check(CLI::NonNegativeNumber);
-  add_hidden_alias(*command, "--circumstances-of", "--fault-seed");
   add_faults(*command, arguments.faults);
   command->get_option("--fault")->description(
       "What goes wrong: a fault of the file, a place or component that is lost, a bad day, a real "
@@ -45,7 +43,7 @@ Subcommand add_run(CLI::App& app) {
                     "Simulate each request separately; slow, for checks of the simulator");
   command
       ->add_option("--out", arguments.folder,
-                   "Also write the record, CSV tables and a timeline to this folder")
+                   "Also write the record, its events and CSV tables to this folder")
       ->type_name("FOLDER")
       ->excludes(seeds);
   command->add_flag("--ends", arguments.shows_ends,

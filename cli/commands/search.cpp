@@ -235,7 +235,7 @@ Finding<std::vector<v1::SearchReport>> search_designs(const ScenarioSource& sour
            .selection = {.variant = report->variant(), .overrides = arguments.overrides},
            .load = [&](const Selection& one) { return source.load(one); }},
           *game_days, *report);
-      sim::add_overview(*report);
+      sim::finish_review(*report);
     }
     locate_findings(source, *report);
     if (arguments.output == Output::json) {

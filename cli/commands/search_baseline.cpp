@@ -116,7 +116,7 @@ class Gate {
       done = explain_report(source_, selection, options, sim::Explained::first_findings, report);
       if (!done) return done.error();
       sim::put_game_day_findings(std::move(observed), report);
-      sim::add_overview(report);
+      sim::finish_review(report);
       reused = arguments_.memory->reused();
     }
     return found;

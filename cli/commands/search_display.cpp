@@ -23,7 +23,7 @@ void SearchDisplay::follow(sim::SearchOptions& options) {
 void SearchDisplay::show(const v1::SearchReport& report) {
   if (!shows_rows()) return;
   const Colour colour = colour_for(io_.err);
-  progress_.show_above(paint(report.scenario() + ": " + report.summary(), Tone::strong, colour) +
+  progress_.show_above(paint(report.scenario() + ": " + report.headline(), Tone::strong, colour) +
                        "\n\n" + event_table_text({{"", &report.events(), &report}}, false, colour) +
                        "\n");
 }

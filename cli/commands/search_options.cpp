@@ -3,7 +3,6 @@
 #include "cli/commands/search.h"
 #include "cli/commands/shared_options.h"
 #include "cli/terminal/help.h"
-#include "cli/terminal/hidden_alias.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -104,9 +103,6 @@ Subcommand add_search(CLI::App& app) {
       "--exhaustive", [&arguments] { arguments.is_exhaustive = arguments.lifts_limits = true; },
       "Play every run to its end, and lift the limits of work");
   add_fix_and_baseline(*command, arguments);
-  add_hidden_alias(*command, "--most", "--max-failures");
-  add_hidden_alias(*command, "--let-pass", "--min-outage");
-  add_hidden_alias(*command, "--most-runs", "--max-runs");
   return {command, [parsed, flags](const Io& io) {
             parsed->output = flags->output();
             return search(*parsed, io);

@@ -1,11 +1,9 @@
 #include "cli/files/output_guard.h"
 
 #include <fmt/format.h>
-#include <spdlog/spdlog.h>
 
 #include "base/atomic_file.h"
 #include "cli/files/system_files.h"
-#include "cli/render/timeline_svg.h"
 #include "import/files/folder.h"
 #include "scenarios/loader/file_kinds.h"
 #include "scenarios/loader/redact.h"
@@ -88,7 +86,6 @@ Status check_run_output(const fs::path& folder, const std::vector<std::string>& 
   const bool has_run =
       contains(files[0], "\"fingerprint\"") || contains(files[1], files[1].content);
   for (const RunFile& file : files) {
-    if (file.name == kTimelineFile) continue;  // see sparing_foreign_picture
     const fs::path path = folder / file.name;
     if (Status allowed = check_output(path, inputs); !allowed) return allowed;
     if (!has_run && !existing_text(path).empty()) {
@@ -96,18 +93,6 @@ Status check_run_output(const fs::path& folder, const std::vector<std::string>& 
     }
   }
   return Ok{};
-}
-
-std::vector<RunFile> sparing_foreign_picture(const fs::path& folder, std::vector<RunFile> files) {
-  const fs::path path = folder / kTimelineFile;
-  std::error_code ignored;
-  if (!fs::exists(fs::symlink_status(path, ignored))) return files;
-  const bool is_ours = existing_text(path).find(kTimelineSignature) != std::string::npos;
-  if (is_ours && AtomicFile::create(path)) return files;
-  spdlog::warn("'{}' was left as it is, because {}; move it away to get the picture of this run",
-               path.string(), is_ours ? "it cannot be replaced" : "no run wrote it");
-  std::erase_if(files, [](const RunFile& file) { return file.name == kTimelineFile; });
-  return files;
 }
 
 }  // namespace chokepoint::cli

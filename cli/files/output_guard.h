@@ -27,14 +27,9 @@ Status check_not_input(const std::filesystem::path& output, const std::vector<st
 Status check_output(const std::filesystem::path& output, const std::vector<std::string>& inputs,
                     std::string_view signature = {});
 
-// check_output for each file of a run but its picture. Also fails if files of these names are not
+// check_output for each file of a run. Also fails if files of these names are not
 // from a run.
 Status check_run_output(const std::filesystem::path& folder,
                         const std::vector<std::string>& inputs);
-
-// Leaves the picture out, with a warning, if the folder has another file of its name or one that
-// cannot be replaced. That is no error, because versions 0.2 and 0.3 wrote no picture.
-std::vector<RunFile> sparing_foreign_picture(const std::filesystem::path& folder,
-                                             std::vector<RunFile> files);
 
 }  // namespace chokepoint::cli

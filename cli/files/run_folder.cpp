@@ -11,8 +11,6 @@
 #include "base/atomic_file.h"
 #include "cli/render/csv.h"
 #include "cli/render/json.h"
-#include "cli/render/timeline_svg.h"
-#include "scenarios/upgrade/results/deprecated_fields.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -35,12 +33,10 @@ std::vector<RunFile> files_of(const v1::RunRecord& record) {
   return {{"record.json", record_json(record)},
           {"series.csv", series_csv(record)},
           {"intervals.csv", intervals_csv(record)},
-          {"events.jsonl", events_jsonl(record)},
-          {kTimelineFile, timeline_svg(record)}};
+          {"events.jsonl", events_jsonl(record)}};
 }
 
-std::vector<RunFile> files_of(v1::ShowReply game_day) {
-  upgrade::fill_deprecated_fields(game_day);  // the record needs the plan for this
+std::vector<RunFile> files_of(const v1::ShowReply& game_day) {
   std::vector<RunFile> files = files_of(game_day.record());
   files.push_back({"plan.json", plan_json(game_day.plan())});
   return files;

@@ -21,12 +21,10 @@ struct RunFile {
   std::string content;
 };
 
-inline constexpr const char* kTimelineFile = "timeline.svg";
-
-// record.json, series.csv, intervals.csv, events.jsonl and timeline.svg of a record.
+// record.json, series.csv, intervals.csv and events.jsonl of a record.
 std::vector<RunFile> files_of(const v1::RunRecord& record);
 // The same of a game day, and its plan.json.
-std::vector<RunFile> files_of(v1::ShowReply game_day);
+std::vector<RunFile> files_of(const v1::ShowReply& game_day);
 
 // About how many bytes the files of a run of this scenario take. Too few rather than too many.
 std::uintmax_t least_bytes(const v1::Scenario& scenario);

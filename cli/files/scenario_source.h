@@ -63,6 +63,9 @@ class ScenarioSource {
   // These variants; if there are none, "base" and all variants of the file.
   std::vector<std::string> variants_or_all(const std::vector<std::string>& variants) const;
 
+  // The designs that the file names for a comparison; if it names none, as above.
+  std::vector<std::string> designs() const { return variants_or_all(load({}).designs); }
+
   // As ScenarioFile::full_name.
   std::string full_name(const std::string& variant) const {
     return file_ ? file_->full_name(variant) : variant;

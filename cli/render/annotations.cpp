@@ -54,8 +54,7 @@ std::string gate_annotations(const std::vector<v1::SearchReport>& reports,
       if (!sim::is_regression(finding) || finding.has_acceptance() ||
           explained.contains(finding.id()))
         continue;
-      lines.push_back(annotation(finding.location(),
-                                 "If " + finding.title() + ": " + finding.harm().text(), root));
+      lines.push_back(annotation(finding.location(), finding.summary(), root));
     }
   }
   lines.resize(std::min(lines.size(), kMostAnnotations));

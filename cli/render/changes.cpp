@@ -115,8 +115,7 @@ void add_failures(const v1::SearchReport& report, const sim::SharedEdit& edit, F
   }
   if (!change.protections().empty() || change.change_class() != v1::CHANGE_CLASS_JUDGED) return;
   for (const v1::Finding* finding : findings_of(report, edit)) {
-    if (failures.size() < kMostFindings)
-      add_once(failures, "If " + finding->title() + ": " + finding->harm().text());
+    if (failures.size() < kMostFindings) add_once(failures, finding->summary());
   }
 }
 

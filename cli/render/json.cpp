@@ -2,18 +2,14 @@
 
 #include "analysis/judge/course.h"
 #include "cli/render/json_text.h"
-#include "scenarios/upgrade/results/deprecated_fields.h"
 
 namespace chokepoint::cli {
 namespace {
 
-std::string result_json(const google::protobuf::Message& message) {
-  return json_text(*upgrade::with_deprecated_fields(message));
-}
+std::string result_json(const google::protobuf::Message& message) { return json_text(message); }
 
 std::string result_json(v1::RunRecord record) {
   *record.mutable_findings() = findings::assess_with_course(record);
-  upgrade::fill_deprecated_fields(record);
   return json_text(record);
 }
 

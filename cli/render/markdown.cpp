@@ -62,18 +62,14 @@ std::string markdown_finding(const v1::SearchReport& report, const v1::Finding& 
 }
 
 std::string markdown_decision(const v1::SearchReport& report, const v1::Finding& finding) {
-  const v1::Decision& decision = finding.decision();
-  const bool has_what = !decision.what().empty();
-  std::string text =
-      fmt::format("\n**{}**\n\n", markdown_literal(has_what ? decision.what() : finding.title()));
+  std::string text = fmt::format("\n**{}**\n\n", markdown_literal(finding.summary()));
   const auto add = [&](const char* label, const std::string& value) {
     if (!value.empty()) text += fmt::format("- {}: {}\n", label, markdown_literal(value));
   };
-  if (!has_what) add("Harm", finding.harm().text());
   add("Why", located_cause(finding));
   add("Also if", same_cause_titles(report, finding));
   add("Fix", fix_and_cost(finding));
-  add("Then", decision.then());
+  add("Then", finding.decision().then());
   if (const v1::Remedy* question = open_choice(finding))
     add("Question", remedy_sentence(*question));
   for (const std::string& assumed : finding.assumptions()) {
@@ -242,9 +238,8 @@ std::string markdown_report(const v1::SearchReport& report, const ChangePatches&
     }
   }
   const std::string variant = report.variant().empty() ? "" : ", variant " + report.variant();
-  const std::string headline = report.has_baseline() ? report.baseline().headline()
-                               : opening != nullptr  ? report.summary() + "."
-                                                     : report.summary() + ". " + report.headline();
+  const std::string& headline =
+      report.has_baseline() ? report.baseline().headline() : report.headline();
   return fmt::format("## Chokepoint: {}\n{}\n**Result:** {}\n",
                      markdown_literal(report.scenario() + variant),
                      opening == nullptr ? "" : markdown_decision(report, *opening),

@@ -84,12 +84,6 @@ void drop_unshown(v1::SearchReport& search) {
     for (v1::EventVerdict& row : *search.mutable_baseline()->mutable_events()) drop_unshown(row);
   }
   for (v1::Precondition& condition : *search.mutable_conditions()) keep_text(condition);
-  search.clear_suspects();  // a stored search repeats its failures under their name of version 0.1
-  for (auto* cuts : {search.mutable_capabilities(), search.mutable_impairments()}) {
-    for (v1::CapabilityCuts& capability : *cuts) {
-      for (v1::CutSet& set : *capability.mutable_sets()) set.clear_suspects();
-    }
-  }
   for (v1::Candidate& candidate : *search.mutable_candidates()) {
     if (candidate.kind() != "place" && candidate.kind() != "fault")
       candidate.Clear();  // only counted

@@ -73,7 +73,7 @@ SarifJson sarif_rule(const std::string& id) {
 }
 
 std::string sarif_message(const v1::Finding& finding) {
-  std::string text = sarif_literal(finding.title() + ": " + finding.harm().text());
+  std::string text = sarif_literal(finding.summary());
   const auto add = [&](std::string_view label, const std::string& detail) {
     if (!detail.empty()) text += fmt::format("\n{}: {}", label, sarif_literal(detail));
   };
@@ -96,52 +96,6 @@ SarifJson sarif_location(const v1::Origin& origin, const SarifContext& context) 
     location["logicalLocations"][0]["fullyQualifiedName"] = origin.resource();
   }
   return location;
-}
-
-// The ids that version 0.3 could give to a finding's failures, where later versions give another.
-// Some depended on details of a run that a finding does not keep, so all candidates count.
-std::set<std::string> ids_in_version_0_3(const v1::Finding& finding) {
-  if (finding.has_game_day()) return {};
-  std::vector<v1::Candidate> failures(finding.failures().begin(), finding.failures().end());
-  for (const v1::FailureSet& set : finding.alike())
-    failures.insert(failures.end(), set.failures().begin(), set.failures().end());
-  std::set<std::string> ids;
-  for (const v1::Candidate& failure : failures) {
-    const std::string& name = failure.name();
-    if (finding.has_theft()) {
-      // A theft was named after the council of a compromised member, or a later part of its path.
-      if (const std::size_t slash = name.find('/'); slash != std::string::npos)
-        ids.insert("theft:" + name.substr(0, slash));
-      for (const std::string& part : finding.theft().path()) ids.insert("theft:" + part);
-    } else if (finding.id() == "service:" + name) {
-      ids.insert("component:" + name);
-    } else if (finding.id() == "shared:" + name || finding.id() == "endless-waits") {
-      // It was named after the component that amplified the harm, if there was one.
-      ids.insert("component:" + name);
-      for (const std::string& point : finding.weak_points()) {  // a component, or caller/callee
-        ids.insert("cascade:" + point.substr(0, point.find('/')));
-        ids.insert("cascade:" + point.substr(point.find('/') + 1));
-      }
-      for (const std::string& overloaded : finding.overloaded())
-        ids.insert("cascade:" + overloaded);
-    } else if (failure.kind() == "place") {
-      // Places with one weakness were named after the first zone, and other places were zones.
-      ids.insert("place:" + name);
-    }
-  }
-  return ids;
-}
-
-// Code scanning opens a dismissed alert again if no fingerprint matches.
-SarifJson sarif_fingerprints(const v1::Finding& finding, const v1::SearchReport& report) {
-  SarifJson fingerprints;
-  fingerprints["findingId/v1"] = finding.id();
-  for (const std::string& alias : ids_in_version_0_3(finding)) {
-    if (std::ranges::count(report.findings(), alias, &v1::Finding::id) > 0) continue;
-    const std::string key = fmt::format("findingAlias{}/v1", fingerprints.size());
-    fingerprints[key] = alias;
-  }
-  return fingerprints;
 }
 
 // One replacement for each hunk. An empty region inserts.
@@ -250,7 +204,7 @@ SarifJson sarif_result(const v1::Finding& finding, const v1::SearchReport& repor
                                                     : "note";
   result["message"]["text"] = sarif_message(finding);
   result["locations"].push_back(sarif_location(finding.location(), context));
-  result["partialFingerprints"] = sarif_fingerprints(finding, report);
+  result["partialFingerprints"]["findingId/v1"] = finding.id();
   add_sarif_parts(finding, report.source_review(), context, result);
   if (finding.has_acceptance()) add_suppression(finding.acceptance(), result);
   if (finding.has_baseline()) {

@@ -160,8 +160,6 @@ std::string answer_to(const std::string& request, const std::string& name,
   switch (static_cast<Question>(request.front())) {
     case Question::run:
       return answer<v1::StudioRun>(json, name, run_answer);
-    case Question::search:
-      return answer<v1::StudioSearch>(json, name, search_answer);
     case Question::review:
       return answer<v1::StudioSearch>(json, name, [&](const auto& question, const auto& file) {
         return review_updates(question, file, send);

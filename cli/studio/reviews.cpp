@@ -50,11 +50,6 @@ Result<v1::SearchReport> studio_review(const v1::StudioSearch& question, const s
 
 }  // namespace
 
-std::string search_answer(const v1::StudioSearch& question, const std::string& name) {
-  const Result<v1::SearchReport> report = studio_review(question, name, {});
-  return report ? message_json(*report) : error_json(report.error().message);
-}
-
 std::string review_updates(const v1::StudioSearch& question, const std::string& name,
                            const Workers::Send& send) {
   v1::StudioReviewUpdate update;

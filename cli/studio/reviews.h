@@ -1,5 +1,5 @@
 #pragma once
-// The studio's searches. `name` is the scenario's file. Both may answer {"error": ...}.
+// The studio's review. `name` is the scenario's file. It may answer {"error": ...}.
 
 #include <string>
 
@@ -7,9 +7,6 @@
 #include "cli/studio/workers.h"
 
 namespace chokepoint::cli {
-
-// The JSON of a SearchReport.
-std::string search_answer(const v1::StudioSearch& question, const std::string& name);
 
 // Sends StudioReviewUpdates, one on each line, and returns the last. Stops when nobody listens.
 std::string review_updates(const v1::StudioSearch& question, const std::string& name,

@@ -155,7 +155,6 @@ struct StudioServer::Parts {
                 }));
     };
     add("/api/run", Question::run);
-    add("/api/search", Question::search);
     add("/api/compare", Question::compare);
     add("/api/import", Question::import);
     http.Post("/api/review",

@@ -33,18 +33,6 @@ std::string help_section(const std::string& title, const std::string& body) {
   return body.empty() ? "" : fmt::format("\n{}:\n{}", title, body);
 }
 
-// Joined with commas, like the names of one flag.
-std::string name_index(const std::vector<std::string>& names) {
-  std::string text;
-  std::size_t used = kLineWidth;
-  for (const std::string& name : names) {
-    const bool is_full = used + name.size() + 2 > kLineWidth;
-    text += (text.empty() ? "  " : is_full ? ",\n  " : ",") + name;
-    used = (is_full ? 2 : used + 1) + name.size();
-  }
-  return text.empty() ? text : text + "\n";
-}
-
 // CLI11 appends its checks to the type, as in "UINT:INT in [1 - 8]" and "TEXT:{a,b}".
 std::string value_name(const CLI::Option& option) {
   static const std::regex limits(R"(:(\w+ in \[.*\]|POSITIVE|NONNEGATIVE))");
@@ -65,8 +53,6 @@ class HelpScreen : public CLI::Formatter {
                         CLI::AppFormatMode mode) const override {
     if (mode != CLI::AppFormatMode::Normal) return Formatter::make_help(app, std::move(name), mode);
     std::multimap<std::ptrdiff_t, std::string> rows;  // by position in `common_`
-    std::vector<std::string> others;
-    std::vector<std::string> other_commands;
     std::string commands;
     for (const CLI::Option* option : app->get_options()) {
       if (option->get_group().empty() || !option->nonpositional()) continue;
@@ -74,8 +60,6 @@ class HelpScreen : public CLI::Formatter {
           option != app->get_help_all_ptr()) {
         rows.emplace(std::ranges::find(common_, option->get_name()) - common_.begin(),
                      make_option(option, false));
-      } else {
-        others.push_back(option->get_name(false, true));
       }
     }
     std::string flags;
@@ -83,15 +67,12 @@ class HelpScreen : public CLI::Formatter {
     for (const CLI::App* command : app->get_subcommands({})) {
       if (is_common(command->get_name())) {
         commands += make_subcommand(command);
-      } else {
-        other_commands.push_back(command->get_name());
       }
     }
     const std::string footer = app->get_footer();
     return make_description(app) + make_usage(app, name) + positional_rows(*app) +
            help_section("Commands", commands) + help_section("Options", flags) +
-           help_section("More in --help-all", name_index(other_commands) + name_index(others)) +
-           (footer.empty() ? "" : "\n" + footer + "\n");
+           "\nMore in --help-all.\n" + (footer.empty() ? "" : "\n" + footer + "\n");
   }
 
   std::string make_description(const CLI::App* app) const override {

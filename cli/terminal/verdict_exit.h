@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/record.pb.h"
 #include "cli/terminal/exit.h"
 
@@ -18,6 +19,11 @@ class VerdictExit {
     fails_ |= answer == v1::ANSWER_FAILS;
   }
   void add(const v1::RunRecord& record) { add(record.outcome(), record.judgement().answer()); }
+  void add(const v1::DesignTable& table) {
+    for (const v1::TableDay& day : table.days()) {
+      for (const v1::TableCell& cell : day.cells()) add(cell.outcome(), cell.judgement().answer());
+    }
+  }
 
   Exit code() const {
     return misses_stated_ || (fails_ && fails_on_system_) ? Exit::missed : Exit::met;

@@ -10,6 +10,7 @@
 
 #include "controller/gate/allowance.h"
 #include "infra/rpc/status.h"
+#include "infra/rpc/version.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -194,13 +195,14 @@ class AgentLinkService::Call final : public grpc::ServerBidiReactor<v1::FromAgen
         registry_.heard(agent_, said_.outcome());
         return grpc::Status::OK;
       case v1::FromAgent::SAID_NOT_SET:
-        return grpc::Status::OK;  // something of a newer agent
+        return grpc::Status::OK;
     }
     return grpc::Status::OK;
   }
 
   grpc::Status join(const v1::Hello& hello) {
     Status joined = authorizer_.is_agent(who_, hello.agent());
+    if (joined) joined = check_same_version("the agent", hello.version(), own_version());
     if (joined) joined = registry_.join(way_, hello);
     if (!joined) return refused(status_of(joined.error()));
     {

@@ -25,6 +25,8 @@ class GameDaysService final : public v1::GameDays::Service {
   // From now on those who watch are sent away, so that the server can end.
   void end() { is_ending_ = true; }
 
+  grpc::Status Version(grpc::ServerContext* context, const v1::VersionRequest* request,
+                       v1::VersionReply* reply) override;
   grpc::Status Agents(grpc::ServerContext* context, const v1::AgentsRequest* request,
                       v1::AgentsReply* reply) override;
   grpc::Status Submit(grpc::ServerContext* context, const v1::SubmitRequest* request,
@@ -57,6 +59,15 @@ class GameDaysService final : public v1::GameDays::Service {
                         v1::OpenPageReply* reply) override;
 
  private:
+  // A call that `reverts` faults is admitted from any version, and also when the disk is full.
+  Authorizer::Admission admit(const grpc::ServerContext& context, const std::string& call,
+                              const std::set<Role>& roles, const std::string& detail, bool reverts);
+  // Admits the call and does its work. The audit log gets each refusal.
+  template <class Reply, class Work>
+  grpc::Status serve(const grpc::ServerContext& context, const std::string& call,
+                     const std::set<Role>& roles, const std::string& detail, bool reverts,
+                     Reply* reply, Work work);
+
   const ConnectedCallers& callers_;
   Authorizer& authorizer_;
   GameDays& game_days_;

@@ -103,7 +103,6 @@ ClusterAgent::ClusterAgent(const ActionContext& context)
   hello.set_agent(kClusterAgent);
   hello.set_version(CHOKEPOINT_VERSION);
   hello.set_lease(kClusterLease);
-  hello.set_surveys(true);
   for (const std::string& space : context.cluster.access().namespaces())
     hello.add_targets("namespace " + space);
   if (context.cluster.access().nodes()) hello.add_targets("nodes");

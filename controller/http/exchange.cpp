@@ -14,8 +14,6 @@ namespace {
 namespace beast = boost::beast;
 namespace http = boost::beast::http;
 
-constexpr std::chrono::milliseconds kBetweenEvents(100);
-
 std::string head_of(const Response& response) {
   const auto status = http::int_to_status(static_cast<unsigned>(response.status));
   std::string head = fmt::format(
@@ -23,9 +21,7 @@ std::string head_of(const Response& response) {
       "X-Content-Type-Options: nosniff\r\nCross-Origin-Resource-Policy: same-origin\r\n",
       response.status, std::string(http::obsolete_reason(status)), response.type);
   for (const auto& [name, value] : response.headers) head += fmt::format("{}: {}\r\n", name, value);
-  // A stream ends with its connection.
-  if (!response.more) head += fmt::format("Content-Length: {}\r\n", response.content.size());
-  return head + "\r\n";
+  return head + fmt::format("Content-Length: {}\r\n\r\n", response.content.size());
 }
 
 class Exchange : public std::enable_shared_from_this<Exchange> {
@@ -82,48 +78,10 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     return request;
   }
 
-  void send(Response response) {
-    response_ = std::move(response);
-    text_ = head_of(response_) + response_.content;
-    if (response_.more) {
-      connection_->keep();
-      notice_end();
-    }
+  void send(const Response& response) {
+    text_ = head_of(response) + response.content;
     connection_->send(text_, [self = shared_from_this()](bool is_sent) {
-      if (is_sent && self->response_.more) return self->send_more();
       is_sent ? self->connection_->finish() : self->connection_->close();
-    });
-  }
-
-  // The reader of a stream has nothing more to say, and may hang up at any time.
-  void notice_end() {
-    connection_->receive([self = shared_from_this()](std::string_view /*bytes*/) { self->end(); });
-  }
-
-  // Lets go of the stream, at once or as soon as nobody asks it for more.
-  void end() {
-    is_over_ = true;
-    if (!is_asking_) response_.more = nullptr;
-    connection_->close();
-  }
-
-  void send_more() {
-    if (is_over_) return;
-    is_asking_ = true;
-    elsewhere_([self = shared_from_this()] {
-      self->connection_->post([self, text = self->response_.more()] { self->send_next(text); });
-    });
-  }
-
-  void send_next(const std::optional<std::string>& text) {
-    is_asking_ = false;
-    if (!text || is_over_) return end();
-    if (text->empty()) {
-      return connection_->after(kBetweenEvents, [self = shared_from_this()] { self->send_more(); });
-    }
-    text_ = *text;
-    connection_->send(text_, [self = shared_from_this()](bool is_sent) {
-      is_sent ? self->send_more() : self->end();
     });
   }
 
@@ -132,10 +90,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   const RunElsewhere elsewhere_;
   beast::flat_buffer unread_;
   http::request_parser<http::string_body> parser_;
-  Response response_;
-  std::string text_;        // being sent
-  bool is_asking_ = false;  // the stream for more
-  bool is_over_ = false;
+  std::string text_;  // being sent
 };
 
 }  // namespace

@@ -51,10 +51,7 @@ Result<std::unique_ptr<HttpServer>> HttpServer::start(const ServedController& se
 
 HttpServer::HttpServer(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
 
-HttpServer::~HttpServer() {
-  parts_->routes->end();
-  parts_->listener->stop();
-}
+HttpServer::~HttpServer() { parts_->listener->stop(); }
 
 int HttpServer::port() const { return parts_->listener->port(); }
 

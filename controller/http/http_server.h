@@ -5,10 +5,8 @@
 //   GET  /healthz /readyz           200 while the controller runs; while it can also write
 //   GET  /metrics                   Prometheus metrics
 //   GET  /api/v1/live               Live: what happens now
-//   GET  /api/v1/agents             AgentsReply
 //   GET  /api/v1/game-days          ListReply
 //   GET  /api/v1/game-days/ID       ShowReply
-//   GET  /api/v1/events             all events after `Last-Event-ID`, as server-sent events
 //   POST /api/v1/session            opens a session and returns its secret
 //   POST /api/v1/stop               as `chokepoint gameday stop`; the body is the reason
 //

@@ -1,9 +1,7 @@
 #pragma once
 // A request and its response, without a connection.
 
-#include <functional>
 #include <map>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -32,9 +30,6 @@ struct Response {
   std::string type = "text/plain; charset=utf-8";
   std::string content = {};
   std::vector<std::pair<std::string, std::string>> headers = {};
-  // For a stream: returns what has happened since the last call, or nothing at its end. From any
-  // thread.
-  std::function<std::optional<std::string>()> more = {};
 };
 
 }  // namespace chokepoint::controller

@@ -2,8 +2,6 @@
 
 #include <google/protobuf/util/json_util.h>
 
-#include "scenarios/upgrade/results/deprecated_fields.h"
-
 namespace chokepoint::controller {
 namespace {
 
@@ -32,8 +30,7 @@ std::string json_of(const google::protobuf::Message& message) {
   options.preserve_proto_field_names = true;
   options.always_print_primitive_fields = true;
   std::string json;
-  (void)google::protobuf::util::MessageToJsonString(*upgrade::with_deprecated_fields(message),
-                                                    &json, options);
+  (void)google::protobuf::util::MessageToJsonString(message, &json, options);
   return json;
 }
 

@@ -10,7 +10,7 @@
 
 namespace chokepoint::controller {
 
-// With the names of the schema, and the deprecated fields filled.
+// With the names of the schema.
 std::string json_of(const google::protobuf::Message& message);
 
 // The message and the hint as text, and the status that fits.

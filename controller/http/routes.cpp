@@ -70,11 +70,7 @@ Response Routes::answer_get(const Request& request) {
 Response Routes::answer_reader(const Request& request, const Identity& who) {
   const std::string& path = request.path;
   if (path == "/api/v1/live") return json_response<v1::Live>(live(who));
-  if (path == "/api/v1/agents") {
-    return json_response<v1::AgentsReply>(served_.game_days.agents());
-  }
   if (path == "/api/v1/game-days") return json_response(served_.game_days.list());
-  if (path == "/api/v1/events") return events_.follow(request);
   if (path.starts_with(kGameDays)) {
     return json_response(served_.game_days.show(path.substr(kGameDays.size())));
   }

@@ -4,7 +4,6 @@
 #include <string>
 
 #include "controller/http/access.h"
-#include "controller/http/event_stream.h"
 #include "controller/http/http_server.h"
 
 namespace chokepoint::controller {
@@ -13,13 +12,9 @@ class Routes {
  public:
   // `tls`, `host` and `port` as for Access.
   Routes(const ServedController& served, ServerTls* tls, std::string host, int port)
-      : served_(served),
-        access_(served.authorizer, served.sessions, tls, std::move(host), port),
-        events_(served.store, served.game_days) {}
+      : served_(served), access_(served.authorizer, served.sessions, tls, std::move(host), port) {}
 
   Response answer(const Request& request);
-  // Ends all event streams.
-  void end() { events_.end(); }
 
  private:
   Response answer_get(const Request& request);
@@ -30,7 +25,6 @@ class Routes {
 
   const ServedController served_;
   Access access_;
-  EventStream events_;
 };
 
 }  // namespace chokepoint::controller

@@ -14,13 +14,6 @@ Status check(const v1::Hello& hello) {
   const bool is_name = hello.agent().size() <= kLongestAgentName &&
                        misspelt(hello.agent(), v1::SPELLING_PATH).empty();
   if (!is_name) return Error{.message = "invalid agent name"};
-  if (hello.version().starts_with("0.1.")) {  // it would read the fault of an order as YAML
-    return Error{.code = Code::denied,
-                 .message = fmt::format(
-                     "agent {} has version 0.1, which cannot read the orders of this controller",
-                     hello.agent()),
-                 .hint = "run `chokepoint-agent revert` on its host, then install a newer agent"};
-  }
   if (hello.lease() >= kShortestLease && hello.lease() <= kLongestLease) return Ok{};
   return Error{.message = fmt::format("agent {} has an invalid lease", hello.agent())};
 }

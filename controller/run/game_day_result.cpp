@@ -46,9 +46,9 @@ void add_warnings(const v1::GameDayPlan& plan, const RunConditions& conditions,
         fmt::format("the load command ended before the game day ({})", conditions.load_early_end));
   }
   if (!conditions.unsurveyed.empty()) {
-    note.add_warnings(fmt::format(
-        "nobody has checked that all is back on {}, whose agent is too old or not connected",
-        words::some_of(conditions.unsurveyed)));
+    note.add_warnings(
+        fmt::format("nobody has checked that all is back on {}, whose agent is not connected",
+                    words::some_of(conditions.unsurveyed)));
   }
   if (const auto warning = rate_warning(plan, conditions)) note.add_warnings(*warning);
   for (const std::string& name : conditions.assumed) {

@@ -255,7 +255,6 @@ v1::AgentsReply GameDays::agents() const {
   for (const std::string& name : sorted_names(config_.probes())) reply.add_probes(name);
   for (const std::string& name : sorted_names(config_.primaries())) reply.add_primaries(name);
   reply.set_blast_radius(config_.blast_radius());
-  reply.set_plays_trials(true);
   if (config_.has_load()) {
     reply.mutable_load()->set_rate(config_.load().rate());
     reply.mutable_load()->set_max_rate(most_load(config_.load()));

@@ -51,7 +51,7 @@ SurveyOrders survey_orders(const v1::Deployment& deployment) {
 
 bool can_survey(const Registry& registry, const std::string& agent) {
   const std::optional<KnownAgent> known = registry.find(agent);
-  return known && known->is_connected && known->hello.surveys();
+  return known && known->is_connected;
 }
 
 void add_answer(const std::string& agent, const Result<v1::OrderOutcome>& outcome, Survey& survey) {

@@ -25,7 +25,7 @@ struct Survey {
 // Asks the agents of the plan, and waits for them. An agent that gives no answer has one part
 // without a name, whose problem says why.
 Survey survey_staging(Registry& registry, const v1::GameDayPlan& plan);
-// Those that it leaves out: they are not connected, or of version 0.6 or earlier.
+// Those that it leaves out, because they are not connected.
 std::vector<std::string> unsurveyed_agents(const Registry& registry,
                                            const v1::Deployment& deployment);
 

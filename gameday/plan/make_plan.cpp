@@ -21,7 +21,6 @@
 #include "gameday/plan/sha256.h"
 #include "gameday/plan/work.h"
 #include "scenarios/loader/digest.h"
-#include "scenarios/model/deprecated.h"
 #include "scenarios/model/pod_address.h"
 #include "scenarios/model/readable.h"
 
@@ -149,8 +148,7 @@ void add_local_data(const v1::ClusterState& cluster, v1::GameDayPlan& plan) {
   plan.mutable_kept_data()->Assign(kept.begin(), kept.end());
 }
 
-std::string digest_of(v1::GameDayPlan plan) {
-  clear_deprecated_fields(plan);
+std::string digest_of(const v1::GameDayPlan& plan) {
   std::string bytes;
   {
     google::protobuf::io::StringOutputStream stream(&bytes);
@@ -172,7 +170,7 @@ std::string digest_of_prediction(const v1::GameDayPlan& plan) {
   whole.clear_deployment_file();
   whole.clear_plan_sha256();
   whole.clear_format_version();
-  return digest_of(std::move(whole));
+  return digest_of(whole);
 }
 
 std::string digest_of_plan(const v1::GameDayPlan& plan) {
@@ -181,7 +179,7 @@ std::string digest_of_plan(const v1::GameDayPlan& plan) {
   whole.clear_deployment_file();
   whole.clear_plan_sha256();
   whole.clear_format_version();
-  return digest_of(std::move(whole));
+  return digest_of(whole);
 }
 
 v1::GameDayPlan make_plan(const PlanSources& sources) {

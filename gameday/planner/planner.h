@@ -43,7 +43,6 @@ class GameDayPlanner {
   // Optional, between bind() and plan(). Takes primaries from it, and corrects the scenario.
   Errors use_baseline(const v1::Baseline& baseline);
   // Adds a warning to the plan.
-  void warn(const std::string& text) { warnings_.push_back(text); }
 
   // The plan lacks the paths of its files. It may have errors of its own: see plan_errors.
   Errors plan(v1::GameDayPlan& made);

@@ -1,4 +1,5 @@
 // The part of a plan that all trials of a measurement share.
+#include "base/assert.h"
 #include "gameday/plan/deployment/derive_deployment.h"
 #include "gameday/plan/sha256.h"
 #include "gameday/planner/planner.h"
@@ -12,11 +13,7 @@ bool GameDayPlanner::has_own_outside_band() const {
 
 Errors GameDayPlanner::plan_for_trials(v1::GameDayPlan& made) {
   constexpr double kDay = 86400;
-  if (!baseline_) {
-    return {{.code = Code::unavailable,
-             .message = "the controller is too old to measure the healthy system",
-             .hint = "upgrade it"}};
-  }
+  CHOKEPOINT_ASSERT(baseline_.has_value(), "trials need a measurement of the healthy system");
   const v1::Baseline& baseline = *baseline_;
   if (is_partial_) {
     fit_to_trials(scenario(), baseline, own_guards(file_, deployment().guards()), derived_);

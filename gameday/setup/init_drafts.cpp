@@ -18,7 +18,8 @@ constexpr const char* kDraftHttpAddress = "127.0.0.1:9464";
 // The scenario without its faults, and without what can refer to them. `text` has no errors.
 std::string without_faults(const std::string& text) {
   Yaml yaml = Yaml::parse(text);
-  for (const char* key : {"horizon", "faults", "teams", "expect", "variants", "switches"})
+  for (const char* key :
+       {"horizon", "faults", "teams", "expect", "variants", "switches", "designs"})
     yaml.erase(key);
   return yaml.lines();
 }

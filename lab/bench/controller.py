@@ -24,6 +24,7 @@ import time
 import urllib.request
 from pathlib import Path
 
+from stored_notes import stored_notes
 from table import publish
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -156,18 +157,7 @@ class Controller:
 
     def notes(self):
         """All that were written down so far, in their order."""
-        notes = []
-        origin, link = self.chokepoint("page", "--controller", f"127.0.0.1:{self.port}").stdout.strip().split("#")
-        with urllib.request.urlopen(urllib.request.Request(f"{origin}api/v1/session", b"", {"X-Chokepoint-Token": link}),
-                                    timeout=30) as session:
-            request = urllib.request.Request(f"{origin}api/v1/events", headers={"X-Chokepoint-Token": session.read()})
-        with urllib.request.urlopen(request, timeout=30) as answer:
-            for line in answer:
-                if line.startswith(b": ping"):
-                    return notes
-                if line.startswith(b"data: "):
-                    notes.append(json.loads(line.removeprefix(b"data: "))["note"])
-        return notes
+        return [note for _, note in stored_notes(self.folder / "state")]
 
     def counts(self):
         self.many.send_signal(signal.SIGTERM)

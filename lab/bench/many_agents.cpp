@@ -19,6 +19,7 @@
 #include <vector>
 
 #include "chokepoint/v1/agent_link.grpc.pb.h"
+#include "infra/rpc/version.h"
 
 namespace {
 
@@ -45,7 +46,7 @@ class Agent final : public grpc::ClientBidiReactor<v1::FromAgent, v1::ToAgent> {
     stub_->async()->Attend(&context_, this);
     v1::FromAgent message;
     message.mutable_hello()->set_agent(name_);
-    message.mutable_hello()->set_version("bench");
+    message.mutable_hello()->set_version(std::string(chokepoint::own_version()));
     message.mutable_hello()->set_lease(lease_);
     for (const char* const target : {"process shop", "interface uplink", "file features"}) {
       message.mutable_hello()->add_targets(target);

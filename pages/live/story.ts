@@ -80,7 +80,7 @@ function ended(day: ShowReply): Story {
   if (users_are_not_back(recovery)) return { start: `${scenario} has ended, and`, end: 'users are not back', tone: 'bad', then };
   switch (state_of(day.status)) {
     case 'MET':
-      // A plan of version 0.2, or a result of an older controller, can be met with an unknown verdict.
+      // A stored game day can be met with an unknown verdict.
       if ([day.status.objectives, day.status.prediction].some((verdict) => verdict?.result === 'RESULT_UNKNOWN')) {
         return { start: `${scenario} has`, end: 'an unknown verdict', tone: 'poor', then };
       }

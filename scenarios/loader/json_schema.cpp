@@ -136,7 +136,8 @@ class SchemaWriter {
     Json properties;
     std::vector<std::string> needed;
     for (const FieldDescriptor* field : rules.fields) {
-      const bool lists_designs = field->name() == "variants" || field->name() == "switches";
+      const bool lists_designs =
+          field->name() == "variants" || field->name() == "switches" || field->name() == "designs";
       if (lists_designs && extent == Extent::partial) continue;
       properties[field->name()] = property(field, extent);
       if (rule_of(field).required() && substitutes_of(field).empty())

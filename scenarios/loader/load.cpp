@@ -15,6 +15,7 @@
 #include "scenarios/loader/changed_meanings.h"
 #include "scenarios/loader/conditions.h"
 #include "scenarios/loader/defaults_used.h"
+#include "scenarios/loader/design_list.h"
 #include "scenarios/loader/digest.h"
 #include "scenarios/loader/format_version.h"
 #include "scenarios/loader/ignored_fields.h"
@@ -201,7 +202,7 @@ class ScenarioFile::Parts {
     const DesignName name = design_named(selection.variant);
     if (std::optional<Error> unknown = unknown_part(name))
       return {.variants = variants_, .errors = {*std::move(unknown)}};
-    LoadResult result{.variants = variants_};
+    LoadResult result{.variants = variants_, .designs = compared_};
     if (selection.overrides.empty() && name.switches.empty()) {
       result.scenario = designs_.at(name.variant).scenario;
       result.remarks = designs_.at(name.variant).remarks;
@@ -236,9 +237,10 @@ class ScenarioFile::Parts {
       problems_.add({root->at, "a scenario is a mapping", "begin with 'scenario: its-name'"});
       return;
     }
-    const NodePtr base =
-        spelt_out(without(*without(*root, "variants"), "switches"), v1::Scenario::descriptor());
-    if (!check_design_count(*root)) return;
+    NodePtr base = root;
+    for (const char* key : {"variants", "switches", "designs"}) base = without(*base, key);
+    base = spelt_out(base, v1::Scenario::descriptor());
+    if (!check_design_count(*root, problems_)) return;
     add_software(*base, software_);
     std::vector<std::pair<Problems::Scope, NodePtr>> designs;
     for (const Entry& variant : variants_of(*root)) {
@@ -260,6 +262,8 @@ class ScenarioFile::Parts {
     for (auto& [variant, design] : designs_) add_remarks(design);
     check_combinations();
     problems_.enter(std::nullopt);
+    compared_ = read_design_list(
+        *root, [this](const auto& name) { return unknown_part(design_named(name)); }, problems_);
   }
 
   // Stops at the first that has a mistake. Its parts come before it, so they have none.
@@ -294,23 +298,6 @@ class ScenarioFile::Parts {
       scenario.set_variant_title(patches_.at(name.variant).title);
     scenario.mutable_switches()->Assign(switches_.all().begin(), switches_.all().end());
     switches_.drop_guesses(name.switches, scenario);
-  }
-
-  // Each variant, and each combination of switches, is merged and checked as a whole scenario.
-  bool check_design_count(const Node& root) {
-    const auto size_of = [&](const char* key) {
-      const Entry* entry = root.find(key);
-      return entry == nullptr ? 0 : entry->value->entries.size();
-    };
-    const std::size_t switches = std::min<std::size_t>(size_of("switches"), kMaxCombinedSwitches);
-    const std::size_t designs = size_of("variants") + (std::size_t{1} << switches) - 1;
-    const auto count = static_cast<double>(designs * size_of("components"));
-    if (count <= kMaxComponentsOfAllVariants) return true;
-    problems_.add(
-        {root.find(size_of("variants") > 0 ? "variants" : "switches")->at,
-         over_limit("all variants together have", count, "components", kMaxComponentsOfAllVariants),
-         "move variants to another file, or vary values in a sweep"});
-    return false;
   }
 
   std::vector<Entry> variants_of(const Node& root) {
@@ -460,6 +447,7 @@ class ScenarioFile::Parts {
   Switches switches_;
   std::set<std::string> software_;  // that any of them runs
   std::vector<std::string> variants_;
+  std::vector<std::string> compared_;  // the field `designs`
 };
 
 ScenarioFile::ScenarioFile(std::string_view text, const std::string& name)

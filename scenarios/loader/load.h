@@ -35,6 +35,7 @@ struct LoadResult {
   v1::Scenario scenario = {};  // merged, complete, `variants` emptied; only if errors is empty
   std::string digest = {};     // 16 hex digits: hash of the merged scenario
   std::vector<std::string> variants = {};  // names of the file's variants, sorted
+  std::vector<std::string> designs = {};   // the field of that name, which `scenario` lacks
   Errors errors = {};
   // What the design leaves to optimistic defaults (remarks.h); not looked for after overrides.
   Errors remarks = {};

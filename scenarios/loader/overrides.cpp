@@ -87,7 +87,8 @@ class PathCursor {
   std::optional<Error> step_to_field(const std::string& name) {
     const MessageRules& rules = rules_of(message_);
     const FieldDescriptor* field = rules.find(name);
-    if (name == "variants") return nowhere("a variant cannot be set, only chosen", "use --variant");
+    if (name == "variants" || name == "designs")
+      return nowhere("a variant cannot be set, only chosen", "use --variant");
     if (name == "switches")
       return nowhere("a switch cannot be set, only turned on", "use --variant base+SWITCH");
     if (field == nullptr && rules.any_key != nullptr && is_measure(name)) field = rules.any_value;

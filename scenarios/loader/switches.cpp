@@ -81,12 +81,13 @@ VariantPatch read_patch(const Entry& written, Problems& problems) {
                   "a variant is a partial scenario: write only what is different"});
   }
   if (tree->kind != Node::Kind::map) return {map_node(tree->at)};
-  for (const char* key : {"variants", "switches"}) {
+  for (const char* key : {"variants", "switches", "designs"}) {
     const Entry* inner = tree->find(key);
     if (inner == nullptr) continue;
     problems.add({inner->at, fmt::format("{} inside a variant", key),
-                  inner->key == "variants" ? "write each variant on its own, next to the others"
-                                           : "write all switches at the top of the scenario"});
+                  inner->key == "variants"
+                      ? "write each variant on its own, next to the others"
+                      : fmt::format("write all {} at the top of the scenario", key)});
     tree = without(*tree, key);
   }
   VariantPatch patch;

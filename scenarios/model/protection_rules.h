@@ -28,7 +28,6 @@ inline constexpr std::string_view kZones = "zones";
 // Levels of kBackupAge. That of a stated backup is its negative age.
 inline constexpr double kNoBackup = -3e15;
 inline constexpr double kUnknownBackup = -2e15;
-inline constexpr double kBackupOfAnyAge = -1e15;
 
 // Levels of kTargets.
 inline constexpr double kNoTargets = 0;

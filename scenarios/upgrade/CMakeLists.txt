@@ -2,7 +2,7 @@
 find_package(nlohmann_json 3.11 REQUIRED)
 chokepoint_layer(upgrade LIGHT PUBLIC chokepoint::scenarios PRIVATE fmt::fmt nlohmann_json::nlohmann_json)
 # The controller links only these files.
-set_source_files_properties(results/deprecated_fields.cpp results/stored_plan.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(results/stored_plan.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 set_source_files_properties(results/release_steps.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 set(schema ${PROJECT_SOURCE_DIR}/scenarios/schema)

@@ -33,7 +33,7 @@ TEST(RunFolder, HoldsEveryFileOfARun) {
 
   ASSERT_TRUE(written);
   EXPECT_EQ(names_in(temporary / "run"),
-            (Names{"events.jsonl", "intervals.csv", "record.json", "series.csv", "timeline.svg"}));
+            (Names{"events.jsonl", "intervals.csv", "record.json", "series.csv"}));
 }
 
 TEST(RunFolder, CreatesWhatIsMissingAboveIt) {

@@ -57,11 +57,13 @@ class FileNames(ReleasedFiles):
             self.assertNotIn("Serverless", refusal)
 
     def test_results_and_deployments_open_under_every_name(self):
+        search = "search 0.2/scenarios/tickets.yaml --max-failures 1 --seeds 1"
         for name in ["Chart.yaml", "x.yaml", "x.tf", "x"]:
             for result in ["run/record.json", "sweep.json", "year.json", "search.json"]:
                 shutil.copy(f"0.2/results/{result}", name)
                 self.call(f"report {name} --out page.html")
-            self.call(f"search 0.2/scenarios/tickets.yaml --max-failures 1 --seeds 1 --baseline {name}", (0, 1))
+            Path(name).write_text(self.call(f"{search} --json").stdout)
+            self.call(f"{search} --baseline {name}")
             shutil.copy("0.2/game-day/deployment.yaml", name)
             self.call(f"check {name}")
             self.call(f"gameday plan 0.2/game-day/scenario.yaml --deployment {name} --seeds 1")

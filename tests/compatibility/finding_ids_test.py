@@ -1,4 +1,4 @@
-"""Findings keep the ids and the SARIF fingerprints of version 0.4, and have those of 0.3 as aliases."""
+"""Findings keep the ids and the SARIF fingerprints of version 0.4."""
 
 import json
 import re
@@ -32,18 +32,14 @@ class FindingIds(ReleasedFiles):
         for kind in KINDS:
             self.assertTrue(any(re.fullmatch(kind.replace("NAME", "[^:]+"), one) for one in ids), kind)
 
-    def test_ids_fingerprints_and_aliases_remain(self):
+    def test_ids_and_fingerprints_remain(self):
         for name, case in FROZEN["cases"].items():
             with self.subTest(name):
                 line = f"search {write_input(case, 'design')} --sarif out.sarif"
                 if "baseline" in case:
                     line += f" --baseline {write_input(case, 'baseline')}"
                 self.assertEqual(set(case["ids"]) - finding_ids(self.result(line)), set())
-                marks = fingerprints(read_json("out.sarif"))
-                self.assertEqual(set(case["fingerprints"]) - set(marks), set())
-                for one, former in case.get("aliases", {}).items():
-                    self.assertIn(former, marks[one])
-                self.assertEqual(set(marks) & set().union(*marks.values()), set(), "an alias is the id of another result")
+                self.assertEqual(set(case["fingerprints"]) - fingerprints(read_json("out.sarif")), set())
 
 
 if __name__ == "__main__":

@@ -16,6 +16,10 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 BIN = Path(os.environ.get("CHOKEPOINT_BIN", ROOT / "build/dev/bin")).resolve()
 MAIN_LIST = re.compile(r"(\[\])?(\.(findings|measures|verdicts|runs|designs|points|items))?\[\]|\.runs\[\]\.results\[\]")
+# The keys that the changelog has removed. Stored results still have them.
+REMOVED = re.compile(r"\.(surprise|primitive|circumstances_of|suspects|let_pass_s|searched_size|runs_left_out|held|plays_trials"
+                     r"|counts_traffic|surveys|findingAlias\d+)\b"
+                     r"|(injections\S*|injection)\.(peer|value)\b|changes\[\]\.alternatives")
 
 
 def free_port():
@@ -46,7 +50,7 @@ def lost_keys(old, new, measures=True):
     lists = [key.removesuffix(" (list)") + "[]" for key in now if key.endswith(" (list)")]
     # Another prediction may leave a list empty, but not the main lists of a result.
     empty = tuple(one for one in lists if not MAIN_LIST.fullmatch(one) and not any(key.startswith(one) for key in now))
-    return sorted(key for key in typed_keys(old, measures) - now if not key.startswith(empty))
+    return sorted(key for key in typed_keys(old, measures) - now if not key.startswith(empty) and not REMOVED.search(key))
 
 
 def finding_ids(reports):
@@ -54,9 +58,8 @@ def finding_ids(reports):
 
 
 def fingerprints(sarif):
-    """The fingerprint of each finding, with its aliases."""
     marks = [result["partialFingerprints"] for run in sarif["runs"] for result in run["results"]]
-    return {one["findingId/v1"]: set(one.values()) - {one["findingId/v1"]} for one in marks if "changeId/v1" not in one}
+    return {one["findingId/v1"] for one in marks if "changeId/v1" not in one}
 
 
 class ReleasedFiles(unittest.TestCase):

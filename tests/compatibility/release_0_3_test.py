@@ -10,12 +10,6 @@ import stored_release
 class Release03(stored_release.StoredRelease):
     releases = ["0.3"]
 
-    def test_a_baseline_knows_a_finding_whose_id_has_changed(self):
-        (report,) = self.result(f"search {stored_release.TICKETS} --max-failures 1 --baseline results/search.json")
-        states = {one["id"]: one.get("baseline", {}).get("state") for one in report["findings"]}
-        self.assertEqual(states["service:payment"], "BASELINE_STATE_NOT_WORSE")
-        self.assertEqual((report["baseline"]["regressions"], report["baseline"]["resolved"]), (0, []))
-
     def test_drafts_keep_their_edits_and_take_the_news(self):
         for source, news in {"compose": "replicas: 5", "kubernetes": "replicas: 5", "state.json": "2..9",
                              "template.yaml": "2..9", "traces.jsonl": "mailer", "calls.txt": "mailer"}.items():

@@ -35,11 +35,6 @@ class Release04Final(stored_release.StoredRelease):
         for source in ["helm", "kustomize"]:
             self.assert_next_import(source, "replicas: 5")
 
-    def test_stored_thefts_and_terraform_reviews_are_baselines(self):
-        for design, stored in {"scenarios/treasury.yaml --set components.board.quorum=2": "theft",
-                               "import/terraform --var largest=6 --var standby=false --max-failures 1": "terraform"}.items():
-            self.call(f"search {design} --baseline results/search-{stored}.json", (1,))
-
     def test_counts_of_compromises_stay(self):
         for design, stored in {"scenarios/treasury.yaml": "theft", "import/l2beat/discovered.json": "l2beat"}.items():
             reports = read_json(f"results/search-{stored}.json"), json.loads(self.call(f"search {design} --json").stdout)

@@ -1,6 +1,5 @@
 """Tests for each release from 0.3 on: what it stored opens, and today's output has all of its keys.
 
-interface_test.py has its flags and messages.
 """
 
 import json
@@ -110,11 +109,11 @@ class StoredRelease(OneRelease):
 
     def assert_ids(self, name, new):
         old = read_json(f"results/{name}")
-        is_renamed = self.releases == ["0.3"]  # 0.4 changed some ids, and SARIF has the old ones as aliases
+        if self.releases == ["0.3"]:  # ids are stable since 0.4
+            return
         if name.endswith(".sarif"):
-            marks = fingerprints(new)
-            self.assertEqual(set(fingerprints(old)) - set(marks).union(*(marks.values() if is_renamed else [])), set())
-        elif name.startswith(("search", "gate")) and not is_renamed:
+            self.assertEqual(fingerprints(old) - fingerprints(new), set())
+        elif name.startswith(("search", "gate")):
             self.assertEqual(finding_ids(old) - finding_ids(new), set())
 
     def test_outputs_keep_their_keys_columns_and_ids(self):
@@ -124,6 +123,10 @@ class StoredRelease(OneRelease):
                 new = self.call(line, tuple(map(int, codes.split()))).stdout
                 if name.endswith(".csv"):
                     self.assertLessEqual(columns(Path("results", name).read_text()), columns(new))
+                    continue
+                if name == "compare.json":  # it was a list of runs
+                    self.assertEqual([one["variant"] for one in json.loads(new)["designs"]],
+                                     [one["variant"] for one in read_json("results/compare.json")])
                     continue
                 self.assert_ids(name, result := json.loads(new))
                 if name == "search-new-fields.json":  # a row has `user_share` only if a lost shard is its worst case
@@ -152,12 +155,8 @@ class StoredRelease(OneRelease):
             self.call(f"report {path} --out page.html")
             self.assertRegex(Path("page.html").read_text(), "<title>[^<]*(tickets|zones|hello)", path)
 
-    def test_a_search_is_still_a_baseline_and_findings_keep_their_ids(self):
-        line = f"search {TICKETS} --max-failures 1 --baseline results/search-standby.json --json"
-        (new,) = json.loads(self.call(line, (1,)).stdout)
-        self.assertGreater(new["baseline"]["regressions"], 0)
-        old = next(one for one in read_json("results/search.json")[0]["findings"] if one["title"].startswith("seats "))
-        self.assertIn(old["id"], [one["id"] for one in new["findings"]])
+    def test_a_search_is_refused_as_a_baseline(self):
+        self.assertIn("store it again", self.refusal(f"search {TICKETS} --max-failures 1 --baseline results/search-standby.json"))
 
     def test_a_half_sweep_is_finished_or_refused_for_its_version(self):
         self.assertEqual(self.result("sweep report results/sweep-half")["runs_done"], "4")

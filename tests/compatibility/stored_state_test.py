@@ -58,7 +58,7 @@ class Database(ReleasedFiles):
 class Journal(ReleasedFiles):
     def agent(self, command, state=".", codes=(0,)):
         Path("agent.yaml").write_text(json.dumps({"agent": "a", "state": str(Path(state).resolve())}))
-        done = self.call(f"{command} --local --config agent.yaml", codes, "chokepoint-agent")
+        done = self.call(f"{command} --config agent.yaml", codes, "chokepoint-agent")
         return done.stdout + done.stderr
 
     def test_a_journal_of_0_2_opens(self):

@@ -40,7 +40,8 @@ class Scenarios(ReleasedFiles):
     def test_outages_are_those_that_0_1_predicted(self):
         self.assertIn("renamed to 'shop-team'", self.call("upgrade every-kind.yaml --out new.yaml").stdout)
         expected = read_json("0.1/every-kind-outages.json")
-        records = self.result("compare new.yaml")
+        cells = self.result("compare new.yaml")["days"][0]["cells"]
+        records = [self.result(cell["reproduce"].removeprefix("chokepoint ")) for cell in cells]
         self.assertEqual(len(records), len(expected))
         for record in records:
             for capability, seconds in expected[record["variant"]].items():

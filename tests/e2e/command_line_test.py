@@ -12,15 +12,18 @@ DEPLOYMENT = {"deployment": "staging", "components": {"db": {"members": [{"agent
 
 
 class Help(Workspace):
+    def subcommands(self, words):
+        if "Commands:" not in self.chokepoint(*words, "--help").stdout and words:
+            return []
+        return [name for name in self.chokepoint("complete", *words, "").stdout.split() if name.isalpha()]
+
     def commands(self, *words):
         text = self.chokepoint(*words, "--help").stdout
         yield words, text
-        listed = re.search(r"^Commands:\n((?: .*\n)+)", text, re.M)
-        names = re.findall(r"^  (\S+)", listed[1], re.M) if listed else []
-        for name in names + re.findall(r"(?<=[ ,])[a-z]+(?=[,\n])", text.partition("--help-all:")[2].split("\n\n")[0]):
+        for name in self.subcommands(words):
             yield from self.commands(*words, name)
 
-    def test_each_help_fits_one_screen_and_names_every_flag(self):
+    def test_each_help_fits_one_screen_and_points_to_the_rest(self):
         screens = dict(self.commands())
         self.assertGreater(len(screens), 35)
         for words, text in screens.items():
@@ -29,9 +32,7 @@ class Help(Workspace):
                 self.assertLessEqual(max(map(len, text.splitlines())), 100)
                 self.assertLessEqual(len(re.findall(r"^  -\S+ .*  \w", text, re.M)), 9)
                 self.assertNotRegex(text, "Excludes|UINT|INT in")
-                if "Commands:" not in text:
-                    explained = re.findall(r"^  (?:-\w,)?(--[\w-]+)", self.chokepoint(*words, "--help-all").stdout, re.M)
-                    self.assertEqual(set(explained) - set(re.findall(r"--[\w-]+", text)), set())
+                self.assertIn("--help-all", text)
 
 
 class FaultFlag(Workspace):

@@ -1,8 +1,8 @@
 #include <gmock/gmock.h>
-#include <google/protobuf/struct.pb.h>
 #include <google/protobuf/util/json_util.h>
 #include <gtest/gtest.h>
 
+#include "chokepoint/v1/bad_days.pb.h"
 #include "tests/cli/temporary_folder.h"
 #include "tests/e2e/process.h"
 
@@ -31,29 +31,41 @@ TEST(Compare, ShowsOnlyTheVariantsAskedFor) {
   EXPECT_THAT(outcome.out, Not(HasSubstr("all-remedies")));
 }
 
-TEST(Compare, PrintsOneRecordPerDesignWithJson) {
-  const Outcome outcome = chokepoint({"compare", starter(), "--json", "--seed", "4"});
+v1::DesignTable table_of(const Outcome& outcome) {
+  v1::DesignTable table;
+  EXPECT_TRUE(google::protobuf::util::JsonStringToMessage(outcome.out, &table).ok()) << outcome.err;
+  return table;
+}
 
-  google::protobuf::ListValue records;
-  const auto status = google::protobuf::util::JsonStringToMessage(outcome.out, &records);
+v1::RunRecord record_of(const Outcome& outcome) {
+  v1::RunRecord record;
+  EXPECT_TRUE(google::protobuf::util::JsonStringToMessage(outcome.out, &record).ok())
+      << outcome.err;
+  return record;
+}
 
-  ASSERT_TRUE(status.ok()) << status.ToString();
-  ASSERT_EQ(records.values_size(), 2);
-  const auto& base = records.values(0).struct_value().fields();
-  const auto& variant = records.values(1).struct_value().fields();
-  EXPECT_EQ(base.at("variant").string_value(), "");
-  EXPECT_EQ(variant.at("variant").string_value(), "three-zones");
-  EXPECT_EQ(variant.at("seed").string_value(), "4");
-  EXPECT_NE(base.at("digest").string_value(), variant.at("digest").string_value());
+TEST(Compare, PrintsATableWithJson) {
+  const v1::DesignTable table =
+      table_of(chokepoint({"compare", starter(), "--json", "--seed", "4"}));
+
+  ASSERT_EQ(table.designs_size(), 2);
+  EXPECT_EQ(table.designs(0).name(), "base");
+  EXPECT_EQ(table.designs(1).name(), "three-zones");
+  EXPECT_EQ(table.seed(), 4U);
+  ASSERT_EQ(table.days_size(), 1);
+  EXPECT_GT(table.days(0).cells(0).longest_outage_s(), table.days(0).cells(1).longest_outage_s());
 }
 
 TEST(Compare, RunsEachDesignAsRunDoes) {
-  const std::string alone =
-      chokepoint({"run", starter(), "--variant", "three-zones", "--json"}).out;
+  const v1::RunRecord alone =
+      record_of(chokepoint({"run", starter(), "--variant", "three-zones", "--json"}));
 
-  const Outcome outcome = chokepoint({"compare", starter(), "--variant", "three-zones", "--json"});
+  const v1::DesignTable table =
+      table_of(chokepoint({"compare", starter(), "--variant", "three-zones", "--json"}));
 
-  EXPECT_EQ(outcome.out, "[\n" + alone + "]\n");
+  const v1::TableCell& cell = table.days(0).cells(0);
+  EXPECT_EQ(cell.reproduce(), alone.reproduce());
+  EXPECT_EQ(cell.judgement().DebugString(), alone.judgement().DebugString());
 }
 
 // Without a horizon, a run ends when all is well again.
@@ -70,23 +82,17 @@ variants: {faster: {faults: {lost: {for: 5min}}, teams: null}}
 )");
   const std::string file = folder / "shop.yaml";
 
-  google::protobuf::ListValue records;
-  const std::string json = chokepoint({"compare", file, "--json"}).out;
-  ASSERT_TRUE(google::protobuf::util::JsonStringToMessage(json, &records).ok());
+  const v1::DesignTable table = table_of(chokepoint({"compare", file, "--json"}));
 
-  const auto& base = records.values(0).struct_value().fields();
-  const auto& faster = records.values(1).struct_value().fields();
-  const double horizon = base.at("horizon_s").number_value();
+  const double horizon = record_of(chokepoint({"run", file, "--json"})).horizon_s();
   EXPECT_GT(horizon, 3 * 3600);
-  EXPECT_EQ(faster.at("horizon_s").number_value(), horizon);
   const std::string change = "horizon=" + std::to_string(static_cast<int>(horizon)) + "s";
-  EXPECT_EQ(faster.at("reproduce").string_value(),
+  const v1::TableCell& faster = table.days(0).cells(1);
+  EXPECT_EQ(faster.reproduce(),
             "chokepoint run " + file + " --variant faster --seed 1 --set " + change);
-  const std::string again =
-      chokepoint({"run", file, "--variant", "faster", "--set", change, "--json"}).out;
-  for (const char* field : {"fingerprint", "digest"}) {
-    EXPECT_THAT(again, HasSubstr(faster.at(field).string_value())) << field;
-  }
+  const v1::RunRecord again =
+      record_of(chokepoint({"run", file, "--variant", "faster", "--set", change, "--json"}));
+  EXPECT_EQ(faster.judgement().ledger().DebugString(), again.judgement().ledger().DebugString());
 }
 
 TEST(Compare, EndsWithOneWhenADesignMissesAnExpectation) {

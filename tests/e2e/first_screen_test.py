@@ -162,7 +162,19 @@ class Lists(Reviewing):
         """)
         words = self.words("--all")
         self.assertRegex(words, r"a zone is lost FAILS [^;]*; see finding 1 the network splits FAILS [^;]*; see finding 1")
-        self.assertRegex(self.report()["summary"], r"^2 of \d+ events break")
+
+    def test_each_output_has_the_same_sentence_and_headline(self):
+        self.design("""
+            places: [a, b]
+            components: {web: {in: a}}
+            capabilities: {buy: web}
+        """)
+        report = self.report()
+        self.assertEqual({report["headline"], report["summary"]}, {report["overview"]["headline"]})
+        for one in report["findings"]:
+            self.assertEqual({one["harm"]["text"], one["decision"]["what"]}, {one["summary"]})
+        for flags in [], ["--all"], ["--markdown", "-"], ["--sarif", "-"]:
+            self.assertIn(report["findings"][0]["summary"], self.words(*flags).replace("\\", ""), flags)
 
     def test_conditions_of_one_kind_share_a_line(self):
         self.design("""

@@ -52,8 +52,7 @@ def test_simulate_gives_tables():
     assert list(run.series.columns) == ["t_s", "scope", "subject", "metric", "value", "utc"]
     assert {"capability", "component"} <= set(run.intervals["scope"])
     assert "power-cut" in set(run.events["subject"])
-    assert run.verdicts()["met"].all()
-    assert run.expectations().equals(run.verdicts().drop(columns="held"))
+    assert run.expectations()["met"].all()
 
 
 def test_simulate_puts_times_on_the_clock():

@@ -77,7 +77,8 @@ class OneAnswer(Workspace):
             self.assertIn(f"| trouble | {word}", (self.folder / "t.md").read_text())
             self.assertEqual(len(ElementTree.parse(self.folder / "t.xml").findall(".//failure")), int(word == "FAILS"))
         self.assertIn(f"Verdict: {word}", self.output(code, "compare", "--fault", "trouble"))
-        self.check_record(json.loads(self.output(code, "compare", "--json"))[0], answer, objective)
+        cell = json.loads(self.output(code, "compare", "--json"))["days"][-1]["cells"][0]
+        self.assertEqual((cell["judgement"]["answer"], cell["outcome"] == "OUTCOME_MISSED"), (answer, bool(objective)))
 
     def check_story_year_and_page(self, answer, objective):
         code = int(bool(objective))
@@ -133,7 +134,7 @@ class OneAnswer(Workspace):
     def test_no_zone_is_survived_that_was_not_tried(self):
         self.write("design.yaml", {"scenario": "chain", "components": {"nodes": {"members": ["a", "b", "c"], "quorum": 2}},
                                    "capabilities": {"send": "nodes"}})
-        self.assertNotIn("zone", json.loads(self.output(0, "search", "--json"))[0]["headline"])
+        self.assertNotIn("zone", json.loads(self.output(0, "search", "--json"))[0]["overview"]["passed"])
 
 
 if __name__ == "__main__":

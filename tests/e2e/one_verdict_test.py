@@ -86,7 +86,7 @@ class OneVerdict(Workspace):
         found = {
             "run --fault": self.result("run", "a.yaml", "--fault", "trouble")["judgement"]["answer"],
             "run --day": self.result("run", "a.yaml", "--against", "a.yaml", "--day", "trouble")["judgement"]["answer"],
-            "compare": self.result("compare", "a.yaml")[0]["judgement"]["answer"],
+            "compare": cell("a.yaml"),
             "compare of two": cell("a.yaml", "b.yaml"),
             "compare --against": cell("a.yaml", "--against", "a.yaml"),
         }

@@ -93,10 +93,10 @@ class CompareWithoutFaults(Designs):
         self.assertRegex(self.text("compare", "--set", "components.web.in=a"),
                          "a zone is lost FAILS: down until it is repaired FAILS")
 
-    def test_json_still_has_the_runs(self):
+    def test_json_is_the_table(self):
         self.design()
-        records = json.loads(self.text("compare", "--json"))
-        self.assertEqual([("fingerprint" in one, "candidates" in one) for one in records], [(True, False)] * 2)
+        (day,) = json.loads(self.text("compare", "--json"))["days"]
+        self.assertEqual([cell["status"] for cell in day["cells"]], ["STATUS_UNKNOWN"] * 2)
 
     def test_a_fault_is_played_instead(self):
         self.design(faults=LOST_ZONE)

@@ -61,10 +61,10 @@ class FrameTest(unittest.TestCase):
         runs = chokepoint.compare("first")
         self.assertEqual(list(zip(runs["variant"], runs["faults"])),
                          [(variant, faults) for variant in ("base", "standby")
-                          for faults in [(), ("payment-down",), ("zone-a-lost",)]])
-        self.assertEqual(list(runs["answer"][:3]), ["holds", "fails", "fails"])
+                          for faults in [("payment-down",), ("zone-a-lost",)]])
+        self.assertEqual(list(runs["answer"][:2]), ["fails", "fails"])
         chosen = chokepoint.compare("first", fault="zone-a-lost")
-        self.assertEqual(chosen.values.tolist(), runs.iloc[[2, 5]].values.tolist())
+        self.assertEqual(chosen.values.tolist(), runs.iloc[[1, 3]].values.tolist())
 
     def test_compare_capabilities_shows_whom_a_design_helps(self):
         rows = chokepoint.compare_capabilities(MARKET, ["base", "other-cloud"], fault="cloud-a-fails")
@@ -142,9 +142,19 @@ class RunTest(unittest.TestCase):
             alone = chokepoint.simulate("first", variant, fault="zone-a-lost").phases("buy")
             self.assertEqual(phases[phases["variant"] == variant].values[:, 1:].tolist(), alone.values.tolist())
 
-    def test_a_day_or_an_outage_as_fault_raises_the_reason(self):
-        with self.assertRaisesRegex(chokepoint.ChokepointError, "compare_days"):
-            chokepoint.compare("first", fault="bad-release")
+    def test_of_recurring_faults_each_design_shows_its_worst(self):
+        design = {"scenario": "shop", "components": {"web": {}}, "capabilities": {"buy": "web"},
+                  "faults": {"long": {"every": "1y", "for": "1h", "down": "web"},
+                             "short": {"every": "1y", "for": "5min", "down": "web"}},
+                  "variants": {"swapped": {"faults": {"short": {"for": "2h"}}}}}
+        rows = chokepoint.compare_capabilities(design)
+        self.assertEqual(list(zip(rows["variant"], rows["faults"])), [("base", ("long",)), ("swapped", ("short",))])
+
+    def test_a_bad_day_is_a_fault_too(self):
+        runs = chokepoint.compare("first", fault="zone-lost")
+        self.assertAlmostEqual(runs["longest_outage_s"][0], 8 * 3600 + 60, delta=5)
+
+    def test_an_outage_as_fault_raises_the_reason(self):
         with self.assertRaisesRegex(chokepoint.ChokepointError, "real outage"):
             chokepoint.simulate("first", fault="aws-use1-az4-2026")
 

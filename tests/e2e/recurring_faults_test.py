@@ -38,34 +38,48 @@ class Recovery(Workspace):
         return json.loads(self.output(command + " --json", code))
 
     def results(self, command, code):
-        return {(record["variant"], one["fault"]): one
-                for record in self.data(command, code) for one in record["played_faults"]["results"]}
+        table = self.data(command, code)
+        return {(design["variant"], day["name"]): cell | cell["judgement"]
+                for day in table["days"] for design, cell in zip(table["designs"], day["cells"]) if "judgement" in cell}
 
 
 class Compare(Recovery):
     def test_plays_each_fault_in_each_design(self):
         results = self.results("compare shop.yaml", 1)
-        self.assertEqual(len(results), 6)
+        self.assertEqual(len(results), 4)
         self.assertEqual({key: one["answer"] for key, one in results.items() if one["answer"] != "ANSWER_HOLDS"},
                          {("", "east-lost"): "ANSWER_FAILS",  # no capability needs mail, so nothing judges its loss
                           ("", "mail-down"): "ANSWER_UNKNOWN", ("pilot-light", "mail-down"): "ANSWER_UNKNOWN"})
         restore, promotion = results["", "east-lost"], results["pilot-light", "east-lost"]
-        self.assertEqual((restore["lost_writes_s"], promotion["lost_writes_s"]), (24 * HOUR, 60))
-        self.assertGreater(restore["recovery_s"], 4.25 * HOUR)
-        self.assertAlmostEqual(promotion["recovery_s"], (15 + 20 + 5) * 60, delta=60)
+        self.assertEqual((restore["ledger"]["lost_writes_s"], promotion["ledger"]["lost_writes_s"]), (24 * HOUR, 60))
+        self.assertGreater(restore["longest_outage_s"], 4.25 * HOUR)
+        self.assertAlmostEqual(promotion["longest_outage_s"], (15 + 20 + 5) * 60, delta=60)
         text = self.text("compare shop.yaml", 1)
         self.assertIn("pilot-light is better: it saves", text)
         self.assertRegex(text,
                          r"east-lost FAILS: down 4 h \d+ min, 24 h of .*holds \[1\], but down 40 min \(limit 1 h\); "
                          r".*1 min of .*lost .*The same in both mail-down unknown \[2\]")
 
-    def test_has_one_record_for_each_design_which_its_command_repeats(self):
-        records = self.data("compare shop.yaml", 1)
-        self.assertEqual([(one["variant"], one["outcome"]) for one in records],
-                         [("", "OUTCOME_MISSED"), ("pilot-light", "OUTCOME_MET")])
-        for code, record in zip((1, 0), records):
-            del record["played_faults"]
-            self.assertEqual(self.data(record["reproduce"].removeprefix("chokepoint "), code), record)
+    def test_names_the_worst_run_of_each_design(self):
+        table = self.data("compare shop.yaml", 1)
+        for design, code, fault in zip(table["designs"], (1, 0), ("east-lost", "mail-down"), strict=True):
+            record = self.data(design["worst_run"].removeprefix("chokepoint "), code)
+            self.assertEqual((record["variant"], record["judgement"]["faults"]), (design["variant"], [fault]))
+
+    def test_plays_the_designs_that_the_file_names(self):
+        switches = {"spare": {"change": {"components": {"mail": {"replicas": 2}}}}}
+        self.scenario(**RECOVERY, switches=switches, designs=["pilot-light", "spare"])
+        for words, code, names in [("", 1, ["pilot-light", "base+spare"]),
+                                   ("--fault mail-down", 0, ["pilot-light", "base+spare"]),
+                                   ("--against shop.yaml", 1, ["pilot-light", "base+spare"]), ("--variant base", 1, ["base"])]:
+            self.assertEqual([one["name"] for one in self.data(f"compare shop.yaml {words}", code)["designs"]], names, words)
+
+    def test_refuses_a_wrong_list_of_designs(self):
+        for changes, error in [({"designs": ["base", "pilot-lite"]}, "did you mean 'pilot-light'"),
+                               ({"designs": ["base", "base"]}, "listed twice"), ({"designs": {"base": {}}}, "a list of names"),
+                               ({"variants": {"other": {"designs": ["base"]}}}, "designs inside a variant")]:
+            self.scenario(**RECOVERY | changes)
+            self.assertRegex(self.chokepoint("check", "shop.yaml").stderr, rf"(?s)shop\.yaml:\d+:\d+: error.*{error}")
 
     def test_only_stated_objectives_decide_the_exit_code(self):
         self.output("compare shop.yaml --variant pilot-light", 0)
@@ -79,17 +93,18 @@ class Compare(Recovery):
     def test_a_run_that_ends_before_the_recovery_does_not_hold(self):
         results = self.results("compare shop.yaml --variant base --set horizon=30min", 0)
         self.assertEqual(results["", "east-lost"]["answer"], "ANSWER_UNKNOWN")
+        self.assertTrue(results["", "east-lost"]["is_lasting"])
 
     def test_designs_have_their_own_faults(self):
         crash = {"every": "1y", "for": "2h", "down": "db"}
         self.scenario(**RECOVERY | {"variants": {"other": {"faults": {"east-lost": None, "crash": crash}}}})
         faults = [fault for variant, fault in self.results("compare shop.yaml", 1) if variant]
-        self.assertEqual(faults, ["", "crash", "mail-down"])
+        self.assertEqual(sorted(faults), ["crash", "mail-down"])
         self.assertIn("The design has no such fault.", self.text("compare shop.yaml", 1))
 
     def test_a_named_or_scheduled_fault_is_played_alone(self):
         for words in ("--fault mail-down", "--set faults.mail-down.at=5min"):
-            self.assertNotIn("played_faults", self.data(f"compare shop.yaml {words}", 0)[0])
+            self.assertEqual([day["name"] for day in self.data(f"compare shop.yaml {words}", 0)["days"]], ["mail-down"])
 
     def test_a_design_without_a_fault_meets_nothing(self):
         self.scenario(**RECOVERY | {"variants": {"drill": {"faults": {"mail-down": {"at": "5min"}}}}})

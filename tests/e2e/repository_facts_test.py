@@ -76,13 +76,10 @@ class Flaws(Repository):
 
     def test_optional_binds_to_the_name_before_it(self):
         self.files(app_yaml=workload("web", 4, published=True) + workload("cart", 1) + workload("mail", 1))
-        for line, warns in (("web -> cart, mail (optional)", True), ("web -> mail (optional), cart", False),
-                            ("users -> web -> cart -> mail (optional)", True)):
+        for line in ("web -> cart, mail (optional)", "web -> mail (optional), cart", "users -> web -> cart -> mail (optional)"):
             self.files(chokepoint_calls=line + "\ncomplete\n")
             done = self.chokepoint("search", "repo")
             self.assertRegex(done.stdout, r"(?s)1\. cart has no second copy.*not needed by them: mail")
-            self.assertEqual("chokepoint.calls:1: (optional) applies only to mail" in done.stderr, warns)
-            self.assertEqual("applies only to mail" in self.chokepoint("check", "repo/chokepoint.calls").stderr, warns)
 
     def test_no_patch_starts_what_is_switched_off(self):
         self.files(main_tf=SOUND_CLOUD + 'variable "active" { default = false }\nresource "aws_autoscaling_group" "spare" {\n'

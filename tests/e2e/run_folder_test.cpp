@@ -25,8 +25,8 @@ TEST(RunFolder, HoldsTheWholeRun) {
   const Outcome outcome = chokepoint({"run", incident(), "--out", folder / "a/b"});
 
   EXPECT_EQ(outcome.exit, 0);
-  EXPECT_THAT(names_in(folder / "a/b"), ElementsAre("events.jsonl", "intervals.csv", "record.json",
-                                                    "series.csv", "timeline.svg"));
+  EXPECT_THAT(names_in(folder / "a/b"),
+              ElementsAre("events.jsonl", "intervals.csv", "record.json", "series.csv"));
   EXPECT_THAT(content_of(folder / "a/b/series.csv"),
               StartsWith("t_s,scope,subject,metric,value\n"));
   EXPECT_THAT(content_of(folder / "a/b/intervals.csv"),

@@ -17,6 +17,9 @@ import urllib.request
 
 from network import wait
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "lab/bench"))
+from stored_notes import stored_notes  # noqa: E402
+
 PORTS = itertools.cycle(random.sample(range(10000, 32000), 22000))
 LEASE = 2
 LATE = 4  # what a busy machine may need on top
@@ -204,7 +207,7 @@ class Shop(unittest.TestCase):
 
     def is_connected(self):
         try:
-            return any(agent["is_connected"] for agent in json.loads(self.page("/api/v1/agents")).get("agents", []))
+            return any(agent["is_connected"] for agent in json.loads(self.page("/api/v1/live")).get("agents", []))
         except OSError:
             return False
 
@@ -252,21 +255,8 @@ class Shop(unittest.TestCase):
 
     def steps(self, identity, injection="001"):
         """What was written down of an injection, in order."""
-        steps = []
-        self.page("/healthz")  # opens the session
-        request = urllib.request.Request(f"http://127.0.0.1:{self.http}/api/v1/events",
-                                         headers={"X-Chokepoint-Token": self.session})
-        with urllib.request.urlopen(request, timeout=10) as events:
-            for line in events:
-                if line.startswith(b": ping"):
-                    break
-                if not line.startswith(b"data: "):
-                    continue
-                event = json.loads(line.removeprefix(b"data: "))
-                note = event["note"].get("injection")
-                if event["game_day"] == identity and note and note["id"] == injection:
-                    steps.append(note["step"].removeprefix("INJECTION_STEP_"))
-        return steps
+        notes = [note.get("injection", {}) for game_day, note in stored_notes(self.folder / "controller") if game_day == identity]
+        return [note["step"].removeprefix("INJECTION_STEP_") for note in notes if note.get("id") == injection]
 
     def injections(self):
         """How often the agent began to inject something."""

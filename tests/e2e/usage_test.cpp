@@ -30,7 +30,8 @@ TEST(Usage, NamesEveryCommandInItsHelp) {
   for (const char* command : {"check", "run", "compare", "new"}) {
     EXPECT_THAT(outcome.out, HasSubstr(std::string("\n  ") + command + " "));
   }
-  EXPECT_THAT(outcome.out, HasSubstr("\n  schema,upgrade,"));
+  EXPECT_THAT(outcome.out, HasSubstr("More in --help-all"));
+  EXPECT_THAT(chokepoint({"--help-all"}).out, HasSubstr("upgrade"));
 }
 
 // Wrong use ends with 2 and prints nothing on standard output, whatever is wrong.

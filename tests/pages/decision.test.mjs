@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { has_browser, has_no_sideways_scrolling, is_accessible, launch, open } from './browser.mjs';
+import { compared_runs } from './compared_runs.mjs';
 import { load } from './load.mjs';
 import { program, serve } from './studio_program.mjs';
 
@@ -185,7 +186,8 @@ test('compared designs show their prices', options, async (context) => {
   const searches = ['', 'dear', 'free'].map((variant, i) => ({
     scenario: 'shop', variant, candidates: [], currency: 'EUR', price: [100, 2500, undefined][i], events: [{ event: 'zone', answer: 'ANSWER_HOLDS' }],
   }));
-  const runs = JSON.parse(spawnSync(program, ['compare', write('shop.yaml', SHOP), '--json'], { encoding: 'utf8', maxBuffer: 1 << 26 }).stdout);
+  const runs = compared_runs(JSON.parse(spawnSync(program, ['compare', write('shop.yaml', SHOP), '--json'], { encoding: 'utf8', maxBuffer: 1 << 26 }).stdout));
+  for (const run of runs) run.played_faults = { results: [{ fault: 'lost', answer: 'ANSWER_HOLDS' }] };
   data_of(write('searches.json', JSON.stringify(searches)), write('runs.json', JSON.stringify(runs)));
   const page = await open_output(context);
   assert.deepEqual(await words(page.locator('.review-designs .price')), ['100 EUR a year', '2,500 EUR a year', 'no price stated']);

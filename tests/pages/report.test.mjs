@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { has_browser, has_no_sideways_scrolling, is_accessible, launch, open } from './browser.mjs';
+import { compared_runs } from './compared_runs.mjs';
 import { large_scenario } from './large.mjs';
 import { load } from './load.mjs';
 
@@ -136,7 +137,7 @@ function swept() {
 test('a report on everything is one small, accessible page in both themes and widths', options, async () => {
   const scenario = `${library}incidents/coinbase-use1-az4-2026.yaml`;
   const designs = ['base', 'three-zones', 'healthy-log-control-plane', 'drilled-standby', 'all-remedies'];
-  const runs = chokepoint('compare', scenario, ...designs.flatMap((name) => ['--variant', name]));
+  const runs = compared_runs(chokepoint('compare', scenario, ...designs.flatMap((name) => ['--variant', name])));
   const results = [
     runs,
     chokepoint('search', scenario, '--capability', 'trade', '--max-failures', '1'),
@@ -186,7 +187,7 @@ test('a scenario whose faults come at random has its year after the review', opt
 });
 
 test('a click chooses a design', options, async () => {
-  const runs = chokepoint('compare', `${library}starter.yaml`);
+  const runs = compared_runs(chokepoint('compare', `${library}starter.yaml`));
   const { page, complaints } = await open(browser, written('moves', [runs]));
   const headline = await page.locator('h1').innerText();
   const other = page.locator('.designs button[aria-pressed=false]').first();

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { has_browser, has_no_sideways_scrolling, is_accessible, launch, open } from './browser.mjs';
+import { compared_runs } from './compared_runs.mjs';
 import { program } from './studio_program.mjs';
 
 const SHOP = `scenario: shop
@@ -124,7 +125,7 @@ test('a stored search without findings shows its sets', options, async (context)
 });
 
 test('lost writes are the verdict and set designs apart, also in records without findings', options, async (context) => {
-  const records = JSON.parse(chokepoint('compare', write('failover.yaml', FAILOVER), '--json'));
+  const records = compared_runs(JSON.parse(chokepoint('compare', write('failover.yaml', FAILOVER), '--json')));
   assert.equal(records[0].findings.lost_writes_s, 1200);
   for (const record of records) delete record.findings;
   const page = await open_report(context, write('failover.json', JSON.stringify(records)));

@@ -167,6 +167,8 @@ TableCell cell_of_run(const v1::RunRecord& record) {
   cell.set_reproduce(record.reproduce());
   const v1::RunFindings found = findings::assess(record);
   cell.set_longest_outage_s(found.longest_outage_s());
+  if (std::ranges::any_of(found.capabilities(), &v1::CapabilityImpact::is_lasting))
+    cell.set_is_lasting(true);
   const v1::Harm& harm = record.judgement().harm();
   std::string& text = *cell.mutable_harm_text() =
       brief_harm(harm, record.design(), seconds_of_event(record));

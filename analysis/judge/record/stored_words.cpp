@@ -25,14 +25,4 @@ bool has_gap(const v1::Scenario& design, const std::string& balancer, BalancerGa
                              [&](const auto& entry) { return entry.second.text() == text; });
 }
 
-bool has_gap(const v1::SearchReport& report, const std::string& balancer, BalancerGap gap) {
-  const std::string text = gap_text(balancer, gap);
-  const auto quotes_it = [&](const std::string& caveat) { return caveat.ends_with(text); };
-  const auto rests_on_it = [&](const v1::Finding& old) {
-    return std::ranges::count(old.assumptions(), text) > 0;
-  };
-  return std::ranges::any_of(report.caveats(), quotes_it) ||
-         std::ranges::any_of(report.findings(), rests_on_it);
-}
-
 }  // namespace chokepoint::sim

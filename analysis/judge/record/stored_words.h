@@ -15,6 +15,5 @@ enum class BalancerGap { targets, rules };
 
 // It says that the files show nothing of this for the balancer.
 bool has_gap(const v1::Scenario& design, const std::string& balancer, BalancerGap gap);
-bool has_gap(const v1::SearchReport& report, const std::string& balancer, BalancerGap gap);
 
 }  // namespace chokepoint::sim

@@ -26,7 +26,7 @@ std::optional<double> time_without_replicas(std::string_view kind, const v1::Com
 double allowed_outage(const FailureSpace& space, std::string_view kind,
                       const std::string& capability) {
   const v1::Slo slo = objectives_of(space.scenario, space.scenario.capabilities().at(capability));
-  if (slo.has_rto() && space.options.judges_objectives) return slo.rto();
+  if (slo.has_rto()) return slo.rto();
   const double usual = space.options.min_outage;
   return kind == kinds::kNode ? usual : planned_outage_limit(usual);
 }

@@ -37,10 +37,6 @@ struct SearchOptions {
   // Runs beyond those that single failures need. Default: up to `max_runs`, or fewer for larger
   // designs.
   std::optional<std::uint64_t> spare_runs = {};
-  // False: judges as version 0.3 did, for a comparison with its stored results.
-  bool judges_objectives = true;
-  // False: work may wait in queues, as in the stored results up to version 0.4.
-  bool judges_waiting = true;
   // False: the rows get no conditions, so none is unknown for the lack of them.
   bool seeks_conditions = true;
   // Optional: shares runs between searches.
@@ -68,9 +64,7 @@ struct SearchOptions {
   // For a Speculation. Without a memory, runs have no keys by which they could be shared.
   unsigned speculating_workers() const { return memory ? workers : 1; }
 
-  JudgeOptions judge_options() const {
-    return {capabilities, min_outage, judges_objectives, judges_waiting && judges_objectives};
-  }
+  JudgeOptions judge_options() const { return {capabilities, min_outage}; }
 };
 
 }  // namespace chokepoint::sim

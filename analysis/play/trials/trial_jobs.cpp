@@ -91,9 +91,8 @@ std::string TrialRunner::key_of(const Trial& trial, std::uint64_t seed) const {
   if (trial.is_for_good) hash = fnv1a(hash, fmt::format("{} ", longest_takeover(design_)));
   for (const auto& [path, value] : trial.values)
     hash = fnv1a(hash, fmt::format("{}={} ", path, value));
-  return fmt::format("{:x} {} {} {} {:d} {} {} {:d} {:d}", hash, seed, trial.spare_work,
-                     trial.hidden_for, trial.is_for_good, trial.load.value_or(0),
-                     options_.min_outage, options_.judges_objectives, options_.judges_waiting);
+  return fmt::format("{:x} {} {} {} {:d} {} {}", hash, seed, trial.spare_work, trial.hidden_for,
+                     trial.is_for_good, trial.load.value_or(0), options_.min_outage);
 }
 
 Job TrialRunner::job_of(const Trial& trial, std::uint64_t seed) const {
@@ -157,8 +156,7 @@ Job TrialRunner::job_of(const Trial& trial, std::uint64_t seed) const {
 
 std::optional<double> TrialRunner::stopped_at(const Trial& trial) const {
   const auto is_stopped = [&](const v1::Candidate& one) { return is_open_ended(design_, one); };
-  if (trial.hidden_for > 0 || trial.is_for_good || !options_.judges_objectives ||
-      std::ranges::none_of(trial.failures, is_stopped))
+  if (trial.hidden_for > 0 || trial.is_for_good || std::ranges::none_of(trial.failures, is_stopped))
     return std::nullopt;
   return kWarmUp + trial.lasts;
 }

@@ -14,7 +14,7 @@ namespace chokepoint::sim {
 
 std::vector<TrialRunner::Trial> TrialRunner::written_trials(const Failures& failures) const {
   std::vector<Trial> trials;
-  if (failures.size() != 1 || !options_.judges_objectives) return trials;
+  if (failures.size() != 1) return trials;
   for (const auto& [name, choice] : faults_like(design_, failures.front())) {
     if (std::ranges::count(options_.without, name) > 0) continue;
     Trial& trial = trials.emplace_back(Trial{.failures = {candidate(kinds::kFault, name)}});

@@ -88,8 +88,9 @@ class Explainer {
     if (!needs_play(finding)) return Ok{};
     const Result<v1::Harm> harm = played_harm(trials_, finding);
     if (!harm) return harm.error();
-    finding.set_summary(summary_of_run(written_.design, finding, *harm) +
-                        presumed_call_note(view_, finding));
+    set_summary(
+        summary_of_run(written_.design, finding, *harm) + presumed_call_note(view_, finding),
+        finding);
     return Ok{};
   }
 
@@ -188,7 +189,7 @@ Status explain_findings(const WrittenDesign& written, const SearchOptions& optio
     for (v1::Finding& finding : *findings) quote_lines(written.design, written.stated, finding);
   }
   point_rows_to_findings(report);
-  add_overview(report);
+  finish_review(report);
   return Ok{};
 }
 

@@ -214,9 +214,6 @@ class GameDayEvidence {
     review.set_summary(fmt::format(
         "Game days confirm {} of {} {}{}.", confirmed, all, all == 1 ? "answer" : "answers",
         contradicted > 0 ? fmt::format(", and contradict {}", contradicted) : ""));
-    if (contradicted == 0) return;
-    report_.set_summary(fmt::format("{}; game days contradict {} {}", report_.summary(),
-                                    contradicted, contradicted == 1 ? "answer" : "answers"));
   }
 
   void add_findings(v1::GameDayReview& review) {
@@ -224,9 +221,6 @@ class GameDayEvidence {
     if (count == 0) return;
     const std::string failed = fmt::format("{} game day{} failed", count, count == 1 ? "" : "s");
     review.set_summary(fmt::format("{}. {}", failed, review.summary()));
-    report_.set_summary(fmt::format("{}; {}", report_.summary(), failed));
-    report_.set_headline(fmt::format("{}: {} In the simulation: {}", failed,
-                                     report_.findings(0).harm().text(), report_.headline()));
   }
 
   FailedGameDays failed_;

@@ -32,21 +32,6 @@ bool has_numbered_parts(const v1::SearchReport& report) {
                              [](const v1::WeakPart& one) { return one.number() > 0; });
 }
 
-std::vector<std::string> warnings_about_number(std::size_t number, const v1::Finding& finding,
-                                               const v1::SearchReport& report) {
-  std::vector<std::string> warnings = {
-      fmt::format("numbers change with the design and the version; in a script, write --finding {}",
-                  finding.id())};
-  if (std::cmp_greater(number, report.findings_size())) return warnings;
-  const v1::Finding& entry = report.findings(static_cast<int>(number) - 1);
-  if (entry.id() == finding.id()) return warnings;
-  warnings.push_back(
-      fmt::format("version 0.4 played entry {} of the JSON's findings, which is '{}'; for that, "
-                  "write --finding {}",
-                  number, entry.title(), entry.id()));
-  return warnings;
-}
-
 Result<ChosenFinding> choose_by_number(const std::string& name, std::size_t number,
                                        const Selection& selection, const SearchSelection& search) {
   if (number == 0) {
@@ -64,7 +49,9 @@ Result<ChosenFinding> choose_by_number(const std::string& name, std::size_t numb
         .hint = "`chokepoint search FILE --all` lists them"};
   }
   ChosenFinding chosen = chosen_as(name, *findings[number - 1]);
-  chosen.script_warnings = warnings_about_number(number, chosen.finding, *report);
+  chosen.script_warning =
+      fmt::format("numbers change with the design and the version; in a script, write --finding {}",
+                  chosen.finding.id());
   if (has_numbered_parts(*report)) {
     chosen.notes.emplace_back(
         "the first screen of a folder numbers its weak parts; `search --all` has the numbers of "

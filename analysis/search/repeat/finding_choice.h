@@ -25,8 +25,8 @@ struct ChosenFinding {
   // For readers. The heading names the finding and its id.
   std::string heading = {};
   std::vector<std::string> notes = {};
-  // Only for a number: why a script of an earlier version may get another finding.
-  std::vector<std::string> script_warnings = {};
+  // Only for a number: it says that a script should use the id.
+  std::string script_warning = {};
 };
 
 // Absent for an id.

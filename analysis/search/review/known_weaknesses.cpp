@@ -64,7 +64,7 @@ KnownWeaknesses::KnownWeaknesses(const v1::SearchReport& baseline, const v1::Sea
     : design_(design),
       before_(index_of(baseline)),
       after_(index_of(report)),
-      margin_{.min_outage = report.min_outage_s(), .knows_repair = baseline.judges_objectives()} {
+      margin_{.min_outage = report.min_outage_s()} {
   for (const v1::Candidate& one : baseline.candidates()) old_names_.insert(one.name());
   for (const auto& cuts : report.capabilities()) margin_.unmatched.insert(cuts.capability());
   for (const auto& cuts : baseline.capabilities()) margin_.unmatched.erase(cuts.capability());
@@ -75,19 +75,6 @@ KnownWeaknesses::SetIndex KnownWeaknesses::index_of(const v1::SearchReport& repo
   for (const v1::Finding& finding : report.findings()) {
     for (const v1::FailureSet& set : failure_sets(finding)) {
       index[failure_key(failures_in(set))] = {set, &finding};
-    }
-  }
-  if (!has_only_cut_sets(report)) return index;
-  for (const v1::CapabilityCuts& cuts : report.capabilities()) {
-    for (const v1::CutSet& cut : cuts.sets()) {
-      v1::FailureSet& set = index[failure_key({cut.failures().begin(), cut.failures().end()})].set;
-      *set.mutable_failures() = cut.failures();
-      v1::CapabilityHarm& harm = *set.mutable_harm()->add_capabilities();
-      harm.set_capability(cuts.capability());
-      const bool is_measured = cut.is_simulated() && !cut.is_lasting() && !cut.only_for_good();
-      harm.set_outage_s(is_measured ? cut.longest_outage_s() : kFailureLasts);
-      harm.set_lost_s(harm.outage_s());
-      describe_harm(*set.mutable_harm(), "");
     }
   }
   return index;

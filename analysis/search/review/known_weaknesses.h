@@ -13,9 +13,6 @@
 
 namespace chokepoint::sim {
 
-// A result from before findings existed. It knows only crashes, and only their outages.
-inline bool has_only_cut_sets(const v1::SearchReport& report) { return report.headline().empty(); }
-
 // Keeps references to its arguments.
 class KnownWeaknesses {
  public:

@@ -264,18 +264,6 @@ std::string single_replica_of(const v1::Scenario& scenario, const v1::Finding& f
   return is_single ? name : "";
 }
 
-// The title names both components, but the harm of the lead is not that of the other.
-bool has_own_harm(const v1::Scenario& scenario, const Outcome& lead, const Outcome& other) {
-  const v1::Candidate& a = lead.failures.front();
-  const v1::Candidate& b = other.failures.front();
-  const bool is_in_title = is_gray(a) && is_gray(b)
-                               ? gray_role(scenario, a) == gray_role(scenario, b)
-                               : a.kind() == b.kind();
-  return is_in_title && lead.failures.size() == 1 && other.failures.size() == 1 &&
-         owner_of(scenario, a.name()) != owner_of(scenario, b.name()) && is_harmful(lead.harm) &&
-         !is_same_harm(lead.harm, other.harm);
-}
-
 bool is_as_bad(const Evidence& one, const Evidence& lead) {
   return 2 * severity_of(one.outcome.harm) >= severity_of(lead.outcome.harm) &&
          one.exposure.likelihood >= std::min(lead.exposure.likelihood, Likelihood::occasional) &&
@@ -297,7 +285,6 @@ RankedFinding finding_from(const FailureSpace& space, const std::string& id, con
     const Outcome& outcome = one->outcome;
     if (is_as_bad(*one, lead)) {
       ranked.as_bad.push_back(outcome.failures);
-      ranked.harms_differ |= has_own_harm(space.scenario, lead.outcome, outcome);
       for (const std::string& name : outcome.weak_points) {
         if (!outcome.harm.is_estimate() && std::ranges::count(finding.weak_points(), name) == 0)
           finding.add_weak_points(name);

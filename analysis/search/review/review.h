@@ -15,8 +15,6 @@ struct RankedFinding {
   v1::Finding finding;  // without any text
   // The sets of failures that are about as bad as its own, which leads. Its title names them.
   std::vector<Failures> as_bad = {};
-  // They hit several components, and not all with the same harm.
-  bool harms_differ = false;
   // It belongs to SearchReport.unconfirmed.
   bool is_unconfirmed = false;
   // The outcome that it tells; null if no set of failures gives it.

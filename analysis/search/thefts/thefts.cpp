@@ -240,20 +240,18 @@ class TheftReviewer {
     if (lead.harm().lost_money() > 0) attack.theft.set_amount(lead.harm().lost_money());
     v1::Finding finding = finding_of_attack(scenario_, attack);
     *finding.mutable_harm() = lead.harm();
-    std::string text =
-        (is_shown ? "Loses " : "May lose ") + theft_text(finding.theft(), scenario_.currency());
-    if (is_clearly_worse(unguarded, lead.harm(), {}) && unguarded.lost_money() > 0) {
-      text += "; " +
-              findings::reading(unguarded.lost_money(), v1::UNIT_MONEY, scenario_.currency()) +
-              " if no team pauses it";
-    }
-    finding.mutable_harm()->set_text(text + ".");
     finding.set_question(question_of_guess(scenario_, finding.theft()));
     if (!is_shown) {
       finding.set_question(fmt::format(
           "A run with these compromises loses nothing. Does more than timing protect {}?", vault));
     }
-    finding.set_summary(summary_of(scenario_, finding));
+    std::string summary = summary_of(scenario_, finding);
+    if (is_clearly_worse(unguarded, lead.harm(), {}) && unguarded.lost_money() > 0) {
+      summary += fmt::format(
+          " If no team pauses it, they take {}.",
+          findings::reading(unguarded.lost_money(), v1::UNIT_MONEY, scenario_.currency()));
+    }
+    set_summary(summary, finding);
     for (const Failures& other : attack.others) {
       v1::FailureSet set = harmful_set(other, purpose_of(attack));
       if (is_harmful(set.harm())) *finding.add_alike() = std::move(set);

@@ -17,7 +17,7 @@ void describe_failure_harm(const v1::Scenario& design, const Failures& failures,
 // database.
 std::string presumed_call_note(const DesignView& view, const v1::Finding& finding);
 
-// The finding with its title, its harm, its cause, its question, and what and why of its decision.
+// The finding with its title, its summary, its cause and its question.
 v1::Finding worded_finding(const DesignView& view, const RankedFinding& ranked);
 
 }  // namespace chokepoint::sim

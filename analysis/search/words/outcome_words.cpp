@@ -248,31 +248,6 @@ std::string theft_summary(const v1::Scenario& design, const v1::Finding& finding
       theft.notice_s() > 0 ? ", after a warning of " + length_of(theft.notice_s()) : "");
 }
 
-std::string summary_with(const v1::Scenario& design, const v1::Finding& finding,
-                         const v1::Harm& harm) {
-  const Failures failures(finding.failures().begin(), finding.failures().end());
-  if (failures.front().kind() == kinds::kNothing && !harm.capabilities().empty())
-    return calm_summary(design, harm.capabilities(0));
-  std::vector<std::string> parts;
-  if (!harm.capabilities().empty() && harm.lost_money() <= 0) {
-    const v1::CapabilityHarm& lead = harm.capabilities(0);
-    parts.push_back(capability_effect(design, harm, lead, open_end_for(failures, harm, lead)));
-    if (const std::string others = harm_to_others(design, harm, lead.capability()); !others.empty())
-      parts.push_back(others + (destroys_data(failures) && lead.until_repaired()
-                                    ? ""
-                                    : longer_outage(design, harm, lead.capability())));
-  }
-  add_lasting_losses(design, harm, parts);
-  if (parts.empty())
-    parts.emplace_back(destroys_data(failures) ? "the writes since its last backup are lost"
-                                               : "a run shows no harm");
-  if (harm.has_risk()) {
-    parts.back() += fmt::format(" (in {} of {} runs)", harm.risk().bad_runs(), harm.risk().runs());
-  }
-  return fmt::format("If {}{}, {}.", plain_title(design, failures),
-                     failure_length(design, failures, harm), fmt::join(parts, "; "));
-}
-
 // What a change has ended for the leading capability, which meets its objectives now.
 std::string cured_effect(const v1::Scenario& design, const Failures& failures,
                          const v1::Harm& after, const std::string& leading) {
@@ -323,9 +298,36 @@ std::string plain_title(const v1::Scenario& design, const Failures& failures) {
   return title;
 }
 
+std::string summary_of(const v1::Scenario& design, const Failures& failures, const v1::Harm& harm) {
+  if (failures.front().kind() == kinds::kNothing && !harm.capabilities().empty())
+    return calm_summary(design, harm.capabilities(0));
+  std::vector<std::string> parts;
+  if (!harm.capabilities().empty() && harm.lost_money() <= 0) {
+    const v1::CapabilityHarm& lead = harm.capabilities(0);
+    parts.push_back(capability_effect(design, harm, lead, open_end_for(failures, harm, lead)));
+    if (lead.waits_s() > lead.outage_s() && !is_only_waiting(lead) && !lead.only_for_good())
+      parts.push_back("its work waits in " + lead.queue() + " for longer");
+    if (const std::string others = harm_to_others(design, harm, lead.capability()); !others.empty())
+      parts.push_back(others + (destroys_data(failures) && lead.until_repaired()
+                                    ? ""
+                                    : longer_outage(design, harm, lead.capability())));
+  }
+  add_lasting_losses(design, harm, parts);
+  if (parts.empty())
+    parts.emplace_back(destroys_data(failures) ? "the writes since its last backup are lost"
+                                               : "a run shows no harm");
+  if (harm.has_risk()) {
+    parts.back() += fmt::format(" (in {} of {} runs)", harm.risk().bad_runs(), harm.risk().runs());
+  }
+  return fmt::format("If {}{}, {}.", plain_title(design, failures),
+                     failure_length(design, failures, harm), fmt::join(parts, "; "));
+}
+
 std::string summary_of(const v1::Scenario& design, const v1::Finding& finding) {
-  return finding.has_theft() ? theft_summary(design, finding)
-                             : summary_with(design, finding, finding.harm());
+  return finding.has_theft()
+             ? theft_summary(design, finding)
+             : summary_of(design, {finding.failures().begin(), finding.failures().end()},
+                          finding.harm());
 }
 
 std::string summary_of_run(const v1::Scenario& design, const v1::Finding& finding,
@@ -338,7 +340,13 @@ std::string summary_of_run(const v1::Scenario& design, const v1::Finding& findin
   std::stable_partition(all.begin(), all.end(), [&](const v1::CapabilityHarm& one) {
     return one.capability() == finding.capability();
   });
-  return summary_with(design, finding, played);
+  return summary_of(design, {finding.failures().begin(), finding.failures().end()}, played);
+}
+
+void set_summary(const std::string& sentence, v1::Finding& finding) {
+  finding.set_summary(sentence);
+  finding.mutable_harm()->set_text(sentence);
+  finding.mutable_decision()->set_what(sentence);
 }
 
 std::string harm_after_change(const v1::Scenario& design, const v1::Finding& finding,

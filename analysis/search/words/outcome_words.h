@@ -14,10 +14,14 @@ namespace chokepoint::sim {
 std::string plain_title(const v1::Scenario& design, const Failures& failures);
 
 // "If zone-a is lost, checkout stops for 31 min; browsing stops too."
+std::string summary_of(const v1::Scenario& design, const Failures& failures, const v1::Harm& harm);
 std::string summary_of(const v1::Scenario& design, const v1::Finding& finding);
 
 // The same with the harm of a run, for a finding whose own harm is calculated.
 std::string summary_of_run(const v1::Scenario& design, const v1::Finding& finding, v1::Harm played);
+
+// A finding has one sentence about its harm, under each key that has such a text.
+void set_summary(const std::string& sentence, v1::Finding& finding);
 
 // "checkout stops for only 45 s". A fix also names the limit that is still missed, and
 // the other capabilities that still suffer.

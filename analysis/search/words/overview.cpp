@@ -245,4 +245,10 @@ void add_overview(v1::SearchReport& report) {
   *report.mutable_overview() = std::move(overview);
 }
 
+void finish_review(v1::SearchReport& report) {
+  add_overview(report);
+  report.set_headline(report.overview().headline());
+  report.set_summary(report.overview().headline());
+}
+
 }  // namespace chokepoint::sim

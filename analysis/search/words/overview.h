@@ -31,8 +31,11 @@ void add_not_judged(const std::string& clause, v1::SearchReport& report);
 // Says that a step, such as "causes", has reached SearchOptions::work_of_step.
 void add_bounded_step(std::string_view step, v1::SearchReport& report);
 
-// Numbers the findings, and fills `overview`, but keeps its `load` and `not_judged`. Call it again
-// after a change to the findings.
+// Numbers the findings, and fills `overview`, but keeps its `load` and `not_judged`.
 void add_overview(v1::SearchReport& report);
+
+// The same, and gives the report the headline of its overview. Call it again after a change to the
+// findings.
+void finish_review(v1::SearchReport& report);
 
 }  // namespace chokepoint::sim

@@ -53,7 +53,7 @@ std::string back_in(const FailureSpace& space, const v1::SearchRun& result,
   const double usual = space.options.min_outage;
   const double by_default = is_planned ? planned_outage_limit(usual) : usual;
   const v1::Slo slo = objectives_of(space.scenario, space.scenario.capabilities().at(capability));
-  const bool is_stated = slo.has_rto() && space.options.judges_objectives;
+  const bool is_stated = slo.has_rto();
   return fmt::format("{} is {} {} ({}{}rto {})", capability,
                      is_lower_bound ? "down for at least" : "back in", findings::length_of(seconds),
                      is_drawn ? "in one random run, " : "", is_stated ? "" : "default ",
@@ -265,38 +265,6 @@ std::string load_sentences(const SearchEvidence& found) {
   return unlimited.size() == 1
              ? fmt::format("{} No capacity is stated for {}.", text, unlimited.front())
              : fmt::format("{} {} components have no capacity set.", text, unlimited.size());
-}
-
-std::string table_summary(const v1::Scenario& design, const v1::SearchReport& report) {
-  const bool states_any =
-      std::ranges::any_of(design.capabilities(),
-                          [](const auto& entry) { return entry.second.has_slo(); }) ||
-      std::ranges::any_of(report.vaults(), &v1::VaultCount::has_min_compromises);
-  const char* objectives = states_any ? "its objectives" : "the default objectives";
-  std::map<v1::Answer, int> counts;
-  int all = 0;
-  int open = 0;  // of the unknown ones, those with conditions
-  for (const v1::EventVerdict& row : report.events()) {
-    if (!is_shown_row(report, row)) continue;
-    ++counts[row.answer()];
-    ++all;
-    if (row.answer() == v1::ANSWER_UNKNOWN && !row.conditions().empty()) ++open;
-  }
-  const int failed = counts[v1::ANSWER_FAILS];
-  const int unknown = counts[v1::ANSWER_UNKNOWN] - open;
-  const char* noun = all == 1 ? "event" : "events";
-  std::vector<std::string> parts = {
-      failed > 0
-          ? fmt::format("{} of {} {} {} {}", failed, all, noun, failed == 1 ? "breaks" : "break",
-                        objectives)
-          : fmt::format("it meets {} in {} of {} {}", objectives, all - unknown - open, all, noun)};
-  if (open > 0)
-    parts.push_back(fmt::format("{} {} on an assumption", open, open == 1 ? "depends" : "depend"));
-  if (unknown > 0)
-    parts.push_back(fmt::format("{} {} unknown", unknown, unknown == 1 ? "is" : "are"));
-  if (parts.size() > 1) parts.back().insert(0, "and ");
-  return fmt::format("{}{}", report.is_unfinished() ? "unfinished; so far, " : "",
-                     fmt::join(parts, ", "));
 }
 
 }  // namespace chokepoint::sim

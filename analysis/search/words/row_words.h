@@ -14,7 +14,4 @@ v1::EventVerdict worded_row(const SearchEvidence& found, const EventRow& row);
 // For Overview.load.
 std::string load_sentences(const SearchEvidence& found);
 
-// For SearchReport.summary.
-std::string table_summary(const v1::Scenario& design, const v1::SearchReport& report);
-
 }  // namespace chokepoint::sim

@@ -64,11 +64,6 @@ std::string compromises_text(unsigned at_least, unsigned at_most) {
                        : fmt::format("{} to {} compromises", at_least, at_most);
 }
 
-std::string theft_text(const v1::Theft& theft, const std::string& currency) {
-  return fmt::format("{} through {}, {}", loot_text(theft, currency),
-                     compromises_text(theft.at_least(), theft.compromises()), notice_text(theft));
-}
-
 std::string theft_outcome(const v1::Theft& theft, const std::string& currency) {
   return fmt::format("{} {} {}, {}", compromises_text(theft.at_least(), theft.compromises()),
                      theft.compromises() == 1 ? "takes" : "take", loot_text(theft, currency),

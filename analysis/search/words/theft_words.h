@@ -13,9 +13,6 @@ namespace chokepoint::sim {
 // "2 compromises", "at most 9 compromises", "4 to 6 compromises".
 std::string compromises_text(unsigned at_least, unsigned at_most);
 
-// "309 million USD through 2 compromises, without notice".
-std::string theft_text(const v1::Theft& theft, const std::string& currency);
-
 // "2 compromises take 309 million USD, without notice".
 std::string theft_outcome(const v1::Theft& theft, const std::string& currency);
 

@@ -1,7 +1,6 @@
 #include "analysis/search/words/verdict.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstddef>
@@ -17,7 +16,6 @@
 #include "analysis/judge/record/reading.h"
 #include "analysis/judge/record/relations.h"
 #include "analysis/judge/record/zones.h"
-#include "analysis/search/review/identity.h"
 #include "base/sorted.h"
 #include "scenarios/model/quantity.h"
 
@@ -167,54 +165,10 @@ void add_coverage(const FailureSpace& space, const TrialResults& results,
   report.add_caveats("Not tried: " + findings::listed(untried) + ".");
 }
 
-std::string search_headline(const v1::SearchReport& report, bool has_exceptions) {
-  const auto ranked =
-      static_cast<std::size_t>(std::ranges::count_if(report.findings(), is_distinct_weakness));
-  if (report.is_unfinished()) {
-    return ranked > 0 ? fmt::format("The worst weakness so far: {}.", report.findings(0).title())
-                      : "No verdict: the search is unfinished.";
-  }
-  if (ranked > 0) {
-    return fmt::format("{}{}: {}.", counted_noun(ranked, "weakness", "weaknesses"),
-                       ranked > 1 ? "; the worst" : "", report.findings(0).title());
-  }
-  if (report.singles_left_out() > 0) return "No verdict: --max-runs left single failures untried.";
-  const auto is_open = [](const v1::EventVerdict& row) {
-    const bool is_claimed = row.event() == events::kMachine || row.event() == events::kZone;
-    return is_claimed ? row.answer() != v1::ANSWER_HOLDS
-                      : row.answer() == v1::ANSWER_FAILS && !row.is_inherent();
-  };
-  if (has_exceptions || std::ranges::any_of(report.events(), is_open) ||
-      !std::ranges::all_of(report.findings(), &v1::Finding::is_inherent))
-    return "No weakness is confirmed, but the unknown answers could change that.";
-  std::string text = report.unconfirmed().empty() ? "No weakness found" : "No confirmed weakness";
-  std::vector<std::string> survived;
-  for (const v1::EventVerdict& row : report.events()) {
-    if (row.event() == events::kMachine) survived.emplace_back("the crash of any one server");
-    if (row.event() == events::kZone) survived.emplace_back("the loss of any one zone");
-  }
-  if (survived.empty()) return text + ".";
-  text += fmt::format(": it survives {}", fmt::join(survived, ", and "));
-  for (const v1::Finding& finding : report.findings()) {
-    if (finding.failures(0).kind() == kinds::kPlace)
-      text += ", but not of all of " + finding.failures(0).name();
-  }
-  const auto conditions = static_cast<std::size_t>(report.conditions_size());
-  if (conditions == 0) return text + ".";
-  return fmt::format("{}. That rests on {}.", text,
-                     counted_noun(conditions, "assumption", "assumptions"));
-}
-
 }  // namespace
 
 void add_verdict_on_funds(const v1::Scenario& scenario, v1::SearchReport& report) {
   add_assumptions(scenario, report);
-  const bool holds = !report.events().empty() &&
-                     std::ranges::all_of(report.events(), [](const v1::EventVerdict& row) {
-                       return row.answer() == v1::ANSWER_HOLDS;
-                     });
-  report.set_headline(holds ? "No weakness found: each theft needs as many compromises as demanded."
-                            : search_headline(report, true));
   report.add_caveats("Not tried: outages and flaws in code, because there are no capabilities.");
 }
 
@@ -238,7 +192,6 @@ void add_verdict(const FailureSpace& space, const v1::SearchRun& baseline,
   if (!unplaced.empty())
     report.add_caveats(fmt::format("No place is given for {}, so the risk of zones stays hidden.",
                                    short_list(unplaced)));
-  report.set_headline(search_headline(report, !space.options.without.empty()));
   add_unknown_load(space, report);
   add_delays(space, results, report);
   add_coverage(space, results, report);

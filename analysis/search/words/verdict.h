@@ -1,12 +1,12 @@
 #pragma once
-// The verdict of a search, and all that it rests on: assumptions, and what was not tried.
+// What the verdict of a search rests on: assumptions, and what was not tried.
 
 #include "analysis/play/trials/failure_space.h"
 #include "chokepoint/v1/search.pb.h"
 
 namespace chokepoint::sim {
 
-// Fills `headline`, `caveats`, `unused` and all `assumptions`. Needs the findings and the counts.
+// Fills `caveats`, `unused` and all `assumptions`. Needs the findings and the counts.
 void add_verdict(const FailureSpace& space, const v1::SearchRun& baseline,
                  const TrialResults& results, v1::SearchReport& report);
 

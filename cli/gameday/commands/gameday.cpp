@@ -59,7 +59,7 @@ Exit exit_of_state(v1::GameDayState state) {
     case v1::GameDayState_INT_MAX_SENTINEL_DO_NOT_USE_:
       return Exit::met;
   }
-  return Exit::aborted;  // a state of a newer controller
+  return Exit::aborted;
 }
 
 template <class Work>
@@ -97,7 +97,7 @@ Status write_result_folder(const std::string& path, const v1::ShowReply& reply) 
   if (Status allowed = check_result_folder(path, {}); !allowed) return allowed;
   Result<RunFolder> folder = RunFolder::open(path, kRoom);
   if (!folder) return folder.error();
-  return folder->write(sparing_foreign_picture(path, files_of(reply)));
+  return folder->write(files_of(reply));
 }
 
 Exit finish(ControllerClient& client, const GameDayArguments& arguments, const std::string& id,
@@ -237,6 +237,13 @@ Exit gameday_abort(const GameDayArguments& arguments, const Io& io) {
     if (status->state() == v1::GAME_DAY_STATE_PLANNED) {
       return fail(io, Error{.code = Code::conflict,
                             .message = fmt::format("{} has not started", arguments.id)});
+    }
+    if (const Status same = client.check_version(); !same) {
+      Error error = same.error();
+      error.message = fmt::format("{} is being aborted, but cannot be watched: {}", arguments.id,
+                                  error.message);
+      error.code = Code::not_reverted;
+      return fail(io, error);
     }
     return watch_and_finish(client, arguments, arguments.id, io);
   });

@@ -46,7 +46,7 @@ Errors search_for_faults(const ScenarioSource& source, const controller::PlanReq
   const Result<sim::ChosenFinding> chosen =
       announce_finding(source, selection, request.seed, request.finding, io);
   if (!chosen) return {chosen.error()};
-  for (const std::string& warning : chosen->script_warnings) spdlog::warn("{}", warning);
+  if (!chosen->script_warning.empty()) spdlog::warn("{}", chosen->script_warning);
   const sim::Failures& failures = chosen->failures;
   if (const Status known = sim::check_targets(scenario, failures); !known) return {known.error()};
   faults =
@@ -142,12 +142,6 @@ Errors FilePlanner::measure_baseline(const v1::ControllerAddress& address) {
     if (!client) return client.error();
     return (*client)->measure_baseline(planner_.deployment(), is_interrupted);
   }();
-  if (!reply && reply.error().code == Code::not_found) {
-    planner_.warn(
-        "The controller is too old to measure the healthy system, so the scenario is not "
-        "corrected, and health checks count as traffic. Upgrade it.");
-    return {};
-  }
   if (!reply) return {reply.error()};
   Errors problems;
   for (const v1::PlanProblem& problem : reply->problems()) {

@@ -169,10 +169,6 @@ class MeasureRun {
     const Result<v1::AgentsReply> offered = client ? (*client)->agents() : client.error();
     if (!offered) return {offered.error()};
     staging_.offered = *offered;
-    if (!offered->plays_trials())
-      return {{.code = Code::unavailable,
-               .message = "the controller is too old to measure",
-               .hint = "upgrade it"}};
     controller::TrialList list =
         controller::list_trials(staging_, {.conditions = sim::conditions_to_measure(before),
                                            .components = arguments_.components,

@@ -191,11 +191,7 @@ class GameDayRun {
   void add_controller_problems(ControllerClient& client, Errors& problems) {
     if (is_interrupted()) return;
     const Result<v1::CheckReply> reply = client.check(plan_);
-    if (!reply) {
-      // An older controller has no such call. It checks the plan when it is submitted.
-      if (arguments_.is_dry_run) add_new_problems({reply.error()}, problems);
-      return;
-    }
+    if (!reply) return add_new_problems({reply.error()}, problems);
     previews_ = reply->previews();
     for (const v1::PlanProblem& problem : reply->problems())
       add_new_problems({{.message = problem.message(), .hint = problem.hint()}}, problems);
@@ -224,7 +220,7 @@ class GameDayRun {
 
   Status write_results(const v1::ShowReply& reply, RunFolder& folder) const {
     const std::string junit = junit_report(reply.plan(), reply.record());
-    std::vector<RunFile> files = sparing_foreign_picture(folder_, files_of(reply));
+    std::vector<RunFile> files = files_of(reply);
     files.push_back({kJunitName, junit});
     if (const std::string text = planner_.derived_text(); !text.empty()) {
       files.push_back({kDeploymentName, text});
@@ -327,9 +323,7 @@ Exit exit_of_game_day(const v1::ShowReply& ended, FailOn fail_on, bool was_inter
   }
   const v1::GameDayOrigin& day = ended.record().game_day();
   const bool misses_objectives = day.objectives().result() == v1::GameDayVerdict::RESULT_MISSED;
-  // A controller of version 0.2 judges only the prediction, and reports it as the state.
-  const bool misses_prediction = day.prediction().result() == v1::GameDayVerdict::RESULT_MISSED ||
-                                 (state == v1::GAME_DAY_STATE_MISSED && !misses_objectives);
+  const bool misses_prediction = day.prediction().result() == v1::GameDayVerdict::RESULT_MISSED;
   const bool fails = (misses_objectives && fail_on != FailOn::prediction) ||
                      (misses_prediction && fail_on != FailOn::objectives);
   if (fails) return Exit::missed;

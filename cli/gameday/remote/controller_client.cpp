@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <grpcpp/grpcpp.h>
 
+#include <atomic>
 #include <chrono>
 #include <future>
 
@@ -10,6 +11,7 @@
 #include "cli/gameday/local/endpoint.h"
 #include "infra/rpc/credentials.h"
 #include "infra/rpc/status.h"
+#include "infra/rpc/version.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -53,9 +55,30 @@ struct ControllerClient::Parts {
       : stub(v1::GameDays::NewStub(channel)) {}
 
   template <class Request, class Reply>
-  Result<Reply> call(grpc::Status (v1::GameDays::Stub::*method)(grpc::ClientContext*,
-                                                                const Request&, Reply*),
-                     const Request& request) {
+  using Method = grpc::Status (v1::GameDays::Stub::*)(grpc::ClientContext*, const Request&, Reply*);
+
+  // Asks once. A controller that lacks the call would not refuse this program by itself.
+  Status check_version() {
+    if (has_same_version) return Ok{};
+    grpc::ClientContext context;
+    context.set_deadline(std::chrono::system_clock::now() + kToAnswer);
+    v1::VersionReply reply;
+    const grpc::Status status = stub->Version(&context, {}, &reply);
+    if (!status.ok() && status.error_code() != grpc::StatusCode::UNIMPLEMENTED)
+      return error_of(status);
+    Status same = check_same_version("the command", own_version(), reply.version());
+    if (same) has_same_version = true;
+    return same;
+  }
+
+  template <class Request, class Reply>
+  Result<Reply> call(Method<Request, Reply> method, const Request& request) {
+    if (const Status same = check_version(); !same) return same.error();
+    return call_any_version(method, request);
+  }
+
+  template <class Request, class Reply>
+  Result<Reply> call_any_version(Method<Request, Reply> method, const Request& request) {
     grpc::ClientContext context;
     context.set_deadline(std::chrono::system_clock::now() + kToAnswer);
     Reply reply;
@@ -65,6 +88,7 @@ struct ControllerClient::Parts {
   }
 
   std::unique_ptr<v1::GameDays::Stub> stub;
+  std::atomic<bool> has_same_version = false;
 };
 
 Result<std::unique_ptr<ControllerClient>> ControllerClient::dial(
@@ -76,6 +100,7 @@ Result<std::unique_ptr<ControllerClient>> ControllerClient::dial(
     return error;
   }
   grpc::ChannelArguments arguments;
+  arguments.SetUserAgentPrefix(own_user_agent());
   arguments.SetMaxReceiveMessageSize(kLargestMessage);
   const auto channel = grpc::CreateCustomChannel(address.address(), *credentials, arguments);
   if (!channel->WaitForConnected(std::chrono::system_clock::now() + kToConnect)) {
@@ -86,6 +111,8 @@ Result<std::unique_ptr<ControllerClient>> ControllerClient::dial(
 
 ControllerClient::ControllerClient(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
 ControllerClient::~ControllerClient() = default;
+
+Status ControllerClient::check_version() { return parts_->check_version(); }
 
 Result<v1::AgentsReply> ControllerClient::agents(bool with_cluster) {
   v1::AgentsRequest request;
@@ -113,6 +140,7 @@ Result<v1::LocatePrimaryReply> ControllerClient::locate_primary(const std::strin
 
 Result<v1::BaselineReply> ControllerClient::measure_baseline(
     const v1::Deployment& deployment, const std::function<bool()>& is_cancelled) {
+  if (const Status same = check_version(); !same) return same.error();
   v1::BaselineRequest request;
   *request.mutable_deployment() = deployment;
   grpc::ClientContext context;
@@ -124,9 +152,6 @@ Result<v1::BaselineReply> ControllerClient::measure_baseline(
     if (is_cancelled()) context.TryCancel();
   }
   const grpc::Status status = call.get();
-  if (status.error_code() == grpc::StatusCode::UNIMPLEMENTED) {
-    return Error{.code = Code::not_found, .message = "the controller is too old for that"};
-  }
   if (!status.ok()) return error_of(status);
   return reply;
 }
@@ -140,13 +165,13 @@ Result<v1::GameDayStatus> ControllerClient::abort(const std::string& id,
   v1::AbortRequest request;
   request.set_id(id);
   request.set_reason(reason);
-  return parts_->call(&v1::GameDays::Stub::Abort, request);
+  return parts_->call_any_version(&v1::GameDays::Stub::Abort, request);
 }
 
 Result<v1::StopReply> ControllerClient::stop(const std::string& reason) {
   v1::StopRequest request;
   request.set_reason(reason);
-  return parts_->call(&v1::GameDays::Stub::Stop, request);
+  return parts_->call_any_version(&v1::GameDays::Stub::Stop, request);
 }
 
 Result<v1::StopReply> ControllerClient::lift() {
@@ -178,6 +203,7 @@ Result<v1::OpenPageReply> ControllerClient::open_page() {
 Result<v1::GameDayStatus> ControllerClient::watch(
     const std::string& id, const std::function<void(const v1::GameDayStatus&)>& show,
     std::vector<v1::GameDayNote>* notes) {
+  if (const Status same = check_version(); !same) return same.error();
   grpc::ClientContext context;
   v1::WatchRequest request;
   request.set_id(id);

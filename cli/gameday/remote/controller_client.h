@@ -22,12 +22,16 @@ class ControllerClient {
   static Result<std::unique_ptr<ControllerClient>> dial(const v1::ControllerAddress& address);
   ~ControllerClient();
 
+  // Errors: denied if the controller has another version.
+  Status check_version();
+
   // Each as in game_days.proto, errors too. Unavailable when the controller is gone meanwhile.
+  // All but `abort` and `stop` check the version first.
   Result<v1::AgentsReply> agents(bool with_cluster = false);
   Result<v1::SubmitReply> submit(const v1::GameDayPlan& plan);
   Result<v1::CheckReply> check(const v1::GameDayPlan& plan);
   Result<v1::LocatePrimaryReply> locate_primary(const std::string& command);
-  // Ends soon after `is_cancelled` returns true. Errors: not_found if the controller is too old.
+  // Ends soon after `is_cancelled` returns true.
   Result<v1::BaselineReply> measure_baseline(const v1::Deployment& deployment,
                                              const std::function<bool()>& is_cancelled);
   Result<v1::GameDayStatus> start(const v1::StartRequest& request);
@@ -40,7 +44,7 @@ class ControllerClient {
   Result<v1::OpenPageReply> open_page();
   Result<v1::PostSeriesReply> post_series(const v1::SeriesMessage& series);
   // Until the game day is over; gives the last status. Its events are added to `notes`, unless that
-  // is null. Controllers up to version 0.5 send none.
+  // is null.
   Result<v1::GameDayStatus> watch(const std::string& id,
                                   const std::function<void(const v1::GameDayStatus&)>& show,
                                   std::vector<v1::GameDayNote>* notes = nullptr);

@@ -95,8 +95,6 @@ class CopyList {
     const auto agent = known_.find(copy.agent());
     if (agent == known_.end() || !agent->second->is_connected()) {
       copy.set_reason("its agent is not connected");
-    } else if (!agent->second->hello().counts_traffic()) {
-      copy.set_reason("its agent is too old to count traffic, and needs an upgrade");
     }
     components_[name].set_component(name);
     *components_[name].add_copies() = std::move(copy);

@@ -99,10 +99,6 @@ class Derivation {
   void bind_places() {
     std::map<std::string, std::vector<const v1::Hello*>> by_place;
     for (const auto& [agent, hello] : agents_) {
-      if (hello->offers().empty() && !hello->targets().empty()) {
-        note(fmt::format("Agent {} does not describe its targets.", agent),
-             "Upgrade it, or write a deployment file.");
-      }
       for (const std::string& name : hello->places()) {
         if (const std::string place = find_place(name); !place.empty()) {
           by_place[place].push_back(hello);

@@ -407,6 +407,9 @@ variants:
         source: "200 cancels a second fit into the front end's 900, but 1,200 requests do not"
         falsified_by: [components.front.prioritizes=false]
 
+# What `compare` ranks: the base and each switch. --variant names any other design.
+designs: [base, multi-cloud, hall, distributed, strict-multisig, verified-bridge, bug-bounty, own-wallets]
+
 switches:
   clouds: {variant: multi-cloud, about: "The engine runs in three clouds, and the front end in two."}
   hall:

@@ -57,9 +57,6 @@ void set_primitive(v1::Injection& injection, std::string_view primitive, double 
   if (found == kPrimitives.end()) found = kPrimitives.begin();
   const Meaning meaning = found->meaning;
   const bool is_factor = meaning == Meaning::speed || meaning == Meaning::demand;
-  injection.set_primitive(static_cast<v1::Primitive>(found - kPrimitives.begin()));
-  injection.set_peer(injection.towards());
-  injection.set_value(value);
   injection.set_state(found->state);
   injection.set_amount(meaning == Meaning::none || meaning == Meaning::reverts ? 1 : value);
   injection.set_is_reverted(meaning == Meaning::reverts ||
@@ -95,11 +92,8 @@ Error legacy_plan_error() {
 
 void upgrade_plan(v1::GameDayPlan& plan) {
   if (!is_legacy_plan(plan)) return;
-  for (v1::PlannedInjection& planned : *plan.mutable_injections()) {
-    const Primitive& primitive = primitive_numbered(planned.state());
-    planned.set_primitive(static_cast<v1::Primitive>(&primitive - kPrimitives.data()));
-    planned.set_state(primitive.state);
-  }
+  for (v1::PlannedInjection& planned : *plan.mutable_injections())
+    planned.set_state(primitive_numbered(planned.state()).state);
   for (v1::UnboundInjection& unbound : *plan.mutable_unbound()) {
     v1::Injection& injection = *unbound.mutable_injection();
     set_primitive(injection, primitive_numbered(injection.state()).name, injection.amount());

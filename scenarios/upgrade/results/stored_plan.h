@@ -18,7 +18,6 @@ Error legacy_plan_error();
 void upgrade_plan(v1::GameDayPlan& plan);
 
 // Sets the state, size and `is_reverted` for a primitive, such as PRIMITIVE_HOST_ON, and its value.
-// The deprecated fields keep both.
 void set_primitive(v1::Injection& injection, std::string_view primitive, double value);
 
 }  // namespace chokepoint::upgrade

@@ -149,14 +149,16 @@ TEST(Gate, PrefersAnyRecoveryToNone) {
   EXPECT_GT(regressions(without, baseline_of(with_runbook)), 0U);
 }
 
-TEST(Gate, PassesAnUnchangedDesignAgainstAResultThatIgnoredObjectives) {
-  SearchOptions as_before = kSingles;
-  as_before.judges_objectives = false;
-  for (const v1::Scenario& design :
-       {store(failing_over_in("40s"), "rto: 30s"), store("backup: 24h, data: 1GB", "", kRestore)}) {
-    const SearchBaseline stored{.name = "old", .report = *search(design, as_before), .design = {}};
-    EXPECT_EQ(regressions(design, stored), 0U);
-  }
+TEST(Gate, RefusesAResultThatWasJudgedByOtherRules) {
+  const v1::Scenario design = store(failing_over_in("40s"), "rto: 30s");
+  v1::SearchReport report = *search(design, kSingles);
+  SearchBaseline stored{.name = "old.json", .report = report, .design = {}};
+  stored.report.clear_judges_waiting();
+
+  const Status compared = compare_with_baseline(design, stored, kSingles, report);
+
+  ASSERT_FALSE(compared);
+  EXPECT_THAT(compared.error().hint, testing::HasSubstr("store it again"));
 }
 
 TEST(Gate, FailsWhenAGatewayThatStartsNeedLosesAZone) {

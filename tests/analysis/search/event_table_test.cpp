@@ -70,7 +70,7 @@ TEST(EventTable, ShowsOneCauseOnce) {
   EXPECT_EQ(report.findings(0).id(), "place:eu/a");
   EXPECT_EQ(report.findings(1).id(), "component:db");
   EXPECT_EQ(report.findings(1).same_cause_as(), "place:eu/a");
-  EXPECT_THAT(report.headline(), HasSubstr("1 weakness:"));
+  EXPECT_THAT(report.headline(), HasSubstr("1 weakness."));
 }
 
 TEST(EventTable, AsksForATimeoutOnlyIfItsDefaultDecides) {
@@ -157,7 +157,7 @@ TEST(EventTable, ShowsCachesThatHangAlikeAsOneCause) {
   const v1::SearchReport report = review_of(three_zones(
       "web: {in: eu, needs: [one, two], timeout: 20s}, one: {type: cache, in: eu, replicas: 3}, "
       "two: {type: cache, in: eu, replicas: 3}"));
-  EXPECT_THAT(report.headline(), HasSubstr("1 weakness:"));
+  EXPECT_THAT(report.headline(), HasSubstr("1 weakness."));
   EXPECT_EQ(report.findings(1).same_cause_as(), report.findings(0).id());
 }
 
@@ -189,7 +189,7 @@ TEST(EventTable, AsksAboutACacheInsteadOfBlamingItsDefaults) {
       review_of(three_zones("web: {in: eu, needs: hot}, hot: {type: cache, in: eu, replicas: 3, "
                             "needs: db}, db: {in: eu}"));
   EXPECT_THAT(row(report, "dependency"), Asks("hot"));
-  EXPECT_THAT(report.headline(), HasSubstr("No weakness is confirmed"));
+  EXPECT_THAT(report.headline(), HasSubstr("no confirmed weakness"));
 }
 
 TEST(EventTable, AnIdleTeamDoesNotEndErrors) {
@@ -236,7 +236,7 @@ TEST(EventTable, KeepsAPossibleHangInSightBehindManagedServices) {
   const v1::SearchReport report = review_of(three_zones(
       "web: {in: eu, needs: [files, table, tips: {optional: true}]}, tips: {type: external}, "
       "files: {type: external, in: eu}, table: {type: external, in: eu}"));
-  EXPECT_THAT(report.headline(), HasSubstr("1 weakness:"));
+  EXPECT_THAT(report.headline(), HasSubstr("1 weakness."));
   EXPECT_THAT(report.unconfirmed(0).question(), HasSubstr("wait for tips"));
 }
 

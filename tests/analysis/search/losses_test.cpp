@@ -174,7 +174,6 @@ TEST(Losses, AFailoverThatSetsOffARetryStormIsNotItsCause) {
   ASSERT_TRUE(finding->harm().outlasts_cause());
   EXPECT_THAT(finding->causes(), testing::IsEmpty());
   EXPECT_THAT(finding->weak_points(), testing::Contains("api"));
-  EXPECT_THAT(finding->decision().what(), testing::HasSubstr("and long after"));
 }
 
 }  // namespace

@@ -45,7 +45,7 @@ TEST(Review, ClearsOnlyAKnownAndRedundantDesign) {
   const auto singles = [](const v1::Scenario& design) { return review_of(design, Asserted::rows); };
   const v1::SearchReport sound = singles(design_with("web: {in: eu}"));
   EXPECT_THAT(ranked_ids(sound), IsEmpty());
-  EXPECT_THAT(sound.headline(), HasSubstr("it survives"));
+  EXPECT_EQ(sound.headline(), "no confirmed weakness.");
   const std::map<std::string, v1::SearchReport> open = {
       {"No capability needs db", singles(design_with("web: {in: eu}, db: {replicas: 1}"))},
       {"No place is given for web", singles(design_with("web: {}"))},
@@ -53,10 +53,8 @@ TEST(Review, ClearsOnlyAKnownAndRedundantDesign) {
        singles(design_with("web: {in: eu}",
                            "assumptions: {x: {text: ledger is unknown, about: web}}"))},
       {"Not tried: 13 single failures", reviewed(design_with("web: {in: eu}"), {.max_runs = 1})}};
-  for (const auto& [caveat, report] : open) {
-    EXPECT_THAT(report.headline(), Not(HasSubstr("survives")));
+  for (const auto& [caveat, report] : open)
     EXPECT_THAT(report.caveats(), Contains(HasSubstr(caveat)));
-  }
 }
 
 TEST(Review, RanksAZoneThatHoldsAllNodes) {

@@ -5,7 +5,6 @@
 #include <google/protobuf/util/message_differencer.h>
 #include <gtest/gtest.h>
 
-#include "scenarios/model/deprecated.h"
 #include "tests/cli/sample_record.h"
 #include "tests/printed_result.h"
 
@@ -24,7 +23,6 @@ TEST(RecordJson, ReadsBackAsTheSameRecord) {
   ASSERT_TRUE(status.ok()) << status.ToString();
   EXPECT_EQ(read.format_version(), 2);
   read.clear_format_version();
-  clear_deprecated_fields(read);
   EXPECT_TRUE(google::protobuf::util::MessageDifferencer::Equals(read, testing::hall_outage()));
 }
 

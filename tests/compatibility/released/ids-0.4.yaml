@@ -1,5 +1,5 @@
 # The ids that version 0.4 gives to findings, with a design for each kind of id. Never change an id here.
-# A design is merged into `common`. `fingerprints` are the ids that SARIF has too. `aliases` are the ids of version 0.3.
+# A design is merged into `common`. `fingerprints` are the ids that SARIF has too.
 common:
   scenario: shop
   places: [eu/a, eu/b, eu/c]
@@ -33,7 +33,6 @@ cases:
       origins: {web: {file: main.tf, line: 1, type: terraform/aws_instance}}
     ids: ["data", "gray", "inherent:eu", "inherent:files", "inherent:web", "service:payment"]
     fingerprints: ["service:payment"]
-    aliases: {"service:payment": "component:payment"}
   shared parts:
     design:
       components:
@@ -70,7 +69,6 @@ cases:
       users: {people: {rate: 5/s, uses: buy}, visitors: {rate: 5/s, uses: browse}}
     ids: ["component:api", "component:web", "endless-waits", "gray", "inherent:api", "inherent:eu", "inherent:web", "place:eu/a"]
     fingerprints: ["component:api", "component:web", "endless-waits", "place:eu/a"]
-    aliases: {endless-waits: "cascade:web"}
   data without a backup:
     design:
       components: {web: {in: eu, needs: db}, db: {type: database, in: eu/a, no_backup: true}}
@@ -133,7 +131,6 @@ cases:
         vault: {funds: {amount: 1MUSD, released_by: board}}
     ids: ["exploit:vault", "gray", "inherent:eu", "inherent:web", "theft:signers"]
     fingerprints: ["exploit:vault", "theft:signers"]
-    aliases: {"theft:signers": "theft:board"}
   a verifier that trusts its nodes:
     design:
       components:
@@ -143,7 +140,6 @@ cases:
         adapter: {funds: {amount: 1MUSD, released_by: verifiers}}
     ids: ["exploit:adapter", "gray", "inherent:eu", "inherent:web", "theft:verifiers"]
     fingerprints: ["exploit:adapter", "theft:verifiers"]
-    aliases: {"theft:verifiers": "theft:nodes"}
   two thefts from one council:
     design:
       components:

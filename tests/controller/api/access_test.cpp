@@ -275,6 +275,20 @@ TEST_F(Access, IsNobodysWhileTheListOfRevokedCertificatesCannotBeRead) {
   EXPECT_THAT(last_refusal().detail, HasSubstr("revoked"));
 }
 
+TEST_F(Access, OfAnotherVersionIsOnlyForStopping) {
+  issue(Role::operator_, "maria");
+  for (const auto& [user_agent, words] :
+       {std::pair("", "the command has an older version"),
+        {"chokepoint/99.0.0", "the command has version 99.0.0"}}) {
+    const Channel channel = dial(text("pki/maria.pem"), text("pki/maria.key"), user_agent);
+    for (const auto& [name, call] : calls()) {
+      if (name == "Attend") continue;
+      const bool is_refused = call(channel).error_message().starts_with(words);
+      EXPECT_EQ(is_refused, name != "Stop" && name != "Abort") << name;
+    }
+  }
+}
+
 TEST_F(Access, IsThatOfOurUserWithoutCertificates) {
   server_.reset();
   game_days_.reset();
@@ -285,8 +299,10 @@ TEST_F(Access, IsThatOfOurUserWithoutCertificates) {
   config_.clear_revoked();
   start();
 
-  expect(grpc::CreateChannel("127.0.0.1:" + std::to_string(server_->port()),
-                             grpc::InsecureChannelCredentials()),
+  grpc::ChannelArguments arguments;
+  arguments.SetUserAgentPrefix(own_user_agent());
+  expect(grpc::CreateCustomChannel("127.0.0.1:" + std::to_string(server_->port()),
+                                   grpc::InsecureChannelCredentials(), arguments),
          {"Submit", "Check", "LocatePrimary", "MeasureBaseline", "Start", "Lift", "Abort", "Stop",
           "Agents", "Watch", "MayContinue", "List", "Show", "OpenPage", "PostSeries", "Attend"},
          grpc::StatusCode::OK, "", "user " + std::to_string(::geteuid()));

@@ -61,6 +61,21 @@ TEST_F(Attending, IsForAllNodesWithOneCertificate) {
   EXPECT_EQ(third.end().error_code(), grpc::StatusCode::PERMISSION_DENIED);
 }
 
+TEST_F(Attending, IsOnlyForAgentsOfTheSameVersion) {
+  const Channel channel = issue_and_dial(Role::agent, "a1");
+  for (const std::string version : {"0.1.0", "0.9.0", "99.0.0"}) {
+    RawAgent agent(channel);
+    agent.hello("a1", 15, version);
+
+    const grpc::Status status = agent.end();
+
+    EXPECT_EQ(status.error_code(), grpc::StatusCode::PERMISSION_DENIED);
+    EXPECT_THAT(status.error_details(), ::testing::HasSubstr("install one version"));
+    expect_audit("a1", "the agent has version " + version);
+  }
+  EXPECT_TRUE(registry_.all().empty());
+}
+
 TEST_F(Attending, IsForOneOfAName) {
   const Channel channel = issue_and_dial(Role::agent, "a1");
   RawAgent first(channel);

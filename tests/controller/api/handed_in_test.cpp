@@ -148,13 +148,6 @@ TEST_F(HandedIn, APlanOfVersion01IsRefusedForItsVersion) {
   EXPECT_THAT(last_refusal().detail, HasSubstr("made by Chokepoint 0.1"));
 }
 
-TEST_F(HandedIn, DeprecatedFieldsFromAFileChangeNoHash) {
-  v1::GameDayPlan plan = good_plan();
-  plan.mutable_injections(0)->set_primitive(v1::PRIMITIVE_PROCESS_STOP);
-
-  EXPECT_TRUE(submit(plan).ok());
-}
-
 TEST_F(HandedIn, PlansDoNotLiveLongerForBeingToldSo) {
   v1::GameDayPlan plan = good_plan();
   plan.set_made_at(real_now() - 2 * kDay);

@@ -19,6 +19,7 @@
 #include "controller/api/authorizer.h"
 #include "controller/api/server.h"
 #include "controller/pki/pki.h"
+#include "infra/rpc/version.h"
 #include "tests/cli/temporary_folder.h"
 #include "tests/controller/identity/certificates.h"
 
@@ -92,12 +93,14 @@ class Served : public ::testing::Test {
     return {.certificate = std::move(certificates->front()), .key = *std::move(key)};
   }
 
-  Channel dial(const std::string& certificate, const std::string& key) const {
+  Channel dial(const std::string& certificate, const std::string& key,
+               const std::string& user_agent = own_user_agent()) const {
     grpc::SslCredentialsOptions options;
     options.pem_root_certs = text("pki/ca.pem");
     options.pem_cert_chain = certificate;
     options.pem_private_key = key;
     grpc::ChannelArguments arguments;
+    arguments.SetUserAgentPrefix(user_agent);
     arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // nobody's connection is another's
     return grpc::CreateCustomChannel("127.0.0.1:" + std::to_string(server_->port()),
                                      grpc::SslCredentials(options), arguments);
@@ -157,8 +160,9 @@ class RawAgent {
     }
   }
   bool say(const v1::FromAgent& message) { return call_->Write(message); }
-  bool hello(const std::string& name, double lease = 15) {
+  bool hello(const std::string& name, double lease = 15, std::string_view version = own_version()) {
     v1::FromAgent message;
+    message.mutable_hello()->set_version(std::string(version));
     message.mutable_hello()->set_agent(name);
     message.mutable_hello()->set_lease(lease);
     return say(message);

@@ -7,19 +7,16 @@
 
 #include <nlohmann/json.hpp>
 #include <sstream>
-#include <thread>
 
 #include "controller/http/access.h"
 #include "tests/cli/temporary_folder.h"
 #include "tests/controller/run/staged.h"
-#include "tests/patience.h"
 
 namespace chokepoint::controller {
 namespace {
 
 using ::testing::HasSubstr;
 using ::testing::MatchesRegex;
-using ::testing::Not;
 
 class DataOfAController : public ::testing::Test {
  protected:
@@ -54,22 +51,6 @@ class DataOfAController : public ::testing::Test {
     if (!answer) return "";
     EXPECT_EQ(answer->status, status) << answer->body;
     return answer->body;
-  }
-  void note(const std::string& id, v1::GameDayState state) {
-    v1::GameDayNote note;
-    note.mutable_state()->set_state(state);
-    ASSERT_TRUE(store_->note(id, note));
-  }
-  // The stream, until `wanted` or a ping has come. A ping says that no event is left.
-  std::string events(const std::string& wanted, const httplib::Headers& headers = {}) const {
-    std::string text;
-    httplib::Client reader = client();
-    reader.set_read_timeout(kHangSeconds);
-    reader.Get("/api/v1/events", headers, [&](const char* data, std::size_t length) {
-      text.append(data, length);
-      return text.find(wanted) == std::string::npos && text.find(": ping") == std::string::npos;
-    });
-    return text;
   }
 
   cli::testing::TemporaryFolder folder_;
@@ -109,7 +90,7 @@ TEST_F(DataOfAController, ContainsAgentsAndGameDaysAsJson) {
   agent->join();
   ASSERT_TRUE(store_->add({.id = "day-1", .by = "ann", .submitted_at = 1, .plan = two_faults()}));
 
-  const auto agents = nlohmann::json::parse(body("/api/v1/agents"));
+  const auto agents = nlohmann::json::parse(body("/api/v1/live"));
   const auto days = nlohmann::json::parse(body("/api/v1/game-days"));
   const auto day = nlohmann::json::parse(body("/api/v1/game-days/day-1"));
 
@@ -162,43 +143,6 @@ TEST_F(DataOfAController, NeedsALinkEvenForRootAndTheControllersUser) {
   const auto live = nlohmann::json::parse(body("/api/v1/live"));
   EXPECT_EQ(live["controller"], "staging");
   EXPECT_EQ(live["stop"]["reason"], "a test");
-}
-
-TEST_F(DataOfAController, StreamsEveryEventAfterTheLastOneThatTheReaderSaw) {
-  note("day-1", v1::GAME_DAY_STATE_RUNNING);
-  note("day-1", v1::GAME_DAY_STATE_MET);
-
-  EXPECT_THAT(events("id: 2\n"), HasSubstr("id: 1\nevent: note\ndata: {\"game_day\":\"day-1\""));
-  const std::string later = events("id: 2\n", {{"Last-Event-ID", "1"}});
-  EXPECT_THAT(later, HasSubstr("id: 2\n"));
-  EXPECT_THAT(later, Not(HasSubstr("id: 1\n")));
-}
-
-TEST_F(DataOfAController, StreamsToManyReadersWhoSoonLeave) {
-  note("day-1", v1::GAME_DAY_STATE_RUNNING);
-  for (int i = 0; i < 200; ++i) ASSERT_THAT(events("id: 1\n"), HasSubstr("id: 1\n")) << i;
-}
-
-TEST_F(DataOfAController, ComesWhateverTheNumberOfReaders) {
-  std::vector<std::thread> readers;
-  std::atomic<int> busy = 0;
-  std::atomic<bool> is_over = false;
-  for (int i = 0; i < 60; ++i) {
-    readers.emplace_back([&] {
-      httplib::Client reader = client();
-      reader.set_read_timeout(10);
-      const auto answer =
-          reader.Get("/api/v1/events", [&](const char*, std::size_t) { return !is_over.load(); });
-      if (answer && answer->status == 503) ++busy;
-    });
-  }
-  for (int i = 0; i < 600 && busy < 12; ++i)
-    std::this_thread::sleep_for(std::chrono::milliseconds(50));
-
-  EXPECT_EQ(body("/healthz"), "alive\n");
-  EXPECT_EQ(busy, 12) << "48 may read at the same time";
-  is_over = true;
-  for (std::thread& reader : readers) reader.join();
 }
 
 }  // namespace

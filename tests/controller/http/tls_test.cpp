@@ -46,8 +46,8 @@ TEST_F(RemoteAccess, LetsObserversOnlyLook) {
 
 TEST_F(RemoteAccess, IsClosedToEverybodyElse) {
   const auto agent = client_of(Role::agent, "a1");
-  for (const std::string path : {"/metrics", "/api/v1/live", "/api/v1/agents", "/api/v1/game-days",
-                                 "/api/v1/game-days/x", "/api/v1/events"}) {
+  for (const std::string path :
+       {"/metrics", "/api/v1/live", "/api/v1/game-days", "/api/v1/game-days/x"}) {
     SCOPED_TRACE(path);
     const auto [status, text] = get(*client(), path);
     EXPECT_EQ(status, 403);

@@ -52,19 +52,6 @@ TEST(Registry, ReachesAnAgentThatIsHereAndNoOther) {
   EXPECT_FALSE(registry.find("a1")->is_connected);
 }
 
-TEST(Registry, RefusesAnAgentOfVersion01) {
-  Registry registry;
-  v1::Hello hello = hello_of("a1");
-  hello.set_version("0.1.0");
-
-  const Status old = registry.join(std::make_shared<RememberingLine>(), hello);
-
-  ASSERT_FALSE(old);
-  EXPECT_NE(old.error().message.find("version 0.1"), std::string::npos);
-  hello.set_version("0.10.0");
-  EXPECT_TRUE(registry.join(std::make_shared<RememberingLine>(), hello));
-}
-
 TEST(Registry, TakesOneAgentOfAName) {
   Registry registry;
   ASSERT_TRUE(registry.join(std::make_shared<RememberingLine>(), hello_of("a1")));

@@ -68,12 +68,11 @@ class MeasuredBaseline : public testing::Test {
     plan_.mutable_deployment()->mutable_probes()->at("trade").set_every(0.01);
   }
 
-  std::shared_ptr<CountingAgent> join(const std::string& name, bool counts = true) {
+  std::shared_ptr<CountingAgent> join(const std::string& name) {
     auto agent = std::make_shared<CountingAgent>(registry_, name);
     v1::Hello hello;
     hello.set_agent(name);
     hello.set_lease(60);
-    hello.set_counts_traffic(counts);
     EXPECT_TRUE(registry_.join(agent, hello));
     return agent;
   }
@@ -138,14 +137,12 @@ TEST_F(MeasuredBaseline, EndsItsCountsWhenItIsCancelled) {
   EXPECT_TRUE(agent->has_ended);
 }
 
-TEST_F(MeasuredBaseline, AsksNoOldAgentAndBelievesNoInvalidCount) {
-  const auto old = join("a1", false);
+TEST_F(MeasuredBaseline, BelievesNoInvalidCount) {
+  join("a1");
   join("b1")->seconds = std::numeric_limits<double>::quiet_NaN();
 
   const v1::Baseline baseline = measure(good).baseline();
 
-  EXPECT_EQ(old->seconds, 0);
-  EXPECT_THAT(baseline.components(0).copies(0).reason(), HasSubstr("too old"));
   EXPECT_THAT(baseline.components(0).copies(1).reason(), HasSubstr("invalid count"));
   EXPECT_EQ(baseline.capabilities(0).requests(), 15U);
 }
@@ -163,7 +160,6 @@ TEST_F(MeasuredBaseline, NeverSeesAFault) {
 }
 
 TEST_F(MeasuredBaseline, IsNeededIfThePlanHasNoRecentOneAndItCanTellSomething) {
-  join("a1", false);
   EXPECT_TRUE(needs_baseline(plan_, registry_));
   plan_.mutable_deployment()->mutable_components()->at("db").set_primary("command");
   EXPECT_FALSE(needs_baseline(plan_, registry_));

@@ -104,7 +104,7 @@ TEST(Shards, AreNoRedundancyInCutSets) {
 
 TEST(Shards, GetRemediesThatFit) {
   const v1::Finding zone = finding_in(cells_with(1), "place:eu/a");
-  EXPECT_THAT(zone.harm().text(), HasSubstr("Stops buy for 25% of the users until it is repaired"));
+  EXPECT_THAT(zone.harm().text(), HasSubstr("buy stops for 25% of the users"));
   EXPECT_THAT(moves_of(zone), ElementsAre("spread c1", "shard-size web"));
   EXPECT_EQ(finding_in(cells_with(2), "place:eu/a").id(), "");
 
@@ -125,7 +125,7 @@ TEST(Shards, ThatRestartInTurnAreJudgedOneByOne) {
   };
   EXPECT_EQ(release_with("3min").harm().text(), "");
   EXPECT_THAT(release_with("12min").harm().text(),
-              HasSubstr("Stops buy for 5% of the users for 12 min"));
+              HasSubstr("buy stops for 5% of the users for 12 min"));
 }
 
 TEST(PilotLight, IsRedundancyOnlyIfSomethingStartsIt) {
@@ -136,7 +136,7 @@ TEST(PilotLight, IsRedundancyOnlyIfSomethingStartsIt) {
         rest);
   };
   const v1::Finding never = finding_in(design("0"), "place:eu/a");
-  EXPECT_THAT(never.harm().text(), HasSubstr("until it is repaired"));
+  EXPECT_TRUE(never.harm().capabilities(0).until_repaired());
   EXPECT_THAT(never.cause(), HasSubstr("pilot has no replicas"));
   EXPECT_THAT(moves_of(never), Contains("capacity pilot"));
   EXPECT_THAT(moves_of(never), Not(Contains("faster-failover web")));
@@ -145,7 +145,7 @@ TEST(PilotLight, IsRedundancyOnlyIfSomethingStartsIt) {
       "teams: {ops: {watches: {down: buy}, runbook: {start: {scale: pilot, by: 2, takes: ";
   EXPECT_EQ(finding_in(design("0", team + "1min}}}}"), "place:eu/a").id(), "");
   EXPECT_THAT(finding_in(design("0", team + "20min}}}}"), "place:eu/a").harm().text(),
-              HasSubstr("Stops buy for 23 min"));
+              HasSubstr("buy stops for 23 min"));
 }
 
 TEST(Shards, ExplainTheirOutageAlsoAfterAShortOneOfAllUsers) {

@@ -29,7 +29,6 @@ class CountedCopies : public testing::Test {
       v1::AgentStatus& agent = *offered_.add_agents();
       agent.set_is_connected(true);
       agent.mutable_hello()->set_agent(name);
-      agent.mutable_hello()->set_counts_traffic(true);
       v1::OfferedTarget& offer = *agent.mutable_hello()->add_offers();
       offer.set_kind("services");
       offer.set_name("db");
@@ -98,15 +97,15 @@ TEST_F(CountedCopies, ExcludeNoPathWhileAProbeWasLeftOut) {
   EXPECT_FALSE(reach_of(injection, deployment_, baseline));
 }
 
-TEST_F(CountedCopies, OfAnOldAgentGetAWarningAndNoGuess) {
-  offered_.mutable_agents(1)->mutable_hello()->set_counts_traffic(false);
+TEST_F(CountedCopies, OfALostAgentGetAWarningAndNoGuess) {
+  offered_.mutable_agents(1)->set_is_connected(false);
   const v1::PlannedInjection injection = on("b", "service_block: {service: 'db'}");
 
   EXPECT_EQ(reach_of(injection, deployment_, measured("a")), v1::REACH_UNKNOWN);
   deployment_.mutable_components()->at("store").set_primary("command");
   EXPECT_FALSE(reach_of(injection, deployment_, measured("a")));
   EXPECT_THAT(reach_warnings({injection}, deployment_, measured("a")),
-              ElementsAre(HasSubstr("needs an upgrade")));
+              ElementsAre(HasSubstr("not connected")));
 }
 
 TEST_F(CountedCopies, MoveThePrimaryToTheCopyThatIsReached) {
