@@ -38,4 +38,5 @@ chokepoint_test_options(
   local/crash_sweep_test.cpp
   local/every_process_test.cpp
   LABELS long)
+chokepoint_test_options(ServiceUnit.LetsCommandsBeNodeAndJavaPrograms LABELS system apt-java)
 add_subdirectory(fuzz)

@@ -13,15 +13,19 @@ namespace {
 
 const std::string kUnitProgram = built_program("chokepoint-agent");
 
-// The unit that is installed, with the program and the configuration of the test.
-std::string unit_for(const fs::path& config) {
-  std::ifstream file(source_path("agents/systemd/chokepoint-agent.service.in"));
-  std::string unit{std::istreambuf_iterator<char>(file), {}};
-  unit = std::regex_replace(unit, std::regex("=\\S*/chokepoint-agent "),
-                            std::string("=") + kUnitProgram + " ");
-  unit = std::regex_replace(unit, std::regex("/etc/chokepoint/agent.yaml"), config.string());
+std::string packaged_unit(const char* template_file) {
+  std::ifstream file(source_path(template_file));
+  const std::string unit{std::istreambuf_iterator<char>(file), {}};
   // No other unit is there to depend on.
   return std::regex_replace(unit, std::regex("(After|Wants)=.*"), "DefaultDependencies=no");
+}
+
+// The unit that is installed, with the program and the configuration of the test.
+std::string unit_for(const fs::path& config) {
+  std::string unit = packaged_unit("agents/systemd/chokepoint-agent.service.in");
+  unit = std::regex_replace(unit, std::regex("=\\S*/chokepoint-agent "),
+                            std::string("=") + kUnitProgram + " ");
+  return std::regex_replace(unit, std::regex("/etc/chokepoint/agent.yaml"), config.string());
 }
 
 // Process 1 decides what the files of the host are: here, this test in a namespace of its own.
@@ -69,6 +73,30 @@ TEST(ServiceUnit, LeavesTheAgentTheRightsThatEveryFaultNeeds) {
   EXPECT_TRUE(Systemd::systemctl({"stop", "chokepoint-agent.service"}));
   fs::remove(host.folder() / "fault.yaml");
   EXPECT_EQ(host.snapshot(), before);
+}
+
+// Both compile to machine code while they run. Commands of faults inherit the restrictions of the
+// agent's unit, and those of probes and load inherit the controller's.
+TEST(ServiceUnit, LetsCommandsBeNodeAndJavaPrograms) {
+  if (!fs::exists("/usr/bin/node") || !fs::exists("/usr/bin/java"))
+    GTEST_SKIP() << "Node or Java is not installed";
+  const Systemd systemd;
+  if (!systemd.is_running()) GTEST_SKIP() << "no systemd can be started here";
+  std::ofstream("/run/hot.js") << "let sum = 0; for (let i = 0; i < 1e7; i++) sum += i;\n"
+                                  "require('child_process').execSync('true');\n"
+                                  "require('os').networkInterfaces();\n"
+                                  "require('dns').promises.lookup('localhost');\n";
+  for (const char* file : {"agents/systemd/chokepoint-agent.service.in",
+                           "controller/systemd/chokepoint-controller.service.in"}) {
+    for (const std::string command :
+         {"/usr/bin/node /run/hot.js", "/usr/bin/java -Xcomp -version"}) {
+      std::ofstream("/run/units/command.service")
+          << std::regex_replace(packaged_unit(file), std::regex("\n(Exec|Restart|Condition).*"), "")
+          << "[Service]\nType=oneshot\nExecStart=" << command << "\n";
+      ASSERT_TRUE(Systemd::systemctl({"daemon-reload"}));
+      EXPECT_TRUE(Systemd::systemctl({"start", "command.service"})) << file << ": " << command;
+    }
+  }
 }
 
 }  // namespace
