@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/sorted.h"
 #include "gameday/export/object_names.h"
 #include "gameday/export/objects.h"
 #include "gameday/export/reach.h"
@@ -34,6 +35,15 @@ bool is_availability_zone(const std::string& name) {
   if (digit == std::string::npos) return false;
   if (digit + 1 == name.size()) return name.find("-az") != std::string::npos;
   return digit + 2 == name.size() && std::ranges::count(name, '-') >= 2;
+}
+
+// An action on instances would find no target, or stop other machines that have the tag.
+Status check_runs_on_ec2(const std::string& component, const v1::Component& spec) {
+  const std::string& service = spec.service();
+  if (service.empty() || service == "aws/ec2" || service == "ec2") return Ok{};
+  return cannot(
+      fmt::format("the export stops only EC2 instances, and {} is {}", component, service),
+      "add an action for that service yourself, or play it as a command in `gameday run`");
 }
 
 // The targets and actions so far. Waits form one chain, so only one of them runs at a time.
@@ -109,6 +119,7 @@ class AwsFis {
       FisTemplate before = template_;
       Status added = add(one);
       if (added) added = template_.check_quotas();
+      if (added && one.named.kind == Kind::place) leave_out_services(one);
       if (added) continue;
       template_ = std::move(before);
       objects_.leave_out(one, added.error());
@@ -128,6 +139,8 @@ class AwsFis {
       return cannot("AWS FIS does not know the parts of a component", kUseChaosMesh);
     }
     for (const std::string& component : components_of(one.named, scenario_)) {
+      if (Status own = check_runs_on_ec2(component, scenario_.components().at(component)); !own)
+        return own;
       if (is_external(component, scenario_)) {
         return cannot(component + " runs outside your AWS account", kOtherTools);
       }
@@ -169,6 +182,15 @@ class AwsFis {
     }
     objects_.assume("Subnets that may be cut off have the tag `chokepoint` with the value `yes`.");
     return Ok{};
+  }
+
+  // A cut of the subnets neither stops a managed service nor makes it fail over.
+  void leave_out_services(const Occurrence& one) {
+    for (const std::string& name : sorted_names(scenario_.components())) {
+      const v1::Component& spec = scenario_.components().at(name);
+      if (const Status own = check_runs_on_ec2(name, spec); !own && runs_in(one.target, spec))
+        objects_.leave_out(one, own.error());
+    }
   }
 
   Status add_instances(const Occurrence& one, const std::string& component) {

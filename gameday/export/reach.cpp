@@ -84,18 +84,19 @@ Status check_gets_requests(const std::string& component, const v1::Scenario& sce
                 "write the fault for those");
 }
 
-Status check_has_replicas(const std::string& place, const v1::Scenario& scenario) {
+bool runs_in(const std::string& place, const v1::Component& spec) {
   const auto is_there = [&](const auto& places) {
     return std::ranges::any_of(places,
                                [&](const std::string& one) { return places_overlap(one, place); });
   };
+  return is_there(spec.in()) || is_there(spec.standby().in()) ||
+         std::ranges::any_of(spec.members(),
+                             [&](const v1::Party& member) { return is_there(member.in()); });
+}
+
+Status check_has_replicas(const std::string& place, const v1::Scenario& scenario) {
   for (const auto& [name, spec] : scenario.components()) {
-    if (spec.external()) continue;
-    if (is_there(spec.in()) || is_there(spec.standby().in()) ||
-        std::ranges::any_of(spec.members(),
-                            [&](const v1::Party& member) { return is_there(member.in()); })) {
-      return Ok{};
-    }
+    if (!spec.external() && runs_in(place, spec)) return Ok{};
   }
   return cannot("none of your own components runs there",
                 "name the place with 'in', or write the fault for the external component");

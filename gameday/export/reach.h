@@ -17,6 +17,9 @@ Status check_speaks_http(const std::string& component, const v1::Scenario& scena
 // Error: it gets no requests under its own name, as a configuration or a choice of others.
 Status check_gets_requests(const std::string& component, const v1::Scenario& scenario);
 
+// Whether a replica, the standby or a member is in the place.
+bool runs_in(const std::string& place, const v1::Component& spec);
+
 // Error: no replica, standby or member of a component that is not external is in the place.
 Status check_has_replicas(const std::string& place, const v1::Scenario& scenario);
 

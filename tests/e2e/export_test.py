@@ -182,6 +182,22 @@ class Export(unittest.TestCase):
         self.assertIn("; send them with a load generator", left_out["spike"])
         self.assertNotIn("db", template["targets"])  # the primary must not stop instead of the standby
 
+    def test_aws_fis_stops_no_instances_for_other_services(self):
+        services = {"cart": "aws/ecs", "db": "aws/rds", "api": "aws/lambda", "web": "aws/ec2"}
+        changes = [f"--set=components.{name}.service={service}" for name, service in services.items()]
+        for name in "cart", "db", "api":
+            done = self.run_export(self.everything, "aws-fis", *changes, "--fault=lost",
+                                   f"--set=faults.lost={{at: 1min, for: 5min, down: {name}}}")
+            self.assertEqual((done.returncode, done.stdout), (2, ""))
+            self.assertIn(f"stops only EC2 instances, and {name} is {services[name]}", done.stderr)
+
+        [template], left_out = self.export(self.everything, "aws-fis", *changes, "--name=zone-a=eu-west-1a", "--role", ROLE)
+        self.assertEqual(set(template["targets"]), {"web-2", "subnets-eu-west-1a"})
+        self.assertLessEqual({"zone-down", "bad-release", "kernel-bug"}, set(left_out))
+        done = self.run_export(self.everything, "aws-fis", *changes, "--name=zone-a=eu-west-1a", "--fault=zone-down")
+        self.assertEqual([name for name, service in services.items() if f"{name} is {service}" in done.stderr],
+                         ["cart", "db", "api"])
+
     def test_istio_gets_a_virtual_service_for_each_fault_of_requests(self):
         services, left_out = self.export(self.everything, "istio")
 
