@@ -23,7 +23,8 @@ class ClientPool final : public Asker {
 
   Answer ask() override {
     Result<std::unique_ptr<Asker>> client = acquire();
-    if (!client) return {.is_good = false, .text = one_line(client.error().message)};
+    if (!client)
+      return {.is_good = false, .text = one_line(client.error().message), .is_missing = true};
     Answer answer = (*client)->ask();
     const std::lock_guard lock(mutex_);
     idle_.push_back(*std::move(client));

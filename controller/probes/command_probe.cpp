@@ -1,5 +1,3 @@
-#include <sysexits.h>
-
 #include "controller/probes/command_run.h"
 #include "controller/probes/kinds.h"
 
@@ -13,11 +11,7 @@ class CommandAsker final : public Asker {
 
   Answer ask() override {
     const Deadline deadline(timeout_);
-    const CommandRun::Outcome outcome = command_.run(deadline);
-    if (!outcome.has_ended || outcome.signal != 0 || outcome.exit_code == EX_TEMPFAIL)
-      return deadline.missing(describe(outcome, deadline));
-    return outcome.exit_code == 0 ? deadline.good("exit code 0")
-                                  : deadline.bad(describe(outcome, deadline));
+    return answer_of(command_.run(deadline), deadline);
   }
 
   v1::ProbeCoverage coverage() const override { return owners_coverage(); }

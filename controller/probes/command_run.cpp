@@ -188,4 +188,11 @@ CommandRun::Outcome CommandRun::run(Deadline deadline) {
   return outcome;
 }
 
+Answer answer_of(const CommandRun::Outcome& outcome, const Deadline& deadline) {
+  const bool has_exited = outcome.has_ended && outcome.signal == 0;
+  if (has_exited && outcome.exit_code == 0) return deadline.good("exit code 0");
+  const std::string text = describe(outcome, deadline);
+  return has_exited && outcome.exit_code == 1 ? deadline.bad(text) : deadline.missing(text);
+}
+
 }  // namespace chokepoint::controller

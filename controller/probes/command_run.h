@@ -68,4 +68,7 @@ class CommandRun {
 // "exit code 1: its last line", or why it did not start or end.
 std::string describe(const CommandRun::Outcome& outcome, const Deadline& deadline);
 
+// Good for exit code 0, and bad for 1. With any other end, the program could not tell.
+Answer answer_of(const CommandRun::Outcome& outcome, const Deadline& deadline);
+
 }  // namespace chokepoint::controller

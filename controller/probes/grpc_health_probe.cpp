@@ -47,9 +47,9 @@ class GrpcHealthAsker final : public Asker {
   Answer ask() override {
     const Deadline deadline(timeout_);
     const auto credentials = channel_credentials(probe_);
-    if (!credentials) return deadline.bad(credentials.error().message);
+    if (!credentials) return deadline.missing(credentials.error().message);
     const auto headers = read_headers(client_settings(probe_));
-    if (!headers) return deadline.bad(headers.error().message);
+    if (!headers) return deadline.missing(headers.error().message);
     constexpr int kLargest = 64 << 10;
     grpc::ChannelArguments arguments;
     arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // a connection of its own
@@ -85,9 +85,9 @@ class GrpcHealthAsker final : public Asker {
       case grpc::StatusCode::DEADLINE_EXCEEDED:
         return deadline.missing(deadline.missed("answer"));
       case grpc::StatusCode::NOT_FOUND:
-        return deadline.bad(fmt::format("the server knows no service '{}'", probe_.service()));
+        return deadline.missing(fmt::format("the server knows no service '{}'", probe_.service()));
       case grpc::StatusCode::UNIMPLEMENTED:
-        return deadline.bad("the server has no health service");
+        return deadline.missing("the server has no health service");
       default:
         return deadline.missing(
             status.error_message().empty()
@@ -98,9 +98,11 @@ class GrpcHealthAsker final : public Asker {
     const auto* const name =
         health::HealthCheckResponse::ServingStatus_descriptor()->FindValueByNumber(
             response.status());
-    return deadline.bad(name == nullptr
-                            ? fmt::format("health {}", static_cast<int>(response.status()))
-                            : name->name());
+    Answer answer =
+        deadline.bad(name == nullptr ? fmt::format("health {}", static_cast<int>(response.status()))
+                                     : name->name());
+    answer.is_missing = response.status() != health::HealthCheckResponse::NOT_SERVING;
+    return answer;
   }
 
   v1::GrpcHealthProbe probe_;

@@ -2,12 +2,27 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <array>
+
 #include "controller/probes/client_pool.h"
 #include "controller/probes/content_check.h"
+#include "controller/probes/json_answer.h"
 #include "controller/probes/kinds.h"
 
 namespace chokepoint::controller {
 namespace {
+
+// The server, or one before it, has failed, refused the caller or sent it elsewhere.
+bool is_status_without_answer(int status) {
+  constexpr std::array kRefusals = {401, 403, 407, 408, 421, 425, 429};
+  return status / 100 == 5 || status / 100 == 3 || std::ranges::count(kRefusals, status) > 0;
+}
+
+// JSON-RPC and GraphQL report their failures with status 200.
+bool is_failed_call(const v1::HttpProbe& probe, const HttpResponse& response) {
+  return !probe.body().empty() && !protocol_error_in(parse_answer(response.body)).empty();
+}
 
 class HttpAsker final : public Asker {
  public:
@@ -25,7 +40,11 @@ class HttpAsker final : public Asker {
     if (!answer.is_good || response.status / 100 != 2) return answer;
     const std::string flaw = content_->judge_answer(response.body, response.is_cut,
                                                     steady_seconds(), response.content_type);
-    return flaw.empty() ? answer : deadline.bad(flaw);
+    if (flaw.empty()) return answer;
+    answer = deadline.bad(flaw);
+    answer.is_missing =
+        is_failed_call(probe_, response) || parse_answer(response.body).is_discarded();
+    return answer;
   }
 
   std::string awaits() const override { return content_->awaits(); }
@@ -66,14 +85,16 @@ Answer http_answer(const v1::HttpProbe& probe, const HttpResponse& response,
   constexpr std::size_t kShown = 80;
   if (response.status != 0 && response.status != static_cast<int>(probe.status())) {
     const std::string text = fmt::format("status {}", response.status);
-    const bool is_unavailable = response.status >= 502 && response.status <= 504;
-    return is_unavailable ? deadline.missing(text) : deadline.bad(text);
+    return is_status_without_answer(response.status) ? deadline.missing(text) : deadline.bad(text);
   }
   if (!response.failure.empty()) return deadline.missing(response.failure);
 
   if (response.body.find(probe.contains()) == std::string::npos) {
-    return deadline.bad(fmt::format("does not contain '{}'{}", one_line(probe.contains(), kShown),
-                                    response.is_cut ? " in its first MiB" : ""));
+    Answer answer =
+        deadline.bad(fmt::format("does not contain '{}'{}", one_line(probe.contains(), kShown),
+                                 response.is_cut ? " in its first MiB" : ""));
+    answer.is_missing = response.is_cut || is_failed_call(probe, response);
+    return answer;
   }
   return deadline.good(std::to_string(response.status));
 }

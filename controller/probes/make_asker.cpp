@@ -22,7 +22,8 @@ class NeedsFirstData final : public Asker {
     if (has_had_data_ || !answer.is_assumed) return answer;
     return {.is_good = false,
             .text = "the query has no data; correct it, or set 'no_data: pass' in its request",
-            .took_s = answer.took_s};
+            .took_s = answer.took_s,
+            .is_missing = true};
   }
 
   v1::ProbeCoverage coverage() const override { return owners_coverage(); }

@@ -81,6 +81,9 @@ Result<std::vector<SeriesValue>> series_values(std::string_view json) {
   }
   if (const std::string warning = first_warning(answer); !warning.empty())
     return unreadable("the answer may be partial; prometheus warns: " + one_line(warning));
+  if (const Json* const partial = member(answer, "isPartial");
+      partial != nullptr && *partial == true)
+    return unreadable("the answer is partial");  // says VictoriaMetrics
   const std::string type = text_in(*data, "resultType");
   std::vector<SeriesValue> all;
   if (type == "scalar") {

@@ -27,9 +27,17 @@ class PrometheusAsker final : public Asker {
       return deadline.missing(fmt::format("status {}: {}", answer.status,
                                           said ? "a value all the same" : said.error().message));
     }
-    if (answer.is_cut) return deadline.bad("the answer is longer than a MiB");
+    if (answer.is_cut) return deadline.missing("the answer is longer than a MiB");
     const auto all = series_values(answer.body);
-    return all ? evaluate(*all, deadline) : deadline.bad(all.error().message);
+    Answer result = all ? evaluate(*all, deadline) : deadline.missing(all.error().message);
+    if (result.is_good) return result;
+    const auto shows_violation = [this](const SeriesValue& one) {
+      return !std::isnan(one.value) && !violation(one.value).empty();
+    };
+    // Only the owner can say that a lack of data is a failure.
+    if (all && probe_.no_data() != "fail")
+      result.is_missing = std::ranges::none_of(*all, shows_violation);
+    return result;
   }
 
  private:

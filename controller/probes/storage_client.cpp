@@ -61,13 +61,14 @@ StorageReply StorageClient::send(std::uint64_t value, std::uint64_t first) {
     constexpr int kNotFound = 404;
     const v1::HttpProbe probe = with_numbers(request_.http(), value, first);
     const auto client = http_client_for(probe);
-    if (!client) return {.answer = deadline.bad(client.error().message)};
+    if (!client) return {.answer = deadline.missing(client.error().message)};
     const HttpResponse response = (*client)->send(http_request_of(probe), deadline);
     const std::string error = protocol_error_in(parse_answer(response.body));
-    return {.answer = error.empty() ? http_answer(probe, response, deadline) : deadline.bad(error),
-            .output = response.body,
-            .is_cut = response.is_cut,
-            .is_not_found = response.status == kNotFound};
+    return {
+        .answer = error.empty() ? http_answer(probe, response, deadline) : deadline.missing(error),
+        .output = response.body,
+        .is_cut = response.is_cut,
+        .is_not_found = response.status == kNotFound};
   }
   const auto& written = request_.command().command();
   std::vector<std::string> words(written.begin(), written.end());
@@ -75,11 +76,8 @@ StorageReply StorageClient::send(std::uint64_t value, std::uint64_t first) {
   for (std::size_t i = 1; i < words.size(); ++i) words[i] = with_numbers(words[i], value, first);
   command_.set_words(std::move(words));
   const CommandRun::Outcome outcome = command_.run(deadline);
-  const bool is_good = outcome.has_ended && outcome.exit_code == 0;
   return {
-      .answer = is_good ? deadline.good("exit code 0") : deadline.bad(describe(outcome, deadline)),
-      .output = outcome.output,
-      .is_cut = outcome.is_cut};
+      .answer = answer_of(outcome, deadline), .output = outcome.output, .is_cut = outcome.is_cut};
 }
 
 }  // namespace chokepoint::controller

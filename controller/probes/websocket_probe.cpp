@@ -11,6 +11,7 @@
 
 #include "controller/probes/content_check.h"
 #include "controller/probes/heartbeat.h"
+#include "controller/probes/json_answer.h"
 #include "controller/probes/kinds.h"
 #include "controller/probes/websocket_client.h"
 
@@ -38,6 +39,7 @@ class WebSocketAsker final : public Asker {
       : probe_(probe),
         url_(std::move(url)),
         timeout_(timeout),
+        max_age_s_(feed_rules(probe, timeout).max_age_s),
         lookup_(url_.address),
         content_(feed_rules(probe, timeout)) {}
 
@@ -58,12 +60,16 @@ class WebSocketAsker final : public Asker {
     if (client_ != nullptr) client_->wake();
     changed_.notify_all();
     // A test that waited for the end of a silence would date that end too early.
-    if (const std::string silence = content_.judge_silence(steady_seconds()); !silence.empty())
-      return deadline.bad(refusal_.empty() ? silence : silence + ", after " + refusal_);
+    if (const std::string silence = content_.judge_silence(steady_seconds()); !silence.empty()) {
+      Answer answer = deadline.bad(refusal_.empty() ? silence : silence + ", after " + refusal_);
+      answer.is_missing = !sends_other_messages();
+      return answer;
+    }
     if (!changed_.wait_until(lock, deadline.at(),
                              [&] { return std::max(passed_, failed_) >= test; }))
       return deadline.missing(deadline.missed("answer"));
-    return failed_ >= test ? deadline.bad(failure_) : deadline.good("feed is live");
+    if (failed_ < test) return deadline.good("feed is live");
+    return is_wrong_message_ ? deadline.bad(failure_) : deadline.missing(failure_);
   }
 
   bool allows_overlap() const override { return true; }
@@ -74,6 +80,13 @@ class WebSocketAsker final : public Asker {
   v1::ProbeCoverage coverage() const override { return content_.coverage(); }
 
  private:
+  // The feed has worked for all of `max_age`, so it could have sent what is wanted.
+  bool sends_other_messages() const {
+    const double since_s = steady_seconds() - max_age_s_;
+    return client_ != nullptr && refusal_.empty() && working_since_s_ < since_s &&
+           last_message_s_ > since_s + max_age_s_ / 2;
+  }
+
   void run() {
     std::unique_lock lock(mutex_);
     while (true) {
@@ -123,8 +136,13 @@ class WebSocketAsker final : public Asker {
     }
     const std::string flaw = content_.judge_message(text, steady_seconds());
     const std::scoped_lock lock(mutex_);
+    const double now_s = steady_seconds();
+    if (!refusal_.empty() || now_s - last_message_s_ > max_age_s_ / 2) working_since_s_ = now_s;
+    last_message_s_ = now_s;
     refusal_ = flaw;
-    if (!flaw.empty()) fail(flaw);
+    if (flaw.empty()) return;
+    const nlohmann::json message = parse_answer(text);
+    fail(flaw, !message.is_discarded() && protocol_error_in(message).empty());
   }
 
   void take_pong(std::string_view payload) {
@@ -143,7 +161,8 @@ class WebSocketAsker final : public Asker {
   }
 
   // Fails the tests that wait, or else the next one.
-  void fail(std::string why) {
+  void fail(std::string why, bool is_wrong_message = false) {
+    is_wrong_message_ = is_wrong_message;
     failed_ = asked_ > std::max(passed_, failed_) ? asked_ : asked_ + 1;
     refusal_ = failure_ = std::move(why);
     changed_.notify_all();
@@ -152,6 +171,7 @@ class WebSocketAsker final : public Asker {
   const v1::WebSocketProbe probe_;
   const Url url_;
   const double timeout_;
+  const double max_age_s_;
   Lookup lookup_;
   ContentCheck content_;
 
@@ -164,6 +184,9 @@ class WebSocketAsker final : public Asker {
   std::uint64_t passed_ = 0;
   std::uint64_t failed_ = 0;
   std::string failure_;
+  bool is_wrong_message_ = false;  // the failure is neither an error nor a lost connection
+  double last_message_s_ = 0;
+  double working_since_s_ = 0;  // without a failure or a long gap between messages
   std::string refusal_;         // the latest failure, until a good message comes
   bool answers_pings_ = false;  // some servers never do
   bool is_ending_ = false;

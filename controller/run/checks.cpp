@@ -72,6 +72,10 @@ double Checks::longest_test_s() const {
 void Checks::judge_invariant(const std::string& name, const Asked& asked) {
   auto& [result, failures] = invariants_.at(name);
   if (result.answer() == v1::ANSWER_FAILS) return;
+  if (asked.answer.is_assumed) {
+    if (result.answer() != v1::ANSWER_HOLDS) result.set_text("the query has no data");
+    return;
+  }
   if (asked.answer.is_good) {
     failures = 0;
     result.clear_text();

@@ -115,7 +115,7 @@ class Recipes(OnOneHost):
         self.serve("reader", 8080)
         self.describe("""{app: {replicas: 1, needs: cache}, origin: {replicas: 1, takes: 300ms},
           cache: {type: cache, replicas: 1, hits: 100%, warm_up: 2s, ttl: 1d, needs: origin}}""", "empty: cache",
-                      flush=self.recipe("redis-flush", {"empty": "cache"}, "127.0.0.1", "6390"))
+                      flush=self.recipe("redis-flush", {"empty": "cache"}, "127.0.0.1", "6390", "0"))
         self.assertTrue(all(answers(URL) for _ in range(8)))
         self.command("redis-cli", "-p", "6390", "set", "old", "1")
 
@@ -123,6 +123,29 @@ class Recipes(OnOneHost):
 
         self.assert_as_predicted()
         self.assertEqual(self.command("redis-cli", "-p", "6390", "exists", "old"), "0\n")
+
+    def test_a_flush_hits_only_the_named_database_and_refuses_an_empty_one(self):
+        self.redis(6390)
+        self.serve("replica", 8080)
+
+        def describe(*database):
+            self.describe("{app: {replicas: 1, needs: cache}, origin: {}, cache: {type: cache, warm_up: 1s, needs: origin}}",
+                          "empty: cache", flush=self.recipe("redis-flush", {"empty": "cache"}, "127.0.0.1", "6390", *database))
+
+        def keys():
+            return [int(self.command("redis-cli", "-p", "6390", "-n", database, "dbsize")) for database in "01"]
+
+        for database in "01":
+            self.command("redis-cli", "-p", "6390", "-n", database, "set", "old", "1")
+        for database, reason in (((), "name the number"), (("cache",), "name the number"), (("2",), "database 2 is empty"),
+                                 (("99",), "cannot use database 99")):
+            describe(*database)
+            self.assertIn(reason, " ".join(self.command(*RUN, "--target", "app=8080", codes=(2,)).split()))
+        self.assertEqual(keys(), [1, 1])
+
+        describe("1")
+        self.play("--target", "app=8080", "--fail-on", "system")
+        self.assertEqual(keys(), [1, 0])
 
     def test_a_release_on_hosts(self):
         deploy = self.script("deploy", f"""cd {self.folder}; port=${{1#*:}}
@@ -242,21 +265,25 @@ class Data(OnOneHost):
 
     def test_an_invariant_fails_the_system_and_a_check_only_ends_the_day(self):
         self.describe_check("! /usr/sbin/nft list tables | grep -v traffic | grep -q chokepoint || "
-                            "{ echo 3 orders twice; exit 3; }")
+                            "{ echo 3 orders twice; exit 1; }")
         self.assertEqual(self.play(*self.TARGETS, "--invariant", "ledger", codes=(1,)), "FAILS")
-        self.assertIn("exit code 3: 3 orders twice", self.junit_failures())
+        self.assertIn("exit code 1: 3 orders twice", self.junit_failures())
 
         self.assertEqual(self.play(*self.TARGETS, "--check", "ledger", codes=(3,)), "UNKNOWN")
         self.assertIn("--invariant ledger", self.record["judgement"]["reason"])
 
     def test_an_invariant_without_an_answer_during_the_fault_counts_after_it(self):
-        during = "if /usr/sbin/nft list tables | grep -v traffic | grep -q chokepoint; then touch /run/seen; exit 75; fi"
+        during = "if /usr/sbin/nft list tables | grep -v traffic | grep -q chokepoint; then touch /run/seen; exit 22; fi"
         self.describe_check(during)
         self.assertEqual(self.play(*self.TARGETS, "--invariant", "ledger", "--fail-on", "system"), "HOLDS", self.said)
 
         pathlib.Path("/run/seen").unlink()
         self.describe_check(f"{during}; test ! -e /run/seen")
         self.assertEqual(self.play(*self.TARGETS, "--invariant", "ledger", codes=(1,)), "FAILS")
+
+        pathlib.Path("/run/seen").unlink()
+        self.describe_check(f"{during}; test ! -e /run/seen || exit 22")
+        self.assertEqual(self.play(*self.TARGETS, "--invariant", "ledger", codes=(3,)), "UNKNOWN")
 
     def test_flags_replace_an_invalid_file_without_commands(self):
         self.describe(self.ORDERS, "for: 3s, slow: engine, by: 100ms")

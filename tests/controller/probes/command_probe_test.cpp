@@ -175,5 +175,14 @@ TEST_F(CommandProbe, SaysThatItIsGone) {
   EXPECT_THAT(answer.text, testing::HasSubstr("No such file"));
 }
 
+TEST_F(CommandProbe, BreaksAnInvariantOnlyWithExitCode1) {
+  for (const std::string end :
+       {"exit 1", "exit 2", "exit 22", "exit 75", "exit 127", "kill -9 $$"}) {
+    const Answer answer = run({"/bin/sh", "-c", end});
+    EXPECT_FALSE(answer.is_good) << end;
+    EXPECT_EQ(answer.is_missing, end != "exit 1") << end;
+  }
+}
+
 }  // namespace
 }  // namespace chokepoint::controller

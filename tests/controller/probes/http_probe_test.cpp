@@ -25,6 +25,13 @@ class HttpProbe : public testing::Test {
     });
     server.Get("/moved", [](const auto&, auto& response) { response.set_redirect("/orders"); });
     server.Get("/broken", [](const auto&, auto& response) { response.status = 503; });
+    server.Get("/status", [](const auto& request, auto& response) {
+      response.status = std::stoi(request.get_param_value("is"));
+    });
+    server.Post("/limited", [](const auto&, auto& response) {
+      response.set_content(R"({"jsonrpc":"2.0","id":1,"error":{"code":-32005}})",
+                           "application/json");
+    });
     server.Get("/query", [](const auto& request, auto& response) {
       response.set_content(request.get_param_value("q"), "text/plain");
     });
@@ -61,6 +68,22 @@ TEST_F(HttpProbe, IsBadForAnotherStatus) {
   const Answer answer = answer_to(asking_http(url_ + "/broken"));
   EXPECT_FALSE(answer.is_good);
   EXPECT_EQ(answer.text, "status 503");
+}
+
+TEST_F(HttpProbe, BreaksAnInvariantOnlyIfTheServerCouldAnswer) {
+  const auto is_missing = [&](const std::string& path, const std::string& more = "") {
+    const Answer answer = answer_to(asking_http(url_ + path, more));
+    EXPECT_FALSE(answer.is_good) << path;
+    return answer.is_missing;
+  };
+  for (const int status : {401, 403, 408, 429, 500, 503, 522})
+    EXPECT_TRUE(is_missing("/status?is=" + std::to_string(status))) << status;
+  for (const int status : {404, 409, 422})
+    EXPECT_FALSE(is_missing("/status?is=" + std::to_string(status))) << status;
+  const std::string call = R"(, method: POST, body: '{"jsonrpc":"2.0","id":1,"method":"sum"}')";
+  EXPECT_TRUE(is_missing("/limited", call));
+  EXPECT_TRUE(is_missing("/limited", call + ", contains: balanced"));
+  EXPECT_FALSE(is_missing("/orders", ", contains: balanced"));
 }
 
 TEST_F(HttpProbe, CanWantAnyStatus) {

@@ -129,5 +129,20 @@ TEST(PrometheusProbeOfStrangers, DoesNotWaitForTheSilent) {
   expect_waited_for(answer, 0.2);
 }
 
+TEST_F(PrometheusProbe, BreaksAnInvariantOnlyWithAValue) {
+  give_all({"NaN", "0"});
+  EXPECT_FALSE(ask("at_least: 1").is_missing);
+  give("NaN");
+  EXPECT_TRUE(ask("at_least: 1").is_missing);
+  give_all({});
+  EXPECT_TRUE(ask("at_least: 1").is_missing);
+  EXPECT_FALSE(ask("at_least: 1, no_data: fail").is_missing);
+  give("1");
+  json_.insert(1, R"("isPartial":true,)");
+  EXPECT_TRUE(ask("at_least: 1").is_missing);
+  json_ = "<h1>Maintenance</h1>";
+  EXPECT_TRUE(ask("at_least: 1").is_missing);
+}
+
 }  // namespace
 }  // namespace chokepoint::controller

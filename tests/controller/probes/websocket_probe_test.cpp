@@ -7,8 +7,10 @@
 #include <future>
 #include <string>
 
+#include "controller/probes/deadline.h"
 #include "tests/controller/probes/plain_server.h"
 #include "tests/controller/probes/probe_text.h"
+#include "tests/patience.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -134,6 +136,34 @@ TEST(WebSocketProbe, FailsAtHugeEndlessAndBrokenMessages) {
             "a message is longer than 1 MiB");
   EXPECT_THAT(first_feed_failure("\x83\0"s, ""), ::testing::HasSubstr("opcode"));
   EXPECT_EQ(first_feed_failure("\x88\0"s, ""), "the server closed the connection");
+}
+
+TEST(WebSocketProbe, BreaksAnInvariantOnlyWhileItSendsOtherMessages) {
+  const auto first_failure = [](const std::string& repeated) {
+    const PlainServer server([&](const PlainServer::Connection& connection) {
+      accept_upgrade(connection);
+      while (connection.send(repeated)) std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    });
+    const auto asker = asker_of(
+        {"websocket: {url: 'ws://" + server.address() + "', contains: balanced, max_age: 1s}", 30});
+    const Deadline patience(kHangSeconds);
+    Answer answer = asker->ask();
+    // The first failure comes before the connection is as old as `max_age`.
+    while (!patience.is_over() &&
+           (answer.is_good || (answer.is_missing && repeated == text_frame("uneven")))) {
+      std::this_thread::sleep_for(std::chrono::milliseconds(10));
+      answer = asker->ask();
+    }
+    return answer;
+  };
+  EXPECT_FALSE(first_failure(text_frame("uneven")).is_missing);
+  EXPECT_TRUE(first_failure("").is_missing);
+  EXPECT_TRUE(
+      first_failure(text_frame(R"({"jsonrpc":"2.0","id":1,"error":{"code":7}})")).is_missing);
+
+  const PlainServer closing(
+      [](const PlainServer::Connection& connection) { connection.receive(); });
+  EXPECT_TRUE(answer_to({"websocket: {url: 'ws://" + closing.address() + "'}"}).is_missing);
 }
 
 }  // namespace
