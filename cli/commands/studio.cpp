@@ -8,6 +8,7 @@
 
 #include "base/atomic_file.h"
 #include "cli/files/scenario_source.h"
+#include "cli/files/system_files.h"
 #include "cli/studio/answers.h"
 #include "cli/studio/file.h"
 #include "cli/studio/server.h"
@@ -34,15 +35,20 @@ void wait_for_the_end(StudioServer& server) {
 
 Exit studio(const StudioArguments& arguments, const Io& io) {
   StudioSource source = studio_source(arguments.file);
-  if (std::error_code ignored;
-      source.built_in.empty() && std::filesystem::is_directory(arguments.file, ignored)) {
+  std::error_code ignored;
+  const bool is_folder = std::filesystem::is_directory(arguments.file, ignored);
+  if (source.built_in.empty() && (is_folder || is_importable(arguments.file))) {
     const ScenarioSource imported(arguments.file, io);
     const LoadResult loaded = imported.load({});
     if (!loaded.errors.empty()) return fail(io, loaded.errors.front());
-    source = new_studio_source(loaded.scenario.scenario(), imported.draft());
+    // Docker would prefer a new compose.yaml to compose.yml.
+    source = new_studio_source(loaded.scenario.scenario() + (is_folder ? "" : "-draft"),
+                               imported.draft());
   }
   const Result<v1::StudioFile> file = open_file(source);
   if (!file) return fail(io, file.error());
+  if (const Status own = check_is_scenario(source.path, file->text()); !own)
+    return fail(io, own.error());
   Result<Workers> workers =
       Workers::start([name = file->name()](const std::string& request, const Workers::Send& send) {
         return answer_to(request, name, send);

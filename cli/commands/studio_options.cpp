@@ -13,7 +13,7 @@ Subcommand add_studio(CLI::App& app) {
   command->formatter(with_examples(
       "  chokepoint studio shop.yaml\n  chokepoint studio may-2026\n  chokepoint studio .\n"));
   command->add_option("FILE", arguments.file,
-                      "Scenario, new .yaml file, name in the library, or folder to import");
+                      "Scenario, new .yaml file, name in the library, or file or folder to import");
   command->add_option("--port", arguments.port, "Port on this machine (a free one)")
       ->check(CLI::Range(1, 65535));
   return {command, [parsed](const Io& io) { return studio(*parsed, io); }};

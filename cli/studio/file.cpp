@@ -8,6 +8,7 @@
 #include "base/atomic_file.h"
 #include "base/hyphenated.h"
 #include "gameday/plan/sha256.h"
+#include "scenarios/loader/file_kinds.h"
 #include "scenarios/loader/library.h"
 
 namespace chokepoint::cli {
@@ -58,24 +59,38 @@ StudioSource new_studio_source(const std::string& scenario, std::string text) {
   return {.path = copy, .built_in = std::move(text)};
 }
 
+Status check_is_scenario(const fs::path& path, const std::string& text) {
+  if (is_meant_as_scenario(text)) return Ok{};
+  return Error{.code = Code::denied,
+               .message = fmt::format("{} is not a scenario, so the studio leaves it as it is",
+                                      path.string()),
+               .hint = "start the studio with a scenario, a new .yaml file, or files to import"};
+}
+
 Result<v1::StudioFile> open_file(const StudioSource& source) {
-  Result<std::string> text = std::string(source.built_in);
-  if (is_on_disk(source)) text = read_scenario_text(source.path);
+  if (!is_on_disk(source)) {
+    v1::StudioFile file = studio_file(source, source.built_in);
+    file.clear_sha256();
+    return file;
+  }
+  Result<std::string> text = read_scenario_text(source.path);
   if (!text) return text.error();
   return studio_file(source, *std::move(text));
 }
 
-Result<v1::StudioFile> save_file(const StudioSource& source, const v1::StudioFile& file) {
+Result<v1::StudioFile> save_file(const StudioSource& source, const v1::StudioFile& file,
+                                 const std::string& last_saved) {
   const fs::path& path = source.path;
   const bool exists = is_on_disk(source);
   const Result<std::string> there = exists ? read_scenario_text(path) : std::string();
   if (!there) return there.error();
+  const std::string hash = exists ? controller::sha256(*there) : "";
+  if (const Status own = check_is_scenario(path, *there); !own && hash != last_saved)
+    return own.error();
   const Error changed{.code = Code::conflict,
                       .message = fmt::format("{} has changed on disk", path.filename().string()),
                       .hint = "copy your text, then reload the page"};
-  if (controller::sha256(exists ? *there : std::string(source.built_in)) != file.sha256()) {
-    return changed;
-  }
+  if (hash != file.sha256()) return changed;
   if (Status written = write_file(path, file.text(), {.expected = *there}); !written) {
     return written.error().code == Code::conflict ? changed : written.error();
   }

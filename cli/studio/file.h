@@ -23,12 +23,18 @@ StudioSource studio_source(const std::string& argument);
 // A new file in the current folder, named after the scenario.
 StudioSource new_studio_source(const std::string& scenario, std::string text);
 
-// Name, text and hash. Errors: as read_scenario_text.
+// Fails (Code::denied) if the text of this file is of another kind than a scenario.
+Status check_is_scenario(const std::filesystem::path& path, const std::string& text);
+
+// Name, text and hash. The hash is empty while the file does not exist.
+// Errors: as read_scenario_text.
 Result<v1::StudioFile> open_file(const StudioSource& source);
 
 // Writes the text, all of it or nothing, and keeps the permissions. Returns the file as it was
-// saved. Errors: conflict (it has changed on disk since it had that hash), denied (it is
-// read-only), unavailable (disk full).
-Result<v1::StudioFile> save_file(const StudioSource& source, const v1::StudioFile& file);
+// saved. `last_saved` is the hash of this studio's last save, which it may replace whatever the
+// user had typed. Errors: conflict (it has changed on disk since it had that hash), denied (it is
+// read-only, or no scenario), unavailable (disk full).
+Result<v1::StudioFile> save_file(const StudioSource& source, const v1::StudioFile& file,
+                                 const std::string& last_saved);
 
 }  // namespace chokepoint::cli

@@ -8,6 +8,7 @@
 
 #include <atomic>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <random>
 #include <utility>
@@ -91,6 +92,8 @@ struct StudioServer::Parts {
   httplib::Server http = {};
   int port = 0;
   std::atomic<bool> is_stopping = false;
+  std::mutex saving = {};
+  std::string last_saved = {};  // its hash
 
   bool is_own(const httplib::Request& request) const {
     const std::string host = request.get_header_value("Host");
@@ -185,7 +188,9 @@ struct StudioServer::Parts {
                 if (!google::protobuf::util::JsonStringToMessage(request.body, &file).ok()) {
                   return refuse(response, 400, {.message = "the request is not valid JSON"});
                 }
-                const Result<v1::StudioFile> saved = save_file(source, file);
+                const std::scoped_lock lock(saving);
+                const Result<v1::StudioFile> saved = save_file(source, file, last_saved);
+                if (saved) last_saved = saved->sha256();
                 if (!saved) return refuse(response, http_status_of(saved.error()), saved.error());
                 send(response, message_json(*saved));
               }));

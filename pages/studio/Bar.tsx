@@ -31,8 +31,8 @@ export function Bar({ studio, document }: BarProps) {
       )}
       <span class="end">
         {run && <small class="took">simulated in {Math.round(run.took_ms)} ms{run.is_provisional && '; provisional, further runs follow'}</small>}
-        <button type="button" class="quiet" disabled={!document.is_changed.value} onClick={() => void document.save()}>
-          {document.is_changed.value ? 'Save' : 'Saved'}
+        <button type="button" class="quiet" disabled={document.is_saved.value} onClick={() => void document.save()}>
+          {document.is_saved.value ? 'Saved' : 'Save'}
         </button>
       </span>
     </header>

@@ -9,6 +9,8 @@ export class Document {
   readonly name: string;
   private readonly on_disk = signal<StudioFile>({ name: '', text: '', sha256: '' });
   readonly is_changed = computed(() => this.text() !== this.on_disk.value.text);
+  /** A draft has no file, and so no hash, before its first save. */
+  readonly is_saved = computed(() => !this.is_changed.value && this.on_disk.value.sha256 !== '');
   /** Why the last attempt to save failed. */
   readonly message = signal('');
   /** Somebody else has changed the file. */

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <sstream>
 #include <vector>
 
@@ -31,6 +32,17 @@ int fit_of(const FileKind& kind, const Node& root) {
     fit += entry.key == kind.name && entry.value->kind == Node::Kind::scalar ? 3 : 1;
   }
   return fit;
+}
+
+// What stands before the colon of the first line with content. Absent if there is no such line.
+std::optional<std::string> first_key_in(std::string_view text) {
+  std::istringstream lines{std::string(text.substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0))};
+  for (std::string line; std::getline(lines, line);) {
+    line.erase(0, line.find_first_not_of(" \t\r"));
+    if (!line.empty() && !line.starts_with('#') && !line.starts_with("---"))
+      return line.substr(0, line.find(':'));
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -80,6 +92,27 @@ const FileKind& detect_file_kind(std::string_view text) {
     }
   }
   return *best;
+}
+
+bool is_meant_as_scenario(std::string_view text) {
+  const std::optional<std::string> first = first_key_in(text);
+  if (!first) return true;
+  const auto is_known = [](std::string_view key) {
+    return rules_of(v1::Scenario::descriptor()).find(key) != nullptr;
+  };
+  const Source source("", text, 0);
+  Problems ignored;
+  const NodePtr root = parse_document(source, ignored);
+  if (root == nullptr) {
+    return *first == "scenario" || *first == "components" ||
+           (is_known(*first) && text.find("\nscenario:") != std::string_view::npos);
+  }
+  if (detect_file_kind(text).id != FileKind::Id::scenario) return false;
+  if (*first == "scenario") return true;  // results name theirs too, but in JSON
+  const auto known =
+      std::ranges::count_if(root->entries, [&](const Entry& entry) { return is_known(entry.key); });
+  return (root->find("scenario") != nullptr || root->find("components") != nullptr) &&
+         2 * known >= std::ssize(root->entries);
 }
 
 std::string written_value(std::string_view text, const std::string& name, const FileKind& kind,

@@ -1,6 +1,7 @@
 // Files that are dropped onto the studio become a scenario.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -47,8 +48,24 @@ const drop = (name, text) =>
 
 const text = () => page.evaluate(() => document.querySelector('.cm-content').innerText);
 
+const COMPOSE = 'services: {front: {ports: ["80:80"], environment: {DB_URL: "postgres://orders:5432"}}, orders: {image: "postgres:15"}}';
+const button = (name, on = page) => on.getByRole('button', { name, exact: true });
+
+test('a design stays unless the user agrees to replace it', { skip }, async () => {
+  const before = await text();
+  for (const decline of [() => button('Keep my design').click(), () => page.keyboard.press('Escape'), () => page.keyboard.press('Enter')]) {
+    await drop('compose.yaml', COMPOSE);
+    const question = page.getByRole('dialog', { name: 'Replace this design with a draft from compose.yaml?' });
+    await question.waitFor(wait);
+    await decline();
+    await page.locator('dialog').waitFor({ state: 'detached', ...wait });
+    assert.equal(await text(), before);
+  }
+});
+
 test('a dropped Compose file becomes a scenario, which undo takes away', { skip }, async () => {
-  await drop('compose.yaml', 'services: {front: {ports: ["80:80"], environment: {DB_URL: "postgres://orders:5432"}}, orders: {image: "postgres:15"}}');
+  await drop('compose.yaml', COMPOSE);
+  await button('Replace').click(wait);
   await page.locator('.cm-line', { hasText: 'type: database' }).waitFor(wait);
   await page.locator('.map-node[title=front]').waitFor(wait);
   assert.match(await text(), /needs: front/);
@@ -65,5 +82,62 @@ test('a file of another kind is refused, and the text stays', { skip }, async ()
 
 test('a compressed file in UTF-16 is read', { skip }, async () => {
   await drop('calls.txt.gz', [...gzipSync(Buffer.from('\ufeffkiosk -> ledger', 'utf16le'))]);
+  await button('Replace').click(wait);
   await page.locator('.cm-line', { hasText: 'kiosk' }).first().waitFor(wait);
+});
+
+async function open(name, context) {
+  const own = await serve(name, folder);
+  context.after(own.stop);
+  const tab = await browser.newPage();
+  await tab.goto(own.address);
+  return tab;
+}
+
+test('a Compose file is imported, and its draft is saved in a new file', { skip }, async (context) => {
+  writeFileSync(join(folder, 'compose.yml'), COMPOSE);
+  const tab = await open('compose.yml', context);
+  await tab.locator('.map-node[title=front]').first().waitFor(wait);
+  await button('Save', tab).click();
+  await button('Saved', tab).waitFor(wait);
+  assert.equal(readFileSync(join(folder, 'compose.yml'), 'utf8'), COMPOSE);
+  assert.match(readFileSync(join(folder, 'compose-draft.yaml'), 'utf8'), /needs: front/);
+});
+
+test('a save replaces whatever the studio has saved, but no file of another kind', { skip }, async (context) => {
+  const path = join(folder, 'new.yaml');
+  const tab = await open('new.yaml', context);
+  const save = async (text) => {
+    await tab.locator('.cm-content').fill(text);
+    await button('Save', tab).click();
+  };
+  for (const text of ['some notes', 'scenario: new']) {
+    await save(text);
+    await button('Saved', tab).waitFor(wait);
+    assert.equal(readFileSync(path, 'utf8'), text);
+  }
+  writeFileSync(path, COMPOSE);
+  await save('scenario: newer');
+  await tab.locator('.notice', { hasText: 'new.yaml is not a scenario' }).waitFor(wait);
+  assert.equal(await button('Save mine', tab).count(), 0);
+  assert.equal(readFileSync(path, 'utf8'), COMPOSE);
+});
+
+test('files that are neither scenarios nor importable are not opened', { skip }, () => {
+  const files = {
+    'staging.yaml': 'deployment: staging\ncomponents: {web: {members: [{agent: a, process: web}]}}\n',
+    'days.yaml': 'bad_days: ours\ndays: [{name: crash, phases: [{down: any service}]}]\n',
+    'record.json': readFileSync(new URL('../e2e/played/small/port/record.json', import.meta.url)),
+    'series.json': '{"scenario":"shop","variant":"","days":[],"stopped":""}',
+    'cut.json': '{"scenario":"shop","variant":"","da',
+    'api.yaml': 'openapi: 3.0.0\ninfo: {title: shop}\npaths: {}\ncomponents: {}\n',
+    'people.yaml': 'users: [ana, ben]\n',
+    'notes.txt': 'Ask the team: what happened?\n- nothing\n',
+  };
+  for (const [name, content] of Object.entries(files)) {
+    writeFileSync(join(folder, name), content);
+    const done = spawnSync(program, ['studio', name], { cwd: folder, encoding: 'utf8', ...wait });
+    assert.equal(done.status, 2, name);
+    assert.match(done.stderr, /not a scenario/, name);
+  }
 });

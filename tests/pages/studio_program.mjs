@@ -12,9 +12,9 @@ export const program = [process.env.CHOKEPOINT, `${root}build/release/bin/chokep
 export const may_2026 = readFileSync(`${root}scenarios/library/incidents/coinbase-use1-az4-2026.yaml`, 'utf8');
 
 /** The address of the page, and how to end the program. */
-export function serve(file) {
+export function serve(file, cwd) {
   return new Promise((resolve, reject) => {
-    const child = spawn(program, ['studio', file], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(program, ['studio', file], { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
     const ended = (code) => reject(new Error(`the studio ended with ${code}`));
     child.on('exit', ended);
     child.stdout.on('data', (text) => resolve({
