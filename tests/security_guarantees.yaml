@@ -254,3 +254,29 @@ Kubernetes:
   - attempt: name a pod of another namespace to an agent
     result: it is no target
     test: PodAccess.AllowsOnlyPodsOfItsNamespaces
+
+mistaken user:
+  - attempt: write a simulation, a plan or any other output over a game day, series or measurement
+    result: refused, also if it is damaged or half-written
+    test: Observations.AreReplacedByNoSimulation
+  - attempt: play a game day or a series into a used folder
+    result: the earlier one is moved aside whole, and only if the new one starts
+    test: Observations.AreMovedAsideByTheNextOne
+  - attempt: measure into a used folder
+    result: the earlier measurement is moved aside
+    test: GameDayMeasure.LearnsAKnownShopAndLeavesNothingWhenKilled
+  - attempt: save in the studio over a file that is no scenario, or drop a file on a design
+    result: a draft goes to a new file, any other save is refused, and the studio asks before it replaces a design
+    test: Pages.studio_import
+  - attempt: export the loss of RDS, ECS or another service to AWS FIS
+    result: left out, so no EC2 instance stops in its place
+    test: Export.WritesWhatOtherToolsAccept
+  - attempt: flush a Redis database that the application does not use
+    result: the recipe needs its number, and refuses an empty one
+    test: OwnFaults.RecipesAreAsPredicted
+  - attempt: write a command in Node or Java
+    result: it runs under both systemd units
+    test: ServiceUnit.LetsCommandsBeNodeAndJavaPrograms
+  - attempt: rely on an invariant that cannot read
+    result: it is unknown, so the system neither holds nor fails by it
+    test: Invariant.NeitherHoldsNorBreaksWithoutAReading

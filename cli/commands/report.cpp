@@ -346,7 +346,7 @@ void add_overview_of_game_days(v1::Report& report) {
 Exit report_from(const ReportArguments& arguments, const Io& io) {
   std::vector<std::string> inputs = arguments.inputs;
   inputs.push_back(arguments.against);
-  if (Status allowed = check_output(arguments.out, inputs); !allowed) {
+  if (Status allowed = check_page_output(arguments.out, inputs); !allowed) {
     return fail(io, allowed.error());
   }
   v1::Report report;

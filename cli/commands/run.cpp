@@ -76,6 +76,8 @@ std::string with_ends_json(std::vector<v1::RunRecord> records,
 }
 
 Status write_files(RunFolder& folder, const v1::RunRecord& record, const std::string& path) {
+  // A game day may have ended there during the run.
+  if (Status unused = check_no_observation(path); !unused) return unused;
   const std::vector<RunFile> files = files_of(record);
   if (Status written = folder.write(files); !written) return written;
   std::vector<std::string_view> names;

@@ -12,6 +12,7 @@
 #include "base/atomic_file.h"
 #include "base/escape.h"
 #include "base/shell.h"
+#include "cli/files/observations.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/system_files.h"
 #include "cli/render/annotations.h"
@@ -34,6 +35,7 @@ Status check_findings_file(const std::string& path, const SearchArguments& argum
   const bool is_file = std::filesystem::is_regular_file(path, ignored);
   // Importable files below an input folder are inputs too.
   const Status allowed = check_output(path, {arguments.file, arguments.baseline});
+  if (!allowed && observation_at(path)) return allowed;
   if ((!allowed && allowed.error().code == Code::conflict) || (is_file && is_importable(path))) {
     return Error{.code = Code::conflict,
                  .message = fmt::format("the output '{}' would replace an input or a design", path),

@@ -2,7 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <optional>
+
 #include "base/atomic_file.h"
+#include "cli/files/observations.h"
 #include "cli/files/system_files.h"
 #include "import/files/folder.h"
 #include "scenarios/loader/file_kinds.h"
@@ -58,8 +62,10 @@ Status check_not_input(const fs::path& output, const std::vector<std::string>& i
   return Ok{};
 }
 
-Status check_output(const fs::path& output, const std::vector<std::string>& inputs,
-                    std::string_view signature) {
+namespace {
+
+Status check_not_users_file(const fs::path& output, const std::vector<std::string>& inputs,
+                            std::string_view signature) {
   if (Status distinct = check_not_input(output, inputs); !distinct) return distinct;
   for (const std::string& input : inputs) {  // folders are imported with all that is below them
     for (const fs::path& file : import::files_below(input)) {
@@ -76,23 +82,82 @@ Status check_output(const fs::path& output, const std::vector<std::string>& inpu
   return would_replace(output, has_days ? "a list of bad days" : "a scenario or a configuration");
 }
 
-Status check_run_output(const fs::path& folder, const std::vector<std::string>& inputs) {
-  if (folder.empty()) return Ok{};
+Status check_run_files(const fs::path& folder, const std::vector<std::string>& inputs) {
   const std::vector<RunFile> files = files_of(v1::RunRecord());
   const auto contains = [&](const RunFile& file, std::string_view text) {
     return existing_text(folder / file.name).find(text) != std::string::npos;
   };
   // The record or the header of the series identifies a run, even if the other one is damaged.
-  const bool has_run =
-      contains(files[0], "\"fingerprint\"") || contains(files[1], files[1].content);
+  const bool has_run = contains(files[0], "\"fingerprint\"") ||
+                       contains(files[1], files[1].content) ||
+                       observation_in(folder) == Observed::game_day;
   for (const RunFile& file : files) {
     const fs::path path = folder / file.name;
-    if (Status allowed = check_output(path, inputs); !allowed) return allowed;
+    if (Status allowed = check_result_file(folder, file.name, inputs); !allowed) return allowed;
     if (!has_run && !existing_text(path).empty()) {
       return would_replace(path, "a file that no run wrote");
     }
   }
   return Ok{};
+}
+
+}  // namespace
+
+Status check_output(const fs::path& output, const std::vector<std::string>& inputs,
+                    std::string_view signature) {
+  if (Status distinct = check_not_input(output, inputs); !distinct) return distinct;
+  if (const std::optional<Observed> kind = observation_at(output))
+    return would_replace(output, fmt::format("a result of a {}", name_of(*kind)));
+  return check_not_users_file(output, inputs, signature);
+}
+
+Status check_page_output(const fs::path& page, const std::vector<std::string>& inputs) {
+  std::error_code ignored;
+  const fs::path real = fs::weakly_canonical(fs::absolute(page, ignored), ignored);
+  const auto is_its_observation = [&](const fs::path& input) {
+    const fs::path named = fs::canonical(input, ignored);
+    return named == real.parent_path() ||
+           (named.parent_path() == real.parent_path() && observation_at(named));
+  };
+  return real.extension() == ".html" && std::ranges::any_of(inputs, is_its_observation)
+             ? check_not_users_file(page, inputs, {})
+             : check_output(page, inputs);
+}
+
+Status check_result_file(const fs::path& folder, const std::string& name,
+                         const std::vector<std::string>& inputs, std::string_view signature) {
+  const bool will_move = std::ranges::any_of(kObservedKinds, [&](Observed kind) {
+    return std::ranges::count(observation_files(folder, kind), name) > 0;
+  });
+  return will_move ? check_not_users_file(folder / name, inputs, signature)
+                   : check_output(folder / name, inputs, signature);
+}
+
+Status check_copy_output(const fs::path& copy, const fs::path& original,
+                         const std::vector<std::string>& inputs) {
+  return is_same_file(copy, original) ? Ok{} : check_output(copy, inputs);
+}
+
+Status check_no_observation(const fs::path& folder) {
+  const std::optional<Observed> kind = observation_in(folder);
+  if (!kind) return Ok{};
+  return Error{.code = Code::conflict,
+               .message = fmt::format("'{}' holds a {}, which no simulation may replace",
+                                      folder.string(), name_of(*kind)),
+               .hint = "choose another folder with --out; nothing was changed"};
+}
+
+Status check_run_output(const fs::path& folder, const std::vector<std::string>& inputs) {
+  if (folder.empty()) return Ok{};
+  if (Status unused = check_no_observation(folder); !unused) return unused;
+  return check_run_files(folder, inputs);
+}
+
+Status check_game_day_output(const fs::path& folder, const std::vector<std::string>& inputs) {
+  if (folder.empty()) return Ok{};
+  if (Status allowed = check_run_files(folder, inputs); !allowed) return allowed;
+  // The plan may be the input, and `gameday start` writes it again.
+  return check_not_read_only(folder / "plan.json");
 }
 
 }  // namespace chokepoint::cli

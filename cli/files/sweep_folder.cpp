@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "base/atomic_file.h"
+#include "cli/files/output_guard.h"
 #include "cli/files/stored_results.h"
 #include "cli/render/json.h"
 #include "scenarios/loader/digest.h"
@@ -55,6 +56,7 @@ Result<SweepFolder> SweepFolder::open(const fs::path& path, const LoadedSweep& l
   fs::create_directories(path, error);
   if (error) return system_error(error.value(), "create the folder", path);
   if (!fs::exists(path / kAbout)) {
+    if (Status unused = check_no_observation(path); !unused) return unused.error();
     SweepFolder made(path, what);
     const Status written = write_file(path / kAbout, made.about(), {.exclusive = true});
     if (written) return made;

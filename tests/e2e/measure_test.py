@@ -133,6 +133,24 @@ class Kills(OnKnownShop):
         self.assertIn("stopped all game days", json.loads(record.read_text())["stopped"])
         self.assert_nothing_is_left()
 
+    def test_the_next_measurement_moves_an_unfinished_one_aside_and_still_learns_from_it(self):
+        record = self.folder / "seen/measurement.json"
+        run = self.measure_until(lambda: "measured:" in self.scenario.read_text(), "--only", "mail", "--records", "seen")
+        run.send_signal(signal.SIGINT)
+        run.wait(100)
+        first = record.read_bytes()
+        self.command(*MEASURE, "--only", "cache", "--records", "seen", "--dry-run")
+        self.assertEqual(list(self.folder.glob("seen.*")), [])
+
+        run = self.measure_until(lambda: "seen." in self.scenario.read_text(), "--only", "cache", "--records", "seen")
+        run.send_signal(signal.SIGINT)
+        run.wait(100)
+
+        (moved,) = self.folder.glob("seen.*/measurement.json")
+        self.assertEqual(moved.read_bytes(), first)
+        self.assertNotEqual(record.read_bytes(), first)
+        self.assert_nothing_is_left()
+
     def test_a_killed_agent_leaves_no_delay(self):
         run = self.measure_until(lambda: "queue" in self.rules() or "netem" in self.command("tc", "qdisc"), "--only", "mail")
         self.kill("chokepoint-agen")

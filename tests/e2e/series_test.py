@@ -222,8 +222,8 @@ class Crashes(Series):
         self.write("scenario.yaml", SCENARIO.replace("rto: 1min", "rto: 500ms"))
         self.days(pause("first", 3))
         self.assertIn("It FAILS on first", self.result(self.start("--out=week", "--resume"), 1)["headline"])
-        self.assertEqual(json.loads((self.folder / "week/first/last-time.json").read_text())["game_day"]["id"],
-                         json.loads(first)["game_day"]["id"])
+        self.assertEqual([path.read_bytes() for path in self.folder.glob("week/first.*/record.json")], [first])
+        self.assertEqual(list(self.folder.glob("week.*")), [])
         self.nothing_is_in_place()
 
 

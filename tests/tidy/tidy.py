@@ -268,6 +268,8 @@ def check_tests(root: Path, names):
             tests |= set(re.findall(r"^TEST(?:_F|_P)?\((\w+), (\w+)\)", text_of(root, name), re.M))
         elif name.parts[0] == "tests" and (name.name == "CMakeLists.txt" or name.suffix == ".cmake"):
             tests |= set(re.findall(r"^chokepoint_script_test\((\w+)\.(\w+)", text_of(root, name), re.M))
+        elif name.parent == Path("tests/pages") and name.name.endswith(".test.mjs"):
+            tests.add(("Pages", name.name.removesuffix(".test.mjs")))
     for attempts in yaml.safe_load(text_of(root, guarantees)).values():
         for attempt in attempts:
             if tuple(attempt.get("test", "").split(".")) not in tests:

@@ -14,6 +14,7 @@
 #include "cli/files/run_folder.h"
 #include "cli/gameday/commands/learning.h"
 #include "cli/gameday/commands/watching.h"
+#include "cli/gameday/files/earlier_results.h"
 #include "cli/gameday/files/game_day_files.h"
 #include "cli/gameday/files/record_folders.h"
 #include "cli/gameday/remote/controller_client.h"
@@ -87,14 +88,14 @@ Exit show_reply(const GameDayArguments& arguments, const Io& io, const Result<Re
 
 Status check_result_folder(const std::filesystem::path& folder,
                            const std::vector<std::string>& inputs) {
-  if (folder.empty()) return Ok{};
-  if (Status allowed = check_run_output(folder, inputs); !allowed) return allowed;
-  return check_not_read_only(folder / "plan.json");
+  if (Status own = check_outside_series(folder); !own) return own;
+  return check_game_day_output(folder, inputs);
 }
 
-Status write_result_folder(const std::string& path, const v1::ShowReply& reply) {
+Status write_result_folder(const std::string& path, const v1::ShowReply& reply, const Io& io) {
   if (path.empty()) return Ok{};
   if (Status allowed = check_result_folder(path, {}); !allowed) return allowed;
+  if (Status room = make_room_for(reply.record(), {.folder = path}, io); !room) return room;
   Result<RunFolder> folder = RunFolder::open(path, kRoom);
   if (!folder) return folder.error();
   return folder->write(files_of(reply));
@@ -104,7 +105,7 @@ Exit finish(ControllerClient& client, const GameDayArguments& arguments, const s
             const Io& io) {
   const Result<v1::ShowReply> reply = client.show(id);
   if (!reply) return fail(io, reply.error());
-  const Status written = write_result_folder(arguments.folder, *reply);
+  const Status written = write_result_folder(arguments.folder, *reply, io);
   const Exit exit = controller::was_decided_early(reply->record())
                         ? Exit::missed
                         : exit_of_state(reply->status().state());
@@ -117,7 +118,7 @@ Exit finish(ControllerClient& client, const GameDayArguments& arguments, const s
 void write_witnessed(const std::string& folder, const std::optional<v1::ShowReply>& witnessed,
                      const Io& io) {
   if (!witnessed) return;
-  const Status written = write_result_folder(folder, *witnessed);
+  const Status written = write_result_folder(folder, *witnessed, io);
   (void)print(io.err, written ? fmt::format("the record so far is in {}\n", shell_quoted(folder))
                               : format_error(written.error()));
 }
@@ -205,10 +206,16 @@ Exit gameday_start(const GameDayArguments& arguments, const Io& io) {
     (void)print(io.err, plan_screen(*plan, kAbortCommand, has_details, colour) + "\n" +
                             previews(*plan, submitted->previews(), has_details, colour));
     request.set_id(submitted->id());
+    // A detached game day writes nothing.
+    Result<EarlierResults> earlier =
+        EarlierResults::move_aside({.folder = arguments.is_detached ? "" : arguments.folder,
+                                    .inputs = {arguments.plan, plan->deployment_file()}});
+    if (!earlier) return fail(io, earlier.error());
     InterruptionNotice notice;
     notice.set(still_active_text(submitted->id(), {}));
     const Result<v1::GameDayStatus> started = client.start(request);
     if (!started) return fail(io, started.error());
+    earlier->announce(io);
     (void)print(io.err,
                 fmt::format("the game day has started; Ctrl-C only stops watching. To abort it: "
                             "chokepoint gameday abort {}\n",

@@ -104,7 +104,15 @@ class MeasureRun {
     written_ = existing_text(out_);
     const Result<AtomicFile> writable = AtomicFile::create(out_);
     if (!writable) return writable.error();
-    return check_output(file_.record, {arguments_.plan.file, arguments_.plan.deployment});
+    if (!existing_text(file_.record).empty() &&
+        observation_files(folder_, Observed::measurement).empty()) {
+      return Error{.code = Code::conflict,
+                   .message = fmt::format("'{}' is not a measurement", file_.record),
+                   .hint = "move that file, or choose another folder with --records"};
+    }
+    player_.make_room_in({.folder = folder_, .kind = Observed::measurement});
+    return check_result_file(folder_, kMeasurementName,
+                             {arguments_.plan.file, arguments_.plan.deployment});
   }
 
   Finding<v1::SearchReport> review(const ScenarioSource& source, const std::string& variant) const {
@@ -319,7 +327,10 @@ class MeasureRun {
     std::filesystem::create_directories(folder_, ignored);
     (void)write_record();  // keeps the trial if learning fails; the next write reports errors
     controller::StagingRecords records = earlier_;
-    std::erase_if(records.measurements, [&](const auto& one) { return one.file == file_.record; });
+    for (auto& one : records.measurements) {
+      if (!player_.earlier_results().empty() && is_same_file(one.file, file_.record))
+        one.file = player_.earlier_results() / kMeasurementName;
+    }
     records.measurements.push_back({file_.record, measurement_});
     records.measurements.back().value.set_variant(measured_design());
     records.measurements.back().value.clear_learning();

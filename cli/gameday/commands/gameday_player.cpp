@@ -2,10 +2,8 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <chrono>
 
-#include "base/instant.h"
 #include "cli/gameday/commands/gameday.h"
 #include "cli/gameday/commands/watching.h"
 #include "cli/gameday/render/gameday_status.h"
@@ -20,6 +18,8 @@ Result<std::string> GameDayPlayer::start(ControllerClient& client, const v1::Gam
   stops_->add_game_day(submitted->id());
   if (Status allowed = stops_->check(client); !allowed) return allowed.error();
   if (is_interrupted()) return Error{.message = "interrupted"};
+  Result<EarlierResults> earlier = EarlierResults::move_aside(place_);
+  if (!earlier) return earlier.error();
   if (Status noted = on_submitted_ ? on_submitted_(submitted->id()) : Ok{}; !noted)
     return noted.error();
   v1::StartRequest request;
@@ -30,6 +30,7 @@ Result<std::string> GameDayPlayer::start(ControllerClient& client, const v1::Gam
   notice_.set(still_active_text(submitted->id(), {}));
   const Result<v1::GameDayStatus> started = client.start(request);
   if (!started) return started.error();
+  if (!std::exchange(place_, {}).folder.empty()) earlier_results_ = earlier->announce(io_);
   if (news_ == News::hidden) return submitted->id();
   (void)print(io_.err, fmt::format("{} has begun\n", submitted->id()));
   return submitted->id();
@@ -84,11 +85,8 @@ Result<v1::ShowReply> GameDayPlayer::play(ControllerClient& client, const v1::Ga
 }
 
 std::filesystem::path new_result_folder(const std::string& name) {
-  std::string time =
-      format_instant(std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now()));
-  std::erase_if(time, [](char letter) { return letter == ':' || letter == 'Z'; });
-  std::ranges::replace(time, 'T', '-');
-  const std::string path = fmt::format("records/{}-{}", time, name);
+  const std::string path =
+      fmt::format("records/{}-{}", folder_time(std::chrono::system_clock::now()), name);
   std::string free = path;
   std::error_code ignored;
   for (int number = 2; std::filesystem::exists(free, ignored); ++number) {

@@ -11,6 +11,7 @@
 
 #include "base/exit.h"
 #include "chokepoint/v1/game_days.pb.h"
+#include "cli/gameday/files/earlier_results.h"
 #include "cli/gameday/remote/controller_client.h"
 #include "cli/gameday/remote/stop_check.h"
 #include "cli/terminal/io.h"
@@ -32,6 +33,11 @@ class GameDayPlayer {
     on_submitted_ = std::move(on_submitted);
   }
 
+  // The first plan that starts moves earlier results out of this place. They stay if none starts.
+  void make_room_in(ResultPlace place) { place_ = std::move(place); }
+  // Where they are now; empty if there were none.
+  const std::filesystem::path& earlier_results() const { return earlier_results_; }
+
   // Errors: denied if somebody has stopped or aborted the command's game days; see StopCheck.
   Status check_stop(const v1::ControllerAddress& address) { return stops_->check(address); }
 
@@ -52,6 +58,8 @@ class GameDayPlayer {
   InterruptionNotice notice_;
   std::shared_ptr<StopCheck> stops_ = std::make_shared<StopCheck>();
   OnSubmitted on_submitted_;
+  ResultPlace place_;
+  std::filesystem::path earlier_results_;
 };
 
 // records/2026-05-07-232000-NAME, which does not exist yet.

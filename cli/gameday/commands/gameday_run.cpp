@@ -18,6 +18,7 @@
 #include "cli/gameday/commands/gameday_files.h"
 #include "cli/gameday/commands/gameday_player.h"
 #include "cli/gameday/commands/learning.h"
+#include "cli/gameday/files/earlier_results.h"
 #include "cli/gameday/remote/controller_client.h"
 #include "cli/gameday/render/gameday_plan.h"
 #include "cli/gameday/render/gameday_status.h"
@@ -57,6 +58,7 @@ class GameDayRun {
 
   Exit run() {
     if (const Errors errors = load(); !errors.empty()) return fail(io_, errors);
+    if (const Status own = check_outside_series(folder_); !own) return fail(io_, own.error());
     const DeferredInterruptions deferred;
     const Exit exit = [&] {
       Result<ControllerSession> session =
@@ -169,17 +171,23 @@ class GameDayRun {
     return {arguments_.plan.file, arguments_.plan.deployment, arguments_.plan.against};
   }
 
+  ResultPlace place() const { return {.folder = folder_, .inputs = inputs()}; }
+
+  Status check_junit_copy() const {
+    return check_copy_output(arguments_.junit, folder_.empty() ? "" : folder_ / kJunitName,
+                             inputs());
+  }
+
   Errors output_problems() const {
-    std::vector<Status> checks = {check_output(arguments_.junit, inputs())};
+    std::vector<Status> checks = {check_junit_copy()};
     if (!folder_.empty()) {
-      checks.push_back(check_run_output(folder_, inputs()));
-      checks.push_back(check_not_read_only(folder_ / "plan.json"));
-      checks.push_back(check_output(folder_ / kPageName, inputs()));
-      checks.push_back(check_output(folder_ / kJunitName, inputs()));
+      checks.push_back(check_game_day_output(folder_, inputs()));
+      checks.push_back(check_result_file(folder_, kPageName, inputs()));
+      checks.push_back(check_result_file(folder_, kJunitName, inputs()));
     }
     if (!folder_.empty() && (planner_.needs_offers() || !planner_.derived_text().empty())) {
       checks.push_back(
-          check_output(folder_ / kDeploymentName, inputs(), controller::kDerivedSignature));
+          check_result_file(folder_, kDeploymentName, inputs(), controller::kDerivedSignature));
     }
     Errors errors;
     for (const Status& check : checks) {
@@ -225,13 +233,16 @@ class GameDayRun {
     if (const std::string text = planner_.derived_text(); !text.empty()) {
       files.push_back({kDeploymentName, text});
     }
+    if (Status room = make_room_for(reply.record(), place(), io_); !room) return room;
     if (Status written = folder.write(files); !written) return written;
     const Io quiet{.in = io_.in, .out = io_.err, .err = io_.err};
     if (report({.inputs = {folder_}, .out = folder_ / kPageName}, quiet) != Exit::met) {
       spdlog::warn("the results have no page");
     }
     (void)print(io_.err, fmt::format("the results are in {}\n\n", shell_quoted(folder_.string())));
-    return arguments_.junit.empty() ? Status(Ok{}) : write_file(arguments_.junit, junit);
+    if (arguments_.junit.empty()) return Ok{};
+    if (Status allowed = check_junit_copy(); !allowed) return allowed;
+    return write_file(arguments_.junit, junit);
   }
 
   // What the command saw before it lost the controller. JSON output has only the controller's
@@ -258,6 +269,7 @@ class GameDayRun {
       const Result<AtomicFile> writable = AtomicFile::create(arguments_.junit);
       if (!writable) return refuse({writable.error()});
     }
+    player_.make_room_in(place());
     for (const controller::SizeSearch& search : searches_) {
       (void)print(io_.err, fmt::format("searching for the size limit of {}\n", search.component));
       const auto limit = controller::find_size_limit(search, calls_to(client), plan_);

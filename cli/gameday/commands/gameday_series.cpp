@@ -21,6 +21,7 @@
 #include "cli/gameday/commands/learning.h"
 #include "cli/gameday/commands/series_days.h"
 #include "cli/gameday/commands/series_history.h"
+#include "cli/gameday/files/earlier_results.h"
 #include "cli/gameday/files/game_day_files.h"
 #include "cli/gameday/files/series_folder.h"
 #include "cli/gameday/render/series.h"
@@ -66,6 +67,13 @@ class SeriesRun {
     take_over_earlier_days();
     check_days();
     if (arguments_.is_dry_run) return end_dry_run();
+    if (!arguments_.resumes) {
+      if (is_interrupted()) return GameDayPlayer(io_).refuse({});
+      Result<EarlierResults> earlier =
+          EarlierResults::move_aside({folder_, Observed::series, inputs()});
+      if (!earlier) return refuse(earlier.error());
+      earlier->announce(io_);
+    }
     if (may_go_on()) (void)print(io_.err, series_plan_text(series_, colour_for(io_.err)));
     for (SeriesDay& day : *series_.mutable_days()) {
       if (day.stage() == SeriesDay::STAGE_PLANNED && may_begin(day)) play(day);
@@ -145,8 +153,8 @@ class SeriesRun {
                      escape_line(unfinished.string()));
       folder_ = arguments_.resumes ? unfinished : new_result_folder("series");
     }
+    if (!arguments_.resumes) return check_outside_series(folder_);
     if (folder_.empty() || !has_series(folder_)) {
-      if (!arguments_.resumes) return Ok{};
       return Error{.code = Code::not_found,
                    .message = "there is no unfinished series to resume",
                    .hint = "name its folder with --out, or omit --resume to start a new one"};
@@ -159,34 +167,42 @@ class SeriesRun {
           .message = fmt::format("'{}' holds a series of another design", folder_.string()),
           .hint = "choose another --out"};
     }
-    if (arguments_.resumes && !can_be_resumed(*stored)) {
+    if (!can_be_resumed(*stored)) {
       return Error{.code = Code::conflict,
                    .message = fmt::format("the series in '{}' is finished", folder_.string()),
                    .hint = "read its table.md, or omit --resume to play it again"};
     }
-    if (arguments_.resumes) earlier_ = *stored;
+    earlier_ = *stored;
     if (!earlier_.stopped().empty())
       spdlog::warn("it had stopped {}; from here on, staging is compared with its present state",
                    escape_line(earlier_.stopped()));
-    if (arguments_.resumes || !is_unfinished(*stored)) return Ok{};
-    return Error{.code = Code::conflict,
-                 .message = fmt::format("'{}' holds an unfinished series", folder_.string()),
-                 .hint = "continue it with --resume, or choose another --out"};
+    return Ok{};
+  }
+
+  std::vector<std::string> inputs() const {
+    return {arguments_.plan.file, arguments_.plan.deployment, arguments_.plan.against};
   }
 
   Status claim_outputs() {
-    const GameDayPlanArguments& plan = arguments_.plan;
-    const std::vector<std::string> inputs = {plan.file, plan.deployment, plan.against};
-    Result<Descriptor> lock = claim_series_folder(folder_, inputs);
+    Result<Descriptor> lock = claim_series_folder(folder_, inputs());
     if (!lock) return lock.error();
     lock_.emplace(*std::move(lock));
-    for (const std::string& file : {arguments_.junit, arguments_.markdown}) {
+    for (const auto& [file, original] :
+         {std::pair(arguments_.junit, "junit.xml"), std::pair(arguments_.markdown, "table.md")}) {
       if (file.empty()) continue;
-      if (Status allowed = check_output(file, inputs); !allowed) return allowed;
+      if (Status allowed = check_copy_output(file, folder_ / original, inputs()); !allowed)
+        return allowed;
       if (const Result<AtomicFile> writable = AtomicFile::create(file); !writable)
         return writable.error();
     }
     return Ok{};
+  }
+
+  // The path of the copy may have become that of a new result.
+  Status write_copy(const std::string& file, const char* original, const std::string& text) const {
+    if (Status allowed = check_copy_output(file, folder_ / original, inputs()); !allowed)
+      return allowed;
+    return write_file(file, text);
   }
 
   GameDayRunArguments arguments_of(const SeriesDay& day) const {
@@ -315,8 +331,6 @@ class SeriesRun {
 
   void play(SeriesDay& day) {
     (void)print(io_.err, fmt::format("\n== {}\n", escape_line(day.title())));
-    if (const Status kept = keep_replaced_record(folder_ / day.name()); !kept)
-      return stop("before", day, reason_from(kept.error()));
     const auto on_submitted = [&](const std::string& id) {
       day.set_game_day_id(id);
       day.set_stage(SeriesDay::STAGE_STARTED);
@@ -355,9 +369,9 @@ class SeriesRun {
     std::vector<Status> steps = {save_series(folder_, series_)};
     if (steps.front()) write_page();
     if (!arguments_.junit.empty())
-      steps.push_back(write_file(arguments_.junit, series_junit(series_)));
+      steps.push_back(write_copy(arguments_.junit, "junit.xml", series_junit(series_)));
     if (!arguments_.markdown.empty())
-      steps.push_back(write_file(arguments_.markdown, design_table_markdown(table)));
+      steps.push_back(write_copy(arguments_.markdown, "table.md", design_table_markdown(table)));
     const auto client = ControllerClient::dial(session_->address());
     const auto posted =
         client ? (*client)->post_series(series_message(series_.scenario(), table)) : client.error();

@@ -1,11 +1,13 @@
 #include "cli/gameday/commands/series_history.h"
 
 #include <algorithm>
+#include <iterator>
 #include <string>
 #include <system_error>
 #include <vector>
 
 #include "analysis/compare/days/series_table.h"
+#include "cli/gameday/files/earlier_results.h"
 #include "cli/gameday/files/game_day_files.h"
 #include "cli/gameday/files/record_folders.h"
 #include "cli/gameday/files/series_folder.h"
@@ -24,12 +26,12 @@ bool offer_records(const std::vector<std::string>& paths, const SeriesDay& day,
   bool is_found = false;
   for (const std::filesystem::path path : paths) {
     if (const Result<v1::RunRecord> other = record_in(path))
-      is_found = last.offer(*other, path.filename() == day.name()) || is_found;
+      is_found = last.offer(*other, name_before_move(path) == day.name()) || is_found;
   }
   return is_found;
 }
 
-// The folders of an earlier series with the same --out, whose days have other names.
+// The folders of days that were played again, or that the list no longer has.
 std::vector<std::string> former_days(const SeriesHistory& history) {
   std::vector<std::string> paths;
   std::error_code error;
@@ -43,14 +45,20 @@ std::vector<std::string> former_days(const SeriesHistory& history) {
   return paths;
 }
 
+// Earlier series are moved into a folder that can have no neighbour.
+std::vector<std::filesystem::path> series_near(const std::filesystem::path& folder) {
+  std::vector<std::filesystem::path> folders = series_folders(folder);
+  std::ranges::move(series_folders(folder / ".."), std::back_inserter(folders));
+  return folders;
+}
+
 }  // namespace
 
 controller::LastTime SeriesHistory::last_time(const v1::RunRecord& record,
                                               const SeriesDay& day) const {
   controller::LastTime last(record);
-  if (const auto replaced = replaced_record_in(folder / day.name())) last.offer(*replaced, true);
   offer_records(former_days(*this), day, last);
-  for (const std::filesystem::path& other : series_folders(folder / "..")) {
+  for (const std::filesystem::path& other : series_near(folder)) {
     if (std::error_code ignored; std::filesystem::equivalent(other, folder, ignored)) continue;
     if (offer_records({other / day.name()}, day, last) ||
         offer_records(folders_of_days(other), day, last))
@@ -96,7 +104,7 @@ bool SeriesHistory::has_played(const SeriesDay& day, const GameDayRunArguments& 
         is_this_choice(one.id()))
       return true;
   }
-  return std::ranges::any_of(series_folders(folder / ".."), [&](const std::filesystem::path& path) {
+  return std::ranges::any_of(series_near(folder), [&](const std::filesystem::path& path) {
     const Result<v1::Series> other = series_in(path);
     return other && other->scenario() == series.scenario() &&
            std::ranges::any_of(other->days(), [&](const SeriesDay& row) {

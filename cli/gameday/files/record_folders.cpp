@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "cli/files/system_files.h"
+#include "cli/gameday/files/earlier_results.h"
 #include "cli/gameday/files/game_day_files.h"
 #include "cli/gameday/files/series_folder.h"
 #include "gameday/verdict/comparison.h"
@@ -34,6 +35,8 @@ std::vector<std::string> record_paths(const std::vector<std::string>& paths) {
     }
     std::vector<std::string> below;
     for (; entry != std::filesystem::directory_iterator(); entry.increment(error)) {
+      // Only the last play of a day belongs to its series.
+      if (has_series(path) && name_before_move(entry->path()) != entry->path().filename()) continue;
       if (has_record(entry->path())) below.push_back(entry->path());
       if (has_series(entry->path()) && !entry->is_symlink(error))
         std::ranges::move(folders_of_days(entry->path()), std::back_inserter(below));

@@ -11,22 +11,16 @@
 
 #include "analysis/compare/days/series_table.h"
 #include "base/atomic_file.h"
+#include "cli/files/observations.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/run_folder.h"
 #include "cli/files/stored_results.h"
-#include "cli/gameday/files/game_day_files.h"
 #include "cli/gameday/files/record_folders.h"
 #include "cli/gameday/render/series_junit.h"
 #include "cli/render/design_table.h"
 #include "cli/render/json.h"
-#include "gameday/verdict/series_day.h"
 
 namespace chokepoint::cli {
-namespace {
-
-constexpr const char* kReplacedRecordName = "last-time.json";
-
-}  // namespace
 
 bool has_series(const std::filesystem::path& folder) {
   std::error_code ignored;
@@ -73,10 +67,17 @@ std::vector<std::string> folders_of_days(const std::filesystem::path& folder) {
 
 Result<Descriptor> claim_series_folder(const std::filesystem::path& folder,
                                        const std::vector<std::string>& inputs) {
+  const std::vector<std::string> of_day = observation_files(folder, Observed::game_day);
+  const bool is_used = !observation_files(folder, Observed::series).empty();
+  if (has_record(folder) && of_day.empty()) {
+    return Error{.code = Code::conflict,
+                 .message = fmt::format("'{}' holds a single run", folder.string()),
+                 .hint = "choose another --out"};
+  }
   for (const char* name : {kSeriesName, "table.json", "table.md", "junit.xml", "report.html"}) {
-    if (const Status allowed = check_output(folder / name, inputs); !allowed)
+    if (const Status allowed = check_result_file(folder, name, inputs); !allowed)
       return allowed.error();
-    if (std::error_code ignored; !has_series(folder) && !has_record(folder) &&
+    if (std::error_code ignored; !is_used && std::ranges::count(of_day, name) == 0 &&
                                  std::filesystem::exists(folder / name, ignored)) {
       return Error{
           .code = Code::conflict,
@@ -84,14 +85,13 @@ Result<Descriptor> claim_series_folder(const std::filesystem::path& folder,
           .hint = "move that file, or choose another --out"};
     }
   }
-  if (has_record(folder)) {
-    return Error{.code = Code::conflict,
-                 .message = fmt::format("'{}' holds a single run or game day", folder.string()),
-                 .hint = "choose another --out"};
-  }
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   if (error) return system_error(error.value(), "create", folder);
+  return lock_series_folder(folder);
+}
+
+Result<Descriptor> lock_series_folder(const std::filesystem::path& folder) {
   Descriptor lock(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   if (!lock.is_open()) return system_error(errno, "open", folder);
   // Some network file systems have no locks.
@@ -99,17 +99,6 @@ Result<Descriptor> claim_series_folder(const std::filesystem::path& folder,
   return Error{.code = Code::conflict,
                .message = fmt::format("another series is running in '{}'", folder.string()),
                .hint = "wait until it has ended"};
-}
-
-Status keep_replaced_record(const std::filesystem::path& day) {
-  const Result<v1::RunRecord> record = record_in(day);
-  if (!record || !controller::is_conclusive(*record)) return Ok{};
-  return write_file(day / kReplacedRecordName, message_json(*record));
-}
-
-std::optional<v1::RunRecord> replaced_record_in(const std::filesystem::path& day) {
-  const auto record = stored_result_in<v1::RunRecord>(day / kReplacedRecordName);
-  return record ? *record : std::nullopt;
 }
 
 Status save_series(const std::filesystem::path& folder, const v1::Series& series) {

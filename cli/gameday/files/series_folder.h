@@ -2,14 +2,12 @@
 // The folder of a series of game days: its progress, its table, and a subfolder for each day.
 
 #include <filesystem>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "base/descriptor.h"
 #include "base/result.h"
 #include "chokepoint/v1/bad_days.pb.h"
-#include "chokepoint/v1/record.pb.h"
 
 namespace chokepoint::cli {
 
@@ -29,9 +27,8 @@ std::vector<std::string> folders_of_days(const std::filesystem::path& folder);
 Result<Descriptor> claim_series_folder(const std::filesystem::path& folder,
                                        const std::vector<std::string>& inputs);
 
-// Sets aside the last conclusive record in a day's folder, before the day is played there again.
-Status keep_replaced_record(const std::filesystem::path& day);
-std::optional<v1::RunRecord> replaced_record_in(const std::filesystem::path& day);
+// Only the lock. Errors: conflict if a series is running there.
+Result<Descriptor> lock_series_folder(const std::filesystem::path& folder);
 
 // Replaces series.json, table.json, table.md and junit.xml together.
 Status save_series(const std::filesystem::path& folder, const v1::Series& series);

@@ -8,6 +8,7 @@
 #include <system_error>
 #include <utility>
 
+#include "cli/gameday/files/earlier_results.h"
 #include "cli/gameday/files/game_day_files.h"
 #include "cli/gameday/files/record_folders.h"
 #include "gameday/learn/new_design.h"
@@ -72,9 +73,14 @@ std::vector<std::string> add_records_behind(const v1::Scenario& design,
   std::vector<std::string> missing;
   for (const std::string& file : controller::files_learned_from(design)) {
     const std::string beside = std::filesystem::path(scenario_file).parent_path() / file;
-    const auto add = [&](const std::string& path) {
+    const auto add_one = [&](const std::string& path) {
       return (has_record(path) || !measurements_at(path).empty()) &&
              add_staging_records({path}, design.scenario(), records);
+    };
+    // The values may have come from results that later ones have displaced.
+    const auto add = [&](const std::string& path) {
+      const auto moved = std::ranges::count_if(moved_from(path), add_one);
+      return add_one(path) || moved > 0;
     };
     if (!add(file) && !add(beside)) missing.push_back(file);
   }

@@ -18,6 +18,8 @@ chokepoint_script_test(Played.GameDaysAreAsPredictedAndAWrongModelIsFlagged play
 chokepoint_script_test(GameDayPlan.PredictsWhatItInjects plan_prediction_test.py ${bin} LABELS long)
 chokepoint_script_test(GameDayRun.PlaysAndRevertsAfterSignals gameday_run_test.py ${bin}
   LABELS long PROCESSORS 1 COST 100)
+chokepoint_script_test(Observations.AreReplacedByNoSimulation observations_test.py ${bin} Simulations)
+chokepoint_script_test(Observations.AreMovedAsideByTheNextOne observations_test.py ${bin} Plays LABELS system PROCESSORS 1)
 chokepoint_script_test(Series.EndsInOneTable series_test.py ${bin} Table LABELS system PROCESSORS 1)
 chokepoint_script_test(Series.PlaysEachTargetAndKeepsItsHistory series_test.py ${bin} Weeks LABELS system PROCESSORS 1)
 chokepoint_script_test(Series.EndsAtAStopBetweenItsDays series_test.py ${bin} Stops LABELS system PROCESSORS 1)
