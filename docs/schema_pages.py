@@ -3,14 +3,17 @@
 
     docs/schema_pages.py json > docs/reference/json.md
     docs/schema_pages.py flaws > docs/reference/flaws.md
+
+The text and the examples of json.md are in docs/json_template.txt, and its keys are the fields with the option `is_public`.
 """
 
 import pathlib
 import re
+import runpy
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from dataclasses import dataclass
 from typing import Any
 
@@ -18,65 +21,58 @@ from google.protobuf.descriptor_pb2 import FieldDescriptorProto, FileDescriptorS
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 SCHEMA = ROOT / "scenarios/schema"
+JSON_TEMPLATE = ROOT / "docs/json_template.txt"
 CAUSE_WORDS = next(ROOT.glob("analysis/**/cause_words.cpp"))
 
 # The command, the message that it prints, and whether it prints a list of them.
 COMMANDS = [
-    ("search", "SearchReport", True),
     ("run", "RunRecord", False),
     ("run --seeds", "RunRecord", True),
-    ("compare --against", "DesignTable", False),
-    ("search --fix --against", "DaysFix", False),
-    ("run --outage", "OutageReport", False),
-    ("compare", "RunRecord", True),
-    ("compare --story", "Story", False),
-    ("compare PLAN GAMEDAY", "Comparison", False),
+    ("search", "SearchReport", True),
+    ("compare", "DesignTable", False),
     ("year", "YearReport", False),
-    ("concentration", "Concentration", False),
-    ("outages", "OutageCatalog", False),
-    ("check", "Mistakes", False),
-    ("sweep report", "SweepReport", False),
-    ("gameday plan", "GameDayPlan", False),
     ("gameday run", "ShowReply", False),
+    ("gameday show ID", "ShowReply", False),
     ("gameday run --against", "DesignTable", False),
-    ("gameday run --against --dry-run", "Series", False),
-    ("gameday measure", "Measurement", False),
+    ("gameday list", "ListReply", False),
+    ("compare PLAN GAMEDAY", "Comparison", False),
+    ("gameday show FOLDER", "Comparison", False),
     ("calibrate", "Calibration", False),
+    ("check", "Mistakes", False),
+    ("concentration", "Concentration", False),
+    ("run --outage", "OutageReport", False),
+    ("outages", "OutageCatalog", False),
 ]
-# Files that people write, and types that another page explains.
-ELSEWHERE = {
-    "Scenario": "a [scenario](language.md)",
-    "Deployment": "a deployment (`chokepoint explain deployment`)",
-    "Sweep": "a [sweep](sweeps.md)",
-    "Flaw": "a [flaw](flaws.md)",
+# The `kind` that each of these messages has in JSON.
+KINDS = {
+    "RunRecord": "run",
+    "SearchReport": "review",
+    "DesignTable": "comparison",
+    "YearReport": "year",
+    "ShowReply": "game_day",
+    "ListReply": "game_day_list",
+    "Comparison": "game_day_comparison",
+    "Calibration": "calibration",
+    "Mistakes": "check",
+    "Concentration": "concentration",
+    "OutageReport": "outage_replay",
+    "OutageCatalog": "outage_catalog",
 }
-SCALARS = {
+# Types that another page explains.
+ELSEWHERE = {
+    "Scenario": "[scenario](language.md), in base units",
+    "Flaw": "[code](flaws.md)",
+    "State": "code: `STATE_` and a [fault](faults.md) in capitals",
+}
+TYPES = {
+    FieldDescriptorProto.TYPE_MESSAGE: "object",
+    FieldDescriptorProto.TYPE_ENUM: "code",
     FieldDescriptorProto.TYPE_STRING: "text",
     FieldDescriptorProto.TYPE_BOOL: "boolean",
     FieldDescriptorProto.TYPE_INT64: "number as text",
     FieldDescriptorProto.TYPE_UINT64: "number as text",
     FieldDescriptorProto.TYPE_FIXED64: "number as text",
 }
-
-JSON_INTRODUCTION = """\
-# Keys of `--json`
-
-With `--json`, a command prints only its result, as JSON:
-
-```console
-$ chokepoint search first.yaml --json | python3 -c 'import json, sys; print(json.load(sys.stdin)[0]["findings"][0]["id"])'
-place:zone-a
-```
-
-- Keys that end in `_s` are seconds.
-- Every key is present, also with a zero or an empty list. Only objects, and keys marked "optional", can be absent.
-- Whole numbers of 64 bits, such as `seed`, are printed as text.
-- Later versions [only add keys](compatibility.md). This page leaves out those that remain only for older scripts.
-
-`docs/schema_pages.py` generates this page from the [schema](../../scenarios/schema/chokepoint/v1).
-
-| command | prints |
-|---|---|"""
 
 FLAWS_INTRODUCTION = """\
 # Flaws
@@ -122,18 +118,59 @@ def types_in(descriptors: Any, path: tuple[int, ...], comments: dict[tuple[int, 
             yield from types_in(one.enum_type, (*here, 4), comments, f"{prefix}{one.name}.")
 
 
-def read_schema() -> dict[str, Type]:
-    with tempfile.NamedTemporaryFile() as output:
-        subprocess.run(["protoc", f"-I{SCHEMA}", "--include_source_info", f"-o{output.name}",
+def read_schema() -> tuple[Any, Any]:
+    """The descriptors of all files, and that of the option `is_public`."""
+    with tempfile.TemporaryDirectory() as folder:
+        output = pathlib.Path(folder, "schema.binpb")
+        subprocess.run(["protoc", f"-I{SCHEMA}", "--include_source_info", f"-o{output}", f"--python_out={folder}",
                         *map(str, sorted(SCHEMA.rglob("*.proto")))], check=True)
-        files = FileDescriptorSet.FromString(pathlib.Path(output.name).read_bytes()).file
-    types: dict[str, Type] = {}
-    for file in files:
-        comments = {tuple(at.path): " ".join(f"{at.leading_comments} {at.trailing_comments}".split())
-                    for at in file.source_code_info.location}
-        types.update(types_in(file.message_type, (4,), comments, ""))
-        types.update(types_in(file.enum_type, (5,), comments, ""))
-    return types
+        rules = runpy.run_path(f"{folder}/chokepoint/v1/rule_pb2.py")  # it registers our options with the parser
+        return FileDescriptorSet.FromString(output.read_bytes()).file, rules["is_public"]
+
+
+@dataclass(frozen=True)
+class Key:
+    """A public key of a message, or of an object within it."""
+    path: str  # such as days[].cells[].status
+    type: str  # of one value: number, or one of TYPES
+    type_name: str  # of its message or enum, else empty
+    is_list: bool
+    is_optional: bool
+    comment: str
+    codes: dict[str, str]  # with their comments
+
+    @property
+    def prefix(self) -> str:
+        """What the paths of the keys within it begin with."""
+        return self.path + ("[]." if self.is_list else ".")
+
+
+class Schema:
+    def __init__(self) -> None:
+        self.types: dict[str, Type] = {}
+        files, self.is_public = read_schema()
+        for file in files:
+            comments = {tuple(at.path): " ".join((at.leading_comments or at.trailing_comments).split())
+                        for at in file.source_code_info.location}
+            self.types.update(types_in(file.message_type, (4,), comments, ""))
+            self.types.update(types_in(file.enum_type, (5,), comments, ""))
+
+    def keys(self, message: str, prefix: str = "", stop_at: Container[str] = ()) -> Iterator[Key]:
+        """The public keys of a message and of all objects within it, except within the types of `stop_at`."""
+        for field, comment in zip(self.types[message].descriptor.field, self.types[message].comments):
+            if not field.options.Extensions[self.is_public]:
+                continue
+            name = field.type_name.removeprefix(".chokepoint.v1.")
+            key = Key(prefix + field.name, TYPES.get(field.type, "number"), name, field.label == field.LABEL_REPEATED,
+                      field.HasField("oneof_index"), comment, self.codes(name) if field.type == field.TYPE_ENUM else {})
+            yield key
+            if key.type == "object" and name not in stop_at and name not in ELSEWHERE:
+                yield from self.keys(name, key.prefix, stop_at)
+
+    def codes(self, enum: str) -> dict[str, str]:
+        one = self.types[enum]
+        return {value.name: comment for value, comment in zip(one.descriptor.value, one.comments)
+                if not value.name.endswith("_UNSPECIFIED")}
 
 
 def row(*cells: str) -> str:
@@ -141,46 +178,46 @@ def row(*cells: str) -> str:
 
 
 class JsonPage:
-    """Has a section for each type that it links to."""
+    """Fills in the template. Each {keys of MESSAGE} becomes a table, and keys of that type link to its heading."""
 
     def __init__(self) -> None:
-        self.types = read_schema()
-        self.linked: list[str] = []
+        self.schema = Schema()
+        self.template = JSON_TEMPLATE.read_text(encoding="utf-8")
+        self.headings = {message: heading for heading, message in
+                         re.findall(r"^### (.*)\n(?:(?!#).*\n)*?\{keys of (\w+)\}", self.template, re.M)}
 
-    def link(self, name: str) -> str:
-        if name in ELSEWHERE:
-            return ELSEWHERE[name]
-        if name not in self.linked:
-            self.linked.append(name)
-        return f"[{name}](#{name.lower().replace('.', '')})"
+    def link(self, message: str) -> str:
+        heading = self.headings[message].lower()
+        return f"[{heading}](#{heading.replace(' ', '-')})"
 
-    def type_of(self, field: Any) -> str:
-        name = field.type_name.removeprefix(".chokepoint.v1.")
-        descriptor = self.types[name].descriptor if name else None
-        if descriptor is not None and hasattr(descriptor, "field") and descriptor.options.map_entry:
-            return f"map of {self.type_of(descriptor.field[1])}"
-        one = self.link(name) if name else SCALARS.get(field.type, "number")
-        if field.label == FieldDescriptorProto.LABEL_REPEATED:
-            return f"list of {one}"
-        return f"{one}, optional" if field.HasField("oneof_index") else one
+    def type_of(self, key: Key) -> str:
+        one = self.link(key.type_name) if key.type_name in self.headings else ELSEWHERE.get(key.type_name, key.type)
+        if key.is_list:
+            return f"list of {one}s" if one == key.type else f"list of {one}"
+        return f"{one}, optional" if key.is_optional else one
 
-    def section(self, name: str) -> list[str]:
-        one = self.types[name]
-        lines = ["", f"## {name}", "", *([one.comment, ""] if one.comment else [])]
-        if not hasattr(one.descriptor, "field"):
-            return lines + [f"- `{value.name}`" + (f": {comment}" if comment else "")
-                            for value, comment in zip(one.descriptor.value, one.comments)]
-        return lines + ["| key | type | meaning |", "|---|---|---|"] + [
-            row(f"`{field.name}`", self.type_of(field), comment)
-            for field, comment in zip(one.descriptor.field, one.comments) if not field.options.deprecated]
+    def keys(self, message: str) -> list[Key]:
+        return list(self.schema.keys(message, stop_at=self.headings))
+
+    def table(self, message: str) -> str:
+        lines, codes = ["| key | type | meaning |", "|---|---|---|"], []
+        for key in self.keys(message):
+            if not key.comment:
+                sys.exit(f"the public key {key.path} of {message} needs a comment")
+            lines.append(row(f"`{key.path}`", self.type_of(key), key.comment))
+            if key.codes and key.type_name not in ELSEWHERE:
+                codes += ["", f"The codes of `{key.path}`:", ""]
+                codes += [f"- `{code}`" + (f": {comment}" if comment else "") for code, comment in key.codes.items()]
+        return "\n".join(lines + codes)
+
+    def commands(self) -> str:
+        rows = [row(f"`{command}`", ("list of " if is_list else "") + self.link(message), f"`{KINDS[message]}`")
+                for command, message, is_list in COMMANDS]
+        return "\n".join(["| command | prints | `kind` |", "|---|---|---|", *rows])
 
     def lines(self) -> list[str]:
-        lines = [JSON_INTRODUCTION]
-        lines += [row(f"`{command}`", ("list of " if is_list else "") + self.link(name)) for command, name, is_list in COMMANDS]
-        sections = {}
-        for name in self.linked:  # which grows meanwhile
-            sections[name] = self.section(name)
-        return lines + [line for name in sorted(sections) for line in sections[name]]
+        page = re.sub(r"\{keys of (\w+)\}", lambda found: self.table(found[1]), self.template)
+        return page.replace("{commands}", self.commands()).splitlines()
 
 
 def filled(text: str) -> str:
