@@ -186,7 +186,6 @@ void add_tail_bands(const RepeatedPtrField<v1::ServiceLevel>& levels,
                     RepeatedPtrField<v1::Band>& bands) {
   constexpr const char* kTailBand = "added_response_p95";
   constexpr double kRounding = std::numbers::sqrt2;  // levels are rounded up by at most this factor
-  if (std::ranges::count(bands, kTailBand, &v1::Band::measure) > 0) return;
   std::map<std::string, std::vector<double>> responses;
   for (const v1::ServiceLevel& level : levels) {
     if (level.response_s() > 0) responses[level.capability()].push_back(level.response_s());
@@ -196,6 +195,7 @@ void add_tail_bands(const RepeatedPtrField<v1::ServiceLevel>& levels,
     for (const v1::Band& band : bands) {
       if (band.capability() == capability) own.emplace(band.measure(), band);
     }
+    if (own.contains(kTailBand)) continue;
     const double usual = times.front();
     // Where requests fail, the mean delay may come from a few stragglers.
     const bool has_low =
