@@ -139,6 +139,10 @@ class Plays(Series):
         first = files_in(self.folder / "week")
         self.assertEqual(self.play(*words, "--dry-run"), [])
         self.play("--fault=stops", "--out=week/short", codes=(2,))
+        self.days({"name": "mail", "phases": [{"down": "mail", "for": "1s"}]})
+        self.assertEqual(self.play(*words, codes=(2,)), [])
+        self.assertEqual((files_in(self.folder / "week"), list(self.folder.glob("week.*"))), (first, []))
+        self.days(pause("short", 1))
 
         # The next controller has no history.
         self.controller.terminate()

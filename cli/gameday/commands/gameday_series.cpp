@@ -68,18 +68,19 @@ class SeriesRun {
     check_days();
     if (arguments_.is_dry_run) return end_dry_run();
     if (!arguments_.resumes) {
-      if (is_interrupted()) return GameDayPlayer(io_).refuse({});
       Result<EarlierResults> earlier =
           EarlierResults::move_aside({folder_, Observed::series, inputs()});
       if (!earlier) return refuse(earlier.error());
-      earlier->announce(io_);
+      if (earlier->has_moved()) displaced_.emplace(*std::move(earlier));
     }
     if (may_go_on()) (void)print(io_.err, series_plan_text(series_, colour_for(io_.err)));
     for (SeriesDay& day : *series_.mutable_days()) {
       if (day.stage() == SeriesDay::STAGE_PLANNED && may_begin(day)) play(day);
     }
-    const Exit exit = session->close(finish());
-    if (exit != Exit::not_reverted)
+    const bool keeps_earlier = displaced_.has_value();
+    displaced_.reset();
+    const Exit exit = session->close(finish(keeps_earlier));
+    if (exit != Exit::not_reverted && !keeps_earlier)
       explain_missed_predictions(arguments_.plan.file, folder_, arguments_.plan.output, io_);
     return exit;
   }
@@ -196,13 +197,6 @@ class SeriesRun {
         return writable.error();
     }
     return Ok{};
-  }
-
-  // The path of the copy may have become that of a new result.
-  Status write_copy(const std::string& file, const char* original, const std::string& text) const {
-    if (Status allowed = check_copy_output(file, folder_ / original, inputs()); !allowed)
-      return allowed;
-    return write_file(file, text);
   }
 
   GameDayRunArguments arguments_of(const SeriesDay& day) const {
@@ -332,6 +326,8 @@ class SeriesRun {
   void play(SeriesDay& day) {
     (void)print(io_.err, fmt::format("\n== {}\n", escape_line(day.title())));
     const auto on_submitted = [&](const std::string& id) {
+      if (displaced_) displaced_->announce(io_);
+      displaced_.reset();
       day.set_game_day_id(id);
       day.set_stage(SeriesDay::STAGE_STARTED);
       Status saved = save_series(folder_, series_);
@@ -339,6 +335,7 @@ class SeriesRun {
       return saved;
     };
     note_end(play_in_series(arguments_of(day), *session_, stops_, on_submitted, progress_), day);
+    if (displaced_) return;
     if (const Status saved = save_series(folder_, series_); !saved)
       stop("after", day, reason_from(saved.error()));
   }
@@ -363,25 +360,33 @@ class SeriesRun {
     if (report(page, progress_) != Exit::met) spdlog::warn("the series has no page");
   }
 
-  Exit finish() const {
+  // `keeps_earlier`: no day has begun, so the earlier results are back in the folder.
+  Exit finish(bool keeps_earlier) const {
     const v1::DesignTable table = sim::series_table(series_);
     (void)print(io_.err, "\n");
-    std::vector<Status> steps = {save_series(folder_, series_)};
-    if (steps.front()) write_page();
-    if (!arguments_.junit.empty())
-      steps.push_back(write_copy(arguments_.junit, "junit.xml", series_junit(series_)));
-    if (!arguments_.markdown.empty())
-      steps.push_back(write_copy(arguments_.markdown, "table.md", design_table_markdown(table)));
+    std::vector<Status> steps;
+    if (!keeps_earlier && steps.emplace_back(save_series(folder_, series_))) write_page();
+    const auto write_copy = [&](const std::string& file, const char* name,
+                                const std::string& text) {
+      if (file.empty() || (keeps_earlier && is_same_file(file, folder_ / name))) return;
+      // Its path may have become that of a new result.
+      const Status allowed = check_copy_output(file, folder_ / name, inputs());
+      steps.push_back(allowed ? write_file(file, text) : allowed);
+    };
+    write_copy(arguments_.junit, "junit.xml", series_junit(series_));
+    write_copy(arguments_.markdown, "table.md", design_table_markdown(table));
     const auto client = ControllerClient::dial(session_->address());
     const auto posted =
         client ? (*client)->post_series(series_message(series_.scenario(), table)) : client.error();
     if (!posted)
       spdlog::warn("the controller cannot send the table to a webhook: {}", posted.error().message);
     const std::string folder = escape_line(shell_quoted(folder_.string()));
-    (void)print(io_.err, fmt::format("the results are in {}{}\n\n", folder,
-                                     can_be_resumed(series_)
-                                         ? "; to continue, repeat the command with --resume"
-                                         : ""));
+    const char* const next =
+        can_be_resumed(series_) ? "; to continue, repeat the command with --resume" : "";
+    (void)print(io_.err,
+                keeps_earlier
+                    ? fmt::format("nothing was played, so {} keeps its earlier results\n\n", folder)
+                    : fmt::format("the results are in {}{}\n\n", folder, next));
     const Output output = arguments_.plan.output;
     steps.push_back(print(
         io_.out, output == Output::json
@@ -401,6 +406,7 @@ class SeriesRun {
   SeriesDays days_;
   std::filesystem::path folder_;
   std::optional<Descriptor> lock_;
+  std::optional<EarlierResults> displaced_;  // until the first day begins
   ControllerSession* session_ = nullptr;
   std::shared_ptr<StopCheck> stops_ = std::make_shared<StopCheck>();
   v1::Series series_;

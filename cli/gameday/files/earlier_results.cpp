@@ -164,7 +164,7 @@ Status make_room_for(const v1::RunRecord& record, const ResultPlace& place, cons
 
 Status check_no_open_series(const fs::path& folder) {
   const Result<v1::Series> series = series_in(folder);
-  if (!series) return Ok{};
+  if (!series) return series.error().code == Code::conflict ? Status(series.error()) : Ok{};
   if (const Result<Descriptor> lock = lock_series_folder(folder); !lock) return lock.error();
   const auto started =
       std::ranges::find(series->days(), v1::SeriesDay::STAGE_STARTED, &v1::SeriesDay::stage);

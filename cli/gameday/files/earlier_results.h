@@ -33,6 +33,8 @@ class EarlierResults {
   // Moves them back, unless they were announced.
   ~EarlierResults();
 
+  bool has_moved() const { return !to_.empty(); }
+
   // Says where they are now, and returns that folder. It is empty if there were none.
   std::filesystem::path announce(const Io& io);
 
@@ -53,7 +55,8 @@ class EarlierResults {
 // Moves and announces them, unless they are an earlier state of this same game day.
 Status make_room_for(const v1::RunRecord& record, const ResultPlace& place, const Io& io);
 
-// Errors (conflict): the folder holds a series that is running, or that may have an active fault.
+// Errors (conflict): the folder holds a series that is running, may have an active fault,
+// or has a newer format.
 Status check_no_open_series(const std::filesystem::path& folder);
 
 // For a single game day. Also fails if the folder is a day of a series.
