@@ -267,7 +267,8 @@ class Shop(unittest.TestCase):
             [str(self.bin / "chokepoint-agent"), "status", "--config", str(self.folder / "agent.yaml")],
             capture_output=True, text=True, check=False,
         )
-        self.assertEqual(status.stdout, "no active faults\n", self.logs())
+        # Tests that run at the same time have faults in other journals.
+        self.assertIn(status.stdout, ("no active faults\n", "no active faults in the journals read\n"), self.logs())
         self.assertTrue(wait(self.answers, HANG))
 
 
