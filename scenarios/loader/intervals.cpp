@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/sorted.h"
 #include "scenarios/model/numerals.h"
 #include "scenarios/model/readable.h"
 
@@ -22,8 +23,8 @@ double usual_length(const v1::Fault& fault) {
 }
 
 // The 6 of `every: 6m`. Empty for any other unit.
-std::string count_of_m(const Reading& read, const Path& path) {
-  const Node* every = locate(*read.tree, path / "every").value;
+std::string count_of_m(const Node& tree, const Path& path) {
+  const Node* every = locate(tree, path / "every").value;
   if (every == nullptr) return {};
   std::string_view rest = every->text;
   const std::optional<Numeral> count = take_numeral(rest);
@@ -32,7 +33,7 @@ std::string count_of_m(const Reading& read, const Path& path) {
 
 void refuse_interval(const Reading& read, const Path& path, std::string_view subject, double every,
                      double length) {
-  const std::string count = count_of_m(read, path);
+  const std::string count = count_of_m(*read.tree, path);
   read.refuse(path, {"every"},
               {fmt::format("'every' is {}, but this {} lasts {}", exact_duration(every), subject,
                            exact_duration(length)),
@@ -44,13 +45,24 @@ void refuse_interval(const Reading& read, const Path& path, std::string_view sub
 
 void check_fault_intervals(const Validation& v) {
   for (const auto& [name, fault] : v.scenario.faults()) {
-    if (!fault.has_every() || fault.has_when()) continue;
-    if (fault.every() >= fault.chance() * usual_length(fault)) continue;
     const Path path = Path() / "faults" / name;
-    // A sweep draws `every` and `for` independently, so its changes may make them cross.
-    if (v.is_overridden && count_of_m(v.read, path).empty()) continue;
-    refuse_interval(v.read, path, "fault", fault.every(), usual_length(fault));
+    if (fault.every() < usual_length(fault) && !count_of_m(*v.read.tree, path).empty())
+      refuse_interval(v.read, path, "fault", fault.every(), usual_length(fault));
   }
+}
+
+Errors unclear_intervals(const Node& tree, const v1::Scenario& scenario) {
+  Errors warnings;
+  for (const std::string& name : sorted_names(scenario.faults())) {
+    const Path path = Path() / "faults" / name;
+    const std::string count = count_of_m(tree, path);
+    if (count.empty()) continue;
+    warnings.push_back(
+        error_from({.at = locate(tree, path / "every").key,
+                    .message = fmt::format("the fault '{}' comes every {} minutes", name, count),
+                    .hint = fmt::format("write {0}mo for months, or {0}min for minutes", count)}));
+  }
+  return warnings;
 }
 
 void check_day_interval(const Reading& read, const v1::BadDay& day, const Path& path) {
@@ -61,7 +73,7 @@ void check_day_interval(const Reading& read, const v1::BadDay& day, const Path& 
     length = std::max(length, phase.at() + usual_length(phase));
     is_open = is_open || !phase.has_for_() || phase.has_until();
   }
-  const std::string count = count_of_m(read, path);
+  const std::string count = count_of_m(*read.tree, path);
   if (day.every() < length) {
     refuse_interval(read, path, "day", day.every(), length);
   } else if (is_open && !count.empty()) {

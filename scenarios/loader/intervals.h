@@ -7,8 +7,10 @@
 
 namespace chokepoint {
 
-// The scenario's own faults.
+// The `every` of a scenario's own fault counts from its end, so a short one makes it flap. Only `m`
+// is refused there, and gets a warning where the fault is shorter or has no end.
 void check_fault_intervals(const Validation& v);
+Errors unclear_intervals(const Node& tree, const v1::Scenario& scenario);
 
 void check_day_interval(const Reading& read, const v1::BadDay& day, const Path& path);
 

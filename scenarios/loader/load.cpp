@@ -262,8 +262,10 @@ class ScenarioFile::Parts {
     for (auto& [variant, design] : designs_) add_remarks(design);
     check_combinations();
     problems_.enter(std::nullopt);
-    compared_ = read_design_list(
-        *root, [this](const auto& name) { return unknown_part(design_named(name)); }, problems_);
+    const auto check_name = [this](const std::string& name) {
+      return unknown_part(design_named(name == "base" ? "" : name));
+    };
+    compared_ = read_design_list(*root, check_name, problems_);
   }
 
   // Stops at the first that has a mistake. Its parts come before it, so they have none.
@@ -331,6 +333,7 @@ class ScenarioFile::Parts {
     Errors warnings = ignored_fields(tree, scenario);
     for (Error& one : impossible_conditions(tree, scenario, all))
       warnings.push_back(std::move(one));
+    for (Error& one : unclear_intervals(tree, scenario)) warnings.push_back(std::move(one));
     return warnings;
   }
 

@@ -72,6 +72,12 @@ class SweepCheck {
       read_.refuse(place, {"range"},
                    {fmt::format("'{}' {}", one.range(), range.error().message),
                     "write FROM..TO, for example 10s..60s"});
+    } else if (range->has_period && !std::ranges::all_of(one.set(), [](const std::string& path) {
+                 return path.find(".price") != std::string::npos;
+               })) {
+      read_.refuse(place, {"range"},
+                   {fmt::format("'{}' has a period, which only a 'price' can have", one.range()),
+                    "write the amounts alone"});
     }
   }
 

@@ -139,7 +139,10 @@ class QuantityReader {
       if (!may_be_duration || !currency.empty()) return not_wanted();
       return compound(*value, unit, rest);
     }
-    if (!typed) return unknown_unit(*value, unit, currency);
+    // Any three capitals can be a currency, but not in 100 QPS.
+    const bool wants_money = wanted_ == v1::UNIT_MONEY || wanted_ == v1::UNIT_ANY;
+    if (!typed || (!wants_money && typed->currency == unit && !unit.empty() && has_space))
+      return unknown_unit(*value, unit, currency);
     if (auto error = misfit(*typed, allows_period)) return *error;
     if (*value < 0 && !may_be_negative(typed->unit)) {
       return refusal(fmt::format("'{}' is negative: {} cannot be", text_, name_of(typed->unit)),
@@ -188,7 +191,10 @@ class QuantityReader {
     const std::size_t mark = point.find('.');
     const bool looks_grouped = mark <= 3 && point.size() == mark + 4 && point[0] != '0' &&
                                point.find_first_not_of("0123456789.") == std::string::npos;
-    if (is_money && looks_grouped && (has_space || plain_.find(' ') < plain_.find('.')))
+    const bool is_spaced = has_space || plain_.find(' ') < plain_.find('.');
+    // The files that we write have no space, but no trailing zero either.
+    if (is_money && looks_grouped &&
+        (is_spaced || (typed->currency == "EUR" && point.ends_with('0'))))
       return ambiguous(std::string(point).erase(mark, 1), point);
     return std::nullopt;
   }

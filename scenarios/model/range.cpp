@@ -38,8 +38,11 @@ Result<Range> parse_range(std::string_view text) {
   if (from->unit != to->unit || from->currency != to->currency)
     return Error{.message = "has a range with two different units"};
   if (from->value >= to->value) return Error{.message = "has an empty range"};
-  return Range{
-      .unit = from->unit, .from = from->value, .to = to->value, .currency = from->currency};
+  return Range{.unit = from->unit,
+               .from = from->value,
+               .to = to->value,
+               .currency = from->currency,
+               .has_period = !parse_quantity(ends->most.text, v1::UNIT_ANY)};
 }
 
 double number_at_share(const Range& range, double share) {

@@ -13,6 +13,7 @@ struct Range {
   double from = 0;            // in the base unit of `unit`
   double to = 1;              // above from
   std::string currency = {};  // of money
+  bool has_period = false;    // as in 8000USD/month, which only a price can have
 };
 
 // Errors (Code::invalid_input, without a place; the message goes on after the range): no "..", an

@@ -169,5 +169,11 @@ TEST_F(LoadSweep, TellsWhatIsWrongWithItsScenario) {
               ::testing::AllOf(HasSubstr("s.yaml:2:11: error:"), HasSubstr("no such file")));
 }
 
+TEST_F(LoadSweep, TakesAPeriodOnlyForAPrice) {
+  EXPECT_THAT(refusal_of("draw: {v: {set: capabilities.buy.value, range: 1..2USD/month}}\n"),
+              HasSubstr("only a 'price'"));
+  sound("draw: {v: {set: components.web.price, range: 1..2USD/month}}\n");
+}
+
 }  // namespace
 }  // namespace chokepoint

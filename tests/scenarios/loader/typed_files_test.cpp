@@ -95,9 +95,11 @@ TEST(TypedFiles, RefuseAnIntervalThatIsShorterThanItsFault) {
   EXPECT_THAT(errors_of(with_fault("every: 1y, for: 2h"), {.overrides = {"faults.crash.every=6m"}}),
               HasSubstr("write 6mo"));
   for (const char* times :
-       {"every: 1h, for: 1h", "every: 1h, chance: 1%, for: 2h", "every: 30d, for: at least 1h"}) {
+       {"every: 1h, for: 1h", "every: 5min, for: 10min", "every: 30d, for: at least 1h"}) {
     loaded(with_fault(times));
   }
+  EXPECT_THAT(format_remarks(load_scenario_text(with_fault("every: 6m"), "test.yaml", {}).ignored),
+              HasSubstr("write 6mo for months"));
 }
 
 TEST(TypedFiles, HaveTitlesOfOneLine) {

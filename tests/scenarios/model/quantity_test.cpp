@@ -165,6 +165,7 @@ TEST(Quantity, KeepsTheValueInEachHint) {
            Row{"1.500,00 EUR", v1::UNIT_MONEY, "| write 1500.00 EUR"},
            Row{"1.500.000 EUR", v1::UNIT_MONEY, "| write 1500000 EUR"},
            Row{"100.000 EUR", v1::UNIT_MONEY, "| write 100000 EUR or 100 EUR"},
+           Row{"100.000EUR", v1::UNIT_MONEY, "| write 100000EUR or 100EUR"},
            Row{"1,500 million USD", v1::UNIT_MONEY, "or 1.5 million USD"},
            Row{"$1.5m", v1::UNIT_MONEY, "| write $1.5M"},
            Row{"2B EUR", v1::UNIT_MONEY, "| write 2bn EUR"},
@@ -175,6 +176,7 @@ TEST(Quantity, KeepsTheValueInEachHint) {
        }) {
     EXPECT_THAT(quantity_refusal(text, unit), ::testing::EndsWith(hint));
   }
+  EXPECT_THAT(quantity_refusal("100 QPS", v1::UNIT_RATE), ::testing::HasSubstr("unknown unit"));
 }
 
 TEST(Quantity, RefusesWhatIsNoFiniteNumber) {
