@@ -185,7 +185,8 @@ Exit print_faults(const JournalChoice& choice, Exit exit) {
     }
   }
   const Errors unread = unread_journals(choice, folders);
-  if (is_clean) fmt::print("no active faults{}\n", unread.empty() ? "" : " in the journals read");
+  const bool is_complete = unread.empty() || choice.config;
+  if (is_clean) fmt::print("no active faults{}\n", is_complete ? "" : " in the journals read");
   std::fflush(stdout);
   for (const Error& error : unread) {
     const Exit refused = report(error);

@@ -235,7 +235,9 @@ class SlowCommands(OnOneHost):
 
     def test_a_start_that_fails_after_a_renewal_of_the_lease_tells_why(self):
         self.lasting("for: 5s, down: db", "sleep 2; echo access denied; exit 3", timeout="6s")
-        self.assertIn("access denied", " ".join(self.command(*RUN, codes=(3,)).split()))
+        said = " ".join(self.command(*RUN, codes=(3,)).split())
+        self.assertRegex(said, "access denied.*ended before its agent had seen it in place")
+        self.assertNotIn("verified each revert", said)
 
 
 class Data(OnOneHost):

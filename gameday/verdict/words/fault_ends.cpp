@@ -65,11 +65,13 @@ Items active_fault_alarm(const v1::RunRecord& record) {
 
 Items ended_faults(const v1::RunRecord& record) {
   std::set<std::string> done;
+  std::set<std::string> unseen;
   bool has_revert = false;
   for (const auto& [id, end] : fault_ends(record)) {
     const v1::InjectionStep step = end.last.step();
     if (is_out(step)) return {};
     if (step == v1::INJECTION_STEP_DONE) done.insert(end.fault);
+    if (step == v1::INJECTION_STEP_ENDED && !end.was_injected) unseen.insert(end.fault);
     has_revert = has_revert || step == v1::INJECTION_STEP_REVERTED ||
                  (step == v1::INJECTION_STEP_ENDED && end.was_injected);
   }
@@ -77,6 +79,10 @@ Items ended_faults(const v1::RunRecord& record) {
   if (!done.empty()) {
     items.push_back(item(fmt::format("the one-time action of {} is done, and cannot be undone",
                                      some_of({done.begin(), done.end()}))));
+  }
+  if (!unseen.empty()) {
+    items.push_back(item(fmt::format("{} ended before its agent had seen it in place",
+                                     some_of({unseen.begin(), unseen.end()}))));
   }
   const v1::GameDayOrigin& day = record.game_day();
   if (!day.aftermath().not_back().empty()) {
