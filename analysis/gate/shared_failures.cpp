@@ -13,6 +13,7 @@
 #include "analysis/play/words/titles.h"
 #include "analysis/search/review/identity.h"
 #include "analysis/search/trial_harms.h"
+#include "analysis/search/words/outcome_words.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/origins.h"
 
@@ -35,6 +36,7 @@ Status add_untried_releases(const v1::Scenario& design, const v1::SearchReport& 
     finding.set_cause(name + " is now released without a canary.");
     *finding.add_failures() = release;
     *finding.mutable_harm() = harms->front();
+    set_summary(summary_of(design, finding), finding);
     finding.add_weak_points(name);
     for (const v1::Finding& other : report.findings()) {
       if (!other.weak_points().empty() && other.weak_points(0) == name)

@@ -14,6 +14,7 @@
 #include "analysis/judge/harm.h"
 #include "analysis/search/review/identity.h"
 #include "analysis/search/words/cause_words.h"
+#include "analysis/search/words/outcome_words.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/origins.h"
 
@@ -27,6 +28,15 @@ std::vector<std::string_view> guarded_kinds(const std::string& protection) {
   if (protection == protections::kStrategy) return {kinds::kRelease};
   if (protection == protections::kReadiness) return {kinds::kRelease, kinds::kDrain};
   return {};
+}
+
+// The summary of a finding whose harm needs no failure.
+std::string outage_at_rest_text(const v1::Finding& finding) {
+  std::vector<std::string> harmed;
+  for (const v1::CapabilityHarm& one : finding.harm().capabilities())
+    harmed.push_back(one.capability());
+  return fmt::format("{}, so requests {} fail.", finding.title(),
+                     harmed.empty() ? "to it" : "for " + short_list(harmed));
 }
 
 class ProtectionJoin {
@@ -117,6 +127,7 @@ class ProtectionJoin {
                       : is_unknown ? store + " had a backup, and now none is stated."
                                    : loss + ".");
     *finding.mutable_harm() = harm;
+    set_summary(summary_of(design_, finding), finding);
     finding.mutable_baseline()->set_state(v1::BASELINE_STATE_WORSE);
     if (const std::optional<v1::Harm> before = reported_harm(baseline_, failure))
       *finding.mutable_baseline()->mutable_harm() = *before;
@@ -132,6 +143,7 @@ class ProtectionJoin {
     finding.set_title(name + " does not run");
     finding.set_cause(name + " is scaled to zero, although requests still lead to it.");
     *finding.mutable_harm() = *harm;
+    set_summary(outage_at_rest_text(finding), finding);
   }
 
   // In a review, such a balancer is a question, because its targets may be in other files.
@@ -146,8 +158,8 @@ class ProtectionJoin {
     finding.set_cause(now.level() == protections::kNoTargets
                           ? name + " had targets, and the files now attach none."
                           : "no rule of " + name + " passes requests on any more.");
-    finding.mutable_harm()->set_text("Requests to " + name + " fail.");
-    *finding.mutable_harm() = reported_harm(baseline_, crash).value_or(finding.harm());
+    *finding.mutable_harm() = reported_harm(baseline_, crash).value_or(v1::Harm());
+    set_summary(outage_at_rest_text(finding), finding);
     for (v1::EventVerdict& row : *report_.mutable_events()) {
       if (row.event() != events::kNothing) continue;
       row.set_answer(v1::ANSWER_FAILS);

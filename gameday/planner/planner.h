@@ -42,7 +42,6 @@ class GameDayPlanner {
   const v1::ClusterState& cluster() const { return cluster_; }
   // Optional, between bind() and plan(). Takes primaries from it, and corrects the scenario.
   Errors use_baseline(const v1::Baseline& baseline);
-  // Adds a warning to the plan.
 
   // The plan lacks the paths of its files. It may have errors of its own: see plan_errors.
   Errors plan(v1::GameDayPlan& made);

@@ -16,10 +16,9 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 BIN = Path(os.environ.get("CHOKEPOINT_BIN", ROOT / "build/dev/bin")).resolve()
 MAIN_LIST = re.compile(r"(\[\])?(\.(findings|measures|verdicts|runs|designs|points|items))?\[\]|\.runs\[\]\.results\[\]")
-# The keys that the changelog has removed. Stored results still have them.
-REMOVED = re.compile(r"\.(surprise|primitive|circumstances_of|suspects|let_pass_s|searched_size|runs_left_out|held|plays_trials"
-                     r"|counts_traffic|surveys|findingAlias\d+)\b"
-                     r"|(injections\S*|injection)\.(peer|value)\b|changes\[\]\.alternatives")
+# The keys of stored game days that the changelog has removed.
+REMOVED = re.compile(r"(injections\[\]|\.injection)\.(primitive|peer|value) |verdicts\[\]\.held |measures\[\]\.surprise "
+                     r"|\.circumstances_of ")
 
 
 def free_port():

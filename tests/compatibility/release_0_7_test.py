@@ -17,8 +17,8 @@ class Release07(stored_release.AddedFeatures):
         if message == "DesignTable":
             self.assertEqual(clear_cells(new), clear_cells(old))
 
-    def test_outputs_keep_their_keys_ids_and_facts(self):
-        super().test_outputs_keep_their_keys_ids_and_facts()  # one of its commands writes table.xml
+    def test_outputs_keep_their_ids_and_facts(self):
+        super().test_outputs_keep_their_ids_and_facts()  # one of its commands writes table.xml
         self.assertLessEqual(junit_cases("results/table.xml"), junit_cases("table.xml"))
 
     def test_a_design_without_objectives_keeps_its_exit_codes(self):

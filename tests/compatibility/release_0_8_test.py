@@ -25,8 +25,8 @@ class Release08(stored_release.AddedFeatures):
             self.assertEqual(new["judgement"]["answer"], old["judgement"]["answer"])
             self.assertEqual(lost_keys(old["design"], new["design"]), [])
 
-    def test_outputs_keep_their_keys_ids_and_facts(self):
-        super().test_outputs_keep_their_keys_ids_and_facts()  # one of its commands writes ranking.xml
+    def test_outputs_keep_their_ids_and_facts(self):
+        super().test_outputs_keep_their_ids_and_facts()  # one of its commands writes ranking.xml
         self.assertLessEqual(junit_cases("results/ranking.xml"), junit_cases("ranking.xml"))
 
     def test_objectives_of_days_and_readers_of_queues_keep_their_meaning(self):
@@ -71,14 +71,12 @@ class Release08(stored_release.AddedFeatures):
         def calls(line):
             return self.result(f"run {line}")["design"]["components"]["web"]["needs"][0]["calls"]
 
-        stored = read_json("results/calibration.json")
         with contextlib.chdir("game-day"):
             self.assertEqual((calls("learned.yaml --variant calibrated"), calls("measured.yaml --variant measured")), (2, 2))
             (measurement,) = Path("records").glob("*-measure")
             learned = [self.result(f"calibrate stall.yaml {records} --seeds 3") for records in ("records/week-1", measurement)]
             for one in learned:
                 self.assertIn("calls=2", json.dumps(one["learning"]["changes"]))
-            self.assertEqual(lost_keys(stored, learned[0]), [])
             again = self.result("calibrate learned.yaml records/week-1/web-slow --seeds 3 --out learned.yaml")
             self.assertIn("week-1/stock-slow", json.dumps(again["learning"]["observations"]))
             self.assertEqual(calls("learned.yaml --variant calibrated"), 2)

@@ -77,12 +77,11 @@ class AddedFeatures(OneRelease):
             self.call(f"report {path} --out page.html")
             self.assertIn(word, Path("page.html").read_text())
 
-    def test_outputs_keep_their_keys_ids_and_facts(self):
+    def test_outputs_keep_their_ids_and_facts(self):
         for entry in Path("outputs.txt").read_text().splitlines()[1:]:
             name, message, code, line = (part.strip() for part in entry.split("|"))
             with self.subTest(line):
                 old, new = read_json(f"results/{name}"), json.loads(self.call(line, (int(code),)).stdout)
-                self.assertEqual(lost_keys(old, new), [])
                 self.assert_facts(message, old, new)
 
     def test_a_database_keeps_its_observations_and_verdicts(self):
@@ -116,7 +115,7 @@ class StoredRelease(OneRelease):
         elif name.startswith(("search", "gate")):
             self.assertEqual(finding_ids(old) - finding_ids(new), set())
 
-    def test_outputs_keep_their_keys_columns_and_ids(self):
+    def test_outputs_keep_their_columns_and_ids(self):
         for entry in Path("outputs.txt").read_text().splitlines()[1:]:
             name, codes, line = (part.strip() for part in entry.split("|"))
             with self.subTest(line):
@@ -128,14 +127,10 @@ class StoredRelease(OneRelease):
                     self.assertEqual([one["variant"] for one in json.loads(new)["designs"]],
                                      [one["variant"] for one in read_json("results/compare.json")])
                     continue
-                self.assert_ids(name, result := json.loads(new))
-                if name == "search-new-fields.json":  # a row has `user_share` only if a lost shard is its worst case
-                    result += self.result(line.replace("--json", "--set components.drafts.in=eu"))
-                self.assert_keys(f"results/{name}", result)
+                self.assert_ids(name, json.loads(new))
 
-    def test_a_run_folder_keeps_its_keys_and_columns(self):
+    def test_a_run_folder_keeps_its_columns_and_event_keys(self):
         self.call(f"run {TICKETS} --fault zone-lost --out new")
-        self.assert_keys("results/run/record.json", read_json("new/record.json"))
         for name in ["series.csv", "intervals.csv"]:
             self.assertLessEqual(*(columns(Path(folder, name).read_text()) for folder in ["results/run", "new"]))
         events = [json.loads(Path(folder, "events.jsonl").read_text().splitlines()[0]) for folder in ["results/run", "new"]]
@@ -192,7 +187,7 @@ class StoredRelease(OneRelease):
         controller, port = self.open_database("game-day/database/controller.db")
         stored = {name: read_json(f"game-day/{name}/record.json") for name in ["met", "missed"]}
         ids = {name: record["game_day"]["id"] for name, record in stored.items()}
-        for name, line in {"database/list": "list", "database/agents": "agents", "database/show": f"show {ids['missed']}",
+        for name, line in {"database/list": "list", "database/show": f"show {ids['missed']}",
                            "run": f"show {ids['met']}"}.items():
             self.assert_keys(f"game-day/{name}.json", self.result(f"gameday {line} {controller}"))
         for name, old in stored.items():

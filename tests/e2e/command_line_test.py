@@ -15,7 +15,7 @@ class Help(Workspace):
     def subcommands(self, words):
         if "Commands:" not in self.chokepoint(*words, "--help").stdout and words:
             return []
-        return [name for name in self.chokepoint("complete", *words, "").stdout.split() if name.isalpha()]
+        return re.findall(r"^([a-z]+)\t", self.chokepoint("complete", *words, "").stdout, re.M)
 
     def commands(self, *words):
         text = self.chokepoint(*words, "--help").stdout

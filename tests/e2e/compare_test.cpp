@@ -31,22 +31,19 @@ TEST(Compare, ShowsOnlyTheVariantsAskedFor) {
   EXPECT_THAT(outcome.out, Not(HasSubstr("all-remedies")));
 }
 
-v1::DesignTable printed_table(const Outcome& outcome) {
-  v1::DesignTable table;
-  EXPECT_TRUE(google::protobuf::util::JsonStringToMessage(outcome.out, &table).ok()) << outcome.err;
-  return table;
-}
-
-v1::RunRecord printed_record(const Outcome& outcome) {
-  v1::RunRecord record;
-  EXPECT_TRUE(google::protobuf::util::JsonStringToMessage(outcome.out, &record).ok())
+template <class Message>
+Message printed_as(const Outcome& outcome) {
+  google::protobuf::util::JsonParseOptions options;
+  options.ignore_unknown_fields = true;  // `kind`
+  Message message;
+  EXPECT_TRUE(google::protobuf::util::JsonStringToMessage(outcome.out, &message, options).ok())
       << outcome.err;
-  return record;
+  return message;
 }
 
 TEST(Compare, PrintsATableWithJson) {
   const v1::DesignTable table =
-      printed_table(chokepoint({"compare", starter(), "--json", "--seed", "4"}));
+      printed_as<v1::DesignTable>(chokepoint({"compare", starter(), "--json", "--seed", "4"}));
 
   ASSERT_EQ(table.designs_size(), 2);
   EXPECT_EQ(table.designs(0).name(), "base");
@@ -57,11 +54,11 @@ TEST(Compare, PrintsATableWithJson) {
 }
 
 TEST(Compare, RunsEachDesignAsRunDoes) {
-  const v1::RunRecord alone =
-      printed_record(chokepoint({"run", starter(), "--variant", "three-zones", "--json"}));
+  const v1::RunRecord alone = printed_as<v1::RunRecord>(
+      chokepoint({"run", starter(), "--variant", "three-zones", "--json"}));
 
-  const v1::DesignTable table =
-      printed_table(chokepoint({"compare", starter(), "--variant", "three-zones", "--json"}));
+  const v1::DesignTable table = printed_as<v1::DesignTable>(
+      chokepoint({"compare", starter(), "--variant", "three-zones", "--json"}));
 
   const v1::TableCell& cell = table.days(0).cells(0);
   EXPECT_EQ(cell.reproduce(), alone.reproduce());
@@ -82,16 +79,17 @@ variants: {faster: {faults: {lost: {for: 5min}}, teams: null}}
 )");
   const std::string file = folder / "shop.yaml";
 
-  const v1::DesignTable table = printed_table(chokepoint({"compare", file, "--json"}));
+  const v1::DesignTable table =
+      printed_as<v1::DesignTable>(chokepoint({"compare", file, "--json"}));
 
-  const double horizon = printed_record(chokepoint({"run", file, "--json"})).horizon_s();
+  const double horizon = printed_as<v1::RunRecord>(chokepoint({"run", file, "--json"})).horizon_s();
   EXPECT_GT(horizon, 3 * 3600);
   const std::string change = "horizon=" + std::to_string(static_cast<int>(horizon)) + "s";
   const v1::TableCell& faster = table.days(0).cells(1);
   EXPECT_EQ(faster.reproduce(),
             "chokepoint run " + file + " --variant faster --seed 1 --set " + change);
-  const v1::RunRecord again =
-      printed_record(chokepoint({"run", file, "--variant", "faster", "--set", change, "--json"}));
+  const v1::RunRecord again = printed_as<v1::RunRecord>(
+      chokepoint({"run", file, "--variant", "faster", "--set", change, "--json"}));
   EXPECT_EQ(faster.judgement().ledger().DebugString(), again.judgement().ledger().DebugString());
 }
 

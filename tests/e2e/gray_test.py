@@ -211,7 +211,8 @@ class AnyTarget(Design):
 
     def test_compare_takes_the_worst_of_each_design(self):
         (day,) = self.data("compare", "shop.yaml", "--fault", "zone-lost")["days"]
-        self.assertEqual([cell["target"] for cell in day["cells"]], ZONES[1:])
+        records = [self.data(*cell["reproduce"].split()[1:]) for cell in day["cells"]]
+        self.assertEqual([record["injections"][0]["target"] for record in records], ZONES[1:])
 
     def test_each_occurrence_draws_a_zone(self):
         record = self.data("run", "shop.yaml", "--at-random", "--set", "horizon=100d", "--set", "faults.zone-lost.every=3d")

@@ -158,8 +158,8 @@ class Balancers(Workspace):
                 old, new = self.save(text), self.save(without(text, "target"))
                 first = self.regressions(new, old)[0]
                 self.assertEqual(first["title"], "front-lb has no targets")
-                self.assertEqual([(one["capability"], one["until_repaired"]) for one in first["harm"]["capabilities"]],
-                                 [("use-web", True)])
+                self.assertEqual({first["summary"], first["harm"]["text"], first["decision"]["what"]},
+                                 {"front-lb has no targets, so requests for use-web fail."})
                 self.assertEqual(self.regressions(new, new), [])
 
     def test_so_does_one_that_lost_its_rules(self):

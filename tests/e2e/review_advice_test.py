@@ -134,7 +134,7 @@ class Advice(Workspace):
         self.scenario(components={"web": WEB | {"in": "a"}, "db": {"in": "a", "replicas": 3}}, faults={})
         (gray,) = [one for one in self.review()["unconfirmed"] if one["id"] == "gray"]
         self.assertIn("db or web", gray["title"])
-        self.assertRegex(gray["harm"]["text"], r"^If [^,]*\bweb\b.*\d+% ")
+        self.assertRegex(gray["harm"]["text"], r"^If one replica of web ")
 
     def test_an_unknown_zone_is_not_named(self):
         self.scenario(components={"web": WEB, "db": {"type": "database", "in": ["a", "b"], "one_place": True}})

@@ -58,6 +58,7 @@ class Baseline(Workspace):
         report = self.expect({"WORSE"}, design(web=web, db=bare, logs=bare), *ONLY_DEPENDENCIES)
         self.assertEqual([one["cause"] for one in report["findings"] if one["id"].startswith("backup:")],
                          ["db had a backup, and now has none."])
+        self.assertEqual([one["harm"]["text"] for one in report["findings"]], [one["summary"] for one in report["findings"]])
         self.expect(set(), design(web=web, db=backed_up, logs=bare), *ONLY_DEPENDENCIES)
 
     def test_fails_for_a_backup_that_is_no_longer_stated(self):

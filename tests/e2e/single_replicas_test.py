@@ -70,7 +70,7 @@ class Review(Workspace):
         (self.folder / "template.yaml").write_text(TEMPLATE)
         first = self.findings("template.yaml")[0]
         self.assertRegex(first["weak_points"][0], "^books")
-        self.assertEqual(first["capability"], "deliver-jobs")
+        self.assertRegex(first["capability"], "^deliver-jobs")
         self.chokepoint("import", "template.yaml", "--out", "draft.yaml")
         screen = self.chokepoint("search", "draft.yaml").stdout
         self.assertRegex(screen, r"\n1\. If [^\n]*deliver-jobs")

@@ -17,6 +17,7 @@
 #include "analysis/search/game_days/next.h"
 #include "analysis/search/game_days/played.h"
 #include "analysis/search/review/identity.h"
+#include "analysis/search/words/outcome_words.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -55,9 +56,10 @@ v1::Finding observed_finding(const v1::RunRecord& record, const Failures& failur
   if (!failures.empty()) finding.set_event(std::string(event_of(design, failures)));
   v1::Harm& harm = *finding.mutable_harm() = record.judgement().harm();
   if (harm.text().empty()) harm.set_text(record.judgement().reason());
-  finding.set_summary(fmt::format("A game day failed ({}): {}{}",
-                                  failures.empty() ? names : title_of(design, {failures}),
-                                  harm.text(), harm.text().ends_with('.') ? "" : "."));
+  set_summary(fmt::format("A game day failed ({}): {}{}",
+                          failures.empty() ? names : title_of(design, {failures}), harm.text(),
+                          harm.text().ends_with('.') ? "" : "."),
+              finding);
   if (!harm.capabilities().empty()) finding.set_capability(harm.capabilities(0).capability());
   const v1::Finding* simulated = failures.empty() ? nullptr : simulated_finding(failures, report);
   finding.set_cause(observed_cause(record, simulated));

@@ -56,7 +56,16 @@ std::string overview_headline(const v1::SearchReport& report, std::uint32_t coun
   const std::string counted = fmt::format("{} weakness{}", count, count == 1 ? "" : "es");
   if (report.is_unfinished())
     return count > 0 ? counted + " so far; the search is unfinished." : "the search is unfinished.";
-  if (count == 0) return "no confirmed weakness.";
+  if (count == 0 && report.singles_left_out() > 0)
+    return "no verdict, because --max-runs left single failures untried.";
+  const auto is_unknown = [](const v1::EventVerdict& row) {
+    return row.answer() == v1::ANSWER_UNKNOWN && !row.is_inherent();
+  };
+  if (count == 0) {
+    return std::ranges::any_of(report.events(), is_unknown)
+               ? "no confirmed weakness, but some answers are unknown."
+               : "no confirmed weakness.";
+  }
   return (is_count_open(report) ? "at least " : "") + counted + ".";
 }
 

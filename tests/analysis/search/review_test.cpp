@@ -53,8 +53,11 @@ TEST(Review, ClearsOnlyAKnownAndRedundantDesign) {
        singles(design_with("web: {in: eu}",
                            "assumptions: {x: {text: ledger is unknown, about: web}}"))},
       {"Not tried: 13 single failures", reviewed(design_with("web: {in: eu}"), {.max_runs = 1})}};
-  for (const auto& [caveat, report] : open)
+  for (const auto& [caveat, report] : open) {
+    EXPECT_NE(report.headline(), sound.headline()) << caveat;
     EXPECT_THAT(report.caveats(), Contains(HasSubstr(caveat)));
+  }
+  EXPECT_THAT(open.at("Not tried: 13 single failures").headline(), HasSubstr("no verdict"));
 }
 
 TEST(Review, RanksAZoneThatHoldsAllNodes) {
