@@ -291,7 +291,7 @@ std::string title_of(const v1::Report& report) {
   if (report.years_size() > 0) return report.years(0).scenario();
   if (report.outage_reports_size() > 0) return report.outage_reports(0).scenario();
   if (report.concentrations_size() > 0) return report.concentrations(0).title();
-  return report.sweeps_size() > 0 ? report.sweeps(0).sweep() : "";
+  return report.sweeps_size() > 0 ? report.sweeps(0).sweep() : "Chokepoint";
 }
 
 // Replaces each folder of result folders by these.

@@ -6,20 +6,14 @@
 namespace chokepoint::cli {
 namespace {
 
-std::string result_json(const google::protobuf::Message& message) { return json_text(message); }
-
-std::string result_json(v1::RunRecord record) {
-  *record.mutable_findings() = findings::assess_with_course(record);
-  return json_text(record);
-}
-
 // A message a line.
-template <class Message>
-std::string array(const std::vector<Message>& messages) {
+template <class Message, class Print>
+std::string array(const std::vector<Message>& messages, Print line_of) {
   std::string text = "[";
   for (const Message& message : messages) {
     if (text.size() > 1) text += ",";
-    text += "\n" + result_json(message);
+    text += "\n" + line_of(message);
+    text.pop_back();
   }
   return text + "\n]\n";
 }
@@ -31,16 +25,24 @@ std::string error_json(std::string_view message) {
 }
 
 std::string message_json(const google::protobuf::Message& message) {
-  return result_json(message) + "\n";
+  return json_text(message) + "\n";
 }
 
 std::string plan_json(const v1::GameDayPlan& plan) { return message_json(plan); }
 
-std::string record_json(const v1::RunRecord& record) { return result_json(record) + "\n"; }
+std::string record_json(const v1::RunRecord& record) {
+  v1::RunRecord assessed = record;
+  *assessed.mutable_findings() = findings::assess_with_course(record);
+  return message_json(assessed);
+}
 
-std::string records_json(const std::vector<v1::RunRecord>& records) { return array(records); }
+std::string records_json(const std::vector<v1::RunRecord>& records) {
+  return array(records, record_json);
+}
 
-std::string reports_json(const std::vector<v1::SearchReport>& reports) { return array(reports); }
+std::string reports_json(const std::vector<v1::SearchReport>& reports) {
+  return array(reports, message_json);
+}
 
 std::string events_jsonl(const v1::RunRecord& record) {
   std::string text;

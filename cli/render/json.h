@@ -12,11 +12,11 @@
 
 namespace chokepoint::cli {
 
-// One line and a newline. Every field is there, zeros and empty lists too, except optional ones
-// that are absent. Equal records give equal bytes.
 // {"error": "..."}
 std::string error_json(std::string_view message);
 
+// One line and a newline. Every field is there, zeros and empty lists too, except optional ones
+// that are absent. Equal records give equal bytes.
 std::string message_json(const google::protobuf::Message& message);
 std::string plan_json(const v1::GameDayPlan& plan);
 // With the added key `findings`: a v1::RunFindings.

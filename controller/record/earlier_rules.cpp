@@ -1,6 +1,7 @@
 #include "controller/record/earlier_rules.h"
 
 #include <algorithm>
+#include <set>
 #include <string>
 
 #include "gameday/verdict/observation.h"
@@ -33,6 +34,14 @@ std::optional<RowRule> earlier_rule_for(const Compared& one, const v1::GameDayPl
   if (!is_of_0_2) return std::nullopt;
   return RowRule{.is_listed = one.predicted.measure() == "outage",
                  .is_met = was_met || one.is_inside()};
+}
+
+std::vector<std::string> played_faults(const v1::GameDayPlan& plan) {
+  if (!plan.faults().empty()) return {plan.faults().begin(), plan.faults().end()};
+  std::set<std::string> causes;
+  for (const v1::PlannedInjection& planned : plan.injections()) causes.insert(planned.cause());
+  causes.erase("");
+  return {causes.begin(), causes.end()};
 }
 
 }  // namespace chokepoint::controller

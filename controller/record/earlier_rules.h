@@ -3,6 +3,8 @@
 // the rows of its verdicts need the rules under which the game day ended.
 
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "chokepoint/v1/game_day.pb.h"
 #include "chokepoint/v1/record.pb.h"
@@ -18,5 +20,9 @@ struct RowRule {
 // For one measure of a game day that has ended. Absent if today's rule applies.
 std::optional<RowRule> earlier_rule_for(const Compared& one, const v1::GameDayPlan& plan,
                                         const v1::RunRecord& record);
+
+// Names of the faults that a plan plays. Without its list, the injections tell. No step can fill
+// that list, because a plan without it also has no objectives.
+std::vector<std::string> played_faults(const v1::GameDayPlan& plan);
 
 }  // namespace chokepoint::controller

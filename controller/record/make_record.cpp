@@ -6,7 +6,6 @@
 #include <cmath>
 #include <map>
 #include <optional>
-#include <set>
 #include <utility>
 
 #include "base/instant.h"
@@ -457,14 +456,6 @@ class Writer {
 v1::RunRecord make_record(const std::string& id, const v1::GameDayPlan& plan,
                           const std::vector<StoredNote>& notes) {
   return Writer(id, plan).write(notes);
-}
-
-std::vector<std::string> played_faults(const v1::GameDayPlan& plan) {
-  if (!plan.faults().empty()) return {plan.faults().begin(), plan.faults().end()};
-  std::set<std::string> causes;
-  for (const v1::PlannedInjection& planned : plan.injections()) causes.insert(planned.cause());
-  causes.erase("");
-  return {causes.begin(), causes.end()};
 }
 
 bool marks_start(const v1::GameDayNote& note) {

@@ -16,9 +16,6 @@ namespace chokepoint::controller {
 v1::RunRecord make_record(const std::string& id, const v1::GameDayPlan& plan,
                           const std::vector<StoredNote>& notes);
 
-// Names of the faults of the scenario that a plan plays. Without its list, the injections tell.
-std::vector<std::string> played_faults(const v1::GameDayPlan& plan);
-
 // The last such note dates a game day: the end of its steady-state check, or else the beginning.
 bool marks_start(const v1::GameDayNote& note);
 

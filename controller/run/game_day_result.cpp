@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "controller/record/earlier_rules.h"
 #include "controller/record/final_verdicts.h"
 #include "controller/record/make_record.h"
 #include "gameday/plan/phrases.h"

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "base/sorted.h"
+#include "controller/record/earlier_rules.h"
 #include "controller/record/make_record.h"
 #include "gameday/plan/service/service.h"
 #include "gameday/plan/states.h"

@@ -10,6 +10,7 @@
 #include <filesystem>
 
 #include "scenarios/upgrade/results/release_steps.h"
+#include "scenarios/upgrade/results/stored_plan.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -293,6 +294,8 @@ Result<std::vector<StoredGameDay>> Store::read_game_days(Statement rows) {
     one.by = rows.text(1);
     one.submitted_at = rows.real(2);
     one.plan.ParseFromString(rows.text(3));
+    upgrade::upgrade_plan(one.plan);
+    one.submitted_plan = one.plan;
     upgrade::migrate(one.plan);
   }
 }

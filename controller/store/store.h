@@ -29,6 +29,7 @@ struct StoredGameDay {
   std::string by = {};  // who submitted the plan
   double submitted_at = 0;
   v1::GameDayPlan plan = {};
+  v1::GameDayPlan submitted_plan = {};  // read without the migration, so that its hashes fit
 };
 
 struct StoredNote {

@@ -85,6 +85,17 @@ TEST(StoredResults, AGameDayGetsItsFaultsAndStepsWhicheverControllerWroteIt) {
   EXPECT_TRUE(shown.plan().objectives(0).is_at_risk());
 }
 
+TEST(StoredResults, AnRpoOf03IsAtRiskUnlessOnlyBriefDelaysWerePlayed) {
+  const auto is_at_risk = [](const std::string& fault) {
+    const std::string plan = R"({"kind":"plan","objectives":[{"name":"rpo of a","measure":"m"}],
+        "injections":[{"fault":"{duration: 9s, )";
+    return migrated<v1::GameDayPlan>(plan + fault + "}\"}]}").objectives(0).is_at_risk();
+  };
+  EXPECT_TRUE(is_at_risk("process_pause: {process: db}"));
+  EXPECT_TRUE(is_at_risk("service_delay: {service: db, delay: 2s}"));
+  EXPECT_FALSE(is_at_risk("service_delay: {service: db, delay: 200ms}"));
+}
+
 TEST(StoredResults, AnAbortedNoteOf03GetsItsGuard) {
   v1::GameDayNote note;
   note.mutable_state()->set_state(v1::GAME_DAY_STATE_ABORTED);

@@ -16,7 +16,7 @@ RECORDS = Path("game-day/records")
 class Release09(stored_release.AddedFeatures):
     releases = ["0.9"]
 
-    def test_outputs_keep_their_keys_ids_and_facts(self):
+    def test_outputs_keep_their_ids_and_facts(self):
         """Since 0.10, only the documented keys are promised, and the manual's own test checks these."""
         facts = {"DesignTable": lambda one: (one["ranking"], one["is_yearly"], stored_release.clear_cells(one)),
                  "RunRecord": lambda one: one["judgement"]["answer"],
@@ -37,6 +37,29 @@ class Release09(stored_release.AddedFeatures):
                                     ("check", "floor.yaml --variant strict-check", "components")]:
             old, new = read_json(f"results/run-{name}.json"), self.result(f"run scenarios/{variant}")
             self.assertEqual(stored_release.lost_keys(old["design"][part], new["design"][part]), [])
+
+    def test_the_new_fields_keep_their_effect(self):
+        """The limits leave room for better predictions."""
+        def ledger(line):
+            found = self.result(f"run scenarios/{line}")["judgement"]["ledger"]
+            return {one["capability"]: one["lost_s"] for one in found["capabilities"]} | {"writes": found["lost_writes_s"]}
+
+        self.assertAlmostEqual(ledger("till.yaml")["writes"], 602, delta=35)
+        careful = ledger("till.yaml --variant careful")
+        self.assertEqual(careful["writes"], 0)
+        self.assertAlmostEqual(careful["pay"], 1200, delta=100)
+        surge = ledger("floor.yaml")
+        self.assertLess(surge["cancel"], 20)
+        self.assertGreater(ledger("floor.yaml --variant in-order")["cancel"], 60)
+        self.assertLess(ledger("floor.yaml --variant scaled")["order"], surge["order"])
+
+    def test_a_one_time_action_is_not_called_reverted(self):
+        controller, _ = self.open_database("game-day/controller.db")
+        for day, is_one_time in [("cache-flushed", True), ("store-down", False)]:
+            folder = RECORDS / "week-1" / day
+            for source in [folder, f"{read_json(folder / 'record.json')['game_day']['id']} {controller}"]:
+                shown = self.call(f"gameday show {source}", (0, 1, 3)).stdout
+                self.assertEqual(("cannot be undone" in shown, "verified" in shown), (is_one_time, not is_one_time), shown)
 
     def test_data_frames_keep_their_columns(self):
         """frames.py prints each statement about the Python package that is no longer true."""

@@ -5,14 +5,6 @@
 #include "scenarios/model/import_gaps.h"
 
 namespace chokepoint::sim {
-namespace {
-
-std::string gap_text(const std::string& balancer, BalancerGap gap) {
-  return gap == BalancerGap::targets ? missing_targets_text(balancer)
-                                     : missing_rules_text(balancer);
-}
-
-}  // namespace
 
 bool presumes_callers(const v1::Assumption& assumption, const std::string& store) {
   return assumption.topic() == v1::TOPIC_REMARK &&
@@ -20,7 +12,8 @@ bool presumes_callers(const v1::Assumption& assumption, const std::string& store
 }
 
 bool has_gap(const v1::Scenario& design, const std::string& balancer, BalancerGap gap) {
-  const std::string text = gap_text(balancer, gap);
+  const std::string text =
+      gap == BalancerGap::targets ? missing_targets_text(balancer) : missing_rules_text(balancer);
   return std::ranges::any_of(design.assumptions(),
                              [&](const auto& entry) { return entry.second.text() == text; });
 }

@@ -5,9 +5,13 @@
 #include <filesystem>
 
 #include "analysis/judge/record/played_design.h"
+#include "cli/files/existing_text.h"
 #include "cli/files/stored_results.h"
+#include "gameday/plan/deployment/complete_deployment.h"
+#include "gameday/plan/sha256.h"
 #include "gameday/verdict/optional_needs.h"
 #include "scenarios/loader/text_file.h"
+#include "scenarios/upgrade/results/release_steps.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -57,8 +61,17 @@ Result<v1::GameDayPlan> plan_in(const std::string& path) {
 Result<v1::GameDayPlan> plan_to_start_in(const std::string& path) {
   const Result<std::string> text = read_text_file(path);
   if (!text) return text.error();
-  const Result<v1::GameDayPlan> plan = upgrade::read_plan_to_start(*text, path);
-  return plan ? checked_plan(*plan, path) : plan;
+  Result<v1::GameDayPlan> plan = upgrade::read_plan_to_start(*text, path);
+  if (!plan) return plan;
+  // A derived deployment moves with its plan, and a later game day may have taken its path.
+  std::error_code ignored;
+  const fs::path beside =
+      fs::absolute(path, ignored).replace_filename(fs::path(plan->deployment_file()).filename());
+  if (const std::string derived = existing_text(beside);
+      derived.find(controller::kDerivedSignature) != std::string::npos &&
+      controller::sha256(derived) == plan->deployment_sha256())
+    plan->set_deployment_file(beside.lexically_normal());
+  return checked_plan(*plan, path);
 }
 
 Result<v1::RunRecord> record_in(const std::string& path) {
@@ -87,7 +100,8 @@ LoadResult design_of(const v1::GameDayPlan& plan) {
       {.variant = plan.variant(), .overrides = {plan.overrides().begin(), plan.overrides().end()}});
 }
 
-Predicted predicted_by(const v1::GameDayPlan& plan) {
+Predicted predicted_by(v1::GameDayPlan plan) {
+  upgrade::migrate(plan);  // a controller sends it as it was submitted
   Predicted predicted{.prediction = controller::prediction_of(plan),
                       .needed = {},
                       .range_bands = plan.range_bands()};

@@ -43,6 +43,6 @@ Result<Predicted> predicted_in(const std::string& path);
 LoadResult design_of(const v1::GameDayPlan& plan);
 
 // The plan's prediction. It includes the needs of that design, if the design is still the same.
-Predicted predicted_by(const v1::GameDayPlan& plan);
+Predicted predicted_by(v1::GameDayPlan plan);
 
 }  // namespace chokepoint::cli

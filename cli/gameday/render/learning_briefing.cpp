@@ -80,8 +80,10 @@ v1::Briefing measurement_briefing(const v1::Measurement& measurement) {
                         shell_quoted(measurement.file()), shell_quoted(measurement.variant())));
   if (!measurement.stopped().empty())
     add_row(briefing, "stopped", measurement.stopped(), v1::Briefing::TONE_BAD);
-  for (const v1::MeasuredValue& one : measurement.values())
-    add_row(briefing, "values", fmt::format("{}={}: {}", one.path(), one.value(), one.text()));
+  if (measurement.learning().changes().empty()) {  // the changes repeat the values
+    for (const v1::MeasuredValue& one : measurement.values())
+      add_row(briefing, "values", fmt::format("{}={}: {}", one.path(), one.value(), one.text()));
+  }
   for (const v1::ListedTrial& trial : measurement.trials())
     add_row(briefing, "trials", trial.title() + ": " + trial.result());
   for (const std::string& note : measurement.notes()) add_row(briefing, "notes", note);

@@ -12,8 +12,9 @@
 
 #include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/game_days.pb.h"
+#include "chokepoint/v1/primitive_fault.pb.h"
 #include "chokepoint/v1/search.pb.h"
-#include "scenarios/upgrade/results/stored_plan.h"
+#include "scenarios/loader/load_message.h"
 
 namespace chokepoint::upgrade {
 namespace {
@@ -66,9 +67,8 @@ void add_fault_intervals(v1::RunRecord& run) {
   }
 }
 
-// result.h converts the JSON of 0.1 before it is parsed, because its keys differ.
+// Keys and field numbers of 0.1 had other meanings, so result.h and stored_plan.h come first.
 void from_0_1(const ResultParts& old) {
-  if (old.plan != nullptr) upgrade_plan(*old.plan);
   if (old.record != nullptr && !old.record->has_game_day() && !old.record->has_design() &&
       std::ranges::count(old.record->intervals(), "fault", &v1::Interval::scope) == 0)
     add_fault_intervals(*old.record);
@@ -93,6 +93,13 @@ void add_tripped_guard(Ending& ending) {
     ending.mutable_guard()->set_text(verdict.reasons(0));
 }
 
+bool delays_under_a_second(const v1::PlannedInjection& planned) {
+  v1::PrimitiveFault fault;
+  (void)load_message_text(planned.fault(), planned.id(), fault, "");
+  const double delay = std::max(fault.service_delay().delay(), fault.packet_delay().delay());
+  return delay > 0 && delay < 1;
+}
+
 void from_0_3(const ResultParts& old) {
   if (old.record != nullptr && old.record->has_game_day() && !old.record->has_judgement() &&
       (old.record->outcome() == v1::OUTCOME_ABORTED ||
@@ -103,10 +110,13 @@ void from_0_3(const ResultParts& old) {
        old.note->state().state() == v1::GAME_DAY_STATE_NOT_REVERTED))
     add_tripped_guard(*old.note->mutable_state());
   if (old.plan == nullptr) return;
-  // A plan did not say what its faults hit, so each limit that a probe tests is at risk.
+  // A plan did not say what its faults hit, so each limit is at risk. Brief delays lose no writes.
+  const auto& injections = old.plan->injections();
   for (v1::PlannedObjective& one : *old.plan->mutable_objectives()) {
-    if (!one.has_is_at_risk() && one.of().empty() && !one.measure().empty() &&
-        (one.name().starts_with("rto of ") || one.name().starts_with("p95 of ")))
+    if (one.has_is_at_risk() || !one.of().empty() || one.measure().empty()) continue;
+    if (one.name().starts_with("rto of ") || one.name().starts_with("p95 of ") ||
+        (one.name().starts_with("rpo of ") &&
+         (injections.empty() || !std::ranges::all_of(injections, delays_under_a_second))))
       one.set_is_at_risk(true);
   }
 }
@@ -247,8 +257,24 @@ void from_0_8(const ResultParts& old) {
   }
 }
 
-// The table of a series had no order of its days, and up to 0.8 no table had one.
+void mark_one_time_actions(v1::RunRecord& record) {
+  for (const v1::InjectionImpact& impact : record.game_day().impacts()) {
+    if (impact.unit() != "checks" || !impact.has_from_s() || impact.is_lasting_command()) continue;
+    for (v1::Event& event : *record.mutable_events()) {
+      if (event.injection().id() == impact.injection() &&
+          event.injection().step() == v1::INJECTION_STEP_REVERTED)
+        event.mutable_injection()->set_step(v1::INJECTION_STEP_DONE);
+    }
+  }
+}
+
+// A one-time action ended as reverted. The table of a series had no order of its days, and up to
+// 0.8 no table had one.
 void from_0_9(const ResultParts& old) {
+  if (old.record != nullptr) mark_one_time_actions(*old.record);
+  if (old.note != nullptr && old.note->injection().touched().is_one_time() &&
+      old.note->injection().step() == v1::INJECTION_STEP_REVERTED)
+    old.note->mutable_injection()->set_step(v1::INJECTION_STEP_DONE);
   if (old.table == nullptr || !old.table->day_order().empty()) return;
   for (int day = 0; day < old.table->days_size(); ++day)
     old.table->add_day_order(static_cast<std::uint32_t>(day));
@@ -275,7 +301,7 @@ constexpr auto kReleaseSteps = std::to_array<ReleaseStep>({
 void migrate(google::protobuf::Message& result, Release written_by) {
   const ResultParts parts = parts_of(result);
   for (const ReleaseStep& step : kReleaseSteps) {
-    if (written_by <= step.release) step.apply(parts);
+    step.apply(written_by <= step.release ? parts : ResultParts{.plan = parts.plan});
   }
 }
 

@@ -13,7 +13,8 @@ using Release = std::pair<int, int>;  // major and minor version
 inline constexpr Release kUnknownRelease = {0, 0};
 
 // Applies the step of this release, and then all later ones. It also takes the plans and notes of
-// a controller's database.
+// a controller's database. A plan takes all steps: its hash covers what was written, so even
+// today's program stores an old plan unchanged.
 void migrate(google::protobuf::Message& result, Release written_by = kUnknownRelease);
 
 }  // namespace chokepoint::upgrade

@@ -20,7 +20,8 @@ std::vector<v1::RunRecord> three_runs() {
 TEST(Bands, SayLowestMedianAndHighestOfAllRuns) {
   const std::vector<v1::Band> bands = bands_of(three_runs());
 
-  ASSERT_THAT(bands, SizeIs(1));
+  ASSERT_THAT(bands, SizeIs(3));
+  EXPECT_EQ(bands[1].share() + bands[2].share(), 0) << "no run has response times";
   EXPECT_EQ(bands[0].capability(), "buy");
   EXPECT_EQ(bands[0].measure(), "outage");
   EXPECT_EQ(bands[0].low(), 10);
