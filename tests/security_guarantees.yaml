@@ -94,6 +94,9 @@ hostile operator:
   - attempt: lift a stop at once, so that a colleague's series goes on
     result: the series ends, and only `--resume` continues it
     test: Series.EndsAtAStopBetweenItsDays
+  - attempt: start a game day while a colleague stops or aborts it
+    result: it does not start, and the stop does not wait for it
+    test: HandedIn.PlansDoNotStartIfTheyAreEndedDuringTheirPreviews
 
 changed bundle:
   - attempt: name a target in the bundle

@@ -91,9 +91,8 @@ Status GameDays::take_up() {
 GameDays::~GameDays() { end(); }
 
 bool GameDays::end() {
-  const std::lock_guard starting(starting_);
-  is_ending_ = true;
   const std::lock_guard lock(mutex_);
+  is_ending_ = true;
   bool is_clean = true;
   for (auto& [id, game_day] : running_) {
     game_day->stop_watching();
@@ -324,6 +323,9 @@ Status GameDays::is_small_enough(const v1::GameDayPlan& plan) {
 }
 
 Result<v1::GameDayStatus> GameDays::start(const v1::StartRequest& request) {
+  v1::MayContinueRequest since_request;
+  since_request.set_last_stop_at(stops_.last_stop_at());
+  since_request.add_ids(request.id());
   const std::lock_guard starting(starting_);
   forget_done();
   const auto stored = find(request.id());
@@ -351,7 +353,6 @@ Result<v1::GameDayStatus> GameDays::start(const v1::StartRequest& request) {
   if (Status small = is_small_enough(plan); !small) return small.error();
   const Previews previews = ask_for_previews(registry_, stored->id, plan);
   if (!previews.errors.empty()) return all_of(previews.errors);
-  if (is_ending_) return Error{.code = Code::unavailable, .message = "the controller ends"};
   PlanRequests requests = requests_of(plan.deployment());
   if (!requests.errors.empty()) return all_of(requests.errors);
   GameDayOptions options{.checks = std::move(requests.checks),
@@ -360,10 +361,13 @@ Result<v1::GameDayStatus> GameDays::start(const v1::StartRequest& request) {
   if (needs_baseline(plan, registry_)) {
     options.measure_baseline = std::bind_front(&GameDays::measure, this, plan.deployment());
   }
+  // The previews can take long. A stop or an abort either shows here, or finds the game day.
+  const std::lock_guard lock(mutex_);
+  if (is_ending_) return Error{.code = Code::unavailable, .message = "the controller ends"};
+  if (const auto allowed = may_continue(since_request); !allowed) return allowed.error();
   const auto game_day = std::make_shared<GameDay>(
       store_, registry_, *stored, std::move(requests.probes),
       [this](const v1::GameDayNote& note) { announce(note); }, std::move(options));
-  const std::lock_guard lock(mutex_);
   running_[stored->id] = game_day;
   for (const v1::PlannedInjection& planned : plan.injections()) {
     objects_[stored->id].insert(object_of(planned));

@@ -102,8 +102,8 @@ class GameDays {
   std::timed_mutex measuring_;  // the probes of one baseline would be noise in another
   std::mutex locating_;         // one command at a time
   std::mutex starting_;         // one start at a time
+  mutable std::mutex mutex_;    // never held while agents preview, because stop() needs it
   bool is_ending_ = false;
-  mutable std::mutex mutex_;
   std::map<std::string, std::shared_ptr<GameDay>> running_;  // and those that are not forgotten yet
   std::map<std::string, std::set<std::string>> objects_;     // that each is on
 

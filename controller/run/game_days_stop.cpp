@@ -37,20 +37,15 @@ Result<v1::MayContinueReply> GameDays::may_continue(const v1::MayContinueRequest
 
 Result<v1::GameDayStatus> GameDays::abort(const std::string& id, const std::string& reason,
                                           const std::string& by) {
-  std::shared_ptr<GameDay> game_day;
-  {
-    const std::lock_guard lock(mutex_);
-    const auto found = running_.find(id);
-    if (found != running_.end()) game_day = found->second;
-  }
+  Result<v1::GameDayStatus> known = status(id);
+  if (!known) return known;
   const std::string said = fmt::format("{} aborted it{}{}", by, reason.empty() ? "" : ": ",
                                        one_line(reason, kLongestReason));
-  if (!game_day) {  // nothing of it is in place
-    Result<v1::GameDayStatus> stored = status(id);
-    if (stored) stops_.add_abort(id, said);
-    return stored;
-  }
+  const std::lock_guard lock(mutex_);
   stops_.add_abort(id, said);
+  const auto found = running_.find(id);
+  if (found == running_.end()) return known;  // nothing of it is in place
+  const std::shared_ptr<GameDay>& game_day = found->second;
   if (game_day->only_watches()) game_day->stop_watching();
   game_day->abort(said);
   return game_day->status();
@@ -59,17 +54,10 @@ Result<v1::GameDayStatus> GameDays::abort(const std::string& id, const std::stri
 Result<v1::StopReply> GameDays::stop(const std::string& said_reason, const std::string& by) {
   const std::string reason = one_line(said_reason, kLongestReason);
   const std::string said = stop_in_words(by, reason);
-  const auto abort_all = [&] {
-    const std::lock_guard lock(mutex_);
-    for (auto& [id, game_day] : running_) game_day->abort(said);
-  };
-  abort_all();  // even when the stop cannot be written down
+  const std::lock_guard lock(mutex_);
+  for (auto& [id, game_day] : running_) game_day->abort(said);  // even if the stop cannot be stored
   const Status written = store_.set_stop(StandingStop{.by = by, .reason = reason});
   stops_.add_stop(said);
-  {
-    const std::lock_guard starting(starting_);  // whoever was just about to begin
-    abort_all();
-  }
   if (!written) return written.error();
   v1::StopReply reply;
   reply.set_is_stopped(true);

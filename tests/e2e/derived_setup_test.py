@@ -281,6 +281,18 @@ class NamedController(InNamespaces):
         self.assertEqual(chokepoint_processes(), {})
         self.start_controller("gameday")
         self.assertNotIn("a real outage", self.gameday("list", "--json"))
+        self.assertIn("there was no stop to lift", self.gameday("lift"))
+
+    def test_a_stop_is_not_lifted_in_a_folder_without_the_state_of_its_controller(self):
+        said = self.command(BIN / "chokepoint", "gameday", "lift", codes=(3,))
+
+        self.assertIn("no controller answers", said)
+        self.assertFalse((self.folder / "gameday/state").exists())
+
+    def test_a_stop_without_a_reason_is_listed_without_a_colon(self):
+        self.start_controller("gameday")
+        self.gameday("stop")
+        self.assertRegex(self.gameday("list"), r"Stopped by [\w-]+(?![\w:-])")
 
     def test_at_another_address_gets_them_only_with_setup(self):
         shutil.copytree(self.folder / "gameday", self.folder / "moved")

@@ -118,6 +118,8 @@ class Refusals(PatientShop):
         self.plan()
         self.write("scenario.yaml", SCENARIO.replace("capacity: 100/s", "capacity: 101/s"))
         self.refused(self.start(), "the design in the scenario has changed")
+        [planned] = json.loads(self.gameday("list", "--json").stdout)["game_days"]
+        self.refused(self.gameday("abort", planned["id"]), "has not started, and is now cancelled")
 
     def test_a_plan_that_was_changed(self):
         self.plan()

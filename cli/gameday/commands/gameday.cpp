@@ -242,8 +242,10 @@ Exit gameday_abort(const GameDayArguments& arguments, const Io& io) {
     const Result<v1::GameDayStatus> status = client.abort(arguments.id, arguments.reason);
     if (!status) return fail(io, status.error());
     if (status->state() == v1::GAME_DAY_STATE_PLANNED) {
+      // A controller of another version may still start it.
+      const char* const outlook = client.check_version() ? ", and is now cancelled" : "";
       return fail(io, Error{.code = Code::conflict,
-                            .message = fmt::format("{} has not started", arguments.id)});
+                            .message = fmt::format("{} has not started{}", arguments.id, outlook)});
     }
     if (const Status same = client.check_version(); !same) {
       Error error = same.error();
@@ -267,8 +269,11 @@ Exit gameday_stop(const GameDayArguments& arguments, const Io& io) {
 Exit gameday_lift(const GameDayArguments& arguments, const Io& io) {
   const auto session = ControllerSession::attach_or_start(arguments.session, io);
   return with_session(session, io, [&](ControllerClient& client) {
-    return show_reply(arguments, io, client.lift(),
-                      [](const v1::StopReply&) { return "new game days are allowed again\n"; });
+    const Result<v1::ListReply> before = client.list();
+    return show_reply(arguments, io, client.lift(), [&](const v1::StopReply&) {
+      return before && !before->stop().is_stopped() ? "there was no stop to lift\n"
+                                                    : "new game days are allowed again\n";
+    });
   });
 }
 

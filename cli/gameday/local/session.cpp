@@ -176,12 +176,7 @@ Status check_idle(const v1::ControllerAddress& address) {
   const auto client = ControllerClient::dial(address);
   const Result<v1::ListReply> all = client ? (*client)->list() : client.error();
   if (!all) return all.error();
-  if (all->stop().is_stopped()) {
-    return Error{.code = Code::denied,
-                 .message = fmt::format("{} stopped all game days: {}", all->stop().by(),
-                                        all->stop().reason()),
-                 .hint = "chokepoint gameday lift --cluster, when it is over"};
-  }
+  if (const auto allowed = (*client)->may_continue({}); !allowed) return allowed.error();
   for (const v1::GameDayStatus& one : all->game_days()) {
     const bool is_over =
         controller::is_final(one.state()) && one.state() != v1::GAME_DAY_STATE_NOT_REVERTED;
@@ -416,7 +411,9 @@ Result<ControllerSession> ControllerSession::attach_or_start(const SessionOption
   if (options.is_in_cluster || options.has_explicit_controller || !has_certificates(options.folder))
     return attach(options);
   const Result<SetupFolder> setup = read_setup_folder(options.folder);
-  return setup ? find_or_start(*setup, options, v1::Scenario(), io) : setup.error();
+  std::error_code error;
+  if (!setup || !fs::exists(setup->state, error)) return attach(options);
+  return find_or_start(*setup, options, v1::Scenario(), io);
 }
 
 Result<ControllerSession> ControllerSession::attach(const SessionOptions& options) {

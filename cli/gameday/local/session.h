@@ -52,8 +52,9 @@ class ControllerSession {
   // explicit. Errors: unavailable if the folder's controller does not answer; a damaged folder.
   static Result<ControllerSession> attach(const SessionOptions& options);
 
-  // As attach, but starts the folder's controller if none answers. A stop outlives the controller
-  // that `gameday run` has started, and only a running one can lift it.
+  // As attach, but starts the folder's controller if none answers and its state is on this host. A
+  // stop outlives the controller that `gameday run` has started, and only a running one can lift
+  // it.
   static Result<ControllerSession> attach_or_start(const SessionOptions& options, const Io& io);
 
   // See ClusterLink::move_out_of. It refuses while another game day runs.

@@ -29,7 +29,12 @@ Result<SetupFolder> read_setup_folder(const fs::path& folder) {
   const Result<controller::pki::Index> issued = controller::pki::unrevoked(pki);
   if (!issued) return issued.error();
 
-  SetupFolder setup{.endpoint = *listen, .here = *listen, .hosts = {}, .agents = {}, .client = {}};
+  SetupFolder setup{.endpoint = *listen,
+                    .here = *listen,
+                    .hosts = {},
+                    .agents = {},
+                    .client = {},
+                    .state = folder / config.state()};
   if (listen->host == "0.0.0.0" || listen->host == "::") setup.here.host = Endpoint().host;
   for (const controller::pki::Entry& entry : *issued) {
     if (entry.role == controller::Role::agent) setup.agents.insert(entry.name);

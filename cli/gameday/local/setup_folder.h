@@ -26,6 +26,7 @@ struct SetupFolder {
   std::set<std::string> hosts;   // that the controller's certificate names
   std::set<std::string> agents;  // with a certificate that is not revoked
   v1::ControllerAddress client;  // the operator's certificate, without an address
+  std::filesystem::path state;   // the folder of the controller's database
 };
 
 // Whether `init` has written certificates to it.

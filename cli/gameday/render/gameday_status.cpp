@@ -289,7 +289,8 @@ std::string previews(const v1::GameDayPlan& plan,
 std::string game_days_table(const v1::ListReply& reply, Colour colour) {
   std::string text;
   if (reply.stop().is_stopped()) {
-    text = paint(fmt::format("Stopped by {}: {}", reply.stop().by(), reply.stop().reason()),
+    text = paint(fmt::format("Stopped by {}{}{}", reply.stop().by(),
+                             reply.stop().reason().empty() ? "" : ": ", reply.stop().reason()),
                  Tone::bad, colour) +
            "\n";
   }

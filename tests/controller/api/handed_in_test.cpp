@@ -130,6 +130,29 @@ TEST_F(HandedIn, PlansAreCarriedOutOnce) {
   EXPECT_EQ(start().error_code(), grpc::StatusCode::ALREADY_EXISTS) << "also when it is over";
 }
 
+TEST_F(HandedIn, PlansDoNotStartIfTheyAreEndedDuringTheirPreviews) {
+  const auto refusal_after = [&](const std::function<void()>& action) {
+    agents_[0]->before_preview = nullptr;
+    EXPECT_TRUE(submit(good_plan()).ok());
+    agents_[0]->before_preview = action;  // hangs if it waits for the start
+    const grpc::Status status = start();
+    EXPECT_EQ(game_days_->status(id_)->state(), v1::GAME_DAY_STATE_PLANNED);
+    EXPECT_TRUE(game_days_->lift());
+    return status.error_message();
+  };
+  const auto stop = [&] { EXPECT_TRUE(game_days_->stop("", "olaf")); };
+  const auto stop_and_lift = [&] {
+    stop();
+    EXPECT_TRUE(game_days_->lift());
+  };
+
+  EXPECT_THAT(refusal_after([&] { EXPECT_TRUE(game_days_->abort(id_, "lunch", "olaf")); }),
+              HasSubstr("olaf aborted it: lunch"));
+  EXPECT_EQ(refusal_after(stop), "olaf stopped all game days");
+  EXPECT_EQ(refusal_after(stop_and_lift), "olaf stopped all game days");
+  EXPECT_EQ(refusal_after([&] { EXPECT_TRUE(game_days_->end()); }), "the controller ends");
+}
+
 TEST_F(HandedIn, PlansThatWereChangedAreRefused) {
   v1::GameDayPlan plan = good_plan();
   plan.mutable_injections(0)->set_duration_s(3000);

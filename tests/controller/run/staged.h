@@ -3,6 +3,7 @@
 // is down while a fault is in place.
 
 #include <atomic>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -64,6 +65,7 @@ class StagedAgent : public Line, public std::enable_shared_from_this<StagedAgent
       if (behaviour.touches >= 0) *done.mutable_touched() = packets(behaviour.touches);
       registry_.heard(name_, done);
     } else if (order.has_plan()) {
+      if (before_preview) before_preview();
       v1::OrderOutcome planned = outcome(order, v1::OUTCOME_CODE_DONE, v1::SIGHT_BASELINE);
       if (!behaviour.allows) planned.set_code(v1::OUTCOME_CODE_DENIED);
       if (!behaviour.allows) planned.set_message("'db' is not allowed");
@@ -84,6 +86,7 @@ class StagedAgent : public Line, public std::enable_shared_from_this<StagedAgent
   void hang_up(const Error& /*reason*/) override {}
 
   Behaviour behaviour;
+  std::function<void()> before_preview;
   std::atomic<int> injects = 0;
   std::atomic<int> renewals = 0;
 
