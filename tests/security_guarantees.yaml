@@ -265,6 +265,9 @@ mistaken user:
   - attempt: play a game day or a series into a used folder
     result: the earlier one is moved aside whole, and only if the new one starts
     test: Observations.AreMovedAsideByTheNextOne
+  - attempt: play into a folder with another tool's plan.json, deployment.yaml, junit.xml or report.html
+    result: refused before anything is played
+    test: Observations.AreReplacedByNoSimulation
   - attempt: measure into a used folder
     result: the earlier measurement is moved aside
     test: GameDayMeasure.LearnsAKnownShopAndLeavesNothingWhenKilled

@@ -20,6 +20,7 @@
 #include "cli/commands/fault_flag.h"
 #include "cli/commands/playing.h"
 #include "cli/files/example_faults.h"
+#include "cli/files/existing_text.h"
 #include "cli/files/output_guard.h"
 #include "cli/files/scenario_source.h"
 #include "cli/gameday/files/game_day_files.h"

@@ -2,10 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <fstream>
-#include <sstream>
 #include <system_error>
 
+#include "cli/files/existing_text.h"
 #include "gameday/plan/deployment/complete_deployment.h"
 
 namespace chokepoint::cli {
@@ -13,14 +12,32 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Empty for anything but a regular file, because reading a pipe would block.
-std::string stored_text(const fs::path& file) {
-  std::error_code ignored;
-  if (!fs::is_regular_file(file, ignored)) return {};
-  std::ostringstream text;
-  text << std::ifstream(file, std::ios::binary).rdbuf();
-  return std::move(text).str();
-}
+struct ResultFile {
+  Observed kind;
+  std::string_view name;
+  // Tells it from another tool's file of that name. Empty: holds_observation decides.
+  std::string_view signature = {};
+};
+
+constexpr std::string_view kPageSignature = R"(<script type="application/json" id="report">)";
+constexpr auto kResultFiles = std::to_array<ResultFile>({
+    {Observed::game_day, "record.json"},
+    {Observed::game_day, "series.csv"},
+    {Observed::game_day, "intervals.csv"},
+    {Observed::game_day, "events.jsonl"},
+    {Observed::game_day, "plan.json", R"("prediction_sha256":)"},
+    {Observed::game_day, "junit.xml", R"(<property name="game_day")"},
+    {Observed::game_day, "deployment.yaml", controller::kDerivedSignature},
+    {Observed::game_day, "report.html", kPageSignature},
+    {Observed::game_day, "timeline.svg", ">What happened in "},
+    {Observed::game_day, "last-time.json", R"("fingerprint":)"},
+    {Observed::series, "series.json"},
+    {Observed::series, "table.json", R"("last time")"},
+    {Observed::series, "table.md", "**Game days:**"},
+    {Observed::series, "junit.xml", R"(<testsuites name="chokepoint gameday")"},
+    {Observed::series, "report.html", kPageSignature},
+    {Observed::measurement, "measurement.json"},
+});
 
 // Whether the JSON has this key at any depth, with a value that begins with `opening`.
 bool has_json_key(std::string_view json, const std::string& key, char opening) {
@@ -43,19 +60,19 @@ bool is_observed_record(std::string_view json) {
 }
 
 bool holds_game_day(const fs::path& folder) {
-  const std::string record = stored_text(folder / "record.json");
+  const std::string record = existing_text(folder / "record.json");
   if (is_observed_record(record)) return true;
   if (is_stored_record(record) && record.ends_with("}\n")) return false;
   // The record is damaged or missing. A simulation writes no plan, and a plan has no samples.
-  const auto has_content = [&](const char* name) { return !stored_text(folder / name).empty(); };
-  return has_json_key(stored_text(folder / "plan.json"), "prediction_sha256", '"') &&
+  const auto has_content = [&](const char* name) { return !existing_text(folder / name).empty(); };
+  return has_json_key(existing_text(folder / "plan.json"), "prediction_sha256", '"') &&
          std::ranges::any_of(
              std::array{"record.json", "series.csv", "intervals.csv", "events.jsonl"}, has_content);
 }
 
 bool holds_observation(const fs::path& folder, Observed kind) {
   const auto names_scenario = [&](const char* name) {
-    return has_json_key(stored_text(folder / name), "scenario", '"');
+    return has_json_key(existing_text(folder / name), "scenario", '"');
   };
   std::error_code ignored;
   switch (kind) {
@@ -64,33 +81,11 @@ bool holds_observation(const fs::path& folder, Observed kind) {
     case Observed::series:
       return names_scenario("series.json") ||
              (fs::exists(folder / "series.json", ignored) &&
-              has_json_key(stored_text(folder / "table.json"), "designs", '['));
+              has_json_key(existing_text(folder / "table.json"), "designs", '['));
     case Observed::measurement:
       return names_scenario("measurement.json");
   }
   return false;
-}
-
-std::vector<std::string> possible_files(Observed kind) {
-  switch (kind) {
-    case Observed::game_day:  // versions up to 0.9 also wrote the last two
-      return {"record.json", "series.csv",      "intervals.csv", "events.jsonl", "plan.json",
-              "junit.xml",   "deployment.yaml", "report.html",   "timeline.svg", "last-time.json"};
-    case Observed::series:
-      return {"series.json", "table.json", "table.md", "junit.xml", "report.html"};
-    case Observed::measurement:
-      return {"measurement.json"};
-  }
-  return {};
-}
-
-// Users keep files of these two names beside their results.
-bool has_own_signature(const fs::path& file) {
-  const auto contains = [&](std::string_view part) {
-    return stored_text(file).find(part) != std::string::npos;
-  };
-  if (file.filename() == "deployment.yaml") return contains(controller::kDerivedSignature);
-  return file.filename() != "timeline.svg" || contains(">What happened in ");
 }
 
 }  // namespace
@@ -100,13 +95,30 @@ std::string_view name_of(Observed kind) {
   return kind == Observed::series ? "series" : "measurement";
 }
 
+std::vector<std::string> result_names(Observed kind) {
+  std::vector<std::string> names;
+  for (const ResultFile& file : kResultFiles) {
+    if (file.kind == kind) names.emplace_back(file.name);
+  }
+  return names;
+}
+
+bool has_own_signature(const fs::path& file) {
+  return std::ranges::any_of(kResultFiles, [&](const ResultFile& own) {
+    return own.name == file.filename().native() && !own.signature.empty() &&
+           existing_text(file).find(own.signature) != std::string::npos;
+  });
+}
+
 std::vector<std::string> observation_files(const fs::path& folder, Observed kind) {
   if (!holds_observation(folder, kind)) return {};
-  std::vector<std::string> names = possible_files(kind);
-  std::erase_if(names, [&](const std::string& name) {
-    std::error_code ignored;
-    return !fs::is_regular_file(folder / name, ignored) || !has_own_signature(folder / name);
-  });
+  std::vector<std::string> names;
+  for (const ResultFile& own : kResultFiles) {
+    const fs::path file = folder / own.name;
+    if (std::error_code ignored; own.kind == kind && fs::is_regular_file(file, ignored) &&
+                                 (own.signature.empty() || has_own_signature(file)))
+      names.emplace_back(own.name);
+  }
   return names;
 }
 
@@ -125,10 +137,10 @@ std::optional<Observed> observation_at(const fs::path& file) {
     return std::ranges::count(names, real.filename().string()) > 0;
   };
   for (const Observed kind : kObservedKinds) {
-    if (is_among(possible_files(kind)) && is_among(observation_files(real.parent_path(), kind)))
+    if (is_among(result_names(kind)) && is_among(observation_files(real.parent_path(), kind)))
       return kind;
   }
-  const std::string text = stored_text(real);
+  const std::string text = existing_text(real);
   if (is_observed_record(text)) return Observed::game_day;
   if (has_json_key(text, "trials", '[') && text.find("\"budget_s\":") != std::string::npos)
     return Observed::measurement;

@@ -19,6 +19,13 @@ inline constexpr std::array kObservedKinds = {Observed::game_day, Observed::seri
 // "game day"
 std::string_view name_of(Observed kind);
 
+// The names that its files can have.
+std::vector<std::string> result_names(Observed kind);
+
+// Whether a file with a common name, such as plan.json or junit.xml, is ours and not another
+// tool's.
+bool has_own_signature(const std::filesystem::path& file);
+
 // The names of the files that it has in this folder; none if the folder holds no such observation.
 // The days of a series are observations of their own.
 std::vector<std::string> observation_files(const std::filesystem::path& folder, Observed kind);

@@ -6,12 +6,12 @@
 #include <optional>
 
 #include "base/atomic_file.h"
+#include "cli/files/existing_text.h"
 #include "cli/files/observations.h"
 #include "cli/files/system_files.h"
 #include "import/files/folder.h"
 #include "scenarios/loader/file_kinds.h"
 #include "scenarios/loader/redact.h"
-#include "scenarios/loader/text_file.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -38,13 +38,6 @@ std::vector<fs::path> input_files(const std::string& input) {
 }
 
 }  // namespace
-
-std::string existing_text(const fs::path& path) {
-  std::error_code ignored;
-  if (!fs::is_regular_file(path, ignored)) return {};
-  Result<std::string> text = read_text_file(path);
-  return text ? *std::move(text) : std::string();
-}
 
 bool is_same_file(const fs::path& one, const fs::path& other) {
   std::error_code ignored;
@@ -82,6 +75,22 @@ Status check_not_users_file(const fs::path& output, const std::vector<std::strin
   return would_replace(output, has_days ? "a list of bad days" : "a scenario or a configuration");
 }
 
+// `is_own`: we wrote the file that is there now.
+Status check_unnamed_output(const fs::path& folder, const std::string& name, bool is_own,
+                            const std::vector<std::string>& inputs, std::string_view signature) {
+  const fs::path file = folder / name;
+  const bool will_move = std::ranges::any_of(kObservedKinds, [&](Observed kind) {
+    return std::ranges::count(observation_files(folder, kind), name) > 0;
+  });
+  if (will_move) return check_not_users_file(file, inputs, signature);
+  if (Status allowed = check_output(file, inputs, signature); !allowed) return allowed;
+  std::error_code ignored;
+  if (is_own || !fs::is_regular_file(file, ignored) || fs::is_empty(file, ignored)) return Ok{};
+  Error foreign = would_replace(file, "a file that no run wrote");
+  foreign.hint = "move that file, or choose another folder; nothing was changed";
+  return foreign;
+}
+
 Status check_run_files(const fs::path& folder, const std::vector<std::string>& inputs) {
   const std::vector<RunFile> files = files_of(v1::RunRecord());
   const auto contains = [&](const RunFile& file, std::string_view text) {
@@ -92,11 +101,8 @@ Status check_run_files(const fs::path& folder, const std::vector<std::string>& i
                        contains(files[1], files[1].content) ||
                        observation_in(folder) == Observed::game_day;
   for (const RunFile& file : files) {
-    const fs::path path = folder / file.name;
-    if (Status allowed = check_result_file(folder, file.name, inputs); !allowed) return allowed;
-    if (!has_run && !existing_text(path).empty()) {
-      return would_replace(path, "a file that no run wrote");
-    }
+    if (Status allowed = check_unnamed_output(folder, file.name, has_run, inputs, {}); !allowed)
+      return allowed;
   }
   return Ok{};
 }
@@ -126,11 +132,7 @@ Status check_page_output(const fs::path& page, const std::vector<std::string>& i
 
 Status check_result_file(const fs::path& folder, const std::string& name,
                          const std::vector<std::string>& inputs, std::string_view signature) {
-  const bool will_move = std::ranges::any_of(kObservedKinds, [&](Observed kind) {
-    return std::ranges::count(observation_files(folder, kind), name) > 0;
-  });
-  return will_move ? check_not_users_file(folder / name, inputs, signature)
-                   : check_output(folder / name, inputs, signature);
+  return check_unnamed_output(folder, name, has_own_signature(folder / name), inputs, signature);
 }
 
 Status check_copy_output(const fs::path& copy, const fs::path& original,
@@ -157,7 +159,7 @@ Status check_game_day_output(const fs::path& folder, const std::vector<std::stri
   if (folder.empty()) return Ok{};
   if (Status allowed = check_run_files(folder, inputs); !allowed) return allowed;
   // The plan may be the input, and `gameday start` writes it again.
-  return check_not_read_only(folder / "plan.json");
+  return check_result_file(folder, "plan.json", {});
 }
 
 }  // namespace chokepoint::cli

@@ -13,9 +13,6 @@
 
 namespace chokepoint::cli {
 
-// Empty for anything but a readable regular file: reading a pipe would block.
-std::string existing_text(const std::filesystem::path& path);
-
 // Whether both paths lead to one regular file, through whatever links.
 bool is_same_file(const std::filesystem::path& one, const std::filesystem::path& other);
 
@@ -33,6 +30,7 @@ Status check_output(const std::filesystem::path& output, const std::vector<std::
 Status check_page_output(const std::filesystem::path& page, const std::vector<std::string>& inputs);
 
 // check_output for a file of a new observation, which will move an earlier one out of the folder.
+// The user has not named that file, so this also fails if it is another tool's.
 Status check_result_file(const std::filesystem::path& folder, const std::string& name,
                          const std::vector<std::string>& inputs, std::string_view signature = {});
 

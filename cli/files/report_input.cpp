@@ -8,6 +8,7 @@
 
 #include "analysis/compare/days/series_table.h"
 #include "analysis/year/sweep/summary.h"
+#include "base/shell.h"
 #include "chokepoint/v1/game_days.pb.h"
 #include "chokepoint/v1/measurement.pb.h"
 #include "cli/files/stored_results.h"
@@ -85,8 +86,19 @@ bool is_consistent(const upgrade::StoredResult& result) {
   return true;
 }
 
+// A series may have moved since its table was written, and a later one may have taken its path.
+void point_at_days_in(const fs::path& folder, v1::DesignTable& table) {
+  const auto column = static_cast<int>(table.observed());
+  for (v1::TableDay& day : *table.mutable_days()) {
+    if (table.has_observed() && column >= 0 && column < day.cells_size() &&
+        !day.cells(column).reproduce().empty() && has(folder / day.name(), "record.json"))
+      day.mutable_cells(column)->set_reproduce("chokepoint report " +
+                                               shell_quoted((folder / day.name()).string()));
+  }
+}
+
 // False for a kind that no page shows.
-bool add_result(const upgrade::StoredResult& result, v1::Report& report) {
+bool add_result(const upgrade::StoredResult& result, const fs::path& folder, v1::Report& report) {
   if (auto* record = result.as<v1::RunRecord>()) {
     add_observed(std::move(*record), nullptr, report);
   } else if (auto* review = result.as<v1::SearchReport>()) {
@@ -94,7 +106,7 @@ bool add_result(const upgrade::StoredResult& result, v1::Report& report) {
   } else if (const auto* fix = result.as<v1::DaysFix>()) {
     *report.add_design_tables() = table_of_fix(*fix);
   } else if (const auto* table = result.as<v1::DesignTable>()) {
-    *report.add_design_tables() = *table;
+    point_at_days_in(folder, *report.add_design_tables() = *table);
   } else if (const auto* story = result.as<v1::Story>()) {
     *report.add_stories() = *story;
   } else if (const auto* year = result.as<v1::YearReport>()) {
@@ -113,7 +125,7 @@ bool add_result(const upgrade::StoredResult& result, v1::Report& report) {
   } else if (const auto* comparison = result.as<v1::Comparison>()) {
     *report.add_game_days()->mutable_comparison() = *comparison;
   } else if (const auto* series = result.as<v1::Series>()) {
-    *report.add_design_tables() = sim::series_table(*series);
+    point_at_days_in(folder, *report.add_design_tables() = sim::series_table(*series));
   } else if (const auto* measurement = result.as<v1::Measurement>()) {
     *report.add_game_days()->mutable_briefing() = measurement_briefing(*measurement);
   } else if (const auto* calibration = result.as<v1::Calibration>()) {
@@ -143,7 +155,7 @@ Status add_results_text(const std::string& json, const std::string& path, v1::Re
   if (!results) return results.error();
   for (const upgrade::StoredResult& result : *results) {
     if (!is_consistent(result)) return upgrade::damaged_result_error(path, result.kind);
-    if (add_result(result, report)) continue;
+    if (add_result(result, fs::path(path).parent_path(), report)) continue;
     unshown.push_back(
         {.message = fmt::format("{} is of the kind '{}', which no page shows", path, result.kind),
          .hint = result.as<v1::SweepFolder>() != nullptr

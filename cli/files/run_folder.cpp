@@ -87,6 +87,8 @@ RunFolder::~RunFolder() {
 }
 
 Status RunFolder::write(const std::vector<RunFile>& files) {
+  // A series moves the folders of its earlier days aside after this one was opened.
+  if (Status created = create(); !created) return created;
   std::vector<AtomicFile> unfinished;
   // The first file, the record, appears last: a new folder that has it is complete.
   for (const RunFile& file : files | std::views::reverse) {

@@ -1,5 +1,6 @@
 """No command overwrites a game day, a series or a measurement. Usage: observations_test.py BIN CLASS"""
 
+import fcntl
 import json
 import os
 import pathlib
@@ -12,11 +13,18 @@ import unittest
 
 from network import wait
 from series_test import SCENARIO, Series, pause
-from shop_on_staging import HANG, Shop
+from shop_on_staging import HANG, Shop, free_port
 
 PLAYED = pathlib.Path(__file__).resolve().parent / "played"
 SHOP = SCENARIO + "faults: {stops: {at: 1s, for: 1s, down: shop}}\nhorizon: 4s\n"
 DEPLOYMENT = "deployment: here\ncomponents: {shop: {members: [{agent: host, process: shop}]}}\nprobes: {buy: {}}\n"
+FOREIGN = {
+    "plan.json": '{"format_version": "1.2", "terraform_version": "1.9.0"}\n',
+    "deployment.yaml": "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop}\n",
+    "junit.xml": '<testsuites><testsuite name="pytest"/></testsuites>\n',
+    "report.html": "<!DOCTYPE html><title>pytest</title>\n",
+    "table.md": "| ours |\n", "table.json": "[1]\n", "series.json": "[1]\n", "measurement.json": "[1]\n",
+}
 
 
 def files_in(folder):
@@ -29,7 +37,7 @@ class Simulations(unittest.TestCase):
         for name, text in {
             "shop.yaml": SHOP, "staging.yaml": DEPLOYMENT,
             "sweep.yaml": "sweep: seeds\nscenario: shop.yaml\nruns: 2\nvary: {copies: {set: components.shop.replicas, values: [1, 2]}}\n",
-            "week/series.json": '{"scenario":"shop","days":[{"na', "week/table.md": "| day |\n",
+            "week/series.json": '{"scenario":"shop","days":[{"na', "week/table.md": "**Game days:** Sta",
             "seen/measurement.json": '{"scenario":"shop","trials":[],"budget_s":600}\n',
         }.items():
             (self.folder / name).parent.mkdir(exist_ok=True)
@@ -66,6 +74,27 @@ class Simulations(unittest.TestCase):
             self.assertIn("would replace a result of a", self.command("report", "shop.yaml", "--out", file, code=2))
         self.assertEqual(files_in(self.folder), before)
 
+    def test_no_game_day_replaces_the_file_of_another_tool(self):
+        self.command("gameday", "plan", "shop.yaml", "--deployment", "staging.yaml", "--seeds=2", "--out", "ours.json")
+        run = ("gameday", "run", "shop.yaml", f"--controller=127.0.0.1:{free_port()}")
+        start = ("gameday", "start", "ours.json", run[-1])
+        for words, name in [(start, "plan.json"), *((run, name) for name in list(FOREIGN)[:4])]:
+            for folder in self.folder / f"{words[1]}-{name}", self.folder / "day":
+                folder.mkdir(exist_ok=True)
+                (folder / name).write_text(FOREIGN[name])
+                before = files_in(self.folder)
+                self.assertIn(f"{name}' would replace a file that no run wrote", self.command(*words, "--out", folder, code=2))
+                self.assertEqual(files_in(self.folder), before)
+                (folder / name).unlink()
+
+    def test_a_series_holds_its_folder_before_it_has_files(self):
+        (self.folder / "new").mkdir()
+        lock = os.open(self.folder / "new", os.O_RDONLY)
+        self.addCleanup(os.close, lock)
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        self.assertIn("another series is running",
+                      self.command("gameday", "run", "shop.yaml", f"--controller=127.0.0.1:{free_port()}", "--out=new", code=2))
+
     def test_what_can_be_made_again_is_replaced(self):
         for _ in range(2):
             self.command("report", "day", "--out", "day/report.html")
@@ -84,7 +113,7 @@ class Plays(Series):
         done = subprocess.run([self.bin / "chokepoint", "gameday", *words, f"--controller={self.host}:{self.port}"],
                               cwd=self.folder / cwd, capture_output=True, text=True, check=False)
         self.assertIn(done.returncode, codes, done.stdout + done.stderr)
-        self.printed = done.stdout
+        self.printed, self.said = done.stdout, done.stderr
         return [self.folder / cwd / name for name in re.findall(r"^the earlier [a-z ]+ is now in (.*)$", done.stderr, re.M)]
 
     def play(self, *words, **more):
@@ -120,6 +149,20 @@ class Plays(Series):
         for source in "records", "records/day":
             self.assertEqual(self.learned_from(source), both)
 
+    def test_moved_results_keep_their_deployment_and_leave_other_files(self):
+        day = self.folder / "day"
+        self.play("--fault=stops", "--out=day")
+        self.write("guards.yaml", (self.folder / "guards.yaml").read_text().replace("5min", "6min"))
+        (moved,) = self.play("--fault=stops", "--out=day")
+        foreign = {name: FOREIGN[name] for name in ("deployment.yaml", "junit.xml", "report.html")}
+        for name, text in foreign.items():
+            (day / name).write_text(text)
+
+        (second,) = self.command("start", moved / "plan.json", "--out=day", codes=(0, 1))
+
+        self.assertEqual({name: (day / name).read_text() for name in foreign}, foreign)
+        self.assertEqual(set(files_in(second)), set(files_in(moved)) - set(foreign))
+
     def test_a_plan_can_be_started_again_from_its_results(self):
         self.plan()
         start = ("start", "plan.json", "--out=.")
@@ -131,6 +174,44 @@ class Plays(Series):
         (moved,) = self.command(*start, cwd="day", codes=(0, 1))
 
         self.assertEqual((moved.parent, files_in(moved)), (self.folder / "day", first))
+
+    def test_a_series_or_measurement_replaces_no_file_of_another_tool(self):
+        self.days(pause("short", 1))
+        for name in "series.json", "table.json", "table.md", "junit.xml", "report.html", "measurement.json":
+            folder = self.folder / name.replace(".", "-")
+            folder.mkdir()
+            (folder / name).write_text(FOREIGN[name])
+            if name == "measurement.json":
+                self.command("measure", "scenario.yaml", "--deployment=guards.yaml", "--records", folder, codes=(2,))
+            else:
+                self.play("--against=days.yaml", "--out", folder, codes=(2,))
+            self.assertIn(f"{name}' would replace a file that no run wrote", self.said)
+            self.assertEqual(files_in(folder), {name: FOREIGN[name].encode()})
+
+    def test_a_series_that_does_not_start_leaves_the_earlier_one(self):
+        self.days(pause("short", 1))
+        self.play("--against=days.yaml", "--out=week")
+        first = files_in(self.folder / "week")
+        self.plan("--set=faults.stops.for=50s", "--set=horizon=60s")
+
+        # This pipe holds one message. While the plan's screen is unread, the command waits between the move and the start.
+        read, write = os.pipe2(os.O_DIRECT | os.O_CLOEXEC)
+        fcntl.fcntl(write, fcntl.F_SETPIPE_SZ, 1)
+        command = subprocess.Popen(
+            [self.bin / "chokepoint", "gameday", "run", "scenario.yaml", "--against=days.yaml", "--deployment=guards.yaml",
+             "--seeds=2", "--out=week", f"--controller={self.host}:{self.port}"],
+            cwd=self.folder, stdout=subprocess.DEVNULL, stderr=write)
+        self.processes.append(command)
+        os.close(write)
+        self.addCleanup(os.close, read)
+        said = iter(lambda: os.read(read, 1 << 16), b"")
+        self.assertTrue(any(b"measuring the healthy" in message for message in said))
+        self.assertTrue(wait(lambda: list(self.folder.glob("week.*")), HANG), self.logs())
+        self.assertEqual(self.gameday("start", str(self.folder / "plan.json"), "--detach").returncode, 0)
+
+        self.assertRegex(b"".join(said).decode(), r"(?s)Plan for short.*is now in week\..*is back in week\n")
+        self.assertNotEqual(command.wait(HANG), 0)
+        self.assertEqual((files_in(self.folder / "week"), list(self.folder.glob("week.*"))), (first, []))
 
     def test_a_series_moves_the_earlier_one_and_compares_with_it(self):
         self.days(pause("short", 1))
@@ -154,6 +235,8 @@ class Plays(Series):
 
         self.assertEqual(files_in(moved), first)
         self.assertEqual([cell["status_text"] for cell in json.loads(self.printed)["days"][0]["cells"][1:]], ["holds"] * 2)
+        subprocess.run([self.bin / "chokepoint", "report", moved.name, "--out=moved.html"], cwd=self.folder, check=True)
+        self.assertEqual(re.findall(r'"chokepoint report (week[^"]*)"', (self.folder / "moved.html").read_text()), [f"{moved.name}/short"])
         second = files_in(self.folder / "week")
         (moved,) = self.play("--fault=stops", "--out=week")
         self.assertEqual(files_in(moved), second)

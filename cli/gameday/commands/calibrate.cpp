@@ -7,6 +7,7 @@
 
 #include "base/atomic_file.h"
 #include "base/shell.h"
+#include "cli/files/existing_text.h"
 #include "cli/files/output_guard.h"
 #include "cli/gameday/commands/learning.h"
 #include "cli/gameday/files/record_folders.h"

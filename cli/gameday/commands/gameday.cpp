@@ -209,13 +209,14 @@ Exit gameday_start(const GameDayArguments& arguments, const Io& io) {
     // A detached game day writes nothing.
     Result<EarlierResults> earlier =
         EarlierResults::move_aside({.folder = arguments.is_detached ? "" : arguments.folder,
-                                    .inputs = {arguments.plan, plan->deployment_file()}});
+                                    .inputs = {arguments.plan, plan->deployment_file()}},
+                                   io);
     if (!earlier) return fail(io, earlier.error());
     InterruptionNotice notice;
     notice.set(still_active_text(submitted->id(), {}));
     const Result<v1::GameDayStatus> started = client.start(request);
     if (!started) return fail(io, started.error());
-    earlier->announce(io);
+    earlier->commit();
     (void)print(io.err,
                 fmt::format("the game day has started; Ctrl-C only stops watching. To abort it: "
                             "chokepoint gameday abort {}\n",

@@ -16,6 +16,7 @@
 #include "base/sorted.h"
 #include "base/wall_clock.h"
 #include "cli/commands/search.h"
+#include "cli/files/existing_text.h"
 #include "cli/files/output_guard.h"
 #include "cli/gameday/commands/gameday.h"
 #include "cli/gameday/commands/gameday_files.h"
@@ -104,12 +105,6 @@ class MeasureRun {
     written_ = existing_text(out_);
     const Result<AtomicFile> writable = AtomicFile::create(out_);
     if (!writable) return writable.error();
-    if (!existing_text(file_.record).empty() &&
-        observation_files(folder_, Observed::measurement).empty()) {
-      return Error{.code = Code::conflict,
-                   .message = fmt::format("'{}' is not a measurement", file_.record),
-                   .hint = "move that file, or choose another folder with --records"};
-    }
     player_.make_room_in({.folder = folder_, .kind = Observed::measurement});
     return check_result_file(folder_, kMeasurementName,
                              {arguments_.plan.file, arguments_.plan.deployment});

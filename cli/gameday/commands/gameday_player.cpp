@@ -18,10 +18,10 @@ Result<std::string> GameDayPlayer::start(ControllerClient& client, const v1::Gam
   stops_->add_game_day(submitted->id());
   if (Status allowed = stops_->check(client); !allowed) return allowed.error();
   if (is_interrupted()) return Error{.message = "interrupted"};
-  Result<EarlierResults> earlier = EarlierResults::move_aside(place_);
-  if (!earlier) return earlier.error();
   if (Status noted = on_submitted_ ? on_submitted_(submitted->id()) : Ok{}; !noted)
     return noted.error();
+  Result<EarlierResults> earlier = EarlierResults::move_aside(place_, io_);
+  if (!earlier) return earlier.error();
   v1::StartRequest request;
   request.set_is_in_series(on_submitted_ != nullptr);
   request.set_id(submitted->id());
@@ -30,7 +30,7 @@ Result<std::string> GameDayPlayer::start(ControllerClient& client, const v1::Gam
   notice_.set(still_active_text(submitted->id(), {}));
   const Result<v1::GameDayStatus> started = client.start(request);
   if (!started) return started.error();
-  if (!std::exchange(place_, {}).folder.empty()) earlier_results_ = earlier->announce(io_);
+  if (!std::exchange(place_, {}).folder.empty()) earlier_results_ = earlier->commit();
   if (news_ == News::hidden) return submitted->id();
   (void)print(io_.err, fmt::format("{} has begun\n", submitted->id()));
   return submitted->id();

@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <memory>
 #include <optional>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -17,6 +18,7 @@
 #include "base/escape.h"
 #include "base/shell.h"
 #include "cli/commands/report.h"
+#include "cli/files/observations.h"
 #include "cli/files/output_guard.h"
 #include "cli/gameday/commands/learning.h"
 #include "cli/gameday/commands/series_days.h"
@@ -67,20 +69,14 @@ class SeriesRun {
     take_over_earlier_days();
     check_days();
     if (arguments_.is_dry_run) return end_dry_run();
-    if (!arguments_.resumes) {
-      Result<EarlierResults> earlier =
-          EarlierResults::move_aside({folder_, Observed::series, inputs()});
-      if (!earlier) return refuse(earlier.error());
-      if (earlier->has_moved()) displaced_.emplace(*std::move(earlier));
-    }
+    const std::optional<Observed> stored = observation_in(folder_);
+    keeps_earlier_ = !arguments_.resumes && stored && stored != Observed::measurement;
     if (may_go_on()) (void)print(io_.err, series_plan_text(series_, colour_for(io_.err)));
     for (SeriesDay& day : *series_.mutable_days()) {
       if (day.stage() == SeriesDay::STAGE_PLANNED && may_begin(day)) play(day);
     }
-    const bool keeps_earlier = displaced_.has_value();
-    displaced_.reset();
-    const Exit exit = session->close(finish(keeps_earlier));
-    if (exit != Exit::not_reverted && !keeps_earlier)
+    const Exit exit = session->close(finish());
+    if (exit != Exit::not_reverted && !keeps_earlier_)
       explain_missed_predictions(arguments_.plan.file, folder_, arguments_.plan.output, io_);
     return exit;
   }
@@ -325,9 +321,15 @@ class SeriesRun {
 
   void play(SeriesDay& day) {
     (void)print(io_.err, fmt::format("\n== {}\n", escape_line(day.title())));
-    const auto on_submitted = [&](const std::string& id) {
-      if (displaced_) displaced_->announce(io_);
-      displaced_.reset();
+    std::optional<EarlierResults> displaced;
+    int submitted = 0;  // a search for a size limit plays several plans
+    const auto on_submitted = [&](const std::string& id) -> Status {
+      if (++submitted == 1 && keeps_earlier_) {
+        Result<EarlierResults> earlier =
+            EarlierResults::move_aside({folder_, Observed::series, inputs()}, io_);
+        if (!earlier) return earlier.error();
+        displaced.emplace(*std::move(earlier));
+      }
       day.set_game_day_id(id);
       day.set_stage(SeriesDay::STAGE_STARTED);
       Status saved = save_series(folder_, series_);
@@ -335,7 +337,15 @@ class SeriesRun {
       return saved;
     };
     note_end(play_in_series(arguments_of(day), *session_, stops_, on_submitted, progress_), day);
-    if (displaced_) return;
+    if (displaced && submitted == 1 && has_never_begun(day)) {
+      std::error_code ignored;  // these files are in the way of the earlier ones
+      for (const std::string& name : observation_files(folder_, Observed::series))
+        std::filesystem::remove(folder_ / name, ignored);
+    } else if (displaced) {
+      displaced->commit();
+      keeps_earlier_ = false;
+    }
+    if (keeps_earlier_) return;
     if (const Status saved = save_series(folder_, series_); !saved)
       stop("after", day, reason_from(saved.error()));
   }
@@ -360,15 +370,14 @@ class SeriesRun {
     if (report(page, progress_) != Exit::met) spdlog::warn("the series has no page");
   }
 
-  // `keeps_earlier`: no day has begun, so the earlier results are back in the folder.
-  Exit finish(bool keeps_earlier) const {
+  Exit finish() const {
     const v1::DesignTable table = sim::series_table(series_);
     (void)print(io_.err, "\n");
     std::vector<Status> steps;
-    if (!keeps_earlier && steps.emplace_back(save_series(folder_, series_))) write_page();
+    if (!keeps_earlier_ && steps.emplace_back(save_series(folder_, series_))) write_page();
     const auto write_copy = [&](const std::string& file, const char* name,
                                 const std::string& text) {
-      if (file.empty() || (keeps_earlier && is_same_file(file, folder_ / name))) return;
+      if (file.empty() || (keeps_earlier_ && is_same_file(file, folder_ / name))) return;
       // Its path may have become that of a new result.
       const Status allowed = check_copy_output(file, folder_ / name, inputs());
       steps.push_back(allowed ? write_file(file, text) : allowed);
@@ -384,7 +393,7 @@ class SeriesRun {
     const char* const next =
         can_be_resumed(series_) ? "; to continue, repeat the command with --resume" : "";
     (void)print(io_.err,
-                keeps_earlier
+                keeps_earlier_
                     ? fmt::format("nothing was played, so {} keeps its earlier results\n\n", folder)
                     : fmt::format("the results are in {}{}\n\n", folder, next));
     const Output output = arguments_.plan.output;
@@ -406,7 +415,7 @@ class SeriesRun {
   SeriesDays days_;
   std::filesystem::path folder_;
   std::optional<Descriptor> lock_;
-  std::optional<EarlierResults> displaced_;  // until the first day begins
+  bool keeps_earlier_ = false;  // the folder holds earlier results, and no day has begun
   ControllerSession* session_ = nullptr;
   std::shared_ptr<StopCheck> stops_ = std::make_shared<StopCheck>();
   v1::Series series_;

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <cstdio>
 #include <iterator>
 #include <ranges>
 #include <set>
@@ -79,6 +80,7 @@ std::vector<std::string> days_of_series(const fs::path& folder) {
   const Result<v1::Series> series = series_in(folder);
   std::vector<std::string> names;
   for (const fs::path& day : subfolders_of(folder)) {
+    if (std::error_code ignored; fs::is_empty(day, ignored)) continue;
     if (series ? std::ranges::count(series->days(), name_before_move(day), &v1::SeriesDay::name) > 0
                : observation_in(day) == Observed::game_day)
       names.push_back(day.filename());
@@ -86,9 +88,25 @@ std::vector<std::string> days_of_series(const fs::path& folder) {
   return names;
 }
 
+Status check_no_open_series(const fs::path& folder) {
+  // A series has the lock before it has any file.
+  const Result<Descriptor> lock = lock_series_folder(folder);
+  if (!lock && lock.error().code == Code::conflict) return lock.error();
+  const Result<v1::Series> series = series_in(folder);
+  if (!series) return series.error().code == Code::conflict ? Status(series.error()) : Ok{};
+  const auto started =
+      std::ranges::find(series->days(), v1::SeriesDay::STAGE_STARTED, &v1::SeriesDay::stage);
+  if (started == series->days().end()) return Ok{};
+  return Error{.code = Code::conflict,
+               .message = fmt::format("'{}' holds an unfinished series, and a fault of {} may "
+                                      "still be active",
+                                      folder.string(), started->name()),
+               .hint = "continue it with --resume, or choose another --out"};
+}
+
 }  // namespace
 
-Result<EarlierResults> EarlierResults::move_aside(const ResultPlace& place) {
+Result<EarlierResults> EarlierResults::move_aside(const ResultPlace& place, const Io& io) {
   EarlierResults earlier;
   if (place.folder.empty()) return earlier;
   std::vector<std::string> names;
@@ -124,6 +142,9 @@ Result<EarlierResults> EarlierResults::move_aside(const ResultPlace& place) {
     earlier.entries_.push_back({name, is_input});
   }
   if (Status synced = sync_directory(earlier.to_); !synced) return synced.error();
+  earlier.io_ = &io;
+  (void)print(io.err, fmt::format("the earlier {} is now in {}\n", name_of(earlier.kind_),
+                                  escape_line(shell_quoted(earlier.to_.string()))));
   return earlier;
 }
 
@@ -133,18 +154,17 @@ EarlierResults::~EarlierResults() {
     if (entry.is_copy) {
       fs::remove(to_ / entry.name, ignored);
     } else {
-      fs::rename(to_ / entry.name, from_ / entry.name, ignored);
+      (void)::renameat2(AT_FDCWD, (to_ / entry.name).c_str(), AT_FDCWD,
+                        (from_ / entry.name).c_str(), RENAME_NOREPLACE);
     }
   }
-  if (!to_.empty()) ::rmdir(to_.c_str());
+  if (to_.empty() || ::rmdir(to_.c_str()) != 0 || io_ == nullptr) return;
+  (void)print(io_->err, fmt::format("nothing has begun, so the earlier {} is back in {}\n",
+                                    name_of(kind_), escape_line(shell_quoted(from_.string()))));
 }
 
-fs::path EarlierResults::announce(const Io& io) {
+fs::path EarlierResults::commit() {
   entries_.clear();
-  if (!to_.empty()) {
-    (void)print(io.err, fmt::format("the earlier {} is now in {}\n", name_of(kind_),
-                                    escape_line(shell_quoted(to_.string()))));
-  }
   return std::exchange(to_, {});
 }
 
@@ -156,24 +176,10 @@ Status make_room_for(const v1::RunRecord& record, const ResultPlace& place, cons
         one.prediction_sha256() == other.prediction_sha256())
       return Ok{};
   }
-  Result<EarlierResults> earlier = EarlierResults::move_aside(place);
+  Result<EarlierResults> earlier = EarlierResults::move_aside(place, io);
   if (!earlier) return earlier.error();
-  earlier->announce(io);
+  earlier->commit();
   return Ok{};
-}
-
-Status check_no_open_series(const fs::path& folder) {
-  const Result<v1::Series> series = series_in(folder);
-  if (!series) return series.error().code == Code::conflict ? Status(series.error()) : Ok{};
-  if (const Result<Descriptor> lock = lock_series_folder(folder); !lock) return lock.error();
-  const auto started =
-      std::ranges::find(series->days(), v1::SeriesDay::STAGE_STARTED, &v1::SeriesDay::stage);
-  if (started == series->days().end()) return Ok{};
-  return Error{.code = Code::conflict,
-               .message = fmt::format("'{}' holds an unfinished series, and a fault of {} may "
-                                      "still be active",
-                                      folder.string(), started->name()),
-               .hint = "continue it with --resume, or choose another --out"};
 }
 
 Status check_outside_series(const fs::path& folder) {

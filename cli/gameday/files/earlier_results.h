@@ -25,18 +25,17 @@ struct ResultPlace {
 
 class EarlierResults {
  public:
-  // Does nothing if the folder holds no such observation. After an error, nothing has moved.
-  static Result<EarlierResults> move_aside(const ResultPlace& place);
+  // Says where they are now. Does nothing if the folder holds no such observation. After an error,
+  // nothing has moved.
+  static Result<EarlierResults> move_aside(const ResultPlace& place, const Io& io);
 
   EarlierResults(EarlierResults&&) = default;
   EarlierResults& operator=(EarlierResults&&) = delete;
-  // Moves them back, unless they were announced.
+  // Moves them back without replacing anything, unless the move was committed.
   ~EarlierResults();
 
-  bool has_moved() const { return !to_.empty(); }
-
-  // Says where they are now, and returns that folder. It is empty if there were none.
-  std::filesystem::path announce(const Io& io);
+  // Returns the folder in which they stay. It is empty if there were none.
+  std::filesystem::path commit();
 
  private:
   struct Entry {
@@ -49,17 +48,15 @@ class EarlierResults {
   std::filesystem::path from_;
   std::filesystem::path to_;
   Observed kind_ = Observed::game_day;
+  const Io* io_ = nullptr;  // set once the move is announced
   std::vector<Entry> entries_;
 };
 
-// Moves and announces them, unless they are an earlier state of this same game day.
+// Moves them for good, unless they are an earlier state of this same game day.
 Status make_room_for(const v1::RunRecord& record, const ResultPlace& place, const Io& io);
 
-// Errors (conflict): the folder holds a series that is running, may have an active fault,
-// or has a newer format.
-Status check_no_open_series(const std::filesystem::path& folder);
-
-// For a single game day. Also fails if the folder is a day of a series.
+// Errors (conflict): the folder is a day of a series, or holds a series that is running, may have
+// an active fault, or has a newer format.
 Status check_outside_series(const std::filesystem::path& folder);
 
 // The name that a folder had before it was moved aside: "day" for day.2026-05-07-232000.

@@ -67,23 +67,14 @@ std::vector<std::string> folders_of_days(const std::filesystem::path& folder) {
 
 Result<Descriptor> claim_series_folder(const std::filesystem::path& folder,
                                        const std::vector<std::string>& inputs) {
-  const std::vector<std::string> of_day = observation_files(folder, Observed::game_day);
-  const bool is_used = !observation_files(folder, Observed::series).empty();
-  if (has_record(folder) && of_day.empty()) {
+  if (has_record(folder) && observation_in(folder) != Observed::game_day) {
     return Error{.code = Code::conflict,
                  .message = fmt::format("'{}' holds a single run", folder.string()),
                  .hint = "choose another --out"};
   }
-  for (const char* name : {kSeriesName, "table.json", "table.md", "junit.xml", "report.html"}) {
+  for (const std::string& name : result_names(Observed::series)) {
     if (const Status allowed = check_result_file(folder, name, inputs); !allowed)
       return allowed.error();
-    if (std::error_code ignored; !is_used && std::ranges::count(of_day, name) == 0 &&
-                                 std::filesystem::exists(folder / name, ignored)) {
-      return Error{
-          .code = Code::conflict,
-          .message = fmt::format("the series would replace '{}'", (folder / name).string()),
-          .hint = "move that file, or choose another --out"};
-    }
   }
   std::error_code error;
   std::filesystem::create_directories(folder, error);
