@@ -13,15 +13,20 @@
 namespace chokepoint::controller {
 namespace {
 
-// The server, or one before it, has failed, refused the caller or sent it elsewhere.
-bool is_status_without_answer(int status) {
-  constexpr std::array kRefusals = {401, 403, 407, 408, 421, 425, 429};
-  return status / 100 == 5 || status / 100 == 3 || std::ranges::count(kRefusals, status) > 0;
+// Any other status can come from a gateway, or from a server that has failed or refused the caller.
+bool is_status_with_answer(int status) {
+  constexpr std::array kObjections = {409, 412, 417, 422};
+  return status / 100 == 2 || std::ranges::count(kObjections, status) > 0;
 }
 
-// JSON-RPC and GraphQL report their failures with status 200.
-bool is_failed_call(const v1::HttpProbe& probe, const HttpResponse& response) {
-  return !probe.body().empty() && !protocol_error_in(parse_answer(response.body)).empty();
+// JSON-RPC, GraphQL and some other APIs report their failures with status 200.
+bool lacks_result(const v1::HttpProbe& probe, const HttpResponse& response) {
+  const nlohmann::json answer = parse_answer(response.body);
+  const auto error = answer.find("error");
+  return response.is_cut || !protocol_error_in(answer).empty() ||
+         (error != answer.end() && (error->is_string() || error->is_object()) && *error != "") ||
+         (!rpc_methods_of(probe.body()).empty() && !has_rpc_result(answer)) ||
+         (!probe.advances().empty() && !number_at(answer, probe.advances()));
 }
 
 class HttpAsker final : public Asker {
@@ -43,7 +48,7 @@ class HttpAsker final : public Asker {
     if (flaw.empty()) return answer;
     answer = deadline.bad(flaw);
     answer.is_missing =
-        is_failed_call(probe_, response) || parse_answer(response.body).is_discarded();
+        lacks_result(probe_, response) || parse_answer(response.body).is_discarded();
     return answer;
   }
 
@@ -85,7 +90,7 @@ Answer http_answer(const v1::HttpProbe& probe, const HttpResponse& response,
   constexpr std::size_t kShown = 80;
   if (response.status != 0 && response.status != static_cast<int>(probe.status())) {
     const std::string text = fmt::format("status {}", response.status);
-    return is_status_without_answer(response.status) ? deadline.missing(text) : deadline.bad(text);
+    return is_status_with_answer(response.status) ? deadline.bad(text) : deadline.missing(text);
   }
   if (!response.failure.empty()) return deadline.missing(response.failure);
 
@@ -93,7 +98,7 @@ Answer http_answer(const v1::HttpProbe& probe, const HttpResponse& response,
     Answer answer =
         deadline.bad(fmt::format("does not contain '{}'{}", one_line(probe.contains(), kShown),
                                  response.is_cut ? " in its first MiB" : ""));
-    answer.is_missing = response.is_cut || is_failed_call(probe, response);
+    answer.is_missing = lacks_result(probe, response);
     return answer;
   }
   return deadline.good(std::to_string(response.status));

@@ -32,6 +32,9 @@ class HttpProbe : public testing::Test {
       response.set_content(R"({"jsonrpc":"2.0","id":1,"error":{"code":-32005}})",
                            "application/json");
     });
+    server.Post("/no-result", [](const auto&, auto& response) {
+      response.set_content(R"({"jsonrpc":"2.0","id":1})", "application/json");
+    });
     server.Get("/query", [](const auto& request, auto& response) {
       response.set_content(request.get_param_value("q"), "text/plain");
     });
@@ -76,14 +79,25 @@ TEST_F(HttpProbe, BreaksAnInvariantOnlyIfTheServerCouldAnswer) {
     EXPECT_FALSE(answer.is_good) << path;
     return answer.is_missing;
   };
-  for (const int status : {401, 403, 408, 429, 500, 503, 522})
+  for (const int status : {400, 401, 403, 404, 405, 408, 410, 429, 500, 503, 522})
     EXPECT_TRUE(is_missing("/status?is=" + std::to_string(status))) << status;
-  for (const int status : {404, 409, 422})
+  for (const int status : {202, 409, 412, 417, 422})
     EXPECT_FALSE(is_missing("/status?is=" + std::to_string(status))) << status;
   const std::string call = R"(, method: POST, body: '{"jsonrpc":"2.0","id":1,"method":"sum"}')";
   EXPECT_TRUE(is_missing("/limited", call));
   EXPECT_TRUE(is_missing("/limited", call + ", contains: balanced"));
   EXPECT_FALSE(is_missing("/orders", ", contains: balanced"));
+
+  const std::string graphql = "/query?q=%7B%22errors%22:%5B%7B%22message%22:%22away%22%7D%5D%7D";
+  const std::string error = "/query?q=%7B%22error%22:%22away%22%7D";
+  EXPECT_TRUE(is_missing(graphql));
+  for (const char* rule : {", contains: balanced", ", advances: height"}) {
+    EXPECT_TRUE(is_missing(graphql, rule)) << rule;
+    EXPECT_TRUE(is_missing(error, rule)) << rule;
+    EXPECT_TRUE(is_missing("/no-result", call + rule)) << rule;
+  }
+  EXPECT_TRUE(is_missing("/orders", ", advances: height"));
+  EXPECT_FALSE(is_missing("/query?q=%7B%22error%22:null%7D", ", contains: balanced"));
 }
 
 TEST_F(HttpProbe, CanWantAnyStatus) {
