@@ -42,8 +42,7 @@ Exit studio(const StudioArguments& arguments, const Io& io) {
     const LoadResult loaded = imported.load({});
     if (!loaded.errors.empty()) return fail(io, loaded.errors.front());
     // Docker would prefer a new compose.yaml to compose.yml.
-    source = new_studio_source(loaded.scenario.scenario() + (is_folder ? "" : "-draft"),
-                               imported.draft());
+    source = new_studio_source(loaded.scenario.scenario() + "-draft", imported.draft());
   }
   const Result<v1::StudioFile> file = open_file(source);
   if (!file) return fail(io, file.error());

@@ -1,7 +1,7 @@
 // Files that are dropped onto the studio become a scenario.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -86,8 +86,8 @@ test('a compressed file in UTF-16 is read', { skip }, async () => {
   await page.locator('.cm-line', { hasText: 'kiosk' }).first().waitFor(wait);
 });
 
-async function open(name, context) {
-  const own = await serve(name, folder);
+async function open(name, context, directory = folder) {
+  const own = await serve(name, directory);
   context.after(own.stop);
   const tab = await browser.newPage();
   await tab.goto(own.address);
@@ -102,6 +102,16 @@ test('a Compose file is imported, and its draft is saved in a new file', { skip 
   await button('Saved', tab).waitFor(wait);
   assert.equal(readFileSync(join(folder, 'compose.yml'), 'utf8'), COMPOSE);
   assert.match(readFileSync(join(folder, 'compose-draft.yaml'), 'utf8'), /needs: front/);
+});
+
+test('the draft of a folder gets no name that Docker would prefer to its compose.yml', { skip }, async (context) => {
+  const project = join(folder, 'compose');
+  mkdirSync(project);
+  writeFileSync(join(project, 'compose.yml'), COMPOSE);
+  const tab = await open('.', context, project);
+  await button('Save', tab).click();
+  await button('Saved', tab).waitFor(wait);
+  assert.deepEqual(readdirSync(project).sort(), ['compose-draft.yaml', 'compose.yml']);
 });
 
 test('a save replaces whatever the studio has saved, but no file of another kind', { skip }, async (context) => {
