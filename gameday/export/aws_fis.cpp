@@ -215,6 +215,9 @@ class AwsFis {
       stop_instances(one, "Name", instance, 0);
       objects_.assume(fmt::format("Only one instance has the tag `Name` with `{}`.", instance));
     }
+    if (scenario_.components().at(component).service().empty())
+      objects_.assume(
+          fmt::format("{} runs on EC2 instances. If not, set its `service`.", component));
     objects_.assume("No auto scaling group replaces the stopped instances.");
     objects_.assume("Your quota of AWS FIS allows so many instances in one target.");
     return Ok{};

@@ -198,6 +198,13 @@ class Export(unittest.TestCase):
         self.assertEqual([name for name, service in services.items() if f"{name} is {service}" in done.stderr],
                          ["cart", "db", "api"])
 
+    def test_aws_fis_says_that_it_takes_a_component_without_service_for_ec2(self):
+        words = (self.everything, "aws-fis", "--fault=some-down")
+        self.assertIn("web runs on EC2 instances", self.run_export(*words).stdout)
+        known = self.run_export(*words, "--set=components.web.service=aws/ec2").stdout
+        self.assertIn("aws:ec2:stop-instances", known)
+        self.assertNotIn("web runs on EC2 instances", known)
+
     def test_istio_gets_a_virtual_service_for_each_fault_of_requests(self):
         services, left_out = self.export(self.everything, "istio")
 
