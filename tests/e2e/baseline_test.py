@@ -31,7 +31,7 @@ pool = socket.create_connection(("127.0.0.1", 7002))
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         for _ in range(6): query(pool)
-        self.send_response(200); self.end_headers(); self.wfile.write(b"open")
+        self.send_response(200); self.send_header("Content-Length", "4"); self.end_headers(); self.wfile.write(b"open")
     def log_message(self, *words): pass
 http.server.HTTPServer(("127.0.0.1", int(sys.argv[1])), Handler).serve_forever()
 """

@@ -29,7 +29,8 @@ SERVER = """
 import http.server, os, pathlib, sys
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
-        self.send_response(200); self.end_headers(); self.wfile.write(b"open")
+        # Without a length, a shop that is killed before its body would seem to have answered.
+        self.send_response(200); self.send_header("Content-Length", "4"); self.end_headers(); self.wfile.write(b"open")
     def log_message(self, *words): pass
 class Server(http.server.ThreadingHTTPServer):
     allow_reuse_address = True
