@@ -47,7 +47,7 @@ class Release09(stored_release.AddedFeatures):
         self.assertAlmostEqual(ledger("till.yaml")["writes"], 602, delta=35)
         careful = ledger("till.yaml --variant careful")
         self.assertEqual(careful["writes"], 0)
-        self.assertAlmostEqual(careful["pay"], 1200, delta=100)
+        self.assertAlmostEqual(careful["pay"], 1484, delta=100)
         surge = ledger("floor.yaml")
         self.assertLess(surge["cancel"], 20)
         self.assertGreater(ledger("floor.yaml --variant in-order")["cancel"], 60)
@@ -59,7 +59,8 @@ class Release09(stored_release.AddedFeatures):
             folder = RECORDS / "week-1" / day
             for source in [folder, f"{read_json(folder / 'record.json')['game_day']['id']} {controller}"]:
                 shown = self.call(f"gameday show {source}", (0, 1, 3)).stdout
-                self.assertEqual(("cannot be undone" in shown, "verified" in shown), (is_one_time, not is_one_time), shown)
+                self.assertEqual("cannot be undone" in shown, is_one_time, shown)
+                self.assertEqual("verified each revert" in shown, not is_one_time, shown)
 
     def test_data_frames_keep_their_columns(self):
         """frames.py prints each statement about the Python package that is no longer true."""

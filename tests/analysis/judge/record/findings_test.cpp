@@ -98,6 +98,7 @@ TEST(RunFindings, FindSlowAnswersAtTheStartOfARun) {
 TEST(RunFindings, NeitherALongRunNorAnotherOutageHidesFailedRequests) {
   RecordBuilder build("shop", 30 * 86400);
   build.measure("capability", "browse", "success_ratio", .9995, v1::UNIT_RATIO);
+  build.measure("capability", "browse", "unserved_time", .0005 * 30 * 86400, v1::UNIT_DURATION);
   EXPECT_THAT(sentences(build.record), ElementsAre("0.05% of all browse requests fail."));
   add_outage(build.record, {"fire", "db", "buy"});
   EXPECT_THAT(sentences(build.record),
