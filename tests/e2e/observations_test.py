@@ -36,7 +36,8 @@ class Simulations(unittest.TestCase):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         for name, text in {
             "shop.yaml": SHOP, "staging.yaml": DEPLOYMENT,
-            "sweep.yaml": "sweep: seeds\nscenario: shop.yaml\nruns: 2\nvary: {copies: {set: components.shop.replicas, values: [1, 2]}}\n",
+            "sweep.yaml": "sweep: seeds\nscenario: shop.yaml\nruns: 2\n"
+                          "vary: {copies: {set: components.shop.replicas, values: [1, 2]}}\n",
             "week/series.json": '{"scenario":"shop","days":[{"na', "week/table.md": "**Game days:** Sta",
             "seen/measurement.json": '{"scenario":"shop","trials":[],"budget_s":600}\n',
         }.items():
@@ -236,7 +237,8 @@ class Plays(Series):
         self.assertEqual(files_in(moved), first)
         self.assertEqual([cell["status_text"] for cell in json.loads(self.printed)["days"][0]["cells"][1:]], ["holds"] * 2)
         subprocess.run([self.bin / "chokepoint", "report", moved.name, "--out=moved.html"], cwd=self.folder, check=True)
-        self.assertEqual(re.findall(r'"chokepoint report (week[^"]*)"', (self.folder / "moved.html").read_text()), [f"{moved.name}/short"])
+        self.assertEqual(re.findall(r'"chokepoint report (week[^"]*)"', (self.folder / "moved.html").read_text()),
+                         [f"{moved.name}/short"])
         second = files_in(self.folder / "week")
         (moved,) = self.play("--fault=stops", "--out=week")
         self.assertEqual(files_in(moved), second)
