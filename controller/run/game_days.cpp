@@ -440,7 +440,7 @@ Result<v1::ShowReply> GameDays::show(const std::string& id) {
   const auto notes = store_.notes_of(id);
   if (!notes) return notes.error();
   v1::ShowReply reply;
-  *reply.mutable_plan() = stored->plan;
+  *reply.mutable_plan() = stored->submitted_plan;
   *reply.mutable_status() = *status_now;
   *reply.mutable_record() = make_record(id, stored->plan, *notes);
   *reply.mutable_comparison() = compare_with_game_day(prediction_of(stored->plan), reply.record());

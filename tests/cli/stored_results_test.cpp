@@ -43,6 +43,8 @@ TEST(StoredResults, BadInputNamesItsFile) {
     ASSERT_FALSE(results) << json;
     EXPECT_THAT(results.error().message, ::testing::StartsWith("bad.json "));
   }
+  EXPECT_THAT(stored_results(R"({"kind":"run",})", "a").error().message,
+              ::testing::EndsWith("is not valid JSON"));
   EXPECT_EQ(stored_results(R"({"kind":"run","format_version":99})", "a").error().code,
             Code::conflict);
 }

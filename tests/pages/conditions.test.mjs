@@ -186,7 +186,7 @@ test('the studio draws each turning point within its range', options, async (con
   const [report] = json_of('search', write('one.yaml', 'scenario: one\ncomponents: {web: {}}\ncapabilities: {buy: web}\n'));
   const guess = { assumption: 'same-disk', text: 'the copies share no disk', is_usual: false, events: ['data'] };
   const conditions = [...REVIEW.conditions, guess];
-  const page = await open_studio(context, RANGES.replace(/faults.*\n/, ''), { ...report, conditions, condition_lines: [] });
+  const page = await open_studio(context, RANGES.replace(/faults.*\n/, ''), { ...report, conditions, condition_lines: conditions.map(({ text }) => text) });
   for (const name of ['Assumptions to check', 'Where each answer turns']) await page.getByRole('button', { name }).click();
   assert.deepEqual(await words(page.locator('.checklist li')), [busy.text, waits.text, guess.text]);
   assert.deepEqual(await words(page.locator('.turning-point')), ['63% 10% plausible range 90%', '4 s 1 s plausible range 1 min']);

@@ -83,8 +83,8 @@ bool parse_result(const std::string& json, google::protobuf::Message& message) {
   return google::protobuf::util::JsonStringToMessage(json, &message, options).ok();
 }
 
-Error no_result_error(const std::string& name) {
-  return {.message = fmt::format("{} must be a scenario or a result", name),
+Error no_result_error(const std::string& name, std::string_view flaw = "") {
+  return {.message = fmt::format("{} must be a scenario or a result{}", name, flaw),
           .hint =
               "name a .yaml file, a folder of a run, game day or sweep, or what a command "
               "printed with --json"};
@@ -130,6 +130,7 @@ Result<std::vector<StoredResult>> read_results(const std::string& json, const st
   const Result<std::string> converted = upgrade_result(json, name, ignored);
   if (!converted) return converted.error();
   const Tree tree = parse_json(*converted);
+  if (tree.is_null()) return no_result_error(name, ", but is not valid JSON");
   std::vector<StoredResult> results;
   for (std::size_t i = 0; i < (tree.is_array() ? tree.size() : 1); ++i) {
     const Tree& one = tree.is_array() ? tree[i] : tree;
