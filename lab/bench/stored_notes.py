@@ -25,6 +25,6 @@ def note_class() -> Any:
 def stored_notes(state: Path) -> list[tuple[str, dict[str, Any]]]:
     """The ID of its game day and the JSON of each note, oldest first. `state` is the controller's folder."""
     with contextlib.closing(sqlite3.connect(f"{(state / 'controller.db').resolve().as_uri()}?mode=ro", uri=True)) as database:
-        rows = database.execute("SELECT id, CAST(note AS BLOB) FROM notes ORDER BY number").fetchall()
+        rows = database.execute("SELECT CAST(id AS TEXT), CAST(note AS BLOB) FROM notes ORDER BY number").fetchall()
     return [(game_day, json_format.MessageToDict(note_class().FromString(note), preserving_proto_field_name=True))
             for game_day, note in rows]

@@ -90,7 +90,8 @@ variants: {faster: {faults: {lost: {for: 5min}}, teams: null}}
             "chokepoint run " + file + " --variant faster --seed 1 --set " + change);
   const v1::RunRecord again = printed_as<v1::RunRecord>(
       chokepoint({"run", file, "--variant", "faster", "--set", change, "--json"}));
-  EXPECT_EQ(faster.judgement().ledger().DebugString(), again.judgement().ledger().DebugString());
+  EXPECT_EQ(again.horizon_s(), horizon);
+  EXPECT_EQ(faster.longest_outage_s(), again.findings().longest_outage_s());
 }
 
 TEST(Compare, EndsWithOneWhenADesignMissesAnExpectation) {

@@ -112,7 +112,7 @@ class Loop(unittest.TestCase):
         self.assertIn("\n\nA game day failed (odd, odder): buy is down for 50 s.\n", text)
         self.assertIn("Observed in game day day-1", text)
         self.assertNotIn("Not counted: day-", text)
-        self.assertIn("a game day failed", (self.folder / "out.md").read_text())
+        self.assertIn("A game day failed (odd, odder)", (self.folder / "out.md").read_text())
         first = json.loads((self.folder / "out.sarif").read_text())["runs"][0]["results"][0]
         self.assertEqual((first["ruleId"], first["partialFingerprints"]), ("game-day", {"findingId/v1": "game-day:odd+odder"}))
         (self.folder / "old.json").write_text(self.chokepoint(*SEARCH, "--json"))

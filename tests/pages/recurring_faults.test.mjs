@@ -63,7 +63,7 @@ test('the report on a run without a fault calls no objective met', { skip }, asy
 });
 
 test('the report on a comparison has a row for each fault', { skip }, async () => {
-  assert.match(await report_on('compare'), /east-lost fails back in [^,]+, loses 10 min of writes holds back in/);
+  assert.match(await report_on('compare'), /east-lost FAILS 10 min of writes lost holds /);
 });
 
 test('the report on a year shows lost writes and missed objectives', { skip }, async () => {

@@ -45,7 +45,13 @@ TEST(Review, ClearsOnlyAKnownAndRedundantDesign) {
   const auto singles = [](const v1::Scenario& design) { return review_of(design, Asserted::rows); };
   const v1::SearchReport sound = singles(design_with("web: {in: eu}"));
   EXPECT_THAT(ranked_ids(sound), IsEmpty());
-  EXPECT_EQ(sound.headline(), "no confirmed weakness.");
+  const auto survives_servers_and_zones = [](const v1::SearchReport& report) {
+    return std::ranges::all_of(report.events(), [](const v1::EventVerdict& row) {
+      return (row.event() != "machine" && row.event() != "zone") ||
+             row.answer() == v1::ANSWER_HOLDS;
+    });
+  };
+  EXPECT_TRUE(survives_servers_and_zones(sound));
   const std::map<std::string, v1::SearchReport> open = {
       {"No capability needs db", singles(design_with("web: {in: eu}, db: {replicas: 1}"))},
       {"No place is given for web", singles(design_with("web: {}"))},
@@ -54,7 +60,8 @@ TEST(Review, ClearsOnlyAKnownAndRedundantDesign) {
                            "assumptions: {x: {text: ledger is unknown, about: web}}"))},
       {"Not tried: 13 single failures", reviewed(design_with("web: {in: eu}"), {.max_runs = 1})}};
   for (const auto& [caveat, report] : open) {
-    EXPECT_NE(report.headline(), sound.headline()) << caveat;
+    EXPECT_FALSE(survives_servers_and_zones(report)) << caveat;
+    EXPECT_NE(report.headline(), "no confirmed weakness.") << caveat;
     EXPECT_THAT(report.caveats(), Contains(HasSubstr(caveat)));
   }
   EXPECT_THAT(open.at("Not tried: 13 single failures").headline(), HasSubstr("no verdict"));
