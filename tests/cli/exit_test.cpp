@@ -43,7 +43,9 @@ int code_of_run(v1::GameDayState state, bool was_interrupted = false) {
   ended.mutable_status()->set_state(state);
   v1::GameDayOrigin& day = *ended.mutable_record()->mutable_game_day();
   day.mutable_objectives()->set_result(v1::GameDayVerdict::RESULT_MET);
-  day.mutable_prediction()->set_result(v1::GameDayVerdict::RESULT_MET);
+  day.mutable_prediction()->set_result(state == v1::GAME_DAY_STATE_MISSED
+                                           ? v1::GameDayVerdict::RESULT_MISSED
+                                           : v1::GameDayVerdict::RESULT_MET);
   return static_cast<int>(exit_of_game_day(ended, FailOn::both, was_interrupted));
 }
 

@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <string>
 #include <tuple>
 
@@ -76,12 +77,16 @@ TEST(Zones, KeepASearchFromClearingAGuess) {
     return *search(load(text_with_places(places, "campus")), {.max_failures = 1, .spare_runs = 0});
   };
   const v1::SearchReport guessed = searched("[campus/north, campus/south]");
-  EXPECT_THAT(guessed.headline(), testing::Not(testing::HasSubstr("it survives")));
+  const auto zone_lost = [](const v1::SearchReport& report) {
+    const auto row = std::ranges::find(report.events(), "zone", &v1::EventVerdict::event);
+    return row == report.events().end() ? v1::ANSWER_UNSPECIFIED : row->answer();
+  };
+  EXPECT_EQ(zone_lost(guessed), v1::ANSWER_UNKNOWN);
   EXPECT_THAT(guessed.caveats(), testing::Contains(testing::HasSubstr("campus: {level: region}")));
-  EXPECT_THAT(searched("{campus: {level: region}, campus/north: {}, campus/south: {}}").headline(),
-              testing::HasSubstr("it survives"));
-  EXPECT_THAT(searched("{campus: {level: zone}, campus/north: {}, campus/south: {}}").headline(),
-              testing::HasSubstr("campus is lost"));
+  EXPECT_EQ(zone_lost(searched("{campus: {level: region}, campus/north: {}, campus/south: {}}")),
+            v1::ANSWER_HOLDS);
+  EXPECT_EQ(zone_lost(searched("{campus: {level: zone}, campus/north: {}, campus/south: {}}")),
+            v1::ANSWER_FAILS);
 }
 
 TEST(Zones, RefuseLevelsThatContradictEachOther) {

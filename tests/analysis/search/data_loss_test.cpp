@@ -10,6 +10,7 @@
 
 #include "analysis/design/failures/data_stores.h"
 #include "analysis/design/failures/events.h"
+#include "analysis/design/protections.h"
 #include "analysis/gate/baseline.h"
 #include "analysis/judge/judgement.h"
 #include "analysis/judge/record/findings.h"
@@ -188,16 +189,13 @@ unsigned regressions_against(const v1::Scenario& design, const SearchBaseline& b
   return report.baseline().regressions();
 }
 
-TEST(DataLoss, FailsTheGateOnlyWhereTheBaselineTriedIt) {
+TEST(DataLoss, FailsTheGateAgainstAStoredBaseline) {
   const v1::Scenario hourly = store_design("backup: 1h", "rto: 8h, rpo: 1h", kRestoreTeam);
   const v1::Scenario daily = store_design("backup: 24h", "rto: 8h, rpo: 1h", kRestoreTeam);
   SearchBaseline stored{.report = review_of(hourly)};
+  for (const v1::Protection& one : protections_of(hourly)) *stored.report.add_protections() = one;
   EXPECT_EQ(regressions_against(daily, stored), 1);
   EXPECT_EQ(regressions_against(store_design("", "rto: 8h, rpo: 1h", kRestoreTeam), stored), 1);
-
-  // Version 0.3 stored no table, and destroyed no data.
-  stored.report.clear_events();
-  EXPECT_EQ(regressions_against(daily, stored), 0);
 }
 
 struct RecoveryStrategy {

@@ -77,6 +77,9 @@ class GameDayScreens : public ::testing::Test {
     impact.set_action(controller::action_text(planned));
     impact.set_from_s(at_s + 0.1);
     impact.set_to_s(at_s + 20.2);
+    v1::InjectionProgress& reverted = *day_.add_events()->mutable_injection();
+    reverted.set_id(planned.id());
+    reverted.set_step(v1::INJECTION_STEP_REVERTED);
   }
 
   void spare(const std::string& text, const std::string& cure, bool is_restart = false) {
