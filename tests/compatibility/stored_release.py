@@ -150,8 +150,13 @@ class StoredRelease(OneRelease):
             self.call(f"report {path} --out page.html")
             self.assertRegex(Path("page.html").read_text(), "<title>[^<]*(tickets|zones|hello)", path)
 
-    def test_a_search_is_refused_as_a_baseline(self):
-        self.assertIn("store it again", self.refusal(f"search {TICKETS} --max-failures 1 --baseline results/search-standby.json"))
+    def test_a_search_as_baseline_passes_no_worse_design(self):
+        line = f"search {TICKETS} --max-failures 1 --baseline results/search-standby.json"
+        if self.releases[0].startswith(("0.3", "0.4")):
+            self.assertIn("store it again", self.refusal(line))
+            return
+        (new,) = json.loads(self.call(f"{line} --json", (1,)).stdout)
+        self.assertGreater(new["baseline"]["regressions"], 0)
 
     def test_a_half_sweep_is_finished_or_refused_for_its_version(self):
         self.assertEqual(self.result("sweep report results/sweep-half")["runs_done"], "4")
