@@ -33,7 +33,7 @@ const aligned = (...searches) => rows_of(columns_of(searches)).map(({ key, cells
 
 test('rows have the order that the schema states, and new events come last', () => {
   const schema = readFileSync(new URL('../../scenarios/schema/chokepoint/v1/search.proto', import.meta.url), 'utf8');
-  const events = /message EventVerdict \{(.*?)\./s.exec(schema)[1].match(/\w+/g).filter((word) => word !== 'or');
+  const events = /message EventVerdict \{[^:]*:(.*?)\./s.exec(schema)[1].match(/\w+/g).filter((word) => word !== 'or');
   const shuffled = ['later', ...[...events].reverse()].map((event) => row(event, 'HOLDS'));
   assert.deepEqual(aligned(search('', shuffled)).map(([event]) => event), [...events, 'later']);
 });
