@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cctype>
 
 namespace chokepoint {
@@ -13,12 +14,6 @@ constexpr std::array kCredentialSuffixes = {
     "cookie",   "credential", "credentials", "authorization", "bearer"};
 // Anything below these keys can be a credential.
 constexpr std::array kOpaqueKeys = {"command", "env", "environment", "headers", "dsn", "webhook"};
-
-std::string lower_case(std::string_view text) {
-  std::string lower;
-  for (const unsigned char c : text) lower += static_cast<char>(std::tolower(c));
-  return lower;
-}
 
 std::size_t first_of(std::string_view line, std::string_view characters, std::size_t from) {
   return std::min(line.find_first_of(characters, from), line.size());
@@ -56,7 +51,7 @@ bool has_program(std::string_view rest) {
 std::string_view named_secret(std::string_view line) {
   for (std::size_t at = 0; at < line.size(); ++at) {
     const std::size_t end = first_of(line, " \t\"':=,{[", at);
-    const std::string name = lower_case(line.substr(at, end - at));
+    const std::string name = boost::to_lower_copy(std::string(line.substr(at, end - at)));
     at = end;
     const bool is_opaque = std::ranges::find(kOpaqueKeys, name) != kOpaqueKeys.end();
     if (!is_opaque && !is_credential_name(name) && !has_program(line.substr(end))) continue;
@@ -74,7 +69,7 @@ std::string_view named_secret(std::string_view line) {
 }  // namespace
 
 bool is_credential_name(std::string_view name) {
-  const std::string lower = lower_case(name);
+  const std::string lower = boost::to_lower_copy(std::string(name));
   return std::ranges::any_of(kCredentialSuffixes,
                              [&](const char* suffix) { return lower.ends_with(suffix); });
 }

@@ -65,6 +65,7 @@ bool redirect_stream(int source, int stream) {
 bool prepare_child(const Subprocess& program, pid_t parent) {
   for (int number = 1; number < NSIG; ++number) (void)std::signal(number, SIG_DFL);
   if (program.is_detached) ::setsid();
+  errno = EPERM;  // for the failures that are not those of a system call
   if (program.parent_death_signal != 0) {
     ::prctl(PR_SET_PDEATHSIG, program.parent_death_signal);
     if (::getppid() != parent) return false;

@@ -99,7 +99,7 @@ std::optional<Rejection> read_decoded(const Input& input, DecodedInput& decoded,
   // macOS keeps the attributes of a file in a binary file, whose name begins with a dot.
   if ((extension == ".yaml" || extension == ".yml" || extension == ".json") &&
       !std::filesystem::path(input.name).filename().string().starts_with('.')) {
-    binary.kind = Rejection::Kind::unconverted;
+    binary.kind = has_keys ? Rejection::Kind::broken : Rejection::Kind::unconverted;
     binary.error.hint = "save it as UTF-8";
   }
   return binary;

@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include <csignal>
-#include <cstdio>
 #include <fstream>
 #include <optional>
 
@@ -18,6 +17,7 @@
 #include "agents/system/process.h"
 #include "agents/system/wait.h"
 #include "base/shell.h"
+#include "base/subprocess.h"
 
 namespace chokepoint::agents {
 namespace {
@@ -63,22 +63,19 @@ Result<std::string> start_detached(const fs::path& config, const std::string& st
   const std::string log_path = fs::path(state) / kDetachedLog;
   const Descriptor log(
       ::open(log_path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_CLOEXEC, 0600));
-  const Descriptor input(::open("/dev/null", O_RDONLY | O_CLOEXEC));
   if (!log.is_open()) return system_error("cannot write " + log_path);
-  const std::string program = own_program();
-  (void)std::fflush(stdout);
-  const pid_t child = ::fork();
-  if (child < 0) return system_error("cannot start a process");
-  if (child == 0) {
-    ::setsid();
-    ::dup2(input.number(), STDIN_FILENO);
-    ::dup2(log.number(), STDOUT_FILENO);
-    ::dup2(log.number(), STDERR_FILENO);
-    if (::chdir("/") == 0) {
-      ::execl(program.c_str(), "chokepoint-agent", "run", "--config", config.c_str(), nullptr);
-    }
-    ::_exit(127);
+  const Result<pid_t> started =
+      start_subprocess({.words = {own_program(), "run", "--config", config},
+                        .folder = "/",
+                        .output = log.number(),
+                        .errors = log.number(),
+                        .is_detached = true,
+                        .parent_death_signal = 0});
+  if (!started) {
+    return Error{.code = Code::unavailable,
+                 .message = "cannot start the agent: " + started.error().message};
   }
+  const pid_t child = *started;
   bool has_ended = false;
   const bool is_settled = wait_until(
       [&] {

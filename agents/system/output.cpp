@@ -8,8 +8,7 @@
 namespace chokepoint::agents {
 
 Result<std::string> output_of(const std::vector<std::string>& command) {
-  const Result<SubprocessResult> run =
-      run_subprocess({.words = command, .parent_death_signal = 0}, {.merges_errors = true});
+  const Result<SubprocessResult> run = run_subprocess({.words = command}, {.merges_errors = true});
   std::string said = run ? run->output : run.error().message;
   said.erase(said.find_last_not_of('\n') + 1);
   if (run && run->has_succeeded) return said;

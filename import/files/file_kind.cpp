@@ -185,6 +185,12 @@ bool is_kustomization(const std::filesystem::path& path) {
 }
 
 bool has_importable_keys(std::string_view head) {
+  // UTF-16 without a byte order mark is not read, but must not pass for an unrelated file.
+  if (head.find('\0') != std::string_view::npos) {
+    std::string without_zeros(head);
+    std::erase(without_zeros, '\0');
+    return has_importable_keys(without_zeros);
+  }
   const auto has = [&](std::string_view signatures) { return has_signature(head, signatures); };
   return (has("apiVersion") && has("kind:|\"kind\"")) ||
          (has("^services:|\nservices:|\"services\"") &&

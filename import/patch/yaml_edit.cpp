@@ -111,7 +111,10 @@ class SlotWriter {
 Result<std::string> with_yaml_value(std::string_view text, const Slot& slot,
                                     std::string_view value) {
   SlotWriter writer(text, slot);
-  if (slot.format == Slot::Format::yaml && writer.write(std::string(value))) return writer.text();
+  if (slot.format == Slot::Format::yaml && writer.write(std::string(value))) {
+    std::string edited = writer.text();
+    if (OutlinedFile::of_text(edited).is_readable()) return edited;
+  }
   return Error{.message = fmt::format("cannot write {} there", value),
                .where = chokepoint::Span{.file = slot.file, .line = static_cast<int>(slot.line)},
                .hint = "change the value by hand"};

@@ -298,6 +298,7 @@ void use_argo_source(const Tree& tree, const Record& object, const Json& source,
     add_argo_values(tree, object, at(source, "helm"), steps, unit);
     for (const std::string& name : {std::string(".argocd-source"), ".argocd-source-" + unit.name}) {
       const Path file = folder / (name + ".yaml");
+      add_gap_if_invalid(tree, file, unit.gaps);
       add_argo_parameters(at(typed_document(content_of(file)), "helm"),
                           whole_file(tree.shown(file)).below({{"helm"}}), unit);
     }

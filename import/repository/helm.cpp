@@ -307,6 +307,7 @@ class Chart {
 
   // The values of a subchart, for its own dependencies.
   void add_defaults(const Path& file, const std::vector<std::string>& scope) {
+    add_gap_if_invalid(tree_, file, result_.gaps);
     const Json values = nested_below(scope, typed_document(content_of(file)));
     layers_.insert(layers_.begin(), {values.dump(1, ' ', false, Json::error_handler_t::replace),
                                      tree_.shown(file),

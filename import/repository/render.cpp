@@ -66,6 +66,16 @@ bool serves_deployment(const Record& object) {
          text(at(metadata, {"annotations", "helm.sh/hook"})).starts_with("test");
 }
 
+Gap unparsed_file_gap(const std::string& file, Error error) {
+  Gap gap{fmt::format("{} ({})", file, error.message), error.hint, 1};
+  if (error.where && error.hint != kRenderTemplates) {
+    error.where->file = file;
+    gap.error = std::move(error);
+  }
+  if (gap.next_step.empty()) gap.next_step = "name that file too";
+  return gap;
+}
+
 }  // namespace
 
 Renderer::Renderer(Tree& tree, bool may_render) : tree_(tree), may_render_(may_render) {}
@@ -114,15 +124,15 @@ void add_manifests(Tree& tree, const Path& file, Rendering& rendering) {
   if (documents) {
     std::ranges::copy_if(*documents, std::back_inserter(rendering.objects), is_cluster_object);
   } else if (has_importable_keys(content_of(file))) {
-    Error error = documents.error();
-    Gap gap{fmt::format("{} ({})", tree.shown(file), error.message), error.hint, 1};
-    if (error.where && error.hint != kRenderTemplates) {
-      error.where->file = tree.shown(file);
-      gap.error = std::move(error);
-    }
-    if (gap.next_step.empty()) gap.next_step = "name that file too";
-    rendering.gaps.push_back(std::move(gap));
+    rendering.gaps.push_back(unparsed_file_gap(tree.shown(file), documents.error()));
   }
+}
+
+void add_gap_if_invalid(const Tree& tree, const Path& file, std::vector<Gap>& gaps) {
+  const std::string content = content_of(file);
+  if (!typed_document(content).is_null()) return;
+  if (const Result<std::vector<Record>> documents = parse_documents(content); !documents)
+    gaps.push_back(unparsed_file_gap(tree.shown(file), documents.error()));
 }
 
 std::string kind_of(const Record& object) { return text(at(object.value, "kind")); }

@@ -60,6 +60,8 @@ Json nested_below(const std::vector<std::string>& keys, Json value);
 bool is_platform_chart(const std::string& name);
 // The Kubernetes objects of a file. A file that cannot be parsed becomes a gap.
 void add_manifests(Tree& tree, const Path& file, Rendering& rendering);
+// Adds the gap of a broken file if the file is no valid YAML, which typed_document reads as null.
+void add_gap_if_invalid(const Tree& tree, const Path& file, std::vector<Gap>& gaps);
 
 std::string kind_of(const Record& object);
 std::string name_of(const Record& object);

@@ -62,9 +62,9 @@ Running at_called_port(const Running& running) {
 }  // namespace
 
 void add_containers(Candidates& found) {
-  const Result<SubprocessResult> docker =
-      run_subprocess({.words = {"docker", "ps", "--no-trunc", "--format", "{{json .}}"}},
-                     {.time_limit = std::chrono::seconds(5)});
+  const Result<SubprocessResult> docker = run_subprocess(
+      {.words = {"docker", "ps", "--no-trunc", "--format", "{{json .}}"}, .is_detached = true},
+      {.time_limit = std::chrono::seconds(5)});
   std::istringstream lines(docker ? docker->output : "");
   for (std::string line; std::getline(lines, line);) {
     const auto container = nlohmann::json::parse(line, nullptr, /*allow_exceptions=*/false);

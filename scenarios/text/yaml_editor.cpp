@@ -76,6 +76,29 @@ std::size_t end_of_node(std::string_view text, const yaml::Outline& node) {
   return end;
 }
 
+// The end of the last line of a block collection. Merge keys are not among its children, so the
+// lines after the last child count too, up to an action of a template.
+std::size_t end_of_block(std::string_view text, const yaml::Outline& node) {
+  std::size_t end = yaml::line_end(text, end_of_node(text, node));
+  for (std::size_t next = yaml::next_token(text, end);
+       next < node.end && !text.substr(next).starts_with("{{");
+       next = yaml::next_token(text, end)) {
+    end = yaml::line_end(text, next);
+  }
+  return end;
+}
+
+// The first key of a block mapping, which may be `<<`. The mapping's anchor and tag end their line.
+std::size_t first_key_of(std::string_view text, const yaml::Outline& map) {
+  std::size_t first = map.begin;
+  for (std::size_t at = first; yaml::is_one_of(yaml::byte_at(text, at), "&!");) {
+    const std::size_t end = yaml::line_end(text, at);
+    at = yaml::next_token(text, std::min(text.find_first_of(kBlanks, at), end));
+    if (at > end) first = at;
+  }
+  return first;
+}
+
 // A merged key may stand anywhere above, so this is not always that of the last child.
 std::size_t last_key_of(const yaml::Outline& map) {
   return std::ranges::max_element(map.children, {}, &yaml::Outline::key_begin)->key_begin;
@@ -285,11 +308,11 @@ bool YamlEditor::add(const yaml::Outline& node, const yaml::Outline* parent, con
     add_in_brackets(node, added);
   } else if (node.kind == yaml::Kind::list) {
     const std::size_t dash = text.rfind('-', node.children.front().begin - 1);
-    add_lines(yaml::line_end(text, end_of_node(text, node)), added.lines(column_of(text, dash)));
+    add_lines(end_of_block(text, node), added.lines(column_of(text, dash)));
   } else {
     // A new key of a section comes first, where no action of a template encloses it.
-    add_lines(yaml::line_end(text, has_key ? node.key_begin : end_of_node(text, node)),
-              added.lines(column_of(text, last_key_of(node))));
+    add_lines(has_key ? yaml::line_end(text, node.key_begin) : end_of_block(text, node),
+              added.lines(column_of(text, first_key_of(text, node))));
   }
   return true;
 }

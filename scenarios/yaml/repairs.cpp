@@ -191,8 +191,8 @@ std::optional<Repair> repair_of(std::string_view text, const SyntaxError& error)
   if (problem == "did not find expected whitespace or line break" && is_one_of(found, "[]{}\"|>")) {
     return invalid(insertion(error.at, " "));  // !If[a, b, c]
   }
-  if (problem == "found unknown escape character" && next == '\'')
-    return invalid({error.at, {1, ""}});
+  // Go's parser, and so kubectl and Helm, accept this escape.
+  if (problem == "found unknown escape character" && next == '\'') return Repair{error.at, {1, ""}};
   if (problem == "found invalid Unicode character escape code") {
     return repair_surrogates(text, error.at);
   }

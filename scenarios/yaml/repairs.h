@@ -13,7 +13,7 @@ namespace chokepoint::yaml {
 struct Repair {
   std::size_t offset = 0;
   Replacement replacement = {};
-  bool is_valid_yaml = true;  // false if YAML 1.2 forbids the original text
+  bool is_valid_yaml = true;  // false if YAML 1.2 forbids the original text, except for \'
 };
 
 // Nothing if the text is really wrong.

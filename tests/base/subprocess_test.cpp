@@ -2,12 +2,16 @@
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
+#include <poll.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
+#include <array>
 #include <string>
 #include <thread>
 
 #include "base/descriptor.h"
+#include "base/interrupts.h"
 
 namespace chokepoint {
 namespace {
@@ -30,7 +34,8 @@ TEST(Subprocess, SaysWhyAProgramDoesNotStart) {
   EXPECT_EQ(run_subprocess({.words = {"no-such-program"}}).error().code, Code::not_found);
   EXPECT_EQ(run_subprocess({.words = {"/"}, .is_detached = true}).error().message,
             "Permission denied");
-  EXPECT_FALSE(run_subprocess({.words = {"true"}, .confine = [] { return false; }}));
+  EXPECT_EQ(run_subprocess({.words = {"true"}, .confine = [] { return false; }}).error().message,
+            "Operation not permitted");
 }
 
 TEST(Subprocess, EndsAProgramAtItsLimits) {
@@ -40,6 +45,35 @@ TEST(Subprocess, EndsAProgramAtItsLimits) {
       run_subprocess({.words = {"sleep", "1000"}}, {.time_limit = std::chrono::milliseconds(1)})
           ->end,
       End::timed_out);
+}
+
+TEST(Subprocess, MergesErrorsIntoTheOutput) {
+  const auto run = run_subprocess({.words = {"sh", "-c", "echo a; echo b >&2; echo c"}},
+                                  {.merges_errors = true});
+  EXPECT_EQ(run->output, "a\nb\nc\n");
+  EXPECT_EQ(run->errors, "");
+}
+
+TEST(Subprocess, EndsTheGroupOfADetachedProgram) {
+  std::array<int, 2> ends{};
+  ASSERT_EQ(::pipe2(ends.data(), O_CLOEXEC), 0);
+  const Descriptor reader(ends[0]);
+  Descriptor writer(ends[1]);
+  ASSERT_TRUE(run_subprocess(
+      {.words = {"sh", "-c", "sleep 100 & yes"}, .errors = writer.number(), .is_detached = true},
+      {.most_output = 1}));
+  writer.reset();
+  pollfd closed{reader.number(), 0, 0};
+  EXPECT_EQ(::poll(&closed, 1, 30'000), 1);
+}
+
+TEST(Subprocess, EndsADetachedProgramAtAHeldInterrupt) {
+  const InterruptsHeld held;
+  ASSERT_EQ(std::raise(SIGINT), 0);
+  EXPECT_EQ(run_subprocess({.words = {"sleep", "100"}, .is_detached = true})->end,
+            SubprocessResult::End::interrupted);
+  const sigset_t pending = interruptions();
+  EXPECT_EQ(::sigwaitinfo(&pending, nullptr), SIGINT);
 }
 
 TEST(Subprocess, OnlyADetachedProgramLosesOurDescriptors) {

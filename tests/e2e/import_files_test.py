@@ -50,7 +50,11 @@ class ImportFiles(unittest.TestCase):
         self.assertIn("byte order mark", self.command("import", "-", stdin=COMPOSE.encode("utf-16-le"), code=2))
         write("deploy/compose.yaml", COMPOSE)
         write("deploy/more.yaml", COMPOSE.encode("utf-16-le"))
-        self.assertIn("byte order mark", self.command("import", "deploy", "--out", "draft.yaml"))
+        self.assertIn("byte order mark", self.command("import", "deploy", code=2))
+        write("old/compose.yaml", COMPOSE)
+        self.command("search", "deploy", "--baseline", "old", code=1)
+        write("deploy/more.yaml", "colour: red\n".encode("utf-16-le"))
+        self.command("import", "deploy")
 
     def test_windows_1252_gives_the_same_draft(self):
         self.assertEqual(self.command("import", "-", stdin="wéb -> café".encode("cp1252")),

@@ -186,6 +186,18 @@ class Calls(Values):
         self.assertEqual(self.replicas(), {"shop": 4})
         self.assertIn("plugin of shop", self.unread())
 
+    def test_parameters_and_values_that_are_no_yaml_stop_the_import(self):
+        self.write("shop/Chart.yaml", CHART | {"dependencies": [{"name": "part", "repository": "file://../part"}]})
+        self.write("part/Chart.yaml",
+                   CHART | {"name": "part", "dependencies": [{"name": "web", "repository": "https://example.org"}]})
+        self.write("argo/app.yaml", argo("shop", "shop"))
+        for name in ("shop/.argocd-source.yaml", "part/values.yaml"):
+            with self.subTest(name):
+                self.write(name, "a: 1\nb: [c, , d]\n")
+                self.command("import", ".", code=2)
+                self.assertIn(name + ":2", self.said)
+            self.write(name, "# nothing\n")
+
 
 if __name__ == "__main__":
     unittest.main()

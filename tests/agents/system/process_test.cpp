@@ -12,6 +12,13 @@ namespace {
 
 std::string pid_file(const Host& host) { return (host.folder() / "pid").string(); }
 
+TEST(Process, AProgramWhoseOutputWeReadEndsWithUs) {
+  const Result<std::string> settings = output_of({"/usr/bin/setpriv", "--dump"});
+
+  ASSERT_TRUE(settings);
+  EXPECT_NE(settings->find("Parent death signal: KILL"), std::string::npos) << *settings;
+}
+
 TEST(Process, IsFoundByItsPidFileAndProgram) {
   const Host host;
 

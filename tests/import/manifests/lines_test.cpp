@@ -394,6 +394,21 @@ TEST(YamlEdit, KeepsTheLayout) {
             "a:\n  b: 2\n  {{- if .x }}\n  z: {{ .y }}\n  {{- end }}\n");
 }
 
+TEST(YamlEdit, AddsKeysBesideMergeKeys) {
+  const std::string base = "x: &x\n    z: 1\n";
+  EXPECT_EQ(edited(base + "a:\n  <<: *x\n", {"a", "b"}), base + "a:\n  b: 2\n  <<: *x\n");
+  EXPECT_EQ(edited(base + "a: &a # c\n  <<: *x\n", {"a", "b"}),
+            base + "a: &a # c\n  b: 2\n  <<: *x\n");
+  EXPECT_EQ(edited(base + "a:\n  <<:\n  - *x\n# end\n", {"b"}),
+            base + "a:\n  <<:\n  - *x\nb: 2\n# end\n");
+  EXPECT_EQ(edited(base + "r:\n- name: a\n  <<: *x\ns: 1\n", {"r", "name=a", "b"}),
+            base + "r:\n- name: a\n  <<: *x\n  b: 2\ns: 1\n");
+}
+
+TEST(YamlEdit, RefusesAResultThatIsNoYaml) {
+  EXPECT_FALSE(with_yaml_value("a: 1\n", {Slot::Format::yaml, "f", 1, 4, {}}, "[2"));
+}
+
 TEST(YamlEdit, RefusesASlotThatDoesNotFit) {
   EXPECT_EQ(edited("a: 1\n", {}, 2), "error");
   EXPECT_EQ(edited("a: 1\n", {"a", "b"}), "error");

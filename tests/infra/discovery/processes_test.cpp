@@ -1,15 +1,21 @@
 #include "infra/discovery/processes.h"
 
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <gmock/gmock.h>
+#include <poll.h>
+#include <sys/stat.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <string>
 #include <vector>
 
+#include "base/descriptor.h"
 #include "infra/discovery/allow_list.h"
 #include "infra/discovery/choose.h"
+#include "infra/discovery/containers.h"
 #include "scenarios/model/products.h"
 #include "tests/cli/temporary_folder.h"
 
@@ -60,6 +66,22 @@ class Discovery : public ::testing::Test {
   Expected described_;
   std::string sockets_ = "titles\n";
 };
+
+TEST_F(Discovery, LeavesNoChildOfDockerBehind) {
+  const fs::path fifo = proc_ / "fifo";
+  ASSERT_EQ(::mkfifo(fifo.c_str(), 0600), 0);
+  const Descriptor reader(::open(fifo.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
+  write_text(proc_ / "docker",
+             fmt::format("#!/bin/sh\nexec 3> {}\n/bin/sleep 100 &\n", fifo.string()));
+  fs::permissions(proc_ / "docker", fs::perms::owner_all);
+  const std::string path = std::getenv("PATH");
+  ::setenv("PATH", fifo.parent_path().c_str(), 1);
+  Candidates candidates;
+  add_containers(candidates);
+  ::setenv("PATH", path.c_str(), 1);
+  pollfd closed{reader.number(), 0, 0};
+  EXPECT_EQ(::poll(&closed, 1, 30'000), 1);
+}
 
 TEST_F(Discovery, FindsAServerByTheLastWordOfItsName) {
   listen("docker-registry", 5000, "/");

@@ -59,12 +59,15 @@ TEST(YamlTree, RepairsInvalidYamlOnlyOnRequest) {
                                                 {"%YAML 1.2\na: 1\n", "{<a><1>}"},
                                                 {"%FOO\na: 1\n", "{<a><1>}"},
                                                 {"{a: 1}\n{b: 2}", "{<a><1>}{<b><2>}"},
-                                                {R"("it\'s")", "<it's>"},
                                                 {"!If[a, b]", "[<a><b>]"},
                                                 {"a: b\x1B", "{<a><b\x1B>}"}}) {
     EXPECT_EQ(outcome_of(text), tree) << text;
     EXPECT_THAT(outcome_of(text, false), ::testing::HasSubstr(" at ")) << text;
   }
+}
+
+TEST(YamlTree, ReadsAnEscapedApostropheAsKubectlDoes) {
+  EXPECT_EQ(outcome_of(R"(["it\'s", "a\\'b"])", false), R"([<it's><a\'b>])");
 }
 
 TEST(YamlTree, PointsAtALastKeyWithoutAColon) {
