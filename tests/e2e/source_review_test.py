@@ -293,7 +293,7 @@ resource "aws_autoscaling_group" "web" {
                               stderr=subprocess.DEVNULL, text=True) as studio:
             try:
                 address = studio.stdout.readline().split()[0]
-                self.assertIn("Saving creates repo.yaml", studio.stdout.readline())
+                self.assertIn("Saving creates repo-draft.yaml", studio.stdout.readline())
                 with urllib.request.urlopen(address, timeout=30) as page:
                     self.assertEqual(page.status, 200)
             finally:
