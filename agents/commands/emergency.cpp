@@ -96,20 +96,15 @@ struct OrderedRevert {
   std::string order;
 };
 
-// Nothing for an empty journal without an agent.
-Result<std::optional<OrderedRevert>> order_revert(const fs::path& folder,
-                                                  const JournalChoice& choice,
-                                                  const std::string& id, bool stops_watching) {
+// An agent starts for an empty journal too, because it removes what a killed one has half written.
+Result<OrderedRevert> order_revert(const fs::path& folder, const JournalChoice& choice,
+                                   const std::string& id, bool stops_watching) {
   const Result<Journal> journal = Journal::open(folder);
   if (!journal) return journal.error();
-  const std::vector<v1::JournalEntry> entries = journal->entries();
-  for (const v1::JournalEntry& entry : entries) {
+  for (const v1::JournalEntry& entry : journal->entries()) {
     if (stops_watching && entry.undo().has_undo_command() && (id.empty() || id == entry.id()))
       stop_watching(entry.undo().undo_command());
   }
-  // A running agent may be about to write an entry.
-  if (const auto running = Connection::find(folder); entries.empty() && running && !*running)
-    return std::optional<OrderedRevert>();
   v1::AgentConfig config = choice.config.value_or(bare_config());
   config.set_state(folder);
   Result<Connection> agent = Connection::open(config, choice.config_path);
@@ -117,8 +112,7 @@ Result<std::optional<OrderedRevert>> order_revert(const fs::path& folder,
   v1::ToAgent command;
   command.mutable_revert()->set_id(id);
   std::string order = agent->send(command);
-  return std::optional(
-      OrderedRevert{.folder = folder, .agent = *std::move(agent), .order = std::move(order)});
+  return OrderedRevert{.folder = folder, .agent = *std::move(agent), .order = std::move(order)};
 }
 
 Status await_revert(OrderedRevert& revert) {
@@ -207,11 +201,10 @@ Exit revert_faults(const JournalChoice& choice, const std::string& id, bool stop
     // All get their order first, because one revert can take minutes.
     std::list<OrderedRevert> reverts;
     for (const fs::path& folder : std::exchange(folders, {})) {
-      auto ordered = order_revert(folder, choice, id, stops_watching);
-      if (!ordered) {
+      if (auto ordered = order_revert(folder, choice, id, stops_watching)) {
+        reverts.push_back(*std::move(ordered));
+      } else {
         exit = worse_exit(exit, report(ordered.error()));
-      } else if (std::optional<OrderedRevert> revert = *std::move(ordered)) {
-        reverts.push_back(*std::move(revert));
       }
     }
     for (OrderedRevert& revert : reverts) {

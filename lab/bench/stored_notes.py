@@ -8,7 +8,7 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from google.protobuf import descriptor_pb2, json_format, message_factory
+from google.protobuf import descriptor_pb2, json_format, message_factory  # type: ignore[import]
 
 SCHEMA = Path(__file__).resolve().parents[2] / "scenarios/schema"
 

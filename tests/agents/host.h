@@ -178,6 +178,7 @@ commands:
     user: "{3}"
     start: [/bin/sh, -c, "touch {0}/half; touch {0}/switched; rm {0}/half"]
     check: [/usr/bin/test, -e, {0}/switched]
+    timeout: 3s
     undo: [/bin/rm, -f, {0}/half, {0}/switched]
 load: {{cores: 2, memory: 100MB}}
 longest: 10min

@@ -152,7 +152,8 @@ class Secrets(OnOneHost):
         for top in (self.folder, pathlib.Path("/var/lib"), pathlib.Path("/run/chokepoint")):
             places |= {str(path): unpacked(path.read_bytes()) for path in top.rglob("*")
                        if path.is_file() and path not in self.own.values()}
-        leaks = {name: set(re.findall(rb"[\w-]*" + MARK.encode(), data)) for name, data in places.items() if MARK.encode() in data}
+        leaks = {name: set(re.findall(rb"[\w-]*" + MARK.encode(), data))
+                 for name, data in places.items() if MARK.encode() in data}
         self.assertEqual(leaks, {})
         # Each failure has arrived, so that the search proves something.
         for name in ("the webhook", "report.html", "junit.xml", "record.json", "events.jsonl", ".log"):
