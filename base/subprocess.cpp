@@ -105,6 +105,7 @@ pid_t spawn_child(const ChildPlan& plan) {
   sigset_t before;
   ::sigfillset(&all);
   ::pthread_sigmask(SIG_BLOCK, &all, &before);
+  // NOLINTNEXTLINE(bugprone-unsafe-functions): posix_spawn has no hook for Landlock
   const pid_t child = ::vfork();
   if (child == 0) exec_in_child(plan);
   const int failure = errno;

@@ -34,7 +34,7 @@ Status check_findings_file(const std::string& path, const SearchArguments& argum
   std::error_code ignored;
   const bool is_file = std::filesystem::is_regular_file(path, ignored);
   // Importable files below an input folder are inputs too.
-  const Status allowed = check_output(path, {arguments.file, arguments.baseline});
+  Status allowed = check_output(path, {arguments.file, arguments.baseline});
   if (!allowed && observation_at(path)) return allowed;
   if ((!allowed && allowed.error().code == Code::conflict) || (is_file && is_importable(path))) {
     return Error{.code = Code::conflict,

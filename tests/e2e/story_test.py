@@ -131,7 +131,8 @@ class Demo(Stories):
     def test_its_figures_are_those_of_the_runs(self):
         changed = ["--set", "components.continuous-trading.startup=49min"]
         story = self.data("compare", "may-2026", *self.flags, *changed)
-        runs = self.data("compare", "may-2026", *(flag for flag in self.flags if flag != "--story"), *changed)
+        variants = [name for flag, name in zip(self.flags, self.flags[1:]) if flag == "--variant"]
+        runs = [self.data("run", "may-2026", "--variant", variant, *changed) for variant in variants]
         outages = [sum(one["to_s"] - one["from_s"] for one in run["outages"] if one["capability"] == "trade") for run in runs]
         self.assertEqual([round(one["amount"]) for one in story["designs"]], [round(seconds) for seconds in outages])
         self.assertIn("07:59 Trading is back", self.prose("compare", "may-2026", *self.flags, *changed))

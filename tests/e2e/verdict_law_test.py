@@ -58,8 +58,8 @@ class Law(unittest.TestCase):
         for stored in ("objectives", "prediction", "prediction_as_written"):
             record["game_day"].pop(stored, None)
         del record["judgement"]
-        (self.folder / "record.json").write_text(json.dumps(record))
-        return self.output("compare", "plan.json", "record.json")
+        (self.folder / "observed.json").write_text(json.dumps(record))
+        return self.output("compare", "plan.json", "observed.json")
 
     def test_the_verdict_stays(self):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
