@@ -137,14 +137,15 @@ class Baseline(Workspace):
             self.expect(set(), reordered, "--seed", str(seed + 100))
             self.expect(set(), renamed, "--seed", str(seed), baselines=["old.yaml"])
 
-    def test_reads_a_result_without_findings(self):
+    def test_refuses_a_result_without_findings(self):
         sets = [{"failures": [{"kind": "component", "name": name}], "is_simulated": True, "longest_outage_s": 1860}
                 for name in ("pay", "web")]
         self.write("old.json", [{"min_outage_s": 60, "seed": "1", "candidates": [one["failures"][0] for one in sets],
                                  "capabilities": [{"capability": "buy", "sets": sets}]}])
-        report = self.expect(set(), design(), baselines=["old.json"])
-        self.assertIn("older version", report["baseline"]["caveats"][0])
-        self.expect({"NEW"}, design(db={"type": "database"}), baselines=["old.json"])
+        self.write("new.yaml", design())
+        done = self.chokepoint("search", "new.yaml", "--baseline", "old.json")
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("store it again", done.stderr)
 
     def test_refuses_bad_baselines_and_outputs(self):
         self.store(design())

@@ -66,7 +66,7 @@ class Fix(Workspace):
         fix = self.fix("shop.yaml", "--variant", "small")
 
         variant = json.loads((self.folder / "shop.yaml").read_text())["variants"]["safer"]
-        self.assertEqual(variant, {"components": {"web": {"replicas": "2"}, "db": {"startup": "2min"}}})
+        self.assertEqual(variant, {"components": {"web": {"replicas": 2}, "db": {"startup": "2min"}}})
         self.assertEqual(fix["missed_expectations"], ["short"])
 
     def test_writes_nothing_for_a_sound_design_a_dry_run_or_other_formats(self):
