@@ -39,19 +39,14 @@ class CaseJudge {
   v1::Answer answer() const { return judgement_.answer(); }
   const Rank& rank() const { return rank_; }
   const std::string& seed_warning() const { return seed_warning_; }
+  const v1::RunRecord& first_run() const { return record_; }
   v1::RunRecord take_record();
   // Only with Effort::measures_harm: one for each seed that was played.
   const std::vector<v1::TargetHarm>& harms() const { return harms_; }
 
-  void set_conditions(const std::vector<v1::Precondition>& conditions);
-  // After the conditions, and without changing the answer.
-  void add_assumptions(const std::vector<v1::Precondition>& assumptions);
-  // Their runs have reached a limit of work.
-  void leave_conditions_unfinished();
-
   // For the ends of ranges, which are tried on the run that came closest to a limit.
   const v1::RunRecord& harshest_run() const { return harshest_ ? *harshest_ : record_; }
-  Job harshest_job() const;
+  const Job& job() const { return job_; }
   const OutcomeJudge& outcome_judge();
   const Usual& usual() const { return usual_for(harshest_run().seed()); }
   CaseRunner& runner() const { return runner_; }
@@ -70,6 +65,7 @@ class CaseJudge {
   Job job_with_later_seed(std::size_t offset) const;
   v1::TargetHarm harm_of_later_run(const v1::RunRecord& run, const v1::Judgement& judgement) const;
   bool fails_with_more_load();
+  double work_of_later_seed(bool first_holds);
   void try_further_seeds();
   void add_risk(std::vector<v1::RunRecord> runs, std::vector<SeedOutcome> outcomes);
   void confirm_exactly();

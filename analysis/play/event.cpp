@@ -24,7 +24,7 @@ Event as_drawn() {
 
 Effort Effort::for_one_seed() const {
   Effort less = *this;
-  less.tries_seeds = less.seeks_conditions = less.warns_of_seeds = false;
+  less.tries_seeds = less.warns_of_seeds = false;
   return less;
 }
 

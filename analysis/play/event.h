@@ -9,6 +9,7 @@
 
 #include "analysis/play/experiment/run_cache.h"
 #include "analysis/play/experiment/shared_runs.h"
+#include "analysis/play/ranges/limit_depth.h"
 #include "analysis/play/trials/search_options.h"
 #include "base/result.h"
 #include "chokepoint/v1/scenario.pb.h"
@@ -56,20 +57,24 @@ Event as_drawn();
 
 // The default gives a full verdict. With less, the answer is that of the runs that were made.
 struct Effort {
-  bool compares_with_rest = true;     // runs the design without faults where that may excuse harm
-  bool tries_seeds = true;            // and confirms a near miss with an exact run
-  bool tries_ends = true;             // of ranges and plausible values
-  bool seeks_conditions = true;       // needs both of the above
-  bool judges_each_case = false;      // also after one has failed
-  bool warns_of_seeds = false;        // see PlayedCase::seed_warning
-  bool measures_harm = false;         // see Played::harms
-  bool widens_harm = true;            // that harm also covers the ends of ranges
-  double work_of_step = kWorkOfStep;  // at most, for the conditions
+  bool compares_with_rest = true;  // runs the design without faults where that may excuse harm
+  bool tries_seeds = true;         // and confirms a near miss with an exact run
+  bool tries_ends = true;          // of ranges and plausible values
+  LimitDepth limits = LimitDepth::none;  // needs both of the above
+  bool judges_each_case = false;         // also after one has failed
+  bool warns_of_seeds = false;           // see PlayedCase::seed_warning
+  bool measures_harm = false;            // see Played::harms
+  bool widens_harm = true;               // that harm also covers the ends of ranges
+  double work_of_step = kWorkOfStep;     // at most, for spare capacity and for the limits
   unsigned workers = 1;
   OnProgress progress = {};
   IsCancelled is_cancelled = {};
+  // Optional, and only for `play`. Gets each first run that is the worst so far, judged alone.
+  std::function<void(const v1::RunRecord&)> on_first_run = {};
   const RunCache* cache = nullptr;
   const SharedRuns* first_runs = nullptr;  // keeps the first run of each case for a later play
+
+  bool gives_full_verdict() const { return tries_seeds && tries_ends; }
 
   // For one of many runs that differ in their seeds.
   Effort for_one_seed() const;

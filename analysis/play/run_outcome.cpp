@@ -13,6 +13,12 @@
 namespace chokepoint::sim {
 namespace {
 
+bool has_outcome(const v1::Judgement& judgement) {
+  return !judgement.faults().empty() && judgement.answer() != v1::ANSWER_UNKNOWN;
+}
+
+}  // namespace
+
 // A triggered fault is part of the system, unless nothing else has happened. For `any zone` and
 // `any machine`, the record says which one was hit.
 Failures played_failures(const v1::Scenario& design, const v1::RunRecord& record,
@@ -38,24 +44,17 @@ Failures played_failures(const v1::Scenario& design, const v1::RunRecord& record
   return failures;
 }
 
-bool has_outcome(const v1::Judgement& judgement) {
-  return !judgement.faults().empty() && judgement.answer() != v1::ANSWER_UNKNOWN;
-}
-
-}  // namespace
-
 void set_doubt(const v1::Scenario& design, const v1::Doubt& doubt, v1::Judgement& judgement) {
   *judgement.mutable_doubt() = doubt;
   judgement.set_reason(doubted_reason(design, judgement));
   judgement.set_answer(v1::ANSWER_UNKNOWN);
 }
 
-Outcome played_outcome(const OutcomeJudge& judge, const v1::RunRecord& record,
-                       const v1::Judgement& judgement, v1::SearchRun& observed) {
-  const v1::Scenario& design = judge.view().design;
-  observed = observe_run(design, record, findings::assess(record), judgement.harm(), {});
+v1::SearchRun observed_in(const v1::Scenario& design, const v1::RunRecord& record,
+                          const v1::RunFindings& found, const v1::Judgement& judgement) {
+  v1::SearchRun observed = observe_run(design, record, found, judgement.harm(), {});
   observed.clear_has_feedback();  // case_judge.h tries the other seeds
-  return judge.outcome_of(played_failures(design, record, judgement), observed);
+  return observed;
 }
 
 v1::Judgement outcome_of_run(const v1::Scenario& design, const v1::RunRecord& record,
@@ -68,11 +67,12 @@ v1::Judgement outcome_of_run(const v1::Scenario& design, const v1::RunRecord& re
 v1::Judgement outcome_of_run(const OutcomeJudge& judge, const v1::RunRecord& record,
                              v1::Judgement judgement) {
   if (!has_outcome(judgement)) return judgement;
-  v1::SearchRun observed;
-  const Outcome outcome = played_outcome(judge, record, judgement, observed);
+  const v1::Scenario& design = judge.view().design;
+  const v1::SearchRun observed = observed_in(design, record, findings::assess(record), judgement);
+  const Outcome outcome = judge.outcome_of(played_failures(design, record, judgement), observed);
   judgement.mutable_chains()->Assign(outcome.chains.begin(), outcome.chains.end());
   judgement.mutable_causes()->Assign(outcome.causes.begin(), outcome.causes.end());
-  if (outcome.doubt) set_doubt(judge.view().design, *outcome.doubt, judgement);
+  if (outcome.doubt) set_doubt(design, *outcome.doubt, judgement);
   return judgement;
 }
 

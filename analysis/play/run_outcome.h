@@ -20,9 +20,11 @@ v1::Judgement outcome_of_run(const v1::Scenario& design, const v1::RunRecord& re
 v1::Judgement outcome_of_run(const OutcomeJudge& judge, const v1::RunRecord& record,
                              v1::Judgement judgement);
 
-// The outcome behind that judgement. It points to `observed`, which this fills.
-Outcome played_outcome(const OutcomeJudge& judge, const v1::RunRecord& record,
-                       const v1::Judgement& judgement, v1::SearchRun& observed);
+// The two arguments of OutcomeJudge::outcome_of for that judgement.
+Failures played_failures(const v1::Scenario& design, const v1::RunRecord& record,
+                         const v1::Judgement& judgement);
+v1::SearchRun observed_in(const v1::Scenario& design, const v1::RunRecord& record,
+                          const v1::RunFindings& found, const v1::Judgement& judgement);
 
 // Makes the answer unknown.
 void set_doubt(const v1::Scenario& design, const v1::Doubt& doubt, v1::Judgement& judgement);

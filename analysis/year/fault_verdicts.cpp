@@ -52,7 +52,7 @@ Status add_fault_verdicts(const v1::Scenario& scenario, const YearOptions& optio
               .demand_from = demand_from_for_peak(scenario)}},
             own_faults()};
   };
-  return play_each(open.size(), play_at, {.seeks_conditions = false, .workers = options.workers},
+  return play_each(open.size(), play_at, {.workers = options.workers},
                    [&](std::size_t index, const Result<Played>& played) -> Status {
                      if (!played) return played.error();
                      correct(played->worst().record.judgement(), *open[index].second);

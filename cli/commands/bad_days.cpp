@@ -7,7 +7,6 @@
 
 #include "analysis/compare/days/day_cases.h"
 #include "base/escape.h"
-#include "cli/terminal/progress.h"
 #include "import/files/file_kind.h"
 #include "scenarios/loader/file_kinds.h"
 #include "scenarios/loader/library.h"
@@ -37,17 +36,14 @@ Finding<std::vector<sim::Day>> days_in(const std::string& file, const Io& io,
 
 Finding<sim::PlayedCase> play_day(const sim::Design& design, const std::string& against,
                                   const std::string& name, const sim::Effort& effort,
-                                  const Io& io) {
+                                  Progress& progress, const Io& io) {
   const Finding<std::vector<sim::Day>> days = days_in(against, io, sim::variant_of_day(name));
   if (!days) return days.errors;
   const Result<sim::Day> day = sim::day_named(days.value, name);
   if (!day) return day.error();
-  Result<sim::Played> played = [&] {
-    Progress progress(io.err, "runs of the day");
-    sim::Effort shown = effort;
-    shown.progress = progress.callback();
-    return sim::play(design, sim::bad_day(*day), shown);
-  }();
+  progress.set_label("runs of the day");
+  Result<sim::Played> played = sim::play(design, sim::bad_day(*day), effort);
+  progress.clear();
   if (!played) {
     Error error = played.error();
     error.message = fmt::format("cannot play the day '{}': {}", name, error.message);

@@ -8,6 +8,7 @@
 #include "analysis/play/play.h"
 #include "cli/files/scenario_source.h"
 #include "cli/terminal/fail.h"
+#include "cli/terminal/progress.h"
 
 namespace chokepoint::cli {
 
@@ -15,8 +16,10 @@ namespace chokepoint::cli {
 Finding<std::vector<sim::Day>> days_in(const std::string& file, const Io& io,
                                        const std::string& variant = "");
 
-// Plays the day of this name from `against`, and says which of its cases is the worst.
+// Plays the day of this name from `against`, and says which of its cases is the worst. `progress`
+// is the one that the effort reports to.
 Finding<sim::PlayedCase> play_day(const sim::Design& design, const std::string& against,
-                                  const std::string& name, const sim::Effort& effort, const Io& io);
+                                  const std::string& name, const sim::Effort& effort,
+                                  Progress& progress, const Io& io);
 
 }  // namespace chokepoint::cli

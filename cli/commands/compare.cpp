@@ -1,11 +1,13 @@
 #include "cli/commands/compare.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdint>
 #include <filesystem>
 #include <map>
+#include <span>
 #include <utility>
 
 #include "analysis/compare/equal_time.h"
@@ -31,6 +33,7 @@
 #include "cli/render/designs.h"
 #include "cli/render/json.h"
 #include "cli/render/judgement.h"
+#include "cli/render/provisional_table.h"
 #include "cli/render/told_story.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/signals.h"
@@ -93,11 +96,17 @@ Finding<ComparedPlay> compared_play(const ScenarioSource& source, const CompareA
 enum class Shown : std::uint8_t { figures, gains, verdicts };
 
 // An incident is one night, so its gains are those of one run.
-sim::Effort effort_for(Shown shown, const std::vector<ComparedPlay>& plays, sim::Effort effort) {
+sim::Effort effort_for(Shown shown, const std::vector<ComparedPlay>& plays,
+                       const CompareArguments& arguments, sim::Effort effort) {
   const bool is_replay = is_incident(plays.front().design.scenario);
   if (shown == Shown::figures || (shown == Shown::gains && is_replay)) return effort.for_figures();
   effort.measures_harm = plays.size() > 1 && !is_replay;
-  if (shown == Shown::gains) effort.seeks_conditions = effort.tries_ends = false;
+  if (shown == Shown::gains) effort.tries_ends = false;
+  // The terminal shows no conditions beside the runs.
+  const bool has_table =
+      arguments.output == Output::json || !arguments.markdown.empty() || !arguments.junit.empty();
+  if (arguments.on_cell || (has_table && !arguments.tells_story))
+    effort.limits = limits_of_table(arguments, plays.size());
   return effort;
 }
 
@@ -114,7 +123,7 @@ Finding<sim::ComparedRuns> play_designs(const ScenarioSource& source,
   Playing playing(io, label);
   Result<std::vector<sim::AlignedRun>> runs = sim::play_for_equal_time(
       plays.size(), [&](std::size_t index) { return plays[index].design_and_event(); },
-      effort_for(shown, plays, playing.effort()));
+      effort_for(shown, plays, arguments, playing.effort()));
   playing.progress().clear();
   if (!runs) return runs.error();
   sim::ComparedRuns designs;
@@ -155,7 +164,10 @@ Exit exit_for(const Records& records, const CompareArguments& arguments) {
 Finding<sim::RecurringFaults> play_recurring_faults(const ScenarioSource& source,
                                                     const CompareArguments& arguments,
                                                     const Records& calm, const Io& io) {
-  const Playing playing(io, "faults");
+  Playing playing(io, "faults");
+  sim::Effort effort = playing.effort();
+  if (!arguments.tells_story) effort.limits = limits_of_table(arguments, calm.size());
+  std::vector<std::string> known;
   std::map<std::pair<std::size_t, std::string>, ComparedPlay> open;
   Errors errors;
   const auto play_of = [&](std::size_t design, const std::string& fault) {
@@ -166,10 +178,15 @@ Finding<sim::RecurringFaults> play_recurring_faults(const ScenarioSource& source
   const auto label = [&](std::size_t design, const std::string& fault, sim::PlayedCase worst) {
     v1::RunRecord record = open.extract({design, fault}).mapped().labelled(std::move(worst));
     if (arguments.on_cell) arguments.on_cell(record);
+    if (arguments.output != Output::json && shows_rows_so_far(io)) {
+      known.push_back(verdict_line(fault, record, colour_for(io.err)));
+      const std::size_t count = std::min(known.size(), playing.progress().most_lines_above());
+      playing.progress().show_above(fmt::format("{}", fmt::join(std::span(known).last(count), "")));
+    }
     return record;
   };
   Result<sim::RecurringFaults> played =
-      sim::play_recurring_faults({arguments.file, calm, play_of, label}, playing.effort());
+      sim::play_recurring_faults({arguments.file, calm, play_of, label}, effort);
   if (!errors.empty()) return errors;
   if (!played) return played.error();
   return *std::move(played);
@@ -360,6 +377,13 @@ Status resolve_fault_flag(const Io& io, CompareArguments& arguments) {
 }
 
 }  // namespace
+
+sim::LimitDepth limits_of_table(const CompareArguments& arguments, std::size_t designs) {
+  if (arguments.seeks_all_limits) return sim::LimitDepth::all;
+  const bool is_ranking = std::cmp_greater(designs, kDesignsSideBySide) &&
+                          arguments.markdown.empty() && arguments.junit.empty();
+  return is_ranking ? sim::LimitDepth::none : sim::LimitDepth::first;
+}
 
 Finding<sim::ComparedRuns> simulate_designs(const ScenarioSource& source,
                                             const CompareArguments& arguments, const Io& io) {

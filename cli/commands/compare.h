@@ -2,12 +2,14 @@
 // chokepoint compare: several designs with the same events and seeds, or a prediction with a
 // game day.
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <string>
 #include <vector>
 
 #include "analysis/compare/designs.h"
+#include "analysis/play/ranges/limit_depth.h"
 #include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/story.pb.h"
@@ -35,9 +37,13 @@ struct CompareArguments {
   std::string markdown = {};           // files to write; "-" is standard output
   std::string junit = {};
   bool fails_on_system = false;
+  bool seeks_all_limits = false;
   // Gets the run behind each cell of a table.
   std::function<void(const v1::RunRecord&)> on_cell = {};
 };
+
+// The limits that the outputs show, in a table of so many designs.
+sim::LimitDepth limits_of_table(const CompareArguments& arguments, std::size_t designs);
 
 // The runs of all designs, in their order. Those without a horizon are as long as the longest run.
 Finding<sim::ComparedRuns> simulate_designs(const ScenarioSource& source,

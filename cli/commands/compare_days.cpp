@@ -149,8 +149,9 @@ Finding<v1::DesignTable> table_of_days(const DesignSources& sources,
                             .label = label};
   for (const DesignColumn& one : designs.value)
     request.columns.push_back({one.name, one.source->name(), one.design});
-  const bool shows_rows = arguments.output != Output::json && arguments.on_cell == nullptr;
-  Result<v1::DesignTable> table = TableDisplay(io).play(std::move(request), shows_rows);
+  Result<v1::DesignTable> table =
+      TableDisplay(io).play(std::move(request), limits_of_table(arguments, designs.value.size()),
+                            arguments.output != Output::json);
   if (!table) return table.error();
   return *std::move(table);
 }

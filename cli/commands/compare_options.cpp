@@ -55,6 +55,7 @@ Subcommand add_compare(CLI::App& app) {
       ->allow_extra_args(false);
   return {command, [parsed, flags](const Io& io) {
             parsed->output = flags->output();
+            parsed->seeks_all_limits = flags->is_detailed;
             return compare(*parsed, io);
           }};
 }

@@ -150,13 +150,19 @@ void add_finding_playbacks(const ScenarioSource& source, const SearchArguments& 
 }
 
 // Reviews each design. That takes seconds and a column each, so of many only the first is reviewed,
-// unless `--variant` names them.
+// unless `--variant` names them. Beside a table of bad days, the user must ask for more than one.
 void add_searches(const ScenarioSource& source, const ReportArguments& arguments,
                   const std::vector<v1::RunRecord>& runs, v1::Report& report, const Io& io) {
   constexpr std::size_t kMostUnnamedDesigns = 4;
-  const std::size_t count =
-      arguments.variants.empty() && runs.size() > kMostUnnamedDesigns ? 1 : runs.size();
-  SearchArguments each{.seed = arguments.seed};
+  const bool has_table = !arguments.against.empty();
+  const bool reviews_each = has_table
+                                ? arguments.reviews_all
+                                : !arguments.variants.empty() || runs.size() <= kMostUnnamedDesigns;
+  if (has_table && !reviews_each && !report.searches().empty()) return;
+  const std::size_t count = reviews_each ? runs.size() : 1;
+  SearchArguments each{
+      .seed = arguments.seed,
+      .limits = arguments.seeks_all_limits ? sim::LimitDepth::all : sim::LimitDepth::first};
   for (const std::string& input : arguments.inputs) {
     const auto found = has_record(input) ? game_days_in({input}) : std::vector<v1::RunRecord>();
     if (found && !found->empty()) each.game_days.push_back(input);
@@ -215,6 +221,7 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
                                  .faults = faults,
                                  .seed = arguments.seed,
                                  .plays_examples = false,
+                                 .seeks_all_limits = arguments.seeks_all_limits,
                                  .on_cell = playback_collector(report)};
   const auto played = simulate_designs(source, designs, io);
   if (!played) return fail(io, played);
@@ -317,6 +324,7 @@ Finding<v1::DesignTable> table_against_days(const std::deque<ScenarioSource>& sc
                        {.variants = arguments.variants,
                         .seed = arguments.seed,
                         .against = arguments.against,
+                        .seeks_all_limits = arguments.seeks_all_limits,
                         .on_cell = playback_collector(report)},
                        io);
 }

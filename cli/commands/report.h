@@ -21,6 +21,8 @@ struct ReportArguments {
   std::string title = {};    // empty: the name of the first scenario
   std::string out = "report.html";
   std::string against = {};  // a file of bad days
+  bool reviews_all = false;  // with `against`, only the first design is reviewed otherwise
+  bool seeks_all_limits = false;
 };
 
 // Exit::met when the page was written, whatever it says.

@@ -35,7 +35,12 @@ Subcommand add_report(CLI::App& app) {
   command->add_flag("--year", arguments.has_year, "Add the expected year of recurring faults");
   command->add_flag("--outages", arguments.has_outages, "Add replays of real outages");
   add_faults(*command, arguments.faults);
-  add_against(*command, arguments.against);
+  command
+      ->add_flag("--all-reviews", arguments.reviews_all,
+                 "With --against, review each design and not only the first")
+      ->needs(add_against(*command, arguments.against));
+  command->add_flag("--details", arguments.seeks_all_limits,
+                    "Find the limits of all assumed and open values");
   return {command, [parsed](const Io& io) { return report(*parsed, io); }};
 }
 

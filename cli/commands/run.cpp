@@ -179,9 +179,19 @@ Finding<sim::PlayedCase> play_faults(const ScenarioSource& source, sim::Design d
   Playing playing(io);
   sim::Effort effort = playing.effort();
   effort.warns_of_seeds = arguments.output != Output::json;
+  effort.limits = arguments.seeks_all_limits ? sim::LimitDepth::all : sim::LimitDepth::first;
   if (!arguments.tries_other_seeds) effort = effort.for_one_seed();
+  if (arguments.output != Output::json && arguments.tries_other_seeds && shows_rows_so_far(io)) {
+    effort.on_first_run = [&](const v1::RunRecord& first) {
+      playing.progress().set_label("confirming");
+      playing.progress().show_above(provisional_story(first, colour_for(io.err)));
+    };
+  }
   if (!arguments.day.empty()) {
-    Finding<sim::PlayedCase> day = play_day(design, arguments.against, arguments.day, effort, io);
+    sim::Effort of_day = effort;
+    if (!arguments.faults.empty()) of_day.limits = sim::LimitDepth::none;
+    Finding<sim::PlayedCase> day =
+        play_day(design, arguments.against, arguments.day, of_day, playing.progress(), io);
     if (!day || arguments.faults.empty()) return day;
     const sim::Job& job = day.value.job;
     design = {job.scenario, job.options, source.loader({arguments.variant, job.options.overrides})};

@@ -36,6 +36,7 @@ struct RunArguments {
   std::string against = {};                // a file of bad days; empty: that of the library
   std::string day = {};                    // played instead of the scenario's faults
   bool fails_on_system = false;
+  bool seeks_all_limits = false;
 };
 
 // Exit::met or Exit::missed after a run, with several seeds the worst of them. As fail() says when

@@ -10,7 +10,8 @@ namespace chokepoint::cli {
 Result<sim::ChosenFinding> announce_finding(const ScenarioSource& source,
                                             const Selection& selection, std::uint64_t seed,
                                             const std::string& name, const Io& io) {
-  SearchArguments arguments{.seed = seed, .depth = sim::SearchDepth::findings};
+  SearchArguments arguments{
+      .seed = seed, .depth = sim::SearchDepth::findings, .limits = sim::LimitDepth::none};
   const auto search_one = [&](const Selection& design,
                               bool is_exhaustive) -> Result<v1::SearchReport> {
     arguments.variants = {design.variant};

@@ -79,6 +79,7 @@ Subcommand add_run(CLI::App& app) {
   return {command, [parsed, flags, seeds](const Io& io) {
             parsed->tries_other_seeds = seeds->empty();
             parsed->output = flags->output();
+            parsed->seeks_all_limits = flags->is_detailed;
             return run(*parsed, io);
           }};
 }

@@ -172,6 +172,8 @@ Result<sim::SearchOptions> search_options_of(const SearchArguments& arguments,
       .max_runs = arguments.max_runs,
       .workers = usable_processors(),
       .progress = progress,
+      .seeks_conditions = arguments.baseline.empty(),
+      .limits = arguments.limits,
       .memory = arguments.memory,
       // These two show or cure every finding.
       .is_exhaustive = arguments.is_exhaustive || arguments.shows_all || !arguments.fix.empty(),
@@ -253,6 +255,9 @@ Finding<std::vector<v1::SearchReport>> search_designs(const ScenarioSource& sour
 Exit search(const SearchArguments& given, const Io& io) {
   SearchArguments arguments = given;
   arguments.depth = sim::depth_for(use_of(given));
+  arguments.limits = given.shows_all     ? sim::LimitDepth::all
+                     : given.fix.empty() ? sim::LimitDepth::first
+                                         : sim::LimitDepth::none;
   if (const Status safe = check_search_outputs(arguments); !safe) return fail(io, safe.error());
   const Result<sim::IsCancelled> is_cancelled = cancellation(arguments.time_limit);
   if (!is_cancelled) return fail(io, is_cancelled.error());

@@ -18,6 +18,7 @@
 #include "cli/commands/playing.h"
 #include "cli/commands/search_outputs.h"
 #include "cli/render/design_table.h"
+#include "cli/render/first_screen.h"
 #include "cli/render/json.h"
 #include "cli/render/review.h"
 #include "cli/terminal/fail.h"
@@ -82,8 +83,7 @@ class FixCommand {
         source_.design({variant_.of, arguments_.overrides},
                        {.seed = arguments_.seed, .samples_components = false});
     if (!design) return fail(io_, design);
-    Result<sim::FixedDays> fixed =
-        sim::fix_days(design.value, days.value, Playing(io_, "trial of remedies").effort());
+    Result<sim::FixedDays> fixed = find_fix(design.value, days.value);
     if (!fixed) return fail(io_, fixed.error());
     std::string closing;
     if (v1::Fix& fix = *fixed->report.mutable_fix(); !fixed->overrides.empty()) {
@@ -126,8 +126,20 @@ class FixCommand {
     return error;
   }
 
+  bool shows_news() const { return arguments_.output != Output::json && shows_rows_so_far(io_); }
+
+  Result<sim::FixedDays> find_fix(const sim::Design& design,
+                                  const std::vector<sim::Day>& days) const {
+    Playing playing(io_, "trial of remedies");
+    if (!shows_news()) return sim::fix_days(design, days, playing.effort());
+    return sim::fix_days(design, days, playing.effort(), [&](const v1::DaysFix& so_far) {
+      playing.progress().show_above(days_fix_text(so_far, colour_for(io_.err)) + "\n");
+    });
+  }
+
   Result<sim::FixedDesign> find_fix(const v1::SearchReport& before) const {
     Progress progress(io_.err, "trial of remedies");
+    if (shows_news()) progress.show_above(list_of_weaknesses(before, colour_for(io_.err)) + "\n");
     const Result<sim::SearchOptions> options = search_options_of(arguments_, progress.callback());
     if (!options) return options.error();
     const sim::DesignLoader load =

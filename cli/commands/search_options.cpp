@@ -98,7 +98,8 @@ Subcommand add_search(CLI::App& app) {
       ->add_option("--max-runs", arguments.max_runs,
                    "Maximum number of simulated runs (enough for all single failures)")
       ->check(CLI::PositiveNumber);
-  command->add_flag("--all", arguments.shows_all, "Show all findings in full, and all cut sets");
+  command->add_flag("--all", arguments.shows_all,
+                    "Show all findings in full, all cut sets and all limits");
   command->add_flag_callback(
       "--exhaustive", [&arguments] { arguments.is_exhaustive = arguments.lifts_limits = true; },
       "Play every run to its end, and lift the limits of work");

@@ -11,7 +11,8 @@ std::string refuse_negative(const std::string& text) {
 }  // namespace
 
 void add_details(CLI::App& command, bool& is_detailed) {
-  command.add_flag("--details", is_detailed, "Show events, measures and expectations in tables");
+  command.add_flag("--details", is_detailed,
+                   "Show events, measures and expectations in tables, and find all limits");
 }
 
 void add_faults(CLI::App& command, std::vector<std::string>& faults) {

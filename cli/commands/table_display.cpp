@@ -6,7 +6,8 @@
 
 namespace chokepoint::cli {
 
-Result<v1::DesignTable> TableDisplay::play(sim::TableRequest request, bool shows_rows) {
+Result<v1::DesignTable> TableDisplay::play(sim::TableRequest request, sim::LimitDepth limits,
+                                           bool shows_rows) {
   if (shows_rows && shows_rows_so_far(io_)) {
     request.on_news = [this](const sim::TableSoFar& so_far) {
       news_ = &so_far;
@@ -14,6 +15,7 @@ Result<v1::DesignTable> TableDisplay::play(sim::TableRequest request, bool shows
     };
   }
   sim::Effort effort = playing_.effort();
+  effort.limits = limits;
   effort.progress = [this](sim::WorkProgress work) {
     work.unit = "cells";
     playing_.progress().show(work);

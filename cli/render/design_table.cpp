@@ -161,6 +161,8 @@ std::string reasons_and_commands(const v1::DesignTable& table, Colour colour) {
         text += hanging_lines("  ", cell.judgement().harm().text(), colour);
       if (!cell.judgement().reason().empty())
         text += hanging_lines("  ", cell.judgement().reason(), colour);
+      for (const v1::Precondition& one : cell.judgement().conditions())
+        text += hanging_lines("  [ ] ", one.text(), colour);
       if (!cell.reproduce().empty()) text += "  " + escape_line(cell.reproduce()) + "\n";
     }
   }
@@ -234,7 +236,8 @@ std::string days_fix_text(const v1::DaysFix& report, Colour colour) {
   text += "\n";
   for (int index = 0; index < fix.remedies_size(); ++index)
     text += hanging_lines(fmt::format("  {}. ", index + 1), fix.remedies(index).text(), colour);
-  if (!fix.remedies().empty()) text += hanging_lines("  ", fix.cost_text(), colour) + "\n";
+  if (!fix.cost_text().empty()) text += hanging_lines("  ", fix.cost_text(), colour);
+  if (!fix.remedies().empty()) text += "\n";
   Table grid(std::vector(4, Align::left), Table::Narrowing::evenly);
   grid.add({{""}, {"before", Tone::strong}, {"after", Tone::strong}, {"changes", Tone::strong}});
   std::string below;

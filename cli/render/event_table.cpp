@@ -8,9 +8,10 @@
 #include <vector>
 
 #include "analysis/design/failures/events.h"
+#include "analysis/play/words/condition_words.h"
 #include "analysis/search/review/listing.h"
-#include "cli/render/conditions.h"
 #include "cli/render/finding_text.h"
+#include "cli/render/judgement.h"
 #include "cli/render/table.h"
 
 namespace chokepoint::cli {
@@ -30,17 +31,17 @@ std::string finding_pointer(const v1::SearchReport* report, const v1::EventVerdi
 // A failing row points to its finding, and gives no cause of its own.
 std::string row_details(const v1::SearchReport* report, const v1::EventVerdict& row) {
   std::vector<std::string> parts;
-  if (!row.conditions().empty()) parts.push_back(first_condition(row));
-  if (!row.outcome().empty() && (row.conditions().empty() || row.answer() == v1::ANSWER_HOLDS))
-    parts.push_back((parts.empty() ? "" : "then ") + row.outcome());
   const std::string pointer = finding_pointer(report, row);
+  parts.push_back(row.outcome());
   if (row.answer() == v1::ANSWER_HOLDS) {
     parts.push_back(row.reason());
-  } else if (row.answer() == v1::ANSWER_FAILS && !pointer.empty()) {
-    parts.push_back(pointer);
-  } else if (row.conditions().empty()) {
-    parts.push_back(located_reason(row));
+  } else {
+    parts.push_back(row.answer() == v1::ANSWER_FAILS && !pointer.empty() ? pointer
+                                                                         : located_reason(row));
   }
+  // The checklist has the conditions of an unknown row, after which its question would be lost.
+  if (row.answer() == v1::ANSWER_HOLDS)
+    parts.push_back(sim::conditions_clause(row.answer(), row.conditions()));
   std::erase(parts, "");
   return fmt::format("{}", fmt::join(parts, "; "));
 }
@@ -54,10 +55,10 @@ std::string one_design_table(const EventColumn& column, const std::vector<EventR
   std::string text;
   for (const EventRow& row : rows) {
     const v1::EventVerdict& cell = *row.cells.front();
-    const std::string answer = answer_cell(cell).text;
+    const Cell answer = judged_cell(cell.answer());
     text += fmt::format("  {:<{}}  {}", row.title, title_width,
-                        paint(answer, answer_cell(cell).tone, colour));
-    std::size_t gap = kAnswerWidth + 1 - answer.size();
+                        paint(answer.text, answer.tone, colour));
+    std::size_t gap = kAnswerWidth + 1 - answer.text.size();
     for (const std::string& line : wrap(row_details(column.report, cell), kLineWidth - indent)) {
       text += (line.empty() ? "" : std::string(gap, ' ') + line) + "\n";
       gap = indent;
@@ -68,7 +69,7 @@ std::string one_design_table(const EventColumn& column, const std::vector<EventR
 
 std::string conditions_below(const EventColumn& column, Colour colour) {
   if (column.report == nullptr || column.report->condition_lines().empty()) return "";
-  std::string text = "\n  It holds if:\n";
+  std::string text = "\n  Assumptions to check:\n";
   for (const std::string& line : column.report->condition_lines())
     text += hanging_lines("  [ ] ", line, colour);
   return text;
@@ -97,13 +98,10 @@ std::string side_by_side_table(const std::vector<EventColumn>& columns,
             cell->outcome().empty() || cell->answer() == v1::ANSWER_UNKNOWN ||
             (cell->answer() == v1::ANSWER_HOLDS && cell->has_recovery_s() &&
              cell->recovery_s() <= 0 && cell->lost_writes_s() <= 0 && !cell->has_load_factor());
-        Cell& shown = cells.emplace_back(answer_cell(*cell));
-        if (!cell->conditions().empty()) {
-          shown.text += " " + cell->conditions(0).text() + (is_plain ? "" : ";");
-        } else if (!is_plain) {
-          shown.text += ":";
-        }
-        if (!is_plain) shown.text += " " + cell->outcome();
+        Cell& shown = cells.emplace_back(judged_cell(cell->answer()));
+        if (!is_plain) shown.text += ": " + cell->outcome();
+        const std::string clause = sim::conditions_clause(cell->answer(), cell->conditions());
+        if (!clause.empty()) shown.text += "; " + clause;
       }
       table.add(std::move(cells));
     }
@@ -147,16 +145,7 @@ std::string keep_first_thefts(std::size_t most, std::vector<EventRow>& rows) {
 
 std::vector<EventColumn> event_columns(const v1::SearchReport& report) {
   if (report.baseline().events().empty()) return {{"", &report.events(), &report}};
-  // The search of an old design seeks no conditions, so "holds if" would look like a change.
-  const auto has_conditions = [](const auto& rows) {
-    return std::ranges::any_of(
-        rows, [](const v1::EventVerdict& row) { return !row.conditions().empty(); });
-  };
-  const bool omits_them =
-      has_conditions(report.events()) && !has_conditions(report.baseline().events());
-  return {
-      {omits_them ? "baseline (assumptions not listed)" : "baseline", &report.baseline().events()},
-      {"now", &report.events(), &report}};
+  return {{"baseline", &report.baseline().events()}, {"now", &report.events(), &report}};
 }
 
 std::vector<EventColumn> event_columns(const std::vector<v1::SearchReport>& reports) {

@@ -7,11 +7,11 @@
 #include <cstddef>
 #include <utility>
 
-#include "analysis/judge/harm.h"
 #include "analysis/judge/record/findings.h"
 #include "analysis/judge/record/no_fault.h"
 #include "analysis/judge/record/no_verdict.h"
 #include "analysis/judge/record/reading.h"
+#include "analysis/play/words/condition_words.h"
 #include "analysis/story/told_changes.h"
 #include "cli/render/comparison.h"
 
@@ -55,29 +55,27 @@ std::string judgement_lines(const v1::RunRecord& record, Colour colour, bool lis
   const v1::Judgement& judgement = record.judgement();
   const Cell answer = judged_cell(judgement.answer());
   const std::string fault = judgement.faults_size() == 1 ? " for " + judgement.faults(0) : "";
-  const bool has_conditions = !judgement.conditions().empty();
   const bool holds = judgement.answer() == v1::ANSWER_HOLDS;
-  std::vector<std::string> sentences = {
-      fmt::format("Verdict{}: {}.", fault,
-                  has_conditions ? "holds if " + judgement.conditions(0).text() : answer.text)};
-  if (has_conditions && sim::is_harmful(judgement.harm()) && !judgement.harm().has_risk())
-    sentences.emplace_back("The run above does not meet this condition.");
-  const int others = judgement.conditions_size() - 1;
-  if (others > 0) {
-    sentences.push_back(fmt::format("It rests on {} more condition{}{}", others,
-                                    others == 1 ? "" : "s",
-                                    lists_conditions ? ":" : "; see --details."));
-  }
-  const bool shows_reason = !judgement.reason().empty() && (!has_conditions || holds);
-  std::vector<std::string> caveats;
-  if (shows_reason) (has_conditions ? caveats : sentences).push_back(judgement.reason());
-  if (judgement.has_unrelated_harm()) caveats.push_back(judgement.unrelated_harm());
+  const bool has_list = lists_conditions && judgement.conditions_size() > 1;
+  const std::string clause =
+      has_list ? "" : sim::conditions_clause(judgement.answer(), judgement.conditions());
+  std::vector<std::string> sentences = {fmt::format("Verdict{}: {}.", fault, answer.text)};
+  if (!holds || judgement.conditions().empty()) sentences.push_back(judgement.reason());
+  if (!clause.empty()) sentences.push_back("It " + clause + ".");
+  if (holds && !clause.empty() && judgement.are_conditions_partial() && !lists_conditions)
+    sentences.emplace_back("--details tries the other assumed values too.");
+  if (has_list)
+    sentences.emplace_back(holds ? "It assumes all of these:" : "It would hold with all of these:");
+  std::erase(sentences, "");
+  const bool has_reason = !judgement.reason().empty();
   std::string lines = judged_paragraph(fmt::format("{}", fmt::join(sentences, " ")),
-                                       holds && shows_reason ? Tone::warning : answer.tone, colour);
-  for (int index = 1; lists_conditions && index <= others; ++index)
+                                       holds && has_reason ? Tone::warning : answer.tone, colour);
+  for (int index = 0; has_list && index < judgement.conditions_size(); ++index)
     lines += "  " + judgement.conditions(index).text() + "\n";
-  for (const std::string& caveat : caveats)
-    lines += judged_paragraph(caveat, Tone::warning, colour);
+  if (holds && has_reason && !judgement.conditions().empty())
+    lines += judged_paragraph(judgement.reason(), Tone::warning, colour);
+  if (judgement.has_unrelated_harm())
+    lines += judged_paragraph(judgement.unrelated_harm(), Tone::warning, colour);
   return lines;
 }
 

@@ -15,8 +15,8 @@ namespace chokepoint::cli {
 Cell judged_cell(v1::Answer answer);
 
 // "Verdict for zone-lost: FAILS. It misses ...". Empty for a record without a judgement, and for
-// an incident that no stated objective judges. It names the condition that decides, and counts or
-// lists the others.
+// an incident that no stated objective judges. It names the first assumed value that decides, or
+// lists all conditions.
 std::string judgement_lines(const v1::RunRecord& record, Colour colour,
                             bool lists_conditions = false);
 

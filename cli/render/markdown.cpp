@@ -10,10 +10,10 @@
 #include <utility>
 
 #include "analysis/gate/baseline.h"
+#include "analysis/play/words/condition_words.h"
 #include "analysis/search/review/listing.h"
 #include "base/escape.h"
 #include "cli/render/changes.h"
-#include "cli/render/conditions.h"
 #include "cli/render/event_table.h"
 #include "cli/render/judgement.h"
 #include "cli/render/markdown_text.h"
@@ -98,8 +98,9 @@ std::string markdown_folded(std::string_view title, const std::vector<std::strin
 
 std::string markdown_after_answer(const v1::EventVerdict& cell) {
   const std::string outcome = markdown_cell(cell.outcome());
-  if (cell.conditions().empty()) return outcome.empty() ? "" : ": " + outcome;
-  return " " + markdown_cell(first_condition(cell)) + (outcome.empty() ? "" : "; " + outcome);
+  const std::string clause =
+      markdown_cell(sim::conditions_clause(cell.answer(), cell.conditions()));
+  return (outcome.empty() ? "" : ": " + outcome) + (clause.empty() ? "" : "; " + clause);
 }
 
 // The last column gets its reasons, unless the columns are different variants.
@@ -121,7 +122,7 @@ std::string markdown_table(const std::vector<EventColumn>& columns, bool has_rea
         continue;
       }
       text += fmt::format(" {0}{1}{0}{2} |", cell->answer() == v1::ANSWER_HOLDS ? "" : "**",
-                          answer_cell(*cell).text, markdown_after_answer(*cell));
+                          judged_cell(cell->answer()).text, markdown_after_answer(*cell));
     }
     const v1::EventVerdict* last = row.cells.back();
     if (has_reasons)

@@ -45,11 +45,12 @@ void keep_text(v1::Precondition& condition) {
   condition = std::move(brief);
 }
 
-// A row only counts its conditions.
+// A row shows its first condition, and counts the others.
 void drop_unshown(v1::EventVerdict& row) {
   row.clear_doubt();
   row.clear_location();
-  for (v1::Precondition& condition : *row.mutable_conditions()) condition.Clear();
+  for (int index = 0; v1::Precondition & condition : *row.mutable_conditions())
+    index++ == 0 ? keep_text(condition) : condition.Clear();
 }
 
 // A report shows the answer, its reason and its conditions.

@@ -128,4 +128,11 @@ std::string provisional_table_text(const v1::DesignTable& table, TextArea area, 
   return text;
 }
 
+std::string verdict_line(const std::string& fault, const v1::RunRecord& record, Colour colour) {
+  v1::TableCell cell = sim::cell_of_run(record);
+  sim::set_status_of_verdict(cell);
+  return fmt::format("  {}, {}: {}\n", fault, record.variant().empty() ? "base" : record.variant(),
+                     paint(status_and_harm(cell), status_tone(cell), colour));
+}
+
 }  // namespace chokepoint::cli

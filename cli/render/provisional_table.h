@@ -7,6 +7,7 @@
 #include <string>
 
 #include "chokepoint/v1/bad_days.pb.h"
+#include "chokepoint/v1/record.pb.h"
 #include "cli/render/paint.h"
 
 namespace chokepoint::cli {
@@ -17,5 +18,8 @@ struct TextArea {
 };
 
 std::string provisional_table_text(const v1::DesignTable& table, TextArea area, Colour colour);
+
+// One finished cell of a table that has no provisional form.
+std::string verdict_line(const std::string& fault, const v1::RunRecord& record, Colour colour);
 
 }  // namespace chokepoint::cli

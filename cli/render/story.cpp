@@ -138,8 +138,11 @@ Tone tone_of(v1::Severity severity) {
   return severity == v1::SEVERITY_WARNING ? Tone::warning : Tone::bad;
 }
 
-std::string story(const v1::RunRecord& record, Colour colour) {
-  const v1::RunFindings found = findings::assess(record);
+namespace {
+
+// All above the verdict.
+std::string course_of_run(const v1::RunRecord& record, const v1::RunFindings& found,
+                          Colour colour) {
   const Clock clock(record);
   const std::string variant = record.variant().empty() ? "" : ", variant " + record.variant();
   const std::string start =
@@ -150,6 +153,20 @@ std::string story(const v1::RunRecord& record, Colour colour) {
                      "\n\n";
   text += headline(record, found, colour) + price(record, found) + why(record, found, colour);
   if (!found.capabilities().empty()) text += "\n" + capability_lanes(record, colour);
+  return text;
+}
+
+}  // namespace
+
+std::string provisional_story(const v1::RunRecord& record, Colour colour) {
+  return paint("Provisional: this is a first run. Further runs decide the verdict.", Tone::warning,
+               colour) +
+         "\n" + course_of_run(record, findings::assess(record), colour) + "\n";
+}
+
+std::string story(const v1::RunRecord& record, Colour colour) {
+  const v1::RunFindings found = findings::assess(record);
+  std::string text = course_of_run(record, found, colour);
   if ((record.has_judgement() && !found.has_no_verdict()) || record.verdicts_size() > 0) {
     text += "\n" + judgement_lines(record, colour) + expectations(record, found, colour) +
             untested_lines(found, colour);

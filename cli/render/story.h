@@ -14,4 +14,7 @@ Tone tone_of(v1::Severity severity);
 // The screen that `chokepoint run` prints. No line is wider than kLineWidth.
 std::string story(const v1::RunRecord& record, Colour colour);
 
+// Without a verdict, for a terminal that waits for it.
+std::string provisional_story(const v1::RunRecord& record, Colour colour);
+
 }  // namespace chokepoint::cli

@@ -29,6 +29,7 @@ Result<v1::SearchReport> studio_review(const v1::StudioSearch& question, const s
   if (!loaded.errors.empty()) return Error{.message = "correct the mistakes in the text first"};
   if (!question.capability().empty()) options.capabilities = {question.capability()};
   options.max_failures = std::clamp(question.max_failures(), 1U, 8U);
+  if (question.seeks_all_limits()) options.limits = sim::LimitDepth::all;
   // One core is left for the runs of the picture.
   options.workers = std::max(2U, usable_processors()) - 1;
   options.memory = memory_with_cache();

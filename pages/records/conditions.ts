@@ -5,7 +5,7 @@ import { NEVER_S } from '../text/durations.ts';
 const BY_RATIO_FROM = 10;
 
 /** A row of a review, a judgement, or a result that has only an answer. */
-export interface Answered {
+interface Answered {
   answer: string;
   conditions?: Precondition[];
 }

@@ -34,6 +34,8 @@ export function StudioReview({ studio, search, view, record, applied, show_run }
   const actions = {
     is_stale: search.is_stale.value,
     is_final: search.is_final.value,
+    is_searching: search.searched.value !== undefined,
+    seek_all_limits: () => { search.seek_all_limits(); },
     can_apply: ({ fix }: Finding) => changes_of_fix(fix).length > 0,
     apply,
     can_make_variant: studio.variant.value === '',

@@ -30,7 +30,7 @@ export function edit_design(studio: Studio, view: EditorView, change: (draft: Dr
 /** The fields of a component that the verdict or the review asks for. */
 function questions_about(name: string, { judgement }: RunRecord, review: SearchReport | undefined): string[] {
   const doubts = [judgement?.doubt, ...(review?.unconfirmed.map(({ doubt }) => doubt) ?? [])];
-  const paths = [...doubts, ...(judgement?.conditions.filter(({ is_usual }) => !is_usual) ?? [])].map((one) => one?.path ?? '');
+  const paths = doubts.map((one) => one?.path ?? '');
   const prefix = `components.${name}.`;
   return paths.filter((path) => path.startsWith(prefix)).map((path) => path.slice(prefix.length));
 }

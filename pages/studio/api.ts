@@ -64,8 +64,8 @@ export async function simulate(question: Question, signal?: AbortSignal): Promis
 export const compare = (text: string, variant: string): Promise<DesignTable> => request<DesignTable>('/api/compare', { text, variant });
 
 /** The updates of a search as they come; the last has the finished review. The signal stops the search. */
-export async function* review(text: string, variant: string, signal: AbortSignal): AsyncGenerator<StudioReviewUpdate> {
-  const reply = await reply_to('/api/review', { text, variant, max_failures: 2 }, signal);
+export async function* review(text: string, variant: string, seeks_all_limits: boolean, signal: AbortSignal): AsyncGenerator<StudioReviewUpdate> {
+  const reply = await reply_to('/api/review', { text, variant, max_failures: 2, seeks_all_limits }, signal);
   const reader = reply.body!.pipeThrough(new TextDecoderStream()).getReader();
   let rest = '';
   let progress = 0;

@@ -81,6 +81,11 @@ export class Search {
     void this.search(this.studio.question);
   }
 
+  /** Reviews the shown design again. The program's cache has the runs that it has made before. */
+  seek_all_limits(): void {
+    void this.search(this.studio.question, true);
+  }
+
   stop(): void {
     this.abort();
     this.is_stopped.value = true;
@@ -92,14 +97,15 @@ export class Search {
   }
 
   /** After a variant comes the base, so that the two stand side by side. */
-  private async search({ text, variant: shown }: { text: string; variant: string }): Promise<void> {
+  private async search({ text, variant: shown }: { text: string; variant: string }, seeks_all_limits = false): Promise<void> {
     this.abort();
     const control = new AbortController();
     try {
       for (const variant of new Set([shown, ''])) {
-        if (this.results.value.some((one) => one.text === text && one.variant === variant && one.is_final)) continue;
+        const is_again = seeks_all_limits && variant === shown;
+        if (!is_again && this.results.value.some((one) => one.text === text && one.variant === variant && one.is_final)) continue;
         this.running.value = { control, variant };
-        await this.follow(text, variant, control.signal);
+        await this.follow(text, variant, is_again, control.signal);
       }
     } catch (error) {
       if (control.signal.aborted) return;
@@ -109,11 +115,12 @@ export class Search {
     if (this.running.value?.control === control) this.running.value = undefined;
   }
 
-  private async follow(text: string, variant: string, stopped: AbortSignal): Promise<void> {
-    const shows_from = performance.now() + QUICK_MS;
+  /** While it seeks all limits, the finished review stays on the page. */
+  private async follow(text: string, variant: string, seeks_all_limits: boolean, stopped: AbortSignal): Promise<void> {
+    const shows_from = seeks_all_limits ? Infinity : performance.now() + QUICK_MS;
     let latest: SearchReport | undefined;
     this.progress.value = 0;
-    for await (const { report, progress } of review(text, variant, stopped)) {
+    for await (const { report, progress } of review(text, variant, seeks_all_limits, stopped)) {
       this.progress.value = progress;
       latest = report ?? latest;
       if (!latest || (progress < 1 && performance.now() < shows_from)) continue;

@@ -25,7 +25,8 @@ function TurningPoint({ condition, currency }: { condition: Precondition; curren
   );
 }
 
-export function Conditions({ search, has_scales }: { search: SearchReport; has_scales: boolean }) {
+/** Only the studio can `seek_all`, and only it draws scales. */
+export function Conditions({ search, seek_all, is_busy = false }: { search: SearchReport; seek_all?: (() => void) | undefined; is_busy?: boolean }) {
   const { conditions, condition_lines: lines, currency } = search;
   const item = (condition: Precondition, i: number) => {
     const { text, path, is_simulated } = condition;
@@ -44,10 +45,16 @@ export function Conditions({ search, has_scales }: { search: SearchReport; has_s
       </li>
     );
   };
-  const scaled = has_scales ? conditions.filter(scale_of) : [];
+  const scaled = seek_all ? conditions.filter(scale_of) : [];
   return (
     <div class="conditions">
       <ul class="checklist">{lines.map((line, i) => <li key={i}><label><input type="checkbox" />{line}</label></li>)}</ul>
+      {search.are_conditions_partial && (
+        <p class="hint">
+          Further assumed values may matter.{' '}
+          {seek_all ? <button type="button" class="action" disabled={is_busy} onClick={seek_all}>Find all limits</button> : <><code>chokepoint report --details</code> tries them all.</>}
+        </p>
+      )}
       {scaled.length > 0 && <Fold says="Where each answer turns"><ul class="turning-points">{scaled.map(item)}</ul></Fold>}
     </div>
   );

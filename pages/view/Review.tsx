@@ -144,7 +144,8 @@ export function Review({ designs, record: unsearched, is_first = false, actions,
       <div class="review-parts">
         {events.length > 0 && part('events', searches.length > 1 ? `All events, for ${searches.length} designs side by side` : 'All events',
           <ReviewTable searches={searches} design={shown} choose={choose} />)}
-        {search.conditions.length > 0 && part('conditions', 'Assumptions to check', <Conditions key={shown} search={search} has_scales={actions !== undefined} />)}
+        {(search.conditions.length > 0 || (actions && search.are_conditions_partial)) && part('conditions', 'Assumptions to check',
+          <Conditions key={shown} search={search} seek_all={actions?.seek_all_limits} is_busy={is_stale || actions?.is_searching === true} />)}
         {search.caveats.length > 0 && part('notes', 'What the review assumed or left out', <Caveats caveats={search.caveats} />)}
         {part('sets', 'All sets of failures, by capability', sets)}
       </div>

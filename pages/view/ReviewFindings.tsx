@@ -15,6 +15,8 @@ export interface ReviewActions {
   is_stale: boolean;
   /** The search of this text has ended, also that for fixes. */
   is_final: boolean;
+  is_searching: boolean;
+  seek_all_limits: () => void;
   can_apply: (finding: Finding) => boolean;
   apply: (finding: Finding, makes_variant?: boolean) => void;
   can_make_variant: boolean;

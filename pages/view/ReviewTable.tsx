@@ -2,7 +2,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Answer, EventVerdict, SearchReport } from '../generated/schema.ts';
 import { columns_of, type EventColumn, finding_of, rows_of } from '../records/reviews.ts';
-import { plural } from '../text/names.ts';
 import { answer_word } from './Judgement.tsx';
 import { Unbroken } from './Unbroken.tsx';
 
@@ -19,12 +18,12 @@ export interface ReviewTableProps {
 
 function AnswerMark({ verdict }: { verdict: EventVerdict }) {
   const { answer } = verdict;
-  const conditions = answer === 'ANSWER_HOLDS' ? verdict.conditions.length : 0;
+  const [first, ...more] = answer === 'ANSWER_HOLDS' ? verdict.conditions : [];
   const word = answer_word(answer);
   return (
     <>
       <b class={`answer is-${word}`}><i aria-hidden="true">{SIGNS[answer] ?? '?'}</i>{word}</b>
-      {conditions > 0 && <> <small class="unbroken">under {plural(conditions, 'assumption')}</small></>}
+      {first && <> <small>assumes that {first.text}{more.length > 0 && ` (and ${more.length} more)`}</small></>}
     </>
   );
 }

@@ -22,6 +22,7 @@ inline SearchOptions single_failures(Asserted asserted) {
       .max_failures = 1,
       .spare_runs = 0,
       .seeks_conditions = asserted >= Asserted::conditions,
+      .limits = LimitDepth::all,
       .depth = asserted >= Asserted::findings ? SearchDepth::findings : SearchDepth::first_screen};
 }
 

@@ -23,6 +23,7 @@
 #include "analysis/judge/waiting_work.h"
 #include "analysis/play/harm_ranges.h"
 #include "analysis/play/ranges/probe.h"
+#include "analysis/play/words/condition_words.h"
 #include "scenarios/model/defects.h"
 #include "scenarios/model/health_checks.h"
 #include "scenarios/model/open_caches.h"
@@ -129,14 +130,11 @@ void add_legend(v1::DesignTable& table) {
 
 // What the word of the cell leaves open.
 std::string open_point_in(const v1::Judgement& judgement) {
-  std::vector<std::string> conditions;
-  for (const v1::Precondition& one : judgement.conditions()) {
-    if (!one.is_usual() || conditions.empty()) conditions.push_back(one.text());
-  }
-  if (std::ssize(conditions) < judgement.conditions_size())
-    conditions.emplace_back("the other unspecified values are typical");
-  if (!conditions.empty()) return fmt::format("It holds if {}.", findings::listed(conditions));
-  return judgement.answer() == v1::ANSWER_FAILS ? "" : judgement.reason();
+  if (judgement.answer() == v1::ANSWER_FAILS) return "";
+  const std::string clause = conditions_clause(judgement.answer(), judgement.conditions());
+  if (clause.empty()) return judgement.reason();
+  const bool asks = judgement.answer() == v1::ANSWER_UNKNOWN && !judgement.reason().empty();
+  return fmt::format("{}It {}.", asks ? judgement.reason() + " " : "", clause);
 }
 
 // Faults of a day are numbered in the order of its phases.
@@ -182,6 +180,19 @@ TableCell cell_of_run(const v1::RunRecord& record) {
                         findings::length_of(found.lost_writes_s()),
                         limit_beside(record, rpo_of_loss(record, found.lost_writes_s())));
   return cell;
+}
+
+void set_status_of_verdict(TableCell& cell) {
+  const v1::Answer answer = cell.judgement().answer();
+  set_cell_status(answer == v1::ANSWER_HOLDS   ? TableCell::STATUS_HOLDS
+                  : answer == v1::ANSWER_FAILS ? TableCell::STATUS_FAILS
+                                               : TableCell::STATUS_UNKNOWN,
+                  cell);
+}
+
+void mark_as_provisional(TableCell& cell) {
+  cell.set_is_provisional(true);
+  if (cell.status() == TableCell::STATUS_HOLDS) cell.set_status_text("no miss");
 }
 
 bool is_played(const v1::TableDay& day) {
@@ -256,12 +267,7 @@ void DesignTableBuilder::set_cell(Position at, const TableCell& cell, const std:
   cell_at(at) = cell;
   notes_[at] = open_point_in(cell.judgement());
   append_note(note, notes_[at]);
-  if (!cell.has_judgement()) return;
-  const v1::Answer answer = cell.judgement().answer();
-  set_cell_status(answer == v1::ANSWER_HOLDS   ? TableCell::STATUS_HOLDS
-                  : answer == v1::ANSWER_FAILS ? TableCell::STATUS_FAILS
-                                               : TableCell::STATUS_UNKNOWN,
-                  cell_at(at));
+  if (cell.has_judgement()) set_status_of_verdict(cell_at(at));
 }
 
 void DesignTableBuilder::set_run(Position at, const v1::RunRecord& record,
@@ -320,9 +326,7 @@ void DesignTableBuilder::set_played(Position at, const Result<Played>& played) {
 }
 
 void DesignTableBuilder::set_provisional(Position at) {
-  TableCell& cell = cell_at(at);
-  cell.set_is_provisional(true);
-  if (cell.status() == TableCell::STATUS_HOLDS) cell.set_status_text("no miss");
+  mark_as_provisional(cell_at(at));
   notes_.erase(at);
 }
 

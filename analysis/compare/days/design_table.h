@@ -84,6 +84,10 @@ class DesignTableBuilder {
 
 // Without its status, target and note. The record must contain its design and judgement.
 v1::TableCell cell_of_run(const v1::RunRecord& record);
+// Gives a cell the status of its judgement.
+void set_status_of_verdict(v1::TableCell& cell);
+// Its first runs are not yet confirmed, so it does not say "holds".
+void mark_as_provisional(v1::TableCell& cell);
 
 // Whether the day finds a target in some design.
 bool is_played(const v1::TableDay& day);

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <tuple>
@@ -34,15 +35,22 @@ int verdict_rank(const DayScore& score) { return score.first > 0 ? 2 : score.sec
 
 class DayFixer {
  public:
-  DayFixer(const Design& design, const std::vector<Day>& days, Effort effort)
-      : base_(design), days_(days), effort_(std::move(effort)) {
-    effort_.seeks_conditions = false;
+  using OnNews = std::function<void(const v1::DaysFix&)>;
+
+  DayFixer(const Design& design, const std::vector<Day>& days, Effort effort, const OnNews& on_news)
+      : base_(design), days_(days), effort_(std::move(effort)), on_news_(on_news) {
     effort_.judges_each_case = true;
     designs_.emplace(IdSet(), Changed{{}, design.scenario});
   }
 
   Result<FixedDays> find() {
-    for (std::size_t day = 0; day < days_.size() && !error_; ++day) fix(day);
+    if (on_news_) preview();
+    for (std::size_t day = 0; day < days_.size() && !error_; ++day) {
+      begin_step(fmt::format("Trying remedies for {} (day {} of {}).", days_[day].spec.name(),
+                             day + 1, days_.size()));
+      fix(day);
+    }
+    begin_step("Removing the changes that are not needed.");
     // A later remedy may do the work of an earlier one.
     const IdSet all = chosen_;
     chosen_ = pruned(all, {}, [&](const IdSet& fewer) {
@@ -60,6 +68,57 @@ class DayFixer {
     std::vector<std::string> overrides;
     v1::Scenario scenario;
   };
+
+  void preview() {
+    step_ = "First runs.";
+    first_runs_ = SharedRuns::create_on_disk();
+    const auto play_at = [&](std::size_t day) {
+      return DesignAndEvent{base_, bad_day(days_[day])};
+    };
+    // An error comes again with the verdict.
+    std::ignore = preview_each(days_.size(), play_at, effort_of({}),
+                               [&](std::size_t day, const Result<Played>& result, bool is_final) {
+                                 add_cell({}, day, result, is_final);
+                                 return Ok{};
+                               });
+  }
+
+  Effort effort_of(const IdSet& ids) const {
+    Effort effort = effort_;
+    if (ids.empty()) effort.first_runs = first_runs_.get();
+    return effort;
+  }
+
+  void add_cell(const IdSet& ids, std::size_t day, const Result<Played>& result, bool is_final) {
+    if (!on_news_ || !result) return;
+    v1::TableCell& cell = cells_[{ids, day}] = cell_of_run(result->worst().record);
+    set_status_of_verdict(cell);
+    if (!is_final) mark_as_provisional(cell);
+    if (ids.empty()) tell_news();
+  }
+
+  void begin_step(std::string step) {
+    step_ = std::move(step);
+    if (on_news_) tell_news();
+  }
+
+  void tell_news() const {
+    v1::DaysFix so_far;
+    so_far.set_headline("Provisional. " + step_);
+    for (const std::size_t id : chosen_)
+      *so_far.mutable_fix()->add_remedies() = remedies_[id].remedy;
+    for (std::size_t day = 0; day < days_.size(); ++day) {
+      const auto before = cells_.find({{}, day});
+      if (before == cells_.end() || before->second.status() == v1::TableCell::STATUS_HOLDS)
+        continue;
+      v1::FixedDay& row = *so_far.add_days();
+      row.set_name(days_[day].spec.name());
+      *row.mutable_before() = before->second;
+      const auto after = cells_.find({chosen_, day});
+      if (!chosen_.empty() && after != cells_.end()) *row.mutable_after() = after->second;
+    }
+    on_news_(so_far);
+  }
 
   // Each remedy edits the result of the earlier ones.
   const Result<Changed>& changed(const IdSet& ids) {
@@ -108,7 +167,8 @@ class DayFixer {
     const auto [entry, is_new] = scores_.try_emplace({ids, day, is_full});
     if (!is_new) return entry->second;
     const Result<Played> result =
-        played(ids, days_[day], is_full ? effort_ : effort_.for_one_seed());
+        played(ids, days_[day], is_full ? effort_of(ids) : effort_.for_one_seed());
+    if (is_full) add_cell(ids, day, result, true);
     if (!result) return entry->second = {0, result.error().code == Code::not_found ? 0 : 1};
     const auto answer = [](const PlayedCase& one) { return one.record.judgement().answer(); };
     return entry->second = {std::ranges::count(result->cases, v1::ANSWER_FAILS, answer),
@@ -279,6 +339,12 @@ class DayFixer {
   const Design& base_;
   const std::vector<Day>& days_;
   Effort effort_;
+  const OnNews& on_news_;
+  // Only for the news.
+  std::string step_;
+  std::unique_ptr<SharedRuns> first_runs_;
+  std::map<std::pair<IdSet, std::size_t>, v1::TableCell> cells_;
+
   std::vector<DayRemedy> remedies_;  // an IdSet holds positions in it
   std::map<IdSet, Result<Changed>> designs_;
   std::map<std::tuple<IdSet, std::size_t, bool>, DayScore> scores_;
@@ -290,9 +356,10 @@ class DayFixer {
 
 }  // namespace
 
-Result<FixedDays> fix_days(const Design& design, const std::vector<Day>& days, Effort effort) {
+Result<FixedDays> fix_days(const Design& design, const std::vector<Day>& days, Effort effort,
+                           const std::function<void(const v1::DaysFix&)>& on_news) {
   const SearchOptions options{.seed = design.options.seed, .workers = effort.workers};
-  Result<FixedDays> fixed = DayFixer(design, days, std::move(effort)).find();
+  Result<FixedDays> fixed = DayFixer(design, days, std::move(effort), on_news).find();
   if (!fixed || fixed->overrides.empty()) return fixed;
   v1::Fix& fix = *fixed->report.mutable_fix();
   if (Status done =

@@ -1,6 +1,7 @@
 #pragma once
 // Finds the changes with which a design holds on more of its bad days.
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -17,7 +18,9 @@ struct FixedDays {
 };
 
 // No change can be left out, and none gives another day a worse verdict. Deterministic. Errors:
-// unavailable (a run has died) and timed_out (cancelled).
-Result<FixedDays> fix_days(const Design& design, const std::vector<Day>& days, Effort effort);
+// unavailable (a run has died) and timed_out (cancelled). `on_news` is optional. It gets the days
+// that do not hold, at first by their first runs, and the changes so far.
+Result<FixedDays> fix_days(const Design& design, const std::vector<Day>& days, Effort effort,
+                           const std::function<void(const v1::DaysFix&)>& on_news = {});
 
 }  // namespace chokepoint::sim

@@ -174,7 +174,6 @@ Status play_cases(const v1::Scenario& scenario, const OutageExposure& exposure,
   if (exposure.cases.empty()) return Ok{};
   Effort effort = options.effort;
   effort.judges_each_case = true;
-  effort.seeks_conditions = false;
   Result<Played> played = play({scenario, {.seed = options.seed, .exact = options.exact}},
                                real_outage(replay.outage(), exposure), effort);
   if (!played) return played.error();

@@ -73,6 +73,10 @@ std::vector<v1::Precondition> shortened_conditions(const std::vector<v1::Precond
   return strictest_conditions(shortened);
 }
 
+bool is_about_stated_range(const v1::Scenario& design, const v1::Doubt& doubt) {
+  return std::ranges::count(design.ranges(), doubt.path(), &v1::ValueRange::path) > 0;
+}
+
 v1::Doubt doubt_behind(const v1::Precondition& condition) {
   v1::Doubt doubt;
   doubt.set_unknown(v1::UNKNOWN_RANGE);

@@ -20,7 +20,8 @@ struct Probe {
   // How long failures without an end of their own must last, if less than usual is enough.
   std::optional<double> lasts = {};
   std::optional<std::uint64_t> seed = {};  // default: the first one
-  bool needs_margin = false;               // it must hold with room for the chance of other seeds
+  // Values with which it holds. If given, it must leave part of their room to other seeds.
+  std::optional<std::map<std::string, double>> margin_from = {};
 };
 
 // Whether the design holds in each. A run that dies does not hold.

@@ -1,6 +1,7 @@
 #include "analysis/play/ranges/range_judge.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <set>
 #include <tuple>
@@ -112,12 +113,16 @@ std::vector<Setting> RangeJudge::worse_corners(const std::vector<std::size_t>& o
   return corners;
 }
 
-void RangeJudge::set_doubt(Outcome& outcome, std::size_t index) const {
+v1::Doubt RangeJudge::doubt_about(std::size_t index) const {
   const Guess& guess = guesses_[index];
   v1::Doubt doubt = make_doubt(v1::UNKNOWN_RANGE, v1::TOPIC_UNSPECIFIED, {});
   if (!guess.component.empty()) doubt.add_about(guess.subject());
   doubt.set_path(guess.range.path());
-  outcome.doubt = std::move(doubt);
+  return doubt;
+}
+
+void RangeJudge::set_doubt(Outcome& outcome, std::size_t index) const {
+  outcome.doubt = doubt_about(index);
   outcome.answer = v1::ANSWER_UNKNOWN;
   outcome.is_unconfirmed |=
       is_harmful(outcome.harm) && outcome.effects.size() == 1 && is_gray(outcome.effects.front());
@@ -143,10 +148,10 @@ void RangeJudge::decide_harmless(const std::vector<Outcome*>& outcomes) {
     for (std::size_t index = 0; index < open.size(); ++index) {
       if (answers[index]) continue;
       Outcome& outcome = *open[index].first;
-      const auto is_moved = [&](std::size_t one) {
-        return open[index].second[round].contains(one);
-      };
-      set_doubt(outcome, *std::ranges::find_if(judged_.at(&outcome).open, is_moved));
+      Judged& judged = judged_.at(&outcome);
+      judged.fails_at = open[index].second[round];
+      const auto is_moved = [&](std::size_t one) { return judged.fails_at.contains(one); };
+      set_doubt(outcome, *std::ranges::find_if(judged.open, is_moved));
     }
   }
 }
@@ -237,6 +242,27 @@ void RangeJudge::decide(std::span<Outcome* const> outcomes) {
   decide_harmful(harmful);
 }
 
+void RangeJudge::take_as_holding(const Outcome& outcome) {
+  if (std::optional<std::vector<std::size_t>> open = open_guesses(outcome))
+    judged_[&outcome] = {.open = *std::move(open), .holds_at = Setting()};
+}
+
+v1::Doubt RangeJudge::deciding_doubt(const Outcome& outcome) {
+  const v1::Doubt doubt = outcome.doubt.value_or(v1::Doubt());
+  if (doubt.unknown() != v1::UNKNOWN_RANGE || !may_hold(outcome) ||
+      (are_runs_costly_ && are_runs_costly_()))
+    return doubt;
+  const Judged& judged = judged_.at(&outcome);
+  const Setting holds = judged.holds_at.value_or(Setting());
+  std::vector<std::size_t> moved = judged.open;
+  std::erase_if(moved, [&](std::size_t one) {
+    return !holds.contains(one) && !judged.fails_at.contains(one);
+  });
+  const std::optional<std::size_t> first =
+      first_deciding(moved, holds, judged.fails_at, holds_with(outcome), true);
+  return first ? doubt_about(*first) : doubt;
+}
+
 bool RangeJudge::may_hold(const Outcome& outcome) const {
   const auto judged = judged_.find(&outcome);
   return judged != judged_.end() && judged->second.holds_at &&
@@ -261,8 +287,7 @@ std::map<std::string, double> RangeJudge::turning_values(const Outcome& outcome)
 }
 
 std::map<std::string, double> RangeJudge::worse_values(const Outcome& outcome) const {
-  const std::vector<Setting> corners = worse_corners(judged_.at(&outcome).open);
-  return probe_of(outcome, corners.empty() ? Setting() : corners.front()).values;
+  return probe_of(outcome, worse_corner(outcome)).values;
 }
 
 std::vector<std::map<std::string, double>> RangeJudge::extreme_values(
@@ -286,16 +311,20 @@ std::vector<std::map<std::string, double>> RangeJudge::extreme_values(
 }
 
 // False if it holds with no values.
-bool RangeJudge::explore(const Outcome& outcome) {
+bool RangeJudge::explore(const Outcome& outcome, LimitDepth depth) {
   Judged& judged = judged_.at(&outcome);
   if (!judged.holds_at) return false;
   Setting start = *judged.holds_at;
   std::vector<std::size_t> open = judged.open;
   if (!outcome.doubt) {  // the open questions do not decide, so they stay at their worse ends
-    const std::vector<Setting> corners = worse_corners(open);
-    if (!corners.empty() && !has_stand_in(outcome)) start = corners.front();
+    const Setting corner = worse_corner(outcome);
+    if (!corner.empty() && !has_stand_in(outcome)) start = corner;
     std::erase_if(open, [&](std::size_t one) { return !guesses_[one].is_usual; });
   }
+  std::erase_if(open, [&](std::size_t one) {
+    const Guess& guess = guesses_[one];
+    return depth != LimitDepth::all && guess.is_usual && !guess.is_stated && !start.contains(one);
+  });
   const HoldsAt holds = [&](const Setting& setting) {
     ++probes_;
     // Far from the plain values, another seed is the harshest. tested_conditions.h allows for that.
@@ -329,7 +358,7 @@ std::vector<TurningPoint> RangeJudge::taken_over(const Judged& judged,
 }
 
 std::optional<std::vector<v1::Precondition>> RangeJudge::conditions(
-    std::vector<const Outcome*> outcomes) {
+    std::vector<const Outcome*> outcomes, LimitDepth depth) {
   std::ranges::stable_sort(outcomes, {}, [](const Outcome* one) {
     return std::tuple(!one->doubt, -one->run->longest_outage_s(), one->harm.is_estimate());
   });
@@ -338,7 +367,8 @@ std::optional<std::vector<v1::Precondition>> RangeJudge::conditions(
   std::vector<TurningPoint> own;
   std::vector<TurningPoint> all;
   for (const Outcome* outcome : outcomes) {
-    const Judged& judged = judged_.at(outcome);
+    Judged& judged = judged_.at(outcome);
+    judged.turning_points.reset();
     bool is_new = false;
     for (const std::size_t index : judged.open) {
       is_new |= seen.emplace(outcome->effects.front().kind(), guesses_[index].field->full_name(),
@@ -346,7 +376,7 @@ std::optional<std::vector<v1::Precondition>> RangeJudge::conditions(
                     .second;
     }
     if (is_new || probes_ * components < kProbeBudget) {
-      if (!explore(*outcome)) return std::nullopt;
+      if (!explore(*outcome, depth)) return std::nullopt;
     }
     const std::vector<TurningPoint> points =
         judged.turning_points.value_or(taken_over(judged, own));
@@ -356,23 +386,69 @@ std::optional<std::vector<v1::Precondition>> RangeJudge::conditions(
   return preconditions(all);
 }
 
-std::vector<v1::Precondition> RangeJudge::deciding_assumptions(const Outcome& outcome,
-                                                               std::vector<TurningPoint>& known) {
+Setting RangeJudge::worse_corner(const Outcome& outcome) const {
+  const std::vector<Setting> corners = worse_corners(judged_.at(&outcome).open);
+  return corners.empty() ? Setting() : corners.front();
+}
+
+std::vector<std::size_t> RangeJudge::assumed_guesses(const Outcome& outcome) const {
   std::vector<std::size_t> assumed = judged_.at(&outcome).open;
-  const std::vector<Setting> corners = worse_corners(assumed);
   std::erase_if(
       assumed, [&](std::size_t one) { return !guesses_[one].is_usual || guesses_[one].is_stated; });
-  const HoldsAt holds = [&](const Setting& setting) { return holds_at(outcome, setting); };
-  const HoldsAt has_room = [&](const Setting& setting) {
+  return assumed;
+}
+
+HoldsAt RangeJudge::holds_with(const Outcome& outcome) {
+  return [this, &outcome](const Setting& setting) { return holds_at(outcome, setting); };
+}
+
+HasRoom RangeJudge::has_room_with(const Outcome& outcome) {
+  return [this, &outcome](const Setting& setting, const Setting& from) {
     Probe probe = probe_of(outcome, setting);
-    probe.needs_margin = true;
+    probe.margin_from = probe_of(outcome, from).values;
     return static_cast<bool>(try_probes_({probe}).front());
   };
+}
+
+std::vector<v1::Precondition> RangeJudge::deciding_assumptions(const Outcome& outcome,
+                                                               std::vector<TurningPoint>& known) {
   const std::vector<TurningPoint> found =
-      turning_points(view_.design, guesses_, assumed, corners.empty() ? Setting() : corners.front(),
-                     known, holds, has_room);
+      turning_points(view_.design, guesses_, assumed_guesses(outcome), worse_corner(outcome), known,
+                     holds_with(outcome), has_room_with(outcome));
   known.insert(known.begin(), found.begin(), found.end());
   return preconditions(found);
+}
+
+// A value that can help or hurt, such as retries, could hide the harm of the others. So its ends
+// get rounds of their own.
+std::optional<TurningPoint> RangeJudge::first_assumption(const Outcome& outcome) {
+  std::array<Setting, 3> rounds;
+  const std::vector<std::size_t> assumed = assumed_guesses(outcome);
+  for (const std::size_t one : assumed) {
+    const Guess& guess = guesses_[one];
+    if (guess.worse() != guess.plain)
+      rounds[guess.hurts_at_both_ends() ? 1 : 0][one] = guess.worse();
+    if (guess.hurts_at_both_ends() && guess.ends.least != guess.plain)
+      rounds[2][one] = guess.ends.least;
+  }
+  for (const Setting& ends : rounds) {
+    std::vector<std::size_t> moved = assumed;
+    std::erase_if(moved, [&](std::size_t one) { return !ends.contains(one); });
+    if (const auto first = first_deciding(moved, worse_corner(outcome), ends, holds_with(outcome)))
+      return TurningPoint{*first, ends.at(*first), ends.at(*first) > guesses_[*first].plain};
+  }
+  return std::nullopt;
+}
+
+bool RangeJudge::is_on_paths(const Outcome& outcome, std::size_t guess) const {
+  const auto judged = judged_.find(&outcome);
+  return judged != judged_.end() && std::ranges::count(judged->second.open, guess) > 0;
+}
+
+TurningPoint RangeJudge::narrowed(const Outcome& outcome, const TurningPoint& bound) {
+  if (!is_on_paths(outcome, bound.guess)) return bound;
+  return turning_point_alone(view_.design, guesses_, worse_corner(outcome), bound,
+                             has_room_with(outcome));
 }
 
 std::vector<v1::Precondition> RangeJudge::conditions_of(const Outcome& outcome) const {

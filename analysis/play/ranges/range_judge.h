@@ -14,6 +14,7 @@
 #include "analysis/play/outcomes/design_view.h"
 #include "analysis/play/outcomes/outcome.h"
 #include "analysis/play/ranges/guesses.h"
+#include "analysis/play/ranges/limit_depth.h"
 #include "analysis/play/ranges/probe.h"
 #include "analysis/play/ranges/turning_points.h"
 
@@ -35,6 +36,11 @@ class RangeJudge {
   // Makes the answer unknown where an open question decides it. Usual preconditions can only keep
   // an answer from being "fails".
   void decide(std::span<Outcome* const> outcomes);
+  // In place of `decide`, for an outcome that has passed it before.
+  void take_as_holding(const Outcome& outcome);
+  // After `decide` has left the outcome unknown. That asks for the first of the guesses that it has
+  // moved together. This asks for the first one that decides.
+  v1::Doubt deciding_doubt(const Outcome& outcome);
   // Whether `decide` may change its answer.
   bool needs_runs(const Outcome& outcome) const;
   // Call it when another outcome takes this address.
@@ -48,11 +54,23 @@ class RangeJudge {
 
   // What must be true for all of these to hold, the most important first and without text. Empty
   // if one of them holds with no values that were tried. Once the search has made many runs, the
-  // turning points of some failures stand for those of the others.
-  std::optional<std::vector<v1::Precondition>> conditions(std::vector<const Outcome*> outcomes);
+  // turning points of some failures stand for those of the others. Below LimitDepth::all, the
+  // unstated values that are assumed to suffice stay as they are, and get no condition.
+  std::optional<std::vector<v1::Precondition>> conditions(std::vector<const Outcome*> outcomes,
+                                                          LimitDepth depth);
+
+  // After `decide`, for a failure that holds. The first unstated value that is assumed to suffice,
+  // with the end at which it alone breaks the design.
+  std::optional<TurningPoint> first_assumption(const Outcome& outcome);
+  // Moves such a bound towards the assumed value, until this failure holds there with a margin.
+  TurningPoint narrowed(const Outcome& outcome, const TurningPoint& bound);
+  // After `decide`.
+  bool is_on_paths(const Outcome& outcome, std::size_t guess) const;
+  // The most important first, and without text.
+  std::vector<v1::Precondition> preconditions(const std::vector<TurningPoint>& points) const;
 
   // After `decide`, for a failure that holds. The unstated values that are assumed to suffice, and
-  // whose worse ends would break it. Their bounds leave a margin, so they need no further test.
+  // whose worse ends would break it. Each bound leaves a margin for the next ones.
   // `known` has those of similar failures in this design, and gets these.
   std::vector<v1::Precondition> deciding_assumptions(const Outcome& outcome,
                                                      std::vector<TurningPoint>& known);
@@ -72,6 +90,7 @@ class RangeJudge {
   struct Judged {
     std::vector<std::size_t> open;  // the guesses on its paths
     std::optional<Setting> holds_at = {};
+    Setting fails_at = {};
     std::optional<std::vector<TurningPoint>> turning_points = {};
   };
 
@@ -82,11 +101,15 @@ class RangeJudge {
   std::optional<Setting> find_better_values(const Outcome& outcome);
   void decide_harmless(const std::vector<Outcome*>& outcomes);
   void decide_harmful(const std::vector<Outcome*>& outcomes);
+  v1::Doubt doubt_about(std::size_t guess) const;
   void set_doubt(Outcome& outcome, std::size_t guess) const;
-  bool explore(const Outcome& outcome);
+  bool explore(const Outcome& outcome, LimitDepth depth);
+  std::vector<std::size_t> assumed_guesses(const Outcome& outcome) const;
+  Setting worse_corner(const Outcome& outcome) const;
+  HoldsAt holds_with(const Outcome& outcome);
+  HasRoom has_room_with(const Outcome& outcome);
   std::vector<TurningPoint> taken_over(const Judged& judged,
                                        const std::vector<TurningPoint>& found) const;
-  std::vector<v1::Precondition> preconditions(const std::vector<TurningPoint>& points) const;
 
   const DesignView& view_;
   const Guesses guesses_;

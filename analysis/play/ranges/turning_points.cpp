@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 #include <ranges>
+#include <span>
 #include <utility>
 
 #include "analysis/play/ranges/bisection.h"
@@ -16,16 +17,53 @@ using Group = std::vector<std::size_t>;
 // More guesses of one field share one turning point.
 constexpr std::size_t kMostToldApart = 4;
 
+Bisection bisection_of(const v1::Scenario& design, const Guess& guess, double holds, double fails) {
+  return {holds, fails,
+          round_values(unit_at(design, guess.range.path()), is_whole_number(guess.field))};
+}
+
+// Group testing: guesses that are harmless together are taken to be harmless alone.
+class DecidingSearch {
+ public:
+  using Some = std::span<const std::size_t>;
+
+  DecidingSearch(const Setting& start, const Setting& end, const HoldsAt& holds_at)
+      : start_(start), end_(end), holds_at_(holds_at) {}
+
+  bool breaks(Some some) const {
+    Setting setting = start_;
+    for (const std::size_t one : some) {
+      setting.erase(one);
+      if (end_.contains(one)) setting[one] = end_.at(one);
+    }
+    return !holds_at_(setting);
+  }
+
+  // Tries the first `count` of them before the others. `are_broken`: by all of them together.
+  std::optional<std::size_t> first_of(Some some, std::size_t count, bool are_broken) const {
+    if (some.size() == 1) return are_broken || breaks(some) ? std::optional(some[0]) : std::nullopt;
+    if (breaks(some.first(count))) {
+      if (const auto found = first_of(some.first(count), count / 2, true)) return found;
+    }
+    return first_of(some.subspan(count), (some.size() - count) / 2, false);
+  }
+
+ private:
+  const Setting& start_;
+  const Setting& end_;
+  const HoldsAt& holds_at_;
+};
+
 class TurningSearch {
  public:
   TurningSearch(const v1::Scenario& design, const Guesses& guesses, const Setting& start,
                 const std::vector<TurningPoint>& known, const HoldsAt& holds_at,
-                const HoldsAt& has_room)
+                const HasRoom& has_room)
       : design_(design),
         guesses_(guesses),
         known_(known),
         holds_at_(holds_at),
-        has_room_(has_room ? has_room : holds_at),
+        has_room_(has_room),
         point_(start) {}
 
   // Moves the guesses towards their upper or worse ends, or else towards their lower ends.
@@ -84,12 +122,14 @@ class TurningSearch {
   }
   bool is_upper(std::size_t one) const { return end_of(one) > guesses_[one].ends.least; }
 
-  // Keeps the changes if it still holds with them.
-  bool try_moving(const Setting& changes, bool needs_room = false) {
+  // Keeps the changes if it still holds with them, and with a margin from the given setting.
+  bool try_moving(const Setting& changes, const Setting* margin_from = nullptr) {
     Setting next = changes;
     next.insert(point_.begin(), point_.end());
     const auto [answer, is_new] = answers_.try_emplace(next, false);
-    if (is_new) answer->second = (needs_room ? has_room_ : holds_at_)(next);
+    if (is_new)
+      answer->second =
+          margin_from != nullptr && has_room_ ? has_room_(next, *margin_from) : holds_at_(next);
     if (answer->second) point_ = std::move(next);
     return answer->second;
   }
@@ -125,15 +165,13 @@ class TurningSearch {
 
   void bisect(const Group& group) {
     const std::size_t first = group.front();
-    const Guess& guess = guesses_[first];
-    Bisection bisection(
-        value_of(first), end_of(first),
-        round_values(unit_at(design_, guess.range.path()), is_whole_number(guess.field)));
+    const Setting before = point_;
+    Bisection bisection = bisection_of(design_, guesses_[first], value_of(first), end_of(first));
     const auto try_step = [&](std::optional<double> value) {
       if (!value) return;
       Setting changes;
       for (const std::size_t one : group) changes[one] = *value;
-      bisection.add(*value, try_moving(changes, true));
+      bisection.add(*value, try_moving(changes, &before));
     };
     if (const TurningPoint* similar = find_known(first, true);
         similar != nullptr && similar->value != bisection.holds())
@@ -148,7 +186,7 @@ class TurningSearch {
   const Guesses& guesses_;
   const std::vector<TurningPoint>& known_;
   const HoldsAt& holds_at_;
-  const HoldsAt& has_room_;
+  const HasRoom& has_room_;
   Setting point_;  // it holds here
   bool to_lower_ends_ = false;
   std::map<Setting, bool> answers_;
@@ -174,7 +212,7 @@ std::vector<Group> by_field(const Guesses& guesses, const Group& open) {
 std::vector<TurningPoint> turning_points(const v1::Scenario& design, const Guesses& guesses,
                                          const Group& open, const Setting& start,
                                          const std::vector<TurningPoint>& known,
-                                         const HoldsAt& holds_at, const HoldsAt& has_room) {
+                                         const HoldsAt& holds_at, const HasRoom& has_room) {
   TurningSearch search(design, guesses, start, known, holds_at, has_room);
   // The upper end of a usual precondition that can help or hurt, such as retries, is no worse case
   // that the others must bear. It gets the room that they leave.
@@ -192,6 +230,32 @@ std::vector<TurningPoint> turning_points(const v1::Scenario& design, const Guess
   search.reset(two_sided, start);
   search.widen(two_sided, true);
   return search.take();
+}
+
+std::optional<std::size_t> first_deciding(const Group& open, const Setting& start,
+                                          const Setting& end, const HoldsAt& holds_at,
+                                          bool is_broken_at_end) {
+  const DecidingSearch search(start, end, holds_at);
+  if (open.empty() || (!is_broken_at_end && !search.breaks(open))) return std::nullopt;
+  // The most important one often decides, so it is tried alone.
+  return search.first_of(open, 1, true);
+}
+
+TurningPoint turning_point_alone(const v1::Scenario& design, const Guesses& guesses,
+                                 const Setting& start, TurningPoint bound,
+                                 const HasRoom& has_room) {
+  const auto has_room_at = [&](double value) {
+    Setting setting = start;
+    setting[bound.guess] = value;
+    return has_room(setting, start);
+  };
+  const Guess& guess = guesses[bound.guess];
+  if (bound.value == guess.plain || has_room_at(bound.value)) return bound;
+  Bisection bisection = bisection_of(design, guess, guess.plain, bound.value);
+  while (const std::optional<double> value = bisection.next())
+    bisection.add(*value, has_room_at(*value));
+  bound.value = bisection.holds();
+  return bound;
 }
 
 }  // namespace chokepoint::sim

@@ -8,7 +8,7 @@ namespace chokepoint::sim {
 
 enum class SearchDepth : std::uint8_t {
   first_screen,  // later findings may be missing, and so may conditions that it does not show
-  findings,      // all findings and conditions, without the runs that test causes and remedies
+  findings,      // all findings, without the runs that test causes and remedies
   explained,     // with those runs for the first findings
 };
 

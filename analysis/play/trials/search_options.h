@@ -10,6 +10,7 @@
 
 #include "analysis/judge/judge.h"
 #include "analysis/play/experiment/work_budget.h"
+#include "analysis/play/ranges/limit_depth.h"
 #include "analysis/play/trials/search_depth.h"
 #include "base/result.h"
 #include "chokepoint/v1/scenario.pb.h"
@@ -37,8 +38,9 @@ struct SearchOptions {
   // Runs beyond those that single failures need. Default: up to `max_runs`, or fewer for larger
   // designs.
   std::optional<std::uint64_t> spare_runs = {};
-  // False: the rows get no conditions, so none is unknown for the lack of them.
+  // False: the rows get no conditions. Spare capacity is not tested, so no row is unknown for it.
   bool seeks_conditions = true;
+  LimitDepth limits = LimitDepth::first;  // with `seeks_conditions`
   // Optional: shares runs between searches.
   std::shared_ptr<RunMemory> memory = {};
   // If not empty, the report of a long search has `stored_runs` for this version of the program.

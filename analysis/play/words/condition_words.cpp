@@ -101,6 +101,21 @@ void add_worded(const v1::Scenario& design, const std::vector<v1::Precondition>&
     (*to.Add() = one).set_text(condition_text(design, one));
 }
 
+std::string conditions_clause(
+    v1::Answer answer, const google::protobuf::RepeatedPtrField<v1::Precondition>& conditions) {
+  if (conditions.empty() || answer == v1::ANSWER_FAILS) return "";
+  if (answer == v1::ANSWER_HOLDS) {
+    const int more = conditions.size() - 1;
+    return fmt::format("assumes that {}{}", conditions[0].text(),
+                       more > 0 ? fmt::format(" (and {} more)", more) : "");
+  }
+  std::vector<std::string> open;
+  for (const v1::Precondition& one : conditions) {
+    if (!one.is_usual()) open.push_back(one.text());
+  }
+  return open.empty() ? "" : "would hold if " + findings::listed(open);
+}
+
 std::vector<std::string> condition_lines(const v1::Scenario& design,
                                          const v1::SearchReport& report) {
   std::vector<std::vector<const v1::Precondition*>> kinds;

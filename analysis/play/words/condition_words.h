@@ -17,6 +17,11 @@ std::string condition_text(const v1::Scenario& design, const v1::Precondition& c
 void add_worded(const v1::Scenario& design, const std::vector<v1::Precondition>& conditions,
                 google::protobuf::RepeatedPtrField<v1::Precondition>& to);
 
+// What follows a status: "assumes that ..." with the first condition, or "would hold if ..." with
+// all open questions, because only all of them together were tested. Empty without such conditions.
+std::string conditions_clause(
+    v1::Answer answer, const google::protobuf::RepeatedPtrField<v1::Precondition>& conditions);
+
 // For SearchReport.condition_lines. Needs its rows and conditions.
 std::vector<std::string> condition_lines(const v1::Scenario& design,
                                          const v1::SearchReport& report);

@@ -90,14 +90,8 @@ std::string overview_method(const v1::SearchReport& report, const FindingList& l
                      has_users ? ", at peak load" : "");
 }
 
-std::string assumed_value(const v1::Precondition& one) {
-  return one.path() + " " + one.assumption() + " " + one.subject();
-}
-
 void add_passed(const v1::SearchReport& report, v1::Overview& overview) {
   std::vector<std::string> passed;
-  std::vector<std::string> conditions;
-  std::set<std::string> known;  // the values and guesses of the conditions
   for (const v1::EventVerdict& row : report.events()) {
     if (row.answer() != v1::ANSWER_HOLDS || row.is_inherent() ||
         row.game_day().observed() == v1::ANSWER_FAILS)
@@ -111,17 +105,11 @@ void add_passed(const v1::SearchReport& report, v1::Overview& overview) {
     } else {
       continue;
     }
-    for (const v1::Precondition& one : row.conditions()) {
-      if (known.insert(assumed_value(one)).second) conditions.push_back(one.text());
-    }
+    if (overview.conditions().empty() && !row.conditions().empty())
+      overview.set_conditions(fmt::format("These results rest on assumptions, such as that {}.",
+                                          row.conditions(0).text()));
   }
-  if (passed.empty()) return;
-  overview.set_passed(fmt::format("{}.", fmt::join(passed, "; ")));
-  if (conditions.empty()) return;
-  overview.set_conditions(
-      conditions.size() == 1
-          ? fmt::format("These results assume that {}.", conditions.front())
-          : fmt::format("These results rest on assumptions, such as that {}.", conditions.front()));
+  if (!passed.empty()) overview.set_passed(fmt::format("{}.", fmt::join(passed, "; ")));
 }
 
 void add_questions(const v1::SearchReport& report, bool of_rows, v1::Overview& overview) {
@@ -194,11 +182,9 @@ bool shows_questions_of_rows(const v1::SearchReport& report) {
   return of_findings.questions_size() < most_questions_shown(report.overview());
 }
 
-bool shows_conditions_of(const v1::EventVerdict& row, std::span<const v1::Precondition> earlier) {
-  return std::ranges::count(kPassedWords, row.event(), &PassedWords::event) > 0 &&
-         std::ranges::all_of(earlier, [&](const v1::Precondition& one) {
-           return assumed_value(one) == assumed_value(earlier.front());
-         });
+bool is_passed(const v1::EventVerdict& row) {
+  return row.answer() == v1::ANSWER_HOLDS && !row.is_inherent() &&
+         std::ranges::count(kPassedWords, row.event(), &PassedWords::event) > 0;
 }
 
 void point_rows_to_findings(v1::SearchReport& report) {

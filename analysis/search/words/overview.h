@@ -1,7 +1,6 @@
 #pragma once
 // The first screen of a review. It reads only the report, so it also completes a stored one.
 
-#include <span>
 #include <string>
 #include <string_view>
 
@@ -18,9 +17,8 @@ int most_questions_shown(const v1::Overview& overview);
 // The questions of the findings leave room for those of the rows.
 bool shows_questions_of_rows(const v1::SearchReport& report);
 
-// Of the rows that hold, the first screen names one condition, and says whether there are more.
-// `earlier`: the conditions of the rows before, for which this was true.
-bool shows_conditions_of(const v1::EventVerdict& row, std::span<const v1::Precondition> earlier);
+// Whether the first screen lists the row's event as passed.
+bool is_passed(const v1::EventVerdict& row);
 
 // Gives each failing row the cause of its finding.
 void point_rows_to_findings(v1::SearchReport& report);

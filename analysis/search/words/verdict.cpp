@@ -95,9 +95,8 @@ void add_unknown_load(const FailureSpace& space, v1::SearchReport& report) {
   if (space.scenario.users().empty()) {
     report.add_caveats("No users are given, so overload stays hidden.");
   } else if (!unlimited.empty()) {
-    report.add_caveats(
-        fmt::format("No capacity is given for {}, so only \"holds if\" shows overload there.",
-                    short_list(unlimited)));
+    report.add_caveats(fmt::format(
+        "No capacity is given for {}, so spare capacity is assumed there.", short_list(unlimited)));
   }
 }
 

@@ -111,8 +111,11 @@ class MeasureRun {
   }
 
   Finding<v1::SearchReport> review(const ScenarioSource& source, const std::string& variant) const {
-    const auto reports =
-        search_designs(source, {.variants = {variant}, .depth = sim::SearchDepth::findings}, io_);
+    const auto reports = search_designs(source,
+                                        {.variants = {variant},
+                                         .depth = sim::SearchDepth::findings,
+                                         .limits = sim::LimitDepth::all},
+                                        io_);
     if (!reports) return reports.errors;
     return reports.value.front();
   }

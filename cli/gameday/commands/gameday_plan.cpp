@@ -113,11 +113,9 @@ Errors add_faults_of_day(GameDayPlanArguments& arguments, const Io& io) {
   const Finding<sim::Design> design =
       source.design({request.variant, request.overrides}, {.seed = request.seed});
   if (!design) return design.errors;
-  const Playing playing(io);
-  sim::Effort effort = playing.effort();
-  effort.seeks_conditions = false;
-  const Finding<sim::PlayedCase> worst =
-      play_day(design.value, arguments.against, arguments.day, effort, io);
+  Playing playing(io);
+  const Finding<sim::PlayedCase> worst = play_day(design.value, arguments.against, arguments.day,
+                                                  playing.effort(), playing.progress(), io);
   if (!worst) return worst.errors;
   request.faults = worst.value.faults;
   request.overrides = worst.value.job.options.overrides;

@@ -100,7 +100,6 @@ Status SeriesDays::add_rows(const sim::Design& design, sim::Day day, v1::Series&
   row.set_key(key_of_day(day.spec, design.scenario, arguments_));
   const Playing playing(io_, "runs of " + row.name());
   sim::Effort effort = playing.effort();
-  effort.seeks_conditions = false;
   effort.judges_each_case = true;
   const Result<sim::Played> played = sim::play(design, sim::bad_day(day), effort);
   if (!played) {
@@ -195,9 +194,7 @@ void SeriesDays::predict(const v1::GameDayPlan& plan, v1::SeriesDay& day) const 
       {.seed = plan.first_seed(), .fault_seed = plan.first_seed(), .samples_components = false});
   if (!design) return;
   const Playing playing(io_);
-  sim::Effort effort = playing.effort();
-  effort.seeks_conditions = false;
-  if (const Result<sim::Played> played = sim::play(design.value, sim::as_drawn(), effort))
+  if (const Result<sim::Played> played = sim::play(design.value, sim::as_drawn(), playing.effort()))
     sim::set_prediction(played->worst().record, day);
 }
 

@@ -9,9 +9,10 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/play/words/condition_words.h"
 #include "base/shell.h"
 #include "cli/gameday/render/learning.h"
-#include "cli/render/conditions.h"
+#include "cli/render/judgement.h"
 #include "cli/render/paragraph.h"
 #include "cli/render/table.h"
 #include "gameday/learn/measure/sighting.h"
@@ -48,26 +49,17 @@ std::string notes_text(const v1::Measurement& measurement, Colour colour) {
   return text;
 }
 
-v1::EventVerdict row_with(v1::Answer answer,
-                          const google::protobuf::RepeatedPtrField<v1::Precondition>& conditions) {
-  v1::EventVerdict row;
-  row.set_answer(answer);
-  *row.mutable_conditions() = conditions;
-  return row;
-}
-
 std::string rows_text(const v1::Measurement& measurement, Colour colour) {
   if (measurement.rows().empty()) return "";
   Table table({Align::left, Align::left, Align::left, Align::left});
   table.add({{"if", Tone::dim}, {"before", Tone::dim}, {"now", Tone::dim}, {""}});
   for (const v1::MeasuredRow& row : measurement.rows()) {
-    const v1::EventVerdict now = row_with(row.after(), row.conditions_after());
-    table.add({{row.title()},
-               row.before() == v1::ANSWER_UNSPECIFIED
-                   ? Cell{"not asked"}
-                   : answer_cell(row_with(row.before(), row.conditions_before())),
-               answer_cell(now),
-               {now.conditions().empty() ? row.text() : first_condition(now)}});
+    const std::string clause = sim::conditions_clause(row.after(), row.conditions_after());
+    table.add(
+        {{row.title()},
+         row.before() == v1::ANSWER_UNSPECIFIED ? Cell{"not asked"} : judged_cell(row.before()),
+         judged_cell(row.after()),
+         {clause.empty() ? row.text() : clause}});
   }
   return heading("The review", colour) + table.text(colour);
 }

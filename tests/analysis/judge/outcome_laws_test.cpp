@@ -195,9 +195,8 @@ v1::Answer answer_of_run(const v1::Scenario& design, const v1::FailureOutcome& o
   std::map<std::string, v1::Fault> faults = faults_of(design, {outcome.failures(0)}, lasts);
   for (auto& [name, fault] : faults) fault.set_at(std::max(kWarmUp, Demand(design).peak()));
   // The command always tries further seeds. Here they are costly.
-  const Result<Played> played =
-      play({with_faults(design, faults), {.seed = seed}}, own_faults(),
-           {.tries_seeds = outcome.harm().has_risk(), .seeks_conditions = false});
+  const Result<Played> played = play({with_faults(design, faults), {.seed = seed}}, own_faults(),
+                                     {.tries_seeds = outcome.harm().has_risk()});
   return played ? played->worst().record.judgement().answer() : v1::ANSWER_UNSPECIFIED;
 }
 
