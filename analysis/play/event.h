@@ -62,10 +62,13 @@ struct Effort {
   bool tries_ends = true;          // of ranges and plausible values
   LimitDepth limits = LimitDepth::none;  // needs both of the above
   bool judges_each_case = false;         // also after one has failed
-  bool warns_of_seeds = false;           // see PlayedCase::seed_warning
-  bool measures_harm = false;            // see Played::harms
-  bool widens_harm = true;               // that harm also covers the ends of ranges
-  double work_of_step = kWorkOfStep;     // at most, for spare capacity and for the limits
+  // Only for a preview: no further case gets a run once a first run has failed. Played::harms is
+  // then empty.
+  bool stops_at_first_miss = false;
+  bool warns_of_seeds = false;        // see PlayedCase::seed_warning
+  bool measures_harm = false;         // see Played::harms
+  bool widens_harm = true;            // that harm also covers the ends of ranges
+  double work_of_step = kWorkOfStep;  // at most, for spare capacity and for the limits
   unsigned workers = 1;
   OnProgress progress = {};
   IsCancelled is_cancelled = {};

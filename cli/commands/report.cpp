@@ -150,7 +150,8 @@ void add_finding_playbacks(const ScenarioSource& source, const SearchArguments& 
 }
 
 // Reviews each design. That takes seconds and a column each, so of many only the first is reviewed,
-// unless `--variant` names them. Beside a table of bad days, the user must ask for more than one.
+// unless `--variant` names them. Beside a table of bad days, the user must ask for more than one,
+// and for more tested fixes than the first screen of `search` has.
 void add_searches(const ScenarioSource& source, const ReportArguments& arguments,
                   const std::vector<v1::RunRecord>& runs, v1::Report& report, const Io& io) {
   constexpr std::size_t kMostUnnamedDesigns = 4;
@@ -162,6 +163,9 @@ void add_searches(const ScenarioSource& source, const ReportArguments& arguments
   const std::size_t count = reviews_each ? runs.size() : 1;
   SearchArguments each{
       .seed = arguments.seed,
+      .depth = has_table && !reviews_each && !arguments.seeks_all_limits
+                   ? sim::SearchDepth::first_screen
+                   : sim::SearchDepth::explained,
       .limits = arguments.seeks_all_limits ? sim::LimitDepth::all : sim::LimitDepth::first};
   for (const std::string& input : arguments.inputs) {
     const auto found = has_record(input) ? game_days_in({input}) : std::vector<v1::RunRecord>();

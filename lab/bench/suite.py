@@ -9,7 +9,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 DEV, RELEASE = ROOT / "build/dev", ROOT / "build/release"
-LAST_RELEASE = "81eb3849"
+LAST_RELEASE = "1b8b5df1"
 
 Command = list[str | Path]
 
@@ -39,6 +39,7 @@ def whole_commands(options: argparse.Namespace) -> list[Command]:
     return [
         ["analyses.py", "--build", dev, *baseline, *repeated],
         ["tables.py", "--build", dev, *baseline, *repeated],
+        ["real_designs.py", "--build", dev, *baseline, *repeated],
         ["cut_sets.py", "--build", release, *repeated],
         ["trust.py", "--build", release, *repeated],
         ["gate.py", "--build", release, *write],
@@ -58,6 +59,7 @@ def small_commands() -> list[Command]:
     commands: list[Command] = [
         ["analyses.py", *once],
         ["tables.py", *once],
+        ["real_designs.py", *once],
         ["cut_sets.py", *once],
         ["trust.py", *once],
         ["gate.py", "--build", DEV, "--small"],

@@ -6,6 +6,7 @@ Warns if --baseline gives another table. --write puts the result into the docs.
 
 import argparse
 import fcntl
+import json
 import os
 import pty
 import re
@@ -39,27 +40,36 @@ class Waits(NamedTuple):
     megabytes: float
 
 
-def watch(program: Path, words: list[str], cache: str) -> Waits:
+def watch(program: Path, words: list[str], cache: str, provisional: bytes = ALL_FIRST_RUNS) -> Waits:
+    """Runs a command in a terminal. Its provisional answer is there once the terminal shows these bytes."""
     ours, theirs = pty.openpty()
     fcntl.ioctl(theirs, termios.TIOCSWINSZ, struct.pack("4H", 50, 120, 0, 0))
     start = time.monotonic()
-    process = subprocess.Popen([program, "compare", *words], stdout=theirs, stderr=theirs,
+    process = subprocess.Popen([program, *words], stdout=theirs, stderr=theirs,
                                env=os.environ | {"CHOKEPOINT_CACHE": cache, "TERM": "xterm"})
     os.close(theirs)
     shown, provisional_s = b"", None
     try:
         while part := os.read(ours, 1 << 16):
-            shown = shown[-len(ALL_FIRST_RUNS):] + part
-            if provisional_s is None and ALL_FIRST_RUNS in shown:
+            shown = shown[-len(provisional):] + part
+            if provisional_s is None and provisional in shown:
                 provisional_s = time.monotonic() - start
     except OSError:  # the program has closed the terminal
         pass
     os.close(ours)
     _, status, usage = os.wait4(process.pid, 0)
     if os.waitstatus_to_exitcode(status) not in (0, 1):
-        sys.exit(f"{program} failed: compare {' '.join(words)}")
+        sys.exit(f"{program} failed: {' '.join(words)}")
     final_s = time.monotonic() - start
     return Waits(provisional_s or final_s, final_s, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
+
+
+def answers_of_table(program: Path, words: list[str], cache: str) -> str:
+    """The ranking, and the status and harm of each cell."""
+    table = json.loads(subprocess.run([program, "compare", *words, "--json"], stdout=subprocess.PIPE, check=False,
+                                      env=os.environ | {"CHOKEPOINT_CACHE": cache}).stdout)
+    cells = [[cell.get(key) for key in ("status", "harm_text", "harms")] for day in table["days"] for cell in day["cells"]]
+    return json.dumps([table["ranking"], cells], sort_keys=True)
 
 
 def measure(programs: list[Path], words: list[str], runs: int) -> list[Waits]:
@@ -70,9 +80,8 @@ def measure(programs: list[Path], words: list[str], runs: int) -> list[Waits]:
         rounds.append([])
         for program in programs:
             with tempfile.TemporaryDirectory() as cache:
-                rounds[-1].append(watch(program, words, cache))
-                tables.add(subprocess.run([program, "compare", *words, "--json"], stdout=subprocess.PIPE, check=False,
-                                          env=os.environ | {"CHOKEPOINT_CACHE": cache}).stdout)
+                rounds[-1].append(watch(program, ["compare", *words], cache))
+                tables.add(answers_of_table(program, words, cache))
     if len(tables) > 1:
         print(f"The programs give different tables for {' '.join(words)}.", file=sys.stderr)
     return [Waits._make(statistics.median(column) for column in zip(*measured)) for measured in zip(*rounds)]
@@ -89,13 +98,13 @@ def row_of(title: str, waits: list[Waits]) -> list[str]:
 def edit_rows(program: Path, starter: Path, days: list[str]) -> list[list[str]]:
     rows = []
     with tempfile.TemporaryDirectory() as cache:
-        first = watch(program, [str(starter), *days], cache)
+        first = watch(program, ["compare", str(starter), *days], cache)
         for name, (pattern, replacement) in EDITS.items():
             text, count = re.subn(pattern, replacement, starter.read_text(encoding="utf-8"))
             if count == 0:
                 sys.exit(f"the starter has no {pattern}")
             starter.write_text(text, encoding="utf-8")
-            again = watch(program, [str(starter), *days], cache)
+            again = watch(program, ["compare", str(starter), *days], cache)
             rows.append([f"- after a new {name}", "", f"{again.final_s:.1f} s",
                          f"{again.processor_s:.1f} s, {again.processor_s / first.processor_s:.2f} of the first time"])
     return rows

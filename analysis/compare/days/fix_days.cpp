@@ -75,8 +75,10 @@ class DayFixer {
     const auto play_at = [&](std::size_t day) {
       return DesignAndEvent{base_, bad_day(days_[day])};
     };
+    Effort effort = effort_of({});
+    effort.stops_at_first_miss = true;
     // An error comes again with the verdict.
-    std::ignore = preview_each(days_.size(), play_at, effort_of({}),
+    std::ignore = preview_each(days_.size(), play_at, effort,
                                [&](std::size_t day, const Result<Played>& result, bool is_final) {
                                  add_cell({}, day, result, is_final);
                                  return Ok{};

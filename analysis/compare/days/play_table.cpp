@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <set>
 #include <utility>
 
 #include "analysis/compare/days/day_cases.h"
@@ -32,13 +33,14 @@ class TablePlay {
         request_.on_news ? SharedRuns::create_on_disk() : nullptr;
     effort_.first_runs = first_runs.get();
     if (done) done = add_rows();
+    if (done) done = complete_first_runs();
     if (done) done = confirm_cells();
     if (!done && !is_cancelled()) return done.error();
     if (request_.days.front().fault_names.empty()) {
       table_.note_misspelt_targets();
       if (done && request_.has_all_days) table_.note_untried_events();
     }
-    return std::move(table_).finish(days_left()).table;
+    return finished(std::move(table_));
   }
 
  private:
@@ -49,6 +51,14 @@ class TablePlay {
 
   bool is_cancelled() const { return effort_.is_cancelled && effort_.is_cancelled(); }
   std::size_t days_left() const { return request_.days.size() - rows_.size(); }
+
+  v1::DesignTable finished(DesignTableBuilder builder) const {
+    v1::DesignTable table = std::move(builder).finish(days_left()).table;
+    if (!partial_.empty())
+      table.set_headline(
+          "The designs are compared once each target of a day has had its first run.");
+    return table;
+  }
 
   // Cells are numbered row by row.
   const TableColumn& column_of(std::size_t cell) const {
@@ -90,9 +100,11 @@ class TablePlay {
   void set_cell(std::size_t cell, PlayedCell one) {
     if (one.played) request_.label(column_of(cell), &day_of(cell), one.played->worst());
     table_.set_played(position_of(cell), one.played);
+    partial_.erase(cell);
     if (one.is_final) return;
     table_.set_provisional(position_of(cell));
-    provisional_.push_back(cell);
+    provisional_.insert(cell);
+    if (effort_.measures_harm && one.played && one.played->harms.empty()) partial_.insert(cell);
   }
 
   Status add_rows() {
@@ -110,17 +122,32 @@ class TablePlay {
     };
     const std::size_t cells = request_.days.size() * columns;
     const auto play_at = [this](std::size_t cell) { return play_of(cell); };
-    if (request_.on_news) return preview_each(cells, play_at, effort_, keep);
+    Effort of_preview = effort_;
+    of_preview.stops_at_first_miss = true;
+    if (request_.on_news) return preview_each(cells, play_at, of_preview, keep);
     return play_each(cells, play_at, effort_, [&](std::size_t cell, Result<Played> played) {
       return keep(cell, std::move(played), true);
     });
+  }
+
+  // One target that fails gives a cell its status, but designs are compared by all targets.
+  Status complete_first_runs() {
+    const std::vector<std::size_t> cells(partial_.begin(), partial_.end());
+    const auto keep = [&](std::size_t index, Result<Played> played, bool is_final) -> Status {
+      if (ends_table(played)) return played.error();
+      set_cell(cells[index], {std::move(played), is_final});
+      request_.on_news(so_far_);
+      return Ok{};
+    };
+    return preview_each(
+        cells.size(), [&](std::size_t index) { return play_of(cells[index]); }, effort_, keep);
   }
 
   // The two designs of the headline come first, with the days on which designs differ most.
   Status confirm_cells() {
     if (provisional_.empty()) return Ok{};
     const v1::DesignTable table = so_far_();
-    std::vector<std::size_t> cells = provisional_;
+    std::vector<std::size_t> cells(provisional_.begin(), provisional_.end());
     std::ranges::stable_sort(cells, {}, [&](std::size_t cell) {
       const auto [day, design] = position_of(cell);
       return std::pair(design != 0 && design != design_of_headline(table),
@@ -141,11 +168,10 @@ class TablePlay {
   const TableRequest& request_;
   Effort effort_;
   DesignTableBuilder table_;
-  std::vector<int> rows_;                 // of the days that have one
-  std::vector<std::size_t> provisional_;  // the cells that were so after their first runs
-  const TableSoFar so_far_ = [this] {
-    return DesignTableBuilder(table_).finish(days_left()).table;
-  };
+  std::vector<int> rows_;              // of the days that have one
+  std::set<std::size_t> provisional_;  // the cells that were so after their first runs
+  std::set<std::size_t> partial_;      // those of them in which some targets have had no run
+  const TableSoFar so_far_ = [this] { return finished(table_); };
 };
 
 }  // namespace

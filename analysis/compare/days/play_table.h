@@ -29,7 +29,7 @@ struct TableRequest {
   // faults.
   std::function<void(const TableColumn&, const Day*, PlayedCase&)> label;
   // Optional. All cells then get their first runs before any gets its verdict, so `label` is called
-  // twice and out of order. It is called for each row of first runs, and each confirmed cell.
+  // several times and out of order. It is called for each new row, and each cell that changes.
   std::function<void(const TableSoFar&)> on_news = {};
 };
 

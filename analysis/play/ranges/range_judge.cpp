@@ -423,7 +423,20 @@ std::vector<v1::Precondition> RangeJudge::deciding_assumptions(const Outcome& ou
 // get rounds of their own.
 std::optional<TurningPoint> RangeJudge::first_assumption(const Outcome& outcome) {
   std::array<Setting, 3> rounds;
-  const std::vector<std::size_t> assumed = assumed_guesses(outcome);
+  std::vector<std::size_t> assumed = assumed_guesses(outcome);
+  // Of one field, the values of the parts that were down decide most often.
+  const auto was_down = [&](std::size_t one) {
+    const Guess& guess = guesses_[one];
+    return std::ranges::any_of(outcome.run->components(), [&](const v1::SearchComponent& seen) {
+      return seen.down_s() > 0 &&
+             seen.name() == (guess.callee.empty() ? guess.component : guess.callee);
+    });
+  };
+  std::vector<std::vector<std::size_t>> fields = by_field(guesses_, std::exchange(assumed, {}));
+  for (std::vector<std::size_t>& same : fields) {
+    std::ranges::stable_partition(same, was_down);
+    assumed.insert(assumed.end(), same.begin(), same.end());
+  }
   for (const std::size_t one : assumed) {
     const Guess& guess = guesses_[one];
     if (guess.worse() != guess.plain)
