@@ -1,5 +1,5 @@
 #pragma once
-// Plays the failures of one row again, in the design that a user gets by following its "holds if".
+// Plays the failures of one row again, in the design that a user gets by following its conditions.
 
 #include <vector>
 

@@ -9,6 +9,7 @@ chokepoint_test_options(
   FailureSearch.FindsWhatTryingEverySetFinds
   FindingFixes.LieOnTheChainsAndLessenTheHarmInDrawnDesigns
   Fix.BreaksNoObjectiveThatHeldInDrawnDesigns
+  Laws.ADesignHoldsAtEachPrintedLimitAndNotWellBeyond
   Laws.AllCommandsGiveTheSameVerdictForTheSameEvent
   Laws.NoFixBreaksAnObjectiveThatHeld
   Laws.OneMoreStatelessReplicaNeverFailsTheGate

@@ -1,4 +1,4 @@
-"""A law: a design that states the values of a printed "holds if" then holds, in a table and in a review.
+"""A law: a design that states the values of its printed conditions then holds, in a table and in a review.
 
 usage: followed_conditions.py PROGRAM FIRST_SEED COUNT
 """
@@ -68,11 +68,11 @@ def ways_to_follow(conditions):
 
 def promises_of(design, days):
     """Each is a title, and the answer after following it."""
-    for day in result("compare", design, "--against", days)["days"]:
+    for day in result("compare", design, "--against", days, "--details")["days"]:
         for flags in ways_to_follow(day["cells"][0]["judgement"]["conditions"]):
             after = result("run", design, "--against", days, "--day", day["name"], *flags)
             yield f"day {day['name']} {' '.join(flags)}", after["judgement"]["answer"]
-    for row in result("search", design)[0]["events"]:
+    for row in result("search", design, "--all")[0]["events"]:
         for flags in ways_to_follow(row["conditions"])[:1]:
             after = result("search", design, *flags)[0]["events"]
             yield f"row {row['event']} {' '.join(flags)}", next(one["answer"] for one in after if one["event"] == row["event"])

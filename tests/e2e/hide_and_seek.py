@@ -111,7 +111,7 @@ def rows(program, design):
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         json.dump(design, file, default=lambda date: date.isoformat().replace("+00:00", "Z"))
         file.flush()
-        done = subprocess.run([program, "search", file.name, "--json", "--max-failures", "1"],
+        done = subprocess.run([program, "search", file.name, "--json", "--all", "--max-failures", "1"],
                               capture_output=True, text=True, check=False)
     events = json.loads(done.stdout)[0]["events"] if done.stdout else []
     return {row["event"]: row for row in events if not row.get("is_inherent")}

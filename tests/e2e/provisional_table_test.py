@@ -1,4 +1,4 @@
-"""A terminal gets the table of first runs at once. Pipes and files get only the final one."""
+"""A terminal gets first runs at once. Pipes and files get only the final result."""
 
 import fcntl
 import os
@@ -80,6 +80,36 @@ class ProvisionalTable(Workspace):
         self.assertEqual(code, 130)
         self.assertRegex(screens[-1], r"(?s)^Provisional.*~ no miss.*day-99 +~? FAILS.*interrupted: this table is provisional")
         self.assertFalse((self.folder / "t.xml").exists())
+
+    def test_designs_are_not_compared_by_some_of_their_targets(self):
+        screens, _ = self.watch(self.command(2))
+        self.assertIn("The designs are compared once each target", screens[0])
+        self.assertNotIn("are compared once", screens[-2])
+
+    def test_run_shows_its_first_run_without_a_verdict(self):
+        command = [PROGRAM, "run", "shop.yaml", "--variant", "spare", "--fault", "lost"]
+        (first, *_, final), _ = self.watch(command)
+        self.assertRegex(first, r"(?s)^Provisional.*buy")
+        self.assertNotIn("Verdict", first)
+        self.assertIn("Verdict", final)
+        self.assertNotIn("Provisional", final + "".join(self.watch([*command, "--json"])[0]))
+
+    def test_a_fix_shows_the_days_that_fail_and_ends_as_in_a_pipe(self):
+        self.command(2)
+        command = [PROGRAM, "search", "shop.yaml", "--fix", "safer", "--dry-run", "--against", "days.yaml"]
+        (first, *later, final), _ = self.watch(command)
+        self.assertRegex(first, r"(?s)^Provisional.*day-0 +FAILS")
+        self.assertRegex("".join(later), r"(?s)Trying remedies for day-1.*1\. ")
+        piped = subprocess.run(command, cwd=self.folder, env=self.environment, text=True, capture_output=True, check=False)
+        self.assertEqual(final.split(), piped.stdout.split())
+
+    def test_report_shows_its_table_and_reviews_only_the_first_design(self):
+        self.command(2)
+        command = [PROGRAM, "report", "shop.yaml", "--against", "days.yaml", "--variant", "base", "--variant", "spare"]
+        shown = "".join(self.watch(command)[0])
+        self.assertIn(COMPLETE, shown)
+        self.assertNotIn("search of spare", shown)
+        self.assertIn("search of spare", "".join(self.watch([*command, "--all-reviews"])[0]))
 
 
 if __name__ == "__main__":

@@ -1,5 +1,5 @@
 #pragma once
-// Tests a "holds if" as a user would follow it. Turning points come from one seed and one failure
+// Tests conditions as a user would follow them. Turning points come from one seed and one failure
 // at a time, so together they may promise too much. They then move to the safe side.
 
 #include <functional>

@@ -152,10 +152,10 @@ TEST(Play, GivesTheSameBytesFromTheCacheAndOnAnyNumberOfWorkers) {
 }
 
 TEST(Play, CutVerdictsAreAnError) {
-  Verdicts whole{.cases = {{.index = 2, .seed_warning = "a \"quoted\"\nwarning"}}};
-  whole.cases[0].record.set_scenario("shop");
+  v1::EventVerdicts whole;
+  whole.add_cases()->mutable_record()->set_scenario("shop");
   const std::string bytes = encode_verdicts(whole);
-  EXPECT_EQ(decode_verdicts(bytes)->cases.at(0).seed_warning, whole.cases[0].seed_warning);
+  EXPECT_EQ(decode_verdicts(bytes)->DebugString(), whole.DebugString());
   for (std::size_t size = 0; size < bytes.size(); ++size)
     EXPECT_FALSE(decode_verdicts(bytes.substr(0, size))) << size;
   const Error error{.code = Code::not_found, .message = "no \"such\" thing", .hint = "look"};
