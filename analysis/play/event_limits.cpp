@@ -111,7 +111,9 @@ class LimitSearch {
         judges_.front().view(), strictest_conditions(all), [&](const Conditions& stated) {
           return holds_as_stated(cases_, stated, runner_.effort(), budget_);
         });
-    return result(shortened_conditions(passed.value_or(Conditions())));
+    v1::EventLimits limits = result(shortened_conditions(passed.value_or(Conditions())));
+    if (!passed) limits.set_is_unfinished(true);
+    return limits;
   }
 
   const std::vector<EventCase>& cases_;
@@ -150,8 +152,7 @@ v1::EventLimits find_limits(const std::vector<EventCase>& cases, const v1::Event
     if (depth == LimitDepth::all)
       limits = LimitSearch(cases, verdicts, runner, depth).all_assumptions();
     const bool lacks_all = limits.is_unfinished();
-    // The capacity that the verdict needs is already a first assumed value.
-    if ((depth == LimitDepth::first || lacks_all) && verdict.conditions().empty())
+    if (depth == LimitDepth::first || lacks_all)
       limits = LimitSearch(cases, verdicts, runner, LimitDepth::first).first_assumption();
     if (lacks_all) limits.set_is_unfinished(true);
   }
@@ -167,11 +168,11 @@ void add_limits(const v1::Scenario& design, const v1::EventLimits& limits, Limit
   if (holds && (depth != LimitDepth::all || limits.is_unfinished()))
     judgement.set_are_conditions_partial(true);
   if (!limits.is_unfinished()) return;
-  const std::string sentence =
-      limits.has_deciding() ? "It rests on an assumed value, whose limit takes too long to find. " +
-                                  range_question(design, limits.deciding())
-      : holds ? "Not all assumed values were tried, because their runs take too long."
-              : "The limits of the open values take too long to find.";
+  const std::string sentence = limits.has_deciding()
+                                   ? "It rests on an assumed value, whose limit was not found. " +
+                                         range_question(design, limits.deciding())
+                               : holds ? "The limits of the assumed values were not all found."
+                                       : "The limits of the open values were not found.";
   std::string& reason = *judgement.mutable_reason();
   reason += reason.empty() ? sentence : " " + sentence;
 }

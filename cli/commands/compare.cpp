@@ -102,9 +102,9 @@ sim::Effort effort_for(Shown shown, const std::vector<ComparedPlay>& plays,
   if (shown == Shown::figures || (shown == Shown::gains && is_replay)) return effort.for_figures();
   effort.measures_harm = plays.size() > 1 && !is_replay;
   if (shown == Shown::gains) effort.tries_ends = false;
-  // The terminal shows no conditions beside the runs.
+  // The plain screen shows no conditions beside the runs.
   const bool has_table =
-      arguments.output == Output::json || !arguments.markdown.empty() || !arguments.junit.empty();
+      arguments.output != Output::text || !arguments.markdown.empty() || !arguments.junit.empty();
   if (arguments.on_cell || (has_table && !arguments.tells_story))
     effort.limits = limits_of_table(arguments, plays.size());
   return effort;

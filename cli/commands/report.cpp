@@ -163,9 +163,7 @@ void add_searches(const ScenarioSource& source, const ReportArguments& arguments
   const std::size_t count = reviews_each ? runs.size() : 1;
   SearchArguments each{
       .seed = arguments.seed,
-      .depth = has_table && !reviews_each && !arguments.seeks_all_limits
-                   ? sim::SearchDepth::first_screen
-                   : sim::SearchDepth::explained,
+      .explains_only_one = has_table && !reviews_each && !arguments.seeks_all_limits,
       .limits = arguments.seeks_all_limits ? sim::LimitDepth::all : sim::LimitDepth::first};
   for (const std::string& input : arguments.inputs) {
     const auto found = has_record(input) ? game_days_in({input}) : std::vector<v1::RunRecord>();

@@ -224,7 +224,8 @@ Finding<std::vector<v1::SearchReport>> search_designs(const ScenarioSource& sour
     if (tries_remedies && !report->is_unfinished()) {
       display->begin("trial of causes and remedies", kPartOfRemedies, *options);
       display->show_weaknesses(*report);
-      const bool is_only_screen = arguments.depth == sim::SearchDepth::first_screen;
+      const bool is_only_screen =
+          arguments.explains_only_one || arguments.depth == sim::SearchDepth::first_screen;
       const Status done = explain_report(
           source, selection, *options,
           is_only_screen ? sim::Explained::first_screen : sim::Explained::first_findings, *report);

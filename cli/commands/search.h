@@ -41,6 +41,7 @@ struct SearchArguments {
   std::string markdown = {};                // files to write; "-" is standard output
   std::string sarif = {};
   sim::SearchDepth depth = sim::SearchDepth::explained;
+  bool explains_only_one = false;  // finding, whatever the depth
   sim::LimitDepth limits = sim::LimitDepth::first;
   // Of all searches with these arguments or a copy of them.
   std::shared_ptr<sim::RunMemory> memory = memory_with_cache();

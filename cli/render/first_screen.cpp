@@ -119,7 +119,7 @@ class FirstScreen {
   }
 
   void add_rest() {
-    const char* assumed = overview_.conditions().empty() ? "" : " --all lists what that assumes.";
+    const std::string assumed = overview_.conditions().empty() ? "" : " " + overview_.conditions();
     const int passed = add_labelled(Priority::passed, "Passed: ", overview_.passed() + assumed);
     // What passed is true only with its exceptions.
     if (passed >= 0 && !overview_.not_ranked().empty())

@@ -42,6 +42,17 @@ std::string judged_designs(const stories::Runs& runs, std::size_t all, bool show
   return findings::listed(names);
 }
 
+const char* lead_of_conditions(const v1::Judgement& judgement) {
+  return judgement.answer() == v1::ANSWER_HOLDS ? "assumes all of these:"
+                                                : "would hold with all of these:";
+}
+
+std::string list_of_conditions(const v1::Judgement& judgement) {
+  std::string lines;
+  for (const v1::Precondition& one : judgement.conditions()) lines += "  " + one.text() + "\n";
+  return lines;
+}
+
 }  // namespace
 
 Cell judged_cell(v1::Answer answer) {
@@ -64,14 +75,12 @@ std::string judgement_lines(const v1::RunRecord& record, Colour colour, bool lis
   if (!clause.empty()) sentences.push_back("It " + clause + ".");
   if (holds && !clause.empty() && judgement.are_conditions_partial() && !lists_conditions)
     sentences.emplace_back("--details tries the other assumed values too.");
-  if (has_list)
-    sentences.emplace_back(holds ? "It assumes all of these:" : "It would hold with all of these:");
+  if (has_list) sentences.push_back(fmt::format("It {}", lead_of_conditions(judgement)));
   std::erase(sentences, "");
   const bool has_reason = !judgement.reason().empty();
   std::string lines = judged_paragraph(fmt::format("{}", fmt::join(sentences, " ")),
                                        holds && has_reason ? Tone::warning : answer.tone, colour);
-  for (int index = 0; has_list && index < judgement.conditions_size(); ++index)
-    lines += "  " + judgement.conditions(index).text() + "\n";
+  if (has_list) lines += list_of_conditions(judgement);
   if (holds && has_reason && !judgement.conditions().empty())
     lines += judged_paragraph(judgement.reason(), Tone::warning, colour);
   if (judgement.has_unrelated_harm())
@@ -102,8 +111,15 @@ std::string design_judgements(const std::vector<v1::RunRecord>& records, Colour 
                });
   }
   if (clauses.empty()) return "";
-  return judged_paragraph(fmt::format("Verdict: {}.", fmt::join(clauses, "; ")), Tone::strong,
-                          colour);
+  std::string text =
+      judged_paragraph(fmt::format("Verdict: {}.", fmt::join(clauses, "; ")), Tone::strong, colour);
+  for (const v1::RunRecord& record : records) {
+    const v1::Judgement& judgement = record.judgement();
+    if (judgement.conditions().empty() || findings::has_no_verdict(record)) continue;
+    text += fmt::format("{} {}\n", variant_name(record), lead_of_conditions(judgement)) +
+            list_of_conditions(judgement);
+  }
+  return text;
 }
 
 Cell judged_runs_cell(std::uint64_t holding, std::uint64_t failing, std::uint64_t unknown) {

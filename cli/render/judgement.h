@@ -20,7 +20,8 @@ Cell judged_cell(v1::Answer answer);
 std::string judgement_lines(const v1::RunRecord& record, Colour colour,
                             bool lists_conditions = false);
 
-// "Verdict: holds for standby; FAILS for base." Empty if no fault was played.
+// "Verdict: holds for standby; FAILS for base.", and the conditions of each. Empty if no fault was
+// played.
 std::string design_judgements(const std::vector<v1::RunRecord>& records, Colour colour);
 
 // "holds in 3 of 40 runs, FAILS in 37".

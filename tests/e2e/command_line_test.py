@@ -82,8 +82,8 @@ class FaultFlag(Workspace):
             self.assertIn(f"did you mean '{meant}'?", self.chokepoint("run", "shop.yaml", "--variant", word).stderr)
 
     def test_compare_and_a_plan_lose_a_component(self):
-        records = json.loads(self.output("compare", "shop.yaml", "--fault", "db", "--variant", "base", "--variant", "more"))
-        self.assertEqual([one["judgement"]["faults"] for one in records], [["db-lost"]] * 2)
+        table = json.loads(self.output("compare", "shop.yaml", "--fault", "db", "--variant", "base", "--variant", "more"))
+        self.assertEqual([one["judgement"]["faults"] for one in table["days"][0]["cells"]], [["db-lost"]] * 2)
         self.write("staging.yaml", DEPLOYMENT)
         plan = json.loads(self.output("gameday", "plan", "shop.yaml", "--fault", "db", "--alone", "--for", "20s",
                                       "--deployment", "staging.yaml"))
@@ -94,8 +94,8 @@ class FaultFlag(Workspace):
         self.scenario(**PLACED, horizon="10min",
                       faults={"web-lost": {"every": "1y", "for": "1min", "down": "web", "share": "25%"}})
         for word in ("web", "component:web"):
-            (record,) = json.loads(self.output("compare", "shop.yaml", "--fault", word, "--fault", "web"))
-            self.assertGreaterEqual(record["findings"]["longest_outage_s"], 1800)
+            (day,) = json.loads(self.output("compare", "shop.yaml", "--fault", word, "--fault", "web"))["days"]
+            self.assertGreaterEqual(day["cells"][0]["longest_outage_s"], 1800)
 
     def test_compare_looks_for_a_fault_in_every_file(self):
         self.write("other.yaml", SHOP | {"faults": {"bad-release": {"at": "1min", "for": "2min", "down": "db"}}})

@@ -83,7 +83,7 @@ class CompareWithoutFaults(Designs):
         self.design()
         compared = self.text("compare")
         self.assertRegex(compared, r"a zone is lost FAILS: down until it is repaired "
-                                   r"holds if the standby of db is at most 0 s behind; buy is back in")
+                                   r"holds: buy is back in .*; assumes that the standby of db")
         self.assertIn("these are the reviews", compared)
         table = self.text("search", *BOTH, "--max-failures", "1").partition(PRICES)[0]
         self.assertEqual(compared.partition(PRICES)[0], table)

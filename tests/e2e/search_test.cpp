@@ -64,7 +64,7 @@ TEST(SearchCommand, ListsThreeFindingsAndExplainsOne) {
 TEST(SearchCommand, GivesAnArrayToOtherTools) {
   const Outcome outcome = chokepoint({"search", starter(), "--max-failures", "1", "--json"});
   EXPECT_EQ(outcome.exit, 0) << outcome.err;
-  EXPECT_THAT(outcome.out, AllOf(::testing::StartsWith("[\n{\"scenario\":"),
+  EXPECT_THAT(outcome.out, AllOf(::testing::StartsWith("[\n{\"kind\":\"review\""),
                                  ::testing::EndsWith("}\n]\n"), HasSubstr("\"cause\":")));
 }
 

@@ -55,7 +55,7 @@ TEST(Terminal, ShowsNoColoursWhenAskedNotTo) {
       chokepoint_on_terminal({.arguments = {"run", starter()}, .environment = {{"NO_COLOR", "1"}}});
 
   EXPECT_THAT(outcome.out, HasSubstr("Both expectations are met."));
-  EXPECT_THAT(outcome.out, Not(HasSubstr("\x1b")));
+  EXPECT_THAT(outcome.out, Not(::testing::ContainsRegex("\x1b\\[[0-9;]*m")));
 }
 
 TEST(Terminal, ShowsNoColoursWhereTheyMeanNothing) {

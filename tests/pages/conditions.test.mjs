@@ -88,7 +88,7 @@ const waits = {
   unit: 'UNIT_DURATION', at_most: 4, range: { least: 1, most: 60 },
 };
 const REVIEW = {
-  scenario: 'shop', candidates: [], summary: 'summary', judges_objectives: true,
+  scenario: 'shop', candidates: [], summary: 'summary',
   events: [
     { event: 'nothing', title: 'nothing fails', answer: 'ANSWER_HOLDS' },
     { event: 'zone', title: 'a zone is lost', answer: 'ANSWER_HOLDS', conditions: [busy] },
@@ -100,11 +100,11 @@ const REVIEW = {
   condition_lines: ['Web waits briefly.', 'Web is not busy.'],
 };
 
-test('a row counts its conditions, and the checklist tells each once, also on paper', options, async (context) => {
+test('a row names its first assumption, and the checklist tells each once, also on paper', options, async (context) => {
   const page = await open_results(context, REVIEW);
   for (const name of ['All events', 'Assumptions to check']) await page.getByRole('button', { name }).click();
   assert.deepEqual(await words(page.locator('.events tbody tr')), [
-    'nothing fails ✓holds', 'a zone is lost ✓holds under 1 assumption', 'a dependency fails ?unknown', 'data is destroyed ?unknown',
+    'nothing fails ✓holds', 'a zone is lost ✓holds assumes that ' + busy.text, 'a dependency fails ?unknown', 'data is destroyed ?unknown',
   ]);
   assert.deepEqual(await words(page.locator('.conditions li')), REVIEW.condition_lines);
   await page.getByLabel('Web waits briefly.').check();
@@ -126,7 +126,7 @@ test('the checklist follows the chosen design', options, async (context) => {
 test('a report carries of the conditions only what it shows', options, async (context) => {
   await open_results(context, { ...REVIEW, outcomes: [{ conditions: [busy] }] });
   const [{ events, outcomes }] = JSON.parse(/id="report">(.*?)<\/script>/s.exec(readFileSync(output, 'utf8'))[1]).searches;
-  assert.deepEqual(events[2].conditions.map(({ text }) => text), ['', '']);
+  assert.deepEqual(events[2].conditions.map(({ text }) => text), [waits.text, '']);
   assert.deepEqual(outcomes, []);
 });
 
@@ -146,9 +146,9 @@ const band_of = ({ range_bands }, name) => range_bands.bands.find(({ measure }) 
 test('a run shows its conditions and its bands', options, async (context) => {
   const run = json_of('run', write('ranges.yaml', RANGES));
   const { least, most } = band_of(run, 'outage');
-  const judgement = { answer: 'ANSWER_UNKNOWN', faults: ['fire'], conditions: [waits, busy] };
+  const judgement = { answer: 'ANSWER_HOLDS', faults: ['fire'], conditions: [waits, busy] };
   const page = await open_results(context, { ...run, judgement });
-  assert.deepEqual(await words(page.locator('.judgement')), [`Verdict for fire: holds if (unknown) ${waits.text}.`]);
+  assert.deepEqual(await words(page.locator('.judgement')), [`Verdict for fire: holds. It assumes that ${waits.text}.`]);
   await page.getByText('1 more assumption').click();
   assert.deepEqual(await words(page.locator('.more-conditions li')), [busy.text]);
   const [outage] = await words(page.locator('.verdict .bands li'));
@@ -193,6 +193,17 @@ test('the studio draws each turning point within its range', options, async (con
   const [scale, holds] = await Promise.all(['.turning-scale', '.turning-scale i'].map((name) => page.locator(name).first().boundingBox()));
   assert.equal(Math.round(holds.x + holds.width - scale.x), Math.round((scale.width * (0.63 - 0.1)) / (0.9 - 0.1)));
   await is_accessible(page);
+});
+
+test('a click in the studio finds the limits beyond the first', options, async (context) => {
+  const page = await open_studio(context, RANGES.replace('between 10s and 5min', '20s').replace('1s..30s', '1s').replace(/faults.*\n/, ''));
+  await page.getByRole('button', { name: 'Assumptions to check' }).click();
+  const button = page.getByRole('button', { name: 'Find all limits' });
+  await button.and(page.locator(':enabled')).waitFor();
+  const first = await page.locator('.checklist li').count();
+  await button.click();
+  await button.waitFor({ state: 'detached' });
+  assert.ok(await page.locator('.checklist li').count() > first);
 });
 
 test('the studio shows rows while it searches, and keeps them when it is stopped', options, async (context) => {

@@ -49,7 +49,7 @@ async function open_output(context) {
 
 function open_search(context, findings, more = {}) {
   const events = [{ event: 'zone', title: 'a zone is lost', answer: 'ANSWER_FAILS' }];
-  data_of(write('search.json', JSON.stringify({ scenario: 'shop', candidates: [], summary: 'summary', judges_objectives: true, events, findings, ...more })));
+  data_of(write('search.json', JSON.stringify({ scenario: 'shop', candidates: [], summary: 'summary', events, findings, ...more })));
   return open_output(context);
 }
 

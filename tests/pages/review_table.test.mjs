@@ -27,7 +27,7 @@ after(async () => {
 const row = (event, answer, more = {}) => ({ event, title: `${event} event`, answer: `ANSWER_${answer}`, ...more });
 const finding = (id, more = {}) => ({ id, title: `${id} is lost`, failures: [{ kind: 'component', name: id }], cause: `cause of ${id}`, ...more });
 const search = (variant, events, more = {}) => ({
-  scenario: 'shop', variant, events, summary: `summary of ${variant || 'base'}`, headline: 'headline', candidates: [], judges_objectives: true, ...more,
+  scenario: 'shop', variant, events, summary: `summary of ${variant || 'base'}`, headline: 'headline', candidates: [], ...more,
 });
 const aligned = (...searches) => rows_of(columns_of(searches)).map(({ key, cells }) => [key, ...cells.map((cell) => cell?.answer.slice(7))]);
 

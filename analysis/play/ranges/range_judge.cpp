@@ -332,9 +332,13 @@ bool RangeJudge::explore(const Outcome& outcome, LimitDepth depth) {
     if (!is_harmful(outcome.harm)) probe.seed.reset();
     return static_cast<bool>(try_probes_({probe}).front());
   };
+  std::vector<TurningPoint> similar = known_[depth];
+  // What another failure needs beyond the plain values is no limit of one that holds with them.
+  if (!outcome.doubt)
+    std::erase_if(similar, [this](const auto& one) { return !allows_plain(one); });
   const std::vector<TurningPoint>& found = judged.turning_points.emplace(
-      turning_points(view_.design, guesses_, open, start, known_, holds));
-  known_.insert(known_.begin(), found.begin(), found.end());
+      turning_points(view_.design, guesses_, open, start, similar, holds));
+  known_[depth].insert(known_[depth].begin(), found.begin(), found.end());
   // An open question has decided, so conditions without one would promise too much.
   return !is_range_doubt(outcome) || is_harmful(outcome.harm) ||
          std::ranges::any_of(
@@ -470,15 +474,16 @@ std::vector<v1::Precondition> RangeJudge::conditions_of(const Outcome& outcome) 
   return preconditions(judged->second.turning_points.value_or(std::vector<TurningPoint>()));
 }
 
+bool RangeJudge::allows_plain(const TurningPoint& point) const {
+  const double plain = guesses_[point.guess].plain;
+  return point.is_upper ? plain <= point.value : plain >= point.value;
+}
+
 std::vector<v1::Precondition> RangeJudge::preconditions(
     const std::vector<TurningPoint>& points) const {
-  const auto allows_plain = [this](const TurningPoint& point) {
-    const double plain = guesses_[point.guess].plain;
-    return point.is_upper ? plain <= point.value : plain >= point.value;
-  };
   // Those that the plain run violates decide its answer.
   std::vector<TurningPoint> sorted = points;
-  std::ranges::stable_partition(sorted, std::not_fn(allows_plain));
+  std::ranges::stable_partition(sorted, [this](const auto& one) { return !allows_plain(one); });
   std::vector<v1::Precondition> conditions;
   for (const TurningPoint& point : sorted) {
     const Guess& guess = guesses_[point.guess];

@@ -103,6 +103,7 @@ class RangeJudge {
   void decide_harmful(const std::vector<Outcome*>& outcomes);
   v1::Doubt doubt_about(std::size_t guess) const;
   void set_doubt(Outcome& outcome, std::size_t guess) const;
+  bool allows_plain(const TurningPoint& point) const;
   bool explore(const Outcome& outcome, LimitDepth depth);
   std::vector<std::size_t> assumed_guesses(const Outcome& outcome) const;
   Setting worse_corner(const Outcome& outcome) const;
@@ -117,8 +118,8 @@ class RangeJudge {
   std::function<bool()> are_runs_costly_;
   unsigned workers_;
   std::map<const Outcome*, Judged> judged_;
-  std::vector<TurningPoint> known_;  // the latest first
-  std::size_t probes_ = 0;           // that sought turning points
+  std::map<LimitDepth, std::vector<TurningPoint>> known_;  // the latest first
+  std::size_t probes_ = 0;                                 // that sought turning points
 };
 
 }  // namespace chokepoint::sim

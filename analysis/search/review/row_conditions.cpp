@@ -77,9 +77,11 @@ EventRow RowConditions::settled(EventRow row) const {
   return row;
 }
 
-std::vector<v1::Precondition> RowConditions::conditions(const EventRow& row,
-                                                        LimitDepth depth) const {
-  std::vector<v1::Precondition> found = shortened_conditions(find(row, depth).all);
+std::optional<std::vector<v1::Precondition>> RowConditions::conditions(const EventRow& row,
+                                                                       LimitDepth depth) const {
+  const auto [all, doubt] = find(row, depth);
+  if (doubt) return std::nullopt;
+  std::vector<v1::Precondition> found = shortened_conditions(all);
   const auto asked = std::ranges::find_if(found, [&](const v1::Precondition& one) {
     return !one.is_usual() && !one.path().empty() && one.path() == row.verdict.doubt().path();
   });
@@ -88,7 +90,8 @@ std::vector<v1::Precondition> RowConditions::conditions(const EventRow& row,
 }
 
 // The longest outages come first, because they have the least room.
-std::vector<v1::Precondition> RowConditions::first_assumption(const EventRow& row) const {
+std::optional<std::vector<v1::Precondition>> RowConditions::first_assumption(
+    const EventRow& row) const {
   std::vector<const Outcome*> outcomes = row.rests_on.value_or(std::vector<const Outcome*>());
   std::erase_if(outcomes, [&](const Outcome* one) { return !ranges_.may_hold(*one); });
   std::ranges::stable_sort(outcomes, {}, [](const Outcome* one) {
@@ -103,9 +106,12 @@ std::vector<v1::Precondition> RowConditions::first_assumption(const EventRow& ro
       point = ranges_.narrowed(**one, *point);
       sets.push_back((*one)->failures);
     }
-    return test_(sets, ranges_.preconditions({*point})).value_or(std::vector<v1::Precondition>());
+    std::optional<std::vector<v1::Precondition>> found =
+        test_(sets, ranges_.preconditions({*point}));
+    if (found) found->insert(found->end(), row.conditions.begin(), row.conditions.end());
+    return found;
   }
-  return {};
+  return row.conditions;
 }
 
 std::vector<v1::Precondition> conditions_of_review(const std::vector<EventRow>& rows) {

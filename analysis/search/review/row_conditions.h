@@ -27,11 +27,13 @@ class RowConditions {
   // unknown if none is enough. An unknown row asks for the value that decides.
   EventRow settled(EventRow row) const;
 
-  // The turning points of a settled row: all that keeps it from holding, or nothing.
-  std::vector<v1::Precondition> conditions(const EventRow& row, LimitDepth depth) const;
+  // The turning points of a settled row: all that keeps it from holding, or nothing. This and the
+  // next are absent if what was found has failed its test.
+  std::optional<std::vector<v1::Precondition>> conditions(const EventRow& row,
+                                                          LimitDepth depth) const;
 
-  // Of a settled row that holds: the first assumed value that decides, or nothing.
-  std::vector<v1::Precondition> first_assumption(const EventRow& row) const;
+  // Of a settled row that holds: the first assumed value that decides, if any, and its capacity.
+  std::optional<std::vector<v1::Precondition>> first_assumption(const EventRow& row) const;
 
  private:
   struct Found {

@@ -106,8 +106,8 @@ void add_passed(const v1::SearchReport& report, v1::Overview& overview) {
       continue;
     }
     if (overview.conditions().empty() && !row.conditions().empty())
-      overview.set_conditions(fmt::format("These results rest on assumptions, such as that {}.",
-                                          row.conditions(0).text()));
+      overview.set_conditions(
+          fmt::format("That assumes at least that {}.", row.conditions(0).text()));
   }
   if (!passed.empty()) overview.set_passed(fmt::format("{}.", fmt::join(passed, "; ")));
 }

@@ -13,9 +13,10 @@ namespace {
 
 using ::testing::HasSubstr;
 
-v1::Judgement blame_in(const std::string& text, std::uint64_t seed = 1) {
+v1::Judgement blame_in(const std::string& text, std::uint64_t seed = 1,
+                       LimitDepth limits = LimitDepth::none) {
   const Result<Played> played =
-      play({load("scenario: s\n" + text), {.seed = seed}}, own_faults(), {});
+      play({load("scenario: s\n" + text), {.seed = seed}}, own_faults(), {.limits = limits});
   EXPECT_TRUE(played) << played.error().message;
   return played ? played->worst().record.judgement() : v1::Judgement();
 }
@@ -90,19 +91,19 @@ std::string standby_with(const std::string& standby, const std::string& rpo) {
 
 TEST(Assumptions, TheLagOfAStandbyIsNamedWhereItDecides) {
   constexpr const char* kLag = "components.db.standby.behind";
-  const v1::Judgement by_default = blame_in(standby_with("", ""));
+  const v1::Judgement by_default = blame_in(standby_with("", ""), 1, LimitDepth::all);
   EXPECT_EQ(by_default.answer(), v1::ANSWER_HOLDS);
   EXPECT_EQ(by_default.conditions(0).path(), kLag);
   const v1::Judgement stated = blame_in(standby_with("", ", rpo: 0s"));
   EXPECT_EQ(stated.answer(), v1::ANSWER_UNKNOWN) << "a lag that must be 0 is a question";
-  EXPECT_EQ(stated.conditions(0).path(), kLag);
-  const v1::Judgement some = blame_in(standby_with("", ", rpo: 30s"));
+  EXPECT_EQ(stated.doubt().path(), kLag);
+  const v1::Judgement some = blame_in(standby_with("", ", rpo: 30s"), 1, LimitDepth::all);
   const auto lag = std::ranges::find(some.conditions(), kLag, &v1::Precondition::path);
   ASSERT_NE(lag, some.conditions().end());
   EXPECT_EQ(lag->at_most(), 30);
   for (const std::string& text :
        {standby_with("", ", rpo: 5min"), standby_with(", sync: true, optional: true", "")}) {
-    const v1::Judgement verdict = blame_in(text);
+    const v1::Judgement verdict = blame_in(text, 1, LimitDepth::all);
     EXPECT_EQ(std::ranges::count(verdict.conditions(), kLag, &v1::Precondition::path), 0) << text;
   }
 }

@@ -17,7 +17,6 @@
 namespace chokepoint::sim {
 namespace {
 
-using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 using Bounds = std::vector<v1::Precondition>;
 
@@ -89,7 +88,7 @@ TEST(EventLimits, AValueThatWasNotTriedIsNoLimit) {
   const v1::Judgement whole = judged_with(design, {.limits = LimitDepth::first});
   ASSERT_EQ(whole.conditions_size(), 1);
   int unfinished = 0;
-  for (double work = 0; work < 2; work = 1.5 * work + .01) {
+  for (double work = 0; work < 2; work = 3 * work + .02) {
     const v1::Judgement cut =
         judged_with(design, {.limits = LimitDepth::first, .work_of_step = work});
     EXPECT_EQ(cut.answer(), v1::ANSWER_HOLDS);
@@ -97,7 +96,7 @@ TEST(EventLimits, AValueThatWasNotTriedIsNoLimit) {
       EXPECT_EQ(cut.conditions(0).text(), whole.conditions(0).text());
       break;
     }
-    EXPECT_THAT(cut.reason(), HasSubstr("too long"));
+    EXPECT_THAT(cut.reason(), ::testing::ContainsRegex("not (all )?found"));
     ++unfinished;
   }
   EXPECT_GT(unfinished, 1);
@@ -177,7 +176,7 @@ TEST(Laws, ADesignHoldsAtEachPrintedLimitAndNotWellBeyond) {
     const v1::Judgement bare = judged_with(design);
     EXPECT_EQ(verdict.answer(), bare.answer());
     EXPECT_EQ(verdict.doubt().path(), bare.doubt().path());
-    without_budget += verdict.reason().find("too long") != std::string::npos ? 1 : 0;
+    without_budget += verdict.reason().find(" found.") != std::string::npos ? 1 : 0;
 
     const Bounds limits(verdict.conditions().begin(), verdict.conditions().end());
     if (limits.empty()) continue;

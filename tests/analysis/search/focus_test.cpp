@@ -58,9 +58,11 @@ components: {web: {needs: any}, any: {one_of: [left, right]}, left: {}, right: {
 capabilities: {use: web}
 )");
   const auto gray_row = [&](std::uint64_t max_runs) {
-    return *row_of(
-        *search(design, {.max_failures = 1, .max_runs = max_runs, .depth = SearchDepth::findings}),
-        "gray");
+    return *row_of(*search(design, {.max_failures = 1,
+                                    .max_runs = max_runs,
+                                    .limits = LimitDepth::all,
+                                    .depth = SearchDepth::findings}),
+                   "gray");
   };
   const v1::EventVerdict limited = gray_row(1);
   EXPECT_EQ(limited.answer(), v1::ANSWER_UNKNOWN);
