@@ -98,11 +98,12 @@ bool states_message_delay(const v1::Scenario& design, const std::string& queue) 
          std::ranges::any_of(design.capabilities(), limits_delay);
 }
 
-std::optional<double> shortest_within(const v1::Scenario& design, const std::string& queue) {
+std::optional<double> shortest_within(const v1::Scenario& design, const std::string& queue,
+                                      bool counts_optional) {
   std::optional<double> shortest;
   const auto look_at = [&](const auto& spec) {
     for (const v1::Need& need : spec.needs()) {
-      if (need.name() == queue && need.within() > 0 && !need.optional())
+      if (need.name() == queue && need.within() > 0 && (counts_optional || !need.optional()))
         shortest = std::min(shortest.value_or(need.within()), need.within());
     }
   };

@@ -32,7 +32,8 @@ bool is_about_waiting(const v1::Scenario& design, const v1::Doubt& point);
 // Whether a need says with `within` how late the queue's messages may be.
 bool states_message_delay(const v1::Scenario& design, const std::string& queue);
 // Among the required needs; seconds.
-std::optional<double> shortest_within(const v1::Scenario& design, const std::string& queue);
+std::optional<double> shortest_within(const v1::Scenario& design, const std::string& queue,
+                                      bool counts_optional = false);
 
 // The user runs the component on machines, and it serves requests.
 bool is_hosted(const v1::Component& spec);

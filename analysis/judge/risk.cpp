@@ -8,6 +8,8 @@
 #include <algorithm>
 #include <cstddef>
 #include <limits>
+#include <map>
+#include <string>
 #include <tuple>
 #include <vector>
 
@@ -112,6 +114,19 @@ double aftermath_of(const v1::Scenario& design, const v1::RunRecord& record) {
   return std::max(0.0, impaired_until - end_of_faults(design, record));
 }
 
+double impaired_aftermath_of(const v1::Scenario& design, const v1::RunRecord& record) {
+  const double ended = end_of_faults(design, record);
+  std::map<std::string, double> impaired_s;
+  double most = 0;
+  for (const v1::Interval& interval : record.intervals()) {
+    if (interval.scope() != "capability" || interval.state() == "up") continue;
+    double& sum = impaired_s[interval.subject()];
+    sum += std::max(0.0, interval.to_s() - std::max(ended, interval.from_s()));
+    most = std::max(most, sum);
+  }
+  return most;
+}
+
 SeedOutcome seed_outcome_of(const v1::RunRecord& record, const v1::Judgement& judgement,
                             const Usual& usual) {
   const v1::Scenario& design = record.design();
@@ -122,7 +137,7 @@ SeedOutcome seed_outcome_of(const v1::RunRecord& record, const v1::Judgement& ju
   const v1::Harm& harm = judgement.harm();
   return {.seed = record.seed(),
           .holds = !is_harmful(harm),
-          .aftermath_s = aftermath_of(design, record),
+          .aftermath_s = impaired_aftermath_of(design, record),
           .is_cut_off =
               harm.is_cut_off() || std::ranges::any_of(record.outages(), &v1::Outage::is_lasting),
           .share_of_limit = share_with(harm, share_of_limit({design, record}, found, usual)),

@@ -24,11 +24,13 @@ double end_of_faults(const v1::Scenario& design, const v1::RunRecord& record);
 
 // Seconds from then until all capabilities were up for good, or until the run ended.
 double aftermath_of(const v1::Scenario& design, const v1::RunRecord& record);
+// The seconds of that in which one capability was not up, at most. So a late blip is no collapse.
+double impaired_aftermath_of(const v1::Scenario& design, const v1::RunRecord& record);
 
 struct SeedOutcome {
   std::uint64_t seed = 0;
   bool holds = false;
-  double aftermath_s = 0;
+  double aftermath_s = 0;     // see impaired_aftermath_of
   bool is_cut_off = false;    // it ended before the recovery, so the aftermath is a lower bound
   double share_of_limit = 0;  // see judge.h
   bool has_failed_requests = false;

@@ -25,21 +25,28 @@ bool is_behind_or_lost_at(const v1::RunRecord& record, const std::string& queue,
   });
 }
 
-// The shortest `within` on the capability's way to the queue. An optional need accepts any wait.
+// The shortest `within` on the capability's way to the queue. On an optional need it fails no
+// request, but the messages are late all the same.
 std::optional<double> own_within(const v1::Scenario& design, const std::string& capability,
-                                 const std::string& queue) {
+                                 const std::string& queue, bool counts_optional) {
   std::optional<double> shortest;
   const auto look_at = [&](const auto& needs) {
     for (const v1::Need& need : needs) {
-      if (need.name() == queue && need.within() > 0 && is_for(need, capability))
-        shortest =
-            std::min(shortest.value_or(kAnyWait), need.optional() ? kAnyWait : need.within());
+      if (need.name() == queue && need.within() > 0 && is_for(need, capability) &&
+          (counts_optional || !need.optional()))
+        shortest = std::min(shortest.value_or(kAnyWait), need.within());
     }
   };
   look_at(design.capabilities().at(capability).needs());
   for (const std::string& name : needed_for(capability, design))
     look_at(design.components().at(name).needs());
   return shortest;
+}
+
+// No capability has a shorter limit.
+double least_limit(const v1::Scenario& design, const std::string& queue) {
+  return std::min(shortest_within(design, queue).value_or(kDefaultWithin),
+                  shortest_within(design, queue, true).value_or(kAnyWait));
 }
 
 bool sends_work_to(const v1::Scenario& design, const std::string& queue,
@@ -63,8 +70,8 @@ std::vector<WaitLimit> wait_limits(const v1::Scenario& design, const std::string
   bool is_required = false;
   for (const std::string& name : sorted_names(design.capabilities())) {
     if (!is_judged(name, options)) continue;
-    const std::optional<double> own = own_within(design, name, queue);
-    const bool requires_it = own.value_or(kAnyWait) < kAnyWait;
+    const std::optional<double> own = own_within(design, name, queue, true);
+    const bool requires_it = own && own_within(design, name, queue, false);
     is_required |= requires_it;
     if (requires_it || sends_work_to(design, queue, name))
       limits.push_back(
@@ -109,8 +116,7 @@ void add_waiting_work(const JudgedRun& run, const Usual& usual, const JudgeOptio
       const bool is_open_ended = run.stopped_at && !run.is_surge &&
                                  is_behind_or_lost_at(run.record, queue, *run.stopped_at);
       const bool grows = is_open_ended && delay.value() > kDefaultRto;
-      if (!grows && delay.value() <= shortest_within(run.design, queue).value_or(kDefaultWithin))
-        continue;
+      if (!grows && delay.value() <= least_limit(run.design, queue)) continue;
       for (const WaitLimit& limit : wait_limits(run.design, queue, options)) {
         if (delay.value() > limit.seconds || (grows && (limit.is_default || counts_growth)))
           add_wait(limit.capability, delay, is_open_ended, harm);
@@ -130,9 +136,7 @@ double share_of_wait_limit(const JudgedRun& run, const Usual& usual) {
   double share = 0;
   for (const v1::Measure& delay : run.record.measures()) {
     if (!is_wait_of_event(delay, run, usual)) continue;
-    share =
-        std::max(share, delay.value() /
-                            shortest_within(run.design, delay.subject()).value_or(kDefaultWithin));
+    share = std::max(share, delay.value() / least_limit(run.design, delay.subject()));
   }
   return share;
 }

@@ -127,16 +127,19 @@ void fill_in(const Node& tree, const Node& without_types, v1::Scenario& scenario
   }
 }
 
-// A place that is written down to state the level of those below it gets no racks by default.
+// A place that contains others gets no racks by default, because they would be in none of its zones
+// or halls. Its `cooling` asks for racks of its own, unless it has a level.
 void clear_racks_of_groups(const Node& tree, v1::Scenario& scenario) {
+  std::set<std::string> groups;
+  for (const auto& [path, place] : scenario.places()) {
+    for (std::string above = parent_place(path); !above.empty(); above = parent_place(above))
+      groups.insert(above);
+  }
   for (auto& [path, place] : *scenario.mutable_places()) {
-    if (place.level() == v1::LEVEL_UNSPECIFIED) continue;
+    if (place.has_cooling() && place.level() == v1::LEVEL_UNSPECIFIED) continue;
     const Entry* written = tree.find("places")->value->find(path);
     if (written == nullptr || written->value->find("racks") != nullptr) continue;
-    const auto is_below = [&above = path](const auto& other) {
-      return other.first != above && is_within(other.first, above);
-    };
-    if (std::ranges::any_of(scenario.places(), is_below)) place.clear_racks();
+    if (groups.contains(path)) place.clear_racks();
   }
 }
 

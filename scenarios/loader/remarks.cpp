@@ -19,6 +19,7 @@
 #include "scenarios/model/readable.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/model/signers.h"
+#include "scenarios/model/singleton.h"
 
 namespace chokepoint {
 namespace {
@@ -67,11 +68,11 @@ class Remarks {
                  !holds_money(c);
         }),
         "in no place, so that no loss of a place reaches them: {}", "write 'in: ' and a place");
-    add(having([](const v1::Component& c) { return is_alone(c) && !c.singleton(); }),
+    add(having([](const v1::Component& c) { return is_alone(c) && !is_singleton(c); }),
         "a single replica and no standby: {}", "write 'replicas: 2' or 'standby: ' and a place");
-    add(having([](const v1::Component& c) { return is_alone(c) && c.singleton(); }),
+    add(having([](const v1::Component& c) { return is_alone(c) && is_singleton(c); }),
         "a singleton without a standby: {}", "write 'standby: ' and a place");
-    add(having([](const v1::Component& c) { return c.singleton() && c.replicas().most() > 1; }),
+    add(having([](const v1::Component& c) { return is_singleton(c) && c.replicas().most() > 1; }),
         "a singleton with several replicas, which all work at once: {}",
         "write 'replicas: 1', and 'standby: ' and a place for a copy that waits");
     add(having([](const v1::Component& c) {

@@ -8,6 +8,7 @@
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/products.h"
+#include "scenarios/model/singleton.h"
 #include "sim/limits.h"
 #include "sim/random/stream.h"
 
@@ -24,7 +25,7 @@ bool holds_state(const v1::Component& spec) {
 }
 
 bool must_run_once(const std::string& name, const v1::Component& spec) {
-  if (spec.has_singleton()) return spec.singleton();
+  if (spec.has_singleton() || is_singleton(spec)) return is_singleton(spec);
   return spec.replicas().most() == 1 && !spec.external() &&
          (suggests_singleton(name) || suggests_singleton(spec.software()));
 }

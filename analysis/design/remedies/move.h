@@ -112,7 +112,7 @@ std::optional<Proposal> ask_about_need(const MoveSite& site);
 
 // Whether it stores data that more replicas would not have by themselves.
 bool holds_state(const v1::Component& spec);
-// Whether two copies must not work at once, as its `singleton` says or its name suggests.
+// Whether two copies must not work at once, as its `singleton` or role says, or its name suggests.
 bool must_run_once(const std::string& name, const v1::Component& spec);
 // One instance with data, a warm cache or a sole duty needs a standby instead of more replicas.
 bool is_single_primary(const MoveSite& site);

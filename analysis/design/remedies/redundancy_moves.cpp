@@ -20,6 +20,7 @@
 #include "scenarios/model/placement.h"
 #include "scenarios/model/quorums.h"
 #include "scenarios/model/readable.h"
+#include "scenarios/model/singleton.h"
 
 namespace chokepoint::sim::move_rules {
 namespace {
@@ -369,7 +370,7 @@ std::optional<Proposal> add_standby(const MoveSite& site) {
     text = fmt::format("Run the standby of {} {}", site.name, where);
   } else if (is_only_sole) {
     text = fmt::format("Give {} a fenced standby {}, with leader election: it {}must run once",
-                       site.name, where, spec.singleton() ? "" : "probably ");
+                       site.name, where, is_singleton(spec) ? "" : "probably ");
   }
   if (far) {
     text += (is_synchronous ? "; each write then waits for " : "; calls there add ") +

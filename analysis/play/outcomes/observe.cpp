@@ -174,7 +174,7 @@ v1::SearchRun observe_run(const v1::Scenario& design, const v1::RunRecord& recor
   observe_faults(design, record, run);
   observe_chains(design, record, run);
   run.set_has_feedback(has_feedback(design, record));
-  run.set_aftermath_s(aftermath_of(design, record));
+  run.set_aftermath_s(impaired_aftermath_of(design, record));
   run.set_lost_writes_s(found.lost_writes_s());
   run.set_has_delays(found.slow_s() > 0 || found.message_delay_s() > 0);
   for (const v1::CapabilityImpact& impact : found.capabilities()) {

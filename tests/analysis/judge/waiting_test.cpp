@@ -23,7 +23,7 @@ std::string with_worker(const std::string& web_needs, const std::string& receive
   return "scenario: s\nplaces: [r/a, r/b, r/c]\n"
          "capabilities: {buy: web, manage: admin}\n"
          "users: {x: {rate: 5/s, uses: buy}, y: {rate: 1/s, uses: manage}}\ncomponents:\n"
-         "  admin: {in: r, replicas: 3, needs: [jobs: {within: 2min, optional: true}]}\n"
+         "  admin: {in: r, replicas: 3, needs: [jobs: {within: 2d, optional: true}]}\n"
          "  worker: {in: r/a, replicas: 1}\n"
          "  web: {in: r, replicas: 3, needs: [" +
          web_needs + "]}\n  jobs: {type: queue, in: r, replicas: 3, needs: [" + receiver + "]}\n" +
@@ -50,6 +50,18 @@ TEST(WaitingWork, AWorkerThatIsLostForGoodFailsInARunAsInASearch) {
     EXPECT_EQ(finding.capability(), "buy");
     EXPECT_EQ(finding.harm().capabilities_size(), 1) << "manage states its own limit";
   }
+}
+
+TEST(WaitingWork, CountsTheLimitOfAnOptionalNeed) {
+  const auto answer_with = [](const std::string& within, const std::string& outage) {
+    const std::string text =
+        with_worker("jobs: {optional: true, within: " + within + "}", "worker",
+                    "faults: {z: {at: 5min, for: " + outage + ", down: worker}}");
+    return play({load(text)}, own_faults(), {})->worst().record.judgement().answer();
+  };
+  EXPECT_EQ(answer_with("10min", "20min"), v1::ANSWER_FAILS);
+  EXPECT_EQ(answer_with("10min", "5min"), v1::ANSWER_HOLDS);
+  EXPECT_EQ(answer_with("4h", "3h"), v1::ANSWER_HOLDS);
 }
 
 TEST(WaitingWork, BlamesTheWorkerAndNotAnOptionalSender) {
