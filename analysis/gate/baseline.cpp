@@ -337,8 +337,6 @@ class BaselineGate {
   // Returns a sentence about them, if there are any.
   std::string add_new_unknowns(v1::BaselineComparison& result) const {
     *result.mutable_events() = baseline_.report.events();
-    // The new design has none, so they would look like a change.
-    for (v1::EventVerdict& row : *result.mutable_events()) row.clear_conditions();
     std::vector<std::string> titles;
     for (const v1::EventVerdict& row : report_.events()) {
       const v1::EventVerdict* before = row_of(baseline_.report, row.event());

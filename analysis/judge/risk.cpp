@@ -122,7 +122,8 @@ double impaired_aftermath_of(const v1::Scenario& design, const v1::RunRecord& re
     if (interval.scope() != "capability" || interval.state() == "up") continue;
     double& sum = impaired_s[interval.subject()];
     sum += std::max(0.0, interval.to_s() - std::max(ended, interval.from_s()));
-    most = std::max(most, sum);
+    const double since_s = interval.to_s() - ended;
+    most = std::max(most, 2 * sum >= since_s ? since_s : sum);
   }
   return most;
 }

@@ -101,7 +101,7 @@ std::string side_by_side_table(const std::vector<EventColumn>& columns,
         Cell& shown = cells.emplace_back(judged_cell(cell->answer()));
         if (!is_plain) shown.text += ": " + cell->outcome();
         const std::string clause = sim::conditions_clause(cell->answer(), cell->conditions());
-        if (!clause.empty()) shown.text += "; " + clause;
+        if (!clause.empty() && columns[index].shows_conditions()) shown.text += "; " + clause;
       }
       table.add(std::move(cells));
     }

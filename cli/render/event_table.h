@@ -15,6 +15,9 @@ struct EventColumn {
   const google::protobuf::RepeatedPtrField<v1::EventVerdict>* events;
   // The review that has these events and their findings; null if it is not at hand.
   const v1::SearchReport* report = nullptr;
+
+  // The gate seeks none, so those of a stored baseline would look like a change.
+  bool shows_conditions() const { return report != nullptr; }
 };
 
 struct EventRow {

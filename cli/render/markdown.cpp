@@ -96,11 +96,12 @@ std::string markdown_folded(std::string_view title, const std::vector<std::strin
                      markdown_list(items, budget));
 }
 
-std::string markdown_after_answer(const v1::EventVerdict& cell) {
+std::string markdown_after_answer(const v1::EventVerdict& cell, bool shows_conditions) {
   const std::string outcome = markdown_cell(cell.outcome());
   const std::string clause =
       markdown_cell(sim::conditions_clause(cell.answer(), cell.conditions()));
-  return (outcome.empty() ? "" : ": " + outcome) + (clause.empty() ? "" : "; " + clause);
+  return (outcome.empty() ? "" : ": " + outcome) +
+         (clause.empty() || !shows_conditions ? "" : "; " + clause);
 }
 
 // The last column gets its reasons, unless the columns are different variants.
@@ -116,13 +117,15 @@ std::string markdown_table(const std::vector<EventColumn>& columns, bool has_rea
   text += (has_reasons ? " why |\n" : "\n") + rule + (has_reasons ? "---|\n" : "\n");
   for (const EventRow& row : rows) {
     text += fmt::format("| {} |", row.title);
-    for (const v1::EventVerdict* cell : row.cells) {
+    for (std::size_t index = 0; index < columns.size(); ++index) {
+      const v1::EventVerdict* cell = row.cells[index];
       if (cell == nullptr) {
         text += " does not apply |";
         continue;
       }
       text += fmt::format(" {0}{1}{0}{2} |", cell->answer() == v1::ANSWER_HOLDS ? "" : "**",
-                          judged_cell(cell->answer()).text, markdown_after_answer(*cell));
+                          judged_cell(cell->answer()).text,
+                          markdown_after_answer(*cell, columns[index].shows_conditions()));
     }
     const v1::EventVerdict* last = row.cells.back();
     if (has_reasons)

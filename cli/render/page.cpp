@@ -82,7 +82,10 @@ void drop_unshown(v1::SearchReport& search) {
   search.clear_outcomes();
   for (v1::EventVerdict& row : *search.mutable_events()) drop_unshown(row);
   if (search.has_baseline()) {
-    for (v1::EventVerdict& row : *search.mutable_baseline()->mutable_events()) drop_unshown(row);
+    for (v1::EventVerdict& row : *search.mutable_baseline()->mutable_events()) {
+      row.clear_conditions();  // see EventColumn
+      drop_unshown(row);
+    }
   }
   for (v1::Precondition& condition : *search.mutable_conditions()) keep_text(condition);
   for (v1::Candidate& candidate : *search.mutable_candidates()) {

@@ -73,17 +73,18 @@ class TurningPointsOfARun(Workspace):
                       components={"web": {"in": ZONES, "replicas": 3, "needs": "db"},
                                   "db": {"type": "database", "in": "a", "standby": {"in": "b"}}}, **more)
 
-    def test_are_given_if_they_are_cheap(self):
+    def test_are_given_with_details(self):
         self.write_open_failover()
-        judgement = self.judgement("shop.yaml")
+        self.assertEqual(self.judgement("shop.yaml")["conditions"], [])
+        judgement = self.judgement("shop.yaml", "--details")
         self.assertIn("components.db.standby.takes", [one["path"] for one in judgement["conditions"]])
-        self.assertNotIn("turning points", judgement["reason"])
+        self.assertNotIn("not found", judgement["reason"])
 
-    def test_are_left_out_beyond_their_limit(self):
+    def test_of_a_stated_range_are_left_out_beyond_their_limit(self):
         self.write_open_failover(capabilities={"buy": "web"}, users={"people": {"rate": "1000/s", "uses": "buy"}})
-        judgement = self.judgement("shop.yaml", "--exact")
+        judgement = self.judgement("shop.yaml", "--exact", "--set", "components.db.standby.takes=between 10s and 2min")
         self.assertEqual((judgement["answer"], judgement["conditions"]), ("ANSWER_UNKNOWN", []))
-        self.assertIn("Other values may decide instead; turning points take too long", judgement["reason"])
+        self.assertIn("The limits of the open values were not found.", judgement["reason"])
 
 
 if __name__ == "__main__":

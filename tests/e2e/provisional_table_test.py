@@ -1,6 +1,7 @@
 """A terminal gets first runs at once. Pipes and files get only the final result."""
 
 import fcntl
+import json
 import os
 import pty
 import re
@@ -108,8 +109,13 @@ class ProvisionalTable(Workspace):
         command = [PROGRAM, "report", "shop.yaml", "--against", "days.yaml", "--variant", "base", "--variant", "spare"]
         shown = "".join(self.watch(command)[0])
         self.assertIn(COMPLETE, shown)
-        self.assertNotIn("search of spare", shown)
-        self.assertIn("search of spare", "".join(self.watch([*command, "--all-reviews"])[0]))
+        self.assertEqual(self.reviewed_designs(), [""])
+        self.watch([*command, "--all-reviews"])
+        self.assertEqual(self.reviewed_designs(), ["", "spare"])
+
+    def reviewed_designs(self):
+        page = (self.folder / "report.html").read_text(encoding="utf-8")
+        return [one["variant"] for one in json.loads(re.search(r'id="report">(.*?)</script>', page, re.S)[1])["searches"]]
 
 
 if __name__ == "__main__":

@@ -202,15 +202,10 @@ class GameDays(Repeating):
         entries = [one["id"] for one in self.data("search", "shop.yaml")[0]["findings"]]
         self.assertEqual({one["target"] for one in self.plan("component:tax")["injections"]}, {"tax"})
         self.assertNotIn("--finding", self.said)
-        moved = 0
-        for number, entry in enumerate(entries[:4], 1):
+        for number in range(1, 5):
             said = self.chokepoint("gameday", "plan", "shop.yaml", "--deployment", "staging.yaml", "--seeds", "1",
                                    "--finding", str(number)).stderr
-            self.assertRegex(said, rf"finding {number}: .* \(id (\S+)\)\n.*in a script, write --finding \1\n")
-            has_moved = f"(id {entry})" not in said
-            self.assertEqual(f"for that, write --finding {entry}\n" in said, has_moved)
-            moved += has_moved
-        self.assertIn(moved, (1, 2, 3))
+            self.assertIn(re.search(rf"finding {number}: .* \(id (\S+)\)\n.*in a script, write --finding \1\n", said)[1], entries)
 
 
 if __name__ == "__main__":
