@@ -104,7 +104,8 @@ class Bench:
         designs = {"`tickets`": self.tickets}
         if not self.is_small:
             designs |= {"`tickets` at 20,000/s": self.design("busy", sized_designs.tickets(20000)), "`market`": self.market}
-        return [row_of(f"`run --fault`, {name}", self.command(["run", file, "--fault", "zone-down"])) for name, file in designs.items()]
+        return [row_of(f"`run --fault`, {name}", self.command(["run", file, "--fault", "zone-down"]))
+                for name, file in designs.items()]
 
     def table_rows(self) -> list[list[str]]:
         designs = {"`sign-in`": [SIGN_IN, *FOUR_DESIGNS[:4]], "`tickets`": [self.tickets], "`market`": [self.market]}

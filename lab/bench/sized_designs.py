@@ -85,7 +85,8 @@ def market(rate: float) -> str:
             "tls", route("storefront", "browse", "find"), route("checkout", "buy"), route("sellers", "sell")]),
         "storefront": service(.9, 200, 15, 100, True, needs=[
             auth, call("catalog", "2s", only_for="browse", retries=1), call("finder", "3s", only_for="find"),
-            call("advice", "300ms", only_for="browse", optional=True), call("reviews", "300ms", only_for="browse", optional=True)]),
+            call("advice", "300ms", only_for="browse", optional=True),
+            call("reviews", "300ms", only_for="browse", optional=True)]),
         "checkout": service(.06, 100, 20, 100, True, needs=[
             auth, call("cart", "1s"), call("stock", "1s", retries=2), call("payments", "5s"), call("orders", "2s")]),
         "sellers": service(.04, 100, 20, 50, needs=[auth, call("catalog-db", "1s"), call("photos", "3s"), call("changes", "1s")]),

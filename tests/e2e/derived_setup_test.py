@@ -221,13 +221,13 @@ class OneHost(InNamespaces):
         self.assertTrue(answers("http://127.0.0.1:8080/"))
         self.assertEqual(self.command("/usr/sbin/nft", "list", "ruleset"), "")
 
-    def test_a_lost_controller_gives_exit_code_4(self):
+    def test_a_lost_controller_aborts_and_leaves_no_fault(self):
         run = self.start_outage("result")
         (controller,) = (pid for pid, name in chokepoint_processes().items() if name == "chokepoint-cont")
         os.kill(controller, signal.SIGKILL)
-        self.assertEqual(run.wait(100), 4)
+        self.assertEqual(run.wait(100), 3)
+        self.assertTrue(answers("http://127.0.0.1:8080/"), "exit code 3 says that the fault is gone")
         self.assertTrue(wait(lambda: not chokepoint_processes(), 100), chokepoint_processes())
-        self.assertTrue(answers("http://127.0.0.1:8080/"))
 
     def test_uses_the_files_of_init_only_if_root_can_trust_them(self):
         self.command(BIN / "chokepoint", "init", "hello.yaml")

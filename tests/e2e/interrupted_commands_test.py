@@ -4,6 +4,7 @@
 The exit code must be 4 exactly when the fault remains, and the printed advice must then remove it.
 """
 
+import contextlib
 import itertools
 import os
 import pathlib
@@ -116,7 +117,8 @@ class Interrupted(WithCloud):
     def kill(self, *names):
         for pid, name in sorted(chokepoint_processes().items()):
             if name.startswith(names):
-                os.kill(pid, signal.SIGKILL)
+                with contextlib.suppress(ProcessLookupError):  # it has ended with its parent
+                    os.kill(pid, signal.SIGKILL)
         (CLOUD / "held").unlink()
 
     def press_ctrl_c(self, day):

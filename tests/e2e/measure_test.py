@@ -71,7 +71,7 @@ class OnKnownShop(InNamespaces):
 
 class Truth(OnKnownShop):
     def test_learns_needs_retries_and_timeouts(self):
-        self.command(*MEASURE, "--records", "seen", hang_s=WHOLE_S)
+        said = self.command(*MEASURE, "--records", "seen", hang_s=WHOLE_S)
 
         self.assert_nothing_is_left()
         needs = yaml.safe_load(self.scenario.read_text())["variants"]["measured"]["components"]["front"]["needs"]
@@ -80,6 +80,7 @@ class Truth(OnKnownShop):
         self.assertEqual({name: [next(iter(one)) for one in need["only_for"]] for name, need in needs.items()},
                          {"store": ["browse", "order"], "cache": ["browse"], "mail": ["order"]})
         for name, retries in known_shop.RETRIES.items():
+            self.assertIn("retries", needs[name], said)
             counted = [int(number) for number in re.findall(r"\d+", str(needs[name]["retries"]["attempts"]))]
             self.assertIn(retries, range(counted[0], counted[-1] + 1), name)
             self.assertIn("timeout", needs[name])
@@ -116,7 +117,7 @@ class Kills(OnKnownShop):
     def test_a_stop_between_two_trials_ends_the_measurement(self):
         run = self.measure_until(lambda: not answers(URLS["order"]), "--only", "mail")
         run.send_signal(signal.SIGSTOP)
-        address = yaml.safe_load((self.folder / "gameday/local/controller.yaml").read_text())["listen"]
+        address = re.findall(r"listens on ([\d.]+:\d+)", (self.folder / "gameday/local/controller.log").read_text())[-1]
 
         def gameday(*words):
             return self.command(BIN / "chokepoint", "gameday", *words, "--controller", address, codes=(0, 3))
@@ -165,7 +166,7 @@ class Kills(OnKnownShop):
         run = self.measure_until(load_processes)
         self.kill("chokepoint-cont")
 
-        self.assertEqual(run.wait(100), 4)
+        self.assertEqual(run.wait(100), 3)
         self.assert_nothing_is_left()
 
 

@@ -120,7 +120,8 @@ def steps_of(page):
 
 
 def main():
-    subprocess.run(["mount", "-t", "tmpfs", "state", "/var/lib"], check=True)
+    for state in ("/var/lib", "/run"):  # `chokepoint-agent revert` would find the journals of other tests
+        subprocess.run(["mount", "-t", "tmpfs", "state", state], check=True)
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
     steps = [step for page in PAGES for step in steps_of(page)]
     if TUTORIAL not in PAGES and any("hello.yaml" in line for _, line, _ in steps):
