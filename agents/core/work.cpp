@@ -101,7 +101,7 @@ Status undo_and_verify(const Journal& journal, const v1::JournalEntry& entry) {
     return not_reverted(entry, reverted.error());
   if (const Seen seen = look(entry.undo()); seen != Seen::baseline) {
     return Error{.code = Code::not_reverted,
-                 .message = fmt::format("{} was reverted, but its state is: {}", entry.object(),
+                 .message = fmt::format("{}: after its undo, its state is: {}", entry.object(),
                                         text_of(seen)),
                  .hint = "check it; the agent tries again"};
   }

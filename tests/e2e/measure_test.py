@@ -86,8 +86,7 @@ class Truth(OnKnownShop):
             self.assertIn("timeout", needs[name])
         rows = json.loads((self.folder / "seen/measurement.json").read_text())["rows"]
         self.assertIn("ANSWER_FAILS", [row["after"] for row in rows if row["before"] != row["after"]])
-        self.assertIn("chokepoint report shop.yaml --variant measured",
-                      self.command(BIN / "chokepoint", "report", "seen", codes=(2,)))
+        self.assertIn("report.html", self.command(BIN / "chokepoint", "report", "seen"))
 
     def test_a_plan_without_questions_has_no_column_for_them(self):
         said = self.command(*MEASURE, "--dry-run", "--only", "mail")

@@ -247,7 +247,7 @@ void RangeJudge::take_as_holding(const Outcome& outcome) {
 }
 
 v1::Doubt RangeJudge::deciding_doubt(const Outcome& outcome) {
-  const v1::Doubt doubt = outcome.doubt.value_or(v1::Doubt());
+  v1::Doubt doubt = outcome.doubt.value_or(v1::Doubt());
   if (doubt.unknown() != v1::UNKNOWN_RANGE || !may_hold(outcome) ||
       (are_runs_costly_ && are_runs_costly_()))
     return doubt;
