@@ -116,14 +116,21 @@ double aftermath_of(const v1::Scenario& design, const v1::RunRecord& record) {
 
 double impaired_aftermath_of(const v1::Scenario& design, const v1::RunRecord& record) {
   const double ended = end_of_faults(design, record);
-  std::map<std::string, double> impaired_s;
+  struct Aftermath {
+    double seconds = 0;
+    double until_s = 0;
+  };
+  std::map<std::string, Aftermath> by_capability;
   double most = 0;
   for (const v1::Interval& interval : record.intervals()) {
-    if (interval.scope() != "capability" || interval.state() == "up") continue;
-    double& sum = impaired_s[interval.subject()];
-    sum += std::max(0.0, interval.to_s() - std::max(ended, interval.from_s()));
-    const double since_s = interval.to_s() - ended;
-    most = std::max(most, 2 * sum >= since_s ? since_s : sum);
+    if (interval.scope() != "capability" || interval.state() == "up" || interval.to_s() <= ended)
+      continue;
+    Aftermath& own =
+        by_capability.try_emplace(interval.subject(), Aftermath{0, ended}).first->second;
+    const bool had_recovered = interval.from_s() - own.until_s >= kCollapseMargin;
+    own.seconds += interval.to_s() - (had_recovered ? interval.from_s() : own.until_s);
+    own.until_s = interval.to_s();
+    most = std::max(most, own.seconds);
   }
   return most;
 }

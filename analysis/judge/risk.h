@@ -24,8 +24,8 @@ double end_of_faults(const v1::Scenario& design, const v1::RunRecord& record);
 
 // Seconds from then until all capabilities were up for good, or until the run ended.
 double aftermath_of(const v1::Scenario& design, const v1::RunRecord& record);
-// The same without late blips: once a capability has been up for most of that time, only the
-// seconds count in which it was not.
+// The same without the stretches in which a capability was up for long, so a late blip is no
+// collapse.
 double impaired_aftermath_of(const v1::Scenario& design, const v1::RunRecord& record);
 
 struct SeedOutcome {
