@@ -97,14 +97,13 @@ std::string with_unit_of(std::string_view least, std::string_view most) {
   if (!lower || unit.find_first_of(kDecimalDigits) != std::string_view::npos)
     return std::string(least);
   const std::string_view currency = most.substr(0, most.find_first_of("-0123456789"));
-  const std::string whole = fmt::format("{}{}{}", currency, least, unit);
+  std::string whole = fmt::format("{}{}{}", currency, least, unit);
   if (upper->unit != v1::UNIT_RATE && upper->unit != v1::UNIT_MONEY)
     return own_multiplier.empty() ? whole : std::string(least);
   // 5..10k/s begins at 5k/s, but 500..10k/s at 500/s.
   const Result<Number> multiplied = parse_with_period(whole, upper->unit);
   if (own_multiplier.empty() && multiplied && multiplied->value <= upper->value) return whole;
-  const std::string plain =
-      fmt::format("{}{}{}", currency, least, without_multiplier(currency, unit));
+  std::string plain = fmt::format("{}{}{}", currency, least, without_multiplier(currency, unit));
   if (own_multiplier.empty()) return plain;
   return without_multiplier("$", own_multiplier).empty() ? plain : std::string(least);
 }

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/design/protections.h"
 #include "analysis/design/remedies/remedies.h"
 #include "analysis/gate/baseline.h"
 #include "analysis/judge/harm.h"
@@ -303,6 +304,7 @@ TEST(OutcomeLaws, RewordingEverySentenceChangesNoDecision) {
     Result<v1::SearchReport> before = search(old.scenario, few_runs());
     Result<v1::SearchReport> after = search(now.scenario, few_runs());
     if (!before || !after) continue;
+    for (const v1::Protection& one : protections_of(old.scenario)) *before->add_protections() = one;
     const std::vector<std::string> made = decisions(now.scenario, *before, *after);
     reword(*before);
     reword(*after);
