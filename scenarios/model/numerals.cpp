@@ -47,8 +47,8 @@ std::optional<Numeral> take_numeral(std::string_view& rest) {
     numeral.with_decimal_comma = ungrouped(numeral.text, '.', ',');
   } else {
     double value = 0;
-    const char* const end = std::from_chars(rest.data(), rest.data() + rest.size(), value).ptr;
-    numeral.text = rest.substr(0, static_cast<std::size_t>(end - rest.data()));
+    const char* const last = std::from_chars(rest.data(), rest.data() + rest.size(), value).ptr;
+    numeral.text = rest.substr(0, static_cast<std::size_t>(last - rest.data()));
     numeral.with_decimal_point = numeral.text;
   }
   rest.remove_prefix(numeral.text.size());

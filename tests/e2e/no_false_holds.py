@@ -254,7 +254,7 @@ def check(program, scenario, seed, most_runs, counts):
         fault = json.dumps(keys | {"every": "1y", "for": "30min"})
         return ask("run", "--seeds", "1", "--fault", "law", *(f"--set={one}" for one in [*calm, f"faults.law={fault}"]))
 
-    review = Review(ask("search", "--max-failures", "1")[0])
+    review = Review(ask("search", "--all", "--max-failures", "1")[0])
     if "nothing" in review.findings:  # every run fails
         return []
     design = ask("run", "--seeds", "1")["design"]
