@@ -65,6 +65,7 @@ void describe_search(const v1::Scenario& scenario, const SearchOptions& options,
                      v1::SearchReport& report) {
   report.set_scenario(scenario.scenario());
   report.set_min_outage_s(options.min_outage);
+  report.set_judges_objectives(true);
   report.set_judges_waiting(true);
   report.set_at_s(kWarmUp);
   report.set_seed(options.seed);
