@@ -200,7 +200,8 @@ class GameDays(Repeating):
     def test_an_id_needs_no_warning_and_a_number_names_its_id(self):
         self.scenario(**PLACED, components={"web": {"in": "eu", "replicas": 2, "needs": ["db", "tax"]},
                                             "db": {"type": "database", "in": "eu/a"}, "tax": {"in": "eu/b", "replicas": 1}})
-        entries = [one["id"] for one in self.data("search", "shop.yaml")[0]["findings"]]
+        report = self.data("search", "shop.yaml")[0]
+        entries = [one["id"] for one in report["findings"] + report["unconfirmed"]]
         self.assertEqual({one["target"] for one in self.plan("component:tax")["injections"]}, {"tax"})
         self.assertNotIn("--finding", self.said)
         for number in range(1, 5):
