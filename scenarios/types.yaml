@@ -1,7 +1,7 @@
 # Built-in component types. A type sets defaults for the fields of a component.
 types:
   service: {}
-  database: {replicas: 1, threads: 100, backlog: 0} # refuses further connections
+  database: {replicas: 1, threads: 100, backlog: 0} # a server without a pooler; both numbers have plausible ranges
   cache: {replicas: 1, hits: 95%, fail_open: true, ttl: 1h}
   queue: {queue: {}}
   external: {external: true, replicas: 1, startup: 0s, shed_above: 500ms} # a service of another company, with a rate limit

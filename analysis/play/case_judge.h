@@ -63,7 +63,7 @@ class CaseJudge {
   v1::Judgement judge_against_rest(const v1::RunRecord& record);
   v1::Judgement judge_in_full(const v1::RunRecord& record);
   Job job_with_later_seed(std::size_t offset) const;
-  v1::TargetHarm harm_of_later_run(const v1::RunRecord& run, const v1::Judgement& judgement) const;
+  v1::TargetHarm harm_of_later_run(const v1::RunRecord& run, const v1::Judgement& judgement);
   bool fails_with_more_load();
   double work_of_later_seed(bool first_holds);
   void try_further_seeds();
@@ -88,6 +88,7 @@ class CaseJudge {
   std::optional<v1::RunRecord> harshest_;  // absent if that is the first run
   std::string seed_warning_;
   std::vector<v1::TargetHarm> harms_;
+  std::optional<v1::TargetHarm> whole_collapse_;  // the harm of a run whose outage never ended
 };
 
 }  // namespace chokepoint::sim

@@ -42,6 +42,11 @@ Job without_faults(Job job, double seconds) {
   return job;
 }
 
+void append_sentence(const std::string& sentence, v1::Judgement& judgement) {
+  std::string& reason = *judgement.mutable_reason();
+  reason += reason.empty() || sentence.empty() ? sentence : " " + sentence;
+}
+
 void set_unjudged(const Error& why, v1::Judgement& judgement) {
   judgement.set_answer(v1::ANSWER_UNKNOWN);
   judgement.set_reason(fmt::format("The verdict needs further runs, but {}.", why.message));

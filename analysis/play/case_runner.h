@@ -40,6 +40,9 @@ class CaseRunner {
 // The same design, demand and seeds, for so many seconds. Only triggered faults can happen.
 Job without_faults(Job job, double seconds);
 
+// Adds it to the reason.
+void append_sentence(const std::string& sentence, v1::Judgement& judgement);
+
 // Makes the answer unknown, because a run that it needs has died.
 void set_unjudged(const Error& why, v1::Judgement& judgement);
 

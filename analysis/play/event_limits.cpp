@@ -173,8 +173,7 @@ void add_limits(const v1::Scenario& design, const v1::EventLimits& limits, Limit
                                          range_question(design, limits.deciding())
                                : holds ? "The limits of the assumed values were not all found."
                                        : "The limits of the open values were not found.";
-  std::string& reason = *judgement.mutable_reason();
-  reason += reason.empty() ? sentence : " " + sentence;
+  append_sentence(sentence, judgement);
 }
 
 }  // namespace chokepoint::sim

@@ -37,7 +37,6 @@ void add_defaults_used(const Node& tree, v1::Scenario& scenario) {
   for (const auto& [name, spec] : scenario.components()) {
     const Path path = Path() / "components" / name;
     if (is_missing(path / "timeout")) names.push_back(name + ".timeout");
-    if (spec.has_threads() && is_missing(path / "threads")) names.push_back(name + ".threads");
     v1::Component asked = spec;
     // Checks have nothing to switch to.
     if (spec.replicas().most() < 2 && !spec.has_standby() && spec.one_of().empty())
@@ -48,6 +47,12 @@ void add_defaults_used(const Node& tree, v1::Scenario& scenario) {
     add_unwritten(tree, asked, path, name + ".", own);
     if (spec.hits() <= 0 || spec.needs().empty()) std::erase(own, name + ".warm_up");
     names.insert(names.end(), own.begin(), own.end());
+  }
+  for (const auto& [name, team] : scenario.teams()) {
+    const Path path = Path() / "teams" / name;
+    add_unwritten(tree, team, path, name + ".", names);
+    for (const auto& [step, spec] : team.runbook())
+      add_unwritten(tree, spec, path / "runbook" / step, name + ".runbook." + step + ".", names);
   }
   std::ranges::sort(names);
   scenario.mutable_defaults_used()->Assign(names.begin(), names.end());

@@ -36,7 +36,10 @@ std::string plausible_text(const FieldDescriptor* field) {
   if (!rule_of(field).has_plausible()) return "";
   const v1::Plausible& plausible = rule_of(field).plausible();
   return fmt::format("Plausible{}: {}, {}. Source: {}",
-                     plausible.of_peak() ? " use at the peak" : "", plausible.range(),
+                     plausible.of_peak()          ? " use at the peak"
+                     : plausible.is_typed_limit() ? " for a database"
+                                                  : "",
+                     plausible.range(),
                      plausible.is_usual() ? "assumed to suffice" : "unknown until stated",
                      plausible.source());
 }

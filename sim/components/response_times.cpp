@@ -56,21 +56,6 @@ ResponseTimes ResponseTimes::alongside(const ResponseTimes& other) const {
   return combined(other, true);
 }
 
-ResponseTimes ResponseTimes::repeated(double times, bool is_parallel) const {
-  if (times == 1) return *this;
-  ResponseTimes whole = fixed(0);
-  ResponseTimes power = *this;
-  for (auto left = static_cast<unsigned>(times); left > 0; left /= 2) {
-    if (left % 2 == 1) whole = whole.combined(power, is_parallel);
-    power = power.combined(power, is_parallel);
-  }
-  const double chance = times - std::floor(times);
-  ResponseTimes result;
-  result.add(whole, 1 - chance);
-  result.add(whole.combined(*this, is_parallel), chance);
-  return result;
-}
-
 ResponseTimes ResponseTimes::within(double seconds) const {
   ResponseTimes in_time = *this;
   std::erase_if(in_time.points_,

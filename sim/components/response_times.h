@@ -15,8 +15,6 @@ class ResponseTimes {
   void add(const ResponseTimes& other, double share);
   ResponseTimes then(const ResponseTimes& next) const;
   ResponseTimes alongside(const ResponseTimes& other) const;
-  // So many of them in a row, or at once; a fraction is the probability of one more.
-  ResponseTimes repeated(double times, bool is_parallel) const;
   // Without the answers that come later.
   ResponseTimes within(double seconds) const;
 

@@ -75,7 +75,7 @@ SymptomGauge::SymptomGauge(Entity& observer, Components& all, const Entity& subj
                   mean_of(component->spec().takes())};
     if (!is_read_at_replicas(kind_)) callee.classes = classes_of(*component);
     for (CallClass& calls : callee.classes) {
-      calls.usual = times_of(*component, calls, Queues::ignored).ends;
+      calls.usual = times_of(*component, calls, Queues::ignored).ends();
       if (calls.usual.answered() <= 0 || component->is_idle())
         calls.usual = ResponseTimes::fixed(callee.usual);
     }
@@ -100,15 +100,15 @@ std::vector<SymptomGauge::CallClass> SymptomGauge::classes_of(const Component& c
 }
 
 // A need counts one attempt, before any retry. Users call from outside.
-CallTimes SymptomGauge::times_of(const Component& component, const CallClass& calls,
-                                 Queues queues) const {
-  if (need_ != nullptr) return call_times(*need_, calls.capability, queues);
+CallOutcomes SymptomGauge::times_of(const Component& component, const CallClass& calls,
+                                    Queues queues) const {
+  if (need_ != nullptr) return call_outcomes(*need_, calls.capability, queues);
   std::vector<const Rack*> from;
   for (const Component* caller : component.others().callers_of(component.name())) {
     if (kind_ != Kind::capability)
       std::ranges::copy(caller->answers_from(), std::back_inserter(from));
   }
-  return call_times(component, from, calls.capability, queues);
+  return call_outcomes(component, from, calls.capability, queues);
 }
 
 CallSymptoms SymptomGauge::read(Queues queues) const {
@@ -128,7 +128,7 @@ CallSymptoms SymptomGauge::of_calls(const Callee& callee, Queues queues) const {
   CallSymptoms sum;
   double weight = 0;
   for (const CallClass& calls : callee.classes) {
-    const CallTimes times = times_of(*callee.component, calls, queues);
+    const CallOutcomes times = times_of(*callee.component, calls, queues);
     double answered = 0;
     if (need_ == nullptr) {
       const double timeout = std::max(callee.timeout, calls.usual.longest());
@@ -141,8 +141,8 @@ CallSymptoms SymptomGauge::of_calls(const Callee& callee, Queues queues) const {
     }
     weight += calls.weight;
     sum.failed += calls.weight * (1 - answered);
-    sum.late += calls.weight *
-                times.ends.slowed_since(calls.usual, [this](double usual) { return limit(usual); });
+    sum.late += calls.weight * times.ends().slowed_since(
+                                   calls.usual, [this](double usual) { return limit(usual); });
   }
   return {sum.failed / weight, sum.late / weight};
 }

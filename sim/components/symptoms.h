@@ -41,7 +41,7 @@ class SymptomGauge {
   };
 
   std::vector<CallClass> classes_of(const Component& component) const;
-  CallTimes times_of(const Component& component, const CallClass& calls, Queues queues) const;
+  CallOutcomes times_of(const Component& component, const CallClass& calls, Queues queues) const;
   double limit(double usual) const;
   bool covers(const Entity& part, const Rack* rack) const;
   CallSymptoms of_effects(const Entity& entity, const Rack* rack, const Callee& callee,

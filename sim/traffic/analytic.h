@@ -25,9 +25,10 @@ class AnalyticModel {
   // analytic.cpp: which stations are analytic, and their response times.
 
   // Sets `is_uncongested` and `is_analytic`. `is_queueing`: whether simulated requests wait longer
-  // than so many seconds.
+  // than so many seconds. `may_tip`: see tipping.cpp.
   using IsQueueing = std::function<bool(const StationState&, double)>;
-  void classify(double now, bool may_grow, const IsQueueing& is_queueing);
+  void classify(double now, bool may_grow, const std::function<bool(StationId)>& may_tip,
+                const IsQueueing& is_queueing);
   // Its status has changed; some network delays have.
   void touch(StationId station) { models_[station].is_touched = true; }
   void touch_service(StationId station) {
@@ -40,6 +41,7 @@ class AnalyticModel {
     return nodes_[graph_.node_of(station, flow)].wait_factor * models_[station].wait.draw(draws);
   }
   double draw_response(StationId station, FlowId flow, Stream& draws) const;
+  double mean_response(const CallSite& site) const;  // of one call with its path, seconds
   // Seconds for all calls that one request makes at this site.
   double draw_calls(const CallSite& site, FlowId flow, Stream& draws) const;
 
@@ -98,6 +100,7 @@ class AnalyticModel {
     Moments own = {};                        // wait, work and delay
     double rate = 0;                         // of the requests that it serves
     double share = 1;                        // of them that the busiest queue gets
+    double regularity = 1;  // the squared coefficient of variation of the gaps between those
     double congested_until = -1;
     double backoff = 0;
     double first_part = -1;  // its requests for each request of a user

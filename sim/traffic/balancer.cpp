@@ -4,7 +4,9 @@
 // the network for some of the replicas.
 #include <algorithm>
 #include <cmath>
+#include <span>
 
+#include "sim/traffic/own_queues.h"
 #include "sim/traffic/state.h"
 
 namespace chokepoint::sim::traffic {
@@ -49,19 +51,29 @@ void share_with_failing(std::vector<Backend>& backends, double count, double fai
 
 }  // namespace
 
+void Engine::State::enter_group(std::uint32_t visit, std::size_t group) {
+  if (station_of(visits[visit]).pools[group].others == 0) return enter(visit, group);
+  OwnQueues(*this, visits[visit].site->spec.to).deal(visit, group);
+}
+
 // Smooth weighted round robin: each pool earns credit by its replicas and pays for its requests.
 void Engine::State::round_robin(std::uint32_t visit) {
-  std::vector<PoolState>& pools = station_of(visits[visit]).pools;
+  StationState& station = station_of(visits[visit]);
+  if (station.groups == 1) return enter_group(visit, 0);
+  const std::span pools(station.pools.data(), station.groups);
+  const auto weight = [](const PoolState& pool) {
+    return pool.replicas + static_cast<double>(pool.others);
+  };
   double replicas = 0;
   double shared = 1;  // share of the requests that any pool can serve
   for (const PoolState& pool : pools) {
-    replicas += pool.replicas;
+    replicas += weight(pool);
     shared -= pool.reserved;
   }
   if (replicas <= 0) return enter(visit, 0);
   const double count = visits[visit].count;
   for (PoolState& pool : pools)
-    pool.credit += count * shared * pool.replicas / replicas + count * pool.reserved;
+    pool.credit += count * shared * weight(pool) / replicas + count * pool.reserved;
   const auto credit = [](const PoolState& pool) {
     return pool.replicas > 0 ? pool.credit : -kNever;
   };
@@ -70,7 +82,7 @@ void Engine::State::round_robin(std::uint32_t visit) {
     const double due = std::max({1.0, coarse.packet, std::ceil(next->credit)});
     part = due >= visits[visit].count ? visit : divide(visit, due);
     next->credit -= visits[part].count;
-    enter(part, static_cast<std::size_t>(next - pools.begin()));
+    enter_group(part, static_cast<std::size_t>(next - pools.begin()));
   }
 }
 

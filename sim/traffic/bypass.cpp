@@ -1,5 +1,5 @@
 // Stations that fail open. A caller whose replica refuses, or stays silent for too long, makes the
-// calls of the station itself.
+// calls of the station itself. Without `bypass_after`, too long is the timeout of each attempt.
 //
 // Limitation: `bypass_after` does not count network delays.
 #include <algorithm>
@@ -27,7 +27,26 @@ void Engine::State::bypass(std::uint32_t visit, double wait) {
   schedule(visit, Step::bypassed, now + wait);
 }
 
+// Whether its last attempt still waits for the station itself, and not for the calls after that.
+bool Engine::State::is_bypassed_when_late(const Visit& visit) const {
+  const Station& spec = visit.site->callee->spec;
+  const Call& call = visit.site->spec;
+  return spec.fails_open && spec.bypass_after == kNever && visit.caller != kNone &&
+         !call.is_relayed && !call.is_fetched && !visit.has_missed && !visit.has_bypassed &&
+         visit.next_call == 0 && visit.attempt >= call.retry.attempts &&
+         now < visit.asked + call.retry.deadline;
+}
+
+// The calls that follow get a timeout of their own.
+void Engine::State::bypass_when_late(std::uint32_t visit) {
+  disconnect(visits[visit]);
+  visits[visit].deadline = kNever;
+  visits[visit].return_delay = 0;
+  bypass(visit, 0);
+}
+
 void Engine::State::end_bypass(std::uint32_t visit) {
+  visits[visit].has_bypassed = true;
   if (visits[visit].has_replica && !visits[visit].is_abandoned)
     judge_replica(visit, CallResult::refused);
   visits[visit].next_call = 0;

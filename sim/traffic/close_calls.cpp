@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "sim/traffic/own_queues.h"
 #include "sim/traffic/state.h"
 
 namespace chokepoint::sim::traffic {
@@ -28,7 +29,31 @@ bool Engine::State::may_eject_soon(const StationState& station) const {
          !station.are_replicas_calm();
 }
 
-// Instead of the `usual` grain, seconds.
+// Packets are admitted as a fluid, which hides the waits and refusals that come by chance.
+bool Engine::State::needs_single_requests(StationId id) {
+  constexpr double kBusyBucket = .9;  // the formula needs a load below 1
+  constexpr double kFarAboveLimit = 3;
+  StationState& station = stations[id];
+  const double load = graph->rate(id) / station.rate_limit;
+  if (load > 0 && load < kFarAboveLimit && !station.spec.counts_refused &&
+      QueueWait::of(std::min(load, kBusyBucket), 1, {.mean = 1}).moments().tail > station.bursts())
+    station.contended_at = now;
+  return now < station.contended_at + kStaysFine;
+}
+
+// Packets and single requests book the servers in different ways.
+void Engine::State::rebook_servers() {
+  look_again();
+  for (const StationId id : graph->reached()) {
+    for (PoolState& pool : stations[id].pools) {
+      pool.mean_inside = pool.inside;
+      pool.overdraft = 0;
+    }
+    OwnQueues(*this, id).rebook();
+  }
+}
+
+// Instead of the `usual` grain, seconds. 0: each request travels alone.
 double Engine::State::finer_grain(double usual) {
   constexpr double kManyAnswers = .05;                   // share of the requests
   constexpr std::uint64_t kMostFineEvents = 3'000'000;   // of a whole run
@@ -36,9 +61,11 @@ double Engine::State::finer_grain(double usual) {
   constexpr std::uint64_t kFineEventsOfUpset = 1'000'000;
   const std::uint64_t events_before = std::exchange(fine.events_seen, events_made);
   if (grain < fine.usual_grain) fine.events += events_made - events_before;
-  if (coarse.is_on || fine.events > (measures_waits ? kMostFineEvents : kFineEventsOfTrial))
-    return usual;
+  if (coarse.is_on || fine.events > kMostFineEvents) return usual;
   fine.usual_grain = usual;
+  if (std::ranges::any_of(simulated, [this](StationId id) { return needs_single_requests(id); }))
+    return 0;
+  if (!measures_waits && fine.events > kFineEventsOfTrial) return usual;
   double rate = 0;
   for (const FlowState& flow : flows) rate += flow.rate;
   if (const double seconds = now - fine.counted_from; seconds >= 1) {

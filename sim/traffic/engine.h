@@ -179,6 +179,10 @@ class Engine {
   const StationTotals& station(StationId station) const;
   double queue_length(StationId station) const;  // waiting now
   StationLoad load(StationId station) const;
+  // Requests that the station would hold at its rate, by Little's law: for its own work, and in a
+  // call. Their ratio tells where its requests spend their time.
+  double held_by_work(StationId station) const;
+  double held_by_call(StationId station, std::uint32_t call) const;
   Pressure pressure(StationId station) const;
   void read_pools(StationId station, std::vector<PoolLoad>& loads) const;
   double rate_limited(StationId station) const;  // simulated requests since the start

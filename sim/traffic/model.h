@@ -121,7 +121,7 @@ struct Shard {
   Rotation rotation = Rotation::in;
   // Only for a replica.
   Answer answer = Answer::service;
-  double wait = 0;    // before a bypass
+  double wait = 0;    // before a bypass; infinity: the timeout of its caller
   double errors = 0;  // share of its answers
   std::uint16_t pool = 0;
   std::uint16_t segment = kAnySegment;  // see PathDelay
@@ -177,6 +177,8 @@ struct Status {
   // that have no share of `routes`. Empty: such retries are like others.
   std::vector<std::uint32_t> fallbacks = {};
   double sound_share = 1;  // of unlimited `servers`, which also count those that lack a need
+  double replicas_without_pools = 1;  // that divide the servers, where `pools` is empty
+  bool has_one_queue = false;         // one replica, such as a primary, limits all requests
   bool operator==(const Status&) const = default;
 
   // Share of the first attempts that reach a server that can do them.
@@ -231,8 +233,8 @@ struct Station {
   double crashes_above = kNever;  // requests inside one replica
   // Callers that find no replica make its calls themselves. They wait so long for a silent one.
   bool fails_open = false;
-  double bypass_after = kNever;
-  bool prioritizes = false;  // false: it serves all flows in the order of arrival
+  double bypass_after = kNever;  // infinity: for their own timeout
+  bool prioritizes = false;      // false: it serves all flows in the order of arrival
 
   bool caches(FlowId flow) const { return std::ranges::find(uncached, flow) == uncached.end(); }
 };

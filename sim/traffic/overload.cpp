@@ -30,11 +30,14 @@ void Engine::State::review_failures() {
   const bool fails = worst >= (coarse.is_on ? kEndsAt : kBeginsAt);
   if (!fails) coarse.events_before = events_made;
   if (!coarse.is_on) coarse.fails_since = now + skipped;
-  // Ejection, memory and waiting clients react to single requests.
-  const auto has_replicas = [this](StationId id) { return stations[id].replicas != nullptr; };
+  // Ejection, memory, waiting clients and the short lines of replicas react to single requests.
+  const auto feels_each = [this](StationId id) {
+    const StationState& station = stations[id];
+    return station.replicas || (station.is_split && station.totals.refused > 0 && grain <= 0);
+  };
   coarse.is_on = fails && !upset.measures_drift &&
                  events_made - coarse.events_before > kFineEvents &&
-                 std::ranges::none_of(simulated, has_replicas) &&
+                 std::ranges::none_of(simulated, feels_each) &&
                  std::ranges::none_of(loops, &LoopState::is_closed);
 }
 

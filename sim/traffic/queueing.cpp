@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "sim/limits.h"
+
 namespace chokepoint::sim::traffic {
 namespace {
 
@@ -46,7 +48,7 @@ Moments moments_of(const v1::DrawnDuration& law) {
 
 QueueWait QueueWait::of(double arrival_rate, double servers, const Moments& service) {
   const double load = arrival_rate * service.mean / servers;
-  const double lanes = std::ceil(servers);
+  const double lanes = std::ceil(servers * (1 - kRounding));
   const double erlangs = load * lanes;
   if (load <= 0 || lanes - erlangs > 6 * std::sqrt(erlangs) + 6) return {};
   double inverse_blocking = 1;  // of Erlang's B formula
@@ -56,7 +58,7 @@ QueueWait QueueWait::of(double arrival_rate, double servers, const Moments& serv
     term *= static_cast<double>(lane) / erlangs;
     inverse_blocking += term;
   }
-  const double variability = (1 + service.variance / (service.mean * service.mean)) / 2;
+  const double variability = (1 + service.variation()) / 2;
   return {.probability = 1 / (load + (1 - load) * inverse_blocking),
           .conditional_mean = variability * service.mean / (servers * (1 - load))};
 }

@@ -17,6 +17,8 @@ struct Moments {
   Moments scaled(double factor) const;
   // Of the sum of so many of them; a fraction is the probability of one more.
   Moments repeated(double times) const;
+  // The squared coefficient of variation: 0 for a fixed time, 1 for an exponential one.
+  double variation() const { return mean > 0 ? variance / (mean * mean) : 0; }
   double likely_bound() const;  // rarely exceeded
   double safe_bound() const { return likely_bound() + tail; }
 };
@@ -34,6 +36,13 @@ struct QueueWait {
   Moments moments() const;
   double draw(Stream& draws) const;
 };
+
+// How much the load of a replica varies, next to that of Poisson arrivals, if round robin gives it
+// this share of them. It waits about like 1 / peakedness replicas that share one queue. That is
+// exact for a fixed service time, and in heavy traffic (Halfin and Whitt, 1981).
+inline double peakedness(double share, double service_variation) {
+  return (share + service_variation) / (1 + service_variation);
+}
 
 // Cobham's mean wait of one class under non-preemptive priorities, as a multiple of the wait in the
 // order of arrival. The loads are shares of the capacity: of all classes, of higher ones, and its

@@ -21,11 +21,13 @@ void Engine::set_call(StationId station, std::uint32_t call, double timeout, con
   double& patience = state_->stations[site.spec.to].patience;
   patience = std::max(patience, site.timeout());
   state_->has_retries |= retry.attempts > 0;
+  state_->find_tipping_waits();
 }
 
 void Engine::set_retry(FlowId flow, const Retry& retry) {
   state_->expect_change();
   state_->flows[flow].entry.spec.retry = retry;
+  state_->find_tipping_waits();
   state_->has_retries |= retry.attempts > 0;
 }
 

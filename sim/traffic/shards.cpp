@@ -108,6 +108,7 @@ bool Engine::State::reach_shard(std::uint32_t visit) {
     case Shard::Answer::silence:
       return !ignore(visit, visit);
     case Shard::Answer::bypass:
+      if (shard.wait == kNever) return !ignore(visit, visit);
       shard.wait > 0 ? bypass(visit, shard.wait) : make_calls(visit);
       return false;
     case Shard::Answer::service:

@@ -90,6 +90,7 @@ struct alignas(64) Visit {
   bool is_blocked = false;     // by a breaker
   bool has_replica = false;    // its caller has chosen `pool`, a single replica
   bool has_missed = false;     // the cache of its station
+  bool has_bypassed = false;   // its station, and makes the calls of that itself
   bool is_background = false;  // nobody has asked for it: it revalidates an entry
   bool is_overdue = false;     // a delivery that has failed by its timeout, but is still worked on
   bool is_spoiled = false;     // it has left a message in a queue that is too late

@@ -49,6 +49,7 @@ Requests::Requests(World& world, Components& components, bool exact, bool measur
   tell_first_load(model);
   engine_ = std::make_unique<traffic::Engine>(std::move(model), world.streams);
   world.reconfigure = [this](const v1::Step& step) { reconfigure(step); };
+  world.count_requests = [this](const std::string& name) { return requests_at(name); };
   world.before_updates([this] { advance(); });
   world.after_updates([this] { push(); });
 }
@@ -203,6 +204,22 @@ void Requests::keep_telling_load() {
   if (engine_->steady().until > now) return;
   for (Load& load : loads_) look_at(load, last_multiple(kLoadWindow, now));
   tell_load_at(last_multiple(kLoadEvery, now + kLoadEvery));
+}
+
+double Requests::requests_at(const std::string& name) const {
+  const Component& component = components_.find(name);
+  if (component.spec().called()) return engine_->load(stations_.at(&component)).arrived;
+  const auto reads = [&](const auto& spec) {
+    return std::ranges::any_of(spec.needs(), [&](const v1::Need& need) {
+      return need.name() == name && !is_only_for_startup(need);
+    });
+  };
+  double sum = 0;
+  for (const Node& node : nodes_)
+    sum += reads(node.component->spec()) ? requests_at(node.component->name()) : 0;
+  for (traffic::FlowId id = 0; id < flows_.size(); ++id)
+    sum += reads(capabilities_.at(flows_[id].capability)->spec()) ? engine_->flow(id).requests : 0;
+  return sum;
 }
 
 double Requests::gone(const std::string& users) const {

@@ -196,6 +196,7 @@ class Requests {
   // strain.cpp
   void start_strain_window();
   bool look_for_strain(double since);
+  Causes causes_of_waits(const Component& component) const;
   void note_loops(const Component& strained) const;
   Causes causes_of_strain(const Component& component,
                           const std::map<const Component*, double>& strained) const;
@@ -222,6 +223,7 @@ class Requests {
   void follow_demand(const std::string& users);
   void set_rates();
   void set_clients();
+  double requests_at(const std::string& component) const;  // see World::count_requests
   void tell_load();
   void tell_load_at(double time);
   void keep_telling_load();

@@ -1,6 +1,9 @@
 // Components that get more requests than they can do, or answer too late: they refuse, or work for
 // callers who have given up. That is a cause like any other, and has causes of its own.
 #include <algorithm>
+#include <set>
+#include <utility>
+#include <vector>
 
 #include "sim/components/features/answers.h"
 #include "sim/components/features/drain.h"
@@ -94,13 +97,46 @@ void Requests::note_loops(const Component& strained) const {
   if (node_of(strained).is_lopsided) note_kept_connections(strained);
   const Causes& causes = strained.causes();
   const auto is_cause = [&](const auto& need) { return causes.contains(need->to().name()); };
-  if (causes.contains("retries") && std::ranges::none_of(strained.needs(), is_cause))
+  if (causes.contains("retries") && std::ranges::none_of(strained.needs(), is_cause) &&
+      causes_of_waits(strained).empty())
     note_retry_storm(strained);
   for (const Component* caller : node_of(strained).callers) {
     const bool is_cold =
         caller != nullptr && caller->ability().hits < caller->ability().status.hits;
     if (is_cold && strained.fails() >= kMostlyInVain) note_cold_cache(*caller, strained);
   }
+}
+
+// Follows the calls in which its requests spend much of their time, down to what is slow or fails.
+// A tier between them may only wait, and so have no trouble of its own.
+Causes Requests::causes_of_waits(const Component& component) const {
+  constexpr double kMuchTime = .2;  // share of the time of a request
+  Causes causes;
+  std::set<const Component*> seen = {&component};
+  for (std::vector<const Component*> open = {&component}; !open.empty();) {
+    const Component& caller = *open.back();
+    open.pop_back();
+    if (caller.spec().has_queue()) continue;  // it delivers later
+    for (const auto& need : caller.needs()) {
+      if (!need->is_called()) continue;
+      causes.add(need->causes_of(v1::STATE_SLOW));
+      if (components_.places().has_delays())
+        causes.add(
+            components_.places().slow_between(caller.answers_from(), need->to().answers_from()));
+    }
+    std::vector<std::pair<const Component*, double>> calls;
+    double all = engine_->held_by_work(stations_.at(&caller));
+    for (const CallSite& site : call_sites_) {
+      if (site.from != &caller || site.is_relayed) continue;
+      all += calls.emplace_back(site.to, engine_->held_by_call(site.station, site.number)).second;
+    }
+    for (const auto& [callee, held] : calls) {
+      if (held < kMuchTime * all || !seen.insert(callee).second) continue;
+      if (callee->fails() > 0 || keeps_callers_waiting(*callee)) causes.add(callee->name());
+      if (!callee->is_strained()) open.push_back(callee);
+    }
+  }
+  return causes;
 }
 
 // It lacks replicas, is slowed down, waits for others, or gets more requests than usual.
@@ -110,17 +146,7 @@ Causes Requests::causes_of_strain(const Component& component,
   add_late(causes, component, strained);
   causes.add(component.ability().causes);
   causes.add(component.causes_of(v1::STATE_SLOW));
-  for (const auto& need : component.needs()) {
-    if (!need->is_called()) continue;
-    causes.add(need->causes_of(v1::STATE_SLOW));
-    if (components_.places().has_delays()) {
-      causes.add(
-          components_.places().slow_between(component.answers_from(), need->to().answers_from()));
-    }
-    const bool occupies = component.spec().has_threads() && need->to().fails() > 0;
-    const bool is_awaited = need->spec().optional() && keeps_callers_waiting(need->to());
-    if (occupies || is_awaited || need->to().is_slow()) causes.add(need->to().name());
-  }
+  causes.add(causes_of_waits(component));
   for (const Component* caller : node_of(component).callers) {
     if (caller == nullptr) continue;
     // A cache that lets more requests through than usual.

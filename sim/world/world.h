@@ -33,6 +33,8 @@ class World {
   std::uint64_t recurrences = 0;  // those of them that were not the first of their fault
 
   std::function<void(const v1::Step&)> reconfigure = {};  // does what its `set` says
+  // Since the start, at a component. Those of its readers count for one that is not called.
+  std::function<double(const std::string&)> count_requests = {};
 
   double now() const { return kernel.now(); }
 

@@ -1,10 +1,13 @@
 #include "analysis/play/ranges/guesses.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <optional>
 #include <tuple>
 #include <utility>
 
+#include "analysis/design/distance.h"
 #include "analysis/design/failures/data_stores.h"
 #include "analysis/design/failures/events.h"
 #include "analysis/design/failures/redundancy.h"
@@ -177,6 +180,51 @@ Guesses::Guesses(const DesignView& view) : view_(view) {
   for (const std::string& name : sorted_names(design.components())) {
     if (view.dependencies.matters(name)) add_defaults(name);
   }
+  add_teams();
+  add_regions();
+}
+
+// For a value outside the components whose default is the lower end of its range.
+std::size_t Guesses::add_unstated(const std::string& path) {
+  Guess guess{.range = {}, .component = "", .callee = "", .field = field_at(path)};
+  guess.range = plausible_range(guess.field, v1::UNIT_DURATION);
+  guess.range.set_path(path);
+  guess.ends = ends_of(guess.range);
+  guess.plain = guess.ends.least;
+  all_.push_back(std::move(guess));
+  return all_.size() - 1;
+}
+
+void Guesses::add_teams() {
+  const v1::Scenario& design = view_.design;
+  for (const std::string& team : sorted_names(design.teams())) {
+    std::vector<std::string> fields = {"detection"};
+    for (const std::string& step : sorted_names(design.teams().at(team).runbook()))
+      fields.push_back("runbook." + step + ".takes");
+    for (const std::string& field : fields) {
+      if (uses_default(design, team, field))
+        of_teams_.push_back(add_unstated(fmt::format("teams.{}.{}", team, field)));
+    }
+  }
+}
+
+// The distance between regions is short next to timeouts, so only a `p95` can feel it.
+void Guesses::add_regions() {
+  const v1::Scenario& design = view_.design;
+  const auto has_p95 = [](const auto& entry) { return entry.second.slo().has_p95(); };
+  if (std::ranges::none_of(design.capabilities(), has_p95)) return;
+  std::set<std::string> regions;
+  for (const auto& [name, place] : design.places()) {
+    if (place.racks() > 0) regions.insert(region_of(design, name));
+  }
+  regions.erase("");
+  const auto is_stated = [&](const std::string& region) {
+    const std::string path = "places." + region + ".latency";
+    return stated_.contains(path) || number_at(design, path).value_or(0) > kDefaultUplink;
+  };
+  if (regions.size() < 2 || std::ranges::any_of(regions, is_stated)) return;
+  for (const std::string& region : regions)
+    of_regions_.push_back(add_unstated("places." + region + ".latency"));
 }
 
 bool Guesses::is_open(const std::string& name, const v1::Need& need,
@@ -214,7 +262,8 @@ void Guesses::add_defaults(const std::string& name) {
       const bool is_absent = field->has_presence() && !fields.HasField(holder, field);
       const std::string path = within + field->name();
       if (rule_of(field).has_plausible()) {
-        if (is_absent || uses_default(design, name, path))
+        if (is_absent ? !rule_of(field).plausible().is_typed_limit()
+                      : uses_default(design, name, path))
           add_default(holder, field, guess_at(path));
       } else if (field->message_type() != nullptr && !is_absent) {
         self(self, fields.GetMessage(holder, field), path + ".");
@@ -267,7 +316,9 @@ void Guesses::add_default(const Message& holder, const FieldDescriptor* field, G
   // A type that sets another value knows better.
   const bool is_typed = guess.callee.empty() && guess.plain < guess.ends.least;
   if (is_typed) return;
-  if (guess.callee.empty()) {
+  if (plausible.is_typed_limit()) {
+    limits_of_.emplace(guess.component, all_.size());
+  } else if (guess.callee.empty()) {
     of_component_.emplace(guess.component, all_.size());
   } else {
     of_calls_to_.emplace(guess.callee, all_.size());
@@ -311,6 +362,13 @@ const Guess* Guesses::find(const std::string& path) const {
 std::vector<std::size_t> Guesses::on_paths(const Outcome& outcome) const {
   const bool is_delay = only_delays(view_.design, outcome.failures);
   std::set<std::size_t> found(always_.begin(), always_.end());
+  found.insert(of_regions_.begin(), of_regions_.end());
+  if (outcome.run->has_failed_requests()) found.insert(of_teams_.begin(), of_teams_.end());
+  for (const v1::SearchComponent& seen : outcome.run->components()) {
+    if (seen.overloaded_s() <= 0) continue;
+    for (auto [at, end] = limits_of_.equal_range(seen.name()); at != end; ++at)
+      found.insert(at->second);
+  }
   for (const v1::Candidate& effect : outcome.effects) {
     const std::string_view event =
         effect.kind() == kinds::kNothing ? events::kNothing : event_of(view_.design, {effect});
@@ -354,7 +412,8 @@ std::vector<std::size_t> Guesses::on_paths(const Outcome& outcome) const {
   std::vector<std::size_t> sorted(found.begin(), found.end());
   std::ranges::stable_sort(sorted, {}, [&](std::size_t index) {
     const Guess& guess = all_[index];
-    return std::tuple(guess.is_usual, !guess.is_stated, !guess.callee.empty(),
+    return std::tuple(guess.is_usual, !guess.is_stated, guess.component.empty() && !guess.is_stated,
+                      !guess.callee.empty(),
                       guess.field->containing_type() != v1::Standby::descriptor(),
                       std::string_view(guess.field->containing_type()->name()),
                       guess.field->index(), guess.callee != target);

@@ -58,6 +58,9 @@ class Guesses {
   void add_defaults(const std::string& name);
   void add_default(const google::protobuf::Message& holder,
                    const google::protobuf::FieldDescriptor* field, Guess guess);
+  void add_teams();
+  void add_regions();
+  std::size_t add_unstated(const std::string& path);
   bool is_open(const std::string& name, const v1::Need& need,
                const google::protobuf::FieldDescriptor* field) const;
   std::set<std::string> hit_by(const v1::Candidate& effect, const v1::Harm& harm) const;
@@ -67,7 +70,10 @@ class Guesses {
   std::set<std::string> stated_;         // paths
   std::set<std::string> assumed_waits_;  // needs whose written timeout is an assumption
   std::vector<std::size_t> always_;      // the stated ones
+  std::vector<std::size_t> of_teams_;
+  std::vector<std::size_t> of_regions_;
   std::multimap<std::string, std::size_t> of_component_;
+  std::multimap<std::string, std::size_t> limits_of_;  // see Plausible.is_typed_limit
   std::multimap<std::string, std::size_t> of_calls_to_;
 };
 

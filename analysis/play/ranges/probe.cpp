@@ -6,12 +6,31 @@
 #include "analysis/design/failures/mechanisms.h"
 #include "scenarios/loader/value_paths.h"
 #include "scenarios/model/objectives.h"
+#include "scenarios/model/places.h"
 #include "scenarios/workload/workload.h"
 
 namespace chokepoint::sim {
 
+namespace {
+
+// A region needs no entry until it gets a value.
+void list_place_of(const std::string& path, v1::Scenario& design) {
+  constexpr double kDefaultBandwidth = 12.5e9;  // see Place.bandwidth
+  constexpr std::string_view kPlaces = "places.";
+  if (!path.starts_with(kPlaces)) return;
+  const std::string name = path.substr(kPlaces.size(), path.rfind('.') - kPlaces.size());
+  const auto is_below = [&](const auto& entry) { return is_within(entry.first, name); };
+  if (design.places().contains(name) || std::ranges::none_of(design.places(), is_below)) return;
+  (*design.mutable_places())[name].set_bandwidth(kDefaultBandwidth);
+}
+
+}  // namespace
+
 v1::Scenario with_values(v1::Scenario design, const std::map<std::string, double>& values) {
-  for (const auto& [path, value] : values) set_number(design, path, value);
+  for (const auto& [path, value] : values) {
+    list_place_of(path, design);
+    set_number(design, path, value);
+  }
   if (!values.empty()) set_usual_rates(design);
   return design;
 }

@@ -46,7 +46,8 @@ def work(path: str) -> bool:
     fault = current_fault()
     if random.random() < fault["errors"]:
         return False
-    (compute if SPEC["computes"] else time.sleep)(clients.draw_duration(SPEC["takes"]) * fault["times"] + fault["plus"])
+    takes = random.expovariate(1 / SPEC["takes"]) if "LAB_EXPONENTIAL" in os.environ else clients.draw_duration(SPEC["takes"])
+    (compute if SPEC["computes"] else time.sleep)(takes * fault["times"] + fault["plus"])
     return all(call(need, client, path) or need.get("optional", False)
                for need, client in NEEDS if path.startswith("/" + need.get("only_for", "")))
 

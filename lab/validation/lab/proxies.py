@@ -12,10 +12,10 @@ from .environment import HOST, Lab, write
 
 
 def nginx(lab: Lab, backends: Sequence[int], http: str = "", server: str = "", backend: str = "",
-          backups: Sequence[int] = ()) -> int:
+          backups: Sequence[int] = (), balance: str = "") -> int:
     """Logs its warnings, and a line for each request: "status 200 after 500, 200 cache MISS"."""
     port = lab.free_port()
-    upstream = "".join(f"server {HOST}:{target} {backend};" for target in backends)
+    upstream = balance + "".join(f"server {HOST}:{target} {backend};" for target in backends)
     upstream += "".join(f"server {HOST}:{target} backup;" for target in backups)
     paths = "".join(f"{kind}_temp_path {kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
     write("nginx.conf", f"""daemon off; pid nginx.pid; error_log stderr warn; events {{ worker_connections 8000; }}

@@ -30,6 +30,17 @@ def gunicorn(lab: Lab, name: str, takes: float, workers: int = 1, threads: int =
     return port
 
 
+def exponential_worker(lab: Lab, name: str, takes: float) -> int:
+    """One sync worker, whose requests sleep for an exponentially distributed time."""
+    port = lab.free_port()
+    return lab.start(name, port, ["env", "LAB_EXPONENTIAL=1", *app_command(name, takes, (), gunicorn_arguments(port, 1, 1))])
+
+
+def node_cache_reader(lab: Lab, name: str, cache: int, origin: int) -> int:
+    port, program = lab.free_port(), Path(__file__).with_name("cache_reader.cjs")
+    return lab.start(name, port, ["env", "NODE_PATH=/usr/share/nodejs", "node", str(program), HOST, *map(str, (port, cache, origin))])
+
+
 def consumer(lab: Lab, name: str, broker: int, takes: float, threads: int, needs: Sequence[Need]) -> None:
     lab.spawn(name, app_command(name, takes, needs, f"validation.lab.consumer {broker} {threads}"))
     lab.wait_until(name, lambda: "subscribed" in Path(f"{name}.log").read_text())

@@ -54,8 +54,8 @@ std::vector<const Rack*> calls_from(const Component& component) {
   return racks;
 }
 
-// What an estimate is of: see CallTimes for the last two.
-enum class Timing { checks, answers, ends };
+// Checks ignore lost packets and the circuit breakers of their component.
+enum class Timing { checks, calls };
 
 // Follows calls down the graph; each component is computed once.
 class Estimator {
@@ -65,58 +65,54 @@ class Estimator {
                      Timing timing = Timing::checks)
       : queues_(queues), capability_(capability), timing_(timing) {}
 
-  ResponseTimes call(const Component& to, const std::vector<const Rack*>& from) {
+  CallOutcomes call(const Component& to, const std::vector<const Rack*>& from) {
     if (is_direct_choice(to.spec())) return with_calls(to, from);
-    if (timing_ != Timing::checks) {
+    if (timing_ == Timing::calls) {
       const auto callers = from.empty() ? std::vector<const Rack*>{nullptr} : from;
-      return round_trips_of(path_delays(to.places(), callers, to.answers_from(), to, own_loss(to)))
-          .then(of(to));
+      const auto paths = path_delays(to.places(), callers, to.answers_from(), to, own_loss(to));
+      return CallOutcomes{round_trips_of(paths)}.then(of(to));
     }
     if (!to.places().has_delays()) return of(to);
-    return paths_between(to.places(), from, to.answers_from()).then(of(to));
+    return CallOutcomes{paths_between(to.places(), from, to.answers_from())}.then(of(to));
   }
 
   // With a fallback, the calls to all alternatives count as one attempt.
-  ResponseTimes attempt(const Need& need, const std::vector<const Rack*>& from) {
-    if (need.is_bypassed()) return ResponseTimes::fixed(0);
+  CallOutcomes attempt(const Need& need, const std::vector<const Rack*>& from) {
+    if (need.is_bypassed()) return CallOutcomes::answered_after(0);
     double delay = 0;
     need.for_each(v1::STATE_SLOW, [&](const Effect& effect) { delay += effect.amount; });
+    const double reaches = need.spared(v1::STATE_CUT_OFF);
     ResponseTimes connection;
-    connection.add(ResponseTimes::fixed(delay),
-                   need.spared(v1::STATE_DOWN) * need.spared(v1::STATE_CUT_OFF) *
-                       need.spared(v1::STATE_FAILING) * (1 - need.stranded().share()));
-    return with_errors(
-        connection.then(need.falls_back() ? with_fallbacks(need, from) : call(need.to(), from)),
-        need.spared(v1::STATE_CUT_OFF) * (1 - need.stranded().unanswered) - connection.answered());
+    connection.add(ResponseTimes::fixed(delay), reaches * need.spared(v1::STATE_DOWN) *
+                                                    need.spared(v1::STATE_FAILING) *
+                                                    (1 - need.stranded().share()));
+    return with_errors(connection, reaches * (1 - need.stranded().unanswered))
+        .then(need.falls_back() ? with_fallbacks(need, from) : call(need.to(), from));
   }
 
-  // All attempts. An error comes at once, and silence takes the whole timeout.
-  ResponseTimes attempts(const Need& need) { return attempts(need, calls_from(need.owner())); }
-  ResponseTimes attempts(const Need& need, const std::vector<const Rack*>& from) {
+  // All attempts, each with its timeout, and the pauses between them.
+  CallOutcomes attempts(const Need& need) { return attempts(need, calls_from(need.owner())); }
+  CallOutcomes attempts(const Need& need, const std::vector<const Rack*>& from) {
     const v1::Retry& retry = need.retries();
     const double timeout = need.timeout() + (need.is_called() ? 0 : need.to().usual_response());
-    const ResponseTimes any = attempt(need, from);
-    const ResponseTimes one = need.falls_back() ? any : any.within(timeout);
-    const double fails = 1 - one.answered();
-    if (fails <= 0) return one;
-    const double hangs = any.answered() - one.answered() + need.to().ability().status.silence +
-                         need.stranded().unanswered + 1 - need.spared(v1::STATE_CUT_OFF);
-    const bool are_ends = timing_ == Timing::ends;
+    const CallOutcomes any = attempt(need, from);
+    CallOutcomes one = need.falls_back() ? any : any.with_timeout(timeout);
+    if (one.answers.answered() >= 1) return one;
     const bool has_breaker = need.spec().has_breaker() || need.owner().spec().has_breaker();
-    if (are_ends && has_breaker && fails > kHealthyShare) return ResponseTimes::fixed(0);
-    const double failure_takes = are_ends ? timeout : timeout * std::min(1.0, hangs / fails);
-    const double deadline = retry.has_deadline() ? retry.deadline() : kNever;
-    ResponseTimes all;
+    const double hangs = 1 - any.ends().within(timeout).answered();
+    if (timing_ == Timing::calls && has_breaker && hangs > kHealthyShare)
+      one = with_errors(one.answers, 1);
+    CallOutcomes all = one;
     const std::uint32_t repeats = need.falls_back() || need.is_deceived() ? 0 : retry.attempts();
-    for (std::uint32_t failed = 0; failed <= repeats; ++failed) {
-      all.add(ResponseTimes::fixed(failed * failure_takes).then(one).within(deadline),
-              std::pow(fails, failed));
+    for (std::uint32_t again = 0; again < repeats; ++again) {
+      const double pause =
+          std::min(retry.backoff_max(), retry.backoff() * std::pow(retry.factor(), again));
+      const ResponseTimes failed = std::exchange(all.errors, {});
+      all.add(CallOutcomes{failed.then(ResponseTimes::fixed(pause))}.then(one), 1);
     }
-    if (need.spec().optional() || are_ends) {
-      all.add(ResponseTimes::fixed(std::min(deadline, (1 + retry.attempts()) * failure_takes)),
-              1 - all.answered());
-    }
-    return all;
+    bypass_when_late(need, timeout, all);
+    if (retry.has_deadline()) all = all.with_timeout(retry.deadline());
+    return need.spec().optional() ? CallOutcomes{all.ends()} : all;
   }
 
   // The least share of answers from the needs that every request calls.
@@ -124,16 +120,29 @@ class Estimator {
     double least = 1;
     for (const auto& need : component.needs()) {
       if (need->is_called() && need->is_vital())
-        least = std::min(least, attempts(*need).answered());
+        least = std::min(least, attempts(*need).answers.answered());
     }
     return least;
   }
 
  private:
-  // An error ends a call at once.
-  ResponseTimes with_errors(ResponseTimes times, double share) const {
-    if (timing_ == Timing::ends) times.add(ResponseTimes::fixed(0), share);
-    return times;
+  // Of this share of calls that get a reply, those without an answer get an error at once.
+  static CallOutcomes with_errors(const ResponseTimes& answers, double replies) {
+    CallOutcomes outcomes{answers};
+    outcomes.errors.add(ResponseTimes::fixed(0), replies - answers.answered());
+    return outcomes;
+  }
+
+  // Callers that have waited in vain for what fails open make its calls themselves.
+  void bypass_when_late(const Need& need, double timeout, CallOutcomes& all) {
+    const Component& to = need.to();
+    const double fails = all.errors.answered();
+    if (fails <= 0 || !is_bypassed_by_replica(to.spec()) || to.spec().has_bypass_after()) return;
+    const double late = 1 - own(to).ends().within(timeout).answered();
+    const double share = std::min(1.0, std::pow(late, 1 + need.retries().attempts()) / fails);
+    const ResponseTimes failed = std::exchange(all.errors, {});
+    all.errors.add(failed, 1 - share);
+    all.add(CallOutcomes{failed}.then(calls_of(to, calls_from(to)).with_timeout(timeout)), share);
   }
 
   // A need that has lost some capacity may still answer all calls.
@@ -142,28 +151,31 @@ class Estimator {
     return capacity > 0 && capacity < 1 ? answers_of_needs(component) : capacity;
   }
 
-  ResponseTimes with_fallbacks(const Need& need, const std::vector<const Rack*>& from) {
-    ResponseTimes all;
+  CallOutcomes with_fallbacks(const Need& need, const std::vector<const Rack*>& from) {
+    CallOutcomes all;
     for (const FallbackChain& chain : fallback_chains(need)) {
       double open = chain.share * needs_met(need.to());
       double waited = 0;
       for (const Component* next : chain.alternatives) {
-        const ResponseTimes any = call(*next, from);
-        const ResponseTimes in_time = any.within(need.timeout());
-        all.add(ResponseTimes::fixed(waited).then(in_time), open);
-        const double retried =
-            1 - in_time.answered() - final_failures(need, *next, needs_met(*next));
+        const CallOutcomes one = call(*next, from).with_timeout(need.timeout());
+        const double fails = one.errors.answered();
+        const double retried = next == chain.alternatives.back()
+                                   ? 0
+                                   : fails - final_failures(need, *next, needs_met(*next));
+        const CallOutcomes ended = CallOutcomes::answered_after(waited).then(one);
+        all.answers.add(ended.answers, open);
+        if (fails > 0) all.errors.add(ended.errors, open * std::min(1.0, 1 - retried / fails));
         if (retried <= kRounding) break;
-        const double hangs = any.answered() - in_time.answered() + next->ability().status.silence;
-        waited += need.timeout() * std::min(1.0, hangs / retried) + need.retries().backoff();
+        waited += one.errors.mean() + need.retries().backoff();
         open *= retried;
       }
     }
-    return need.retries().has_deadline() ? all.within(need.retries().deadline()) : all;
+    all.errors.add(ResponseTimes::fixed(0), 1 - all.ends().answered());
+    return need.retries().has_deadline() ? all.with_timeout(need.retries().deadline()) : all;
   }
 
   // Without its calls.
-  ResponseTimes own(const Component& component) const {
+  CallOutcomes own(const Component& component) const {
     const traffic::Status& status = component.ability().status;
     const double work =
         status.service_time.value_or(mean_of(component.spec().takes())) / status.speed;
@@ -182,8 +194,12 @@ class Estimator {
     const double answers = !component.spec().called()
                                ? 1
                                : std::max(in_rotation, is_any_asked ? 0 : component.works());
+    const double held =
+        status.holds_impossible || status.ignores_impossible ? status.impossible : 0;
+    const double replies = (1 - status.silence) * (1 - held);
     ResponseTimes times;
-    if (queues_ == Queues::measured && component.ability().is_ejected) return times;
+    if (queues_ == Queues::measured && component.ability().is_ejected)
+      return with_errors(times, replies);
     for (std::size_t index = 0; index < pools.size(); ++index) {
       const traffic::Pool& pool = pools[index];
       const Congestion load = queues_ == Queues::measured
@@ -193,55 +209,62 @@ class Estimator {
           ResponseTimes::fixed(load.wait + work / pool.speed + pool.delay + status.delay),
           answers * (1 - load.refused) * (1 - load.rate_limited) * pool.in_rotation / replicas);
     }
-    return times;
+    return with_errors(times, replies);
   }
 
-  const ResponseTimes& of(const Component& component) {
+  const CallOutcomes& of(const Component& component) {
     if (const auto found = known_.find(&component); found != known_.end()) return found->second;
-    ResponseTimes times = with_calls(component, calls_from(component));
-    return known_[&component] = std::move(times);
+    CallOutcomes outcomes = with_calls(component, calls_from(component));
+    return known_[&component] = std::move(outcomes);
   }
 
-  ResponseTimes chosen(const Component& by, const std::vector<const Rack*>& from) {
+  CallOutcomes chosen(const Component& by, const std::vector<const Rack*>& from) {
     const std::vector<double>& routes = by.ability().status.routes;
-    ResponseTimes times;
+    CallOutcomes all = with_errors({}, 1 - std::accumulate(routes.begin(), routes.end(), 0.0));
     for (std::size_t route = 0; route < routes.size(); ++route) {
       if (routes[route] <= 0) continue;
-      times.add(call(by.others().find(by.spec().one_of(static_cast<int>(route)).name()), from),
-                routes[route]);
+      all.add(call(by.others().find(by.spec().one_of(static_cast<int>(route)).name()), from),
+              routes[route]);
     }
-    return with_errors(std::move(times), 1 - std::accumulate(routes.begin(), routes.end(), 0.0));
+    return all;
   }
 
-  // Its alternatives are called from these racks.
-  ResponseTimes with_calls(const Component& component, const std::vector<const Rack*>& from) {
-    ResponseTimes in_turn = ResponseTimes::fixed(0);
-    ResponseTimes together = in_turn;
+  // Of a request that misses its cache. Its alternatives are called from these racks.
+  CallOutcomes calls_of(const Component& component, const std::vector<const Rack*>& from) {
+    CallOutcomes in_turn = CallOutcomes::answered_after(0);
+    CallOutcomes together = in_turn;
     const bool answers_alone = component.spec().has_queue() || component.spec().has_leases();
     for (const auto& need : component.needs()) {
       const v1::Need& spec = need->spec();
       if (!need->is_called() || !is_for(spec, capability_) || answers_alone) continue;
-      const ResponseTimes calls =
+      const CallOutcomes calls =
           attempts(*need).repeated(calls_per_request(spec, capability_), spec.parallel());
       spec.parallel() ? together = together.alongside(calls) : in_turn = in_turn.then(calls);
     }
     if (!component.spec().one_of().empty()) in_turn = in_turn.then(chosen(component, from));
-    ResponseTimes calls;
-    const bool is_cached = capability_.empty() || may_hit(component.spec(), capability_);
-    const double hits = is_cached ? component.ability().hits : 0;
-    calls.add(ResponseTimes::fixed(0), hits);
-    calls.add(in_turn.then(together), 1 - hits);
-    const ResponseTimes work = own(component);
-    const traffic::Status& status = component.ability().status;
-    const double held =
-        status.holds_impossible || status.ignores_impossible ? status.impossible : 0;
-    return with_errors(work.then(calls), (1 - status.silence) * (1 - held) - work.answered());
+    return in_turn.then(together);
+  }
+
+  CallOutcomes with_calls(const Component& component, const std::vector<const Rack*>& from) {
+    const v1::Component& spec = component.spec();
+    const CallOutcomes miss = calls_of(component, from);
+    const double hits =
+        capability_.empty() || may_hit(spec, capability_) ? component.ability().hits : 0;
+    CallOutcomes calls;
+    calls.add(CallOutcomes::answered_after(0), hits);
+    calls.add(miss, 1 - hits);
+    CallOutcomes all = own(component).then(calls);
+    if (is_bypassed_by_replica(spec) && spec.has_bypass_after()) {
+      all.add(CallOutcomes::answered_after(spec.bypass_after()).then(miss),
+              component.ability().status.silence);
+    }
+    return all;
   }
 
   Queues queues_;
   std::string_view capability_;
   Timing timing_;
-  std::map<const Component*, ResponseTimes> known_;
+  std::map<const Component*, CallOutcomes> known_;
 };
 
 // `only_waits`: the way there has an optional call, so an error does no harm, but a wait does.
@@ -326,15 +349,15 @@ double work_of(const Component& component) {
 
 ResponseTimes response_times(const Need& need, const std::vector<const Rack*>& from,
                              Queues queues) {
-  return Estimator(queues).attempt(need, from);
+  return Estimator(queues).attempt(need, from).answers;
 }
 
 ResponseTimes response_times_with_retries(const Need& need, const std::vector<const Rack*>& from) {
-  return Estimator(Queues::measured).attempts(need, from);
+  return Estimator(Queues::measured).attempts(need, from).answers;
 }
 
 double answered_share(const Need& need, Queues queues) {
-  return Estimator(queues).attempts(need).answered();
+  return Estimator(queues).attempts(need).answers.answered();
 }
 
 double answered_share_of_needs(const Component& component, Queues queues) {
@@ -344,13 +367,16 @@ double answered_share_of_needs(const Component& component, Queues queues) {
 double answered_share(const Component& component, double timeout, std::string_view capability) {
   return Estimator(Queues::measured, capability)
       .call(component, {nullptr})
-      .within(timeout + component.usual_response())
+      .answers.within(timeout + component.usual_response())
       .answered();
 }
 
 double answered_share(const Component& component, const std::vector<const Rack*>& from,
                       double timeout, const std::string& capability) {
-  return Estimator(Queues::measured, capability).call(component, from).within(timeout).answered();
+  return Estimator(Queues::measured, capability)
+      .call(component, from)
+      .answers.within(timeout)
+      .answered();
 }
 
 double answered_share(const Component& component, const Replica& replica,
@@ -364,16 +390,13 @@ double answered_share(const Component& component, const Replica& replica,
   return times.within(timeout).answered() * (1 - replica.errors()) * (1 - load.refused);
 }
 
-CallTimes call_times(const Component& component, const std::vector<const Rack*>& from,
-                     const std::string& capability, Queues queues) {
-  return {Estimator(queues, capability, Timing::answers).call(component, from),
-          Estimator(queues, capability, Timing::ends).call(component, from)};
+CallOutcomes call_outcomes(const Component& component, const std::vector<const Rack*>& from,
+                           const std::string& capability, Queues queues) {
+  return Estimator(queues, capability, Timing::calls).call(component, from);
 }
 
-CallTimes call_times(const Need& need, const std::string& capability, Queues queues) {
-  const std::vector<const Rack*> from = calls_from(need.owner());
-  return {Estimator(queues, capability, Timing::answers).attempt(need, from),
-          Estimator(queues, capability, Timing::ends).attempt(need, from)};
+CallOutcomes call_outcomes(const Need& need, const std::string& capability, Queues queues) {
+  return Estimator(queues, capability, Timing::calls).attempt(need, calls_from(need.owner()));
 }
 
 bool keeps_callers_waiting(const Component& component) {
@@ -399,7 +422,7 @@ void observe_answers(Entity& observer, Component& asked, double timeout) {
   for (const auto& place : asked.places().all()) observer.observe(*place);
   std::set<const Component*> seen;
   observe_all(observer, asked, timeout, seen);
-  asked.set_usual_response(Estimator(Queues::ignored).call(asked, {}).longest());
+  asked.set_usual_response(Estimator(Queues::ignored).call(asked, {}).answers.longest());
 }
 
 void observe_answers(Component& component, Queues queues) {

@@ -3,6 +3,7 @@
 // starts, renewals, caches and queues all ask here. The answer combines faults, network paths and
 // the waits and refusals that the traffic has measured, so it is known also where no requests come.
 
+#include "sim/components/call_outcomes.h"
 #include "sim/components/component.h"
 #include "sim/components/response_times.h"
 
@@ -32,15 +33,11 @@ double answered_share(const Component& component, const Replica& replica,
                       const std::string& capability);
 
 // Of calls without a timeout of their own, with lost packets and the waits for a standby.
-struct CallTimes {
-  ResponseTimes answers;  // until they succeed
-  ResponseTimes ends;     // until they succeed or fail
-};
 // Without a capability, it leaves out the needs that are only for some.
-CallTimes call_times(const Component& component, const std::vector<const Rack*>& from,
-                     const std::string& capability, Queues queues);
+CallOutcomes call_outcomes(const Component& component, const std::vector<const Rack*>& from,
+                           const std::string& capability, Queues queues);
 // Of one attempt.
-CallTimes call_times(const Need& need, const std::string& capability, Queues queues);
+CallOutcomes call_outcomes(const Need& need, const std::string& capability, Queues queues);
 
 // Seconds that one request keeps a worker busy.
 double work_of(const Component& component);

@@ -58,9 +58,7 @@ class Cache : public Feature {
     if (component_.spec().hits() > 0) refine_hits(now, address, is_running);
     if (now.works > 0 || !component_.spec().fail_open() || is_running) return;
     // Callers go past it, but some must first find out that it is silent.
-    if (component_.spec().has_bypass_after() && is_bypassed_by_replica(component_.spec()) &&
-        now.status.silence > 0)
-      return;
+    if (is_bypassed_by_replica(component_.spec()) && now.status.silence > 0) return;
     now.status = {
         .servers = traffic::kUnlimited,
         .renews = 0,

@@ -152,6 +152,7 @@ class Primary : public Feature {
     const double writes = component_.spec().writes();
     const bool is_lost = !primary_->is_serving();
     traffic::Status& status = now.status;
+    status.has_one_queue = status.servers > workers_of(component_.spec()) / writes;
     status.servers = std::min(status.servers, workers_of(component_.spec()) / writes);
     if (is_lost) {
       status.impossible = writes;

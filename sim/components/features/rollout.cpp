@@ -3,15 +3,19 @@
 // those who need it in the same way.
 #include <algorithm>
 #include <cmath>
+#include <optional>
 #include <vector>
 
+#include "scenarios/model/health_checks.h"
 #include "sim/components/component.h"
 #include "sim/components/features.h"
 
 namespace chokepoint::sim {
 namespace {
 
-constexpr int kReaderWaves = 20;  // in which readers get a version
+constexpr int kReaderWaves = 20;        // in which readers get a version
+constexpr double kReportingDelay = 15;  // seconds; a usual scrape interval of Prometheus
+constexpr double kConvincingErrors = 5;
 
 // Sums of shares; all is all.
 double rounded(double share) { return share > 1 - kRounding ? 1 : share < kRounding ? 0 : share; }
@@ -40,6 +44,10 @@ class Rollout : public Feature {
                           .takes = component_.draws().duration(rollout_.over())});
     }
     next_ = kNever;
+    if (fault != nullptr) hit_ = fault->amount;
+    for (Change& change : changes_) {
+      if (rollout_.has_canary() && change.is_bad) watch(change);
+    }
     if (component_.spec().called()) {
       break_replicas();
     } else {
@@ -49,7 +57,6 @@ class Rollout : public Feature {
         if (!has_bad(static_cast<double>(wave) / kReaderWaves, false))
           works += (1 - canary) / kReaderWaves;
       }
-      if (fault != nullptr) hit_ = fault->amount;
       now.limit(rounded(1 - hit_ * (1 - works)), fault == nullptr ? cause_ : fault->why());
     }
     component_.update_at(next_);
@@ -61,12 +68,48 @@ class Rollout : public Feature {
     double time;
     bool is_bad;
     double takes;  // until it is everywhere, seconds
+    // Only for a bad version with a canary.
+    std::optional<double> requests_before = {};
+    std::optional<bool> is_caught = {};
   };
+
+  double canary_replicas() const {
+    const auto all = static_cast<double>(component_.replicas().size());
+    return rollout_.has_canary() ? std::ceil(rollout_.canary().share() * all) : 0;
+  }
+
+  // That have met it since the start. What is not called meets the requests of its readers.
+  double requests() const {
+    const auto& count = component_.world().count_requests;
+    return count ? count(component_.name()) : 0;
+  }
+
+  // A canary catches a bad version by the errors that are reported before the watch ends, or by
+  // failing its health checks.
+  void watch(Change& change) {
+    if (change.is_caught) return;
+    if (!change.requests_before) change.requests_before = requests();
+    const v1::Component& spec = component_.spec();
+    const double seconds = rollout_.canary().watch() - kReportingDelay;
+    if (component_.now() < change.time + seconds) {
+      next_ = std::min(next_, change.time + seconds);
+      return;
+    }
+    const auto replicas = static_cast<double>(component_.replicas().size());
+    const double share = spec.called() ? canary_replicas() / std::max(1.0, replicas)
+                                       : rollout_.canary().share() * hit_;
+    const bool has_errors =
+        seconds > 0 && (component_.world().scenario.users().empty() ||
+                        share * (requests() - *change.requests_before) >= kConvincingErrors);
+    change.is_caught =
+        has_errors || (spec.called() && replicas > 0 && !spec.health_check().disabled() &&
+                       detection_time_of(spec) <= rollout_.canary().watch());
+  }
 
   void break_replicas() {
     const auto& replicas = component_.replicas();
     const auto all = static_cast<double>(replicas.size());
-    const double first = rollout_.has_canary() ? std::ceil(rollout_.canary().share() * all) : 0;
+    const double first = canary_replicas();
     for (std::size_t number = 0; number < replicas.size(); ++number) {
       const auto turn = static_cast<double>(number + 1);
       replicas[number]->set_broken(replicas[number]->has_own(v1::STATE_BAD_VERSION) ||
@@ -88,18 +131,20 @@ class Rollout : public Feature {
   }
 
   // Whether who gets new versions at this position, 0..1, has a bad one. The first ones get them at
-  // once, and a bad version that is watched goes no further.
+  // once, and the others get a bad version only if its canary has not caught it.
   bool has_bad(double position, bool is_first) {
     const double now = component_.now();
     bool is_bad = false;
     for (std::size_t number = 0; number < changes_.size(); ++number) {
       const Change& change = changes_[number];
-      const double comes = change.time + (is_first ? 0 : change.takes * position);
+      const bool is_watched = rollout_.has_canary() && change.is_bad;
+      const double watched = change.time + (is_watched ? rollout_.canary().watch() : 0);
+      const double comes = is_first ? change.time : watched + change.takes * position;
       // Nobody gets a version any more when the next one is there.
       if (number + 1 < changes_.size() && comes >= changes_[number + 1].time) continue;
-      const bool is_watched = rollout_.has_canary() && change.is_bad;
-      if (is_watched && !is_first) continue;
-      const double goes = is_watched ? change.time + rollout_.canary().watch() : kNever;
+      const bool is_stopped = is_watched && change.is_caught.value_or(true);
+      if (is_stopped && !is_first) continue;
+      const double goes = is_stopped ? watched : kNever;
       if (now >= comes) is_bad = change.is_bad && now < goes;
       for (const double time : {comes, goes}) {
         if (time > now) next_ = std::min(next_, time);

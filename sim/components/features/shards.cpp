@@ -69,7 +69,8 @@ class ReplicaShards : public Feature {
         shard.segment = component_.places().segment_of(replica.rack());
     } else if (spec_.fail_open()) {
       shard.answer = Shard::Answer::bypass;
-      if (replica.is_silent() && !replica.is_left_out()) shard.wait = spec_.bypass_after();
+      if (replica.is_silent() && !replica.is_left_out())
+        shard.wait = spec_.has_bypass_after() ? spec_.bypass_after() : kNever;
     } else {
       const bool hangs = replica.is_silent() && !replica.is_left_out();
       shard.answer = hangs ? Shard::Answer::silence : Shard::Answer::refusal;

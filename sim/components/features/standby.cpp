@@ -71,6 +71,7 @@ class StandbyFeature : public Standby {
     if (is_promoted_) {
       const auto replicas = static_cast<double>(component_.wanted_replicas());
       now = {.works = 1, .status = {.servers = replicas * workers_of(component_.spec())}};
+      now.status.replicas_without_pools = component_.spec().writes() > 0 ? 1 : replicas;
       if (!copy_.is_ready()) {
         now.limit(0, copy_.causes());
         now.status = {.servers = 0, .errors = 1};
