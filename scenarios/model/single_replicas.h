@@ -1,5 +1,6 @@
 #pragma once
-// The components whose replicas are simulated one by one, because requests choose or hurt them.
+// The components whose replicas keep their identity in the traffic, because requests choose or hurt
+// them. Other replicas only have their own queues: see sim/traffic/own_queues.h.
 
 #include <algorithm>
 #include <set>

@@ -142,7 +142,8 @@ class Requests {
     unsigned idle_polls = 0;
     std::uint64_t crashes = 0;  // for lack of memory, since the start
     std::uint64_t ejections = 0;
-    bool is_lopsided = false;  // see traffic::Feedback
+    bool is_lopsided = false;    // see traffic::Feedback
+    double waited_at = -kNever;  // when a dependency last caused its strain
   };
   Node& node_of(const Component& component) { return nodes_[stations_.at(&component) - 1]; }
   const Node& node_of(const Component& component) const {
@@ -197,7 +198,7 @@ class Requests {
   void start_strain_window();
   bool look_for_strain(double since);
   Causes causes_of_waits(const Component& component) const;
-  void note_loops(const Component& strained) const;
+  void note_loops(Node& node) const;
   Causes causes_of_strain(const Component& component,
                           const std::map<const Component*, double>& strained) const;
 

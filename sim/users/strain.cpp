@@ -76,11 +76,11 @@ bool Requests::look_for_strain(double since) {
                                : 0;
       if (share >= kStrained && lasts >= kStrainAfter) strained[node.component] = share;
     }
-    for (const Node& node : nodes_) {
+    for (Node& node : nodes_) {
       const auto found = strained.find(node.component);
       if (found != strained.end()) {
         node.component->set_strain(found->second, causes_of_strain(*node.component, strained));
-        note_loops(*node.component);
+        note_loops(node);
       } else if (lasts >= kStrainWindow) {
         node.component->set_strain(0, {});
       }
@@ -91,16 +91,19 @@ bool Requests::look_for_strain(double since) {
   return is_known;
 }
 
-void Requests::note_loops(const Component& strained) const {
+void Requests::note_loops(Node& node) const {
   constexpr double kMostlyInVain = .5;
+  const Component& strained = *node.component;
   if (strained.state() != "overloaded") return;
-  if (node_of(strained).is_lopsided) note_kept_connections(strained);
+  if (node.is_lopsided) note_kept_connections(strained);
   const Causes& causes = strained.causes();
   const auto is_cause = [&](const auto& need) { return causes.contains(need->to().name()); };
-  if (causes.contains("retries") && std::ranges::none_of(strained.needs(), is_cause) &&
-      causes_of_waits(strained).empty())
+  if (std::ranges::any_of(strained.needs(), is_cause) || !causes_of_waits(strained).empty())
+    node.waited_at = world_.now();
+  // Strain is measured over a window, so it outlasts the waits that have caused it.
+  if (causes.contains("retries") && world_.now() > node.waited_at + 2 * kStrainWindow)
     note_retry_storm(strained);
-  for (const Component* caller : node_of(strained).callers) {
+  for (const Component* caller : node.callers) {
     const bool is_cold =
         caller != nullptr && caller->ability().hits < caller->ability().status.hits;
     if (is_cold && strained.fails() >= kMostlyInVain) note_cold_cache(*caller, strained);

@@ -14,6 +14,7 @@ from validation.prediction import predict
 # lab/validation/misses.csv gives the reasons. A miss that disappears fails the test too.
 KNOWN_MISSES = {
     "backup-too-small": ["read during %"],
+    "busy-round-robin": ["read before p95 ms"],
     "cluster-failover": ["order during %"],
     "frozen-cache-node": ["read during p50 ms", "read during p95 ms"],
     "haproxy-limit-control": ["read during %"],

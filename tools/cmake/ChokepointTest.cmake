@@ -145,9 +145,10 @@ function(chokepoint_test_headers target)
 endfunction()
 
 # chokepoint_optimized_first(PROGRAM): of each inline function, mold keeps the first copy, and tests are not optimized.
-# So the simulator's libraries come before the program's own objects. The program must also link them as usual.
+# So the simulator's libraries come before the program's own objects.
 function(chokepoint_optimized_first program)
   foreach(layer IN ITEMS traffic statistics sim solvers judge scenarios)
     target_link_options(${program} PRIVATE $<TARGET_FILE:chokepoint_${layer}>)
+    target_link_libraries(${program} PRIVATE chokepoint_${layer})
   endforeach()
 endfunction()

@@ -107,6 +107,8 @@ void add_second_provider(DesignEdit& edit, const std::string& first, double chec
   if (!redirect_needs(edit, first, either)) return;
   Yaml choice = Yaml::map({{"one_of", Yaml::list().add(first).add(second)}});
   if (!copy.called()) choice.add("called", false).add("ttl", format_duration(copy.ttl()));
+  // Browsers choose no CDN. They follow DNS, and remember its answer.
+  if (copy.called() && scenario.components().at(first).type() == "cdn") choice.add("ttl", "1min");
   // Default checks would not notice that the place of the first is slow or returns errors.
   if (copy.called() && !scenario.components().at(first).in().empty()) {
     const double timeout = std::min(copy.health_check().timeout(), check_timeout);

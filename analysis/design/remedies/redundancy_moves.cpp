@@ -157,6 +157,7 @@ Proposal replicate_synchronously(const MoveSite& site) {
 constexpr double kPromotion = 60;
 
 bool has_own_data(const v1::Component& spec) {
+  if (spec.role() == "matching-engine") return true;  // the orders that it has confirmed
   return holds_state(spec) && (!is_cache(spec) || is_database(spec));
 }
 

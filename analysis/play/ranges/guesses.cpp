@@ -363,7 +363,8 @@ std::vector<std::size_t> Guesses::on_paths(const Outcome& outcome) const {
   const bool is_delay = only_delays(view_.design, outcome.failures);
   std::set<std::size_t> found(always_.begin(), always_.end());
   found.insert(of_regions_.begin(), of_regions_.end());
-  if (outcome.run->has_failed_requests()) found.insert(of_teams_.begin(), of_teams_.end());
+  if (!outcome.run->outages().empty() || !outcome.run->failed_shares().empty())
+    found.insert(of_teams_.begin(), of_teams_.end());
   for (const v1::SearchComponent& seen : outcome.run->components()) {
     if (seen.overloaded_s() <= 0) continue;
     for (auto [at, end] = limits_of_.equal_range(seen.name()); at != end; ++at)

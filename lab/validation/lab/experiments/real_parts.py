@@ -1,7 +1,7 @@
 """Parts that a model easily takes for ideal: the queue of each replica, a frozen cache, and a database behind its callers."""
 from redis import Redis
 
-from ...figures import FAULT_END, FAULT_START
+from ...figures import FAULT_END, FAULT_START, RUN_END
 from ..environment import HOST, Lab
 from ..faults import degrade, freeze
 from ..load import Traffic
@@ -42,7 +42,7 @@ def frozen_redis(lab: Lab) -> tuple[int, int]:
 @experiment
 def frozen_redis_node(lab: Lab) -> Traffic:
     web = node_cache_reader(lab, "web", *frozen_redis(lab))
-    lab.prove("reads that waited for the cache", logged("web", "waited over 1 s"), at_least=400)
+    lab.prove("reads that waited for the cache", logged("web", "waited over 1 s"), at_least=400, until=RUN_END)
     return Traffic(web, {"read": 20}, patience=3, keys=KEYS)
 
 
