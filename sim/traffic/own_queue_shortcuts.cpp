@@ -102,6 +102,11 @@ bool Engine::State::OwnQueues::can_split() const {
 
 void Engine::State::OwnQueues::review() {
   constexpr int kMostJoins = 2;  // after one upset, since each restarts the windows
+  // An overload passes through the load at which queues matter. Dividing packets for that moment
+  // would cost more precision than it gains.
+  constexpr double kOnset = 1;  // seconds
+  const bool is_onset = state_.grain > 0 && !station_.is_split && state_.analytic &&
+                        state_.now < state_.upset.time + kOnset;
   bool matters = false;
   bool are_all_hopeless = true;
   for (std::size_t group = 0; group < station_.groups; ++group) {
@@ -111,6 +116,7 @@ void Engine::State::OwnQueues::review() {
     const bool are_several = first.others > 0 || (first.replicas >= 2 && can_split());
     if (!are_several && (state_.largest_grain <= 0 || !has_short_line(group))) continue;
     measure_overload(group);
+    if (is_onset) continue;
     const bool is_lost = state_.analytic && is_hopeless(group);
     const bool is_contended =
         !state_.analytic || (!is_lost && may_fill_a_replica(group) && !is_saturated(group));

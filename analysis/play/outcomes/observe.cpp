@@ -111,6 +111,15 @@ void observe_faults(const v1::Scenario& failing, const v1::RunRecord& record, v1
   run.mutable_triggered()->Assign(triggered.begin(), triggered.end());
 }
 
+void observe_teams(const v1::RunRecord& record, v1::SearchRun& run) {
+  std::set<std::string> teams;
+  for (const v1::Event& event : record.events()) {
+    if (event.kind() == v1::EVENT_KIND_TEAM)
+      teams.insert(event.subject().substr(0, event.subject().find('/')));
+  }
+  run.mutable_acting_teams()->Assign(teams.begin(), teams.end());
+}
+
 void observe_chains(const v1::Scenario& design, const v1::RunRecord& record, v1::SearchRun& run) {
   const Relations relations(design);
   const auto& harms = run.harm().capabilities();
@@ -171,6 +180,7 @@ v1::SearchRun observe_run(const v1::Scenario& design, const v1::RunRecord& recor
   *run.mutable_harm() = harm;
   observe_outages(record, options, run);
   observe_components(record, run);
+  observe_teams(record, run);
   observe_faults(design, record, run);
   observe_chains(design, record, run);
   run.set_has_feedback(has_feedback(design, record));

@@ -203,7 +203,7 @@ void Guesses::add_teams() {
       fields.push_back("runbook." + step + ".takes");
     for (const std::string& field : fields) {
       if (uses_default(design, team, field))
-        of_teams_.push_back(add_unstated(fmt::format("teams.{}.{}", team, field)));
+        of_team_.emplace(team, add_unstated(fmt::format("teams.{}.{}", team, field)));
     }
   }
 }
@@ -363,12 +363,12 @@ std::vector<std::size_t> Guesses::on_paths(const Outcome& outcome) const {
   const bool is_delay = only_delays(view_.design, outcome.failures);
   std::set<std::size_t> found(always_.begin(), always_.end());
   found.insert(of_regions_.begin(), of_regions_.end());
-  if (!outcome.run->outages().empty() || !outcome.run->failed_shares().empty())
-    found.insert(of_teams_.begin(), of_teams_.end());
+  const auto add_all = [&](const auto& by_name, const std::string& name) {
+    for (auto [at, end] = by_name.equal_range(name); at != end; ++at) found.insert(at->second);
+  };
+  for (const std::string& team : outcome.run->acting_teams()) add_all(of_team_, team);
   for (const v1::SearchComponent& seen : outcome.run->components()) {
-    if (seen.overloaded_s() <= 0) continue;
-    for (auto [at, end] = limits_of_.equal_range(seen.name()); at != end; ++at)
-      found.insert(at->second);
+    if (seen.overloaded_s() > 0) add_all(limits_of_, seen.name());
   }
   for (const v1::Candidate& effect : outcome.effects) {
     const std::string_view event =

@@ -70,7 +70,7 @@ class Guesses {
   std::set<std::string> stated_;         // paths
   std::set<std::string> assumed_waits_;  // needs whose written timeout is an assumption
   std::vector<std::size_t> always_;      // the stated ones
-  std::vector<std::size_t> of_teams_;
+  std::multimap<std::string, std::size_t> of_team_;
   std::vector<std::size_t> of_regions_;
   std::multimap<std::string, std::size_t> of_component_;
   std::multimap<std::string, std::size_t> limits_of_;  // see Plausible.is_typed_limit

@@ -199,14 +199,14 @@ faults: {release: {at: 1min, for: 30min, bad_version: rules}})",
   EXPECT_TRUE(is_caught("1/s", "15min"));
 }
 
-// At 89.5 % of its capacity, the queue reaches the patience of 500 ms a few times in four hours.
+// At 88 % of its capacity, two of twelve exact runs collapse.
 TEST(RealParts, NearCapacityChanceCanStartACollapse) {
   const v1::Judgement verdict = verdict_of_parts(R"(
 horizon: 5h
 components: {api: {replicas: 1, capacity: 100/s, takes: 10ms}}
 capabilities: {buy: {needs: api, slo: {target: 99.9%, rto: 2min}}}
-users: {people: {rate: 45/s, uses: buy, patience: 500ms, retries: 3}}
-faults: {sale: {at: 2min, for: 4h, busy: people, by: 1.99x}})");
+users: {shoppers: {rate: 45/s, uses: buy, patience: 500ms, retries: 3}}
+faults: {sale: {at: 2min, for: 4h, busy: shoppers, by: 1.95x}})");
   EXPECT_EQ(verdict.answer(), v1::ANSWER_FAILS);
   EXPECT_TRUE(verdict.harm().risk().is_collapse()) << verdict.reason();
 }
