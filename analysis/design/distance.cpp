@@ -14,6 +14,8 @@
 namespace chokepoint::sim {
 namespace {
 
+constexpr double kDefaultUplink = 250e-6;  // see Place.latency
+
 // Typical round trips between the regions of large clouds, seconds.
 constexpr double kWithinArea = .02;
 constexpr double kAcrossContinent = .07;

@@ -10,8 +10,6 @@
 
 namespace chokepoint::sim {
 
-inline constexpr double kDefaultUplink = 250e-6;  // see Place.latency
-
 struct Distance {
   enum class Basis : std::uint8_t {
     stated,   // by the `latency` of places

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -88,7 +89,8 @@ class CaseJudge {
   std::optional<v1::RunRecord> harshest_;  // absent if that is the first run
   std::string seed_warning_;
   std::vector<v1::TargetHarm> harms_;
-  std::optional<v1::TargetHarm> whole_collapse_;  // the harm of a run whose outage never ended
+  // The harm of a whole run, by the capabilities that it leaves down.
+  std::map<std::set<std::string>, v1::TargetHarm> whole_collapses_;
 };
 
 }  // namespace chokepoint::sim

@@ -32,7 +32,9 @@ void add_defaults_used(const Node& tree, v1::Scenario& scenario) {
   std::vector<std::string> names;
   const auto is_missing = [&](const Path& path) { return locate(tree, path).value == nullptr; };
   for (const auto& [place, spec] : scenario.places()) {
-    if (is_missing(Path() / "places" / place / "racks")) names.push_back(place + ".racks");
+    for (const std::string field : {"racks", "latency"}) {
+      if (is_missing(Path() / "places" / place / field)) names.push_back(place + "." + field);
+    }
   }
   for (const auto& [name, spec] : scenario.components()) {
     const Path path = Path() / "components" / name;

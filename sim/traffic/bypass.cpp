@@ -1,7 +1,8 @@
 // Stations that fail open. A caller whose replica refuses, or stays silent for too long, makes the
 // calls of the station itself. Without `bypass_after`, too long is the timeout of each attempt.
 //
-// Limitation: `bypass_after` does not count network delays.
+// Limitation: callers do not bypass a station because the path to it is slow or cut, since they
+// have no paths of their own to what it calls.
 #include <algorithm>
 #include <cstdint>
 
@@ -27,26 +28,30 @@ void Engine::State::bypass(std::uint32_t visit, double wait) {
   schedule(visit, Step::bypassed, now + wait);
 }
 
-// Whether its last attempt still waits for the station itself, and not for the calls after that.
-bool Engine::State::is_bypassed_when_late(const Visit& visit) const {
-  const Station& spec = visit.site->callee->spec;
-  const Call& call = visit.site->spec;
-  return spec.fails_open && spec.bypass_after == kNever && visit.caller != kNone &&
-         !call.is_relayed && !call.is_fetched && !visit.has_missed && !visit.has_bypassed &&
-         visit.next_call == 0 && visit.attempt >= call.retry.attempts &&
-         now < visit.asked + call.retry.deadline;
+// Whether it has reached its station, and has neither an answer on its way nor begun the calls.
+bool Engine::State::waits_for_station(const Visit& visit) {
+  return visit.arrived >= visit.sent && visit.next != Step::answer && !visit.has_missed &&
+         visit.next_call == 0;
 }
 
-// The calls that follow get a timeout of their own.
-void Engine::State::bypass_when_late(std::uint32_t visit) {
-  disconnect(visits[visit]);
-  visits[visit].deadline = kNever;
-  visits[visit].return_delay = 0;
+// The last attempt has timed out, or a breaker has blocked it because the station is silent. The
+// calls that follow get a timeout of their own. Returns whether the caller goes on so.
+bool Engine::State::bypass_instead(std::uint32_t visit, bool was_blocked) {
+  Visit& failed = visits[visit];
+  const StationState& station = station_of(failed);
+  const Call& call = failed.site->spec;
+  if (!station.spec.fails_open || station.spec.bypass_after < kNever || !failed.can_bypass ||
+      failed.caller == kNone || call.is_relayed || call.is_fetched ||
+      now >= failed.asked + call.retry.deadline || (was_blocked && station.status.silence <= 0))
+    return false;
+  failed.return_delay = 0;
+  failed.is_blocked = true;  // the breaker has its result already
   bypass(visit, 0);
+  return true;
 }
 
 void Engine::State::end_bypass(std::uint32_t visit) {
-  visits[visit].has_bypassed = true;
+  visits[visit].can_bypass = false;
   if (visits[visit].has_replica && !visits[visit].is_abandoned)
     judge_replica(visit, CallResult::refused);
   visits[visit].next_call = 0;

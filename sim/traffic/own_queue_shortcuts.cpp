@@ -96,7 +96,9 @@ bool Engine::State::OwnQueues::can_split() const {
              return rank.backlog.anonymous > 0;
            });
   };
+  constexpr double kMostPools = 5'000;  // each wake-up looks at all
   return station_.is_balanced && !station_.status.has_one_queue &&
+         station_.replicas_in_rotation() <= kMostPools &&
          std::ranges::none_of(station_.pools, has_anonymous);
 }
 

@@ -84,13 +84,13 @@ struct alignas(64) Visit {
   std::uint16_t error_status = kUsualErrorStatus;  // of this attempt
   bool occupies_process = false;
   Connection connection = Connection::none;
-  CallResult result = CallResult::answered;  // of an answer on its way
+  CallResult result = CallResult::answered;  // on its way; or a refusal, until the next entry
   bool is_retry = false;                     // by itself, or because one of its callers tries again
   bool has_facts = false;
   bool is_blocked = false;     // by a breaker
   bool has_replica = false;    // its caller has chosen `pool`, a single replica
   bool has_missed = false;     // the cache of its station
-  bool has_bypassed = false;   // its station, and makes the calls of that itself
+  bool can_bypass = false;     // this attempt has waited for nothing but its station
   bool is_background = false;  // nobody has asked for it: it revalidates an entry
   bool is_overdue = false;     // a delivery that has failed by its timeout, but is still worked on
   bool is_spoiled = false;     // it has left a message in a queue that is too late

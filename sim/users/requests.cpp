@@ -215,8 +215,14 @@ double Requests::requests_at(const std::string& name) const {
     });
   };
   double sum = 0;
-  for (const Node& node : nodes_)
-    sum += reads(node.component->spec()) ? requests_at(node.component->name()) : 0;
+  for (const Node& node : nodes_) {
+    const v1::Component& spec = node.component->spec();
+    double share = reads(spec) ? 1 : 0;
+    const std::vector<double>& routes = node.component->ability().status.routes;
+    for (std::size_t route = 0; route < routes.size(); ++route)
+      share += spec.one_of(static_cast<int>(route)).name() == name ? routes[route] : 0;
+    if (share > 0) sum += share * requests_at(node.component->name());
+  }
   for (traffic::FlowId id = 0; id < flows_.size(); ++id)
     sum += reads(capabilities_.at(flows_[id].capability)->spec()) ? engine_->flow(id).requests : 0;
   return sum;

@@ -83,7 +83,7 @@ class ProvisionalTable(Workspace):
         self.assertFalse((self.folder / "t.xml").exists())
 
     def test_designs_are_not_compared_by_some_of_their_targets(self):
-        screens, _ = self.watch(self.command(2))
+        screens, _ = self.watch(self.command(30))
         self.assertIn("The designs are compared once each target", screens[0])
         self.assertNotIn("are compared once", screens[-2])
 

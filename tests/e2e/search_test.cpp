@@ -52,11 +52,13 @@ TEST(SearchCommand, ListsThreeFindingsAndExplainsOne) {
       chokepoint({"search", source("scenarios/library/examples/shop.yaml"), "--max-failures", "1"});
   EXPECT_THAT(
       outcome.out,
-      AllOf(HasSubstr("1. If certificate is down, browsing stops for 30 min; buying stops too."),
-            HasSubstr("2. If web gets a bad version, browsing stops for 29 min")));
-  EXPECT_THAT(part(outcome.out, "Why 2 happens: ", "\n\n"),
-              AllOf(HasSubstr("shop.yaml:11  a new version of web is not tried"),
-                    HasSubstr("(rollout: 3min)"), HasSubstr("Tested: browsing stays within")));
+      AllOf(
+          HasSubstr("1. If eu/zone-b is lost, browsing stops for at least 1 h; buying stops too."),
+          HasSubstr("2. If certificate is down, browsing stops for 30 min"),
+          HasSubstr("3. If web gets a bad version, browsing stops for 29 min")));
+  EXPECT_THAT(part(outcome.out, "Why 1 happens: ", "\n\n"),
+              AllOf(HasSubstr("shop.yaml:19  redis runs only in eu/zone-b"),
+                    HasSubstr("(threads: 50)"), HasSubstr("Tested: browsing stays within")));
   EXPECT_THAT(outcome.out, AllOf(Not(HasSubstr("\n4. ")), HasSubstr("add --all"),
                                  Not(HasSubstr("Not counted"))));
 }

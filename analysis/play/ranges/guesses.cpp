@@ -218,13 +218,15 @@ void Guesses::add_regions() {
     if (place.racks() > 0) regions.insert(region_of(design, name));
   }
   regions.erase("");
+  if (regions.size() < 2) return;
+  // One stated link may hold the whole distance.
   const auto is_stated = [&](const std::string& region) {
-    const std::string path = "places." + region + ".latency";
-    return stated_.contains(path) || number_at(design, path).value_or(0) > kDefaultUplink;
+    return design.places().contains(region) && !uses_default(design, region, "latency");
   };
-  if (regions.size() < 2 || std::ranges::any_of(regions, is_stated)) return;
-  for (const std::string& region : regions)
-    of_regions_.push_back(add_unstated("places." + region + ".latency"));
+  if (std::ranges::count_if(regions, is_stated) + 1 >= std::ssize(regions)) return;
+  for (const std::string& region : regions) {
+    if (!is_stated(region)) of_regions_.push_back(add_unstated("places." + region + ".latency"));
+  }
 }
 
 bool Guesses::is_open(const std::string& name, const v1::Need& need,

@@ -73,7 +73,7 @@ class Guesses {
   std::multimap<std::string, std::size_t> of_team_;
   std::vector<std::size_t> of_regions_;
   std::multimap<std::string, std::size_t> of_component_;
-  std::multimap<std::string, std::size_t> limits_of_;  // see Plausible.is_typed_limit
+  std::multimap<std::string, std::size_t> limits_of_;  // that its type has set
   std::multimap<std::string, std::size_t> of_calls_to_;
 };
 

@@ -5,6 +5,8 @@
 #include <vector>
 
 #include "analysis/design/remedies/move.h"
+#include "analysis/judge/record/thresholds.h"
+#include "analysis/play/experiment/further_seeds.h"
 #include "analysis/play/own_faults.h"
 #include "analysis/play/play.h"
 #include "tests/sim/simulate.h"
@@ -155,8 +157,31 @@ faults: {stop: {at: 1min, for: 30min, cut_off: cache, frozen: true}})");
   };
   EXPECT_EQ(verdict_with("timeout: 200ms").answer(), v1::ANSWER_HOLDS);
   EXPECT_EQ(verdict_with("timeout: 200ms, retries: 2").answer(), v1::ANSWER_FAILS);
+  for (const char* guard : {"retries: {attempts: 1, budget: 10%}", "retries: 1, breaker: {}"})
+    EXPECT_EQ(verdict_with(std::string("timeout: 200ms, ") + guard).answer(), v1::ANSWER_HOLDS)
+        << guard;
   EXPECT_EQ(verdict_with("timeout: 30s").answer(), v1::ANSWER_FAILS);
   EXPECT_NE(verdict_with("").answer(), v1::ANSWER_HOLDS);
+}
+
+TEST(RealParts, ACacheHidesNoPartitionFromItsDatabase) {
+  const auto answer_with = [](const std::string& place, const std::string& fault) {
+    return verdict_of_parts(R"(
+places: [a, b]
+components:
+  web: {in: a, needs: {cache: {timeout: 200ms}}}
+  cache: {type: cache, in: b, needs: {db: {timeout: 1s}}}
+  db: {in: )" + place + R"(}
+capabilities: {browse: {needs: web, slo: {target: 99.9%, rto: 2min}}}
+users: {people: {rate: 20/s, uses: browse}}
+faults: {apart: {at: 1min, for: 10min, )" +
+                            fault + "}}")
+        .answer();
+  };
+  EXPECT_EQ(answer_with("b", "cut_off: b, towards: a"), v1::ANSWER_FAILS);
+  EXPECT_EQ(answer_with("b", "slow: b, by: 1s"), v1::ANSWER_FAILS);
+  EXPECT_EQ(answer_with("a", "cut_off: b"), v1::ANSWER_HOLDS);
+  EXPECT_EQ(answer_with("a", "down: b"), v1::ANSWER_HOLDS);
 }
 
 // With 1,000 waiting calls, each takes 2.5 s. Its caller has then sent it again.
@@ -197,6 +222,35 @@ faults: {release: {at: 1min, for: 30min, bad_version: rules}})",
   EXPECT_FALSE(is_caught("10000/s", "1s"));
   EXPECT_FALSE(is_caught("1/s", "5min"));
   EXPECT_TRUE(is_caught("1/s", "15min"));
+}
+
+TEST(RealParts, ACanarySeesTheRequestsOfTheChoiceThatItIsPartOf) {
+  const auto records = simulate_all(R"(scenario: s
+components:
+  web: {needs: settings}
+  settings: {called: false, one_of: {rules: 50%, spare: 50%}, health_check: {disabled: true}}
+  rules: {type: config, rollout: {over: 1min, canary: {share: 1%, watch: 5min}}}
+  spare: {type: config}
+capabilities: {buy: web}
+users: {people: {rate: 100/s, uses: buy}}
+faults: {release: {at: 1min, for: 30min, bad_version: rules}})",
+                                    1);
+  EXPECT_LT(*measure(records.front(), "capability", "buy", "lost_time"), 5);
+}
+
+// Some seed collapses for good, which counts as a day. The first seed does not.
+TEST(RealParts, ACollapseOfALaterSeedCountsInFull) {
+  const v1::Scenario design = load(R"(scenario: late
+components: {api: {replicas: 2, threads: 4, takes: {mean: 20ms}}}
+capabilities: {buy: {needs: api, slo: {target: 99.9%, rto: 2min}}}
+users: {shoppers: {rate: 160/s, uses: buy, patience: 300ms, retries: 3}}
+faults: {lost: {at: 5min, for: 2h, down: api/0}})");
+  const Result<Played> played = play({design}, own_faults(), {.measures_harm = true});
+  ASSERT_TRUE(played);
+  ASSERT_TRUE(played->worst().record.outages().empty() ||
+              !played->worst().record.outages().rbegin()->is_lasting());
+  ASSERT_TRUE(played->worst().record.judgement().harm().risk().is_collapse());
+  EXPECT_GE(played->harms.front().ranges(0).value(), kAssumedRepair / (1 + kMostFurtherSeeds));
 }
 
 // At 88 % of its capacity, two of twelve exact runs collapse.
@@ -240,7 +294,7 @@ users: {people: {rate: 5/s, uses: buy}}
 faults: {lost: {at: 1min, for: 2h, down: us-east-1/a}})");
   };
   EXPECT_THAT(verdict_with("").doubt().path(), testing::EndsWith(".latency"));
-  EXPECT_EQ(verdict_with("us-west-2: {latency: 5ms}, ").answer(), v1::ANSWER_HOLDS);
+  EXPECT_EQ(verdict_with("us-west-2: {latency: 0s}, ").answer(), v1::ANSWER_HOLDS);
   EXPECT_EQ(verdict_with("us-west-2: {latency: 35ms}, ").answer(), v1::ANSWER_FAILS);
 }
 
