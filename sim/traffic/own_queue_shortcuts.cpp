@@ -8,6 +8,18 @@
 
 namespace chokepoint::sim::traffic {
 
+namespace {
+
+// Of the requests that wait, the share with the highest priority. The line of a lower priority
+// keeps a replica busy, but says nothing about the waits of higher ones.
+double share_of_top_rank(const PoolState& pool) {
+  if (pool.ranks.empty()) return 1;
+  const RankState& top = pool.ranks.back();
+  return (top.backlog.length + top.queue.length) / std::max(1.0, pool.parked + pool.queued);
+}
+
+}  // namespace
+
 // Whether chance may take all threads or servers of one replica.
 bool Engine::State::OwnQueues::may_fill_a_replica(std::size_t group) const {
   const double deviations = station_.is_split ? 6 : 3;  // the gap keeps the pools from flapping
@@ -60,7 +72,8 @@ bool Engine::State::OwnQueues::is_saturated(std::size_t group) const {
   double waiting = kNever;
   for (std::size_t replica = 0; replica < pools_in(group); ++replica) {
     const PoolState& pool = station_.pools[pool_of(group, replica)];
-    waiting = std::min(waiting, (state_.waiting(pool) + pool.parked) / pool.replicas);
+    waiting = std::min(
+        waiting, share_of_top_rank(pool) * (state_.waiting(pool) + pool.parked) / pool.replicas);
   }
   const double servers = first.servers / first.replicas;
   const double threads = station_.spec.concurrency_limit * servers / station_.spec.servers;
@@ -74,7 +87,9 @@ bool Engine::State::OwnQueues::is_saturated(std::size_t group) const {
 bool Engine::State::OwnQueues::is_hopeless(std::size_t group) const {
   const double longest = station_.patience * (station_.is_split ? 1.5 : 1);
   for (std::size_t replica = 0; replica < pools_in(group); ++replica) {
-    if (state_.wait_at(station_.pools[pool_of(group, replica)]) <= longest) return false;
+    const PoolState& pool = station_.pools[pool_of(group, replica)];
+    const double share = share_of_top_rank(pool);
+    if (share <= 0 || share * state_.wait_at(pool) <= longest) return false;
   }
   return station_.spec.shed_above > longest;
 }

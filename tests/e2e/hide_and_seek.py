@@ -33,12 +33,13 @@ def number(value):
 
 
 def plausible_ranges():
-    """By the end of a path, from the schema."""
+    """Of any component, by the end of a path, from the schema."""
     prefixes = {"Component": "", "HealthCheck": "health_check.", "Standby": "standby.", "Quorum": "quorum.", "Need": "needs.*."}
     ranges = {}
     for file in (Path(__file__).resolve().parents[2] / "scenarios/schema/chokepoint/v1").glob("*.proto"):
         for message, body in re.findall(r"^message (\w+) \{(.*?)^\}", file.read_text(), re.S | re.M):
-            for field, least, most in re.findall(r'(\w+) = \d+ [^\n]*plausible: \{\s*range: "(\S+?)\.\.(\S+?)"', body):
+            pattern = r'(\w+) = \d+ [^\n]*plausible: \{\s*range: "([^".]+)\.\.([^"]+)"(?!, is_typed_limit)'
+            for field, least, most in re.findall(pattern, body) if message in prefixes else ():
                 ends = [{"false": 0, "true": 1}.get(end, float(end) if end.isdigit() else number(end))
                         for end in (least, most)]
                 ranges[prefixes[message] + field] = ends

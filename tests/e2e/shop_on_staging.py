@@ -1,6 +1,7 @@
 """A shop on this host to practise game days on: a web server, an agent that may stop it, and a controller."""
 
 import contextlib
+import http.client
 import itertools
 import json
 import os
@@ -186,7 +187,7 @@ class Shop(unittest.TestCase):
         try:
             with urllib.request.urlopen(f"http://127.0.0.1:{self.shop_port}/", timeout=self.answer_within) as answer:
                 return answer.read() == b"open"
-        except OSError:
+        except (OSError, http.client.HTTPException):
             return False
 
     def fetch(self, path, token, method="GET"):

@@ -38,7 +38,8 @@ def exponential_worker(lab: Lab, name: str, takes: float) -> int:
 
 def node_cache_reader(lab: Lab, name: str, cache: int, origin: int) -> int:
     port, program = lab.free_port(), Path(__file__).with_name("cache_reader.cjs")
-    return lab.start(name, port, ["env", "NODE_PATH=/usr/share/nodejs", "node", str(program), HOST, *map(str, (port, cache, origin))])
+    ports = map(str, (port, cache, origin))
+    return lab.start(name, port, ["env", "NODE_PATH=/usr/share/nodejs", "node", str(program), HOST, *ports])
 
 
 def consumer(lab: Lab, name: str, broker: int, takes: float, threads: int, needs: Sequence[Need]) -> None:

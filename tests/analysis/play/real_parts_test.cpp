@@ -235,7 +235,7 @@ capabilities: {buy: web}
 users: {people: {rate: 100/s, uses: buy}}
 faults: {release: {at: 1min, for: 30min, bad_version: rules}})",
                                     1);
-  EXPECT_LT(*measure(records.front(), "capability", "buy", "lost_time"), 5);
+  EXPECT_LT(measure(records.front(), "capability", "buy", "lost_time").value_or(kAssumedRepair), 5);
 }
 
 // Some seed collapses for good, which counts as a day. The first seed does not.
