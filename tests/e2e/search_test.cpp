@@ -58,7 +58,7 @@ TEST(SearchCommand, ListsThreeFindingsAndExplainsOne) {
           HasSubstr("3. If web gets a bad version, browsing stops for 29 min")));
   EXPECT_THAT(part(outcome.out, "Why 1 happens: ", "\n\n"),
               AllOf(HasSubstr("shop.yaml:19  redis runs only in eu/zone-b"),
-                    HasSubstr("(threads: 50)"), HasSubstr("Tested: browsing stays within")));
+                    HasSubstr("(threads: 50)"), HasSubstr("Tested: browsing stops for 1 min")));
   EXPECT_THAT(outcome.out, AllOf(Not(HasSubstr("\n4. ")), HasSubstr("add --all"),
                                  Not(HasSubstr("Not counted"))));
 }
