@@ -10,7 +10,7 @@
 
 namespace chokepoint::sim::traffic {
 
-// Those that count in one of its pools, in order of arrival.
+// The visits that count in one of the station's pools, in order of arrival.
 std::vector<std::uint32_t> Engine::State::OwnQueues::visits_here() const {
   std::vector<std::uint32_t> here;
   for (std::uint32_t visit = 0; visit < visits_.size(); ++visit) {
@@ -91,7 +91,7 @@ void Engine::State::OwnQueues::add_other_pools(std::size_t group) {
   pools.resize(pools.size() + first.others, other);
 }
 
-// Each replica gets an even part of the requests at each step.
+// Each replica gets an even part of the waiting requests, and of those at work.
 void Engine::State::OwnQueues::split() {
   state_.look_again();
   const auto replicas_of = [this](const Visit& visit) {
@@ -113,7 +113,7 @@ void Engine::State::OwnQueues::split() {
   });
 }
 
-// Adds what belongs to no visit.
+// Adds the other pool's counts and anonymous requests to the group. `move_all` moves its visits.
 void Engine::State::OwnQueues::absorb(PoolState& group, PoolState& other) {
   const auto take_anonymous = [&](WaitingLine& to, const WaitingLine& from) {
     state_.resize_backlog(group, to, from.anonymous);

@@ -39,9 +39,8 @@ double Engine::held_by_call(StationId station, std::uint32_t call) const {
   // Calls that hang have not ended yet. On average, they are half as old as the first of them.
   for (std::size_t place = 0; place < site.timeouts.size(); ++place) {
     const Event& deadline = site.timeouts[place];
-    const Visit& visit = state_->visits[deadline.visit];
-    if (visit.use != deadline.use || visit.deadline != deadline.time) continue;
-    wait = std::max(wait, (state_->now - visit.asked) / 2);
+    if (!state_->is_pending(deadline)) continue;
+    wait = std::max(wait, (state_->now - state_->visits[deadline.visit].asked) / 2);
     break;
   }
   return state_->graph->rate_of_calls(site) * wait;
