@@ -4,11 +4,12 @@
 # A day's `rto` and `rpo` apply where a design states none. Five minutes allow an automatic failover, but no
 # repair by hand. With `any`, each choice is played, and the worst gives the verdict.
 # `every` is the mean time between two such days at one target. All are our guesses: where you know better, write
-# your own and delete `guessed`.
+# your own and delete `guessed`, or give a component its own: `risks: {vendor-hangs: 10y}`.
 bad_days: design-review
 days:
   - name: machine-lost
     title: a machine is lost for 1 h
+    short_title: machine is lost
     every: 2y
     guessed: true
     rto: 5min
@@ -16,8 +17,31 @@ days:
     phases:
       - {down: any machine, for: 1h}
 
+  - name: machine-slow
+    title: a machine is slow for 1 h
+    short_title: machine is slow
+    every: 2y
+    guessed: true
+    rto: 5min
+    rpo: 2min
+    phases:
+      - {slow: any machine, by: 10x, gray: true, for: 1h}
+    assumes: Its work takes ten times as long, and it still passes its health checks.
+
+  - name: machine-fails
+    title: a machine fails fast for 1 h
+    short_title: machine errs
+    every: 2y
+    guessed: true
+    rto: 5min
+    rpo: 2min
+    phases:
+      - {failing: any machine, gray: true, for: 1h}
+    assumes: It answers each request with an error at once, and still passes its health checks.
+
   - name: zone-lost
     title: a zone is lost for 8 h
+    short_title: zone is lost
     every: 5y
     guessed: true
     rto: 10min
@@ -30,6 +54,7 @@ days:
 
   - name: zone-slow
     title: a zone is slow for 1 h
+    short_title: zone is slow
     every: 1y
     guessed: true
     rto: 10min
@@ -39,6 +64,7 @@ days:
 
   - name: zone-cut
     title: a zone is cut off for 5 min
+    short_title: zone is cut off
     every: 1y
     guessed: true
     rto: 10min
@@ -49,6 +75,7 @@ days:
 
   - name: region-lost
     title: a region is lost for 6 h
+    short_title: region is lost
     every: 10y
     guessed: true
     rto: 90min
@@ -58,6 +85,7 @@ days:
 
   - name: surge
     title: the load triples for 30 min
+    short_title: load triples
     every: 0.25y
     guessed: true
     rto: 4min
@@ -66,6 +94,7 @@ days:
 
   - name: bad-release
     title: a release is bad for 45 min
+    short_title: bad release
     every: 0.5y
     guessed: true
     rto: 10min
@@ -73,8 +102,50 @@ days:
     phases:
       - {bad_version: any service, for: 45min}
 
+  - name: config-change
+    title: a config change is wrong for 1 h
+    short_title: bad config
+    every: 1y
+    guessed: true
+    rto: 10min
+    rpo: 2min
+    phases:
+      - {failing: any application, for: 1h}
+    assumes: >-
+      It reaches all replicas at once, without a canary. Google traces 37 % of its outages to releases, and 31 % to
+      changes of configuration.
+    sources:
+      - https://sre.google/workbook/postmortem-analysis/
+
+  - name: dormant-defect
+    title: a defect wakes up for 1 h
+    short_title: dormant defect
+    every: 2y
+    guessed: true
+    rto: 10min
+    rpo: 2min
+    phases:
+      - {down: any application, for: 1h}
+    assumes: >-
+      It has passed each stage of its rollout, and crashes all replicas when a date or an input sets it off. Google Cloud's
+      Service Control failed like this in June 2025, two weeks after the release.
+    sources:
+      - https://status.cloud.google.com/incidents/ow5i3PPK96RduMcb1SsW
+
+  - name: costly-requests
+    title: requests cost ten times more for 30 min
+    short_title: costly requests
+    every: 2y
+    guessed: true
+    rto: 10min
+    rpo: 2min
+    phases:
+      - {slow: any service, by: 10x, for: 30min}
+    assumes: A new query or a large customer multiplies the work of each request, while their number stays the same.
+
   - name: config-bloat
     title: a config is too large for 3 h
+    short_title: config too large
     every: 5y
     guessed: true
     rto: 10min
@@ -86,6 +157,7 @@ days:
 
   - name: software-bug
     title: shared software fails for 2 h
+    short_title: software fails
     every: 5y
     guessed: true
     rto: 10min
@@ -95,19 +167,23 @@ days:
     assumes: One input crashes everything that runs the same `software`, in all places at once.
 
   - name: database-fails
-    title: a database fails for 3 h
+    title: a database service fails for 3 h
+    short_title: database fails
     every: 3y
     guessed: true
     rto: 10min
     rpo: 2min
     phases:
-      - {failing: any database, for: 3h}
-    assumes: DynamoDB was unreachable for 172 minutes in October 2025. The failed launches of that day are left out.
+      - {failing: any database-service, for: 3h}
+    assumes: >-
+      It fails in a whole region, so a standby in the next zone fails too. DynamoDB was unreachable for 172 minutes in
+      October 2025. The failed launches of that day are left out.
     sources:
       - https://aws.amazon.com/message/101925/
 
   - name: database-slow
     title: a database is slow for 20 min
+    short_title: database is slow
     every: 0.5y
     guessed: true
     rto: 10min
@@ -117,6 +193,7 @@ days:
 
   - name: data-lost
     title: a database loses its data
+    short_title: data is lost
     every: 20y
     guessed: true
     rto: 5h
@@ -127,6 +204,7 @@ days:
 
   - name: cache-cold
     title: a cache is emptied
+    short_title: cache is emptied
     every: 0.5y
     guessed: true
     rto: 4min
@@ -135,6 +213,7 @@ days:
 
   - name: cache-hangs
     title: a cache hangs for 30 min
+    short_title: cache hangs
     every: 0.5y
     guessed: true
     rto: 5min
@@ -143,6 +222,7 @@ days:
 
   - name: cdn-fails
     title: a CDN fails for 3 h
+    short_title: CDN fails
     every: 2y
     guessed: true
     rto: 20min
@@ -151,6 +231,7 @@ days:
 
   - name: dns-fails
     title: DNS is silent for 2 h
+    short_title: DNS is silent
     every: 5y
     guessed: true
     rto: 20min
@@ -159,6 +240,7 @@ days:
 
   - name: certificate-expires
     title: a certificate expires
+    short_title: certificate expires
     every: 3y
     guessed: true
     rto: 10min
@@ -168,6 +250,7 @@ days:
 
   - name: vendor-hangs
     title: a vendor hangs for 2 h
+    short_title: vendor hangs
     every: 1y
     guessed: true
     rto: 10min
@@ -176,6 +259,7 @@ days:
 
   - name: wrong-answers
     title: a vendor is wrong for 2 h
+    short_title: vendor is wrong
     every: 2y
     guessed: true
     rto: 10min
@@ -185,6 +269,7 @@ days:
 
   - name: vendor-lies
     title: a vendor lies for 1 h
+    short_title: vendor lies
     every: 5y
     guessed: true
     rto: 10min
@@ -194,6 +279,7 @@ days:
 
   - name: key-lost
     title: a key is lost for good
+    short_title: key is lost
     every: 20y
     guessed: true
     rto: 3h
@@ -203,6 +289,7 @@ days:
 
   - name: signers-deceived
     title: two signers are deceived
+    short_title: signers deceived
     every: 50y
     guessed: true
     rto: 3h
@@ -213,6 +300,7 @@ days:
 
   - name: verifiers-hacked
     title: two verifiers are hacked
+    short_title: verifiers hacked
     every: 50y
     guessed: true
     rto: 3h
@@ -222,6 +310,7 @@ days:
 
   - name: source-lies
     title: a trusted source lies
+    short_title: source lies
     every: 50y
     guessed: true
     rto: 3h
@@ -236,6 +325,7 @@ days:
 
   - name: contract-flaw
     title: a contract has a flaw
+    short_title: contract flaw
     every: 50y
     guessed: true
     rto: 3h

@@ -16,8 +16,8 @@
 #include "analysis/judge/record/findings.h"
 #include "analysis/judge/record/impact.h"
 #include "analysis/judge/record/sentence.h"
-#include "scenarios/model/price.h"
 #include "scenarios/model/user_share.h"
+#include "sim/users/price.h"
 
 namespace chokepoint::sim {
 namespace {

@@ -84,12 +84,15 @@ Result<RecurringFaults> play_recurring_faults(const FaultsRequest& request, Effo
   const std::vector<v1::RunRecord>& calm = request.calm;
   VariantTable table(request.file, calm.front().seed());
   std::vector<WorstRun> worst;
-  std::vector<v1::Judgement> at_peak;
+  std::vector<Calm> designs;
+  effort.measures_harm = effort.follows_demand = true;
   for (const v1::RunRecord& record : calm) {
     table.add_design(record);
-    worst.emplace_back().add("", record, at_peak.emplace_back(judge_at_peak(record, effort)));
+    Result<Calm> one = calm_of(record, effort);
+    if (!one) return one.error();
+    worst.emplace_back().add("", record, designs.emplace_back(*std::move(one)).at_peak);
   }
-  table.add_calm(calm, at_peak);
+  table.add_calm(designs);
 
   const std::vector<FaultCell> cells = fault_cells(calm);
   const auto play_at = [&](std::size_t index) {
@@ -109,7 +112,6 @@ Result<RecurringFaults> play_recurring_faults(const FaultsRequest& request, Effo
     }
     return Ok{};
   };
-  effort.measures_harm = calm.size() > 1;
   const Status done = play_each(cells.size(), play_at, effort, keep);
   if (!done && !(effort.is_cancelled && effort.is_cancelled())) return done.error();
   std::set<std::string> left;

@@ -11,6 +11,7 @@
 #include "scenarios/model/replicas.h"
 #include "scenarios/text/field_writer.h"
 #include "scenarios/text/yaml.h"
+#include "sim/users/price.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -39,20 +40,18 @@ void append_changed_fields(const FieldWriter& writer, const std::string& section
 // Assumes that the price grows with the number and the capacity of the replicas.
 v1::Component with_scaled_price(const v1::Component& before, v1::Component after) {
   if (!before.has_price() || replica_count(before) == 0) return after;
-  double factor = static_cast<double>(replica_count(after)) / replica_count(before);
-  if (before.has_capacity()) factor *= after.capacity() / before.capacity();
-  if (factor == 1) return after;
-  after.mutable_price()->set_per_year(std::round(factor * before.price().per_year()));
-  if (!before.price().grade().empty()) after.mutable_price()->set_grade("G");
+  double factor = before.has_capacity() ? after.capacity() / before.capacity() : 1;
+  if (is_flat(before.price()))
+    factor *= static_cast<double>(replica_count(after)) / replica_count(before);
+  v1::Price& price = *after.mutable_price();
+  if (factor == 1 || (!is_flat(price) && !price.has_per_replica())) return after;
+  is_flat(price) ? price.set_per_year(std::round(factor * before.price().per_year()))
+                 : price.set_per_replica(std::round(factor * before.price().per_replica()));
+  if (!price.grade().empty()) price.set_grade("G");
   return after;
 }
 
 }  // namespace
-
-std::uint32_t replica_count(const v1::Component& spec) {
-  if (!has_replicas(spec)) return 0;
-  return spec.replicas().least() * (spec.has_standby() ? 2 : 1);
-}
 
 v1::Component& DesignEdit::component(const std::string& name) {
   return components_.try_emplace(name, base_.components().at(name)).first->second;

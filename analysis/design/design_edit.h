@@ -9,6 +9,7 @@
 
 #include "chokepoint/v1/remedy.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
+#include "scenarios/model/replicas.h"
 #include "scenarios/text/yaml.h"
 
 namespace chokepoint::sim {
@@ -47,9 +48,6 @@ class DesignEdit {
   std::set<std::string> new_places_;
   std::vector<v1::Change> additions_;
 };
-
-// The replicas that run all the time, including those of a standby.
-std::uint32_t replica_count(const v1::Component& spec);
 
 // The change as for --set: components.web.replicas=3.
 std::string as_override(const v1::Change& change);

@@ -15,8 +15,8 @@
 #include "analysis/play/case_runner.h"
 #include "analysis/play/experiment/further_seeds.h"
 #include "analysis/play/outcomes/outcome_judge.h"
-#include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/record.pb.h"
+#include "chokepoint/v1/risk.pb.h"
 
 namespace chokepoint::sim {
 
@@ -32,8 +32,9 @@ class CaseJudge {
 
   // Makes the further runs that the effort asks for.
   void judge();
-  // Instead of `judge`: makes further runs only where draws change the harm.
-  void judge_for_harm();
+  // Instead of `judge`: makes further runs only where draws change the harm. It shares the run
+  // without faults of `other`, an earlier case of the same event.
+  void judge_for_harm(const CaseJudge& other);
   // Writes the judgement into the record and the rank.
   void conclude();
 
@@ -42,8 +43,10 @@ class CaseJudge {
   const std::string& seed_warning() const { return seed_warning_; }
   const v1::RunRecord& first_run() const { return record_; }
   v1::RunRecord take_record();
-  // Only with Effort::measures_harm: one for each seed that was played.
-  const std::vector<v1::TargetHarm>& harms() const { return harms_; }
+  // Only with Effort::measures_harm: that of an average occurrence, from all seeds that were
+  // played.
+  v1::TargetHarm expected_harm();
+  bool has_calm_run() const { return calm_.has_value(); }
 
   // For the ends of ranges, which are tried on the run that came closest to a limit.
   const v1::RunRecord& harshest_run() const { return harshest_ ? *harshest_ : record_; }
@@ -88,7 +91,8 @@ class CaseJudge {
   std::string unrelated_harm_;
   std::optional<v1::RunRecord> harshest_;  // absent if that is the first run
   std::string seed_warning_;
-  std::vector<v1::TargetHarm> harms_;
+  std::vector<v1::TargetHarm> harms_;   // by seed
+  std::vector<double> excess_lengths_;  // likewise
   // The harm of a whole run, by the capabilities that it leaves down.
   std::map<std::set<std::string>, v1::TargetHarm> whole_collapses_;
 };

@@ -26,6 +26,7 @@ void CaseRanges::find_guesses() {
 }
 
 void CaseRanges::decide() {
+  is_decided_ = true;
   find_guesses();
   if (!probes_) return;
   Outcome& outcome = probes_->outcome();
@@ -45,7 +46,7 @@ v1::ProbeBasis CaseRanges::basis() const {
 }
 
 v1::TargetHarm CaseRanges::harm() {
-  v1::TargetHarm harm = mean_harm(judge_.harms());
+  v1::TargetHarm harm = judge_.expected_harm();
   if (judge_.runner().effort().widens_harm) find_guesses();
   if (!probes_) {
     if (judge_.answer() == v1::ANSWER_UNKNOWN) open_harm(view().design, judge_.judgement(), harm);
@@ -54,6 +55,9 @@ v1::TargetHarm CaseRanges::harm() {
   for (const CaseProbes::Values& values : probes_->ranges().extreme_values(probes_->outcome())) {
     if (const std::optional<v1::TargetHarm> other = probes_->harm_with(values)) {
       widen_harm(*other, harm);
+      if (!is_decided_ && judge_.answer() == v1::ANSWER_HOLDS &&
+          std::ranges::any_of(other->ranges(), &v1::HarmRange::misses_objective))
+        decide();
     } else {
       open_harm(view().design, judge_.judgement(), harm);
     }

@@ -29,7 +29,8 @@ class CaseRanges {
   // budget has refused a run.
   std::optional<std::vector<v1::Precondition>> needed_capacity(WorkBudget& budget);
 
-  // The harm over the seeds that were played, and at the ends. It needs no `decide`.
+  // The harm over the seeds that were played, and at the ends. It calls `decide` if an
+  // end misses an objective.
   v1::TargetHarm harm();
 
   const DesignView& view() const { return judge_.outcome_judge().view(); }
@@ -38,6 +39,7 @@ class CaseRanges {
   void find_guesses();
 
   CaseJudge& judge_;
+  bool is_decided_ = false;
   std::optional<CaseProbes> probes_;  // absent if no value can change the answer
 };
 

@@ -30,13 +30,13 @@ Effort Effort::for_one_seed() const {
 
 Effort Effort::for_first_runs() const {
   Effort less = for_one_seed();
-  less.tries_ends = less.widens_harm = false;
+  less.tries_ends = less.widens_harm = less.follows_demand = false;
   return less;
 }
 
 Effort Effort::for_figures() const {
   Effort less = for_one_seed();
-  less.compares_with_rest = less.tries_ends = false;
+  less.compares_with_rest = less.tries_ends = less.follows_demand = false;
   return less;
 }
 

@@ -33,9 +33,10 @@ struct Design {
 // One way in which an event can hit a design: its faults, its start and its stop rule.
 struct EventCase {
   Job job;
-  std::string target = {};               // the choices that it makes, for readers
-  std::vector<std::string> faults = {};  // the names of those that the event adds
-  double weight = 1;                     // see TargetHarm
+  std::string target = {};                  // the choices that it makes, for readers
+  std::vector<std::string> faults = {};     // the names of those that the event adds
+  double weight = 1;                        // see TargetHarm
+  std::vector<std::string> stated_by = {};  // likewise
 };
 
 struct EventCases {
@@ -68,6 +69,7 @@ struct Effort {
   bool warns_of_seeds = false;        // see PlayedCase::seed_warning
   bool measures_harm = false;         // see Played::harms
   bool widens_harm = true;            // that harm also covers the ends of ranges
+  bool follows_demand = false;        // that harm is also measured away from the peak
   double work_of_step = kWorkOfStep;  // at most, for spare capacity and for the limits
   unsigned workers = 1;
   OnProgress progress = {};

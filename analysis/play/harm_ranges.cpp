@@ -8,24 +8,17 @@
 #include "analysis/judge/harm.h"
 #include "analysis/judge/ledger.h"
 #include "analysis/judge/record/findings.h"
+#include "analysis/judge/record/request_ledger.h"
 #include "base/sorted.h"
+#include "scenarios/loader/stated_ranges.h"
 #include "scenarios/model/usage.h"
 #include "scenarios/model/user_share.h"
+#include "sim/users/demand.h"
 
 namespace chokepoint::sim {
 namespace {
 
 using v1::HarmRange;
-
-HarmRange& range_in(v1::TargetHarm& harm, HarmRange::Kind kind, const std::string& capability) {
-  for (HarmRange& range : *harm.mutable_ranges()) {
-    if (range.kind() == kind && range.capability() == capability) return range;
-  }
-  HarmRange& added = *harm.add_ranges();
-  added.set_kind(kind);
-  added.set_capability(capability);
-  return added;
-}
 
 // Null if there is no such harm.
 HarmRange* set_point(HarmRange::Kind kind, const std::string& capability, double value,
@@ -86,6 +79,46 @@ void add_requests(const v1::RequestAccount& account, const v1::CapabilityImpact&
     slow->set_error(slow_s * (kClearFactor - 1) / kStandardErrors);
 }
 
+// The demand and the surges of the samples in which the requests of the range were lost.
+void set_load(const v1::RunRecord& record, const Demand& demand, HarmRange& range) {
+  const std::string& name = range.capability();
+  std::vector<std::pair<TimeSpan, double>> surges;
+  for (const v1::Interval& interval : record.intervals()) {
+    const auto fault = record.design().faults().find(interval.subject());
+    if (interval.scope() == "fault" && fault != record.design().faults().end() &&
+        fault->second.has_busy())
+      surges.push_back({{interval.from_s(), interval.to_s()}, demand.surge(name, fault->second)});
+  }
+  if (demand.is_constant() && surges.empty()) return;
+  const RequestLedger requests(record, name);
+  const std::vector<double> weights = requests.lost_by_sample();
+  const double usual = demand.usual_rate(name);
+  double lost = 0;
+  double at_demand = 0;
+  double with_surges = 0;
+  for (std::size_t sample = 0; sample < weights.size() && usual > 0; ++sample) {
+    if (weights[sample] <= 0) continue;
+    const double from = requests.start_of(sample);
+    const double to = requests.start_of(sample + 1);
+    const double date = record.demand_from_s();
+    double weight = weights[sample] * demand.rate(name, date + from, date + to) / usual;
+    lost += weights[sample];
+    at_demand += weight;
+    for (const auto& [span, factor] : surges) {
+      const double covered = std::min(to, span.to_s) - std::max(from, span.from_s);
+      weight *= 1 + ((factor - 1) * std::max(0.0, covered) / (to - from));
+    }
+    with_surges += weight;
+  }
+  if (lost <= 0) return;
+  if (range.is_open_ended()) {  // it lasts a whole day, whatever the length of the run
+    with_surges += range.value() - at_demand;
+    at_demand = lost = range.value();
+  }
+  if (!demand.is_constant()) range.set_demand(at_demand / lost);
+  if (!surges.empty() && at_demand > 0) range.set_surge(with_surges / at_demand);
+}
+
 void add_causes_of_outages(const v1::RunFindings& found, v1::TargetHarm& harm) {
   for (const v1::OutageExplanation& why : found.explanations()) {
     const std::string& cause = why.loops().empty() ? why.chain() : why.loops(0);
@@ -98,6 +131,20 @@ void add_causes_of_outages(const v1::RunFindings& found, v1::TargetHarm& harm) {
 
 }  // namespace
 
+HarmRange& range_in(v1::TargetHarm& harm, HarmRange::Kind kind, const std::string& capability) {
+  for (HarmRange& range : *harm.mutable_ranges()) {
+    if (range.kind() == kind && range.capability() == capability) return range;
+  }
+  HarmRange& added = *harm.add_ranges();
+  added.set_kind(kind);
+  added.set_capability(capability);
+  return added;
+}
+
+bool loses_all_data(const v1::Ledger& ledger) {
+  return ledger.loses_all_data() || ledger.lost_writes_s() >= kNeverSeconds;
+}
+
 v1::TargetHarm harm_of_run(const v1::RunRecord& record, const v1::Judgement& judgement) {
   v1::TargetHarm harm;
   const v1::RunFindings found = findings::assess(record);
@@ -105,11 +152,14 @@ v1::TargetHarm harm_of_run(const v1::RunRecord& record, const v1::Judgement& jud
   const v1::Harm& missed = judgement.harm();
   set_point(HarmRange::KIND_FUNDS, "", ledger.lost_funds(), missed.lost_money() > 0, harm);
   set_point(HarmRange::KIND_FROZEN_FUNDS, "", funds_frozen_for_good(record), true, harm);
-  set_point(HarmRange::KIND_WRITES, "",
-            ledger.loses_all_data() ? kBoundlessHarm : ledger.lost_writes_s(),
-            missed.lost_writes_s() > 0 || ledger.loses_all_data(), harm);
-  set_point(HarmRange::KIND_SPLIT_BRAIN, "", ledger.split_brain_s(), missed.split_brain_s() > 0,
-            harm);
+  if (loses_all_data(ledger)) {
+    set_point(HarmRange::KIND_ALL_DATA, "", 1, true, harm);
+  } else {
+    set_point(HarmRange::KIND_WRITES, "", ledger.lost_writes_s(), missed.lost_writes_s() > 0, harm);
+  }
+  // The length of a split brain is only the rest of the run.
+  set_point(HarmRange::KIND_SPLIT_BRAIN, "", ledger.split_brain_s() > 0 ? 1 : 0,
+            missed.split_brain_s() > 0, harm);
   if (ledger.longest_wait_s() >= found.min_outage_s()) {
     const auto waits = [](const v1::CapabilityHarm& one) { return one.waits_s() > 0; };
     set_point(HarmRange::KIND_WAITING, "", ledger.longest_wait_s(),
@@ -123,6 +173,11 @@ v1::TargetHarm harm_of_run(const v1::RunRecord& record, const v1::Judgement& jud
                                        &v1::CapabilityHarm::capability);
     add_requests(*account, impact, share_served_elsewhere(record.design(), ledger, *account),
                  own == missed.capabilities().end() ? v1::CapabilityHarm() : *own, harm);
+  }
+  const Demand demand(record.design());
+  for (HarmRange& range : *harm.mutable_ranges()) {
+    if (counts_requests(range) && range.kind() != HarmRange::KIND_SLOW_ANSWERS)
+      set_load(record, demand, range);
   }
   add_causes_of_outages(found, harm);
   return harm;
@@ -157,13 +212,19 @@ v1::TargetHarm mean_harm(std::span<const v1::TargetHarm> runs) {
   for (HarmRange& range : *all.mutable_ranges()) {
     double mean = 0;
     double squares = 0;
+    double at_demand = 0;
+    double with_surges = 0;
     for (const v1::TargetHarm& run : runs) mean += range_like(run, range).value() / count;
     for (const v1::TargetHarm& run : runs) {
       const HarmRange one = range_like(run, range);
       squares += std::pow(one.value() - mean, 2);
+      at_demand += one.value() * demand_of(one) / count;
+      with_surges += one.value() * demand_of(one) * surge_of(one) / count;
       if (one.is_open_ended()) range.set_is_open_ended(true);
       if (one.misses_objective()) range.set_misses_objective(true);
     }
+    if (at_demand != mean) range.set_demand(at_demand / mean);
+    if (with_surges != at_demand) range.set_surge(with_surges / at_demand);
     const double error = std::sqrt(squares / (count - 1) / count);
     const double margin = 2 * error;
     range.set_error(std::max(error, range.error() / std::sqrt(count)));
@@ -189,8 +250,7 @@ void open_harm(const v1::Scenario& design, const v1::Judgement& unknown, v1::Tar
   if (doubt == v1::UNKNOWN_RPO || doubt == v1::UNKNOWN_RTO || doubt == v1::UNKNOWN_MESSAGE_DELAY ||
       doubt == v1::UNKNOWN_REBUILD)
     return;
-  if (doubt == v1::UNKNOWN_BACKUP)
-    range_in(harm, HarmRange::KIND_WRITES, "").set_most(kBoundlessHarm);
+  if (doubt == v1::UNKNOWN_BACKUP) range_in(harm, HarmRange::KIND_ALL_DATA, "").set_most(1);
   if (!is_harmful(unknown.harm())) {
     for (const std::string& name : sorted_names(design.capabilities()))
       range_in(harm, HarmRange::KIND_DOWNTIME, name).set_most(kBoundlessHarm);
@@ -198,7 +258,7 @@ void open_harm(const v1::Scenario& design, const v1::Judgement& unknown, v1::Tar
   }
   const bool is_about_restore = unknown.doubt().topic() == v1::TOPIC_BACKUPS;
   for (HarmRange& range : *harm.mutable_ranges()) {
-    if (!is_about_restore || range.kind() != HarmRange::KIND_WRITES) range.set_least(0);
+    if (!is_about_restore || counts_requests(range)) range.set_least(0);
   }
 }
 

@@ -4,14 +4,32 @@
 #include <span>
 #include <string>
 
-#include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/record.pb.h"
+#include "chokepoint/v1/risk.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
 
 namespace chokepoint::sim {
 
-// Stands for all data, and for the upper end of a range that has none; seconds.
+// The upper end of a range that has none; seconds.
 inline constexpr double kBoundlessHarm = 365 * 86400.0;
+
+inline double demand_of(const v1::HarmRange& range) {
+  return range.has_demand() ? range.demand() : 1;
+}
+inline double surge_of(const v1::HarmRange& range) { return range.has_surge() ? range.surge() : 1; }
+
+inline bool counts_requests(const v1::HarmRange& range) {
+  return range.kind() == v1::HarmRange::KIND_DOWNTIME ||
+         range.kind() == v1::HarmRange::KIND_FALSE_ANSWERS ||
+         range.kind() == v1::HarmRange::KIND_SLOW_ANSWERS;
+}
+
+// Also with `backup: never`.
+bool loses_all_data(const v1::Ledger& ledger);
+
+// Adds it if it is missing.
+v1::HarmRange& range_in(v1::TargetHarm& harm, v1::HarmRange::Kind kind,
+                        const std::string& capability);
 
 // Each range is a point: a line of the judgement's ledger.
 v1::TargetHarm harm_of_run(const v1::RunRecord& record, const v1::Judgement& judgement);

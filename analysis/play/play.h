@@ -13,8 +13,8 @@
 
 #include "analysis/play/event.h"
 #include "base/result.h"
-#include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/record.pb.h"
+#include "chokepoint/v1/risk.pb.h"
 
 namespace chokepoint::sim {
 
@@ -33,6 +33,7 @@ struct Played {
   std::string omission = {};  // see EventCases
   // Only with Effort::measures_harm: one for each case of the event, in its order.
   std::vector<v1::TargetHarm> harms = {};
+  bool has_gap = false;  // see EventCases
 
   PlayedCase& worst() { return cases.front(); }
   const PlayedCase& worst() const { return cases.front(); }

@@ -8,6 +8,7 @@
 #include "scenarios/model/canonical_bytes.h"
 #include "scenarios/model/incident.h"
 #include "scenarios/model/wording.h"
+#include "sim/users/price.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -21,6 +22,7 @@ v1::Scenario deciding_parts_of(const Job& job) {
   for (auto& [name, fault] : *design.mutable_faults()) {
     if (fault.has_every() && !fault.has_at() && !job.options.at_random) fault.set_every(0);
   }
+  for (auto& [name, spec] : *design.mutable_components()) spec.clear_risks();
   if (!design.expect().empty()) return design;  // an expectation can test a price
   for (auto& [name, spec] : *design.mutable_components()) {
     // Only a record with all measures has one for each price.
@@ -54,9 +56,9 @@ void adopt_record(const Job& job, v1::RunRecord& record) {
   record.set_variant(job.options.variant);
   record.mutable_overrides()->Assign(job.options.overrides.begin(), job.options.overrides.end());
   record.set_digest(job.options.digest);
+  const std::map<std::string, double> prices = prices_of(job.scenario);
   for (v1::Measure& measure : *record.mutable_measures()) {
-    if (measure.name() == "price_per_year")
-      measure.set_value(job.scenario.components().at(measure.subject()).price().per_year());
+    if (measure.name() == "price_per_year") measure.set_value(prices.at(measure.subject()));
   }
 }
 

@@ -15,11 +15,13 @@ namespace chokepoint::sim {
 // The binding makes a new option a compile error.
 std::string key_of_verdicts(const std::vector<EventCase>& cases, const Effort& effort) {
   const auto& [compares_with_rest, tries_seeds, tries_ends, limits, judges_each_case,
-               stops_at_first_miss, warns_of_seeds, measures_harm, widens_harm, work_of_step,
-               workers, progress, is_cancelled, on_first_run, cache, first_runs] = effort;
-  std::string key = fmt::format(
-      "verdicts {}", std::tuple(compares_with_rest, tries_seeds, tries_ends, judges_each_case,
-                                warns_of_seeds, measures_harm, widens_harm, work_of_step));
+               stops_at_first_miss, warns_of_seeds, measures_harm, widens_harm, follows_demand,
+               work_of_step, workers, progress, is_cancelled, on_first_run, cache, first_runs] =
+      effort;
+  std::string key =
+      fmt::format("verdicts {}", std::tuple(compares_with_rest, tries_seeds, tries_ends,
+                                            judges_each_case, warns_of_seeds, measures_harm,
+                                            widens_harm, follows_demand, work_of_step));
   for (const EventCase& one : cases) key += key_of_run(one.job);
   return key;
 }

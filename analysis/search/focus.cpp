@@ -40,25 +40,21 @@ bool stays_a_guess(const Evidence& one) {
 
 // An estimate or an extrapolation may be too low by this factor.
 v1::Loss with_margin(v1::Loss loss) {
-  const double longer =
-      loss.seconds() > 0 ? std::min(kClearFactor, kFailureLasts / loss.seconds()) : 1;
-  loss.set_budget_share(longer * loss.budget_share());
-  loss.set_seconds(longer * loss.seconds());
+  loss.set_budget_share(kClearFactor * loss.budget_share());
+  loss.set_seconds(kClearFactor * loss.seconds());
   loss.set_money(kClearFactor * loss.money());
   loss.set_requests(kClearFactor * loss.requests());
   return loss;
 }
 
+// Within a finding, the loss of one occurrence decides. Between findings, that of a year does.
 bool may_outrank(const Evidence& one, const Evidence& lead) {
-  const v1::Loss loss = with_margin(one.outcome.loss);
-  const v1::Loss& other = lead.outcome.loss;
-  // If its harm outlasts the failure, it is ranked as failures that must coincide.
-  const bool is_joint = one.exposure.is_joint || one.exposure.likelihood == Likelihood::inherent;
-  if (is_joint && !lead.exposure.is_joint &&
-      loss.budget_share() <= kClearFactor * other.budget_share() &&
-      loss.seconds() <= kClearFactor * other.seconds())
-    return false;
-  return largest_loss({loss, other}) == 0;
+  if (one.finding == lead.finding)
+    return largest_loss({with_margin(one.outcome.loss), lead.outcome.loss}) == 0;
+  const bool is_large_part =
+      (kClearFactor - 1) * one.yearly_of_finding.seconds() <= one.yearly.seconds();
+  return is_large_part &&
+         largest_loss({with_margin(one.yearly_of_finding), lead.yearly_of_finding}) == 0;
 }
 
 bool is_close(const Evidence& one, std::vector<const Evidence*> leads, bool has_room) {

@@ -18,7 +18,7 @@
 #include "analysis/search/words/overview.h"
 #include "analysis/search/words/part_words.h"
 #include "analysis/search/words/row_words.h"
-#include "scenarios/model/price.h"
+#include "sim/users/price.h"
 
 namespace chokepoint::sim {
 namespace {

@@ -15,8 +15,9 @@
 #include "analysis/judge/record/reading.h"
 #include "analysis/story/course.h"
 #include "analysis/story/told_changes.h"
+#include "scenarios/model/canonical_bytes.h"
 #include "scenarios/model/design_name.h"
-#include "scenarios/model/price.h"
+#include "sim/users/price.h"
 
 namespace chokepoint::stories {
 namespace {
@@ -28,18 +29,19 @@ bool is_guessed_price(const v1::Scenario& design, const v1::Scenario& base) {
   return std::ranges::any_of(design.components(), [&](const auto& entry) {
     const v1::Price& price = entry.second.price();
     const auto before = base.components().find(entry.first);
-    return price.grade() == "G" && (before == base.components().end() ||
-                                    before->second.price().per_year() != price.per_year());
+    return price.grade() == "G" &&
+           (before == base.components().end() ||
+            canonical_bytes(before->second.price()) != canonical_bytes(price));
   });
 }
 
 void add_price(const v1::RunRecord& record, const v1::Scenario& base, v1::StoryRow& row) {
-  const std::optional<double> price = price_of(record.design());
-  if (!price || price == price_of(base)) {
+  const std::optional<double> price = sim::price_of(record.design());
+  if (!price || price == sim::price_of(base)) {
     row.set_price_text("no price stated");
     return;
   }
-  row.set_price(*price - price_of(base).value_or(0));
+  row.set_price(*price - sim::price_of(base).value_or(0));
   row.set_price_text(fmt::format(
       "{} a year{}{}", findings::reading(std::abs(row.price()), v1::UNIT_MONEY, record.currency()),
       row.price() < 0 ? " less" : "", is_guessed_price(record.design(), base) ? " (assumed)" : ""));

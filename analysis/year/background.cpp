@@ -3,14 +3,42 @@
 #include <algorithm>
 #include <cmath>
 #include <memory>
+#include <optional>
 
+#include "analysis/judge/judge.h"
+#include "analysis/judge/record/request_ledger.h"
 #include "analysis/judge/time_spans.h"
 #include "analysis/play/experiment/experiment.h"
+#include "analysis/play/experiment/run_cache.h"
+#include "analysis/play/harm_ranges.h"
+#include "analysis/play/run_key.h"
+#include "analysis/play/words/flaw_words.h"
 #include "analysis/year/sampling.h"
 #include "sim/statistics/estimate.h"
 #include "sim/users/demand.h"
 
 namespace chokepoint::sim {
+namespace {
+
+// The mean time between the most frequent honest payouts that a limit or a breaker can refuse.
+std::optional<double> payout_interval(const v1::Scenario& scenario) {
+  std::optional<double> shortest;
+  for (const auto& [name, spec] : scenario.components()) {
+    if (!spec.funds().has_limits() && !spec.funds().has_breaker()) continue;
+    for (const auto& [kind, release] : spec.funds().honest())
+      shortest = std::min(shortest.value_or(release.every()), release.every());
+  }
+  return shortest;
+}
+
+void set_amount(double value, double error, v1::HarmRange& range) {
+  range.set_value(value);
+  range.set_least(value);
+  range.set_most(value);
+  range.set_error(error);
+}
+
+}  // namespace
 
 Result<Background> Background::measure(const v1::Scenario& scenario, const YearOptions& options) {
   constexpr double kShortestCycle = 3600;
@@ -39,7 +67,8 @@ Result<Background> Background::measure(const v1::Scenario& scenario, const YearO
   const auto simulate = [&](std::size_t count) {
     const auto job_at = [&, first = options.first_seed + found.runs_](std::size_t index) {
       Job job{.scenario = with_faults(scenario, {}),
-              .options = {.seed = first + index, .samples_components = false}};
+              .options = {.seed = first + index,
+                          .samples_components = first + index == options.first_seed + 1}};
       job.scenario.set_horizon(found.lead_ + found.cycle_);
       const auto sampler = std::make_shared<ImportanceSampler>(SamplePoint{first + index, 0},
                                                                std::vector<Occurrence>());
@@ -57,13 +86,103 @@ Result<Background> Background::measure(const v1::Scenario& scenario, const YearO
   if (done && std::ranges::any_of(found.capabilities_,
                                   [&](const auto& one) { return found.fails(one.second); }))
     done = simulate(kFurtherRuns);
+  if (done) done = found.measure_payouts(scenario, options);
   if (!done) return done.error();
   return found;
+}
+
+// Payouts are far rarer than requests, so they get a long run without users.
+Status Background::measure_payouts(const v1::Scenario& scenario, const YearOptions& options) {
+  constexpr double kPayouts = 2000;
+  const std::optional<double> interval = payout_interval(scenario);
+  if (!interval) return Ok{};
+  Job job{with_faults(scenario, {}), {.seed = options.first_seed, .samples_components = false}};
+  job.scenario.clear_users();
+  job.scenario.clear_capabilities();
+  job.scenario.set_horizon(std::min(kYear, kPayouts * *interval));
+  const auto count = [&](std::size_t /*index*/, const ExperimentResult& result) -> Status {
+    double refused = 0;
+    double released = 0;
+    for (const v1::Measure& one : result.record.measures()) {
+      refused += one.name() == "honest_blocked" ? one.value() : 0;
+      released += one.name() == "honest_released" ? one.value() : 0;
+    }
+    const double yearly = refused * kYear / job.scenario.horizon();
+    refused_payouts_.set_kind(v1::HarmRange::KIND_REFUSED_PAYOUTS);
+    set_amount(yearly, kSlowShare * yearly, refused_payouts_);
+    refused_payouts_.set_misses_objective(refused > kSustainedErrorShare * (refused + released));
+    return Ok{};
+  };
+  return run_experiments({.count = 1, .job_at = [&](std::size_t /*index*/) { return job; }}, count);
+}
+
+v1::TargetHarm Background::risk(const v1::Scenario& scenario) const {
+  v1::TargetHarm risk;
+  risk.set_answer(v1::ANSWER_HOLDS);
+  v1::DecidingFigure worst;
+  const Demand demand(scenario);
+  for (const auto& [name, failures] : capabilities_) {
+    const double rate = demand.usual_rate(name);
+    if (rate <= 0) continue;
+    const double lost = std::min(kYear, failed(name, 0, kYear) / rate);
+    // So few failures go unnoticed, which must not separate two designs.
+    const double unnoticed = failures.by_chance / rate * kYear / cycle_;
+    v1::HarmRange& range = range_in(risk, v1::HarmRange::KIND_DOWNTIME, name);
+    set_amount(
+        lost,
+        lost > 0 ? lost * relative_error(name) / kStandardErrors : unnoticed / kStandardErrors,
+        range);
+    range.set_misses_objective(lost > 0);  // no objective allows for a time without a fault
+    if (failures.is_slow || fails_too_often(scenario, name, lost / kYear))
+      risk.set_answer(v1::ANSWER_FAILS);
+    const v1::Capability& spec = scenario.capabilities().at(name);
+    const double limit = spec.has_slo() ? 1 - spec.slo().target() : kSustainedErrorShare;
+    if (lost <= 0 || (worst.value() > 0 && lost / kYear * worst.limit() <= worst.value() * limit))
+      continue;
+    worst.set_kind(range.kind());
+    worst.set_is_error_share(true);
+    worst.set_value(lost / kYear);
+    worst.set_limit(limit);
+    risk.set_flaw(flaw_);
+  }
+  if (refused_payouts_.value() > 0) *risk.add_ranges() = refused_payouts_;
+  if (refused_payouts_.misses_objective()) {
+    risk.set_answer(v1::ANSWER_FAILS);
+    risk.set_flaw("low payout limit");
+    worst.Clear();
+    worst.set_kind(refused_payouts_.kind());
+    worst.set_value(refused_payouts_.value());
+  }
+  *risk.mutable_figure() = worst;
+  return risk;
+}
+
+Result<v1::TargetHarm> calm_year(const v1::RunRecord& calm, const Effort& effort) {
+  const v1::Scenario& design = calm.design();
+  const auto fails = [&](const auto& entry) {
+    return RequestLedger(calm, entry.first).lost_s().value_or(0) > 0;
+  };
+  if (Demand(design).is_constant() && !payout_interval(design) &&
+      std::ranges::none_of(design.capabilities(), fails))
+    return v1::TargetHarm();
+  const std::string key =
+      "calm year " + key_of_run({design, {.seed = calm.seed(), .samples_components = false}});
+  v1::TargetHarm risk;
+  if (const auto known = effort.cache != nullptr ? effort.cache->load(key) : std::nullopt;
+      known && risk.ParseFromString(*known))
+    return risk;
+  const Result<Background> background =
+      Background::measure(design, {.first_seed = calm.seed(), .workers = effort.workers});
+  if (!background) return background.error();
+  risk = background->risk(design);
+  if (effort.cache != nullptr) effort.cache->save(key, risk.SerializeAsString());
+  return risk;
 }
 
 void Background::add(const v1::Scenario& scenario, const v1::RunRecord& record) {
   const double peak = Demand(scenario).peak();
   ++runs_;
+  if (flaw_.empty()) flaw_ = flaw_of_calm_run(record);
   step_ = record.samples().step_s();
   for (const v1::Column& column : record.samples().columns()) {
     if (column.scope() != "capability" || column.metric() != "failed") continue;

@@ -7,9 +7,11 @@
 #include <vector>
 
 #include "analysis/judge/judge.h"
+#include "analysis/play/event.h"
 #include "analysis/year/year.h"
 #include "base/result.h"
 #include "chokepoint/v1/record.pb.h"
+#include "chokepoint/v1/risk.pb.h"
 
 namespace chokepoint::sim {
 
@@ -28,6 +30,9 @@ class Background {
   Usual usual_in(const v1::RunRecord& record, double demand_from) const;
   // No request fails, and no capability is too slow.
   bool is_harmless() const;
+  // The whole calm year: its failed requests, and the payouts that it refuses.
+  v1::TargetHarm risk(const v1::Scenario& scenario) const;
+
   std::size_t runs() const { return runs_; }
 
  private:
@@ -41,6 +46,7 @@ class Background {
   };
 
   void add(const v1::Scenario& scenario, const v1::RunRecord& record);
+  Status measure_payouts(const v1::Scenario& scenario, const YearOptions& options);
   bool fails(const Failures& failures) const;
   double failed_until(const Failures& failures, double date) const;
 
@@ -49,6 +55,12 @@ class Background {
   double step_ = 1;
   std::size_t runs_ = 0;
   std::map<std::string, Failures> capabilities_;
+  std::string flaw_;
+  v1::HarmRange refused_payouts_;
 };
+
+// Background::risk for a table of designs. `calm` is a short run without faults, with its design.
+// Where that already shows a year without harm, no run is made.
+Result<v1::TargetHarm> calm_year(const v1::RunRecord& calm, const Effort& effort);
 
 }  // namespace chokepoint::sim

@@ -9,6 +9,8 @@
 #include "analysis/play/experiment/experiment.h"
 #include "analysis/play/own_faults.h"
 #include "analysis/play/play.h"
+#include "analysis/play/risk.h"
+#include "analysis/year/year_risks.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -55,7 +57,9 @@ Status add_fault_verdicts(const v1::Scenario& scenario, const YearOptions& optio
   return play_each(open.size(), play_at, {.workers = options.workers},
                    [&](std::size_t index, const Result<Played>& played) -> Status {
                      if (!played) return played.error();
-                     correct(played->worst().record.judgement(), *open[index].second);
+                     v1::Judgement& judgement = *open[index].second;
+                     correct(played->worst().record.judgement(), judgement);
+                     describe_risk(scenario, judgement, risk_of_faults(judgement.faults(), design));
                      return Ok{};
                    });
 }

@@ -12,18 +12,6 @@
 namespace chokepoint::sim {
 namespace {
 
-// The sum of `value` over the incidents of a term in one year.
-double per_year(const Term& term, const std::function<double(const TermSample&)>& value) {
-  double weights = 0;
-  double sum = 0;
-  for (const TermSample& sample : term.samples()) {
-    const double weight = sample.weight * sample.course.likelihood;
-    weights += weight;
-    sum += weight * value(sample);
-  }
-  return weights > 0 ? term.times() * sum / weights : 0;
-}
-
 struct RecoveryObjective {
   const char* name;
   double limit;
@@ -36,7 +24,7 @@ void add_recovery_objective(const RecoveryObjective& objective, std::size_t inde
   v1::MissedObjective missed;
   std::pair<bool, double> main_cause;  // single faults rank above overlaps
   for (const Term& term : year.terms) {
-    const double times = per_year(term, [&](const TermSample& sample) {
+    const double times = term.per_year([&](const TermSample& sample) {
       return sample.capabilities[index].*objective.is_missed ? 1.0 : 0.0;
     });
     if (times <= 0) continue;
@@ -100,14 +88,14 @@ void add_fault_judgements(const YearEstimate& year, v1::YearOfDesign& design) {
 void add_lost_writes(const YearEstimate& year, v1::YearOfDesign& design) {
   std::map<std::vector<std::string>, v1::YearOfLostWrites> by_faults;
   for (const Term& term : year.terms) {
-    const double lost = per_year(term, &TermSample::lost_writes);
+    const double lost = term.per_year(&TermSample::lost_writes);
     if (lost <= 0) continue;
     design.set_lost_writes_s(design.lost_writes_s() + lost);
     v1::YearOfLostWrites& row = by_faults[faults_of(term, year)];
     row.set_lost_writes_s(row.lost_writes_s() + lost);
-    row.set_times(row.times() + per_year(term, [](const TermSample& sample) {
-                    return sample.lost_writes > 0 ? 1.0 : 0.0;
-                  }));
+    row.set_times(row.times() + term.per_year([](const TermSample& sample) {
+      return sample.lost_writes > 0 ? 1.0 : 0.0;
+    }));
     for (const TermSample& sample : term.samples()) {
       if (sample.lost_writes > 0)
         row.set_worst_s(std::max(row.worst_s(), sample.course.lost_writes));

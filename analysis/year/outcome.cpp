@@ -8,6 +8,7 @@
 
 #include "analysis/judge/objectives.h"
 #include "analysis/judge/record/statements.h"
+#include "analysis/play/harm_ranges.h"
 #include "analysis/play/run_outcome.h"
 #include "base/assert.h"
 #include "base/sorted.h"
@@ -99,6 +100,14 @@ EpisodeOutcome EpisodeOutcome::of(const Job& job, const ExperimentResult& result
   outcome.course.work = result.work;
   outcome.judgement =
       outcome_of_run(job.scenario, record, background.usual_in(record, job.options.demand_from));
+  v1::RunRecord whole = record;
+  *whole.mutable_design() = job.scenario;
+  const v1::TargetHarm harm = harm_of_run(whole, outcome.judgement);
+  for (const v1::HarmRange& range : harm.ranges()) {
+    if (range.kind() != v1::HarmRange::KIND_DOWNTIME &&
+        range.kind() != v1::HarmRange::KIND_WRITES && range.kind() != v1::HarmRange::KIND_LATENCY)
+      *outcome.other_harm.add_ranges() = range;
+  }
   for (const std::string& name : sorted_names(job.scenario.capabilities())) {
     CapabilityLoss& loss = outcome.capabilities.emplace_back(losses[name]);
     const ShardOutage of_shard = longest_shard_outage(record, name);
@@ -122,7 +131,10 @@ std::string EpisodeOutcome::encode() const {
   bytes.append(reinterpret_cast<const char*>(&count), sizeof count);
   for (const CapabilityLoss& loss : capabilities)
     bytes.append(reinterpret_cast<const char*>(&loss), sizeof loss);
-  return bytes + judgement.SerializeAsString();
+  const std::string harm = other_harm.SerializeAsString();
+  const std::size_t size = harm.size();
+  bytes.append(reinterpret_cast<const char*>(&size), sizeof size);
+  return bytes + harm + judgement.SerializeAsString();
 }
 
 EpisodeOutcome EpisodeOutcome::decode(const std::string& bytes) {
@@ -137,7 +149,9 @@ EpisodeOutcome EpisodeOutcome::decode(const std::string& bytes) {
   read(count);
   outcome.capabilities.resize(count);
   for (CapabilityLoss& loss : outcome.capabilities) read(loss);
-  const bool is_parsed = outcome.judgement.ParseFromString(std::string(rest));
+  read(count);
+  const bool is_parsed = outcome.other_harm.ParseFromString(std::string(rest.substr(0, count))) &&
+                         outcome.judgement.ParseFromString(std::string(rest.substr(count)));
   CHOKEPOINT_ASSERT(is_parsed, "a child that exits normally has sent its whole result");
   return outcome;
 }

@@ -7,6 +7,7 @@
 #include "analysis/judge/judgement.h"
 #include "analysis/play/experiment/experiment.h"
 #include "analysis/year/background.h"
+#include "chokepoint/v1/risk.pb.h"
 
 namespace chokepoint::sim {
 
@@ -38,6 +39,7 @@ struct EpisodeOutcome {
   EpisodeCourse course;
   std::vector<CapabilityLoss> capabilities;  // by name
   v1::Judgement judgement = {};
+  v1::TargetHarm other_harm = {};  // what `capabilities` and `course` do not count
 
   static EpisodeOutcome of(const Job& job, const ExperimentResult& result,
                            const Background& background);

@@ -8,8 +8,8 @@
 #include <cmath>
 #include <vector>
 
-#include "analysis/compare/account/account_words.h"
 #include "analysis/judge/record/reading.h"
+#include "analysis/register/account_words.h"
 #include "analysis/year/verdict.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/user_share.h"

@@ -7,6 +7,8 @@
 #include <numeric>
 #include <span>
 
+#include "analysis/play/harm_ranges.h"
+
 namespace chokepoint::sim {
 namespace {
 
@@ -56,6 +58,17 @@ double writes_beyond_subsets(std::span<const EpisodeOutcome* const> subsets) {
   return beyond > kNoise * most ? beyond : 0;
 }
 
+v1::TargetHarm harm_beyond_subsets(std::span<const EpisodeOutcome* const> subsets) {
+  v1::TargetHarm beyond = subsets.back()->other_harm;
+  for (v1::HarmRange& range : *beyond.mutable_ranges()) {
+    double most = 0;
+    for (const EpisodeOutcome* subset : subsets.first(subsets.size() - 1))
+      most = std::max(most, range_like(subset->other_harm, range).value());
+    range.set_value(std::max(0.0, range.value() - most));
+  }
+  return beyond;
+}
+
 }  // namespace
 
 Status Term::grow(std::size_t count, std::size_t capabilities, const EncounterSampler& sampler,
@@ -82,6 +95,7 @@ Status Term::grow(std::size_t count, std::size_t capabilities, const EncounterSa
     sample.course = rest[subsets - 1]->course;
     keep_worse(rest[subsets - 1]->judgement, judgement_);
     sample.lost_writes = writes_beyond_subsets(rest.first(subsets));
+    sample.other_harm = harm_beyond_subsets(rest.first(subsets));
     own_work += sample.course.work;
     for (std::size_t c = 0; c < capabilities; ++c)
       sample.capabilities[c] = beyond_subsets(rest.first(subsets), c);
@@ -96,6 +110,17 @@ Status Term::grow(std::size_t count, std::size_t capabilities, const EncounterSa
       controls_[i].push_back(encounter.controls[i]);
   }
   return Ok{};
+}
+
+double Term::per_year(const std::function<double(const TermSample&)>& value) const {
+  double weights = 0;
+  double sum = 0;
+  for (const TermSample& sample : samples_) {
+    const double weight = sample.weight * sample.course.likelihood;
+    weights += weight;
+    sum += weight * value(sample);
+  }
+  return weights > 0 ? times_ * sum / weights : 0;
 }
 
 void Term::estimate(const std::vector<FaultSource>& sources) {

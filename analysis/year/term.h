@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstddef>
+#include <functional>
 #include <utility>
 #include <vector>
 
@@ -18,7 +19,8 @@ struct TermSample {
   double date_rank = 0;
   double length = 0;  // of its first incident
   EpisodeCourse course = {};
-  double lost_writes = 0;  // beyond the subset that loses most
+  double lost_writes = 0;          // beyond the subset that loses most
+  v1::TargetHarm other_harm = {};  // likewise
   // Beyond the subsets. `failed` and `lost` are multiplied by the likelihood of their runs.
   std::vector<CapabilityLoss> capabilities = {};
 };
@@ -34,6 +36,8 @@ class Term {
   void estimate(const std::vector<FaultSource>& sources);
 
   double times() const { return times_; }
+  // The sum of `value` over its incidents.
+  double per_year(const std::function<double(const TermSample&)>& value) const;
   const SampleMean& lost(std::size_t capability) const { return lost_[capability]; }
   const SampleMean& failed(std::size_t capability) const { return failed_[capability]; }
 

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "analysis/register/journeys.h"
 #include "analysis/year/objectives.h"
 #include "analysis/year/windows.h"
 
@@ -171,7 +172,9 @@ v1::YearOfCapability year_of_capability(const v1::Scenario& scenario, const std:
   result.mutable_faults()->Add(rows.begin(), rows.end());
   result.set_lost_s(std::min(kYear, lost + anyway));
   result.set_availability(1 - result.lost_s() / kYear);
-  result.set_value_lost((failed + anyway) * rate * spec.value());
+  result.set_rate(journeys_of(scenario).at(name).rate);
+  result.set_value(spec.value());
+  result.set_value_lost((failed + anyway) * result.rate() * spec.value());
   result.set_value_is(spec.value_is());
   set_interval(result, year, total.value + anyway,
                std::hypot(total.error, anyway * background.relative_error(name),

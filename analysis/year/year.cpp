@@ -9,16 +9,18 @@
 #include <vector>
 
 #include "analysis/design/spared_parts.h"
+#include "analysis/register/journeys.h"
 #include "analysis/year/objectives.h"
 #include "analysis/year/overlaps.h"
 #include "analysis/year/totals.h"
 #include "analysis/year/verdict.h"
+#include "analysis/year/year_risks.h"
 #include "base/sorted.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/placement.h"
-#include "scenarios/model/price.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/model/work_limits.h"
+#include "sim/users/price.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -110,9 +112,13 @@ void note_assumptions(const v1::Scenario& scenario, v1::YearOfDesign& design) {
 
 }  // namespace
 
-Result<v1::YearOfDesign> year_of(const v1::Scenario& scenario, const YearOptions& options) {
-  const auto faults = static_cast<double>(std::ranges::count_if(
+double recurring_faults_in(const v1::Scenario& scenario) {
+  return static_cast<double>(std::ranges::count_if(
       scenario.faults(), [](const auto& entry) { return entry.second.has_every(); }));
+}
+
+Result<v1::YearOfDesign> year_of(const v1::Scenario& scenario, const YearOptions& options) {
+  const double faults = recurring_faults_in(scenario);
   if (faults == 0) {
     return Error{
         .message = "no fault says how often it happens",
@@ -130,20 +136,25 @@ Result<v1::YearOfDesign> year_of(const v1::Scenario& scenario, const YearOptions
   v1::YearOfDesign design;
   design.set_runs(year->runs + background->runs());
   design.set_price(price_of(scenario).value_or(0));
+  if (!scenario.variant_title().empty()) design.set_title(scenario.variant_title());
   std::size_t index = 0;
   for (const std::string& name : sorted_names(scenario.capabilities())) {
     *design.add_capabilities() = year_of_capability(scenario, name, index++, *year, *background);
   }
   add_lost_writes(*year, design);
   add_fault_judgements(*year, design);
+  add_risks(scenario, *year, *background, design);
   note_missing_repairs(*year, design);
   note_uncertainty(*year, design);
   note_assumptions(scenario, design);
   return design;
 }
 
-void note_spared_parts(const v1::Scenario& scenario, const v1::Scenario& first,
-                       v1::YearOfDesign& design) {
+void compare_with_first(const v1::Scenario& scenario, const v1::Scenario& first,
+                        v1::YearOfDesign& design) {
+  design.set_price(price_beside(scenario, first));
+  if (const std::string doubt = price_doubt(scenario, first); !doubt.empty())
+    design.set_price_doubt(doubt);
   std::set<std::string> spared;
   for (const auto& [name, fault] : first.faults()) {
     if (!fault.has_every()) continue;

@@ -23,12 +23,15 @@ struct YearOptions {
   std::shared_ptr<RunMemory> memory = {};  // optional: shares runs between designs
 };
 
+// The number of its faults with `every`.
+double recurring_faults_in(const v1::Scenario& scenario);
+
 // Of one design, without the verdict (verdict.h). An error if no fault says how often it happens,
 // or a run dies.
 Result<v1::YearOfDesign> year_of(const v1::Scenario& scenario, const YearOptions& options);
 
-// Fills `spared`, against the first design of a report.
-void note_spared_parts(const v1::Scenario& scenario, const v1::Scenario& first,
-                       v1::YearOfDesign& design);
+// Fills `spared` and `price_doubt`, against the first design of a report.
+void compare_with_first(const v1::Scenario& scenario, const v1::Scenario& first,
+                        v1::YearOfDesign& design);
 
 }  // namespace chokepoint::sim

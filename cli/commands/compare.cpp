@@ -166,7 +166,7 @@ Finding<sim::RecurringFaults> play_recurring_faults(const ScenarioSource& source
                                                     const Records& calm, const Io& io) {
   Playing playing(io, "faults");
   sim::Effort effort = playing.effort();
-  if (!arguments.tells_story) effort.limits = limits_of_table(arguments, calm.size());
+  if (!arguments.tells_story) effort.limits = limits_of_table(arguments, calm.size(), true);
   std::vector<std::string> known;
   std::map<std::pair<std::size_t, std::string>, ComparedPlay> open;
   Errors errors;
@@ -200,12 +200,9 @@ Exit compare_in_each_fault(const ScenarioSource& source, const CompareArguments&
   const v1::DesignTable& table = played.value.table;
   VerdictExit exit(arguments.fails_on_system);
   exit.add(table);
-  const Colour colour = colour_for(io.out);
-  const bool has_details = arguments.output == Output::details;
-  std::string text = arguments.output == Output::json
-                         ? message_json(table)
-                         : design_table_text(table, has_details, colour);
-  if (has_details) text += "\nWhen nothing fails:\n" + comparison(calm, colour);
+  std::string text = table_screen(table, arguments, io);
+  if (arguments.output == Output::details)
+    text += "\nWhen nothing fails:\n" + comparison(calm, colour_for(io.out));
   return show_table(table, text, arguments, io).value_or(exit.code());
 }
 
@@ -378,11 +375,16 @@ Status resolve_fault_flag(const Io& io, CompareArguments& arguments) {
 
 }  // namespace
 
-sim::LimitDepth limits_of_table(const CompareArguments& arguments, std::size_t designs) {
+sim::LimitDepth limits_of_table(const CompareArguments& arguments, std::size_t designs,
+                                bool has_register) {
   if (arguments.seeks_all_limits) return sim::LimitDepth::all;
-  const bool is_ranking = std::cmp_greater(designs, kDesignsSideBySide) &&
-                          arguments.markdown.empty() && arguments.junit.empty();
-  return is_ranking ? sim::LimitDepth::none : sim::LimitDepth::first;
+  const bool is_register = has_register && !arguments.shows_table && !arguments.on_cell &&
+                           arguments.output == Output::text;
+  const bool hides_cells =
+      arguments.needs_year || is_register || std::cmp_greater(designs, kDesignsSideBySide);
+  return hides_cells && arguments.markdown.empty() && arguments.junit.empty()
+             ? sim::LimitDepth::none
+             : sim::LimitDepth::first;
 }
 
 Finding<sim::ComparedRuns> simulate_designs(const ScenarioSource& source,

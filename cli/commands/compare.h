@@ -38,12 +38,16 @@ struct CompareArguments {
   std::string junit = {};
   bool fails_on_system = false;
   bool seeks_all_limits = false;
+  bool shows_table = false;  // the days instead of the register
+  bool shows_all = false;    // each risk of the register
+  bool needs_year = false;   // only the register is wanted, so the days must have frequencies
   // Gets the run behind each cell of a table.
   std::function<void(const v1::RunRecord&)> on_cell = {};
 };
 
 // The limits that the outputs show, in a table of so many designs.
-sim::LimitDepth limits_of_table(const CompareArguments& arguments, std::size_t designs);
+sim::LimitDepth limits_of_table(const CompareArguments& arguments, std::size_t designs,
+                                bool has_register = false);
 
 // The runs of all designs, in their order. Those without a horizon are as long as the longest run.
 Finding<sim::ComparedRuns> simulate_designs(const ScenarioSource& source,

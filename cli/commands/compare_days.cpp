@@ -16,6 +16,7 @@
 #include "cli/render/design_table.h"
 #include "cli/render/json.h"
 #include "cli/render/provisional_table.h"
+#include "cli/render/register.h"
 #include "cli/terminal/signals.h"
 #include "cli/terminal/verdict_exit.h"
 
@@ -115,17 +116,21 @@ void label_cell(const sim::TableColumn& column, const sim::Day* day, sim::Played
                                                 .day = day == nullptr ? "" : day->spec.name()}));
 }
 
-std::string table_screen(const v1::DesignTable& table, Output output, const Io& io) {
-  if (output == Output::json) return message_json(table);
+}  // namespace
+
+std::string table_screen(const v1::DesignTable& table, const CompareArguments& arguments,
+                         const Io& io) {
+  if (arguments.output == Output::json) return message_json(table);
   const Colour colour = colour_for(io.out);
   if (table.has_provisional_cells())
     return provisional_table_text(table, {.columns = terminal_size(io.out).columns}, colour);
-  return design_table_text(table, output == Output::details, colour);
+  if (!table.has_risk_register() || arguments.shows_table || arguments.output == Output::details)
+    return design_table_text(table, arguments.output == Output::details, colour);
+  return register_text(table.risk_register(),
+                       {.shows_all = arguments.shows_all, .more = "Each day: --table"}, colour);
 }
 
-}  // namespace
-
-Finding<v1::DesignTable> table_of_days(const DesignSources& sources,
+Finding<sim::Comparison> table_of_days(const DesignSources& sources,
                                        const CompareArguments& arguments, const Io& io) {
   const auto is_about_fault = [](const std::string& change) {
     return change.starts_with("faults.");
@@ -147,11 +152,17 @@ Finding<v1::DesignTable> table_of_days(const DesignSources& sources,
                             .days = days.value,
                             .has_all_days = arguments.days.empty() && arguments.faults.empty(),
                             .label = label};
+  if (arguments.needs_year && !request.covers_year()) {
+    return Error{
+        .message = fmt::format("no day of {} says how often it happens", arguments.against),
+        .hint = "give the days an 'every', or use --against design-review"};
+  }
   for (const DesignColumn& one : designs.value)
     request.columns.push_back({one.name, one.source->name(), one.design});
-  Result<v1::DesignTable> table =
-      TableDisplay(io).play(std::move(request), limits_of_table(arguments, designs.value.size()),
-                            arguments.output != Output::json);
+  const sim::LimitDepth limits =
+      limits_of_table(arguments, designs.value.size(), request.covers_year());
+  Result<sim::Comparison> table =
+      TableDisplay(io).play(std::move(request), limits, arguments.output != Output::json);
   if (!table) return table.error();
   return *std::move(table);
 }
@@ -194,14 +205,14 @@ Exit compare_days(const CompareArguments& arguments, const Io& io) {
     file.warn_of_ignored_fields(variants_to_compare(sources, file, arguments.variants),
                                 arguments.overrides);
   const CancelOnCtrlC ctrl_c;
-  const Finding<v1::DesignTable> table = table_of_days(sources, arguments, io);
-  if (!table) return fail(io, table);
+  const Finding<sim::Comparison> played = table_of_days(sources, arguments, io);
+  if (!played) return fail(io, played);
+  const v1::DesignTable& table = played.value.table;
   VerdictExit exit(arguments.fails_on_system);
-  exit.add(table.value);
-  const std::string screen = table_screen(table.value, arguments.output, io);
-  if (const std::optional<Exit> early = show_table(table.value, screen, arguments, io))
-    return *early;
-  if (arguments.fails_on_system && exit.code() == Exit::met && !sim::is_fully_judged(table.value)) {
+  exit.add(table);
+  const std::string screen = table_screen(table, arguments, io);
+  if (const std::optional<Exit> early = show_table(table, screen, arguments, io)) return *early;
+  if (arguments.fails_on_system && exit.code() == Exit::met && !sim::is_fully_judged(table)) {
     return fail(io,
                 Error{.message = "--fail-on system cannot pass: a target is misspelt, a day cannot "
                                  "be played, or a design meets no day",

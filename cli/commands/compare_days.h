@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/compare/days/design_choice.h"
 #include "chokepoint/v1/bad_days.pb.h"
 #include "cli/commands/compare.h"
 #include "cli/files/scenario_source.h"
@@ -12,7 +13,7 @@
 namespace chokepoint::cli {
 
 // Without `against`, the days are the faults of all designs, or the library's if there are none.
-Finding<v1::DesignTable> table_of_days(const std::vector<const ScenarioSource*>& sources,
+Finding<sim::Comparison> table_of_days(const std::vector<const ScenarioSource*>& sources,
                                        const CompareArguments& arguments, const Io& io);
 
 // Prints `screen` unless --markdown or --junit is "-", and then writes their files. An unfinished
@@ -20,6 +21,10 @@ Finding<v1::DesignTable> table_of_days(const std::vector<const ScenarioSource*>&
 // something has failed or is unfinished.
 std::optional<Exit> show_table(const v1::DesignTable& table, const std::string& screen,
                                const CompareArguments& arguments, const Io& io);
+
+// The register if the table has one and the user asks for nothing else; otherwise the table.
+std::string table_screen(const v1::DesignTable& table, const CompareArguments& arguments,
+                         const Io& io);
 
 Exit compare_days(const CompareArguments& arguments, const Io& io);
 

@@ -17,8 +17,8 @@ Subcommand add_compare(CLI::App& app) {
       "  chokepoint compare shop.yaml --fault zone-a --variant base --variant three-zones\n"
       "  chokepoint compare may-2026 --story\n"
       "  chokepoint compare plan.json records/first\n",
-      {"--against", "--fault", "--story", "--variant", "--set", "--markdown", "--fail-on",
-       "--json"}));
+      {"--against", "--table", "--fault", "--story", "--variant", "--set", "--markdown",
+       "--fail-on", "--json"}));
   add_common(*command, arguments.file, arguments.overrides, arguments.seed, flags->is_json);
   add_faults(*command, arguments.faults);
   command->get_option("--fault")->description(
@@ -29,6 +29,12 @@ Subcommand add_compare(CLI::App& app) {
       ->add_flag("--story", arguments.tells_story,
                  "Tell in plain words what happens, and what would help")
       ->excludes("--details");
+  command
+      ->add_flag("--table", arguments.shows_table,
+                 "Show each day of each design instead of the risk register")
+      ->excludes("--story");
+  command->add_flag("--all", arguments.shows_all, "List every risk of the register")
+      ->excludes("--story", "--table", "--details");
   command->add_option("OTHERS", arguments.other_files,
                       "Further designs; or the record or folder of a game day, if FILE is a plan "
                       "or a simulated run");

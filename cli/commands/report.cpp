@@ -10,6 +10,7 @@
 
 #include "analysis/compare/days/series_table.h"
 #include "analysis/compare/outages/replay.h"
+#include "analysis/compare/recurring_faults.h"
 #include "analysis/design/failures/control_graph.h"
 #include "analysis/judge/playback.h"
 #include "analysis/judge/record/census.h"
@@ -37,6 +38,7 @@
 #include "cli/terminal/progress.h"
 #include "gameday/verdict/series_day.h"
 #include "import/files/file_kind.h"
+#include "scenarios/loader/library.h"
 #include "scenarios/loader/text_file.h"
 #include "scenarios/model/example_fault.h"
 #include "scenarios/model/incident.h"
@@ -44,6 +46,9 @@
 
 namespace chokepoint::cli {
 namespace {
+
+// Each design takes seconds and a column, so of more only the first is played in full.
+constexpr std::size_t kMostUnnamedDesigns = 4;
 
 // A text that is neither a result nor a scenario gets the errors that its name suggests.
 bool is_scenario(const std::filesystem::path& file, const std::string& text) {
@@ -149,12 +154,11 @@ void add_finding_playbacks(const ScenarioSource& source, const SearchArguments& 
   }
 }
 
-// Reviews each design. That takes seconds and a column each, so of many only the first is reviewed,
-// unless `--variant` names them. Beside a table of bad days, the user must ask for more than one,
-// and for more tested fixes than the first screen of `search` has.
+// Reviews each design; of many only the first, unless `--variant` names them. Beside a table of bad
+// days, the user must ask for more than one, and for more tested fixes than the first screen of
+// `search` has.
 void add_searches(const ScenarioSource& source, const ReportArguments& arguments,
                   const std::vector<v1::RunRecord>& runs, v1::Report& report, const Io& io) {
-  constexpr std::size_t kMostUnnamedDesigns = 4;
   const bool has_table = !arguments.against.empty();
   const bool reviews_each = has_table
                                 ? arguments.reviews_all
@@ -193,6 +197,23 @@ void hide_removed_examples(const v1::Scenario& base, v1::RunRecord& run) {
     const auto found = std::find(overrides.begin(), overrides.end(), removal_of_fault(fault.first));
     if (found != overrides.end()) overrides.erase(found);
   }
+}
+
+// The table behind the register of a scenario: that of its recurring faults, or else of the days of
+// design-review. A scenario that plays faults or switches of its own opens on those, and has none.
+Finding<v1::DesignTable> table_of_year(const ScenarioSource& source, const v1::Scenario& base,
+                                       CompareArguments designs,
+                                       const std::vector<v1::RunRecord>& runs, const Io& io) {
+  if (sim::has_only_recurring_faults(runs))
+    return table_of_recurring_faults(source, designs, runs, io);
+  if (source.is_imported() || !base.switches().empty() || base.capabilities().empty() ||
+      is_incident(base) || !std::ranges::all_of(runs, findings::has_no_fault))
+    return v1::DesignTable();
+  if (designs.variants.empty() && runs.size() > kMostUnnamedDesigns) designs.variants = {"base"};
+  designs.against = kDesignReview;
+  Finding<sim::Comparison> played = table_of_days({&source}, designs, io);
+  if (!played) return played.errors;
+  return played.value.table.has_risk_register() ? std::move(played.value.table) : v1::DesignTable();
 }
 
 // Its designs, its switches and what would take the designs down; on request, the year and real
@@ -238,8 +259,8 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
     hide_removed_examples(loaded.scenario, shown);
   }
   add_seed_warning(runs.front(), report, io);
-  if (runs.size() > 1 && arguments.against.empty()) {
-    const auto table = table_of_recurring_faults(source, designs, runs, io);
+  if (arguments.against.empty()) {
+    const auto table = table_of_year(source, loaded.scenario, designs, runs, io);
     if (!table) return fail(io, table);
     if (!table.value.days().empty()) *report.add_design_tables() = table.value;
   }
@@ -315,7 +336,7 @@ ReportArguments with_result_subfolders(const ReportArguments& given) {
   return arguments;
 }
 
-Finding<v1::DesignTable> table_against_days(const std::deque<ScenarioSource>& scenarios,
+Finding<sim::Comparison> table_against_days(const std::deque<ScenarioSource>& scenarios,
                                             const ReportArguments& arguments, v1::Report& report,
                                             const Io& io) {
   if (scenarios.empty())
@@ -378,7 +399,7 @@ Exit report_from(const ReportArguments& arguments, const Io& io) {
   if (!arguments.against.empty()) {
     const auto table = table_against_days(scenarios, arguments, report, io);
     if (!table) return fail(io, table);
-    *report.add_design_tables() = table.value;
+    *report.add_design_tables() = table.value.table;
   }
   if (!unshown.empty() && report.ByteSizeLong() == 0) return fail(io, unshown.back());
   for (const Error& why : unshown)
@@ -387,6 +408,10 @@ Exit report_from(const ReportArguments& arguments, const Io& io) {
     spdlog::warn("the page has no year: --year needs a scenario in which a fault has 'every'");
   if (arguments.has_outages && report.outage_reports().empty())
     spdlog::warn("--outages adds nothing: it needs a scenario with capabilities");
+  // The estimate of a year counts the same faults, and their overlaps too.
+  if (arguments.has_year && !report.years().empty() && arguments.against.empty()) {
+    for (v1::DesignTable& table : *report.mutable_design_tables()) table.clear_risk_register();
+  }
   add_overview_of_game_days(report);
   sim::add_variant_outcomes(*report.mutable_searches());
   report.set_title(arguments.title.empty() ? title_of(report) : arguments.title);

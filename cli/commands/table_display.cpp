@@ -6,7 +6,7 @@
 
 namespace chokepoint::cli {
 
-Result<v1::DesignTable> TableDisplay::play(sim::TableRequest request, sim::LimitDepth limits,
+Result<sim::Comparison> TableDisplay::play(sim::TableRequest request, sim::LimitDepth limits,
                                            bool shows_rows) {
   if (shows_rows && shows_rows_so_far(io_)) {
     request.on_news = [this](const sim::TableSoFar& so_far) {

@@ -13,7 +13,7 @@ class TableDisplay {
   explicit TableDisplay(const Io& io) : io_(io), playing_(io, "table") {}
 
   // `shows_rows`: the terminal gets the provisional table, if it can be redrawn there.
-  Result<v1::DesignTable> play(sim::TableRequest request, sim::LimitDepth limits, bool shows_rows);
+  Result<sim::Comparison> play(sim::TableRequest request, sim::LimitDepth limits, bool shows_rows);
 
  private:
   void draw_news();

@@ -1,21 +1,76 @@
 #include "cli/commands/year.h"
 
+#include <fmt/format.h>
+#include <spdlog/spdlog.h>
+
 #include <algorithm>
 #include <memory>
 
+#include "analysis/compare/days/table_register.h"
 #include "analysis/play/experiment/run_memory.h"
 #include "analysis/year/fault_verdicts.h"
 #include "analysis/year/verdict.h"
 #include "analysis/year/year.h"
 #include "analysis/year/year_bands.h"
 #include "base/processors.h"
+#include "cli/commands/compare_days.h"
 #include "cli/files/scenario_source.h"
+#include "cli/render/bands.h"
 #include "cli/render/json.h"
-#include "cli/render/year.h"
+#include "cli/render/register.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/progress.h"
+#include "cli/terminal/signals.h"
+#include "scenarios/loader/library.h"
 
 namespace chokepoint::cli {
+namespace {
+
+Exit show_year(const v1::YearReport& report, const YearArguments& arguments, bool misses_objective,
+               const Io& io) {
+  const Colour colour = colour_for(io.out);
+  const std::string text =
+      arguments.output == Output::json
+          ? message_json(report)
+          : register_text(report.risk_register(),
+                          {.shows_all = arguments.shows_all, .leads_with_first = true}, colour) +
+                range_bands(report.designs(0).range_bands(), colour);
+  if (Status printed = print(io.out, text); !printed) return fail(io, printed.error());
+  return misses_objective || sim::misses_slo(report) ? Exit::missed : Exit::met;
+}
+
+// Days take far longer than a few faults, so variants are played only on request.
+Exit year_of_days(const ScenarioSource& source, const YearArguments& arguments, const Io& io) {
+  if (arguments.against.empty())
+    spdlog::info(
+        "no fault says how often it happens, so the design meets the days of design-review");
+  const CompareArguments days{
+      .variants =
+          arguments.variants.empty() ? std::vector<std::string>{"base"} : arguments.variants,
+      .overrides = arguments.overrides,
+      .seed = arguments.seed,
+      .output = arguments.output,
+      .against = arguments.against.empty() ? std::string(kDesignReview) : arguments.against,
+      .needs_year = true};
+  source.warn_of_ignored_fields(days.variants, days.overrides);
+  const CancelOnCtrlC ctrl_c;
+  const Finding<sim::Comparison> played = table_of_days({&source}, days, io);
+  if (!played) return fail(io, played);
+  const v1::DesignTable& table = played.value.table;
+  if (table.has_days_left() || table.has_provisional_cells())
+    return show_table(table, table_screen(table, days, io), days, io).value_or(Exit::interrupted);
+  if (!table.has_risk_register()) {
+    return fail(
+        io, Error{.message = fmt::format("no day of {} applies to {}", days.against, source.name()),
+                  .hint = "give the design 'capabilities', or write faults with 'every'"});
+  }
+  const bool misses_objective = std::ranges::any_of(table.days(), [](const v1::TableDay& day) {
+    return day.cells(0).outcome() == v1::OUTCOME_MISSED;
+  });
+  return show_year(sim::year_of_table(played.value), arguments, misses_objective, io);
+}
+
+}  // namespace
 
 Finding<v1::YearReport> year_of_designs(const ScenarioSource& source,
                                         const YearArguments& arguments, const Io& io) {
@@ -42,7 +97,7 @@ Finding<v1::YearReport> year_of_designs(const ScenarioSource& source,
     if (Status added = sim::add_year_bands(loaded.scenario, options, *design); !added)
       design->add_caveats("The estimate has no bands: " + added.error().message + ".");
     if (report.designs().empty()) first = loaded.scenario;
-    sim::note_spared_parts(loaded.scenario, first, *design);
+    sim::compare_with_first(loaded.scenario, first, *design);
     design->set_variant(variant == "base" ? "" : variant);
     *report.add_designs() = *std::move(design);
   }
@@ -52,15 +107,15 @@ Finding<v1::YearReport> year_of_designs(const ScenarioSource& source,
 
 Exit year(const YearArguments& arguments, const Io& io) {
   const ScenarioSource source(arguments.file, io);
+  const LoadResult first = source.load(
+      {arguments.variants.empty() ? "" : arguments.variants.front(), arguments.overrides});
+  if (!first.errors.empty()) return fail(io, first.errors);
+  if (!arguments.against.empty() || sim::recurring_faults_in(first.scenario) == 0)
+    return year_of_days(source, arguments, io);
   source.warn_of_ignored_fields(source.variants_or_all(arguments.variants), arguments.overrides);
   const Finding<v1::YearReport> found = year_of_designs(source, arguments, io);
   if (!found) return fail(io, found);
-  const v1::YearReport& report = found.value;
-  const std::string text = arguments.output == Output::json ? message_json(report)
-                                                            : year_text(report, colour_for(io.out));
-  if (Status printed = print(io.out, text); !printed) return fail(io, printed.error());
-  const bool is_missed = std::ranges::any_of(report.designs(0).capabilities(), sim::misses_slo);
-  return is_missed ? Exit::missed : Exit::met;
+  return show_year(found.value, arguments, false, io);
 }
 
 }  // namespace chokepoint::cli

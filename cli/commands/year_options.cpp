@@ -11,22 +11,28 @@ Subcommand add_year(CLI::App& app) {
   YearArguments& arguments = *parsed;
   const auto flags = std::make_shared<OutputFlags>();
   CLI::App* command = app.add_subcommand(
-      "year", "Estimate availability, error budget and cost per year, with their causes");
+      "year", "Print the risk register: availability, yearly loss, and its causes");
   command->formatter(
       with_examples("  chokepoint year first\n"
+                    "  chokepoint year first --against design-review\n"
                     "  chokepoint year first --variant base --variant standby\n"
                     "  chokepoint year first --set faults.payment-down.every=30d\n",
-                    {"--variant", "--set", "--seeds", "--json"}));
+                    {"--against", "--all", "--variant", "--set", "--seeds", "--json"}));
   add_common(*command, arguments.file, arguments.overrides, arguments.seed, flags->is_json);
+  CLI::Option* against = add_against(*command, arguments.against);
+  against->description(
+      "Count these bad days instead of the file's faults (design-review, if no fault has 'every')");
+  command->add_flag("--all", arguments.shows_all, "List every risk");
   command
       ->add_option("--variant", arguments.variants,
-                   "Variant to simulate; repeatable (base and all variants)")
+                   "Variant to simulate; repeatable (base; with its own faults, all variants too)")
       ->type_name("NAME")
       ->allow_extra_args(false);
   command
       ->add_option("--seeds", arguments.seeds,
                    "Amount of simulation; more narrows the confidence interval (5)")
-      ->check(CLI::Range(1, 1000));
+      ->check(CLI::Range(1, 1000))
+      ->excludes(against);
   return {command, [parsed, flags](const Io& io) {
             parsed->output = flags->output();
             return year(*parsed, io);

@@ -52,33 +52,6 @@ std::string ranked_label(const v1::TableDesign& design) {
              : fmt::format("{} ({})", design.name(), design.title());
 }
 
-// A row for each design, and a column for each line on which they differ, the gravest first.
-std::string ranked_accounts(const v1::DesignTable& table, Colour colour) {
-  constexpr std::size_t kMostLines = 5;
-  std::vector<int> lines;
-  for (int line = 0; table.is_yearly() && line < table.designs(0).account_size(); ++line) {
-    const auto differs = [&](const v1::TableDesign& design) {
-      return design.account(line).amount_text() != table.designs(0).account(line).amount_text();
-    };
-    const bool is_price = table.designs(0).account(line).kind() == v1::AccountLine::KIND_PRICE;
-    if (!is_price && lines.size() < kMostLines && std::ranges::any_of(table.designs(), differs))
-      lines.push_back(line);
-  }
-  if (lines.empty()) return "";
-  Table grid(std::vector(lines.size() + 1, Align::left), Table::Narrowing::evenly);
-  std::vector<Cell> header = {{"In a year", Tone::strong}};
-  for (const int line : lines)
-    header.push_back({escape_line(table.designs(0).account(line).title()), Tone::strong});
-  grid.add(std::move(header));
-  for (const std::uint32_t position : table.ranking()) {
-    const v1::TableDesign& design = table.designs(static_cast<int>(position));
-    std::vector<Cell> row = {{escape_line(design.name())}};
-    for (const int line : lines) row.push_back({design.account(line).amount_text()});
-    grid.add(std::move(row));
-  }
-  return "\n" + grid.text(colour);
-}
-
 }  // namespace
 
 std::vector<std::string> days_gained(const v1::DesignTable& table, const v1::TableDesign& design) {
@@ -101,8 +74,7 @@ std::string design_ranking_text(const v1::DesignTable& table, bool has_details, 
                        width, holds, fails, wrap(escape_line(gains), room, 1).front());
   };
   std::string text =
-      ranked_accounts(table, colour) + "\n" +
-      line("", "holds", "FAILS", fmt::format("better than {} on", table.designs(0).name()));
+      "\n" + line("", "holds", "FAILS", fmt::format("better than {} on", table.designs(0).name()));
   for (const std::uint32_t position : table.ranking()) {
     const v1::TableDesign& design = table.designs(static_cast<int>(position));
     const std::vector<std::string> days = days_gained(table, design);

@@ -13,6 +13,7 @@
 #include "cli/render/design_ranking.h"
 #include "cli/render/finding_text.h"
 #include "cli/render/markdown_text.h"
+#include "cli/render/register.h"
 #include "cli/render/table.h"
 
 namespace chokepoint::cli {
@@ -64,24 +65,6 @@ std::vector<std::string> differences_on(const v1::DesignTable& table, int day, i
   return texts;
 }
 
-// A row for each line of the account. A table without frequencies shows only the price.
-std::string account_text(const v1::DesignTable& table, int first, int end, Colour colour) {
-  if (!table.is_yearly() || table.designs(first).account().empty()) return "";
-  Table grid(std::vector(static_cast<std::size_t>(end - first) + 1, Align::left),
-             Table::Narrowing::evenly);
-  std::vector<std::vector<Cell>> rows = {{{"In a year", Tone::strong}}};
-  for (const v1::AccountLine& line : table.designs(first).account())
-    rows.push_back({{escape_line(line.title())}});
-  for (int design = first; design < end; ++design) {
-    rows.front().push_back({escape_line(table.designs(design).name()), Tone::strong});
-    std::size_t row = 0;
-    for (const v1::AccountLine& line : table.designs(design).account())
-      rows[++row].push_back({line.amount_text()});
-  }
-  for (std::vector<Cell>& row : rows) grid.add(std::move(row));
-  return "\n" + grid.text(colour);
-}
-
 // The days on which these designs differ come first, each with the reasons below it.
 std::string columns_text(const v1::DesignTable& table, int first, int end, Colour colour) {
   constexpr std::size_t kTitleWidth = 34;
@@ -121,11 +104,10 @@ std::string columns_text(const v1::DesignTable& table, int first, int end, Colou
     });
     for (const std::string& why : reasons) grid.add_remark({escape_line(why), Tone::dim});
   }
-  if (has_prices(table) && !table.is_yearly())
+  if (has_prices(table))
     add_row({"price a year", Tone::dim},
             [&](int design) { return Cell{stated_price(table.designs(design))}; });
-  std::string text = account_text(table, first, end, colour);
-  if (grid.size() > 1) text += "\n" + grid.text(colour);
+  std::string text = grid.size() > 1 ? "\n" + grid.text(colour) : "";
   if (equal.is_empty()) return text;
   const char* const heading = end - first == 2 ? "The same in both" : "The same in all three";
   return fmt::format("{}\n  {}\n{}", text, paint(heading, Tone::strong, colour),
@@ -275,7 +257,9 @@ std::string design_table_markdown(const v1::DesignTable& table) {
   std::string text =
       fmt::format("**{}:** {}\n\n{}{}\n{}\n", table.has_observed() ? "Game days" : "Designs",
                   markdown_literal(table.headline()),
-                  table.designs_size() > kDesignsSideBySide ? design_ranking_markdown(table) : "",
+                  table.has_risk_register() ? register_markdown(table.risk_register())
+                  : table.designs_size() > kDesignsSideBySide ? design_ranking_markdown(table)
+                                                              : "",
                   header, rule);
   for (const v1::TableDay& day : table.days()) {
     text += fmt::format("| {} |", markdown_cell(day.title()));
@@ -287,15 +271,6 @@ std::string design_table_markdown(const v1::DesignTable& table) {
     text += "\n";
   }
   if (has_prices(table)) text += prices + "\n";
-  if (table.is_yearly() && !table.designs(0).account().empty()) {
-    text += fmt::format("\n| in a year{}\n{}\n", header.substr(1), rule);
-    for (int line = 0; line < table.designs(0).account_size(); ++line) {
-      text += fmt::format("| {} |", markdown_cell(table.designs(0).account(line).title()));
-      for (const v1::TableDesign& design : table.designs())
-        text += fmt::format(" {} |", markdown_cell(design.account(line).amount_text()));
-      text += "\n";
-    }
-  }
   for (int note = 0; note < table.notes_size(); ++note)
     text += fmt::format("\n\\[{}\\] {}\n", note + 1, markdown_literal(table.notes(note)));
   for (const std::string& remark : table.remarks()) text += "\n" + markdown_literal(remark) + "\n";

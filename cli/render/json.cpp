@@ -24,6 +24,12 @@ std::string error_json(std::string_view message) {
   return "{\"error\":" + json_text(message) + "}";
 }
 
+// JSON has line breaks only between its tokens.
+std::string json_line(std::string json) {
+  std::erase(json, '\n');
+  return json + "\n";
+}
+
 std::string message_json(const google::protobuf::Message& message) {
   return json_text(message) + "\n";
 }

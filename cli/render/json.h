@@ -30,4 +30,7 @@ std::string reports_json(const std::vector<v1::SearchReport>& reports);
 // JSON lines: one event of the record a line, in order of time.
 std::string events_jsonl(const v1::RunRecord& record);
 
+// The same JSON as one line of a stream.
+std::string json_line(std::string json);
+
 }  // namespace chokepoint::cli

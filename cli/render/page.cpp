@@ -184,7 +184,8 @@ Result<std::string> report_page(v1::Report report) {
   add_run_findings(report);
   for (v1::YearReport& year : *report.mutable_years()) {
     for (v1::YearOfDesign& design : *year.mutable_designs()) {
-      for (v1::Judgement& judgement : *design.mutable_judgements()) drop_unshown(judgement);
+      design.clear_judgements();
+      design.clear_risks();
     }
   }
   for (int position = 0; position < report.runs_size(); ++position) {

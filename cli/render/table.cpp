@@ -73,7 +73,8 @@ std::size_t break_point(std::string_view text, std::size_t width) {
 std::size_t narrowed_next(const std::vector<std::size_t>& widths, Table::Narrowing narrowing) {
   if (narrowing == Table::Narrowing::last_first && widths.back() > kLastNarrowest)
     return widths.size() - 1;
-  const auto rest = std::max_element(widths.begin() + 1, widths.end());
+  const auto rest = std::max_element(
+      widths.begin() + (narrowing == Table::Narrowing::widest ? 0 : 1), widths.end());
   const auto widest = rest != widths.end() && *rest > kRestNarrowest
                           ? rest
                           : std::max_element(widths.begin(), widths.end());

@@ -21,7 +21,8 @@ enum class Align { left, right };
 class Table {
  public:
   // `evenly`: the widest column but the first gives way, as suits columns of the same kind.
-  enum class Narrowing { last_first, evenly };
+  // `widest`: so does the first.
+  enum class Narrowing { last_first, evenly, widest };
 
   // Every row has one cell for each column.
   explicit Table(std::vector<Align> columns, Narrowing narrowing = Narrowing::last_first);

@@ -23,6 +23,7 @@
 #include "cli/render/json.h"
 #include "cli/render/mistakes.h"
 #include "cli/render/page.h"
+#include "cli/studio/registers.h"
 #include "cli/studio/reviews.h"
 #include "import/draft/draft.h"
 #include "import/draft/earlier_names.h"
@@ -107,10 +108,10 @@ std::string comparison_answer(const v1::StudioSearch& question, const std::strin
   const std::unique_ptr<std::FILE, int (*)(std::FILE*)> silence(std::fopen("/dev/null", "w"),
                                                                 std::fclose);
   if (silence == nullptr) return error_json("cannot open /dev/null");
-  const Finding<v1::DesignTable> table =
+  const Finding<sim::Comparison> table =
       table_of_days({&source}, {.variants = {"base", question.variant()}},
                     {.out = silence.get(), .err = silence.get()});
-  return table ? message_json(table.value) : error_json(table.errors.front().message);
+  return table ? message_json(table.value.table) : error_json(table.errors.front().message);
 }
 
 std::string import_files(const v1::StudioImport& question, const std::string& name) {
@@ -163,6 +164,10 @@ std::string answer_to(const std::string& request, const std::string& name,
     case Question::review:
       return answer<v1::StudioSearch>(json, name, [&](const auto& question, const auto& file) {
         return review_updates(question, file, send);
+      });
+    case Question::risks:
+      return answer<v1::StudioSearch>(json, name, [&](const auto& question, const auto& file) {
+        return register_updates(question, file, send);
       });
     case Question::compare:
       return answer<v1::StudioSearch>(json, name, comparison_answer);

@@ -8,15 +8,14 @@
 
 namespace chokepoint::cli {
 
-enum class Question : char { run = 'r', import = 'i', review = 'v', compare = 'c' };
+enum class Question : char { run = 'r', import = 'i', review = 'v', compare = 'c', risks = 'k' };
 
 // What is sent to a worker: the question, then the JSON of a StudioRun, StudioSearch or
 // StudioImport.
 std::string request_of(Question question, std::string_view json);
 
 // The JSON of a StudioAnswer, a DesignTable, a StudioFile, or {"error": ...}.
-// `name` is the scenario's file. A review is a search that sends StudioReviewUpdates, one on each
-// line.
+// `name` is the scenario's file. A review and a register send their updates, one on each line.
 std::string answer_to(const std::string& request, const std::string& name,
                       const Workers::Send& send = {});
 

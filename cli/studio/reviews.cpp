@@ -15,12 +15,6 @@
 namespace chokepoint::cli {
 namespace {
 
-// JSON has line breaks only between its tokens.
-std::string json_line(std::string json) {
-  std::erase(json, '\n');
-  return json + "\n";
-}
-
 // `options` has only what watches the search.
 Result<v1::SearchReport> studio_review(const v1::StudioSearch& question, const std::string& name,
                                        sim::SearchOptions options) {

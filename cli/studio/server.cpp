@@ -160,9 +160,14 @@ struct StudioServer::Parts {
     add("/api/run", Question::run);
     add("/api/compare", Question::compare);
     add("/api/import", Question::import);
-    http.Post("/api/review",
-              guarded([this](const httplib::Request& request, httplib::Response& response) {
-                const auto stream = [this, asked = request_of(Question::review, request.body)](
+    add_stream("/api/review", Question::review);
+    add_stream("/api/register", Question::risks);
+  }
+
+  void add_stream(const char* path, Question question) {
+    http.Post(path, guarded([this, question](const httplib::Request& request,
+                                             httplib::Response& response) {
+                const auto stream = [this, asked = request_of(question, request.body)](
                                         std::size_t, httplib::DataSink& to) {
                   // The page notices a crash by the missing last line.
                   (void)workers.ask(asked, [&](std::string_view part) {

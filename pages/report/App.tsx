@@ -1,10 +1,13 @@
 // The report: one section for each kind of data that it contains.
-import type { ComponentChildren } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { type ComponentChildren, createContext, Fragment } from 'preact';
+import { useContext, useMemo } from 'preact/hooks';
+import type { RiskRegister, YearReport } from '../generated/schema.ts';
 import type { AssessedReport, AssessedRun } from '../records/read.ts';
 import { has_review, type ReviewedDesign, sections_of } from '../records/reviews.ts';
 import { examples_in } from '../records/year.ts';
+import { Register } from '../register/Register.tsx';
 import { list_of } from '../text/names.ts';
+import { Bands } from '../view/Bands.tsx';
 import { Concentration } from '../view/Concentration.tsx';
 import { Expectations } from '../view/Expectations.tsx';
 import { GameDay } from '../view/GameDay.tsx';
@@ -13,13 +16,21 @@ import { Replays } from '../view/Replays.tsx';
 import { Reproduce } from '../view/Reproduce.tsx';
 import { Review, type StagedDesign } from '../view/Review.tsx';
 import { Sweep } from '../view/Sweep.tsx';
-import { Year } from '../view/Year.tsx';
 import { Account, StoredStory } from './Account.tsx';
 import { DesignTable } from './DesignTable.tsx';
+import { Example } from './Example.tsx';
 import { OwnFaults } from './OwnFaults.tsx';
-import { Register } from './Register.tsx';
 import { Story } from './Story.tsx';
 import { has_happened, SwitchStage } from './Switchboard.tsx';
+
+/** A risk register has the title of the page. */
+const IsTitled = createContext(false);
+
+function Year({ year, leads }: { year: YearReport; leads: boolean }) {
+  return <>{year.risk_register && <Register register={year.risk_register} leads={leads} />}<Bands bands={year.designs[0]?.range_bands} /></>;
+}
+
+const is_told = (report: AssessedReport, scenario: string) => report.stories.some((one) => one.scenario === scenario && (one.is_incident || one.replaces_review));
 
 /** Runs of the same scenario are designs to compare. */
 function by_scenario(runs: AssessedRun[]): AssessedRun[][] {
@@ -61,6 +72,7 @@ interface ReviewsProps {
 
 /** The reviews of one scenario. */
 function Reviews({ sections, records, leads, stage, staged }: ReviewsProps) {
+  const is_titled = useContext(IsTitled);
   if (sections.length === 0) return null;
   const searched = sections.flat().map(({ search }) => search.variant);
   const others = [...new Set(records.map(({ variant }) => variant))].filter((variant) => !searched.includes(variant));
@@ -69,7 +81,7 @@ function Reviews({ sections, records, leads, stage, staged }: ReviewsProps) {
     <>
       {leads && <ReviewHead designs={sections[0]} />}
       {sections.map((designs, i) => (
-        <Review key={i} designs={designs} is_first={leads && i === 0} stage={i === 0 && stage} staged={i === 0 ? staged : undefined}>
+        <Review key={i} designs={designs} is_first={leads && i === 0 && !is_titled} stage={i === 0 && stage} staged={i === 0 ? staged : undefined}>
           {leads && i === 0 && own_faults}
           {i === 0 && others.length > 0 && (
             <p class="review-unsearched soft">Not reviewed: {list_of(others.map((variant) => variant || 'base'))}. They may do better; choose designs with <code>--variant</code>.</p>
@@ -111,7 +123,7 @@ function ScenarioPart({ report, records }: { report: AssessedReport; records: As
   if (story_leads) {
     const title = has_happened(told) ? 'The replay in detail' : 'The run in detail';
     const detail = year
-      ? <Register {...year} records={records} comparison={comparison} is_first={false}>{null}</Register>
+      ? <><Year year={year.year} leads={false} /><Example faults={year.faults} records={records} comparison={comparison} /></>
       : <Story records={records} comparison={comparison} title={title} />;
     const concentration = report.concentrations.find((one) => one.title === scenario);
     const market = concentration && <Concentration result={concentration} leads={false} />;
@@ -139,10 +151,7 @@ function ScenarioPart({ report, records }: { report: AssessedReport; records: As
       </>
     );
   }
-  if (year) {
-    const register = <Register {...year} records={records} comparison={comparison} is_first={!leads}>{!leads && reviews}</Register>;
-    return <>{leads && reviews}{register}{account}</>;
-  }
+  if (year) return <>{reviews}<Example faults={year.faults} records={records} comparison={comparison} />{account}</>;
   // Without variants, the switches are what would help, so their picture opens the review.
   const review_with = (stage: ComponentChildren, staged: StagedDesign) => (switched && records.length === 1
     ? <><Reviews sections={sections} records={records} leads stage={<SwitchStage story={switched} prefix={prefix} is_titled />} />{account_with()}</>
@@ -175,7 +184,7 @@ function OnRequest({ report }: { report: AssessedReport }) {
   if (!has_no_year && !has_no_outages) return null;
   return (
     <p class="on-request hint">
-      {has_no_year && <><code>chokepoint report --year</code> adds the downtime and losses of an average year. </>}
+      {has_no_year && <><code>chokepoint report --year</code> also counts faults that overlap. </>}
       {has_no_outages && <><code>chokepoint report --outages</code> adds replays of real outages.</>}
     </p>
   );
@@ -196,20 +205,33 @@ export function App({ report }: { report: AssessedReport }) {
   const unfolded = scenarios.filter((records) => !is_folded(report, records[0]!.scenario));
   // A title of the user's own comes first.
   const table_leads = scenarios.length === 0 && has_table(lone_reviews[0] ?? []) && report.title === lone_searches[0].scenario;
+  const first_years = report.years.filter(({ scenario }) => !is_told(report, scenario));
+  const registers = [...first_years, ...report.design_tables].flatMap(({ risk_register }) => risk_register ?? []);
+  // A title of the user's own comes first.
+  const is_titled = registers.length > 0 && (scenarios.length > 0 || ['Chokepoint', first_years[0]?.scenario].includes(report.title));
+  const leads = (register?: RiskRegister) => is_titled && register === registers[0];
   return (
     <main>
-      {scenarios.length === 0 && !table_leads && report.concentrations.length === 0 && <Title text={report.title || 'Chokepoint'} />}
-      {report.design_tables.map((table, i) => <DesignTable key={i} table={table} />)}
-      {scenarios.map((records) => (
-        <ScenarioPart key={records[0]!.scenario} report={report} records={records} />
-      ))}
+      {scenarios.length === 0 && !table_leads && !is_titled && report.concentrations.length === 0 && <Title text={report.title || 'Chokepoint'} />}
+      {first_years.map((year, i) => <Year key={i} year={year} leads={leads(year.risk_register)} />)}
+      {report.design_tables.map((table, i) => (table.risk_register ? (
+        <Fragment key={i}>
+          <Register register={table.risk_register} leads={leads(table.risk_register)} />
+          <details class="day-table"><summary>Each day of each design, with its run</summary><DesignTable table={table} /></details>
+        </Fragment>
+      ) : <DesignTable key={i} table={table} />))}
+      <IsTitled.Provider value={is_titled}>
+        {scenarios.map((records) => (
+          <ScenarioPart key={records[0]!.scenario} report={report} records={records} />
+        ))}
+      </IsTitled.Provider>
       {lone_stories.map((story, i) => <StoredStory key={i} story={story} />)}
       {scenarios.length === 0 && report.concentrations.map((result, i) => <Concentration key={i} result={result} leads />)}
       {lone_reviews.map((sections, i) => (
         <Reviews key={i} sections={sections} records={[]} leads={table_leads && i === 0} />
       ))}
-      {report.years.filter((year) => !opening_year(report, year.scenario)).map((year, i) => (
-        <Year key={i} year={year} currency={year.currency} />
+      {report.years.filter(({ scenario }) => is_told(report, scenario) && !opening_year(report, scenario)).map((year, i) => (
+        <Year key={i} year={year} leads={false} />
       ))}
       {report.outage_reports.map((outages, i) => (
         <Replays key={i} report={outages} />

@@ -64,7 +64,7 @@ export function DesignTable({ table }: { table: Table }) {
       {is_ranked && <DesignRanking table={table} order={order} chosen={chosen} choose={choose} />}
       {days.length > 0 && (
         <div ref={grid}>
-          <AccountBars table={table} shown={shown} />
+          {!table.risk_register && <AccountBars table={table} shown={shown} />}
           <DayGrid
             columns={shown.map((design) => table.designs[design]).map(({ name, price, currency }) => ({ title: name, detail: price === undefined ? '' : yearly_price(price, currency) }))}
             rows={days.map(({ name, title }) => ({ title, detail: table.worse_days.includes(name) ? 'worse than last time' : '' }))}

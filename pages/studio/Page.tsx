@@ -25,7 +25,7 @@ export interface PageProps {
 
 type Tab = 'text' | View;
 
-const TABS: { value: Tab; text: string }[] = [{ value: 'text', text: 'Text' }, { value: 'review', text: 'Review' }, { value: 'run', text: 'One run' }];
+const TABS: { value: Tab; text: string }[] = [{ value: 'text', text: 'Text' }, { value: 'risks', text: 'Risks' }, { value: 'review', text: 'Review' }, { value: 'run', text: 'One run' }];
 
 export function Page({ studio, guide, view, document }: PageProps) {
   const shown = useSignal<View | undefined>(undefined);
@@ -36,7 +36,7 @@ export function Page({ studio, guide, view, document }: PageProps) {
   useSignalEffect(() => {
     // As in the report, an incident opens with its run. Its edits are reviewed once somebody has asked for the review.
     const record = studio.run.value?.record;
-    if (record && !shown.value) shown.value = record.design?.incident || record.findings.capabilities.length === 0 ? 'run' : 'review';
+    if (record && !shown.value) shown.value = record.design?.incident || record.findings.capabilities.length === 0 ? 'run' : 'risks';
     if (shown.value === 'review') search.follows_text.value = true;
   });
   const choose = (tab: Tab) => {
@@ -73,7 +73,7 @@ export function Page({ studio, guide, view, document }: PageProps) {
     <div class="studio" data-tab={shows_text.value ? 'text' : 'picture'}>
       <Bar studio={studio} document={document} />
       <nav class="tabs" aria-label="View">
-        <Switch<Tab> label="View" choices={TABS} chosen={shows_text.value ? 'text' : (shown.value ?? 'review')} choose={choose} />
+        <Switch<Tab> label="View" choices={TABS} chosen={shows_text.value ? 'text' : (shown.value ?? 'risks')} choose={choose} />
       </nav>
       <section class="text" aria-label="Text">
         <Editor view={view} />

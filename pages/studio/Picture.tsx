@@ -15,12 +15,13 @@ import type { Guide } from './schema/guide.ts';
 import type { Search } from './search.ts';
 import { Spoken } from './Spoken.tsx';
 import type { Studio } from './studio.ts';
+import { StudioRegister } from './StudioRegister.tsx';
 import { StudioReview } from './StudioReview.tsx';
 import { edit_design, StudioStage } from './StudioStage.tsx';
 import { Trials } from './trials.ts';
 import type { Dial } from './trials.ts';
 
-export type View = 'review' | 'run';
+export type View = 'risks' | 'review' | 'run';
 
 export interface PictureProps {
   studio: Studio;
@@ -41,7 +42,7 @@ export function Picture({ studio, guide, view, search, applied, shown, show }: P
       {!run && !studio.has_errors.value && <p class="hint">Simulating…</p>}
       {run && shown && (
         <div class={state} data-digest={run.record.digest} data-provisional={run.is_provisional || undefined}>
-          <Comparison studio={studio} />
+          {shown === 'risks' ? <StudioRegister studio={studio} /> : <Comparison studio={studio} />}
           {shown === 'run' && <OneRun record={run.record} search={search} studio={studio} view={view} guide={guide} />}
           <div hidden={shown !== 'review'}>
             <StudioReview studio={studio} search={search} view={view} record={run.record} applied={applied} show_run={() => show('run')} />

@@ -1,5 +1,5 @@
 // What the page asks the program that serves it. The messages are those of page.proto.
-import type { DesignTable, Mistake, StudioAnswer, StudioFile, StudioReviewUpdate, StudioRun } from '../generated/schema.ts';
+import type { DesignTable, Mistake, StudioAnswer, StudioFile, StudioRegisterUpdate, StudioReviewUpdate, StudioRun } from '../generated/schema.ts';
 import type { AssessedRun } from '../records/read.ts';
 import type { Schema } from './schema/guide.ts';
 
@@ -63,9 +63,15 @@ export async function simulate(question: Question, signal?: AbortSignal): Promis
 
 export const compare = (text: string, variant: string): Promise<DesignTable> => request<DesignTable>('/api/compare', { text, variant });
 
-/** The updates of a search as they come; the last has the finished review. The signal stops the search. */
-export async function* review(text: string, variant: string, seeks_all_limits: boolean, signal: AbortSignal): AsyncGenerator<StudioReviewUpdate> {
-  const reply = await reply_to('/api/review', { text, variant, max_failures: 2, seeks_all_limits }, signal);
+export const review = (text: string, variant: string, seeks_all_limits: boolean, signal: AbortSignal): AsyncGenerator<StudioReviewUpdate> =>
+  updates('/api/review', { text, variant, max_failures: 2, seeks_all_limits }, signal);
+
+export const risk_register = (text: string, variant: string, signal: AbortSignal): AsyncGenerator<StudioRegisterUpdate> =>
+  updates('/api/register', { text, variant }, signal);
+
+/** The updates of long work as they come; the last has its result. The signal stops the work. */
+async function* updates<Update extends { progress: number }>(path: string, message: unknown, signal: AbortSignal): AsyncGenerator<Update> {
+  const reply = await reply_to(path, message, signal);
   const reader = reply.body!.pipeThrough(new TextDecoderStream()).getReader();
   let rest = '';
   let progress = 0;
@@ -73,13 +79,13 @@ export async function* review(text: string, variant: string, seeks_all_limits: b
     const lines = (rest + part.value).split('\n');
     rest = lines.pop()!;
     for (const line of lines) {
-      const update: StudioReviewUpdate & { error?: string } = JSON.parse(line);
+      const update: Update & { error?: string } = JSON.parse(line);
       if (update.error) throw new Refused(422, update.error);
       progress = update.progress;
       yield update;
     }
   }
-  if (progress < 1) throw new Refused(500, 'The search ended early. The terminal of the studio may show why.');
+  if (progress < 1) throw new Refused(500, 'The work ended early. The terminal of the studio may show why.');
 }
 
 /** A draft from traces, manifests and metrics. `text` is what the page has now: an earlier draft is updated. */

@@ -61,8 +61,8 @@ const LibraryScenario& library_bad_days() {
 }
 
 Result<const LibraryScenario*> find_in_library(std::string_view name) {
-  static const LibraryScenario review = {.name = "design-review",
-                                         .full_name = "design-review",
+  static const LibraryScenario review = {.name = kDesignReview,
+                                         .full_name = kDesignReview,
                                          .kind = "bad_days",
                                          .file = "../design-review.yaml",
                                          .summary = "The bad days for a choice between designs",

@@ -22,6 +22,9 @@ struct LibraryScenario {
 // In the order of scenarios/library.cmake.
 const std::vector<LibraryScenario>& library();
 
+// The list whose days stand for a year.
+inline constexpr std::string_view kDesignReview = "design-review";
+
 // The default file of bad days. Such files are not part of that list, but the functions below find
 // them.
 const LibraryScenario& library_bad_days();

@@ -46,6 +46,7 @@ class ComponentCheck {
              {"'one_place' needs the places to choose from", "write 'in: [zone-a, zone-b]'"});
     }
     check_replicas(v_, c_, path_);
+    check_price_and_risks();
     check_agreement();
     check_renewal();
     check_replica_amount("scheduling", "disruption_budget", c_.scheduling().disruption_budget());
@@ -234,6 +235,25 @@ class ComponentCheck {
     v_.read.refuse(path_ / "funds" / "bounty", {"floor", "cap"},
                    {fmt::format("'floor' ({}) must be at most 'cap' ({})",
                                 money(funds.bounty().floor()), money(funds.bounty().cap()))});
+  }
+
+  void check_price_and_risks() const {
+    const auto is_written = [&](const char* field) {
+      return v_.read.is_written(path_ / "price" / field);
+    };
+    if (c_.has_price() && !c_.price().has_per_replica() && !c_.price().has_per_call() &&
+        c_.price().per_year() <= 0 && !is_written("per_year") &&
+        (is_written("grade") || is_written("source"))) {
+      refuse({"price"}, {"the price has no amount", "add 'per_year', 'per_replica' or 'per_call'"});
+    }
+    constexpr double kShortestInterval = 3600;
+    for (const std::string& day : sorted_names(c_.risks())) {
+      const v1::RiskFrequency& risk = c_.risks().at(day);
+      if (!risk.has_every() || risk.every() >= kShortestInterval) continue;
+      v_.read.refuse(path_ / "risks", {day},
+                     {fmt::format("no bad day comes every {}", exact_duration(risk.every())),
+                      "write at least an hour; six months are '6mo'"});
+    }
   }
 
   const Validation& v_;

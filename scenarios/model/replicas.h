@@ -1,6 +1,7 @@
 #pragma once
 // Which components run on machines of their own, and where the others stand.
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,11 @@ namespace chokepoint {
 // machines that choose between them.
 inline bool has_replicas(const v1::Component& spec) {
   return spec.members().empty() && (spec.one_of().empty() || spec.replicas().is_stated());
+}
+
+// The replicas that run all the time, including those of a standby.
+inline std::uint32_t replica_count(const v1::Component& spec) {
+  return has_replicas(spec) ? spec.replicas().least() * (spec.has_standby() ? 2 : 1) : 0;
 }
 
 // Callers ask it which alternative to use and keep the answer, as with DNS. The `ttl` of a cache is

@@ -10,6 +10,7 @@
 #include "base/sorted.h"
 #include "scenarios/model/measures.h"
 #include "scenarios/model/value_label.h"
+#include "sim/users/price.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -170,6 +171,7 @@ void add_harm_to_components(const Sources& from, v1::RunRecord& record) {
 void add_components(const Sources& from, v1::RunRecord& record) {
   Writer writer(record, "component");
   const double horizon = record.horizon_s();
+  const std::map<std::string, double> prices = prices_of(from.world.scenario);
   for (const auto& [name, component] : from.components.all()) {
     const Tally::OfComponent& sums = from.tally.component(name);
     writer.add("downtime", name, sums.down_time);
@@ -180,9 +182,7 @@ void add_components(const Sources& from, v1::RunRecord& record) {
       writer.add("replicas_off_peak", name, sums.most_off);
       writer.add("all_on", name, std::min(1.0, sums.all_on_time / horizon));
     }
-    if (component->spec().has_price()) {
-      writer.add("price_per_year", name, component->spec().price().per_year());
-    }
+    if (prices.contains(name)) writer.add("price_per_year", name, prices.at(name));
     add_own_measures(writer, *component);
     const traffic::StationTotals& station = from.requests.of_component(name);
     if (station.arrived <= 0) continue;

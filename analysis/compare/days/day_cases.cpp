@@ -8,9 +8,11 @@
 #include <iterator>
 #include <limits>
 #include <map>
-#include <set>
+#include <optional>
+#include <span>
 #include <utility>
 
+#include "analysis/compare/days/target_samples.h"
 #include "analysis/compare/days/targets.h"
 #include "analysis/design/failures/control_graph.h"
 #include "analysis/design/failures/data_stores.h"
@@ -19,6 +21,7 @@
 #include "analysis/judge/record/played_design.h"
 #include "analysis/judge/record/reading.h"
 #include "analysis/play/experiment/experiment.h"
+#include "analysis/register/frequency.h"
 #include "base/sorted.h"
 #include "scenarios/model/defects.h"
 #include "scenarios/model/names.h"
@@ -36,6 +39,7 @@ struct DayCase {
   std::vector<std::string> faults = {};  // their names
   std::string target = {};               // the choices, for readers
   double weight = 1;
+  std::vector<std::string> stated_by = {};  // see TargetHarm
 };
 
 struct DayCases {
@@ -54,25 +58,14 @@ struct WeightedChoice {
   double weight = 1;
 };
 
-double copies_in(const std::vector<DayTarget>& subset) {
-  double copies = 1;
-  for (const DayTarget& target : subset) copies *= target.copies;
-  return copies;
-}
-
-// The ways to choose `count` targets, or all if there are fewer. It stops beyond kMostCases.
-std::vector<std::vector<DayTarget>> subsets_of(const std::vector<DayTarget>& targets,
-                                               std::size_t count) {
-  std::vector<int> is_chosen(targets.size());
-  std::fill_n(is_chosen.begin(), std::min(count, targets.size()), 1);
-  std::vector<std::vector<DayTarget>> subsets;
-  do {
-    std::vector<DayTarget>& subset = subsets.emplace_back();
-    for (std::size_t index = 0; index < targets.size(); ++index) {
-      if (is_chosen[index] != 0) subset.push_back(targets[index]);
-    }
-  } while (subsets.size() <= kMostCases && std::ranges::prev_permutation(is_chosen).found);
-  return subsets;
+// Its component, or the `one_of` that has that component as an alternative.
+std::string family_of(const v1::Scenario& design, const DayTarget& target) {
+  std::string owner = owner_of(design, target.names.front());
+  for (const std::string& name : sorted_names(design.components())) {
+    if (std::ranges::count(design.components().at(name).one_of(), owner, &v1::Choice::name) > 0)
+      return name;
+  }
+  return owner.empty() ? target.label : owner;
 }
 
 // The design's own events keep their names but lose their times, as in a search.
@@ -99,6 +92,7 @@ class DayCaseMaker {
                   .target = label_of(choice),
                   .weight = weight};
       add_objectives(one);
+      apply_stated_frequency(choice, one);
       for (int number = 0; number < day_.spec.phases_size(); ++number) {
         add_phase_faults(number, choice, one);
         if (one.faults.empty()) cases_.lacks_first_phase = true;
@@ -139,7 +133,7 @@ class DayCaseMaker {
   // Equal selectors in several phases make one choice. `any` sorts before `another`.
   std::vector<WeightedChoice> choices() {
     std::map<TargetSelector, std::size_t> wanted;
-    std::set<TargetSelector> released;
+    std::map<TargetSelector, std::vector<DayTarget>> special;
     for (const v1::Fault& phase : day_.spec.phases()) {
       std::vector<std::string> words(phase.in().begin(), phase.in().end());
       words.insert(words.end(), state_of(phase).of->of().begin(), state_of(phase).of->of().end());
@@ -148,7 +142,9 @@ class DayCaseMaker {
         if (!is_selector(word)) continue;
         const TargetSelector selector = *parse_selector(word);
         if (phase.has_bad_version() && selector.kind == TargetKind::service)
-          released.insert(selector);
+          special[selector] = targets_of_release(design_);
+        if (phase.has_destroyed() && selector.kind == TargetKind::database)
+          special[selector] = targets_of_data_loss(design_);
         wanted[selector] =
             selector.scope == SelectorScope::all ? std::numeric_limits<int>::max() : selector.count;
       }
@@ -163,8 +159,8 @@ class DayCaseMaker {
           (day_.spec.phases_size() > 1 || day_.tries_each_machine))
         ++of_kind;
       all = extended(all, selector,
-                     released.contains(selector) ? targets_of_release(design_)
-                                                 : targets_of_kind(design_, selector.kind, of_kind),
+                     special.contains(selector) ? special.at(selector)
+                                                : targets_of_kind(design_, selector.kind, of_kind),
                      count);
     }
     return all;
@@ -186,30 +182,63 @@ class DayCaseMaker {
   std::vector<WeightedChoice> extended(const std::vector<WeightedChoice>& choices,
                                        const TargetSelector& selector,
                                        const std::vector<DayTarget>& targets, std::size_t count) {
-    std::vector<WeightedChoice> longer;
+    struct Extension {
+      const WeightedChoice* so_far;
+      std::vector<const DayTarget*> added;
+      double weight;
+    };
+    std::vector<Extension> all;
     for (const WeightedChoice& so_far : choices) {
-      std::vector<DayTarget> open = targets;
-      std::erase_if(open, [&](const DayTarget& target) {
-        return selector.scope == SelectorScope::another &&
-               std::ranges::any_of(so_far.choice, [&](const auto& made) {
-                 return std::ranges::count(made.second, target.label, &DayTarget::label) > 0;
-               });
-      });
-      std::vector<std::vector<DayTarget>> subsets = subsets_of(open, count);
-      double shared_by = 0;
-      for (const std::vector<DayTarget>& subset : subsets) shared_by += copies_in(subset);
-      if (has_frequency_per_target(selector)) shared_by = 1;
-      for (std::vector<DayTarget>& subset : subsets) {
-        if (longer.size() == kMostCases) {
-          cases_.is_complete = false;
-          return longer;
-        }
-        WeightedChoice& added = longer.emplace_back(so_far);
-        added.weight *= copies_in(subset) / shared_by;
-        added.choice[selector] = std::move(subset);
+      std::vector<const DayTarget*> open;
+      std::vector<std::string> families;
+      for (const DayTarget& target : targets) {
+        const auto has_it = [&](const auto& made) {
+          return std::ranges::count(made.second, target.label, &DayTarget::label) > 0;
+        };
+        if (selector.scope == SelectorScope::another && std::ranges::any_of(so_far.choice, has_it))
+          continue;
+        open.push_back(&target);
+        families.push_back(count > 1 ? family_of(design_, target) : "");
       }
+      const std::size_t first = all.size();
+      double shared_by = 0;
+      for (const TargetSet& set : sets_of_targets(families, count)) {
+        cases_.is_complete &= set.stands_for < 1 + 1e-6;
+        Extension& one = all.emplace_back(Extension{&so_far, {}, set.stands_for});
+        for (const std::size_t member : set.members)
+          one.weight *= one.added.emplace_back(open[member])->copies;
+        shared_by += one.weight;
+      }
+      for (Extension& one : std::span(all).subspan(first))
+        one.weight *= so_far.weight / (has_frequency_per_target(selector) ? 1 : shared_by);
+    }
+    const std::size_t kept = std::min(all.size(), kMostCases);
+    cases_.is_complete &= kept == all.size();
+    std::vector<WeightedChoice> longer;
+    for (const std::size_t index : sample_of(all.size(), kept)) {
+      WeightedChoice& added = longer.emplace_back(*all[index].so_far);
+      added.weight =
+          all[index].weight * static_cast<double>(all.size()) / static_cast<double>(kept);
+      std::vector<DayTarget>& chosen = added.choice[selector];
+      for (const DayTarget* target : all[index].added) chosen.push_back(*target);
     }
     return longer;
+  }
+
+  // Replaces the day's frequency by the highest that the targets of its first phase state.
+  void apply_stated_frequency(const TargetChoice& choice, DayCase& one) {
+    if (day_.spec.phases().empty() || !day_.fault_names.empty()) return;
+    double times = 0;
+    for (const std::string& target : resolved(state_of(day_.spec.phases(0)).of->of(), choice)) {
+      const auto spec = design_.components().find(owner_of(design_, target));
+      if (spec == design_.components().end()) continue;
+      if (const std::optional<double> stated = stated_frequency(spec->second, day_.spec)) {
+        times = std::max(times, *stated);
+        one.stated_by.push_back(spec->first);
+      }
+    }
+    if (!one.stated_by.empty())
+      one.weight *= times * (day_.spec.has_every() ? day_.spec.every() / kYear : 1);
   }
 
   static std::string label_of(const TargetChoice& choice) {
@@ -356,13 +385,13 @@ Event bad_day(Day day) {
     if (written.lacks_first_phase) cases.gap = no_target;
     if (!written.is_complete) {
       cases.gap = Error{
-          .message = fmt::format("the day has too many choices, and none of the first {} fails",
+          .message = fmt::format("the day has too many choices, and none of a sample of {} fails",
                                  written.all.size()),
           .hint = "name some of its targets"};
     }
     for (const DayCase& one : written.all) {
       if (Result<Job> job = design.job_with(one.overrides)) {
-        cases.all.push_back({*std::move(job), one.target, one.faults, one.weight});
+        cases.all.push_back({*std::move(job), one.target, one.faults, one.weight, one.stated_by});
       } else {
         cases.gap = Error{.message = job.error().message, .hint = job.error().hint};
       }

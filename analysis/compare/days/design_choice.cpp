@@ -6,14 +6,14 @@
 #include <cmath>
 #include <cstdint>
 #include <functional>
-#include <numeric>
+#include <optional>
 #include <tuple>
 #include <utility>
 
-#include "analysis/compare/account/account_words.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/record/plain_words.h"
 #include "analysis/judge/record/reading.h"
+#include "analysis/register/account_words.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -29,24 +29,6 @@ std::string price_difference(const Books& books, const Decision& decision) {
   return fmt::format("{} {} a year",
                      findings::reading(std::abs(price->saved), v1::UNIT_MONEY, books.currency),
                      price->saved < 0 ? "more" : "less");
-}
-
-std::vector<int> ranked_designs(const Comparison& comparison) {
-  std::vector<int> ranked(comparison.context.designs.size());
-  std::iota(ranked.begin(), ranked.end(), 0);
-  std::map<int, int> balance;
-  for (const int design : ranked) {
-    for (int rival = 0; rival < design; ++rival) {
-      const Decision decision = comparison.decision(design, rival);
-      if (decision.standing == v1::STANDING_SAME) continue;
-      ++balance[decision.leads ? design : rival];
-      --balance[decision.leads ? rival : design];
-    }
-  }
-  std::ranges::stable_sort(ranked, std::greater<>(), [&](int design) {
-    return std::pair(!comparison.books.designs[as_index(design)].fails_at_rest, balance[design]);
-  });
-  return ranked;
 }
 
 void add_day_order(const Comparison& comparison, v1::DesignTable& table) {
@@ -150,13 +132,18 @@ void add_choice(Comparison& comparison) {
   v1::DesignTable& table = comparison.table;
   comparison.books = books_of(table, comparison.context);
   if (comparison.books.is_yearly) table.set_is_yearly(true);
-  const std::vector<LineKind> lines =
-      table.designs_size() > 1 ? comparison.books.lines() : std::vector<LineKind>();
-  for (const int design : ranked_designs(comparison)) {
+  const std::vector<LineKind> lines = table.designs_size() > 1 || comparison.books.covers_year
+                                          ? comparison.books.lines()
+                                          : std::vector<LineKind>();
+  comparison.ranking = ranked_designs(comparison.books);
+  for (const std::size_t position : comparison.ranking) {
+    const auto design = static_cast<int>(position);
     table.add_ranking(static_cast<std::uint32_t>(design));
     v1::TableDesign& entry = *table.mutable_designs(design) = comparison.entry_beside(design, 0);
     for (const LineKind line : lines)
-      *entry.add_account() = account_line(comparison.books, as_index(design), line);
+      *entry.add_account() = account_line(comparison.books, position, line);
+    if (const std::optional<double> gain = comparison.books.net_gain(position))
+      entry.set_net_gain(*gain);
   }
   add_day_order(comparison, table);
 }

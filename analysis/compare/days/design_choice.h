@@ -1,10 +1,12 @@
 #pragma once
 // Writes the decisions between the designs of a table into it, and ranks them.
 
+#include <cstddef>
 #include <string>
+#include <vector>
 
-#include "analysis/compare/account/decision.h"
 #include "analysis/compare/days/table_books.h"
+#include "analysis/register/decision.h"
 #include "chokepoint/v1/bad_days.pb.h"
 
 namespace chokepoint::sim {
@@ -14,6 +16,7 @@ struct Comparison {
   v1::DesignTable table = {};
   TableContext context = {};
   Books books = {};
+  std::vector<std::size_t> ranking = {};
 
   const v1::Scenario& design(int position) const;
   Decision decision(int design, int reference) const;
@@ -25,7 +28,6 @@ struct Comparison {
 };
 
 // Adds the accounts, the differences from the first design, the ranking and the order of the days.
-// A design ranks by how many others it leads; failing without a fault ranks last.
 void add_choice(Comparison& comparison);
 
 }  // namespace chokepoint::sim

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "analysis/compare/days/table_headline.h"
+#include "analysis/compare/days/table_register.h"
 #include "analysis/compare/days/untried_events.h"
 #include "analysis/design/failures/failures.h"
 #include "analysis/design/spared_parts.h"
@@ -24,11 +25,13 @@
 #include "analysis/play/harm_ranges.h"
 #include "analysis/play/ranges/probe.h"
 #include "analysis/play/words/condition_words.h"
+#include "analysis/register/journeys.h"
+#include "analysis/year/background.h"
 #include "scenarios/model/defects.h"
 #include "scenarios/model/health_checks.h"
 #include "scenarios/model/open_caches.h"
-#include "scenarios/model/price.h"
 #include "scenarios/model/readable.h"
+#include "sim/users/price.h"
 #include "sim/world/states.h"
 
 namespace chokepoint::sim {
@@ -237,29 +240,45 @@ int DesignTableBuilder::add_day(const v1::BadDay& day) {
     set_unplayed({number, design},
                  {.code = Code::not_found, .message = "the design has no such fault"});
   }
+  context_.short_titles.push_back(day.has_short_title() ? day.short_title() : day.name());
   phases_.emplace_back(day.phases().begin(), day.phases().end());
   return number;
 }
 
-void DesignTableBuilder::add_calm(const std::vector<v1::RunRecord>& runs,
-                                  const std::vector<v1::Judgement>& at_peak) {
-  for (std::size_t design = 0; design < runs.size(); ++design)
-    context_.response_times[static_cast<int>(design)] = response_times_of(runs[design]);
+Result<Calm> calm_of(v1::RunRecord run, const Effort& effort) {
+  Calm calm{.run = std::move(run), .at_peak = {}};
+  calm.at_peak = judge_at_peak(calm.run, effort);
+  if (!effort.follows_demand) return calm;
+  Result<v1::TargetHarm> year = calm_year(calm.run, effort);
+  if (!year) return year.error();
+  calm.year = *std::move(year);
+  if (calm.at_peak.answer() != v1::ANSWER_HOLDS || !calm.year.has_answer())
+    calm.year.set_answer(calm.at_peak.answer());
+  return calm;
+}
+
+void DesignTableBuilder::add_calm(const std::vector<Calm>& designs) {
+  for (int design = 0; const Calm& one : designs)
+    context_.response_times[design++] = response_times_of(one.run);
   context_.has_calm_runs = true;
-  if (std::ranges::count(at_peak, v1::ANSWER_HOLDS, &v1::Judgement::answer) == std::ssize(runs) &&
-      std::ranges::count(runs, v1::OUTCOME_MISSED, &v1::RunRecord::outcome) == 0)
-    return;
+  const auto is_harmless = [](const Calm& one) {
+    return one.at_peak.answer() == v1::ANSWER_HOLDS && one.run.outcome() != v1::OUTCOME_MISSED &&
+           std::ranges::none_of(one.year.ranges(),
+                                [](const auto& range) { return range.value() > 0; });
+  };
+  if (std::ranges::all_of(designs, is_harmless)) return;
   v1::BadDay calm;
   calm.set_title("nothing fails");
+  calm.set_short_title(calm.title());
   const int day = add_day(calm);
-  for (std::size_t design = 0; design < runs.size(); ++design) {
-    v1::RunRecord run = runs[design];
-    *run.mutable_judgement() = at_peak[design];
-    for (const v1::CapabilityHarm& harm : at_peak[design].harm().capabilities()) {
+  for (int design = 0; const Calm& one : designs) {
+    v1::RunRecord run = one.run;
+    *run.mutable_judgement() = one.at_peak;
+    for (const v1::CapabilityHarm& harm : one.at_peak.harm().capabilities()) {
       if (run.design().capabilities().at(harm.capability()).has_slo())
         run.set_outcome(v1::OUTCOME_MISSED);
     }
-    set_run({day, static_cast<int>(design)}, run);
+    set_run({day, design++}, run, "", {one.year});
   }
 }
 
@@ -318,8 +337,10 @@ void DesignTableBuilder::set_played(Position at, const Result<Played>& played) {
   context_.omissions.erase(at);
   context_.discounted.erase(at);
   context_.without_verdict.erase(at);
+  context_.sampled.erase(at);
   if (!played) return set_unplayed(at, played.error());
   set_run(at, played->worst().record, played->worst().target, played->harms);
+  if (played->has_gap) context_.sampled.insert(at);
   if (played->omission.empty()) return;
   context_.omissions[at] = played->omission;
   note_other_event(at, played->omission);
@@ -427,32 +448,28 @@ v1::DesignTable DesignTableBuilder::finish_without_choice() && {
   return std::move(table_);
 }
 
-void DesignTableBuilder::note_frequencies() {
-  std::vector<std::string> unstated;
-  bool has_guesses = false;
-  for (const v1::TableDay& day : table_.days()) {
-    if (day.name().empty() || !is_played(day)) continue;
-    has_guesses |= day.is_guessed();
-    if (!day.has_every_s()) unstated.push_back(day.name());
+// A design without any price needs no remark, because its column shows that.
+void DesignTableBuilder::note_prices() {
+  for (int design = 1; design < table_.designs_size(); ++design) {
+    const std::string doubt =
+        price_doubt(context_.designs[static_cast<std::size_t>(design)], context_.designs.front());
+    if (table_.designs(design).has_price() && !doubt.empty())
+      table_.add_remarks(
+          fmt::format("The price of {} is unknown: {}.", table_.designs(design).name(), doubt));
   }
-  if (table_.designs_size() < 2 || std::ranges::none_of(table_.days(), &v1::TableDay::has_every_s))
-    return;
-  if (has_guesses)
-    table_.add_remarks("The yearly figures rest on guessed frequencies. State yours with 'every'.");
-  if (!unstated.empty())
-    table_.add_remarks(
-        fmt::format("Without 'every', a day counts once a year: {}.", short_list(unstated)));
 }
 
 Comparison DesignTableBuilder::finish(std::size_t days_left) && {
   note_open_caches();
-  note_frequencies();
+  note_prices();
   complete_cells();
   context_.has_all_days &= days_left == 0;
   Comparison comparison{std::move(table_), std::move(context_)};
   add_choice(comparison);
   v1::DesignTable& table = comparison.table;
   table.set_headline(table_headline(comparison));
+  if (comparison.books.covers_year && std::ranges::any_of(table.days(), is_played))
+    add_register(comparison);
   if (days_left > 0) {
     table.set_days_left(static_cast<std::uint32_t>(days_left));
     if (table.has_provisional_cells()) return comparison;

@@ -17,6 +17,16 @@
 
 namespace chokepoint::sim {
 
+// One design while nothing fails.
+struct Calm {
+  v1::RunRecord run;  // with its design
+  v1::Judgement at_peak;
+  v1::TargetHarm year = {};
+};
+
+// The year is measured only with Effort::follows_demand.
+Result<Calm> calm_of(v1::RunRecord run, const Effort& effort);
+
 class DesignTableBuilder {
  public:
   using Position = TablePosition;
@@ -26,9 +36,8 @@ class DesignTableBuilder {
   // All designs come before the first day.
   void add_design(const std::string& name, const std::string& file, const std::string& variant,
                   v1::Scenario design);
-  // Adds the row "nothing fails" before the first day, unless all designs hold in it. It takes one
-  // run and one result of judge_at_peak for each design.
-  void add_calm(const std::vector<v1::RunRecord>& runs, const std::vector<v1::Judgement>& at_peak);
+  // Adds the row "nothing fails" before the first day, unless no design loses anything in it.
+  void add_calm(const std::vector<Calm>& designs);
   // Returns its number. Its cells have no target until they are set.
   int add_day(const v1::BadDay& day);
 
@@ -47,6 +56,7 @@ class DesignTableBuilder {
   // Code::not_found means that the day has no target.
   void set_unplayed(Position at, const Error& why);
 
+  Status check_currencies() const { return sim::check_currencies(table_, context_); }
   // The days are a whole list, or all recurring faults of a file.
   void set_has_all_days() { context_.has_all_days = true; }
   // For a table without runs of the healthy designs.
@@ -68,7 +78,7 @@ class DesignTableBuilder {
   void complete_cells();
   void note_unrelated_harm();
   void note_open_caches();
-  void note_frequencies();
+  void note_prices();
   void note_other_event(Position at, const std::string& reason);
   std::vector<v1::Fault> all_phases() const;
   v1::TableCell& cell_at(Position at) {

@@ -26,9 +26,14 @@ class TablePlay {
     if (request.has_all_days) table_.set_has_all_days();
   }
 
-  Result<v1::DesignTable> play() && {
+  Result<Comparison> play() && {
+    if (Status netted = table_.check_currencies(); request_.covers_year() && !netted)
+      return netted.error();
+    // Not only for a whole year, so that a single day has the same figures, and the same runs.
+    effort_.follows_demand =
+        std::ranges::any_of(request_.days, [](const Day& day) { return day.spec.has_every(); });
     Status done = add_calm_row();
-    effort_.measures_harm = request_.columns.size() > 1;
+    effort_.measures_harm = request_.columns.size() > 1 || request_.covers_year();
     const std::unique_ptr<SharedRuns> first_runs =
         request_.on_news ? SharedRuns::create_on_disk() : nullptr;
     effort_.first_runs = first_runs.get();
@@ -52,12 +57,15 @@ class TablePlay {
   bool is_cancelled() const { return effort_.is_cancelled && effort_.is_cancelled(); }
   std::size_t days_left() const { return request_.days.size() - rows_.size(); }
 
-  v1::DesignTable finished(DesignTableBuilder builder) const {
-    v1::DesignTable table = std::move(builder).finish(days_left()).table;
-    if (!partial_.empty())
-      table.set_headline(
+  Comparison finished(DesignTableBuilder builder) const {
+    Comparison comparison = std::move(builder).finish(days_left());
+    if (partial_.empty()) return comparison;
+    comparison.table.clear_risk_register();
+    if (request_.columns.size() > 1) {
+      comparison.table.set_headline(
           "The designs are compared once each target of a day has had its first run.");
-    return table;
+    }
+    return comparison;
   }
 
   // Cells are numbered row by row.
@@ -81,19 +89,20 @@ class TablePlay {
   }
 
   Status add_calm_row() {
-    std::vector<v1::RunRecord> runs;
-    std::vector<v1::Judgement> at_peak;
+    std::vector<Calm> designs;
     const auto play_at = [&](std::size_t index) -> DesignAndEvent {
       return {request_.columns[index].design, bad_day({})};
     };
     const auto keep = [&](std::size_t index, Result<Played> calm) -> Status {
       if (!calm) return calm.error();
       request_.label(request_.columns[index], nullptr, calm->worst());
-      at_peak.push_back(judge_at_peak(runs.emplace_back(std::move(calm->worst().record)), effort_));
+      Result<Calm> one = calm_of(std::move(calm->worst().record), effort_);
+      if (!one) return one.error();
+      designs.push_back(*std::move(one));
       return Ok{};
     };
     Status done = play_each(request_.columns.size(), play_at, effort_.for_first_runs(), keep);
-    if (done) table_.add_calm(runs, at_peak);
+    if (done) table_.add_calm(designs);
     return done;
   }
 
@@ -171,12 +180,17 @@ class TablePlay {
   std::vector<int> rows_;              // of the days that have one
   std::set<std::size_t> provisional_;  // the cells that were so after their first runs
   std::set<std::size_t> partial_;      // those of them in which some targets have had no run
-  const TableSoFar so_far_ = [this] { return finished(table_); };
+  const TableSoFar so_far_ = [this] { return finished(table_).table; };
 };
 
 }  // namespace
 
-Result<v1::DesignTable> play_table(const TableRequest& request, Effort effort) {
+bool TableRequest::covers_year() const {
+  return has_all_days &&
+         std::ranges::any_of(days, [](const Day& day) { return day.spec.has_every(); });
+}
+
+Result<Comparison> play_table(const TableRequest& request, Effort effort) {
   return TablePlay(request, std::move(effort)).play();
 }
 

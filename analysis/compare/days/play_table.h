@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "analysis/compare/days/day.h"
+#include "analysis/compare/days/design_choice.h"
 #include "analysis/play/play.h"
 #include "base/result.h"
 #include "chokepoint/v1/bad_days.pb.h"
@@ -31,9 +32,12 @@ struct TableRequest {
   // Optional. All cells then get their first runs before any gets its verdict, so `label` is called
   // several times and out of order. It is called for each new row, and each cell that changes.
   std::function<void(const TableSoFar&)> on_news = {};
+
+  // The table gets a risk register.
+  bool covers_year() const;
 };
 
 // If the work is cancelled, the table has the finished rows, perhaps with provisional cells.
-Result<v1::DesignTable> play_table(const TableRequest& request, Effort effort);
+Result<Comparison> play_table(const TableRequest& request, Effort effort);
 
 }  // namespace chokepoint::sim

@@ -7,6 +7,7 @@
 #include <cstddef>
 
 #include "analysis/compare/days/targets.h"
+#include "analysis/register/journeys.h"
 #include "base/sorted.h"
 #include "scenarios/model/canonical_bytes.h"
 #include "scenarios/model/signers.h"
@@ -64,6 +65,11 @@ bool hides_target(const Contender& own, const v1::Scenario& other, const std::st
     return entry.second.software() == name && same != components.end() &&
            same->second.software().empty() && same->second.one_of().empty();
   };
+  // An application of one service is the same target under the name of that service.
+  const auto runs_it = [&](const auto& entry) { return entry.second.software() == name; };
+  if (std::ranges::count_if(other.components(), runs_it) == 1 &&
+      has_target(own.cell, std::ranges::find_if(other.components(), runs_it)->first))
+    return false;
   if (!other.components().contains(name) && std::ranges::any_of(other.components(), hides_software))
     return true;
   if (const std::string council = name.substr(0, name.find('/'));
@@ -131,25 +137,34 @@ class Bookkeeper {
     }
     has_one_currency_ = currencies.size() < 2;
     books_.currency = currencies.empty() ? "" : *currencies.begin();
-    books_.weights = CapabilityWeights(context.designs, has_one_currency_);
+    std::vector<Journeys> journeys(context.designs.size());
+    std::ranges::transform(context.designs, journeys.begin(), journeys_of);
+    books_.weights = CapabilityWeights(journeys, has_one_currency_);
     for (const v1::Scenario& design : context.designs) {
       const v1::Scenario& first = context.designs.front();
       books_.assumed_latency = std::max({books_.assumed_latency, assumed_time_added(design, first),
                                          assumed_time_added(first, design)});
     }
     books_.is_yearly = std::ranges::any_of(table.days(), &v1::TableDay::has_every_s);
-    books_.covers_year =
-        context.has_all_days && std::ranges::all_of(table.days(), [](const v1::TableDay& day) {
-          return day.has_every_s() || day.name().empty();
-        });
+    books_.covers_year = context.has_all_days && books_.is_yearly;
   }
 
   Books take() && {
+    const bool has_prices =
+        has_one_currency_ && std::ranges::any_of(table_.designs(), &v1::TableDesign::has_price);
     for (int design = 0; design < table_.designs_size(); ++design) {
-      books_.designs.push_back({comparable_price(design), usual_p95(design),
-                                states_rpo(contender_design(design)),
-                                is_broken(design) || fails_at_rest(table_, design),
-                                objectives_key(contender_design(design))});
+      const v1::Scenario& own = contender_design(design);
+      books_.designs.push_back({.name = table_.designs(design).name(),
+                                .title = table_.designs(design).title(),
+                                .journeys = journeys_of(own),
+                                .price = has_prices
+                                             ? std::optional(price_beside(own, contender_design(0)))
+                                             : std::nullopt,
+                                .price_doubt = price_doubt(own, contender_design(0)),
+                                .usual_p95 = usual_p95(design),
+                                .states_rpo = states_rpo(own),
+                                .fails_at_rest = is_broken(design) || fails_at_rest(table_, design),
+                                .objectives = objectives_key(own)});
     }
     for (int day = 0; day < table_.days_size(); ++day) add_day(day);
     return std::move(books_);
@@ -162,23 +177,6 @@ class Bookkeeper {
 
   Contender contender(TablePosition at) const {
     return {contender_design(at.design), table_.days(at.day).cells(at.design), at};
-  }
-
-  // A variant may state only the price of what it adds, but it cannot drop that of what it keeps.
-  std::optional<double> comparable_price(int design) const {
-    const v1::TableDesign& column = table_.designs(design);
-    const auto is_priced_sibling = [&](const v1::TableDesign& one) {
-      return one.has_price() && one.file() == column.file();
-    };
-    if (!has_one_currency_ || std::ranges::none_of(table_.designs(), is_priced_sibling))
-      return std::nullopt;
-    double price = column.price();
-    const auto& own = contender_design(design).components();
-    for (const std::string& name : sorted_names(contender_design(0).components())) {
-      if (own.contains(name) && !own.at(name).has_price())
-        price += contender_design(0).components().at(name).price().per_year();
-    }
-    return price;
   }
 
   double usual_p95(int design) const {
@@ -220,8 +218,10 @@ class Bookkeeper {
   // Returns whether the other design has added anything.
   bool charge_for(const Contender& own, const Contender& other, const DayHarm& theirs,
                   DayHarm& harm) const {
+    // The calm year counts what a broken design loses anyway.
     const bool is_fair =
-        can_win(own, other, context_) && (!is_broken(own.at.design) || is_broken(other.at.design));
+        can_win(own, other, context_) &&
+        (books_.covers_year || !is_broken(own.at.design) || is_broken(other.at.design));
     // Only a missed p95 is recorded.
     const bool hides_slowness = stated_p95s(own.design) != stated_p95s(other.design);
     bool is_charged = !is_fair;
@@ -232,7 +232,7 @@ class Bookkeeper {
       if (is_fair && !lacks_it &&
           !(hides_slowness && key.line == v1::AccountLine::KIND_SLOW_ANSWERS))
         continue;
-      if (total_of(entry) > total_of(harm.entries[key])) harm.entries[key] = entry;
+      harm.charge(theirs, key);
       is_charged = true;
     }
     for (const v1::TargetHarm& target : other.cell.harms()) {
@@ -246,9 +246,18 @@ class Bookkeeper {
 
   void add_day(int day) {
     const v1::TableDay& row = table_.days(day);
-    DayBook book{.per_year = row.has_every_s() ? kYear / row.every_s() : 1,
-                 .is_guessed = row.is_guessed() || (books_.is_yearly && !row.has_every_s())};
-    book.designs.resize(context_.designs.size());
+    DayBook book{.name = row.name(),
+                 .title = context_.short_titles[static_cast<std::size_t>(day)],
+                 .per_year = row.has_every_s() ? kYear / row.every_s() : 1,
+                 .designs = std::vector<DayHarm>(context_.designs.size())};
+    if (row.is_guessed()) book.frequency = DayBook::Frequency::guessed;
+    if (books_.is_yearly && !row.has_every_s() && !row.name().empty())
+      book.frequency = DayBook::Frequency::not_set;
+    for (std::size_t design = 0;
+         row.name().empty() && books_.covers_year && design < book.designs.size(); ++design) {
+      for (const v1::TargetHarm& year : row.cells(static_cast<int>(design)).harms())
+        books_.add_harm(design, year, book.designs[design]);
+    }
     std::vector<int> measures;  // the designs that have met this very day
     for (int design = 0; design < table_.designs_size() && !row.name().empty(); ++design) {
       if (row.cells(design).has_judgement() && !context_.discounted.contains({day, design}))
@@ -279,6 +288,21 @@ class Bookkeeper {
 bool fails_at_rest(const v1::DesignTable& table, int design) {
   return !table.days().empty() && table.days(0).name().empty() &&
          table.days(0).cells(design).status() == v1::TableCell::STATUS_FAILS;
+}
+
+Status check_currencies(const v1::DesignTable& table, const TableContext& context) {
+  const auto first = std::ranges::find_if(context.designs, states_money);
+  for (auto other = first; other != context.designs.end(); ++other) {
+    if (!states_money(*other) || other->currency() == first->currency()) continue;
+    const auto name = [&](auto design) {
+      return table.designs(static_cast<int>(design - context.designs.begin())).name();
+    };
+    return Error{.message = fmt::format(
+                     "{} states money in {} and {} in {}, so their years cannot be netted",
+                     name(first), first->currency(), name(other), other->currency()),
+                 .hint = "write all amounts in one currency, or compare single days with --day"};
+  }
+  return Ok{};
 }
 
 Books books_of(const v1::DesignTable& table, const TableContext& context) {

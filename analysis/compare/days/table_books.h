@@ -7,8 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "analysis/compare/account/books.h"
 #include "analysis/compare/days/design_differences.h"
+#include "analysis/register/books.h"
+#include "base/result.h"
 #include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
 
@@ -25,6 +26,7 @@ struct TableContext {
   std::vector<v1::Scenario> designs;
   std::map<int, ResponseTimes> response_times;  // by design
   bool has_calm_runs = false;                   // which have measured these times
+  std::vector<std::string> short_titles;        // by day
   bool has_all_days = false;                    // of a list, or of a file's recurring faults
   // What the first fault of the worst case hits: components, or else the names as they are.
   std::map<TablePosition, std::set<std::string>> hit;
@@ -34,9 +36,14 @@ struct TableContext {
   std::set<TablePosition> discounted;
   // Replays of incidents that only default objectives could judge.
   std::set<TablePosition> without_verdict;
+  // Cells that have played only some of their choices of targets.
+  std::set<TablePosition> sampled;
 };
 
 bool fails_at_rest(const v1::DesignTable& table, int design);
+
+// Refuses designs that state money in different currencies.
+Status check_currencies(const v1::DesignTable& table, const TableContext& context);
 
 // Its days and designs have the positions of the table.
 Books books_of(const v1::DesignTable& table, const TableContext& context);

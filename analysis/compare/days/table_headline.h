@@ -1,5 +1,5 @@
 #pragma once
-// Sums up a table of designs in a few sentences.
+// Sums up a table of designs in one line.
 
 #include <cstdint>
 #include <string>

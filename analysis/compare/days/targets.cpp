@@ -22,6 +22,7 @@
 #include "scenarios/model/canonical_bytes.h"
 #include "scenarios/model/names.h"
 #include "scenarios/model/nearest.h"
+#include "scenarios/model/places.h"
 #include "scenarios/model/signers.h"
 #include "sim/places/open_targets.h"
 #include "sim/places/zones.h"
@@ -53,14 +54,6 @@ std::vector<DayTarget> groups_of_zones(const v1::Scenario& design, TargetKind ki
   targets.reserve(groups.size());
   for (auto& [label, zones] : groups) targets.push_back({label, std::move(zones)});
   return targets;
-}
-
-bool acts_as_cdn(const v1::Component& spec) {
-  static const std::set<std::string> kServices = {"akamai/cdn",       "aws/cloudfront",
-                                                  "azure/cdn",        "azure/front-door",
-                                                  "cloudflare/proxy", "fastly/cdn"};
-  return spec.type() == "cdn" || kServices.contains(spec.service()) ||
-         (spec.external() && is_cache(spec) && !spec.fail_open() && !stores_data(spec));
 }
 
 bool has_target_kind(const v1::Scenario& design, const std::string& name, TargetKind kind) {
@@ -217,27 +210,54 @@ bool is_misspelling(std::string name, std::string other) {
   return std::find_if_not(letter, name.end(), is_name_letter) - from > kShortWord;
 }
 
-}  // namespace
-
-std::optional<TargetKind> main_kind_of(const v1::Component& spec) {
-  if (acts_as_cdn(spec)) return TargetKind::cdn;
-  if (is_cache(spec)) return TargetKind::cache;
-  if (stores_data(spec)) return TargetKind::database;
-  if (spec.has_queue()) return TargetKind::queue;
-  if (spec.type() == "certificate") return TargetKind::certificate;
-  if (spec.type() == "dns" || is_resolver(spec)) return TargetKind::dns;
-  if (spec.type() == "config") return TargetKind::config;
-  if (spec.external() && spec.one_of().empty() &&
-      (spec.members().empty() || spec.role() == noun_of(TargetKind::rpc)))
-    return TargetKind::vendor;
-  if (runs_on_machines(spec) && !spec.external()) return TargetKind::service;
-  return std::nullopt;
+// For a release, a service whose rollout is staged stays a target of its own.
+std::vector<DayTarget> services_by_software(const v1::Scenario& design, bool is_release) {
+  std::vector<DayTarget> targets;
+  std::map<std::string, std::size_t> by_software;
+  for (const DayTarget& one : targets_of_kind(design, TargetKind::service, 1)) {
+    const v1::Component& spec = design.components().at(one.label);
+    const bool is_staged = spec.rollout().has_canary() || mean_of(spec.rollout().over()) > 0;
+    const bool is_alone = spec.software().empty() || (is_release && is_staged);
+    const std::size_t at =
+        is_alone ? targets.size()
+                 : by_software.try_emplace(spec.software(), targets.size()).first->second;
+    if (at == targets.size()) targets.emplace_back();
+    targets[at].names.push_back(one.label);
+    targets[at].label =
+        is_release || is_alone ? findings::listed(targets[at].names) : spec.software();
+  }
+  return targets;
 }
+
+// Each database, with a standby that has no place outside of its regions.
+std::vector<DayTarget> database_services(const v1::Scenario& design) {
+  const std::vector<DayTarget> regions = groups_of_zones(design, TargetKind::region);
+  const auto uses = [](const DayTarget& region, const auto& places) {
+    return std::ranges::any_of(region.names, [&](const std::string& zone) {
+      return std::ranges::any_of(places,
+                                 [&](const std::string& in) { return places_overlap(in, zone); });
+    });
+  };
+  std::vector<DayTarget> targets = targets_of_kind(design, TargetKind::database, 1);
+  for (DayTarget& target : targets) {
+    const v1::Component& spec = design.components().at(target.label);
+    const auto is_elsewhere = [&](const DayTarget& region) {
+      return uses(region, spec.standby().in()) && !uses(region, spec.in());
+    };
+    if (spec.has_standby() && (spec.in().empty() || std::ranges::none_of(regions, is_elsewhere)))
+      target.names.push_back(target.label + "/standby");
+  }
+  return targets;
+}
+
+}  // namespace
 
 std::vector<DayTarget> targets_of_kind(const v1::Scenario& design, TargetKind kind,
                                        std::size_t most_alike) {
   if (kind == TargetKind::zone) return each_alone(occupied_zones(design));
   if (kind == TargetKind::region || kind == TargetKind::cloud) return groups_of_zones(design, kind);
+  if (kind == TargetKind::application) return services_by_software(design, false);
+  if (kind == TargetKind::database_service) return database_services(design);
   if (kind == TargetKind::users) return each_alone(sorted_names(design.users()));
   if (kind == TargetKind::software) return software_in(design);
   if (kind == TargetKind::vault) return each_alone(guarded_vaults(design));
@@ -267,19 +287,19 @@ std::vector<DayTarget> targets_of_kind(const v1::Scenario& design, TargetKind ki
 }
 
 std::vector<DayTarget> targets_of_release(const v1::Scenario& design) {
-  std::vector<DayTarget> targets;
-  std::map<std::string, std::size_t> by_software;
-  for (const DayTarget& one : targets_of_kind(design, TargetKind::service, 1)) {
-    const v1::Component& spec = design.components().at(one.label);
-    const bool is_staged = spec.rollout().has_canary() || mean_of(spec.rollout().over()) > 0;
-    const std::size_t at =
-        spec.software().empty() || is_staged
-            ? targets.size()
-            : by_software.try_emplace(spec.software(), targets.size()).first->second;
-    if (at == targets.size()) targets.emplace_back();
-    targets[at].names.push_back(one.label);
-    targets[at].label = findings::listed(targets[at].names);
-  }
+  return services_by_software(design, true);
+}
+
+std::vector<DayTarget> targets_of_data_loss(const v1::Scenario& design) {
+  std::vector<DayTarget> targets = targets_of_kind(design, TargetKind::database, 1);
+  std::erase_if(targets, [&](const DayTarget& one) {
+    // A store that mirrors several others is lost with each of them.
+    const std::vector<std::string> mirrors = mirrors_of(design, one.label);
+    return !represents_its_data(design, one.label) ||
+           std::ranges::any_of(mirrors, [&](const std::string& other) {
+             return mirrors_of(design, other).size() < mirrors.size();
+           });
+  });
   return targets;
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/design/failures/target_kinds.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "scenarios/model/target_selector.h"
 
@@ -18,9 +19,6 @@ struct DayTarget {
   double copies = 1;               // the like targets that it stands for, with itself
 };
 
-// Absent for what only groups others, such as a choice or a council.
-std::optional<TargetKind> main_kind_of(const v1::Component& spec);
-
 // Of targets that differ only in their names, it returns at most `most_alike`. Components that
 // cannot matter to users or funds are left out.
 std::vector<DayTarget> targets_of_kind(const v1::Scenario& design, TargetKind kind,
@@ -29,6 +27,9 @@ std::vector<DayTarget> targets_of_kind(const v1::Scenario& design, TargetKind ki
 // Services with the same `software` get a release together, so they are one target. One whose
 // rollout is staged stays a target of its own.
 std::vector<DayTarget> targets_of_release(const v1::Scenario& design);
+
+// Stores that mirror each other hold one set of data, so one of them stands for all.
+std::vector<DayTarget> targets_of_data_loss(const v1::Scenario& design);
 
 // The name itself if the design has it, or else the components of this service or provider.
 std::vector<std::string> targets_named(const v1::Scenario& design, const std::string& name);

@@ -21,7 +21,10 @@ bool is_kind_untried(const v1::Scenario& design, TargetKind kind,
   // No design survives the loss of its only region.
   const std::size_t fewest = kind == TargetKind::region ? 2 : 1;
   const auto aims_at_kind = [&](const std::string& word) {
-    if (is_selector(word)) return parse_selector(word)->kind == kind;
+    if (is_selector(word)) {
+      const TargetKind aimed = parse_selector(word)->kind;
+      return kind == (aimed == TargetKind::database_service ? TargetKind::database : aimed);
+    }
     const std::vector<std::string> named = targets_named(design, word);
     const auto is_hit = [&](const std::string& part) {
       return std::ranges::any_of(

@@ -18,9 +18,8 @@ void VariantTable::add_design(const v1::RunRecord& run) {
   designs_.push_back(run.design());
 }
 
-void VariantTable::add_calm(const std::vector<v1::RunRecord>& runs,
-                            const std::vector<v1::Judgement>& at_peak) {
-  builder_.add_calm(runs, at_peak);
+void VariantTable::add_calm(const std::vector<Calm>& designs) {
+  builder_.add_calm(designs);
   builder_.set_has_all_days();
   has_calm_runs_ = true;
 }

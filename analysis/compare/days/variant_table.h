@@ -19,7 +19,7 @@ class VariantTable {
   // Any run of the design. All designs come before the first day.
   void add_design(const v1::RunRecord& run);
   // The days that follow are all recurring faults of the file.
-  void add_calm(const std::vector<v1::RunRecord>& runs, const std::vector<v1::Judgement>& at_peak);
+  void add_calm(const std::vector<Calm>& designs);
   // The first run of a day says which faults the day has. With `is_added`, the base lacks them.
   void add(const std::string& day, int design, const v1::RunRecord& run,
            const std::vector<v1::TargetHarm>& harms, bool is_added = false);

@@ -10,6 +10,7 @@
 #include "analysis/design/remedies/move.h"
 #include "analysis/search/fix/own_faults.h"
 #include "base/sorted.h"
+#include "sim/users/price.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -45,11 +46,11 @@ FixCost add_fix_cost(const v1::Scenario& before, const v1::Scenario& after, v1::
     cost.upgrades += is_larger ? 1 : 0;
     cost.members += static_cast<std::size_t>(spec.members_size() - old.members_size());
     if (!is_provider) cost.replicas += replicas;
-    cost.per_year += spec.price().per_year() - old.price().per_year();
     if ((replicas > 0 || is_larger) && !spec.has_price()) cost.unpriced.push_back(name);
     if (!is_new && cost.places > 0 && spreads_by_itself(before, after, name))
       cost.spread.push_back(name);
   }
+  cost.per_year = price_of(after).value_or(0) - price_of(before).value_or(0);
   fix.set_added_replicas(static_cast<std::uint32_t>(cost.replicas));
   fix.set_added_price(cost.per_year);
   fix.mutable_unpriced()->Assign(cost.unpriced.begin(), cost.unpriced.end());

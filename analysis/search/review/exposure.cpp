@@ -178,15 +178,12 @@ Exposure component_exposure(const FailureSpace& space, const DesignView& view,
   };
   const std::size_t index = evidence.set.front();
   if (space.predicted_loss(index) <= 0) return cascade(occasional);
-  if (shared) return {weaknesses::kShared, name, *shared, true};
+  if (shared) return {weaknesses::kShared, name, *shared};
   if (failure.kind() == kinds::kHang && !endless_waiters(view.design, name).empty())
     return {weaknesses::kEndlessWaits, "", machine};
   const bool is_amplified =
       harm.outlasts_cause() || harm.lost_writes_s() > 0 || exceeds_prediction(space, index, harm);
-  if (!is_amplified) return required();
-  Exposure joint = cascade(rare);
-  joint.is_joint = true;
-  return joint;
+  return is_amplified ? cascade(rare) : required();
 }
 
 // All harm within its share is one finding. A component that amplifies it gets its own.
@@ -225,7 +222,7 @@ Exposure restart_exposure(const FailureSpace& space, const DesignView& view,
     return outlasts_cause ? component_exposure(space, view, evidence) : inherent_exposure(first);
   if (need != nullptr && !outlasts_cause && survives_each_zone(view.design, *need))
     return inherent_exposure(first);
-  return {weaknesses::kStart, first, rare, true};
+  return {weaknesses::kStart, first, rare};
 }
 
 }  // namespace
@@ -257,7 +254,7 @@ Exposure exposure_of(const FailureSpace& space, const DesignView& view, const Ev
   if (owner.empty()) {
     const std::vector<std::string> users = users_of_software(scenario, name);
     const bool is_shared = users.size() > 1 || (!users.empty() && view.spec(users[0]).has_quorum());
-    return is_shared ? Exposure{weaknesses::kSoftware, name, rare, true} : inherent_exposure(name);
+    return is_shared ? Exposure{weaknesses::kSoftware, name, rare} : inherent_exposure(name);
   }
   // Without a theft, the lies of a whole component are only errors.
   if (kind == kinds::kLying && name == owner && !is_single_instance(view.spec(owner)))

@@ -28,8 +28,6 @@ struct Exposure {
   std::string_view kind;
   std::string subject;
   Likelihood likelihood;
-  // Several parts, or all replicas of one, must fail at once.
-  bool is_joint = false;
   // The owner's files ask for redundancy, and its weak points touch none of it.
   bool is_bystander = false;
 };
@@ -42,6 +40,8 @@ struct Evidence {
   Exposure exposure = {};
   std::string finding = {};  // the id
   int rank = 0;              // of that finding
+  v1::Loss yearly = {};      // see yearly_loss.h
+  v1::Loss yearly_of_finding = {};
   // The result of exposure_of, which each ranking starts from.
   std::optional<Exposure> own_exposure = {};
 };

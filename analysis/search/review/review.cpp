@@ -15,6 +15,7 @@
 #include "analysis/judge/harm.h"
 #include "analysis/play/trials/calm.h"
 #include "analysis/search/review/repeated_causes.h"
+#include "analysis/search/review/yearly_loss.h"
 #include "scenarios/model/origins.h"
 
 namespace chokepoint::sim {
@@ -107,22 +108,9 @@ void choose_lead(Group& group) {
   std::rotate(group.begin(), lead, lead + 1);
 }
 
-// Failures that must coincide hit more of the system, and so always cost more requests. They count
-// as larger than a single failure only if they use more of a budget, or last longer.
 std::size_t next_in_rank(const Group& left) {
-  std::vector<v1::Loss> losses = losses_of(left);
-  const v1::Loss largest = losses[largest_loss(losses)];
-  const auto is_single_and_as_large = [&](const Evidence* one) {
-    const v1::Loss& loss = one->outcome.loss;
-    return !one->exposure.is_joint &&
-           kClearFactor * loss.budget_share() >= largest.budget_share() &&
-           kClearFactor * loss.seconds() >= largest.seconds();
-  };
-  if (std::ranges::any_of(left, is_single_and_as_large)) {
-    for (std::size_t index = 0; index < left.size(); ++index) {
-      if (left[index]->exposure.is_joint) losses[index].Clear();
-    }
-  }
+  std::vector<v1::Loss> losses;
+  for (const Evidence* one : left) losses.push_back(one->yearly_of_finding);
   return worst_in(left, losses);
 }
 
@@ -351,6 +339,7 @@ std::vector<RankedFinding> ranked_findings(const FailureSpace& space, const Desi
   Group leads;
   for (const auto& [id, group] : groups) {
     for (Evidence* one : group) one->finding = id;
+    set_yearly_losses(space.scenario, group);
     leads.push_back(group.front());
   }
   std::vector<RankedFinding> findings;

@@ -4,8 +4,8 @@
 #include <string>
 #include <utility>
 
-#include "analysis/compare/account/decision.h"
 #include "analysis/play/harm_ranges.h"
+#include "analysis/register/decision.h"
 #include "scenarios/loader/load.h"
 
 namespace chokepoint::sim {

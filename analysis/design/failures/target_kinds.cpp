@@ -1,0 +1,35 @@
+#include "analysis/design/failures/target_kinds.h"
+
+#include <set>
+#include <string>
+
+#include "scenarios/model/caches.h"
+#include "scenarios/model/replicas.h"
+#include "scenarios/model/stored_data.h"
+
+namespace chokepoint::sim {
+
+bool acts_as_cdn(const v1::Component& spec) {
+  static const std::set<std::string> kServices = {"akamai/cdn",       "aws/cloudfront",
+                                                  "azure/cdn",        "azure/front-door",
+                                                  "cloudflare/proxy", "fastly/cdn"};
+  return spec.type() == "cdn" || kServices.contains(spec.service()) ||
+         (spec.external() && is_cache(spec) && !spec.fail_open() && !stores_data(spec));
+}
+
+std::optional<TargetKind> main_kind_of(const v1::Component& spec) {
+  if (acts_as_cdn(spec)) return TargetKind::cdn;
+  if (is_cache(spec)) return TargetKind::cache;
+  if (stores_data(spec)) return TargetKind::database;
+  if (spec.has_queue()) return TargetKind::queue;
+  if (spec.type() == "certificate") return TargetKind::certificate;
+  if (spec.type() == "dns" || is_resolver(spec)) return TargetKind::dns;
+  if (spec.type() == "config") return TargetKind::config;
+  if (spec.external() && spec.one_of().empty() &&
+      (spec.members().empty() || spec.role() == noun_of(TargetKind::rpc)))
+    return TargetKind::vendor;
+  if (runs_on_machines(spec) && !spec.external()) return TargetKind::service;
+  return std::nullopt;
+}
+
+}  // namespace chokepoint::sim

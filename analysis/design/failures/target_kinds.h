@@ -1,0 +1,16 @@
+#pragma once
+// What kind of target a component is for a bad day.
+
+#include <optional>
+
+#include "chokepoint/v1/scenario.pb.h"
+#include "scenarios/model/target_selector.h"
+
+namespace chokepoint::sim {
+
+bool acts_as_cdn(const v1::Component& spec);
+
+// Absent for what only groups others, such as a choice or a council.
+std::optional<TargetKind> main_kind_of(const v1::Component& spec);
+
+}  // namespace chokepoint::sim

@@ -1,0 +1,33 @@
+#pragma once
+// What the sums need to know of a design: its journeys, and its price.
+
+#include <map>
+#include <optional>
+#include <string>
+
+#include "chokepoint/v1/scenario.pb.h"
+
+namespace chokepoint::sim {
+
+// A capability, with its users.
+struct Journey {
+  double rate = 0;   // requests per second, over the cycle of demand; 0 without users
+  double value = 0;  // of one request
+  std::string value_is = {};
+  std::optional<double> target = {};
+
+  // Money a second. A `value_is` is no money.
+  double worth() const { return value_is.empty() ? rate * value : 0; }
+};
+using Journeys = std::map<std::string, Journey>;
+
+Journeys journeys_of(const v1::Scenario& design);
+
+// Per year. A design may state only the price of what it adds, but cannot drop that of what it
+// keeps.
+double price_beside(const v1::Scenario& design, const v1::Scenario& first);
+
+// Why the difference between the two prices is unknown; empty if it is known.
+std::string price_doubt(const v1::Scenario& design, const v1::Scenario& first);
+
+}  // namespace chokepoint::sim

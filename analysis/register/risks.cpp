@@ -1,0 +1,113 @@
+#include "analysis/register/risks.h"
+
+#include <algorithm>
+
+#include "analysis/play/harm_ranges.h"
+#include "sim/users/demand.h"
+
+namespace chokepoint::sim {
+namespace {
+
+using v1::AccountLine;
+
+std::optional<MissingValue> missing_value_of(const v1::TargetHarm& harm) {
+  static const std::map<v1::Unknown, MissingValue> kFields = {
+      {v1::UNKNOWN_BACKUP, {"backup"}},
+      {v1::UNKNOWN_REBUILD, {"backup"}},
+      {v1::UNKNOWN_RESTORE_TIME, {"restore"}},
+      {v1::UNKNOWN_RESTORE_START, {"restore"}},
+      {v1::UNKNOWN_CAPACITY, {"capacity"}},
+      {v1::UNKNOWN_USERS, {"users"}},
+      {v1::UNKNOWN_PLACE, {"in"}},
+      {v1::UNKNOWN_ZONES, {"places"}},
+      {v1::UNKNOWN_LEVEL, {"level"}},
+      {v1::UNKNOWN_RACKS, {"racks"}},
+      {v1::UNKNOWN_ROLLOUT, {"rollout"}},
+      {v1::UNKNOWN_BYPASS, {"optional"}},
+      {v1::UNKNOWN_ASSUMPTION, {"assumptions"}},
+      {v1::UNKNOWN_RPO, {.field = "rpo", .changes_harm = false}},
+      {v1::UNKNOWN_RTO, {.field = "rto", .changes_harm = false}},
+      {v1::UNKNOWN_MESSAGE_DELAY, {.field = "within", .changes_harm = false}}};
+  const v1::Doubt& doubt = harm.doubt();
+  std::optional<MissingValue> missing;
+  if (const auto known = kFields.find(doubt.unknown()); known != kFields.end())
+    missing = known->second;
+  if (doubt.unknown() == v1::UNKNOWN_RANGE && doubt.about_size() > 0) {
+    // The field follows the last name of the subject: components.web.needs.db.timeout.
+    const std::string& subject = doubt.about(0);
+    const std::string owner = "." + subject.substr(subject.rfind('/') + 1) + ".";
+    const std::size_t at = doubt.path().find(owner);
+    missing = {at == std::string::npos ? doubt.path() : doubt.path().substr(at + owner.size())};
+  }
+  if (missing) missing->subjects.assign(doubt.about().begin(), doubt.about().end());
+  const bool awaits_restore =
+      missing && missing->changes_harm && doubt.topic() == v1::TOPIC_BACKUPS;
+  if (!awaits_restore && std::ranges::any_of(harm.ranges(), &v1::HarmRange::is_open_ended))
+    return MissingValue();
+  return missing;
+}
+
+}  // namespace
+
+double YearlyRisk::amount(LineKind line) const {
+  const auto of = [this](LineKind one) { return amounts.contains(one) ? amounts.at(one) : 0; };
+  return of(line) + (line == AccountLine::KIND_FUNDS ? of(AccountLine::KIND_DOWNTIME_COST) : 0);
+}
+
+std::vector<YearlyRisk> risks_of(const Books& books, std::size_t design) {
+  std::vector<YearlyRisk> all;
+  for (std::size_t position = 0; position < books.days.size(); ++position) {
+    const DayBook& day = books.days[position];
+    const DayHarm& own = day.designs[design];
+    std::map<std::string, std::size_t> by_target;
+    for (const v1::TargetHarm& harm : own.risks) {
+      if (!by_target.try_emplace(harm.target(), all.size()).second) continue;
+      all.push_back(
+          {.day = position,
+           .harm = &harm,
+           .times = day.per_year * (harm.has_weight() ? harm.weight() : 1),
+           .is_guessed = day.frequency != DayBook::Frequency::stated && harm.stated_by().empty(),
+           .missing = missing_value_of(harm)});
+    }
+    for (const auto& [key, entry] : own.entries) {
+      if (key.line == AccountLine::KIND_USER_SHARE) continue;
+      for (const TargetHit& hit : entry)
+        all[by_target.at(hit.target)].amounts[key.line] +=
+            books.factor(day, key) * hit.weight * hit.value();
+    }
+    for (const auto& [journey, entry] : own.downtime) {
+      for (const TargetHit& hit : entry) {
+        YearlyRisk& risk = all[by_target.at(hit.target)];
+        risk.lost_s[journey] += day.per_year * hit.weight * hit.value();
+        risk.failed_s[journey] += day.per_year * hit.weight * hit.value() * surge_of(hit.range);
+      }
+    }
+  }
+  return all;
+}
+
+std::vector<std::string> missing_subjects(const Books& books,
+                                          const std::vector<const YearlyRisk*>& risks) {
+  std::vector<std::string> all;
+  for (const YearlyRisk* risk : risks) {
+    const MissingValue missing = risk->missing.value_or(MissingValue());
+    for (const std::string& one :
+         missing.field.empty() ? std::vector{books.days[risk->day].name} : missing.subjects) {
+      if (std::ranges::count(all, one) == 0) all.push_back(one);
+    }
+  }
+  return all;
+}
+
+double lost_time_of(const std::vector<YearlyRisk>& risks, const std::string& journey) {
+  double sum = 0;
+  for (const YearlyRisk& risk : risks)
+    sum += risk.lost_s.contains(journey) ? risk.lost_s.at(journey) : 0;
+  return std::min(sum, kYear);
+}
+
+std::optional<double> error_budget(const Journey& journey) {
+  return journey.target ? std::optional((1 - *journey.target) * kYear) : std::nullopt;
+}
+
+}  // namespace chokepoint::sim

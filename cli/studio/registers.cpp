@@ -1,0 +1,96 @@
+#include "cli/studio/registers.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "analysis/compare/days/play_table.h"
+#include "analysis/year/year.h"
+#include "cli/commands/bad_days.h"
+#include "cli/commands/playing.h"
+#include "cli/commands/year.h"
+#include "cli/files/scenario_source.h"
+#include "cli/render/json.h"
+#include "cli/terminal/throttle.h"
+#include "scenarios/loader/library.h"
+
+namespace chokepoint::cli {
+namespace {
+
+Finding<v1::RiskRegister> register_of_days(const ScenarioSource& source,
+                                           const std::vector<std::string>& variants,
+                                           const Workers::Send& send, const Io& io) {
+  const Finding<std::vector<sim::Day>> days = days_in(std::string(kDesignReview), io);
+  if (!days) return days.errors;
+  sim::TableRequest request{
+      .columns = {}, .days = days.value, .label = [](const auto&, const auto*, auto&) {}};
+  for (const std::string& variant : variants) {
+    Finding<sim::Design> design =
+        source.design({variant}, {.seed = 1, .samples_components = false});
+    if (!design) return design.errors;
+    request.columns.push_back({variant, source.name(), std::move(design.value)});
+  }
+  v1::StudioRegisterUpdate update;
+  bool is_heard = true;
+  const auto send_update = [&] {
+    is_heard = is_heard && send(json_line(message_json(update)));
+    update.clear_risk_register();
+  };
+  Throttle of_progress;
+  Throttle of_registers;
+  request.on_news = [&](const sim::TableSoFar& so_far) {
+    of_registers.offer([&] {
+      const v1::DesignTable table = so_far();
+      if (table.has_risk_register()) *update.mutable_risk_register() = table.risk_register();
+    });
+  };
+  const Playing playing(io);
+  sim::Effort effort = playing.effort();
+  effort.workers =
+      std::max(2U, effort.workers) - 1;  // one core is left for the runs of the picture
+  effort.is_cancelled = [&] { return !is_heard; };
+  effort.progress = [&](const sim::WorkProgress& work) {
+    update.set_progress(static_cast<double>(work.done) /
+                        static_cast<double>(std::max(work.done, work.total) + 1));
+    of_progress.offer(send_update);
+  };
+  const Result<sim::Comparison> played = sim::play_table(request, std::move(effort));
+  if (!played) return played.error();
+  if (!played->table.has_risk_register())
+    return Error{.message = "no bad day applies to this design"};
+  return played->table.risk_register();
+}
+
+Finding<v1::RiskRegister> studio_register(const v1::StudioSearch& question, const std::string& name,
+                                          const Workers::Send& send) {
+  const ScenarioSource source(name, question.text());
+  const LoadResult base = source.load({});
+  if (!base.errors.empty()) return Error{.message = "correct the mistakes in the text first"};
+  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> silence(std::fopen("/dev/null", "w"),
+                                                                std::fclose);
+  if (silence == nullptr) return Error{.message = "cannot open /dev/null"};
+  const Io io{.out = silence.get(), .err = silence.get()};
+  std::vector<std::string> variants = {"base"};
+  if (!question.variant().empty()) variants.push_back(question.variant());
+  if (sim::recurring_faults_in(base.scenario) == 0)
+    return register_of_days(source, variants, send, io);
+  const Finding<v1::YearReport> year = year_of_designs(source, {.variants = variants}, io);
+  if (!year) return year.errors;
+  return year.value.risk_register();
+}
+
+}  // namespace
+
+std::string register_updates(const v1::StudioSearch& question, const std::string& name,
+                             const Workers::Send& send) {
+  Finding<v1::RiskRegister> found = studio_register(question, name, send);
+  if (!found) return json_line(error_json(found.errors.front().message));
+  v1::StudioRegisterUpdate update;
+  *update.mutable_risk_register() = std::move(found.value);
+  update.set_progress(1);
+  return json_line(message_json(update));
+}
+
+}  // namespace chokepoint::cli
