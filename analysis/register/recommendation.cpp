@@ -114,18 +114,19 @@ class Recommender {
 
   // " Worse: lost writes, usual p95."
   std::string others(const std::string& label, bool are_gains) const {
+    std::string price;
     std::vector<std::string> titles;
     for (const LineChange& one : decision_.lines) {
       if ((one.saved > 0) != are_gains || !is_notable(books_, one, design_)) continue;
       const std::optional<double> net = net_gain();
       if (net && is_money(one.line)) {
         if ((*net > 0) == are_gains && one.line == AccountLine::KIND_PRICE)
-          titles.push_back(clause_of(one, are_gains));
+          price = fmt::format(" {} {}.", are_gains ? "The other" : "It", clause_of(one, are_gains));
       } else {
         titles.push_back(account_line(books_, design_, one.line).title());
       }
     }
-    return titles.empty() ? "" : fmt::format(" {}: {}.", label, fmt::join(titles, ", "));
+    return price + (titles.empty() ? "" : fmt::format(" {}: {}.", label, fmt::join(titles, ", ")));
   }
 
   std::string targets() const {

@@ -83,6 +83,31 @@ struct RiskGroup {
   std::uint32_t number = 0;
 };
 
+// A design that renames or splits a component loses about as much by the new names as it saves by
+// the old. That loss stays in the old rows. All of `alike` have one day and one cause.
+void keep_identity(const std::vector<RiskGroup*>& alike, std::size_t column) {
+  constexpr double kAboutAsMuch = 2;
+  const auto saving = [&](const RiskGroup* one) {
+    return std::max(0.0, -one->sums.change(column));
+  };
+  double saved = 0;
+  double added = 0;
+  double open = 0;
+  for (const RiskGroup* one : alike) {
+    saved += saving(one);
+    added += one->is_added ? one->sums.amounts[column] : 0;
+    open += one->is_added ? one->sums.open_parts[column] : 0;
+  }
+  if (added <= 0 || std::max(added, saved) > kAboutAsMuch * std::min(added, saved)) return;
+  for (RiskGroup* one : alike) {
+    const double share = saving(one) / saved;
+    one->sums.amounts[column] = one->is_added ? 0 : one->sums.amounts[column] + (share * added);
+    one->sums.open_parts[column] =
+        one->is_added ? 0 : one->sums.open_parts[column] + (share * open);
+    if (one->is_added && one->sums.largest() <= 0) one->risks.clear();
+  }
+}
+
 class SectionMaker {
  public:
   // Keeps references to its arguments. With `has_others`, it also takes the risks that miss an
@@ -107,6 +132,14 @@ class SectionMaker {
         one.risks = {&risk};
         one.is_added = column > 0;
       }
+    }
+    std::map<std::pair<std::size_t, std::string>, std::vector<RiskGroup*>> by_cause;
+    for (auto& [key, one] : singles) {
+      if (!one.risks.empty())
+        by_cause[{key.first, one.risks.front()->harm->flaw()}].push_back(&one);
+    }
+    for (const auto& [key, alike] : by_cause) {
+      for (std::size_t column = 1; column < risks.size(); ++column) keep_identity(alike, column);
     }
     for (auto& [key, one] : singles) {
       if (!one.risks.empty()) add_to_groups(std::move(one));

@@ -47,6 +47,14 @@ std::optional<MissingValue> missing_value_of(const v1::TargetHarm& harm) {
   return missing;
 }
 
+// The length of the outage then hardly changes the amount.
+bool is_mostly_theft(const YearlyRisk& risk) {
+  constexpr double kMinorShare = .1;
+  return risk.amount(AccountLine::KIND_DOWNTIME) == 0 &&
+         risk.amount(AccountLine::KIND_DOWNTIME_COST) <
+             kMinorShare * risk.amount(AccountLine::KIND_FUNDS);
+}
+
 }  // namespace
 
 double YearlyRisk::amount(LineKind line) const {
@@ -82,6 +90,10 @@ std::vector<YearlyRisk> risks_of(const Books& books, std::size_t design) {
         risk.failed_s[journey] += day.per_year * hit.weight * hit.value() * surge_of(hit.range);
       }
     }
+  }
+  for (YearlyRisk& risk : all) {
+    if (risk.missing && risk.missing->field.empty() && is_mostly_theft(risk))
+      risk.missing->changes_harm = false;
   }
   return all;
 }

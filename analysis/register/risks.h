@@ -15,7 +15,7 @@ namespace chokepoint::sim {
 struct MissingValue {
   std::string field = {};  // empty: the outage has no end
   std::vector<std::string> subjects = {};
-  bool changes_harm = true;  // false for an objective
+  bool changes_harm = true;  // false for an objective, or an outage beside a far larger theft
 };
 
 struct YearlyRisk {

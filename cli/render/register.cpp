@@ -228,7 +228,8 @@ class SideBySide {
 
   void add_balance() {
     for (const v1::RegisterLine& line : risks_.balance()) {
-      if (line.label() == "loss") continue;  // the total has it
+      // With money, the first line repeats the section's total.
+      if (&line == &risks_.balance(0) && risks_.balance_size() > 1) continue;
       add_figures({line.label(), &line == &*risks_.balance().rbegin() ? Tone::strong : Tone::plain},
                   line.cells());
     }

@@ -2,7 +2,7 @@ chokepoint_test_program(chokepoint::traffic chokepoint::sim chokepoint::solvers 
   chokepoint::analysis chokepoint::upgrade chokepoint_cli_testing)
 chokepoint_optimized_first(analysis_tests)
 chokepoint_test_options(* LABELS sim)
-chokepoint_test_options(play/run/* search/repeat/* LABELS unit)
+chokepoint_test_options(play/run/* register/* search/repeat/* LABELS unit)
 chokepoint_test_options(
   DrawnStructures.LoseTheirFundsToTheCountedSetAndToNoSmallerOne
   Edits/ShortenedGate.*

@@ -173,6 +173,9 @@ class FlawNamer {
     for (const v1::Cause& cause : judgement_.causes()) {
       const auto phrase = flaw_phrases().find(cause.flaw());
       if (phrase == flaw_phrases().end()) continue;
+      // A cold standby is meant for the loss of a place.
+      if (cause.flaw() == v1::FLAW_NEVER_STARTED && (fault_.has_busy() || spec_of(hit_).external()))
+        continue;
       const bool is_zone = targets_.size() == 1 && design_.places().contains(cause.other()) &&
                            is_single_zone(design_, cause.other());
       return fmt::format(fmt::runtime(phrase->second), cause.subject(),
