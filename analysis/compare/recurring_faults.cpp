@@ -92,6 +92,7 @@ Result<RecurringFaults> play_recurring_faults(const FaultsRequest& request, Effo
     if (!one) return one.error();
     worst.emplace_back().add("", record, designs.emplace_back(*std::move(one)).at_peak);
   }
+  if (Status netted = table.check_currencies(); !netted) return netted.error();
   table.add_calm(designs);
 
   const std::vector<FaultCell> cells = fault_cells(calm);

@@ -121,7 +121,7 @@ std::string long_money(double amount, const std::string& currency) {
 std::string interval_text(double times_a_year) {
   const double years = 1 / times_a_year;
   if (years >= kAboutYearly) return rough_count(years) + " y";
-  if (12 * years >= kAboutYearly) return rough_count(12 * years) + " mo";
+  if (12 * years >= 1) return rough_count(12 * years) + " mo";
   const double days = years * kYear / 86400;
   return days >= 1 ? rough_count(days) + " d" : rough_length(years * kYear);
 }

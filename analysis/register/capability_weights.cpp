@@ -69,7 +69,7 @@ CapabilityWeights::CapabilityWeights(const std::vector<Journeys>& designs, bool 
     for (std::size_t design = 0; design < designs.size(); ++design) {
       if (left[design].erase(name) == 0) continue;
       members_[design][name] = {name};
-      group.worth = std::max(group.worth, designs[design].at(name).worth());
+      if (group.worth <= 0) group.worth = designs[design].at(name).worth();
     }
   }
   for (std::size_t design = 0; design < designs.size(); ++design) {
@@ -77,7 +77,7 @@ CapabilityWeights::CapabilityWeights(const std::vector<Journeys>& designs, bool 
     const Group own = share_out(designs[design], left[design]);
     for (const auto& [name, share] : left[design]) members_[design][name] = {"", share};
     Group& pool = groups_[""];
-    pool = {std::max(pool.traffic, own.traffic), std::max(pool.worth, own.worth)};
+    pool = {std::max(pool.traffic, own.traffic), pool.worth > 0 ? pool.worth : own.worth};
   }
   double all = 0;
   double unpriced = 0;

@@ -1,6 +1,6 @@
 #pragma once
 // What a second of downtime counts in each capability. All designs of a comparison get the same
-// weights, so none gains by stating less traffic or no `value`.
+// weights, so none gains by stating less traffic or no `value`. The first stated worth counts.
 //
 // A capability is compared by name if it has the same traffic in all designs that have it, and the
 // others have nothing in its place. The rest may be renamed or split, so they are pooled, and each

@@ -13,15 +13,6 @@
 namespace chokepoint::sim {
 namespace {
 
-// It is unknown if only the assumption for a missing value breaks the target.
-v1::Answer answer_for(std::vector<YearlyRisk> risks, const std::string& name, double budget) {
-  if (lost_time_of(risks, name) <= budget) return v1::ANSWER_HOLDS;
-  std::erase_if(risks, [](const YearlyRisk& risk) {
-    return risk.is_open() && risk.harm->answer() == v1::ANSWER_UNKNOWN;
-  });
-  return lost_time_of(risks, name) <= budget ? v1::ANSWER_UNKNOWN : v1::ANSWER_FAILS;
-}
-
 // Enough to show the first digit of this unavailability.
 int decimals_for(double lost_share) {
   constexpr int kMostDecimals = 5;
@@ -50,7 +41,7 @@ v1::JourneyRow::Availability availability_of(const std::vector<YearlyRisk>& risk
   cell.set_text(availability_text(cell, journey));
   cell.set_answer(v1::ANSWER_UNKNOWN);
   if (const std::optional<double> budget = error_budget(journey)) {
-    cell.set_answer(answer_for(risks, name, *budget));
+    cell.set_answer(answer_for_target(risks, name, *budget));
     cell.set_budget_used(lost / std::max(1.0, *budget));
     cell.set_budget_text(grouped_digits(100 * cell.budget_used()) + " %");
   }
@@ -58,6 +49,15 @@ v1::JourneyRow::Availability availability_of(const std::vector<YearlyRisk>& risk
 }
 
 }  // namespace
+
+v1::Answer answer_for_target(std::vector<YearlyRisk> risks, const std::string& name,
+                             double budget) {
+  if (lost_time_of(risks, name) <= budget) return v1::ANSWER_HOLDS;
+  std::erase_if(risks, [](const YearlyRisk& risk) {
+    return risk.is_open() && risk.harm->answer() == v1::ANSWER_UNKNOWN;
+  });
+  return lost_time_of(risks, name) <= budget ? v1::ANSWER_UNKNOWN : v1::ANSWER_FAILS;
+}
 
 std::vector<v1::JourneyRow> journey_rows(const Books& books,
                                          const std::vector<std::size_t>& columns) {

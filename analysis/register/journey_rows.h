@@ -6,9 +6,13 @@
 #include <vector>
 
 #include "analysis/register/books.h"
+#include "analysis/register/risks.h"
 #include "chokepoint/v1/register.pb.h"
 
 namespace chokepoint::sim {
+
+// It is unknown if only the assumption for a missing value breaks the error budget.
+v1::Answer answer_for_target(std::vector<YearlyRisk> risks, const std::string& name, double budget);
 
 // The busiest journey comes first. Each row has a cell for each of these designs.
 std::vector<v1::JourneyRow> journey_rows(const Books& books,

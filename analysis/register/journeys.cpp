@@ -2,6 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <cstddef>
+
 #include "base/sorted.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/model/usage.h"
@@ -11,10 +14,11 @@
 namespace chokepoint::sim {
 namespace {
 
+// A vendor counts as one.
 double machines_of(const v1::Scenario& design) {
   double count = 0;
   for (const auto& [name, spec] : design.components())
-    count += spec.external() ? 0 : replica_count(spec);
+    count += !spec.external() ? replica_count(spec) : spec.one_of().empty() ? 1 : 0;
   return count;
 }
 
@@ -60,7 +64,31 @@ std::string price_doubt(const v1::Scenario& design, const v1::Scenario& first) {
   }
   const bool are_free = machines_of(design) > machines_of(first) &&
                         price_beside(design, first) == price_of(first).value_or(0);
-  return are_free ? "the replicas that it adds have no 'price'" : "";
+  return are_free ? "what it adds has no 'price'" : "";
+}
+
+bool states_money(const v1::Scenario& design) {
+  return std::ranges::any_of(design.capabilities(),
+                             [](const auto& one) { return one.second.value() > 0; }) ||
+         std::ranges::any_of(design.components(), [](const auto& one) {
+           return one.second.has_price() || one.second.has_funds();
+         });
+}
+
+Status check_currencies(const std::vector<v1::Scenario>& designs,
+                        const std::vector<std::string>& names) {
+  const auto first = std::ranges::find_if(designs, states_money);
+  for (auto other = first; other != designs.end(); ++other) {
+    if (!states_money(*other) || other->currency() == first->currency()) continue;
+    const auto name = [&](auto design) {
+      return names[static_cast<std::size_t>(design - designs.begin())];
+    };
+    return Error{.message = fmt::format(
+                     "{} states money in {} and {} in {}, so their years cannot be netted",
+                     name(first), first->currency(), name(other), other->currency()),
+                 .hint = "write all amounts in one currency"};
+  }
+  return Ok{};
 }
 
 }  // namespace chokepoint::sim

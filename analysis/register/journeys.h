@@ -4,7 +4,9 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "base/result.h"
 #include "chokepoint/v1/scenario.pb.h"
 
 namespace chokepoint::sim {
@@ -29,5 +31,11 @@ double price_beside(const v1::Scenario& design, const v1::Scenario& first);
 
 // Why the difference between the two prices is unknown; empty if it is known.
 std::string price_doubt(const v1::Scenario& design, const v1::Scenario& first);
+
+bool states_money(const v1::Scenario& design);
+
+// Refuses designs whose years cannot be netted.
+Status check_currencies(const std::vector<v1::Scenario>& designs,
+                        const std::vector<std::string>& names);
 
 }  // namespace chokepoint::sim

@@ -40,6 +40,12 @@ std::string signed_money(double amount) {
   return std::abs(amount) < .5 ? "0" : (amount > 0 ? "+" : "−") + short_money(amount);
 }
 
+double worth_of(const Journeys& journeys) {
+  double sum = 0;
+  for (const auto& [name, journey] : journeys) sum += journey.worth();
+  return sum;
+}
+
 class RegisterMaker {
  public:
   // Keeps references to its arguments.
@@ -114,9 +120,12 @@ class RegisterMaker {
     const std::string money = long_money(books_.money(0), books_.currency);
     const std::string time = rough_length(downtime) + " of downtime";
     if (books_.money(0) < 1 && downtime < 1) return "Failures cost less than a second a year.";
-    return fmt::format("Failures cost {} a year.", books_.money(0) < 1 ? time
-                                                   : downtime < 1      ? money
-                                                                       : money + " and " + time);
+    const bool is_open = std::ranges::any_of(
+        result_.sections(), [](const auto& one) { return one.total(0).is_open(); });
+    return fmt::format("Failures {} {} a year.", is_open ? "may cost" : "cost",
+                       books_.money(0) < 1 ? time
+                       : downtime < 1      ? money
+                                           : money + " and " + time);
   }
 
   void add_balance() {
@@ -266,6 +275,13 @@ class RegisterMaker {
         add_note("No price", own.name + ": " + own.price_doubt, result_);
       if (!own.loss_doubt.empty())
         add_note("No net gain", own.name + ": " + own.loss_doubt, result_);
+      if (const double first = worth_of(books_.designs.front().journeys);
+          first > 0 && std::abs(worth_of(own.journeys) - first) > kNotableShare * first) {
+        add_note("Repriced",
+                 fmt::format("{} has other traffic or values; its downtime costs as that of {}",
+                             own.name, books_.designs.front().name),
+                 result_);
+      }
       std::vector<std::string> days;
       if (own.fails_at_rest && !books_.designs.front().fails_at_rest)
         days.emplace_back("without a fault");

@@ -126,7 +126,7 @@ class SectionMaker {
         one.sums.are_unsure[column] = risk.is_open();
         if (risk.is_open()) one.sums.open_parts[column] = amount;
         const bool is_other =
-            has_others && risk.harm->answer() != v1::ANSWER_HOLDS &&
+            has_others && risk.times > 0 && risk.harm->answer() != v1::ANSWER_HOLDS &&
             risk.amount(AccountLine::KIND_FUNDS) + risk.amount(AccountLine::KIND_DOWNTIME) <= 0;
         if (!one.risks.empty() || (amount <= 0 && !is_other)) continue;
         one.risks = {&risk};

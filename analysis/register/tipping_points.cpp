@@ -145,7 +145,7 @@ class TippingPoints {
                             ? books_.money(design) + books_.least_price(design) -
                                   books_.money(best_) - books_.least_price(best_)
                             : books_.amount(design, line) - books_.amount(best_, line);
-    if (decision.leads && lead > 0)
+    if (decision.standing != v1::STANDING_SAME && lead >= 0)
       rivals_.push_back({design, line, lead, decision.standing == v1::STANDING_TRADE_OFF});
   }
 

@@ -104,12 +104,9 @@ void set_register(v1::RiskRegister result, v1::YearReport& report) {
   *report.mutable_risk_register() = std::move(result);
 }
 
-void add_year_verdict(v1::YearReport& report) {
+void add_year_texts(v1::YearReport& report) {
   for (v1::YearOfDesign& design : *report.mutable_designs()) {
-    if (design.caveats().empty() && !design.not_counted().empty())
-      design.add_caveats(not_counted_caveat(design));
     for (v1::YearOfCapability& year : *design.mutable_capabilities()) {
-      year.set_is_over_budget(year.has_budget_s() && year.lost_s() > year.budget_s());
       year.set_text(availability_text(year, report.currency()));
       for (v1::MissedObjective& missed : *year.mutable_missed_objectives())
         missed.set_text(missed_objective_text(missed));
@@ -117,7 +114,17 @@ void add_year_verdict(v1::YearReport& report) {
     }
     design.set_lost_writes_text(lost_writes_text(design));
   }
+}
+
+void add_year_verdict(v1::YearReport& report) {
   if (report.designs().empty()) return;
+  for (v1::YearOfDesign& design : *report.mutable_designs()) {
+    if (design.caveats().empty() && !design.not_counted().empty())
+      design.add_caveats(not_counted_caveat(design));
+    for (v1::YearOfCapability& year : *design.mutable_capabilities())
+      year.set_is_over_budget(year.has_budget_s() && year.lost_s() > year.budget_s());
+  }
+  add_year_texts(report);
   const Books books = books_of_year(report);
   for (std::size_t position = 0; v1::YearOfDesign & design : *report.mutable_designs()) {
     const std::optional<double> gain = books.net_gain(position++);

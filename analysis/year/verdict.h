@@ -19,4 +19,7 @@ bool misses_slo(const v1::YearReport& report);
 
 std::string not_counted_caveat(const v1::YearOfDesign& design);
 
+// Only the sentences of each capability, and on lost writes.
+void add_year_texts(v1::YearReport& report);
+
 }  // namespace chokepoint::sim

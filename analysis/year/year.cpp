@@ -89,10 +89,13 @@ void note_uncertainty(const YearEstimate& year, v1::YearOfDesign& design) {
 
 void note_assumptions(const v1::Scenario& scenario, v1::YearOfDesign& design) {
   std::set<std::string> unplaced;
+  std::set<std::string> with_risks;
   for (const auto& [name, component] : scenario.components()) {
+    if (!component.risks().empty()) with_risks.insert(name);
     if (is_in_unknown_place(component)) unplaced.insert(name);
   }
   add_caveat(design, "The result is the mean over the possible places of ", unplaced, ".");
+  add_caveat(design, "The 'risks' of ", with_risks, " count only with --against.");
   std::set<std::string> without_backup;
   std::set<std::string> unknown_backup;
   for (const auto& [name, fault] : scenario.faults()) {

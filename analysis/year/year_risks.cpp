@@ -105,11 +105,12 @@ void add_to_books(const v1::YearOfDesign& design, std::size_t position, Books& b
     if (day == books.days.end()) {
       day = books.days.insert(day, {.name = name,
                                     .title = name.empty() ? "nothing fails" : name,
-                                    .per_year = is_single ? risk.weight() : 1,
+                                    .per_year = is_single && risk.weight() > 0 ? risk.weight() : 1,
                                     .designs = std::vector<DayHarm>(books.designs.size())});
     }
     risk.clear_target();
-    risk.set_weight(risk.weight() / day->per_year);
+    // A stored year has no frequency for a harmless fault.
+    risk.set_weight(risk.weight() > 0 ? risk.weight() / day->per_year : 1);
     for (HarmRange& range : *risk.mutable_ranges()) {
       if (!name.empty()) range.set_misses_objective(is_single && risk.answer() != v1::ANSWER_HOLDS);
     }

@@ -8,6 +8,7 @@
 
 #include "analysis/compare/days/table_register.h"
 #include "analysis/play/experiment/run_memory.h"
+#include "analysis/register/journeys.h"
 #include "analysis/year/fault_verdicts.h"
 #include "analysis/year/verdict.h"
 #include "analysis/year/year.h"
@@ -44,6 +45,8 @@ Exit year_of_days(const ScenarioSource& source, const YearArguments& arguments, 
   if (arguments.against.empty())
     spdlog::info(
         "no fault says how often it happens, so the design meets the days of design-review");
+  if (arguments.seeds != YearArguments().seeds)
+    spdlog::warn("--seeds is ignored: each day gets the seeds that its verdict needs");
   const CompareArguments days{
       .variants =
           arguments.variants.empty() ? std::vector<std::string>{"base"} : arguments.variants,
@@ -78,13 +81,17 @@ Finding<v1::YearReport> year_of_designs(const ScenarioSource& source,
   report.set_first_seed(arguments.seed);
   report.set_seeds(arguments.seeds);
   const auto memory = std::make_shared<sim::RunMemory>();
-  v1::Scenario first;
+  std::vector<v1::Scenario> designs;
+  std::vector<std::string> names;
   for (const std::string& variant : source.variants_or_all(arguments.variants)) {
     const LoadResult loaded = source.load({.variant = variant, .overrides = arguments.overrides});
     if (!loaded.errors.empty()) return loaded.errors;
+    designs.push_back(loaded.scenario);
+    names.push_back(variant.empty() ? "base" : variant);
+    if (Status netted = sim::check_currencies(designs, names); !netted) return netted.error();
     report.set_scenario(loaded.scenario.scenario());
     report.set_currency(loaded.scenario.currency());
-    Progress progress(io.err, "year of " + (variant.empty() ? "base" : variant));
+    Progress progress(io.err, "year of " + names.back());
     const sim::YearOptions options{.first_seed = arguments.seed,
                                    .seeds = arguments.seeds,
                                    .workers = usable_processors(),
@@ -96,8 +103,7 @@ Finding<v1::YearReport> year_of_designs(const ScenarioSource& source,
       return judged.error();
     if (Status added = sim::add_year_bands(loaded.scenario, options, *design); !added)
       design->add_caveats("The estimate has no bands: " + added.error().message + ".");
-    if (report.designs().empty()) first = loaded.scenario;
-    sim::compare_with_first(loaded.scenario, first, *design);
+    sim::compare_with_first(loaded.scenario, designs.front(), *design);
     design->set_variant(variant == "base" ? "" : variant);
     *report.add_designs() = *std::move(design);
   }

@@ -149,8 +149,14 @@ std::string risks_of_first(const v1::RiskRegister& risks, int most, Colour colou
                  {},
                  figure_cell(rest.cells(0))});
     }
-    table.add(
-        {{"   total", Tone::strong}, {}, {}, {}, {}, {}, {section.total(0).text(), Tone::strong}});
+    table.add({{"   total", Tone::strong},
+               {},
+               {},
+               {},
+               {},
+               {},
+               section.total(0).is_open() ? figure_cell(section.total(0))
+                                          : Cell{section.total(0).text(), Tone::strong}});
   }
   return table.is_empty() ? "" : "\n" + table.text(colour);
 }

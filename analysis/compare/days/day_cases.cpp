@@ -225,20 +225,24 @@ class DayCaseMaker {
     return longer;
   }
 
-  // Replaces the day's frequency by the highest that the targets of its first phase state.
+  // Replaces the day's frequency by the highest of the targets of its first phase.
   void apply_stated_frequency(const TargetChoice& choice, DayCase& one) {
     if (day_.spec.phases().empty() || !day_.fault_names.empty()) return;
+    const double usual = day_.spec.has_every() ? kYear / day_.spec.every() : 1;
     double times = 0;
+    bool do_all_state = true;
     for (const std::string& target : resolved(state_of(day_.spec.phases(0)).of->of(), choice)) {
       const auto spec = design_.components().find(owner_of(design_, target));
       if (spec == design_.components().end()) continue;
       if (const std::optional<double> stated = stated_frequency(spec->second, day_.spec)) {
         times = std::max(times, *stated);
         one.stated_by.push_back(spec->first);
+      } else {
+        do_all_state = false;
       }
     }
-    if (!one.stated_by.empty())
-      one.weight *= times * (day_.spec.has_every() ? day_.spec.every() / kYear : 1);
+    if (!do_all_state && times < usual) one.stated_by.clear();
+    if (!one.stated_by.empty()) one.weight *= times / usual;
   }
 
   static std::string label_of(const TargetChoice& choice) {

@@ -119,14 +119,6 @@ bool states_rpo(const v1::Scenario& design) {
                              [](const auto& one) { return one.second.slo().has_rpo(); });
 }
 
-bool states_money(const v1::Scenario& design) {
-  return std::ranges::any_of(design.capabilities(),
-                             [](const auto& one) { return one.second.value() > 0; }) ||
-         std::ranges::any_of(design.components(), [](const auto& one) {
-           return one.second.has_price() || one.second.has_funds();
-         });
-}
-
 class Bookkeeper {
  public:
   Bookkeeper(const v1::DesignTable& table, const TableContext& context)
@@ -263,15 +255,21 @@ class Bookkeeper {
       if (row.cells(design).has_judgement() && !context_.discounted.contains({day, design}))
         measures.push_back(design);
     }
-    for (int design = 0; design < table_.designs_size() && !measures.empty(); ++design)
+    // A fault that only one design has is part of its year.
+    const bool counts = !measures.empty() || (books_.covers_year && !row.name().empty());
+    for (int design = 0; design < table_.designs_size() && counts; ++design)
       book.designs[static_cast<std::size_t>(design)] = own_harm(contender({day, design}));
     const std::vector<DayHarm> uncharged = book.designs;
     for (int design = 0; design < table_.designs_size(); ++design) {
       for (const int other : measures) {
-        if (other != design && charge_for(contender({day, design}), contender({day, other}),
-                                          uncharged[static_cast<std::size_t>(other)],
-                                          book.designs[static_cast<std::size_t>(design)]))
-          break;
+        const auto position = static_cast<std::size_t>(design);
+        if (other == design ||
+            !charge_for(contender({day, design}), contender({day, other}),
+                        uncharged[static_cast<std::size_t>(other)], book.designs[position]))
+          continue;
+        if (books_.covers_year && design > 0 && context_.discounted.contains({day, design}))
+          books_.designs[position].loss_doubt = "it meets another fault in " + row.name();
+        break;
       }
     }
     books_.days.push_back(std::move(book));
@@ -291,18 +289,9 @@ bool fails_at_rest(const v1::DesignTable& table, int design) {
 }
 
 Status check_currencies(const v1::DesignTable& table, const TableContext& context) {
-  const auto first = std::ranges::find_if(context.designs, states_money);
-  for (auto other = first; other != context.designs.end(); ++other) {
-    if (!states_money(*other) || other->currency() == first->currency()) continue;
-    const auto name = [&](auto design) {
-      return table.designs(static_cast<int>(design - context.designs.begin())).name();
-    };
-    return Error{.message = fmt::format(
-                     "{} states money in {} and {} in {}, so their years cannot be netted",
-                     name(first), first->currency(), name(other), other->currency()),
-                 .hint = "write all amounts in one currency, or compare single days with --day"};
-  }
-  return Ok{};
+  std::vector<std::string> names;
+  for (const v1::TableDesign& design : table.designs()) names.push_back(design.name());
+  return check_currencies(context.designs, names);
 }
 
 Books books_of(const v1::DesignTable& table, const TableContext& context) {

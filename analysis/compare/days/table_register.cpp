@@ -13,6 +13,7 @@
 
 #include "analysis/compare/days/design_table.h"
 #include "analysis/judge/harm.h"
+#include "analysis/register/journey_rows.h"
 #include "analysis/register/register.h"
 #include "analysis/register/risks.h"
 #include "analysis/year/verdict.h"
@@ -43,8 +44,8 @@ void note_gaps(const Comparison& comparison, v1::RiskRegister& result) {
     if (!names.empty()) add_note(label, short_list({names.begin(), names.end()}) + why, result);
   };
   note("Not counted", unplayed, " could not be played; see --table");
-  note("Sampled", sampled, ": only some of the choices of targets were played");
-  note("No credit", charged, ": it meets an easier fault; see --table");
+  note("In part", sampled, ": a phase or some targets were not played; see --table");
+  note("No credit", charged, ": not all designs meet that fault; see --table");
 }
 
 // A misspelt day would silently keep its guessed frequency.
@@ -66,8 +67,9 @@ void note_unused_frequencies(const Comparison& comparison, v1::RiskRegister& res
               fmt::format("{}.risks.{}: there is no such day{}", component, name,
                           meant.empty() ? "" : fmt::format("; did you mean '{}'?", meant)));
         } else if (std::ranges::none_of(day->cells(design).harms(), uses_it)) {
-          unused.insert(fmt::format("{}.risks.{}: that day does not hit it{}", component, name,
-                                    frequency.has_sla() ? ", or has no length for an 'sla'" : ""));
+          unused.insert(
+              fmt::format("{}.risks.{}: no bad day of that name hits it alone{}", component, name,
+                          frequency.has_sla() ? ", or it has no length for an 'sla'" : ""));
         }
       }
     }
@@ -102,13 +104,15 @@ v1::YearOfCapability year_of_journey(const Books& books, const std::vector<Yearl
   v1::YearOfCapability year;
   year.set_capability(name);
   year.set_lost_s(lost_time_of(risks, name));
+  year.set_lost_low_s(year.lost_s());
+  year.set_lost_high_s(year.lost_s());
   year.set_availability(1 - (year.lost_s() / kYear));
   year.set_rate(journey.rate);
   year.set_value(journey.value);
   year.set_value_is(journey.value_is);
   if (const std::optional<double> budget = error_budget(journey)) {
     year.set_budget_s(*budget);
-    year.set_is_over_budget(year.lost_s() > *budget);
+    year.set_is_over_budget(answer_for_target(risks, name, *budget) == v1::ANSWER_FAILS);
   }
   for (const YearlyRisk& risk : risks) {
     if (!risk.lost_s.contains(name) || risk.lost_s.at(name) <= 0) continue;
@@ -161,6 +165,7 @@ v1::YearReport year_of_table(const Comparison& comparison) {
     for (const auto& [name, journey] : books.designs[position++].journeys)
       *design.add_capabilities() = year_of_journey(books, risks, name, journey);
   }
+  add_year_texts(report);
   set_register(comparison.table.risk_register(), report);
   return report;
 }

@@ -19,6 +19,7 @@ class VariantTable {
   // Any run of the design. All designs come before the first day.
   void add_design(const v1::RunRecord& run);
   // The days that follow are all recurring faults of the file.
+  Status check_currencies() const { return builder_.check_currencies(); }
   void add_calm(const std::vector<Calm>& designs);
   // The first run of a day says which faults the day has. With `is_added`, the base lacks them.
   void add(const std::string& day, int design, const v1::RunRecord& run,

@@ -138,10 +138,12 @@ void set_yearly_losses(const v1::Scenario& design, std::span<Evidence* const> fi
     const Outcome& outcome = one->outcome;
     Recurrence all = recurrence_of(design, outcome.failures.front());
     std::string risk = all.day + " " + outcome.failures.front().name();
-    // Further failures must come while the first lasts.
+    // Further failures must overlap, in either order.
     for (const v1::Candidate& failure : std::span(outcome.failures).subspan(1)) {
       const Recurrence next = recurrence_of(design, failure);
-      all.times *= next.times * all.length / kYear;
+      const double both = all.length + next.length;
+      all.times *= next.times * both / kYear;
+      all.length *= next.length / both;
       risk += " " + next.day + " " + failure.name();
     }
     one->yearly.Clear();

@@ -107,7 +107,8 @@ Result<StoredResult> read_one_result(const Tree& result, const std::string& name
   if (!parse_result(result.dump(), *stored.message)) return damaged_result_error(name, kind->name);
   const Release release = release_of(result);
   migrate(*stored.message, release);
-  if (release < kFirstWithKind && options.complete != nullptr) options.complete(*stored.message);
+  if ((release < kFirstWithKind || kind->name == "year") && options.complete != nullptr)
+    options.complete(*stored.message);
   return stored;
 }
 

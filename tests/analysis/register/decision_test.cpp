@@ -79,10 +79,12 @@ TEST(Account, AStatedObjectiveIsWorthAPriceThatDoesNotPay) {
   shops.add_day(1, checkout_down(3600), checkout_down(3600));
   DayBook& day = shops.add_day(1, checkout_down(100), {});
   day.designs[0].fails = day.designs[1].holds = true;
-  shops.set_prices(0, 300'000);
+  shops.set_prices(0, 180'000);
   EXPECT_EQ(shops.second().standing, v1::STANDING_WORSE);
   day.designs[0].misses_stated_objective = true;
   EXPECT_EQ(shops.second().standing, v1::STANDING_BETTER);
+  shops.set_prices(0, 300'000);  // its net loss exceeds all that the day costs
+  EXPECT_EQ(shops.second().standing, v1::STANDING_TRADE_OFF);
 }
 
 TEST(Account, ADesignThatHoldsBeatsOneThatFailsWithTheSameMean) {

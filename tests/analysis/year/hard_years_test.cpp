@@ -126,7 +126,7 @@ teams: {ops: {watches: {down: web}, runbook: {again: {restart: web}}}}
 TEST(HardYears, WhatNobodyRepairsIsALowerBound) {
   const v1::YearReport report = report_on(
       "components: {web: {restarts: false}}\nfaults: {crash: {every: 10y, for: 1min, down: web}}");
-  EXPECT_THAT(report.headline(), HasSubstr("at least"));
+  EXPECT_THAT(report.headline(), HasSubstr("may cost"));
   EXPECT_THAT(buying(report).slo_text(), HasSubstr("May miss 99.9% over a year"));
   EXPECT_THAT(report.designs(0).caveats(0), HasSubstr("recover from crash"));
 }

@@ -26,6 +26,7 @@ chokepoint_script_test(RecurringFaults.AreTestedBeforeObjectivesAreMet recurring
 chokepoint_script_test(Concentration.CountsWhatRunsShow concentration_test.py LABELS long)
 chokepoint_script_test(LibraryCommand.GivesScenariosByName library_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(Prices.AppearWhereDesignsAndRemediesAreCompared prices_test.py SHARES_RUNS LABELS long)
+chokepoint_script_test(Register.TakesWhatUsersKnow register_test.py LABELS long)
 chokepoint_script_test(ResultFolders.LeadNotOutOfTheCheckout linked_results_test.py)
 chokepoint_script_test(Settings.AreChangedByStepsOrNamedAsIgnored settings_test.py LABELS long)
 chokepoint_script_test(FileKinds.AreCheckedAndExplained file_kinds_test.py ${bin} LABELS long)

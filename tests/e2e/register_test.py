@@ -1,0 +1,132 @@
+#!/usr/bin/python3
+"""What users can state about risks and prices reaches the register, and its screens fit a terminal."""
+
+import json
+import math
+import re
+import unittest
+
+from workspace import Workspace
+
+HANGS = {"name": "vendor-hangs", "every": "1y", "guessed": True, "phases": [{"down": "any vendor", "for": "2h"}]}
+EACH_OUTAGE = 10 * 2 * 7200
+
+
+class Register(Workspace):
+    def design(self, days=(HANGS,), variants=None, **components):
+        self.scenario(components={"web": {"in": ["a", "b"], "replicas": 2, "needs": "pay"}, "pay": {"type": "external"}}
+                      | components, capabilities={"buy": {"needs": "web", "value": "2USD", "slo": {"target": "99.99%"}}},
+                      users={"people": {"rate": "10/s", "uses": "buy"}}, faults={}, variants=variants or {})
+        self.write("days.yaml", {"bad_days": "ours", "days": list(days)})
+
+    def call(self, command, *words):
+        return self.chokepoint(command, "shop.yaml", "--against", "days.yaml", *words)
+
+    def rows(self):
+        return json.loads(self.call("year", "--json").stdout)["risk_register"]["sections"][0]["risks"]
+
+    def test_one_design_gets_its_targets_risks_and_causes(self):
+        self.design()
+        done = self.call("year")
+        self.assertEqual(done.returncode, 1)
+        self.assertRegex(done.stdout, r"^buy misses its target\. Failures cost 140,000 USD a year\.")
+        self.assertRegex(done.stdout, r"buy +99\.97\d* % +99\.99 % +FAILS +228 %")
+        self.assertRegex(done.stdout, r"1 vendor-hangs: pay +one provider +~1 y +2 h +1 min +FAILS +140 k")
+
+    def test_a_stated_frequency_is_no_guess(self):
+        self.design(pay={"type": "external", "risks": {"vendor-hangs": "10y"}})
+        (row,) = self.rows()
+        self.assertEqual(row["every"], "10 y")
+        self.assertTrue(math.isclose(row["cells"][0]["amount"], EACH_OUTAGE / 10, rel_tol=.02))
+
+    def test_an_sla_is_the_share_of_the_time_without_the_failure(self):
+        self.design(pay={"type": "external", "risks": {"vendor-hangs": {"sla": "99.9%"}}})
+        (journey,) = json.loads(self.call("year", "--json").stdout)["designs"][0]["capabilities"]
+        self.assertAlmostEqual(journey["availability"], .999, delta=2e-5)
+
+    def test_a_misspelt_day_is_named(self):
+        self.design(pay={"type": "external", "risks": {"vendor-hang": "10y"}})
+        self.assertIn("pay.risks.vendor-hang: there is no such day; did you mean 'vendor-hangs'?", self.call("year").stdout)
+
+    def test_replicas_and_calls_have_their_price(self):
+        self.design(web={"in": ["a", "b"], "replicas": 2, "needs": "pay", "price": {"per_replica": "3000USD"}},
+                    pay={"type": "external", "price": {"per_call": "0.001USD"}},
+                    variants={"more": {"components": {"web": {"replicas": 6}}}})
+        base, more = json.loads(self.call("compare", "--json").stdout)["designs"]
+        self.assertTrue(math.isclose(base["price"], 6000 + .001 * 10 * 365.25 * 86400, rel_tol=.002), base["price"])
+        self.assertAlmostEqual(more["net_gain"], -12000, delta=.02 * EACH_OUTAGE)
+
+    def test_two_currencies_are_not_netted(self):
+        self.design()
+        euros = json.loads((self.folder / "shop.yaml").read_text().replace("USD", "EUR"))
+        self.write("euros.yaml", euros | {"scenario": "euros"})
+        done = self.call("compare", "euros.yaml")
+        self.assertEqual(done.returncode, 2)
+        self.assertRegex(done.stderr, "EUR.*USD|USD.*EUR")
+        self.scenario(capabilities={"buy": {"needs": "web", "value": "2USD"}}, faults={"lost": {"every": "1y", "for": "1h", "down": "db"}},
+                      variants={"euros": {"capabilities": {"buy": {"value": "2EUR"}}}})
+        for command in ("year", "compare"):
+            self.assertIn("cannot be netted", self.chokepoint(command, "shop.yaml").stderr)
+
+    def test_a_variant_with_more_traffic_does_not_reprice_the_base(self):
+        self.design(variants={"growth": {"users": {"people": {"rate": "100/s"}}}})
+        text = self.call("year", "--variant", "base", "--variant", "growth").stdout
+        self.assertIn("Failures cost 140,000 USD a year.", text)
+        self.assertIn("growth has other traffic or values", text)
+
+    def test_a_fault_of_one_variant_counts_against_it(self):
+        outage = {"every": "0.1y", "for": "10min"}
+        self.scenario(components={"pay": {"type": "external", "price": "1000USD"}}, faults={"hangs": outage | {"down": "pay"}},
+                      capabilities={"buy": {"needs": "pay", "value": "10USD"}},
+                      variants={"extra": {"components": {"tax": {"type": "external"}, "pay": {"price": "500USD"}},
+                                          "capabilities": {"buy": {"needs": ["pay", "tax"]}},
+                                          "faults": {"tax-hangs": outage | {"down": "tax"}}}})
+        for command in ("year", "compare"):
+            self.assertRegex(self.chokepoint(command, "shop.yaml").stdout, "Keep base: extra costs (59|60),000 USD a year net")
+
+    def test_one_member_cannot_make_the_failure_of_its_group_rare(self):
+        day = {"name": "config", "every": "1y", "phases": [{"failing": "any application", "for": "2h"}]}
+        self.design(days=[day], web={"software": "shop", "needs": "pay"}, pay={"software": "shop", "risks": {"config": "100y"}})
+        self.assertEqual([row["every"] for row in self.rows()], ["1 y"])
+
+    def test_a_perfect_sla_removes_the_risk(self):
+        self.design(pay={"type": "external", "risks": {"vendor-hangs": {"sla": "100%"}}})
+        self.assertNotIn("pay", self.call("year").stdout)
+
+    def test_a_stored_year_without_a_register_gets_one(self):
+        self.scenario(faults={"lost": {"every": "1y", "for": "1h", "down": "db"}}, capabilities={"buy": "web"},
+                      variants={"without": {"components": {"web": {"needs": {"db": {"optional": True}}}}}})
+        year = json.loads(self.chokepoint("year", "shop.yaml", "--variant", "without", "--variant", "base", "--json").stdout)
+        del year["risk_register"]
+        for design in year["designs"]:
+            del design["risks"]
+        self.write("year.json", year)
+        self.assertEqual(self.chokepoint("report", "year.json").returncode, 0)
+        self.assertRegex((self.folder / "report.html").read_text(), r"Keep without: base adds (59 min|1 h)")
+
+    def test_a_sample_of_many_targets_counts_each_as_often(self):
+        members = [f"key-{number}" for number in range(30)]
+        self.design(days=[{"name": "pair", "every": "1y", "phases": [{"down": "any 2 signers", "for": "1h"}]}],
+                    web={"needs": "signers"}, signers={"type": "multisig", "members": members, "quorum": 2})
+        cell = json.loads(self.call("compare", "--json").stdout)["days"][-1]["cells"][0]
+        times = {name: sum(one["weight"] for one in cell["harms"] if re.search(name + r"\b", one["target"]))
+                 for name in members}
+        for name, share in times.items():
+            self.assertAlmostEqual(share, 2 / 30, delta=.25 * 2 / 30, msg=name)
+
+    def test_a_screen_fits_a_terminal_and_all_lists_the_rest(self):
+        vendors = {f"vendor-with-a-long-name-{number}": {"type": "external"} for number in range(3)}
+        days = [HANGS | {"name": f"day-{hours}", "phases": [{"down": "any vendor", "for": f"{hours}0min"}]}
+                for hours in range(1, 14)]
+        self.design(days=days, web={"needs": list(vendors)}, **vendors,
+                    variants={"fewer": {"components": {"web": {"needs": list(vendors)[:1]}}}})
+        for command in ("year", "compare"):
+            lines = self.call(command).stdout.splitlines()
+            self.assertLessEqual(len(lines), 35)
+            self.assertLessEqual(max(map(len, lines)), 100)
+            self.assertNotIn("day-1:", "\n".join(lines))
+            self.assertIn("day-1:", self.call(command, "--all").stdout)
+
+
+if __name__ == "__main__":
+    unittest.main()
