@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <string_view>
 
 #include "analysis/judge/record/reading.h"
 #include "analysis/register/account_words.h"
@@ -108,6 +109,9 @@ class Recommender {
     if (all.size() == 2) {
       const std::string verb = all.front().substr(0, all.front().find(' ') + 1);
       if (all.back().starts_with(verb)) all.back().erase(0, verb.size());
+      constexpr std::string_view kYearly = " a year";
+      if (all.front().ends_with(kYearly) && all.back().ends_with(kYearly))
+        all.front().resize(all.front().size() - kYearly.size());
     }
     return all.empty() ? "" : findings::listed(all);
   }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 #include <cmath>
 #include <cstdint>
 #include <map>
@@ -56,6 +57,18 @@ std::pair<std::string, std::string> figure_texts(const v1::DecidingFigure& figur
     default:
       return {};
   }
+}
+
+// "signers/a and signers/b" becomes "a and b", unless the names are only numbers.
+std::string without_common_owner(std::string names) {
+  const std::size_t slash = names.rfind('/', names.find(' '));
+  if (slash == std::string::npos) return names;
+  const std::string owner = names.substr(0, slash + 1);
+  if (names.find(" and " + owner) == std::string::npos || std::isdigit(names[slash + 1]) != 0)
+    return names;
+  for (std::size_t at = 0; (at = names.find(owner, at)) != std::string::npos;)
+    names.erase(at, owner.size());
+  return names;
 }
 
 // What the designs lose by some risks.
@@ -123,8 +136,8 @@ class SectionMaker {
                 .try_emplace({risk.day, risk.harm->target()}, RiskGroup{{}, RowSums(risks.size())})
                 .first->second;
         const double amount = one.sums.amounts[column] = risk.amount(line);
-        one.sums.are_unsure[column] = risk.is_open();
-        if (risk.is_open()) one.sums.open_parts[column] = amount;
+        one.sums.are_unsure[column] = risk.is_open_on(line);
+        if (risk.is_open_on(line)) one.sums.open_parts[column] = amount;
         const bool is_other =
             has_others && risk.times > 0 && risk.harm->answer() != v1::ANSWER_HOLDS &&
             risk.amount(AccountLine::KIND_FUNDS) + risk.amount(AccountLine::KIND_DOWNTIME) <= 0;
@@ -249,6 +262,7 @@ class SectionMaker {
       row.set_times_a_year(row.times_a_year() + one->times);
     }
     row.mutable_targets()->Assign(targets.begin(), targets.end());
+    std::ranges::transform(targets, targets.begin(), without_common_owner);
     row.set_target(first_and_more(targets));
     row.set_cause(risk.harm->flaw());
     row.set_is_guessed(risk.is_guessed);
@@ -259,7 +273,7 @@ class SectionMaker {
     const auto [harm, limit] = figure_texts(risk.harm->figure());
     row.set_harm(harm);
     row.set_limit(limit);
-    row.set_is_harm_open(risk.is_open());
+    row.set_is_harm_open(risk.is_open_on(line_));
     set_cells(group.sums, *row.mutable_cells());
     return row;
   }

@@ -47,19 +47,19 @@ std::optional<MissingValue> missing_value_of(const v1::TargetHarm& harm) {
   return missing;
 }
 
-// The length of the outage then hardly changes the amount.
-bool is_mostly_theft(const YearlyRisk& risk) {
-  constexpr double kMinorShare = .1;
-  return risk.amount(AccountLine::KIND_DOWNTIME) == 0 &&
-         risk.amount(AccountLine::KIND_DOWNTIME_COST) <
-             kMinorShare * risk.amount(AccountLine::KIND_FUNDS);
-}
-
 }  // namespace
 
 double YearlyRisk::amount(LineKind line) const {
   const auto of = [this](LineKind one) { return amounts.contains(one) ? amounts.at(one) : 0; };
   return of(line) + (line == AccountLine::KIND_FUNDS ? of(AccountLine::KIND_DOWNTIME_COST) : 0);
+}
+
+bool YearlyRisk::is_open_on(LineKind line) const {
+  constexpr double kMinorShare = .1;
+  const bool is_mostly_theft =
+      line == AccountLine::KIND_FUNDS && missing && missing->field.empty() &&
+      amount(AccountLine::KIND_DOWNTIME_COST) < kMinorShare * amount(AccountLine::KIND_FUNDS);
+  return is_open() && !is_mostly_theft;
 }
 
 std::vector<YearlyRisk> risks_of(const Books& books, std::size_t design) {
@@ -90,10 +90,6 @@ std::vector<YearlyRisk> risks_of(const Books& books, std::size_t design) {
         risk.failed_s[journey] += day.per_year * hit.weight * hit.value() * surge_of(hit.range);
       }
     }
-  }
-  for (YearlyRisk& risk : all) {
-    if (risk.missing && risk.missing->field.empty() && is_mostly_theft(risk))
-      risk.missing->changes_harm = false;
   }
   return all;
 }

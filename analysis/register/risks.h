@@ -15,7 +15,7 @@ namespace chokepoint::sim {
 struct MissingValue {
   std::string field = {};  // empty: the outage has no end
   std::vector<std::string> subjects = {};
-  bool changes_harm = true;  // false for an objective, or an outage beside a far larger theft
+  bool changes_harm = true;  // false for an objective
 };
 
 struct YearlyRisk {
@@ -31,6 +31,8 @@ struct YearlyRisk {
   // The line of funds stands for all money.
   double amount(LineKind line) const;
   bool is_open() const { return missing && missing->changes_harm; }
+  // The length of an outage hardly changes the money of a far larger theft.
+  bool is_open_on(LineKind line) const;
 };
 
 // They add up to the amounts of the books.

@@ -116,14 +116,15 @@ std::string journeys_of_first(const v1::RiskRegister& risks, Colour colour) {
 }
 
 std::string risks_of_first(const v1::RiskRegister& risks, int most, Colour colour) {
-  Table table({Align::left, Align::left, Align::right, Align::right, Align::right, Align::left,
-               Align::right},
+  Table table({Align::right, Align::left, Align::left, Align::right, Align::right, Align::right,
+               Align::left, Align::right},
               Table::Narrowing::widest);
   for (const v1::RiskSection& section : risks.sections()) {
     const Folded shown = folded(section, rows_of(risks, section, most), true);
     if (shown.risks.empty()) continue;
-    if (!table.is_empty()) table.add(Row(7));
-    table.add({dim("   risk"),
+    if (!table.is_empty()) table.add(Row(8));
+    table.add({{},
+               dim("risk"),
                dim("cause"),
                dim("every"),
                dim("harm"),
@@ -131,7 +132,8 @@ std::string risks_of_first(const v1::RiskRegister& risks, int most, Colour colou
                {},
                dim(section.is_money() ? section.unit() + "/year" : "down/year")});
     for (const v1::RiskRow* row : shown.risks) {
-      table.add({{fmt::format("{:>2} {}", row->number(), label_of(*row))},
+      table.add({{std::to_string(row->number())},
+                 {label_of(*row)},
                  {row->cause()},
                  {row->every(), row->is_guessed() ? Tone::warning : Tone::plain},
                  row->is_harm_open() ? Cell{"?" + row->harm(), Tone::warning} : Cell{row->harm()},
@@ -141,15 +143,11 @@ std::string risks_of_first(const v1::RiskRegister& risks, int most, Colour colou
     }
     for (const v1::RegisterLine& rest : shown.last->rest()) {
       if (rest.detail().empty()) continue;
-      table.add({dim("   " + rest.label()),
-                 dim(rest.detail()),
-                 {},
-                 {},
-                 {},
-                 {},
-                 figure_cell(rest.cells(0))});
+      table.add(
+          {{}, dim(rest.label()), dim(rest.detail()), {}, {}, {}, {}, figure_cell(rest.cells(0))});
     }
-    table.add({{"   total", Tone::strong},
+    table.add({{},
+               {"total", Tone::strong},
                {},
                {},
                {},

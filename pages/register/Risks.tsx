@@ -36,7 +36,7 @@ function Details({ risk }: { risk: RiskRow }): JSX.Element {
       <Part kind="rr-lines">
         <span>{number} {name}</span>
         <small>{risk.cause && `${risk.cause}, `}{every}</small>
-        <small><Status answer={risk.answer} /> {harm}{risk.limit && `, limit ${risk.limit}`}</small>
+        <small><Status answer={risk.answer} /> {harm}{risk.limit && `, limit ${risk.limit.replaceAll(' ', '\u00a0')}`}</small>
       </Part>
     );
   }

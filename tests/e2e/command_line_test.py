@@ -133,14 +133,14 @@ class FirstScreens(Workspace):
                       capabilities={"buy": "web", "pay": "web"}, horizon="3min",
                       users={"many": {"rate": "10/s", "uses": "buy"}, "few": {"rate": "0.3/s", "uses": "pay"}},
                       faults={"late": {"every": "1y", "for": "90s", "slow": "db", "by": "450ms"}})
-        self.assertRegex(self.chokepoint("compare", "shop.yaml").stdout, r"1\.[34] s slower")
+        self.assertRegex(self.chokepoint("compare", "shop.yaml", "--table").stdout, r"1\.[34] s slower")
 
     def test_a_cell_has_the_strictest_limit_of_equally_harmed_capabilities(self):
         limits = {"browse": "24h", "buy": "10min", "tip": "12h"}
         self.scenario(capabilities={name: {"needs": "web", "slo": {"target": "99%", "rto": rto}} for name, rto in limits.items()},
                       users={"people": {"rate": "3/s", "uses": list(limits)}},
                       faults={"lost": {"every": "1y", "for": "2min", "down": "db"}})
-        self.assertIn("(limit 10 min)", self.chokepoint("compare", "shop.yaml").stdout)
+        self.assertIn("(limit 10 min)", self.chokepoint("compare", "shop.yaml", "--table").stdout)
 
     def test_a_cell_has_the_rpo_of_the_store_that_lost_writes(self):
         store = {"type": "database", "in": "a", "standby": {"in": "b", "behind": "2min", "takes": "10s"}}
@@ -148,14 +148,14 @@ class FirstScreens(Workspace):
                       capabilities={name: {"needs": needs, "slo": {"target": "99%", "rto": "1h", "rpo": rpo}}
                                     for name, needs, rpo in (("buy", "db", "5min"), ("jot", "notes", "3min"))},
                       faults={"lost": {"every": "1y", "for": "20min", "down": "db/0"}})
-        self.assertIn("of writes lost (limit 5 min)", " ".join(self.chokepoint("compare", "shop.yaml").stdout.split()))
+        self.assertIn("of writes lost (limit 5 min)", " ".join(self.chokepoint("compare", "shop.yaml", "--table").stdout.split()))
 
     def test_a_year_names_the_loss_without_any_fault_beside_its_only_fault(self):
         faults = {"lost": {"every": "30d", "for": "1h", "down": "db"}}
         self.scenario(faults=faults)
-        self.assertNotIn(" each\n", self.chokepoint("year", "shop.yaml").stdout)
+        self.assertNotIn("nothing fails", self.chokepoint("year", "shop.yaml").stdout)
         self.scenario(faults=faults, components={"web": {"needs": "db"}, "db": {"replicas": 1, "capacity": "0.9/s"}})
-        self.assertIn("without any fault", self.chokepoint("year", "shop.yaml").stdout)
+        self.assertIn("nothing fails", self.chokepoint("year", "shop.yaml").stdout)
 
     def test_the_caller_of_an_optional_dependency_that_lies_does_not_wait(self):
         self.scenario(components={"web": {"needs": {"db": {"optional": True}}}, "db": {}},

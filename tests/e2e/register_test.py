@@ -31,7 +31,7 @@ class Register(Workspace):
         self.assertEqual(done.returncode, 1)
         self.assertRegex(done.stdout, r"^buy misses its target\. Failures cost 140,000 USD a year\.")
         self.assertRegex(done.stdout, r"buy +99\.97\d* % +99\.99 % +FAILS +228 %")
-        self.assertRegex(done.stdout, r"1 vendor-hangs: pay +one provider +~1 y +2 h +1 min +FAILS +140 k")
+        self.assertRegex(done.stdout, r"1 +vendor-hangs: pay +one provider +~1 y +2 h +1 min +FAILS +140 k")
 
     def test_a_stated_frequency_is_no_guess(self):
         self.design(pay={"type": "external", "risks": {"vendor-hangs": "10y"}})
@@ -105,9 +105,9 @@ class Register(Workspace):
         self.assertRegex((self.folder / "report.html").read_text(), r"Keep without: base adds (59 min|1 h)")
 
     def test_a_sample_of_many_targets_counts_each_as_often(self):
-        members = [f"key-{number}" for number in range(30)]
-        self.design(days=[{"name": "pair", "every": "1y", "phases": [{"down": "any 2 signers", "for": "1h"}]}],
-                    web={"needs": "signers"}, signers={"type": "multisig", "members": members, "quorum": 2})
+        members = [f"vendor-{number}" for number in range(29)] + ["pay"]
+        self.design(days=[{"name": "pair", "every": "1y", "phases": [{"down": "any 2 vendors", "for": "1h"}]}],
+                    web={"needs": members}, **{name: {"type": "external", "takes": f"{len(name)}ms"} for name in members})
         cell = json.loads(self.call("compare", "--json").stdout)["days"][-1]["cells"][0]
         times = {name: sum(one["weight"] for one in cell["harms"] if re.search(name + r"\b", one["target"]))
                  for name in members}

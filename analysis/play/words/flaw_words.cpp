@@ -159,7 +159,7 @@ class FlawNamer {
   std::string of_whole_service() const {
     const v1::Component& spec = spec_of(hit_);
     if (hit_.empty() || targets_.front() != hit_ || !fault_.in().empty()) return "";
-    if (std::ranges::count(targets_, hit_ + "/standby") > 0) return "standby in same region";
+    if (std::ranges::count(targets_, hit_ + "/standby") > 0) return "no remote standby";
     if (fault_.has_bad_version() && spec.rollout().has_canary()) return "canary too weak";
     if (fault_.has_lying()) return "answers not verified";
     if (spec.type() == "certificate") return "late renewal";

@@ -37,11 +37,10 @@ std::string first_provider(const std::string& big, const std::string& small, int
       .subject();
 }
 
-TEST(Losses, TheBudgetDecidesThenMoneyThenRequestsHoweverACapabilityIsSplit) {
+TEST(Losses, MoneyDecidesAndThenRequestsHoweverACapabilityIsSplit) {
   for (const int parts : {1, 2, 5}) {
     SCOPED_TRACE(parts);
-    EXPECT_EQ(first_provider("slo: 99.99%", "slo: 99%", parts, "5/s, 50/s"), "a");
-    EXPECT_EQ(first_provider("slo: 99%", "slo: 99.99%", parts, "50/s, 5/s"), "b");
+    EXPECT_EQ(first_provider("slo: 99.99%", "slo: 99%", parts, "5/s, 50/s"), "b");
     EXPECT_EQ(first_provider("slo: 99%, value: 9EUR", "slo: 99%", parts, "5/s, 50/s"), "a");
     EXPECT_EQ(first_provider("slo: 99%", "slo: 99%", parts, "30/s, 20/s"), "a");
     EXPECT_EQ(first_provider("", "", parts, "20/s, 30/s"), "b");

@@ -124,7 +124,7 @@ TEST(Vendors, GetASecondProviderOrACacheAndLendUsNoPlace) {
     const Result<FixedDesign> fixed =
         fix_design(load(text), report, loader_of(text), quick_search());
 
-    const v1::Finding finding = finding_about(report, "aws/us-east-1");
+    const v1::Finding finding = finding_about(report, "saml");
     EXPECT_THAT(moves_among(finding.remedies()), Contains("cache saml"));
     EXPECT_THAT(moves_among(finding.fix().remedies()), ElementsAre("second-provider saml"));
     ASSERT_TRUE(fixed);
