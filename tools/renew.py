@@ -167,7 +167,7 @@ def renew_architect_pictures() -> None:
     scenario = "exchange.yaml"  # a relative path, because the pages show it
     with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
         run_program("new", scenario, "--from", "exchange")
-        renew_picture("designs.png", report_of(scenario, "--against", "design-review"), ".design-table to .design-table table")
+        renew_picture("designs.png", report_of(scenario, "--against", "design-review"), ".risk-register")
         renew_picture("report.png", report_of(scenario), "h1 to .stage")
         store_picture("studio.png", browse(scenario, "body")[0])
 

@@ -84,14 +84,20 @@ std::vector<v1::JourneyRow> journey_rows(const Books& books,
   return rows;
 }
 
-std::string targets_met_text(const Books& books, std::size_t design) {
-  int targets = 0;
-  int met = 0;
+TargetCount targets_of(const Books& books, std::size_t design) {
+  TargetCount count;
   for (const v1::JourneyRow& row : journey_rows(books, {0, design})) {
-    targets += row.cells(1).has_budget_used() ? 1 : 0;
-    met += row.cells(1).answer() == v1::ANSWER_HOLDS ? 1 : 0;
+    count.all += row.cells(1).has_budget_used() ? 1 : 0;
+    count.met += row.cells(1).answer() == v1::ANSWER_HOLDS ? 1 : 0;
   }
-  return targets == 0 ? "" : fmt::format("{} of {}", met, targets);
+  return count;
+}
+
+std::string TargetCount::text() const { return all == 0 ? "" : fmt::format("{} of {}", met, all); }
+
+std::string TargetCount::clause() const {
+  if (all == 1) return met == 1 ? "meets its target" : "does not meet its target";
+  return met == 0 ? "meets no target" : "meets " + text() + " targets";
 }
 
 }  // namespace chokepoint::sim

@@ -18,7 +18,14 @@ v1::Answer answer_for_target(std::vector<YearlyRisk> risks, const std::string& n
 std::vector<v1::JourneyRow> journey_rows(const Books& books,
                                          const std::vector<std::size_t>& columns);
 
-// "3 of 5"; empty if the design has no target.
-std::string targets_met_text(const Books& books, std::size_t design);
+struct TargetCount {
+  std::ptrdiff_t met = 0;
+  std::ptrdiff_t all = 0;
+
+  std::string text() const;    // "3 of 5"; empty without a target
+  std::string clause() const;  // "meets 3 of 5 targets"
+};
+
+TargetCount targets_of(const Books& books, std::size_t design);
 
 }  // namespace chokepoint::sim

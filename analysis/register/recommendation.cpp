@@ -134,8 +134,9 @@ class Recommender {
   }
 
   std::string targets() const {
-    const std::string met = books_.covers_year ? targets_met_text(books_, design_) : "";
-    return met.empty() ? "" : ", and meets " + met + " targets";
+    const TargetCount count = targets_of(books_, design_);
+    if (!books_.covers_year || count.all == 0) return "";
+    return (count.met == 0 ? ", but " : ", and ") + count.clause();
   }
 
   std::string doubts() const {

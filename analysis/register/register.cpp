@@ -85,7 +85,7 @@ class RegisterMaker {
       v1::RegisterDesign& column = *result_.add_designs();
       column.set_name(books_.designs[design].name);
       column.set_title(books_.designs[design].title);
-      column.set_targets_met(targets_met_text(books_, design));
+      column.set_targets_met(targets_of(books_, design).text());
       column.set_is_recommended(
           design == (standing == v1::STANDING_BETTER ? challenger_in(ranking_) : 0) &&
           (standing == v1::STANDING_BETTER || standing == v1::STANDING_WORSE));

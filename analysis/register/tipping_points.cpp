@@ -15,6 +15,7 @@
 #include "analysis/judge/record/thresholds.h"
 #include "analysis/register/account_words.h"
 #include "analysis/register/decision.h"
+#include "analysis/register/journey_rows.h"
 #include "analysis/register/recommendation.h"
 #include "analysis/register/risk_rows.h"
 #include "analysis/register/risks.h"
@@ -196,11 +197,10 @@ class TippingPoints {
       if (seeks_most && met_at(value) < met_at(guess.least) &&
           met_at(guess.least) > met_at(guess.assumed))
         continue;
-      keep_nearer(
-          guess,
-          {value, fmt::format("{} meets {} of {} targets", subject, met_at(value), journeys.size()),
-           unused < 0 ? RegisterFigure::TREND_BETTER : RegisterFigure::TREND_WORSE},
-          nearest);
+      keep_nearer(guess,
+                  {value, subject + " " + TargetCount{met_at(value), std::ssize(journeys)}.clause(),
+                   unused < 0 ? RegisterFigure::TREND_BETTER : RegisterFigure::TREND_WORSE},
+                  nearest);
     }
     return nearest;
   }
@@ -324,10 +324,10 @@ class TippingPoints {
                         books_.amount(best_, AccountLine::KIND_DOWNTIME);
     if (saved <= 0 && time <= 0) return;
     Point& point = points_.emplace_back(Point{.urgency = Urgency::price});
-    point.row =
-        row_of("extra price of " + proposal.name, "not set",
-               saved > 0 ? "over " + short_money(saved) : "worth over " + rough_length(time),
-               {.assumed = 0}, {.then = "it does not pay"});
+    point.row = row_of("extra price of " + proposal.name, "not set",
+                       saved > 0 ? "over " + short_money(saved)
+                                 : "over the cost of " + rough_length(time) + " down",
+                       {.assumed = 0}, {.then = "it does not pay"});
     point.row.set_is_missing(true);
   }
 

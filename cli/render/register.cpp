@@ -267,8 +267,14 @@ std::string side_by_side(const v1::RiskRegister& risks, int first, int most, Col
   std::vector<Align> columns(static_cast<std::size_t>(end - first) + 2, Align::right);
   columns.front() = Align::left;
   if (has_causes) columns.insert(columns.end(), {Align::left, Align::right, Align::left});
-  Table table(std::move(columns), Table::Narrowing::widest);
-  for (Row& row : SideBySide(risks, first, end, has_causes).rows(most)) table.add(std::move(row));
+  std::vector<Row> rows = SideBySide(risks, first, end, has_causes).rows(most);
+  constexpr std::size_t kLongLabel = 36;
+  const bool wraps_causes = has_causes && std::ranges::all_of(rows, [](const Row& row) {
+                              return row.front().text.size() <= kLongLabel;
+                            });
+  Table table(std::move(columns),
+              wraps_causes ? Table::Narrowing::last_first : Table::Narrowing::widest);
+  for (Row& row : rows) table.add(std::move(row));
   return "\n" + table.text(colour);
 }
 

@@ -94,7 +94,7 @@ class Bench:
         self.call("report", "one.yaml", "--variant", "base", "--variant", "new")
         page = json.loads(re.search('(?s)id="report">(.*?)</script>', (self.folder / "report.html").read_text())[1])
         return {"table": table["designs"][1]["standing"] == "STANDING_BETTER",
-                "screen": "new is better" in self.call("compare", "one.yaml"),
+                "screen": "Choose new" in self.call("compare", "one.yaml"),
                 "story": story["designs"][1]["gain"].endswith("less"),
                 "ranking of the report": page["comparisons"][0]["ranking"][0]["run"] == 1,
                 "switch of the report": page["stories"][0]["combinations"][1]["gain"].endswith("less")}

@@ -166,7 +166,7 @@ class FlawNamer {
     if (spec.external() || spec.has_standby() || is_cache(spec) ||
         !(fault_.has_down() || fault_.has_failing()))
       return "";
-    return stores_data(spec) ? "no standby" : "no fallback";
+    return stores_data(spec) ? "no remote standby" : "no fallback";
   }
 
   std::string of_structure() const {

@@ -28,7 +28,7 @@ TEST(Register, NetsTheSavingAgainstThePrice) {
   const v1::RiskRegister risks = shops.risks();
   EXPECT_EQ(risks.headline(), "checkout misses its target. Failures cost 36 million USD a year.");
   EXPECT_EQ(risks.recommendation(),
-            "Choose new: it gains 25 million USD a year net, and meets 1 of 1 targets.");
+            "Choose new: it gains 25 million USD a year net, and meets its target.");
   EXPECT_EQ(risks.balance().rbegin()->cells(1).amount(), 25e6);
   EXPECT_TRUE(risks.designs(1).is_recommended());
   EXPECT_NEAR(risks.journeys(0).cells(0).budget_used(), 36'000 / 31'536., 1e-3);
