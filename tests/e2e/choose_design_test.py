@@ -20,14 +20,18 @@ class Choice(DayWorkspace):
         self.assertRegex(self.table(new=new, old=old)["headline"], pattern)
 
     def assert_better(self, old, new, more=""):
-        self.assert_headline(r"^new is better: .*" + more, old, new)
+        """`more` is looked for in the headline and in the differences of the days."""
+        for table in self.table(old=old, new=new), self.table(new=new, old=old):
+            self.assertRegex(table["headline"], "^(Choose|Keep) new")
+            second = table["designs"][1]
+            self.assertRegex(" ".join([table["headline"], *(one["text"] for one in second["gains"] + second["losses"])]), more)
 
     def test_a_choice_says_where_it_rests_on_assumed_values(self):
         self.day(ZONE)
         self.assert_better(service(db=database()), service(db=database(standby="b")), "2 h 1 min")
         self.assertEqual(self.statuses("new.yaml"), ["unknown"])
         self.assert_better(service(db=database("40min")), service(db=database("between 2min and 20min")))
-        self.assert_headline("^With the assumed values, new is better", service(db=database("18min")),
+        self.assert_headline("^(Choose|Keep) new.* That rests on assumed values", service(db=database("18min")),
                              service(db=database("between 2min and 20min")))
 
     def test_a_multisig_behind_a_timelock_keeps_its_quorum(self):
@@ -115,7 +119,8 @@ class Choice(DayWorkspace):
         self.day({"robbed": "any vault", "how": {"found_in": "30d"}, "for": "31d"})
         for seed in range(1, 5):  # white hats are first in 1 - 1/e of the runs
             table = self.table(f"--seed={seed}", old=bridge(), new=bridge(bounty={"share": "10%", "found_in": "30d"}))
-            self.assertRegex(table["headline"], "new is better.* on average instead of 9 million")
+            self.assertRegex(table["headline"], "^Choose new")
+            self.assertRegex(table["designs"][1]["gains"][0]["text"], "on average instead of 9 million")
 
     def test_funds_lead_a_trade_off_with_downtime_that_has_no_value(self):
         old, new = service(db=database("20s")), service(db=database("30min"))
@@ -123,8 +128,7 @@ class Choice(DayWorkspace):
         new["components"] |= bridge(quorum=3)["components"]
         table = self.table("--day=zone-lost", "--day=signers-deceived", against="design-review", old=old, new=new)
         # 9 million once in 50 years, and half an hour once in 5.
-        self.assertRegex(table["headline"], "^It is a trade-off: new saves 180,000 USD of lost funds a year, but adds "
-                                            r"5 min \d+ s of downtime a year\. That is 30,000 USD for each minute")
+        self.assertRegex(table["headline"], "^A trade-off: new saves 180,000 USD of lost funds a year, but adds [56] min")
         self.assertEqual(table["ranking"], [1, 0])
 
     def test_a_lost_key_freezes_the_funds_of_three_of_three(self):
@@ -134,8 +138,9 @@ class Choice(DayWorkspace):
         table = self.table(against="design-review", two=treasury(2), three=treasury(3))
         flaw, deceived, lost = 20e6 / 50, 20e6 / 50, 3 * 20e6 / 20
         self.assertEqual([one["account"][0]["amount"] for one in table["designs"]], [flaw + deceived, flaw + lost])
-        self.assertRegex(table["headline"], '^two is better.* three wins only if "a key is lost for good" happens less than '
-                                            "once in 150 years")
+        self.assertRegex(table["headline"], "^Keep two")
+        turn = next(one for one in table["risk_register"]["tipping_points"] if "key is lost" in one["title"])
+        self.assertEqual((round(20 / turn["factor"]), turn["then"]), (150, "choose three"))
 
     def test_a_false_answer_counts_apart_from_a_refusal(self):
         self.day({"lying": "any vendor", "for": "1h"})
@@ -159,14 +164,13 @@ class Choice(DayWorkspace):
         split = service(near={}, far={"takes": "300ms"}, either={"one_of": {"near": "80%", "far": "20%"}})
         split["components"]["web"]["needs"] = "either"
         self.assertRegex(self.table(old=service(near={}), new=split)["headline"],
-                         r"^old is better: new has a usual p95 of 3\d\d ms")
+                         r"^Keep old: new has a usual p95 of 3\d\d ms")
 
     def test_the_rows_that_differ_come_first_with_their_target_and_cause(self):
         self.write("days.yaml", {"bad_days": "ours", "days": [
             {"name": "hang", "every": "1y", "phases": [HANG]}, {"name": "zone", "every": "4y", "phases": [ZONE]}]})
         self.table(old=service(db=database(), pay=VENDOR), new=service(db=database("1min"), pay=VENDOR))
-        screen = self.chokepoint("compare", "old.yaml", "new.yaml", "--against", "days.yaml").stdout
-        self.assertRegex(screen, r"In a year +old +new\n +downtime +1 h 30 min +1 h\n")
+        screen = self.chokepoint("compare", "old.yaml", "new.yaml", "--against", "days.yaml", "--table").stdout
         self.assertRegex(screen, r"(?s)zone +FAILS.*new is better at a: .* instead of 2 h 1 min \(zone → a → db.*"
                                  r"The same in both\n +hang +FAILS: down 1 h\n")
 
@@ -175,7 +179,7 @@ class Choice(DayWorkspace):
         small = {"components": {"web": {"capacity": "2.5/s", "replicas": 1, "in": "a", "timeout": "1s"}}}
         self.scenario(**service(pay=VENDOR) | {"horizon": "1h", "variants": {"small": small},
                                                "faults": {"lost": {"at": "10min", "for": "20min", "down": "pay"}}})
-        self.assertIn("base is better", self.chokepoint("compare", "shop.yaml").stdout)
+        self.assertIn("Keep base", self.chokepoint("compare", "shop.yaml").stdout)
         self.assertEqual(self.table("shop.yaml")["designs"][1]["standing"], "STANDING_WORSE")
 
     def test_a_third_design_without_a_capability_hides_no_difference(self):
@@ -192,12 +196,12 @@ class Choice(DayWorkspace):
         lost = {"every": "1y", "for": "20min", "down": "pay"}
         self.scenario(**service(pay=VENDOR) | {"faults": {"lost": lost}, "variants": {
             "flaky": {"faults": {"lost": {"every": "0.1y"}}}, "storm": {"faults": {"more": lost | {"every": "1d"}}}}})
-        self.assertRegex(self.chokepoint("compare", "shop.yaml").stdout, r"downtime +20 min +3 h 20 min +20 min")
+        self.assertRegex(self.chokepoint("compare", "shop.yaml").stdout, r"total +20 min +\+3 h +\+\d+ d")
 
-    def test_a_small_gain_within_the_objectives_is_called_slight(self):
+    def test_a_small_gain_within_the_objectives_decides(self):
         self.write("days.yaml", {"bad_days": "ours", "days": [
             {"name": "hang", "phases": [HANG]}, {"name": "zone", "rto": "10min", "rpo": "1min", "phases": [ZONE]}]})
-        self.assert_headline(r"^new is slightly better.* differ in db\.standby", service(db=database("2min"), pay=VENDOR),
+        self.assert_headline("^(Choose|Keep) new", service(db=database("2min"), pay=VENDOR),
                              service(db=database("1min"), pay=VENDOR))
 
     def test_a_difference_is_told_at_its_own_target(self):

@@ -54,8 +54,8 @@ class Compare(Recovery):
         self.assertEqual((restore["ledger"]["lost_writes_s"], promotion["ledger"]["lost_writes_s"]), (24 * HOUR, 60))
         self.assertGreater(restore["longest_outage_s"], 4.25 * HOUR)
         self.assertAlmostEqual(promotion["longest_outage_s"], (15 + 20 + 5) * 60, delta=60)
-        text = self.text("compare shop.yaml", 1)
-        self.assertIn("pilot-light is better: it saves", text)
+        text = self.text("compare shop.yaml --table", 1)
+        self.assertIn("Choose pilot-light: it saves", text)
         self.assertRegex(text,
                          r"east-lost FAILS: down 4 h \d+ min, 24 h of .*holds \[1\], but down 40 min \(limit 1 h\); "
                          r".*1 min of .*lost .*The same in both mail-down unknown \[2\]")
@@ -100,7 +100,7 @@ class Compare(Recovery):
         self.scenario(**RECOVERY | {"variants": {"other": {"faults": {"east-lost": None, "crash": crash}}}})
         faults = [fault for variant, fault in self.results("compare shop.yaml", 1) if variant]
         self.assertEqual(sorted(faults), ["crash", "mail-down"])
-        self.assertIn("The design has no such fault.", self.text("compare shop.yaml", 1))
+        self.assertIn("The design has no such fault.", self.text("compare shop.yaml --table", 1))
 
     def test_a_named_or_scheduled_fault_is_played_alone(self):
         for words in ("--fault mail-down", "--set faults.mail-down.at=5min"):
@@ -159,10 +159,11 @@ class Year(Recovery):
             self.assertEqual(missed[objective]["faults"], ["east-lost"])
         self.assertEqual(missed["rpo"]["worst_s"], 24 * HOUR)
         self.assertEqual(self.missed(pilot_light), {})
-        text = self.text("year shop.yaml", 1)
-        self.assertIn("order misses its rto and rpo. Lost writes: up to 24 h once in 5 years (east-lost).", text)
+        self.assertIn("base misses rto of order and rpo of order", self.text("year shop.yaml", 1))
+        text = self.text("year shop.yaml --all", 1)
+        self.assertIn("Lost writes: up to 24 h once in 5 years (east-lost).", text)
         self.assertIn("Misses its rpo of 5 min once in 5 years", text)
-        self.assertIn("Meets 99.9% over a year", self.text("year shop.yaml --variant pilot-light", 0))
+        self.assertIn("Meets 99.9% over a year", self.text("year shop.yaml --variant pilot-light --all", 0))
 
     def test_only_the_long_occurrences_miss_the_rto(self):
         self.scenario(components={"web": {"startup": "0s"}},
@@ -175,11 +176,11 @@ class Year(Recovery):
         self.scenario(components={"web": {"in": ["a", "b"], "replicas": 2}},
                       capabilities={"buy": {"needs": "web", "slo": {"target": "99%", "rto": "5min"}}},
                       faults={zone + "-lost": {"every": "30d", "for": "6h", "down": zone} for zone in "ab"})
-        self.assertRegex(self.text("year shop.yaml", 0), "Misses its rto of 5 min .* an overlap of a-lost and b-lost")
+        self.assertRegex(self.text("year shop.yaml --all", 0), "Misses its rto of 5 min .* an overlap of a-lost and b-lost")
 
     def test_a_design_that_is_always_slow_misses_its_slo(self):
         changes = "--set capabilities.order.slo.p95=100ms --set components.db.takes=1s"
-        text = self.text(f"year shop.yaml --variant pilot-light {changes}", 1)
+        text = self.text(f"year shop.yaml --all --variant pilot-light {changes}", 1)
         self.assertIn("Misses its p95 of 100 ms even when nothing fails.", text)
 
 

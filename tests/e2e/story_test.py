@@ -201,7 +201,7 @@ class AnyScenario(Stories):
         self.assertNotIn("less", told["gain"])
         self.assertRegex(told["drawbacks"][0], r"^it fails in \d+ of \d+ runs$")
         self.assertRegex(" ".join(self.chokepoint("compare", "shop.yaml").stdout.split()),
-                         r"FAILS for erratic \(in \d+ of \d+ runs\)\. base is better")
+                         r"FAILS for erratic \(in \d+ of \d+ runs\)\. Keep base")
 
     def test_wording_changes_no_digest(self):
         self.scenario(**TWO_FAILURES, switches={"db": "no-db"}, incident=True)
@@ -218,7 +218,7 @@ class Endings(Stories):
         self.scenario(faults=LONG_FAULT, variants=SHORTER)
         for flags in ([], ["--details"]):
             self.assertRegex(self.prose("compare", "shop.yaml", *flags),
-                             r"FAILS for base \(buy is down for 3 h[^)]*\) and shorter \(\d min[^)]*\)\. shorter is better")
+                             r"FAILS for base \(buy is down for 3 h[^)]*\) and shorter \(\d min[^)]*\)\. Choose shorter")
 
     def test_equal_designs_share_their_verdict(self):
         self.scenario(variants={"same": {"about": "The same."}})
@@ -229,7 +229,7 @@ class Endings(Stories):
             self.scenario(faults=LONG_FAULT, variants=SHORTER, **declared)
             for words in (["run"], ["run", "--details"], ["run", "--seeds", "2"], ["compare"], ["compare", "--details"]):
                 self.assertNotRegex(self.output(*words, "shop.yaml"), "Verdict|default recovery", words)
-            self.assertIn("shorter is better", self.output("compare", "shop.yaml"))
+            self.assertIn("Choose shorter", self.output("compare", "shop.yaml"))
         self.scenario(expect=GIVEN, incident=False)
         self.assertIn("default recovery", self.output("run", "shop.yaml"))
 

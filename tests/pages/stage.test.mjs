@@ -211,7 +211,7 @@ test('a design of six parts gets a standby as a variant without any YAML, and is
   await card('db').click();
   await page.getByLabel('Make the next change a variant').check();
   await page.getByLabel('standby').selectOption('b');
-  await page.locator('.comparison', { hasText: /db-standby (is better|saves)/ }).waitFor();
+  await page.locator('.comparison', { hasText: /Choose db-standby|db-standby saves/ }).waitFor();
   await is_accessible(page);
 
   const { address } = studio;
