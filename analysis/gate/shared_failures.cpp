@@ -36,7 +36,7 @@ Status add_untried_releases(const v1::Scenario& design, const v1::SearchReport& 
     finding.set_cause(name + " is now released without a canary.");
     *finding.add_failures() = release;
     *finding.mutable_harm() = harms->front();
-    set_summary(summary_of(design, finding), finding);
+    set_summary(summary_of(design, finding, options.min_outage), finding);
     finding.add_weak_points(name);
     for (const v1::Finding& other : report.findings()) {
       if (!other.weak_points().empty() && other.weak_points(0) == name)

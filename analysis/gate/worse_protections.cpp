@@ -35,7 +35,7 @@ std::string outage_at_rest_text(const v1::Finding& finding) {
   std::vector<std::string> harmed;
   for (const v1::CapabilityHarm& one : finding.harm().capabilities())
     harmed.push_back(one.capability());
-  return fmt::format("{}, so requests {} fail.", finding.title(),
+  return fmt::format("{}: requests {} fail", finding.title(),
                      harmed.empty() ? "to it" : "for " + short_list(harmed));
 }
 
@@ -127,7 +127,7 @@ class ProtectionJoin {
                       : is_unknown ? store + " had a backup, and now none is stated."
                                    : loss + ".");
     *finding.mutable_harm() = harm;
-    set_summary(summary_of(design_, finding), finding);
+    set_summary(summary_of(design_, finding, report_.min_outage_s()), finding);
     finding.mutable_baseline()->set_state(v1::BASELINE_STATE_WORSE);
     if (const std::optional<v1::Harm> before = reported_harm(baseline_, failure))
       *finding.mutable_baseline()->mutable_harm() = *before;

@@ -1,8 +1,11 @@
 #include "analysis/judge/harm.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cmath>
 
+#include "analysis/judge/record/reading.h"
 #include "scenarios/model/user_share.h"
 
 namespace chokepoint::sim {
@@ -107,6 +110,25 @@ bool is_clearly_worse(const v1::Harm& harm, const v1::Harm& other, const HarmMar
 
 bool is_same_harm(const v1::Harm& a, const v1::Harm& b) {
   return !is_clearly_worse(a, b, {}) && !is_clearly_worse(b, a, {});
+}
+
+std::string short_list(std::vector<std::string> names, std::size_t most) {
+  if (names.size() > most + 1) {
+    const std::size_t more = names.size() - most;
+    names.resize(most);
+    names.push_back(fmt::format("{} more", more));
+  }
+  return findings::listed(names);
+}
+
+std::string fitting_list(const std::vector<std::string>& names, std::size_t width) {
+  for (std::size_t shown = std::min(names.size(), width); shown > 0; --shown) {
+    std::vector<std::string> items(names.begin(),
+                                   names.begin() + static_cast<std::ptrdiff_t>(shown));
+    if (shown < names.size()) items.push_back(fmt::format("{} more", names.size() - shown));
+    if (std::string list = findings::listed(items); list.size() <= width) return list;
+  }
+  return "";
 }
 
 }  // namespace chokepoint::sim

@@ -1,5 +1,5 @@
 #pragma once
-// Weighs, compares and words what the judge has found.
+// Weighs and compares what the judge has found.
 
 #include <cstddef>
 #include <set>
@@ -46,23 +46,6 @@ bool is_clearly_worse(const v1::Harm& harm, const v1::Harm& other, const HarmMar
 
 // Neither is clearly worse than the other.
 bool is_same_harm(const v1::Harm& a, const v1::Harm& b);
-
-// Stands in the place of the figures of an extrapolated harm.
-inline constexpr std::string_view kNotPlayedToEnd = "not played to its end";
-
-// Fills in the text, which leads with the first capability. `open_end` words harm that lasts as
-// long as its cause.
-void describe_harm(v1::Harm& harm, const std::string& currency,
-                   std::string_view open_end = "until it is repaired");
-
-// The same for a cell of a table: "8 h 2 min", "36% errors". `event_s`: how long the faults last.
-std::string brief_harm(const v1::Harm& harm, const v1::Scenario& design, double event_s);
-
-// "40 s" or "errors equal to 9 s", whichever describes the loss better; empty below a second.
-std::string brief_downtime(double longest_outage_s, double lost_s);
-
-// "400 ms slower"; empty for 0.
-std::string brief_added_latency(double added_s);
 
 // "a, b, c and 4 more".
 std::string short_list(std::vector<std::string> names, std::size_t most = 3);

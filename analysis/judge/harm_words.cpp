@@ -1,4 +1,5 @@
-// Harm in words. Game days need them too, so they are part of the judge.
+#include "analysis/judge/harm_words.h"
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -6,176 +7,257 @@
 #include <cmath>
 
 #include "analysis/judge/harm.h"
+#include "analysis/judge/judge.h"
+#include "analysis/judge/open_points.h"
+#include "analysis/judge/record/census.h"
 #include "analysis/judge/record/reading.h"
-#include "analysis/judge/risk.h"
+#include "analysis/judge/waiting_work.h"
+#include "scenarios/model/objectives.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/model/user_share.h"
 
 namespace chokepoint::sim {
 namespace {
 
-// The worst capability, and those that suffer about the same.
-std::string harm_to_users(const v1::Harm& harm, std::string_view open_end) {
-  const v1::CapabilityHarm& worst = harm.capabilities(0);
-  // Each time belongs to the capabilities that it is given for.
-  const auto has_same_time = [&](const v1::CapabilityHarm& one) {
-    const auto time = is_mostly_outage(worst) && !misses_rto_by_errors(worst)
-                          ? &v1::CapabilityHarm::outage_s
-                          : &v1::CapabilityHarm::lost_s;
-    return worst.until_repaired() || worst.only_for_good() || harm.is_extrapolated() ||
-           findings::length_of((one.*time)()) == findings::length_of((worst.*time)());
+using findings::length_of;
+
+// A game day's harm can name a capability that the design lacks.
+v1::Slo objectives_named(const v1::Scenario& design, const std::string& capability) {
+  const auto spec = design.capabilities().find(capability);
+  return spec == design.capabilities().end() ? v1::Slo() : objectives_of(design, spec->second);
+}
+
+std::string share_text(double share) {
+  constexpr double kOnePercent = .01;
+  return share < kOnePercent ? fmt::format("{:.2g}%", 100 * share)
+                             : fmt::format("{:.0f}%", 100 * std::min(1.0, share));
+}
+
+// A figure that rounds to its limit would seem to meet it.
+std::string length_beside(double seconds, double limit_s) {
+  const std::string text = length_of(seconds);
+  return seconds > limit_s && text == length_of(limit_s) ? "just over " + text : text;
+}
+
+bool is_stopped(const v1::CapabilityHarm& one) {
+  return is_mostly_outage(one) && !misses_rto_by_errors(one);
+}
+
+// The run has ended too early, and no other capability was down for clearly longer.
+bool is_lower_bound(const v1::Harm& harm, const v1::CapabilityHarm& one) {
+  const auto ends_later = [&](const v1::CapabilityHarm& other) {
+    return !other.only_for_good() && one.lost_s() <= one.outage_s() + kDefaultRto &&
+           other.onset_s() + other.outage_s() > one.onset_s() + one.outage_s() + (2 * kDefaultRto);
   };
-  std::vector<std::string> alike;
-  std::vector<std::string> others;
+  return harm.is_cut_off() && std::ranges::none_of(harm.capabilities(), ends_later);
+}
+
+std::string outage_length(const HarmScope& scope, const v1::Harm& harm,
+                          const v1::CapabilityHarm& one, double limit_s) {
+  // A cache, a ttl or a queue hides a shorter failure.
+  if (one.only_for_good()) return "after " + length_of(std::max(kFailureLasts, one.onset_s()));
+  const bool is_calculated = harm.is_estimate() || harm.is_extrapolated();
+  if (one.until_repaired() || (harm.is_estimate() && has_long_outage(harm))) {
+    if (harm.loses_all_data()) return "for good";
+    if (scope.is_endless || is_calculated || harm.is_failure_permanent() ||
+        one.outage_s() <= limit_s)
+      return "until repaired";
+  }
+  if (is_calculated) return "for an unmeasured time";
+  const std::string length = is_lower_bound(harm, one) ? "over " + length_of(one.outage_s())
+                                                       : length_beside(one.outage_s(), limit_s);
+  // The onset is that of the longest outage, so further losses may have come before it.
+  const bool is_late =
+      one.onset_s() > 2 * kDefaultRto && one.lost_s() <= one.outage_s() + kDefaultRto;
+  return is_late && !scope.event_s ? fmt::format("{}, starting after {}", length, length_of(one.onset_s()))
+                                   : length;
+}
+
+Check calm_check(const HarmScope& scope, const v1::CapabilityHarm& one) {
+  const double target = objectives_named(scope.design, one.capability()).target();
+  return {one.capability(),
+          share_text(one.lost_s() / scope.event_s.value_or(kFailureLasts)) + " errors",
+          share_text(target > 0 ? 1 - target : kSustainedErrorShare), target <= 0};
+}
+
+Check requests_check(const HarmScope& scope, const v1::Harm& harm, const v1::CapabilityHarm& one) {
+  if (scope.is_calm) return calm_check(scope, one);
+  const double limit_s = one.has_rto_s() ? one.rto_s() : scope.default_rto;
+  Check check{one.capability(), "", exact_duration(limit_s), !one.has_rto_s()};
+  const double share = one.lost_s() / scope.event_s.value_or(kFailureLasts);
+  const bool has_share =
+      (scope.event_s || one.until_repaired()) && share <= 1 && !harm.outlasts_cause();
+  if (one.only_for_good() || is_stopped(one)) {
+    check.value = "down " + outage_length(scope, harm, one, limit_s) + for_users_hit(one);
+  } else if (harm.is_extrapolated()) {
+    check.value = "errors for an unmeasured time";
+  } else if (has_share && (one.until_repaired() || one.lost_s() <= limit_s)) {
+    const auto rto = one.has_rto_s() ? std::optional(one.rto_s()) : std::nullopt;
+    check.value = share_text(share) + " errors";
+    check.limit = share_text(lasting_error_limit(rto, {.default_rto = scope.default_rto}));
+  } else {
+    check.value = fmt::format("{}errors = {} down", has_share ? share_text(share) + " " : "",
+                              length_beside(one.lost_s(), limit_s));
+  }
+  if (one.loses_users()) check.value += ", users leave for good";
+  return check;
+}
+
+std::string checks_text(const std::vector<Check>& checks) {
+  std::vector<std::string> results;
+  results.reserve(checks.size());
+  for (const Check& check : checks) results.push_back(check.result());
+  return fmt::format("{}", fmt::join(results, ", "));
+}
+
+// The other capabilities by name, and one with its figure if it is down for much longer.
+void add_others(const HarmScope& scope, const v1::Harm& harm, std::vector<std::string>& parts) {
+  const v1::CapabilityHarm& lead = harm.capabilities(0);
+  const std::optional<findings::Census> census = findings::Census::of(scope.design);
+  const v1::CapabilityHarm* longest = nullptr;
+  double least_s = 2 * std::max(lead.outage_s(), lead.lost_s());
+  std::vector<std::string> names;
   std::vector<std::string> assumed;
   for (const v1::CapabilityHarm& one : harm.capabilities()) {
-    if (one.is_assumed()) {
-      assumed.push_back(one.capability());
+    if (&one == &lead || one.only_for_good() || (census && one.capability() == census->whole))
       continue;
-    }
-    const bool is_alike = is_mostly_outage(one) == is_mostly_outage(worst) &&
-                          one.only_for_good() == worst.only_for_good() &&
-                          for_users_hit(one) == for_users_hit(worst) &&
-                          one.queue() == worst.queue() && has_same_time(one) &&
-                          (worst.until_repaired() || one.rto_s() == worst.rto_s()) &&
-                          std::ranges::min({weight_of_harm(one), weight_of_harm(worst)}) >=
-                              .8 * std::ranges::max({weight_of_harm(one), weight_of_harm(worst)});
-    (is_alike ? alike : others).push_back(one.capability());
+    (one.is_assumed() ? assumed : names).push_back(one.capability());
+    if (one.is_assumed() || !is_stopped(one) || one.outage_s() <= least_s) continue;
+    longest = &one;
+    least_s = one.outage_s();
   }
-  std::ranges::sort(alike);
-  const std::string names = short_list(alike);
-  const bool is_open_ended =
-      worst.until_repaired() || (harm.is_estimate() && has_long_outage(harm));
-  const std::string requests = alike.size() == 1 ? names + " requests" : "requests to " + names;
-  const std::string stopped = names + for_users_hit(worst);
-  std::string text;
-  if (harm.is_extrapolated()) {
-    text = fmt::format("{} {} ({})", is_mostly_outage(worst) ? "Stops" : "Fails some",
-                       is_mostly_outage(worst) ? stopped : requests, kNotPlayedToEnd);
-  } else if (worst.only_for_good()) {
-    text = fmt::format("Stops {} if it is not repaired in time", stopped);
-  } else if (is_only_waiting(worst)) {
-    text = fmt::format(
-        "The work of {} waits in {} {}", names, worst.queue(),
-        is_open_ended ? std::string(open_end) : "for " + findings::length_of(worst.waits_s()));
-  } else if (is_open_ended && is_mostly_outage(worst)) {
-    text = fmt::format("Stops {} {}", stopped, open_end);
-  } else if (is_mostly_outage(worst) && !misses_rto_by_errors(worst)) {
-    text = fmt::format("Stops {} for {}{}", stopped, harm.is_cut_off() ? "at least " : "",
-                       findings::length_of(worst.outage_s()));
-  } else if (is_open_ended && worst.lost_s() > 0) {
-    const double percent = std::round(100 * std::min(1.0, worst.lost_s() / kFailureLasts));
-    text = fmt::format("{}{}% of {} fail {}", percent < 1 ? "Under " : "", std::max(1.0, percent),
-                       requests, open_end);
-  } else if (worst.lost_s() > 0) {
-    text = fmt::format("Some {} fail, equal to {} of downtime", requests,
-                       findings::length_of(worst.lost_s()));
-  } else {
-    text = fmt::format("Breaks the p95 objective of {}", names);
+  if (longest != nullptr) {
+    parts.push_back(requests_check(scope, harm, *longest).text());
+    std::erase(names, longest->capability());
   }
-  if (worst.has_rto_s() && !is_open_ended && !harm.is_extrapolated())
-    text += fmt::format(" (rto {})", exact_duration(worst.rto_s()));
-  if (harm.outlasts_cause())
-    text += is_open_ended ? ", and long after the failure ends" : ", long after the failure ends";
-  if (worst.waits_s() > 0 && !is_only_waiting(worst) && !worst.only_for_good())
-    text += ". Work waits in " + worst.queue() + " for longer";
-  if (worst.loses_users()) text += ". Users leave for good";
-  if (!others.empty()) text += ". Also affects " + short_list(others, 2);
-  return assumed.empty() ? text : text + ". May also affect " + short_list(assumed, 2);
+  std::ranges::sort(names);
+  if (!names.empty()) parts.push_back("also " + short_list(names, 2));
+  if (!assumed.empty()) parts.push_back("perhaps " + short_list(assumed, 2));
 }
 
-std::string errors_as_downtime(double lost_s) {
-  return fmt::format("errors equal to {} down", findings::length_of(lost_s));
-}
-
-std::string brief_harm_to_users(const v1::Harm& harm, double event_s) {
-  const v1::CapabilityHarm& worst = harm.capabilities(0);
-  if (is_only_waiting(worst)) return findings::length_of(worst.waits_s()) + " late";
-  if (is_mostly_outage(worst) && !misses_rto_by_errors(worst)) {
-    if (worst.until_repaired()) return "down until repaired" + for_users_hit(worst);
-    return (harm.is_cut_off() ? "down over " : "down ") + findings::length_of(worst.outage_s()) +
-           for_users_hit(worst);
+std::string harm_in_words(const HarmScope& scope, const v1::Harm& harm, bool is_brief) {
+  std::vector<std::string> parts;
+  // Beside lost funds, an outage is a detail.
+  if (!harm.capabilities().empty() && harm.lost_money() <= 0 && !harm.loses_unknown_amount()) {
+    const v1::CapabilityHarm& lead = harm.capabilities(0);
+    const int others = harm.capabilities_size() - 1;
+    const std::string name =
+        !is_brief || scope.design.capabilities_size() > 1 ? lead.capability() + " " : std::string();
+    parts.push_back(name + checks_text(capability_checks(scope, harm, lead)));
+    if (!is_brief) add_others(scope, harm, parts);
+    if (is_brief && others > 0)
+      parts.back() += others == 1 ? ", also " + harm.capabilities(1).capability()
+                                  : fmt::format(", also {} others", others);
   }
-  if (worst.lost_s() <= 0) return "p95 " + findings::reading(worst.p95_s(), v1::UNIT_DURATION);
-  const double percent = 100 * worst.lost_s() / event_s;
-  if (percent >= 1 && percent <= 100 && !harm.outlasts_cause())
-    return fmt::format("{:.0f}% errors", percent);
-  return errors_as_downtime(worst.lost_s());
+  for (const Check& check : loss_checks(scope.design, harm)) parts.push_back(check.text());
+  if (harm.has_risk()) {
+    if (parts.empty()) parts.emplace_back("collapses");
+    parts.back() += fmt::format(" in {} of {} runs", harm.risk().bad_runs(), harm.risk().runs());
+  }
+  return fmt::format("{}", fmt::join(parts, "; "));
 }
 
 }  // namespace
 
-std::string brief_downtime(double longest_outage_s, double lost_s) {
-  if (longest_outage_s >= std::max(1.0, lost_s / 2))
-    return "down " + findings::length_of(longest_outage_s);
-  return lost_s >= 1 ? errors_as_downtime(lost_s) : "";
+const char* answer_word(v1::Answer answer) {
+  if (answer == v1::ANSWER_HOLDS) return "holds";
+  return answer == v1::ANSWER_FAILS ? "FAILS" : "unknown";
+}
+
+std::string Check::result() const {
+  if (limit.empty()) return value;
+  return fmt::format("{} ({}limit {})", value, is_default ? "default " : "", limit);
+}
+
+std::string Check::text() const { return subject.empty() ? result() : subject + " " + result(); }
+
+double outage_limit(const HarmScope& scope, const std::string& capability) {
+  const v1::Slo slo = objectives_named(scope.design, capability);
+  return slo.has_rto() ? slo.rto() : scope.default_rto;
+}
+
+Check downtime_check(const HarmScope& scope, const std::string& capability, double longest_outage_s,
+                     double lost_s) {
+  Check check{capability, "", exact_duration(outage_limit(scope, capability)), !objectives_named(scope.design, capability).has_rto()};
+  if (longest_outage_s >= std::max(1.0, lost_s / 2)) {
+    check.value = "down " + length_of(longest_outage_s);
+  } else if (lost_s >= 1) {
+    check.value = fmt::format("errors = {} down", length_of(lost_s));
+  }
+  return check;
+}
+
+Check wait_check(const v1::Scenario& design, const std::string& queue, double seconds) {
+  const std::optional<double> limit = wait_limit_of(design, queue);
+  return {"", fmt::format("work waits {} in {}", length_of(seconds), queue),
+          limit ? exact_duration(*limit) : "", !shortest_within(design, queue)};
+}
+
+Check lost_writes_check(double seconds, std::optional<double> rpo) {
+  return {"", length_beside(seconds, rpo.value_or(0)) + " of writes lost",
+          exact_duration(rpo.value_or(0)), !rpo};
+}
+
+std::vector<Check> capability_checks(const HarmScope& scope, const v1::Harm& harm,
+                                     const v1::CapabilityHarm& one) {
+  std::vector<Check> checks;
+  if (one.lost_s() > 0 || one.outage_s() > 0 || one.only_for_good())
+    checks.push_back(requests_check(scope, harm, one));
+  if (one.is_too_slow()) {
+    const v1::Slo slo = objectives_named(scope.design, one.capability());
+    checks.push_back({one.capability(), "p95 " + findings::reading(one.p95_s(), v1::UNIT_DURATION),
+                      slo.has_p95() ? exact_duration(slo.p95()) : ""});
+  }
+  if (one.waits_s() > 0 && !one.only_for_good()) {
+    Check& check = checks.emplace_back(wait_check(scope.design, one.queue(), one.waits_s()));
+    check.subject = one.capability();
+    // The measured wait can be within the limit, but it grows for as long as the failure lasts.
+    const bool grows = (one.until_repaired() && scope.is_endless) ||
+                       one.waits_s() <= wait_limit_of(scope.design, one.queue()).value_or(0);
+    if (grows) check.value = fmt::format("work waits in {} until repaired", one.queue());
+  }
+  return checks;
+}
+
+std::vector<Check> loss_checks(const v1::Scenario& design, const v1::Harm& harm) {
+  std::vector<Check> checks;
+  const auto add = [&](std::string value) { checks.push_back({.value = std::move(value)}); };
+  if (harm.lost_money() > 0) {
+    add(findings::reading(harm.lost_money(), v1::UNIT_MONEY, design.currency()) + " lost");
+  } else if (harm.loses_unknown_amount()) {
+    add("funds lost");
+  }
+  if (harm.loses_all_data()) {
+    add("all data lost");
+  } else if (harm.lost_writes_s() > 0) {
+    std::optional<double> strictest;
+    for (const auto& [name, spec] : design.capabilities()) {
+      const v1::Slo slo = objectives_of(design, spec);
+      if (slo.has_rpo() && slo.rpo() < harm.lost_writes_s())
+        strictest = std::min(strictest.value_or(slo.rpo()), slo.rpo());
+    }
+    checks.push_back(lost_writes_check(harm.lost_writes_s(), strictest));
+  }
+  if (harm.split_brain_s() > 0) add("split brain");
+  if (harm.blocks_drain()) add("drain blocked");
+  return checks;
+}
+
+std::string harm_text(const HarmScope& scope, const v1::Harm& harm) {
+  const std::string text = harm_in_words(scope, harm, false);
+  return text.empty() ? "no limit missed" : text;
+}
+
+std::string brief_harm(const HarmScope& scope, const v1::Harm& harm) {
+  return harm_in_words(scope, harm, true);
+}
+
+void describe_harm(const HarmScope& scope, v1::Harm& harm) {
+  harm.set_text(harm_text(scope, harm));
 }
 
 std::string brief_added_latency(double added_s) {
-  return added_s > 0 ? findings::length_of(added_s) + " slower" : "";
-}
-
-std::string brief_harm(const v1::Harm& harm, const v1::Scenario& design, double event_s) {
-  std::vector<std::string> parts;
-  if (harm.lost_money() > 0) {
-    parts.push_back(findings::reading(harm.lost_money(), v1::UNIT_MONEY, design.currency()) +
-                    " lost");
-  } else if (const int harmed = harm.capabilities_size(); harmed > 0) {
-    std::string& text = parts.emplace_back(brief_harm_to_users(harm, event_s));
-    if (harmed < design.capabilities_size()) {
-      text += fmt::format(" ({}{})", harm.capabilities(0).capability(),
-                          harmed > 1 ? fmt::format(" and {} more", harmed - 1) : "");
-    }
-  }
-  if (harm.loses_all_data()) {
-    parts.emplace_back("all data lost");
-  } else if (harm.lost_writes_s() > 0) {
-    parts.push_back(findings::length_of(harm.lost_writes_s()) + " of writes lost");
-  }
-  if (harm.split_brain_s() > 0) parts.emplace_back("split brain");
-  if (harm.blocks_drain()) parts.emplace_back("blocked drain");
-  std::string text = fmt::format("{}", fmt::join(parts, ", "));
-  if (!harm.has_risk()) return text;
-  return fmt::format("{} in {} of {} runs", text.empty() ? "collapses" : text,
-                     harm.risk().bad_runs(), harm.risk().runs());
-}
-
-void describe_harm(v1::Harm& harm, const std::string& currency, std::string_view open_end) {
-  std::vector<std::string> parts;
-  if (harm.lost_money() > 0) {
-    parts.push_back("Loses " + findings::reading(harm.lost_money(), v1::UNIT_MONEY, currency));
-  } else if (harm.loses_unknown_amount()) {
-    parts.emplace_back("Loses funds");
-  } else if (!harm.capabilities().empty()) {
-    parts.push_back(harm_to_users(harm, open_end));
-  }
-  if (harm.loses_all_data()) parts.emplace_back("Loses all data");
-  if (harm.lost_writes_s() > 0)
-    parts.push_back(fmt::format("Loses {} of writes", findings::length_of(harm.lost_writes_s())));
-  if (harm.split_brain_s() > 0) parts.emplace_back("Two copies accept writes (split brain)");
-  if (harm.blocks_drain()) parts.emplace_back("Blocks the drain, and so upgrades of nodes");
-  if (parts.empty()) parts.emplace_back("Does no harm");
-  if (harm.has_risk()) parts.push_back(risk_sentence(harm));
-  harm.set_text(fmt::format("{}.", fmt::join(parts, ". ")));
-}
-
-std::string short_list(std::vector<std::string> names, std::size_t most) {
-  if (names.size() > most + 1) {
-    const std::size_t more = names.size() - most;
-    names.resize(most);
-    names.push_back(fmt::format("{} more", more));
-  }
-  return findings::listed(names);
-}
-
-std::string fitting_list(const std::vector<std::string>& names, std::size_t width) {
-  for (std::size_t shown = std::min(names.size(), width); shown > 0; --shown) {
-    std::vector<std::string> items(names.begin(),
-                                   names.begin() + static_cast<std::ptrdiff_t>(shown));
-    if (shown < names.size()) items.push_back(fmt::format("{} more", names.size() - shown));
-    if (std::string list = findings::listed(items); list.size() <= width) return list;
-  }
-  return "";
+  return added_s > 0 ? length_of(added_s) + " slower" : "";
 }
 
 }  // namespace chokepoint::sim

@@ -148,7 +148,7 @@ void fail_on_wrong_data(const v1::GameDayOrigin& day, v1::Judgement& judgement) 
   if (judgement.answer() == v1::ANSWER_FAILS) reason += " " + judgement.reason();
   judgement.set_answer(v1::ANSWER_FAILS);
   judgement.set_reason(reason);
-  judgement.mutable_harm()->set_text(reason);
+  judgement.mutable_harm()->set_text(reason.substr(0, reason.size() - 1));
 }
 
 void add_open_points(std::span<const v1::OpenPoint> points, v1::Judgement& judgement) {

@@ -1,8 +1,10 @@
 #include "analysis/register/risks.h"
 
 #include <algorithm>
+#include <array>
 
 #include "analysis/play/harm_ranges.h"
+#include "analysis/play/words/doubt_words.h"
 #include "sim/users/demand.h"
 
 namespace chokepoint::sim {
@@ -11,35 +13,15 @@ namespace {
 using v1::AccountLine;
 
 std::optional<MissingValue> missing_value_of(const v1::TargetHarm& harm) {
-  static const std::map<v1::Unknown, MissingValue> kFields = {
-      {v1::UNKNOWN_BACKUP, {"backup"}},
-      {v1::UNKNOWN_REBUILD, {"backup"}},
-      {v1::UNKNOWN_RESTORE_TIME, {"restore"}},
-      {v1::UNKNOWN_RESTORE_START, {"restore"}},
-      {v1::UNKNOWN_CAPACITY, {"capacity"}},
-      {v1::UNKNOWN_USERS, {"users"}},
-      {v1::UNKNOWN_PLACE, {"in"}},
-      {v1::UNKNOWN_ZONES, {"places"}},
-      {v1::UNKNOWN_LEVEL, {"level"}},
-      {v1::UNKNOWN_RACKS, {"racks"}},
-      {v1::UNKNOWN_ROLLOUT, {"rollout"}},
-      {v1::UNKNOWN_BYPASS, {"optional"}},
-      {v1::UNKNOWN_ASSUMPTION, {"assumptions"}},
-      {v1::UNKNOWN_RPO, {.field = "rpo", .changes_harm = false}},
-      {v1::UNKNOWN_RTO, {.field = "rto", .changes_harm = false}},
-      {v1::UNKNOWN_MESSAGE_DELAY, {.field = "within", .changes_harm = false}}};
   const v1::Doubt& doubt = harm.doubt();
+  constexpr std::array kOfObjectives = {v1::UNKNOWN_RPO, v1::UNKNOWN_RTO,
+                                        v1::UNKNOWN_MESSAGE_DELAY};
   std::optional<MissingValue> missing;
-  if (const auto known = kFields.find(doubt.unknown()); known != kFields.end())
-    missing = known->second;
-  if (doubt.unknown() == v1::UNKNOWN_RANGE && doubt.about_size() > 0) {
-    // The field follows the last name of the subject: components.web.needs.db.timeout.
-    const std::string& subject = doubt.about(0);
-    const std::string owner = "." + subject.substr(subject.rfind('/') + 1) + ".";
-    const std::size_t at = doubt.path().find(owner);
-    missing = {at == std::string::npos ? doubt.path() : doubt.path().substr(at + owner.size())};
+  if (const std::string field = missing_field(doubt); !field.empty()) {
+    missing = {field,
+               {doubt.about().begin(), doubt.about().end()},
+               std::ranges::count(kOfObjectives, doubt.unknown()) == 0};
   }
-  if (missing) missing->subjects.assign(doubt.about().begin(), doubt.about().end());
   const bool awaits_restore =
       missing && missing->changes_harm && doubt.topic() == v1::TOPIC_BACKUPS;
   if (!awaits_restore && std::ranges::any_of(harm.ranges(), &v1::HarmRange::is_open_ended))

@@ -15,6 +15,7 @@
 #include "analysis/play/words/titles.h"
 #include "analysis/search/review/row_conditions.h"
 #include "analysis/search/words/finding_words.h"
+#include "analysis/search/words/outcome_words.h"
 #include "analysis/search/words/overview.h"
 #include "analysis/search/words/part_words.h"
 #include "analysis/search/words/row_words.h"
@@ -35,14 +36,16 @@ void add_calm_remedies(const v1::Scenario& design, v1::Finding& finding) {
       "change.");
 }
 
-v1::FailureOutcome stored_outcome(const v1::Scenario& design, const Evidence& evidence) {
+v1::FailureOutcome stored_outcome(const FailureSpace& space, const Evidence& evidence) {
+  const v1::Scenario& design = space.scenario;
   const Outcome& outcome = evidence.outcome;
   v1::FailureOutcome stored;
   stored.mutable_failures()->Assign(outcome.failures.begin(), outcome.failures.end());
   stored.set_event(std::string(event_of(design, outcome.failures)));
   stored.set_answer(outcome.answer);
   if (is_harmful(outcome.harm))
-    describe_failure_harm(design, outcome.failures, *stored.mutable_harm() = outcome.harm);
+    describe_failure_harm(design, outcome.failures, space.options.min_outage,
+                          *stored.mutable_harm() = outcome.harm);
   if (!outcome.chains.empty()) *stored.mutable_chain() = outcome.chains.front();
   for (const v1::Cause& cause : outcome.causes) {
     if (cause.capability() == outcome.capability) *stored.add_causes() = cause;
@@ -121,7 +124,7 @@ void add_source_review(const SearchEvidence& found, v1::SearchReport& report) {
 void add_outcomes(const SearchEvidence& found, const RangeJudge* ranges, v1::SearchReport& report) {
   const v1::Scenario& design = found.space.scenario;
   for (const Evidence& one : found.all) {
-    v1::FailureOutcome& stored = *report.add_outcomes() = stored_outcome(design, one);
+    v1::FailureOutcome& stored = *report.add_outcomes() = stored_outcome(found.space, one);
     if (ranges == nullptr) continue;
     add_worded(design, shortened_conditions(ranges->conditions_of(one.outcome)),
                *stored.mutable_conditions());

@@ -7,7 +7,7 @@
 
 #include "analysis/judge/loss.h"
 #include "analysis/play/trials/calm.h"
-#include "analysis/search/words/finding_words.h"
+#include "analysis/search/words/outcome_words.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -18,14 +18,14 @@ SearchOptions without_run_limit(SearchOptions options) {
 }
 
 v1::Harm worded_harm(const v1::Scenario& scenario, const Losses& losses, const Failures& failures,
-                     const v1::SearchRun& run, v1::Harm harm) {
+                     const v1::SearchRun& run, v1::Harm harm, double default_rto) {
   if (run.longest_outage_s() > 0 && std::ranges::count(harm.capabilities(), run.longest_outage_of(),
                                                        &v1::CapabilityHarm::capability) == 0) {
     harm.mutable_allowed_outage()->set_capability(run.longest_outage_of());
     harm.mutable_allowed_outage()->set_outage_s(run.longest_outage_s());
   }
   losses.sort(harm);
-  describe_failure_harm(scenario, failures, harm);
+  describe_failure_harm(scenario, failures, default_rto, harm);
   return harm;
 }
 
@@ -54,7 +54,7 @@ Result<std::vector<v1::Harm>> try_failures(const v1::Scenario& scenario,
     v1::Harm harm = run.harm();
     if (std::ranges::count(sets[index], kinds::kNothing, &v1::Candidate::kind) > 0)
       harm = calm_harm(scenario, runner.baseline());
-    harms.push_back(worded_harm(scenario, losses, sets[index], run, harm));
+    harms.push_back(worded_harm(scenario, losses, sets[index], run, harm, options.min_outage));
   }
   return harms;
 }
@@ -70,7 +70,8 @@ Result<std::optional<v1::Harm>> try_late_recovery(const v1::Scenario& scenario,
   if (!played) return played.error();
   const std::optional<v1::SearchRun>& run = *played;
   if (!run) return std::optional<v1::Harm>();
-  return std::optional(worded_harm(scenario, Losses(scenario), failures, *run, run->harm()));
+  return std::optional(
+      worded_harm(scenario, Losses(scenario), failures, *run, run->harm(), options.min_outage));
 }
 
 }  // namespace chokepoint::sim

@@ -4,6 +4,7 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "analysis/compare/days/day_cases.h"
 #include "base/escape.h"
@@ -32,6 +33,22 @@ Finding<std::vector<sim::Day>> days_in(const std::string& file, const Io& io,
   if (!days.empty()) return days;
   return Error{.message = fmt::format("{} has no faults to play", source.name()),
                .hint = "name a file of bad days, or the library's: --against bad-days"};
+}
+
+Result<sim::NamedEvents> events_named(const std::vector<std::string>& words,
+                                      const v1::Scenario& design, const Io& io,
+                                      const std::string& against) {
+  const auto days_of_list = [&](const std::string& list) -> Result<std::vector<sim::Day>> {
+    Finding<std::vector<sim::Day>> days = days_in(list, io);
+    if (!days) return days.errors.front();
+    return std::move(days.value);
+  };
+  return sim::events_named(words, design, days_of_list, against);
+}
+
+bool is_rereadable(const std::string& file) {
+  std::error_code ignored;
+  return file != "-" && !std::filesystem::is_other(file, ignored);
 }
 
 Finding<sim::PlayedCase> play_day(const sim::Design& design, const std::string& against,

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "analysis/compare/days/day.h"
+#include "analysis/compare/named_events.h"
 #include "analysis/play/play.h"
 #include "cli/files/scenario_source.h"
 #include "cli/terminal/fail.h"
@@ -15,6 +16,14 @@ namespace chokepoint::cli {
 // The days of a file of bad days, or the faults of a scenario. Empty: the library's days.
 Finding<std::vector<sim::Day>> days_in(const std::string& file, const Io& io,
                                        const std::string& variant = "");
+
+// As sim::events_named, with the lists of days_in.
+Result<sim::NamedEvents> events_named(const std::vector<std::string>& words,
+                                      const v1::Scenario& design, const Io& io,
+                                      const std::string& against = "");
+
+// False for standard input and pipes. Their scenario cannot be read in advance to look up names.
+bool is_rereadable(const std::string& file);
 
 // Plays the day of this name from `against`, and says which of its cases is the worst. `progress`
 // is the one that the effort reports to.

@@ -10,6 +10,8 @@
 #include <span>
 #include <utility>
 
+#include "analysis/briefing/days.h"
+#include "analysis/briefing/runs.h"
 #include "analysis/compare/equal_time.h"
 #include "analysis/compare/recurring_faults.h"
 #include "analysis/judge/record/no_fault.h"
@@ -17,9 +19,9 @@
 #include "analysis/story/bad_days.h"
 #include "analysis/story/remedy_table.h"
 #include "analysis/story/story.h"
+#include "cli/commands/bad_days.h"
 #include "cli/commands/compare_days.h"
 #include "cli/commands/compare_reviews.h"
-#include "cli/commands/fault_flag.h"
 #include "cli/commands/playing.h"
 #include "cli/files/example_faults.h"
 #include "cli/files/existing_text.h"
@@ -28,11 +30,10 @@
 #include "cli/gameday/files/game_day_files.h"
 #include "cli/gameday/files/record_folders.h"
 #include "cli/gameday/render/gameday_result.h"
+#include "cli/render/briefing.h"
 #include "cli/render/comparison.h"
 #include "cli/render/design_table.h"
-#include "cli/render/designs.h"
 #include "cli/render/json.h"
-#include "cli/render/judgement.h"
 #include "cli/render/provisional_table.h"
 #include "cli/render/told_story.h"
 #include "cli/terminal/fail.h"
@@ -77,7 +78,7 @@ Finding<ComparedPlay> compared_play(const ScenarioSource& source, const CompareA
     });
   }
   if (!arguments.plays_scheduled)
-    unschedule_others(source.load(selection).scenario, faults, selection.overrides);
+    sim::unschedule_others(source.load(selection).scenario, faults, selection.overrides);
   if (!arguments.plays_examples) {
     for (const std::string& fault : example_faults(source, selection, faults))
       selection.overrides.push_back(removal_of_fault(fault));
@@ -142,23 +143,18 @@ Finding<sim::ComparedRuns> play_designs(const ScenarioSource& source,
 }
 
 std::string runs_screen(const Records& records, const v1::DesignTable& table, Output output,
-                        Colour colour) {
-  switch (output) {
-    case Output::text:
-      return designs(records, colour) + choice_text(records, table, colour);
-    case Output::details:
-      return comparison(records, colour) + design_judgements(records, colour) +
-             no_fault_notice(records, colour) + choice_text(records, table, colour);
-    case Output::json:
-      return message_json(table);
-  }
-  return {};
+                        Screen screen) {
+  if (output == Output::json) return message_json(table);
+  const v1::Briefing told = briefing::runs_briefing(records, table);
+  return output == Output::details
+             ? whole_briefing(told, screen) + "\n" + comparison(records, screen.colour)
+             : briefing_text(told, {.flags = {"Every measure: --details"}}, screen);
 }
 
-Exit exit_for(const Records& records, const CompareArguments& arguments) {
+VerdictExit exit_for(const Records& records, const CompareArguments& arguments) {
   VerdictExit exit(arguments.fails_on_system);
   for (const v1::RunRecord& record : records) exit.add(record);
-  return exit.code();
+  return exit;
 }
 
 Finding<sim::RecurringFaults> play_recurring_faults(const ScenarioSource& source,
@@ -203,7 +199,7 @@ Exit compare_in_each_fault(const ScenarioSource& source, const CompareArguments&
   std::string text = table_screen(table, arguments, io);
   if (arguments.output == Output::details)
     text += "\nWhen nothing fails:\n" + comparison(calm, colour_for(io.out));
-  return show_table(table, text, arguments, io).value_or(exit.code());
+  return show_table(table, text, exit, arguments, io).value_or(exit.code());
 }
 
 bool holds_result(const std::string& path) {
@@ -327,12 +323,16 @@ Exit tell_story(const ScenarioSource& source, CompareArguments arguments, const 
       return fail(io, errors);
   }
   const Colour colour = colour_for(io.out);
+  const VerdictExit exit = exit_for(records, arguments);
+  const std::string notice = briefing::no_fault_notice(records);
   const std::string text =
       arguments.output == Output::json
           ? message_json(story)
-          : told_story(story, records.front(), colour) + no_fault_notice(records, colour);
+          : told_story(story, records.front(), colour) +
+                (notice.empty() ? "" : "\n" + hanging_lines("", notice, colour, Tone::warning)) +
+                exit.line();
   if (Status printed = print(io.out, text); !printed) return fail(io, printed.error());
-  return exit_for(records, arguments);
+  return exit.code();
 }
 
 // Has the faults and parts of all compared designs. Absent if one cannot be read in advance.
@@ -352,27 +352,6 @@ std::optional<v1::Scenario> union_of_designs(const CompareArguments& arguments, 
   return all;
 }
 
-Status resolve_fault_flag(const Io& io, CompareArguments& arguments) {
-  const std::optional<v1::Scenario> known =
-      arguments.faults.empty() ? std::nullopt : union_of_designs(arguments, io);
-  if (!known) return Ok{};
-  const Result<NamedEvents> events = events_named(arguments.faults, *known, io);
-  if (!events) return events.error();
-  if (events->failures.size() > events->lost.size() || !events->finding.empty() ||
-      !events->outage.empty() || (!events->day.empty() && arguments.tells_story))
-    return Error{.message = "this comparison plays only faults, and lost places or components",
-                 .hint = "pass the same --fault to `chokepoint run`, once for each design"};
-  if (!events->lost.empty() && !arguments.other_files.empty())
-    return Error{.message = "several files can be compared only on a fault or a bad day",
-                 .hint = "write the loss in a file of bad days, and pass that with --against"};
-  add_faults_for_lost(*events, sim::kFailureLasts, arguments.faults, arguments.overrides);
-  arguments.plays_scheduled = events->lost.empty();
-  if (events->day.empty()) return Ok{};
-  arguments.against = events->against;
-  arguments.days = {events->day};
-  return Ok{};
-}
-
 }  // namespace
 
 sim::LimitDepth limits_of_table(const CompareArguments& arguments, std::size_t designs,
@@ -380,8 +359,8 @@ sim::LimitDepth limits_of_table(const CompareArguments& arguments, std::size_t d
   if (arguments.seeks_all_limits) return sim::LimitDepth::all;
   const bool is_register = has_register && !arguments.shows_table && !arguments.on_cell &&
                            arguments.output == Output::text;
-  const bool hides_cells =
-      arguments.needs_year || is_register || std::cmp_greater(designs, kDesignsSideBySide);
+  const bool hides_cells = arguments.needs_year || is_register ||
+                           std::cmp_greater(designs, briefing::kDesignsSideBySide);
   return hides_cells && arguments.markdown.empty() && arguments.junit.empty()
              ? sim::LimitDepth::none
              : sim::LimitDepth::first;
@@ -430,13 +409,47 @@ Errors add_bad_days(const ScenarioSource& source, const CompareArguments& argume
   return {};
 }
 
+Status resolve_fault_flag(const Io& io, bool has_faults_for_lost, CompareArguments& arguments) {
+  const std::optional<v1::Scenario> known =
+      arguments.faults.empty() ? std::nullopt : union_of_designs(arguments, io);
+  if (!known) return Ok{};
+  const Result<sim::NamedEvents> events =
+      events_named(arguments.faults, *known, io, arguments.against);
+  if (!events) return events.error();
+  const bool are_faults =
+      events->has_only_faults() || (has_faults_for_lost && !events->lost.empty() &&
+                                    events->failures.size() == events->lost.size());
+  if (are_faults) {
+    sim::add_faults_for_lost(*events, sim::kFailureLasts, arguments.faults, arguments.overrides);
+    arguments.plays_scheduled = events->lost.empty();
+    return Ok{};
+  }
+  if (arguments.tells_story)
+    return Error{.message = "--story tells only faults, and lost places or components",
+                 .hint = "omit it"};
+  if (!events->faults.empty())
+    return Error{
+        .message = fmt::format("'{}' cannot be combined with a failure", events->faults[0]),
+        .hint = "write both under 'faults' of the scenario"};
+  arguments.faults.clear();
+  if (events->day.empty()) {
+    arguments.event = *events;
+  } else {
+    arguments.against = events->against;
+    arguments.days = {events->day};
+  }
+  return Ok{};
+}
+
 Exit compare(const CompareArguments& given, const Io& io) {
   if (names_game_day(given)) return compare_game_day(given, io);
   CompareArguments arguments = given;
-  if (Status read = resolve_fault_flag(io, arguments); !read) return fail(io, read.error());
+  if (Status read = resolve_fault_flag(io, arguments.other_files.empty(), arguments); !read)
+    return fail(io, read.error());
   if (const Status allowed = check_table_outputs(arguments); !allowed)
     return fail(io, allowed.error());
-  if (!arguments.other_files.empty() || !arguments.against.empty())
+  if (!arguments.other_files.empty() || !arguments.against.empty() ||
+      !arguments.event.has_only_faults())
     return compare_days(arguments, io);
   const ScenarioSource source(arguments.file, io);
   source.warn_of_ignored_fields(source.variants_or_all(arguments.variants), arguments.overrides);
@@ -449,13 +462,13 @@ Exit compare(const CompareArguments& given, const Io& io) {
     return compare_in_each_fault(source, arguments, records, io);
   const v1::DesignTable table = sim::compare_runs(runs.value.assessed(), arguments.file).table;
   std::string text = compared_reviews(source, arguments, records, io);
-  const Exit exit = exit_for(records, arguments);
+  const VerdictExit exit = exit_for(records, arguments);
   // The runs are shown too if they decide the exit code, or were asked for.
-  if (text.empty() || arguments.output == Output::details || exit != Exit::met) {
-    text = runs_screen(records, table, arguments.output, colour_for(io.out)) +
+  if (text.empty() || arguments.output == Output::details || exit.code() != Exit::met) {
+    text = runs_screen(records, table, arguments.output, screen_for(io.out)) +
            (text.empty() ? "" : "\n") + text;
   }
-  return show_table(table, text, arguments, io).value_or(exit);
+  return show_table(table, text, exit, arguments, io).value_or(exit.code());
 }
 
 }  // namespace chokepoint::cli

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "analysis/compare/designs.h"
+#include "analysis/compare/named_events.h"
 #include "analysis/play/ranges/limit_depth.h"
 #include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/record.pb.h"
@@ -34,6 +35,7 @@ struct CompareArguments {
   bool tells_story = false;            // in plain words; json: a Story
   std::string against = {};            // a file of bad days
   std::vector<std::string> days = {};  // empty: all
+  sim::NamedEvents event = {};         // an outage, a finding or failures, instead of any day
   std::string markdown = {};           // files to write; "-" is standard output
   std::string junit = {};
   bool fails_on_system = false;
@@ -44,6 +46,10 @@ struct CompareArguments {
   // Gets the run behind each cell of a table.
   std::function<void(const v1::RunRecord&)> on_cell = {};
 };
+
+// Turns the words of --fault that name no fault of the designs into a day or an event. With
+// `has_faults_for_lost`, a lost place or component becomes a fault.
+Status resolve_fault_flag(const Io& io, bool has_faults_for_lost, CompareArguments& arguments);
 
 // The limits that the outputs show, in a table of so many designs.
 sim::LimitDepth limits_of_table(const CompareArguments& arguments, std::size_t designs,

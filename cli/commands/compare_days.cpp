@@ -10,8 +10,14 @@
 
 #include "analysis/compare/days/design_table.h"
 #include "analysis/compare/days/play_table.h"
+#include "analysis/compare/event_table.h"
+#include "analysis/compare/outages/catalog.h"
+#include "analysis/search/repeat/named_failures.h"
 #include "base/atomic_file.h"
 #include "cli/commands/bad_days.h"
+#include "cli/commands/playing.h"
+#include "cli/commands/run_finding.h"
+#include "cli/commands/search.h"
 #include "cli/commands/table_display.h"
 #include "cli/render/design_table.h"
 #include "cli/render/json.h"
@@ -116,18 +122,52 @@ void label_cell(const sim::TableColumn& column, const sim::Day* day, sim::Played
                                                 .day = day == nullptr ? "" : day->spec.name()}));
 }
 
+Result<sim::Comparison> table_of_event(const std::vector<DesignColumn>& designs,
+                                       const CompareArguments& arguments, const Io& io) {
+  const sim::NamedEvents& event = arguments.event;
+  std::vector<sim::TableColumn> columns;
+  columns.reserve(designs.size());
+  for (const DesignColumn& one : designs)
+    columns.push_back({one.name, one.source->name(), one.design});
+  const auto label = [&](const sim::TableColumn& column, const sim::Failures& failures,
+                         v1::RunRecord& run) {
+    RunArguments command{.file = column.file,
+                         .variant = column.design.options.variant,
+                         .overrides = arguments.overrides,
+                         .seed = arguments.seed,
+                         .outage = event.outage};
+    for (const v1::Candidate& one : failures) command.failures.push_back(sim::failure_name(one));
+    run.set_reproduce(reproduce_command(command));
+    if (arguments.on_cell) arguments.on_cell(run);
+  };
+  if (!event.outage.empty()) {
+    const Result<v1::RealOutage> outage = sim::find_outage(event.outage);
+    if (!outage) return outage.error();
+    return sim::table_of_outage(columns, *outage, Playing(io).effort(), label);
+  }
+  const Result<sim::ChosenFinding> chosen =
+      chosen_failures(*designs.front().source, {designs.front().variant(), arguments.overrides},
+                      arguments.seed, event.failures, event.finding, io);
+  if (!chosen) return chosen.error();
+  Progress progress(io.err);
+  const Result<sim::SearchOptions> options =
+      search_options_of({.seed = arguments.seed}, progress.callback());
+  if (!options) return options.error();
+  return sim::table_of_failures(columns, *chosen, *options, label);
+}
+
 }  // namespace
 
 std::string table_screen(const v1::DesignTable& table, const CompareArguments& arguments,
                          const Io& io) {
   if (arguments.output == Output::json) return message_json(table);
-  const Colour colour = colour_for(io.out);
+  const Screen screen = screen_for(io.out);
   if (table.has_provisional_cells())
-    return provisional_table_text(table, {.columns = terminal_size(io.out).columns}, colour);
+    return provisional_table_text(table, {.columns = terminal_size(io.out).columns}, screen.colour);
   if (!table.has_risk_register() || arguments.shows_table || arguments.output == Output::details)
-    return design_table_text(table, arguments.output == Output::details, colour);
+    return design_table_text(table, arguments.output == Output::details, screen);
   return register_text(table.risk_register(),
-                       {.shows_all = arguments.shows_all, .more = "Each day: --table"}, colour);
+                       {.shows_all = arguments.shows_all, .more = "Each day: --table"}, screen);
 }
 
 Finding<sim::Comparison> table_of_days(const DesignSources& sources,
@@ -141,6 +181,11 @@ Finding<sim::Comparison> table_of_days(const DesignSources& sources,
   }
   const Finding<std::vector<DesignColumn>> designs = compared_designs(sources, arguments);
   if (!designs) return designs.errors;
+  if (!arguments.event.has_only_faults()) {
+    Result<sim::Comparison> table = table_of_event(designs.value, arguments, io);
+    if (!table) return table.error();
+    return *std::move(table);
+  }
   const Finding<std::vector<sim::Day>> days = days_to_play(designs.value, arguments, io);
   if (!days) return days.errors;
   const auto label = [&](const sim::TableColumn& column, const sim::Day* day,
@@ -168,7 +213,8 @@ Finding<sim::Comparison> table_of_days(const DesignSources& sources,
 }
 
 std::optional<Exit> show_table(const v1::DesignTable& table, const std::string& screen,
-                               const CompareArguments& arguments, const Io& io) {
+                               const VerdictExit& exit, const CompareArguments& arguments,
+                               const Io& io) {
   const bool is_piped = arguments.markdown == "-" || arguments.junit == "-";
   Errors errors;
   const auto note = [&](const Status& done) {
@@ -183,7 +229,8 @@ std::optional<Exit> show_table(const v1::DesignTable& table, const std::string& 
                                    has_files ? "; no Markdown or JUnit was written" : "")));
     return Exit::interrupted;
   }
-  if (!is_piped) note(print(io.out, screen));
+  if (!is_piped)
+    note(print(io.out, arguments.output == Output::json ? screen : screen + exit.line()));
   for (const auto& [file, render] : {std::pair(arguments.markdown, &design_table_markdown),
                                      std::pair(arguments.junit, &design_table_junit)}) {
     if (!file.empty())
@@ -211,7 +258,8 @@ Exit compare_days(const CompareArguments& arguments, const Io& io) {
   VerdictExit exit(arguments.fails_on_system);
   exit.add(table);
   const std::string screen = table_screen(table, arguments, io);
-  if (const std::optional<Exit> early = show_table(table, screen, arguments, io)) return *early;
+  if (const std::optional<Exit> early = show_table(table, screen, exit, arguments, io))
+    return *early;
   if (arguments.fails_on_system && exit.code() == Exit::met && !sim::is_fully_judged(table)) {
     return fail(io,
                 Error{.message = "--fail-on system cannot pass: a target is misspelt, a day cannot "

@@ -9,6 +9,7 @@
 #include "chokepoint/v1/bad_days.pb.h"
 #include "cli/commands/compare.h"
 #include "cli/files/scenario_source.h"
+#include "cli/terminal/verdict_exit.h"
 
 namespace chokepoint::cli {
 
@@ -20,7 +21,8 @@ Finding<sim::Comparison> table_of_days(const std::vector<const ScenarioSource*>&
 // table gets no files, because its missing rows would look passed. Returns an exit code if
 // something has failed or is unfinished.
 std::optional<Exit> show_table(const v1::DesignTable& table, const std::string& screen,
-                               const CompareArguments& arguments, const Io& io);
+                               const VerdictExit& exit, const CompareArguments& arguments,
+                               const Io& io);
 
 // The register if the table has one and the user asks for nothing else; otherwise the table.
 std::string table_screen(const v1::DesignTable& table, const CompareArguments& arguments,

@@ -2,9 +2,10 @@
 
 #include <algorithm>
 
+#include "analysis/briefing/review.h"
 #include "analysis/judge/record/no_fault.h"
 #include "cli/commands/search.h"
-#include "cli/render/review.h"
+#include "cli/render/briefing.h"
 
 namespace chokepoint::cli {
 
@@ -22,10 +23,10 @@ std::string compared_reviews(const ScenarioSource& source, const CompareArgument
                       .depth = sim::SearchDepth::findings},
                      io);
   if (!reviews) return "";
-  return designs_review_text(reviews.value, colour_for(io.out)) +
-         "\n- The scenario plays no fault, so these are the reviews. They do not change the exit "
-         "code.\n- `chokepoint search FILE --variant NAME` shows the reasons and remedies of "
-         "one.\n";
+  return briefing_text(briefing::designs_review(reviews.value),
+                       {.flags = {"No fault in the file: these reviews leave the exit code alone",
+                                  "One design: chokepoint search --variant NAME"}},
+                       screen_for(io.out));
 }
 
 }  // namespace chokepoint::cli

@@ -277,6 +277,11 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
     has_review = !story.replaces_review();
   } else if (is_incident(loaded.scenario)) {
     *report.add_stories() = stories::story_of_designs(played.value, {});
+  } else if (runs.size() > 1 && arguments.variants.empty() && arguments.against.empty() &&
+             faults.empty() && !findings::has_no_fault(runs.front())) {
+    // The file asks what its variants change about its scheduled faults.
+    (*report.add_stories() = stories::story_of_designs(played.value, {})).set_replaces_review(true);
+    has_review = arguments.inputs.size() > 1;
   }
   const bool has_capabilities = !loaded.scenario.capabilities().empty();
   if (arguments.has_outages && has_capabilities) add_replays(source, runs.front(), report, io);
@@ -374,7 +379,20 @@ void add_overview_of_game_days(v1::Report& report) {
   }
 }
 
-Exit report_from(const ReportArguments& arguments, const Io& io) {
+// A table of the designs in an event that is no fault of the file. Absent if --fault names none.
+Result<std::optional<CompareArguments>> named_event(const ReportArguments& arguments,
+                                                    const Io& io) {
+  CompareArguments event{.file = arguments.inputs.front(),
+                         .other_files = {arguments.inputs.begin() + 1, arguments.inputs.end()},
+                         .variants = arguments.variants,
+                         .faults = arguments.faults,
+                         .seed = arguments.seed,
+                         .against = arguments.against};
+  if (Status read = resolve_fault_flag(io, false, event); !read) return read.error();
+  return event.faults.size() == arguments.faults.size() ? std::nullopt : std::optional(event);
+}
+
+Exit report_from(ReportArguments arguments, const Io& io) {
   std::vector<std::string> inputs = arguments.inputs;
   inputs.push_back(arguments.against);
   if (Status allowed = check_page_output(arguments.out, inputs); !allowed) {
@@ -384,6 +402,18 @@ Exit report_from(const ReportArguments& arguments, const Io& io) {
   std::vector<std::string> system_files;
   Errors unshown;
   std::deque<ScenarioSource> scenarios;
+  Result<std::optional<CompareArguments>> event = named_event(arguments, io);
+  if (!event) return fail(io, event.error());
+  if (*event) {
+    std::vector<const ScenarioSource*> sources;
+    for (const std::string& input : std::exchange(arguments.inputs, {}))
+      sources.push_back(&scenarios.emplace_back(input, io));
+    (*event)->on_cell = playback_collector(report);
+    const auto table = table_of_days(sources, **event, io);
+    if (!table) return fail(io, table);
+    *report.add_design_tables() = table.value.table;
+    arguments.against.clear();
+  }
   for (const std::string& input : arguments.inputs) {
     if (is_importable(input)) {
       system_files.push_back(input);

@@ -18,7 +18,6 @@
 #include "base/shell.h"
 #include "base/sorted.h"
 #include "cli/commands/bad_days.h"
-#include "cli/commands/fault_flag.h"
 #include "cli/commands/playing.h"
 #include "cli/commands/run_finding.h"
 #include "cli/commands/search.h"
@@ -103,12 +102,12 @@ std::string shown(const sim::PlayedCase& checked, const std::vector<v1::RunRecor
          wrap(checked.seed_warning + " To see more runs, add --seeds 40.", kLineWidth))
       seed_warning += paint(line, Tone::warning, colour_for(io.out)) + "\n";
   }
+  const std::string last = exit_of_runs({&record, 1}, arguments).line();
   switch (arguments.output) {
     case Output::text:
-      return story(record, colour_for(io.out)) + at_ends + seed_warning +
-             "More: add --details, or write a page with `chokepoint report`.\n";
+      return story(record, screen_for(io.out), at_ends + seed_warning) + last;
     case Output::details:
-      return timeline(record, colour_for(io.out)) + at_ends + seed_warning;
+      return timeline(record, colour_for(io.out)) + at_ends + seed_warning + last;
     case Output::json:
       return arguments.shows_ends ? with_ends_json({record}, ends) : record_json(record);
   }
@@ -127,15 +126,16 @@ Exit finish(const sim::PlayedCase& checked, const std::vector<v1::RunRecord>& en
 
 Exit finish_seeds(const sim::Job& job, std::vector<v1::RunRecord> records,
                   const RunArguments& arguments, const Io& io) {
-  const Exit exit = exit_of_runs(records, arguments).code();
+  const VerdictExit exit = exit_of_runs(records, arguments);
   const std::vector<v1::RunRecord> ends = add_bands(job, records, arguments, io);
   const Colour colour = colour_for(io.out);
-  const std::string text =
-      arguments.output == Output::json
-          ? with_ends_json(std::move(records), ends)
-          : seeds(records, colour) + runs_at_ends(ends, records.front().overrides_size(), colour);
+  const std::string text = arguments.output == Output::json
+                               ? with_ends_json(std::move(records), ends)
+                               : seeds(records, colour) +
+                                     runs_at_ends(ends, records.front().overrides_size(), colour) +
+                                     exit.line();
   if (Status printed = print(io.out, text); !printed) return fail(io, printed.error());
-  return exit;
+  return exit.code();
 }
 
 // A scenario may only say how often its faults happen. Then a plain run shows none of them.
@@ -184,7 +184,7 @@ Finding<sim::PlayedCase> play_faults(const ScenarioSource& source, sim::Design d
   if (arguments.output != Output::json && arguments.tries_other_seeds && shows_rows_so_far(io)) {
     effort.on_first_run = [&](const v1::RunRecord& first) {
       playing.progress().set_label("confirming");
-      playing.progress().show_above(provisional_story(first, colour_for(io.err)));
+      playing.progress().show_above(provisional_story(first, screen_for(io.err)));
     };
   }
   if (!arguments.day.empty()) {
@@ -223,7 +223,10 @@ std::string shown(const v1::OutageReport& report, const std::optional<v1::RunRec
   std::string text = report.replays_size() > 1 ? replays_text(report, colour) : "";
   bool offers_region = false;
   for (const v1::OutageReplay& replay : report.replays()) {
-    if (is_detailed || report.replays_size() == 1) text += replay_text(replay, colour);
+    // The only run has the verdict, unless something else is unknown.
+    const bool has_verdict =
+        !worst || replay.cases_size() > 1 || replay.verdict() != replay.cases(0).verdict();
+    if (is_detailed || report.replays_size() == 1) text += replay_text(replay, has_verdict, colour);
     offers_region |=
         replay.verdict() == v1::OUTAGE_VERDICT_NOT_AFFECTED && !replay.outage().region().empty();
   }
@@ -321,8 +324,9 @@ Exit run_outages(const v1::Scenario& design, const RunArguments& arguments,
   if (folder && !worst) spdlog::info("nothing was simulated, so no run is written");
   const Status written =
       folder && worst ? write_files(*folder, *worst, arguments.folder) : Status(Ok{});
-  if (worst) worst->clear_judgement();  // the report above it has the verdict on all cases
-  const Status printed = print(io.out, shown(first->report, worst, arguments, colour_for(io.out)));
+  const Status printed =
+      print(io.out, shown(first->report, worst, arguments, colour_for(io.out)) +
+                        (arguments.output == Output::json ? "" : first->exit.line()));
   if (!written) return fail(io, written.error());
   return printed ? first->exit.code() : fail(io, printed.error());
 }
@@ -330,12 +334,8 @@ Exit run_outages(const v1::Scenario& design, const RunArguments& arguments,
 Exit run_failures(const ScenarioSource& source, const v1::Scenario& design,
                   const RunArguments& arguments, std::optional<RunFolder>& folder, const Io& io) {
   const Selection selection{.variant = arguments.variant, .overrides = arguments.overrides};
-  const Result<sim::Failures> failures = sim::parse_failures(arguments.failures);
-  if (!failures) return fail(io, failures.error());
   const Result<sim::ChosenFinding> chosen =
-      arguments.finding.empty()
-          ? sim::ChosenFinding{.failures = *failures}
-          : announce_finding(source, selection, arguments.seed, arguments.finding, io);
+      chosen_failures(source, selection, arguments.seed, arguments.failures, arguments.finding, io);
   if (!chosen) return fail(io, chosen.error());
   const auto play = [&](RunArguments one) -> Result<sim::EventRun> {
     Progress progress(io.err);
@@ -362,7 +362,7 @@ Exit run_failures(const ScenarioSource& source, const v1::Scenario& design,
   return run_event(play, arguments, folder, io);
 }
 
-void note_scheduled_faults(const v1::Scenario& design, const NamedEvents& events) {
+void note_scheduled_faults(const v1::Scenario& design, const sim::NamedEvents& events) {
   std::vector<std::string> others = sorted_names(design.faults());
   std::erase_if(others, [&](const std::string& name) {
     return !design.faults().at(name).has_at() || std::ranges::count(events.faults, name) > 0;
@@ -379,7 +379,8 @@ Status resolve_fault_flag(const v1::Scenario& design, const Io& io, RunArguments
                            .hint = "see `chokepoint outages`"};
   // The faults of a day are not in the file.
   if (!arguments.day.empty()) return arguments.in_my_region ? Status(needs_outage) : Ok{};
-  const Result<NamedEvents> events = events_named(arguments.faults, design, io, arguments.against);
+  const Result<sim::NamedEvents> events =
+      events_named(arguments.faults, design, io, arguments.against);
   if (!events) return events.error();
   if (!arguments.against.empty() && events->day.empty())
     return Error{.message = "--against requires --day", .hint = "name one of its days"};
@@ -446,7 +447,9 @@ Exit run(const RunArguments& given, const Io& io) {
     return fail(io, Error{.message = "--at-random needs a scenario with a horizon",
                           .hint = "say how long to simulate: --set horizon=90d"});
   }
-  if (arguments.outage.empty() && !repeats && arguments.faults.empty() && arguments.day.empty())
+  // The first screen says it itself.
+  if (arguments.outage.empty() && !repeats && arguments.faults.empty() && arguments.day.empty() &&
+      arguments.output == Output::json)
     hint_at_faults(scenario, arguments);
 
   std::optional<RunFolder> folder;

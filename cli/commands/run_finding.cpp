@@ -2,14 +2,21 @@
 
 #include <utility>
 
+#include "analysis/search/repeat/named_failures.h"
 #include "analysis/search/review/known_weaknesses.h"
 #include "cli/commands/search.h"
 
 namespace chokepoint::cli {
 
-Result<sim::ChosenFinding> announce_finding(const ScenarioSource& source,
-                                            const Selection& selection, std::uint64_t seed,
-                                            const std::string& name, const Io& io) {
+Result<sim::ChosenFinding> chosen_failures(const ScenarioSource& source, const Selection& selection,
+                                           std::uint64_t seed,
+                                           const std::vector<std::string>& failures,
+                                           const std::string& name, const Io& io) {
+  if (name.empty()) {
+    const Result<sim::Failures> parsed = sim::parse_failures(failures);
+    if (!parsed) return parsed.error();
+    return sim::ChosenFinding{.failures = *parsed};
+  }
   SearchArguments arguments{
       .seed = seed, .depth = sim::SearchDepth::findings, .limits = sim::LimitDepth::none};
   const auto search_one = [&](const Selection& design,

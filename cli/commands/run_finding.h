@@ -12,9 +12,11 @@
 
 namespace chokepoint::cli {
 
-// Searches for the finding with this id or number, and names it on standard error.
-Result<sim::ChosenFinding> announce_finding(const ScenarioSource& source,
-                                            const Selection& selection, std::uint64_t seed,
-                                            const std::string& name, const Io& io);
+// The failures, written as KIND:NAME. With an id or number as `name`, it searches for that finding
+// instead, and names it on standard error.
+Result<sim::ChosenFinding> chosen_failures(const ScenarioSource& source, const Selection& selection,
+                                           std::uint64_t seed,
+                                           const std::vector<std::string>& failures,
+                                           const std::string& name, const Io& io);
 
 }  // namespace chokepoint::cli

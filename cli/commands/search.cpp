@@ -224,11 +224,11 @@ Finding<std::vector<v1::SearchReport>> search_designs(const ScenarioSource& sour
     if (tries_remedies && !report->is_unfinished()) {
       display->begin("trial of causes and remedies", kPartOfRemedies, *options);
       display->show_weaknesses(*report);
-      const bool is_only_screen =
-          arguments.explains_only_one || arguments.depth == sim::SearchDepth::first_screen;
-      const Status done = explain_report(
-          source, selection, *options,
-          is_only_screen ? sim::Explained::first_screen : sim::Explained::first_findings, *report);
+      const sim::Explained extent = arguments.explains_only_one ? sim::Explained::one_finding
+                                    : arguments.depth == sim::SearchDepth::first_screen
+                                        ? sim::Explained::first_screen
+                                        : sim::Explained::first_findings;
+      const Status done = explain_report(source, selection, *options, extent, *report);
       if (!done) return done.error();
     }
     report->set_variant(variant == "base" ? "" : variant);

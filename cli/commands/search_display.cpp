@@ -2,8 +2,9 @@
 
 #include <utility>
 
-#include "cli/render/event_table.h"
-#include "cli/render/first_screen.h"
+#include "analysis/briefing/events.h"
+#include "cli/render/briefing.h"
+#include "cli/render/review.h"
 
 namespace chokepoint::cli {
 
@@ -22,14 +23,15 @@ void SearchDisplay::follow(sim::SearchOptions& options) {
 
 void SearchDisplay::show(const v1::SearchReport& report) {
   if (!shows_rows()) return;
-  const Colour colour = colour_for(io_.err);
-  progress_.show_above(paint(report.scenario() + ": " + report.headline(), Tone::strong, colour) +
-                       "\n\n" + event_table_text({{"", &report.events(), &report}}, false, colour) +
-                       "\n");
+  v1::Briefing so_far;
+  so_far.set_title(report.scenario() + ": " + report.headline());
+  briefing::add_section(briefing::events_section(report), so_far);
+  progress_.show_above(
+      briefing_text(so_far, {.most_lines = kFirstScreenLines}, screen_for(io_.err)) + "\n");
 }
 
 void SearchDisplay::show_weaknesses(const v1::SearchReport& report) {
-  if (shows_rows()) progress_.show_above(list_of_weaknesses(report, colour_for(io_.err)) + "\n");
+  if (shows_rows()) progress_.show_above(list_of_weaknesses(report, screen_for(io_.err)) + "\n");
 }
 
 }  // namespace chokepoint::cli

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/briefing/days.h"
 #include "analysis/compare/days/fix_days.h"
 #include "analysis/search/fix/fix.h"
 #include "analysis/search/game_days/failed.h"
@@ -17,8 +18,7 @@
 #include "cli/commands/bad_days.h"
 #include "cli/commands/playing.h"
 #include "cli/commands/search_outputs.h"
-#include "cli/render/design_table.h"
-#include "cli/render/first_screen.h"
+#include "cli/render/briefing.h"
 #include "cli/render/json.h"
 #include "cli/render/review.h"
 #include "cli/terminal/fail.h"
@@ -69,7 +69,7 @@ class FixCommand {
     const std::string text = arguments_.output == Output::json
                                  ? reports_json(found.value)
                                  : fix_text(fixed->report, arguments_.shows_all,
-                                            colour_for(io_.out), fixed_file(fixed->report.fix())) +
+                                            screen_for(io_.out), fixed_file(fixed->report.fix())) +
                                        closing;
     if (const Status printed = print(io_.out, text); !printed) return fail(io_, printed.error());
     return saved_ ? Exit::met : fail(io_, saved_.error());
@@ -91,9 +91,11 @@ class FixCommand {
         return fail(io_, added.error());
       closing = next_step(fix);
     }
-    const std::string text = arguments_.output == Output::json
-                                 ? message_json(fixed->report)
-                                 : days_fix_text(fixed->report, colour_for(io_.out)) + closing;
+    const std::string text =
+        arguments_.output == Output::json
+            ? message_json(fixed->report)
+            : whole_briefing(briefing::days_fix_briefing(fixed->report), screen_for(io_.out)) +
+                  closing;
     if (const Status printed = print(io_.out, text); !printed) return fail(io_, printed.error());
     return saved_ ? Exit::met : fail(io_, saved_.error());
   }
@@ -133,13 +135,14 @@ class FixCommand {
     Playing playing(io_, "trial of remedies");
     if (!shows_news()) return sim::fix_days(design, days, playing.effort());
     return sim::fix_days(design, days, playing.effort(), [&](const v1::DaysFix& so_far) {
-      playing.progress().show_above(days_fix_text(so_far, colour_for(io_.err)) + "\n");
+      playing.progress().show_above(
+          whole_briefing(briefing::days_fix_briefing(so_far), screen_for(io_.err)) + "\n");
     });
   }
 
   Result<sim::FixedDesign> find_fix(const v1::SearchReport& before) const {
     Progress progress(io_.err, "trial of remedies");
-    if (shows_news()) progress.show_above(list_of_weaknesses(before, colour_for(io_.err)) + "\n");
+    if (shows_news()) progress.show_above(list_of_weaknesses(before, screen_for(io_.err)) + "\n");
     const Result<sim::SearchOptions> options = search_options_of(arguments_, progress.callback());
     if (!options) return options.error();
     const sim::DesignLoader load =

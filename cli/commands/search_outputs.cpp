@@ -9,6 +9,7 @@
 #include <string>
 #include <utility>
 
+#include "analysis/gate/baseline.h"
 #include "base/atomic_file.h"
 #include "base/escape.h"
 #include "base/shell.h"
@@ -22,6 +23,7 @@
 #include "cli/render/sarif.h"
 #include "cli/render/search.h"
 #include "cli/render/source_review.h"
+#include "cli/terminal/verdict_exit.h"
 #include "import/files/border.h"
 #include "import/patch/diff.h"
 #include "import/patch/edits.h"
@@ -78,21 +80,23 @@ std::string apply_command(const std::string& patch, const std::string& diff,
 std::string findings_text(const std::vector<v1::SearchReport>& reports,
                           const SearchArguments& arguments, const ReviewedFile& file,
                           const ReviewedSources& sources, const ChangePatches& patches,
-                          Colour colour) {
+                          Screen screen) {
   if (arguments.output == Output::json) return reports_json(reports);
   if (arguments.shows_sources && reports.front().has_source_review())
-    return source_screen(reports.front().source_review(), sources, arguments.patch.empty(), colour);
+    return source_screen(reports.front().source_review(), sources, arguments.patch.empty(),
+                         screen.colour);
   if (arguments.lists_sources && reports.front().has_source_review()) {
-    return source_list(reports.front().source_review(), sources, colour) + "\n" +
-           cuts(reports, colour, arguments.shows_all, file);
+    return source_list(reports.front().source_review(), sources, screen.colour) + "\n" +
+           cuts(reports, screen, arguments.shows_all, file);
   }
-  if (arguments.baseline.empty()) return cuts(reports, colour, arguments.shows_all, file);
+  if (arguments.baseline.empty()) return cuts(reports, screen, arguments.shows_all, file);
   std::string text;
   for (const v1::SearchReport& report : reports) {
     text += (text.empty() ? "" : "\n") +
-            baseline_text(report, arguments.shows_all, colour, file.import_command, patches);
+            baseline_text(report, arguments.shows_all, screen, file.import_command, patches);
   }
-  return text;
+  return text + exit_line(std::ranges::any_of(reports, sim::fails_gate) ? Exit::missed : Exit::met,
+                          "the gate fails");
 }
 
 }  // namespace
@@ -170,7 +174,7 @@ Status write_search_outputs(const std::vector<v1::SearchReport>& reports,
   if (std::ranges::none_of(outputs, [](const auto& output) { return output.first == "-"; })) {
     outputs.emplace_back(
         "-", findings_text(reports, arguments, reviewed_file(arguments, import_command, io),
-                           reviewed_sources(source, arguments), patches, colour_for(io.out)));
+                           reviewed_sources(source, arguments), patches, screen_for(io.out)));
   }
   Status all = Ok{};  // one output that fails does not cost the others
   for (const auto& [path, text] : outputs) {

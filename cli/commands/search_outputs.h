@@ -8,7 +8,7 @@
 #include "chokepoint/v1/search.pb.h"
 #include "cli/commands/search.h"
 #include "cli/render/changes.h"
-#include "cli/render/first_screen.h"
+#include "cli/render/review.h"
 
 namespace chokepoint::cli {
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "analysis/briefing/items.h"
 #include "analysis/compare/days/table_register.h"
 #include "analysis/play/experiment/run_memory.h"
 #include "analysis/register/journeys.h"
@@ -22,6 +23,7 @@
 #include "cli/terminal/fail.h"
 #include "cli/terminal/progress.h"
 #include "cli/terminal/signals.h"
+#include "cli/terminal/verdict_exit.h"
 #include "scenarios/loader/library.h"
 
 namespace chokepoint::cli {
@@ -29,15 +31,18 @@ namespace {
 
 Exit show_year(const v1::YearReport& report, const YearArguments& arguments, bool misses_objective,
                const Io& io) {
-  const Colour colour = colour_for(io.out);
+  const Screen screen = screen_for(io.out);
+  const Exit exit = misses_objective || sim::misses_slo(report) ? Exit::missed : Exit::met;
   const std::string text =
       arguments.output == Output::json
           ? message_json(report)
           : register_text(report.risk_register(),
-                          {.shows_all = arguments.shows_all, .leads_with_first = true}, colour) +
-                range_bands(report.designs(0).range_bands(), colour);
+                          {.shows_all = arguments.shows_all, .leads_with_first = true}, screen) +
+                range_bands(report.designs(0).range_bands(), screen.colour) +
+                exit_line(exit, briefing::design_name(report.designs(0).variant()) +
+                                    " misses a limit that the file states");
   if (Status printed = print(io.out, text); !printed) return fail(io, printed.error());
-  return misses_objective || sim::misses_slo(report) ? Exit::missed : Exit::met;
+  return exit;
 }
 
 // Days take far longer than a few faults, so variants are played only on request.
@@ -61,7 +66,8 @@ Exit year_of_days(const ScenarioSource& source, const YearArguments& arguments, 
   if (!played) return fail(io, played);
   const v1::DesignTable& table = played.value.table;
   if (table.has_days_left() || table.has_provisional_cells())
-    return show_table(table, table_screen(table, days, io), days, io).value_or(Exit::interrupted);
+    return show_table(table, table_screen(table, days, io), VerdictExit(false), days, io)
+        .value_or(Exit::interrupted);
   if (!table.has_risk_register()) {
     return fail(
         io, Error{.message = fmt::format("no day of {} applies to {}", days.against, source.name()),

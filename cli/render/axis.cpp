@@ -3,7 +3,7 @@
 #include <array>
 #include <cmath>
 
-#include "cli/render/clock.h"
+#include "cli/render/reading.h"
 
 namespace chokepoint::cli {
 namespace {

@@ -10,10 +10,11 @@
 #include <tuple>
 #include <utility>
 
+#include "analysis/briefing/events.h"
+#include "analysis/briefing/finding.h"
 #include "analysis/gate/baseline.h"
 #include "analysis/judge/harm.h"
 #include "base/escape.h"
-#include "cli/render/event_table.h"
 #include "cli/render/source_review.h"
 #include "cli/render/table.h"
 
@@ -201,7 +202,7 @@ class LineWriter {
     ChangeLine& line = lines_.emplace_back(
         ChangeLine{class_label(change), file_and_line(change.location()), sentence_about(edit),
                    change.is_worse() && !change.has_acceptance()});
-    if (change.has_acceptance()) line.text += "; " + acceptance_text(change.acceptance());
+    if (change.has_acceptance()) line.text += "; " + briefing::acceptance_text(change.acceptance());
     add_details(edit, line);
   }
 
@@ -238,17 +239,12 @@ void add_acceptance_lines(const v1::BaselineComparison& result, std::vector<Chan
     for (const v1::Acceptance& one : *list) {
       const std::string about = fmt::format("{}", fmt::join(one.about(), ", "));
       lines.push_back({label, file_and_line(one.location()),
-                       about + (about.empty() ? "" : ": ") + acceptance_text(one)});
+                       about + (about.empty() ? "" : ": ") + briefing::acceptance_text(one)});
     }
   }
 }
 
 }  // namespace
-
-std::string acceptance_text(const v1::Acceptance& acceptance) {
-  return (acceptance.reason().empty() ? "it gives no reason" : acceptance.reason()) +
-         (acceptance.until().empty() ? "" : " (until " + acceptance.until() + ")");
-}
 
 std::string edit_message(const v1::SearchReport& report, const sim::SharedEdit& edit) {
   Failures failures;
@@ -274,7 +270,7 @@ std::vector<std::string> baseline_notes(const v1::SearchReport& report) {
   for (const v1::EventVerdict& row : report.events()) {
     if (std::ranges::count(result.new_unknowns(), row.event()) > 0 &&
         said.insert(row.reason()).second)
-      notes.push_back("Now unknown: " + located_reason(row));
+      notes.push_back("Now unknown: " + briefing::located_reason(row));
   }
   std::vector<std::string> gone;
   for (const v1::Finding& finding : result.resolved()) gone.push_back(finding.title());

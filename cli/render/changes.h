@@ -32,9 +32,6 @@ std::vector<ChangeLine> change_lines(const v1::SearchReport& report,
 // "faq: replicas 4 → 1. The loss of one replica stops it."
 std::string edit_message(const v1::SearchReport& report, const sim::SharedEdit& edit);
 
-// "REASON (until 2027-03-31)"
-std::string acceptance_text(const v1::Acceptance& acceptance);
-
 // The events that are unknown now, and the findings that are gone; one sentence each.
 std::vector<std::string> baseline_notes(const v1::SearchReport& report);
 

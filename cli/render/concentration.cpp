@@ -11,7 +11,6 @@
 #include "base/escape.h"
 #include "base/shell.h"
 #include "cli/render/csv.h"
-#include "cli/render/finding_text.h"
 #include "cli/render/table.h"
 
 namespace chokepoint::cli {

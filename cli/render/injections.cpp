@@ -8,7 +8,7 @@
 #include <tuple>
 #include <vector>
 
-#include "cli/render/clock.h"
+#include "cli/render/reading.h"
 #include "cli/render/table.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/model/readable.h"

@@ -44,11 +44,12 @@ std::string catalog_text(const v1::OutageCatalog& catalog, Colour colour) {
          "\nPlay one with `chokepoint run FILE --outage NAME`, or all with `--outage all`.\n";
 }
 
-std::string replay_text(const v1::OutageReplay& replay, Colour colour) {
+std::string replay_text(const v1::OutageReplay& replay, bool has_verdict, Colour colour) {
   const v1::RealOutage& outage = replay.outage();
-  std::string text = fmt::format("\n{}: {}, {}\n\n", paint(outage.title(), Tone::strong, colour),
+  std::string text = fmt::format("\n{}: {}, {}\n", paint(outage.title(), Tone::strong, colour),
                                  sim::date_of(outage), outage_length(outage));
-  text += outage_paragraph(replay.text(), outage_tone(replay.verdict()), colour);
+  if (has_verdict)
+    text += "\n" + outage_paragraph(replay.text(), outage_tone(replay.verdict()), colour);
   if (replay.cases_size() > 1) {
     Table cases({Align::left, Align::left});
     for (const v1::OutageCase& one : replay.cases())

@@ -11,7 +11,7 @@ namespace chokepoint::cli {
 std::string catalog_text(const v1::OutageCatalog& catalog, Colour colour);
 
 // The verdict on one outage, with its cases, assumptions and sources.
-std::string replay_text(const v1::OutageReplay& replay, Colour colour);
+std::string replay_text(const v1::OutageReplay& replay, bool has_verdict, Colour colour);
 
 // One row for each outage.
 std::string replays_text(const v1::OutageReport& report, Colour colour);

@@ -6,6 +6,8 @@
 #include <string_view>
 #include <utility>
 
+#include "analysis/briefing/review.h"
+#include "analysis/briefing/run.h"
 #include "analysis/compare/designs.h"
 #include "analysis/judge/course.h"
 #include "analysis/judge/playback.h"
@@ -16,15 +18,35 @@
 #include "cli/render/json_text.h"
 #include "gameday/verdict/words/result_briefing.h"
 #include "pages/files.h"
+#include "scenarios/model/objectives.h"
 
 namespace chokepoint::cli {
 namespace {
 
 // Needs the whole records, so it comes before shorten().
+// A list of days gives a design that states no `rto` or `rpo` other limits than a search does.
+bool has_other_limits(const v1::Report& report, const v1::SearchReport& search) {
+  const auto run = std::ranges::find(report.runs(), search.scenario(), &v1::RunRecord::scenario);
+  if (run == report.runs().end()) return false;
+  const v1::Scenario& design = run->design();
+  const auto lacks_limit = [&](const auto& entry) {
+    const v1::Slo slo = objectives_of(design, entry.second);
+    return !slo.has_rto() || !slo.has_rpo();
+  };
+  const auto is_of_list = [&](const v1::DesignTable& table) {
+    return !table.has_observed() && std::ranges::any_of(table.days(), [](const v1::TableDay& day) {
+      return day.cells(0).reproduce().find(" --against ") != std::string::npos;
+    });
+  };
+  return std::ranges::any_of(design.capabilities(), lacks_limit) &&
+         std::ranges::any_of(report.design_tables(), is_of_list);
+}
+
 void add_run_findings(v1::Report& report) {
   std::map<std::string, std::vector<sim::AssessedRun>> scenarios;
   for (const v1::RunRecord& run : report.runs()) {
     const v1::RunFindings& found = *report.add_findings() = findings::assess(run);
+    *report.add_run_briefings() = briefing::run_briefing(run, found);
     scenarios[run.scenario()].push_back({&run, found});
   }
   // Runs that were just played bring a comparison, which knows their further seeds.
@@ -97,11 +119,13 @@ void drop_unshown(v1::SearchReport& search) {
       finding.clear_alike();
       finding.clear_doubt();
       finding.clear_loss();
-      finding.clear_causes();  // `reasons` word them
-      for (v1::Remedy& remedy : *finding.mutable_remedies()) remedy.clear_changes();
-      if (finding.has_fix()) finding.mutable_fix()->clear_outcomes();
-      for (v1::Reason& reason : *finding.mutable_reasons()) reason.clear_harm();
-      for (v1::VariantOutcome& variant : *finding.mutable_variants()) variant.clear_harm();
+      // The briefing words these.
+      finding.clear_causes();
+      finding.clear_reasons();
+      finding.clear_remedies();
+      finding.clear_fix();
+      finding.clear_decision();
+      finding.clear_variants();
       if (!finding.is_inherent() ||
           std::ranges::count(search.events(), finding.id(), &v1::EventVerdict::finding) > 0)
         continue;
@@ -109,8 +133,6 @@ void drop_unshown(v1::SearchReport& search) {
       brief.set_id(finding.id());
       brief.set_title(finding.title());
       brief.set_number(finding.number());
-      brief.set_summary(finding.summary());
-      brief.set_chain_text(finding.chain_text());
       brief.set_is_inherent(true);
       finding = std::move(brief);
     }
@@ -208,7 +230,10 @@ Result<std::string> report_page(v1::Report report) {
       }
     }
   }
-  for (v1::SearchReport& search : *report.mutable_searches()) drop_unshown(search);
+  for (v1::SearchReport& search : *report.mutable_searches()) {
+    *report.add_reviews() = briefing::review_for_page(search, has_other_limits(report, search));
+    drop_unshown(search);
+  }
   for (v1::Story& story : *report.mutable_stories()) {
     for (v1::StoryDesign& design : *story.mutable_combinations()) design.clear_lanes();
   }

@@ -26,4 +26,14 @@ std::string shortened(const std::string& name, std::size_t width);
 // No line of a rendering is wider.
 inline constexpr std::size_t kLineWidth = 100;
 
+// What a terminal offers.
+struct Screen {
+  // NOLINTNEXTLINE(google-explicit-constructor): a rendering has the full width by default.
+  Screen(Colour its_colour, std::size_t its_width = kLineWidth)
+      : colour(its_colour), width(its_width) {}
+
+  Colour colour;
+  std::size_t width;
+};
+
 }  // namespace chokepoint::cli

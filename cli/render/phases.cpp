@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "cli/render/cause.h"
-#include "cli/render/clock.h"
 #include "cli/render/lanes.h"
+#include "cli/render/reading.h"
 #include "cli/render/table.h"
 
 namespace chokepoint::cli {

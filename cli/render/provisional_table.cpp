@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/briefing/days.h"
 #include "analysis/compare/days/design_table.h"
 #include "base/escape.h"
-#include "cli/render/design_ranking.h"
-#include "cli/render/design_table.h"
+#include "cli/render/briefing.h"
 #include "cli/render/table.h"
 
 namespace chokepoint::cli {
@@ -43,10 +43,8 @@ Rows rows_of_days(const v1::DesignTable& table, std::size_t columns) {
     if (!sim::is_played(day)) continue;
     rows.push_back({{has_titles || day.name().empty() ? day.title() : day.name()}});
     for (const v1::TableCell& cell : day.cells()) {
-      const std::string harm = cell.harm_text().empty() ? "" : ": " + cell.harm_text();
-      const Tone tone = status_tone(cell);
-      const std::string note = cell.note() > 0 ? fmt::format(" [{}]", cell.note()) : "";
-      rows.back().push_back({mark_of(cell.is_provisional()) + cell.status_text() + note + harm,
+      const auto [text, tone] = cell_of_item(briefing::cell_item(cell));
+      rows.back().push_back({mark_of(cell.is_provisional()) + text,
                              cell.is_provisional() && tone == Tone::good ? Tone::plain : tone});
     }
   }
@@ -62,7 +60,7 @@ Rows rows_of_designs(const v1::DesignTable& table) {
     const v1::TableDesign& design = table.designs(at);
     const bool is_provisional = std::ranges::any_of(
         table.days(), [at](const v1::TableDay& day) { return day.cells(at).is_provisional(); });
-    const std::vector<std::string> days = days_gained(table, design);
+    const std::vector<std::string> days = briefing::days_gained(table, design);
     const std::string gains = days.empty() ? "no day" : fmt::format("{}", fmt::join(days, ", "));
     rows.push_back({{design.name()},
                     {fmt::format("{}{:>5}", mark_of(is_provisional), design.fails())},
@@ -108,7 +106,7 @@ std::string provisional_table_text(const v1::DesignTable& table, TextArea area, 
   constexpr std::size_t kLongestHeadline = 4;
   constexpr std::size_t kFewestLines = kShortestHeadline + 4;
   area = {std::max(area.columns, kNarrowest), std::max(area.lines, kFewestLines)};
-  const bool is_ranking = table.designs_size() > kDesignsSideBySide;
+  const bool is_ranking = table.designs_size() > briefing::kDesignsSideBySide;
   const Rows rows = is_ranking ? rows_of_designs(table) : rows_of_days(table, area.columns);
   const std::size_t spare = area.lines - std::min(area.lines, 2 + rows.size());
   const std::size_t headline_lines = std::clamp(spare, kShortestHeadline, kLongestHeadline);
@@ -124,15 +122,17 @@ std::string provisional_table_text(const v1::DesignTable& table, TextArea area, 
   for (std::size_t row = 0; row < shown; ++row) text += line_of(rows[row], widths, colour);
   if (shown < rows.size()) text += fmt::format("  and {} more\n", rows.size() - shown);
   // A table that is redrawn has only the marks.
-  if (area.lines == TextArea().lines && !is_ranking) text += notes_of_rows(table, colour);
+  if (area.lines == TextArea().lines && !is_ranking)
+    text += section_text(briefing::notes_section(table), false, colour);
   return text;
 }
 
 std::string verdict_line(const std::string& fault, const v1::RunRecord& record, Colour colour) {
   v1::TableCell cell = sim::cell_of_run(record);
   sim::set_status_of_verdict(cell);
+  const auto [text, tone] = cell_of_item(briefing::cell_item(cell));
   return fmt::format("  {}, {}: {}\n", fault, record.variant().empty() ? "base" : record.variant(),
-                     paint(status_and_harm(cell), status_tone(cell), colour));
+                     paint(text, tone, colour));
 }
 
 }  // namespace chokepoint::cli

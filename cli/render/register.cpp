@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "base/escape.h"
-#include "cli/render/finding_text.h"
+#include "cli/render/briefing.h"
 #include "cli/render/judgement.h"
 #include "cli/render/markdown_text.h"
 #include "cli/render/table.h"
@@ -22,7 +22,6 @@ namespace {
 using Row = std::vector<Cell>;
 using Figures = google::protobuf::RepeatedPtrField<v1::RegisterFigure>;
 
-constexpr int kScreenLines = 35;
 constexpr int kMostRisks = 10;
 constexpr int kFewestRisks = 3;
 constexpr int kMostProposals = 3;
@@ -93,7 +92,7 @@ std::string budget_bar(double used) {
   return bar;
 }
 
-std::string journeys_of_first(const v1::RiskRegister& risks, Colour colour) {
+std::string journeys_of_first(const v1::RiskRegister& risks, Screen screen) {
   Table table({Align::left, Align::right, Align::right, Align::left, Align::right, Align::left});
   const bool has_targets = !risks.designs(0).targets_met().empty();
   table.add({dim("journey"),
@@ -112,10 +111,10 @@ std::string journeys_of_first(const v1::RiskRegister& risks, Colour colour) {
                {cell.budget_text()},
                {budget_bar(cell.budget_used()), cell.budget_used() > 1 ? Tone::bad : Tone::dim}});
   }
-  return table.size() > 1 ? "\n" + table.text(colour) : "";
+  return table.size() > 1 ? "\n" + table.text(screen) : "";
 }
 
-std::string risks_of_first(const v1::RiskRegister& risks, int most, Colour colour) {
+std::string risks_of_first(const v1::RiskRegister& risks, int most, Screen screen) {
   Table table({Align::right, Align::left, Align::left, Align::right, Align::right, Align::right,
                Align::left, Align::right},
               Table::Narrowing::widest);
@@ -156,7 +155,7 @@ std::string risks_of_first(const v1::RiskRegister& risks, int most, Colour colou
                section.total(0).is_open() ? figure_cell(section.total(0))
                                           : Cell{section.total(0).text(), Tone::strong}});
   }
-  return table.is_empty() ? "" : "\n" + table.text(colour);
+  return table.is_empty() ? "" : "\n" + table.text(screen);
 }
 
 // The first design beside some of the others.
@@ -261,7 +260,7 @@ class SideBySide {
   std::vector<Row> rows_;
 };
 
-std::string side_by_side(const v1::RiskRegister& risks, int first, int most, Colour colour) {
+std::string side_by_side(const v1::RiskRegister& risks, int first, int most, Screen screen) {
   const int end = std::min(risks.designs_size(), first + kMostProposals);
   const bool has_causes = risks.designs_size() == 2 && most > 0;
   std::vector<Align> columns(static_cast<std::size_t>(end - first) + 2, Align::right);
@@ -275,10 +274,10 @@ std::string side_by_side(const v1::RiskRegister& risks, int first, int most, Col
   Table table(std::move(columns),
               wraps_causes ? Table::Narrowing::last_first : Table::Narrowing::widest);
   for (Row& row : rows) table.add(std::move(row));
-  return "\n" + table.text(colour);
+  return "\n" + table.text(screen);
 }
 
-std::string tipping_points(const v1::RiskRegister& risks, Colour colour) {
+std::string tipping_points(const v1::RiskRegister& risks, Screen screen) {
   Table table({Align::left, Align::left, Align::left, Align::left}, Table::Narrowing::widest);
   table.add(
       {{"find out, in this order", Tone::strong}, dim("assumed"), dim("if instead"), dim("then")});
@@ -288,7 +287,7 @@ std::string tipping_points(const v1::RiskRegister& risks, Colour colour) {
                {point.instead()},
                {point.then(), tone_of_trend(point.trend())}});
   }
-  return table.size() > 1 ? "\n" + table.text(colour) : "";
+  return table.size() > 1 ? "\n" + table.text(screen) : "";
 }
 
 // The proposals that have no column, each with its last figure of money or downtime.
@@ -307,7 +306,7 @@ std::string further_proposals(const v1::RiskRegister& risks) {
   return fmt::format("{}", fmt::join(all, "; "));
 }
 
-std::string notes(const v1::RiskRegister& risks, const RegisterView& view, Colour colour) {
+std::string notes(const v1::RiskRegister& risks, const RegisterView& view, Screen screen) {
   std::vector<std::pair<std::string, std::string>> all;
   if (!view.shows_all) all.emplace_back("Rank lower", further_proposals(risks));
   std::vector<std::string> same;
@@ -322,7 +321,7 @@ std::string notes(const v1::RiskRegister& risks, const RegisterView& view, Colou
   std::string text = "\n";
   for (const auto& [label, words] : all) {
     if (!words.empty())
-      text += hanging_lines(fmt::format("{:<12} ", label), escape_line(words), colour);
+      text += hanging_lines(fmt::format("{:<12} ", label), escape_line(words), screen);
   }
   std::vector<std::string> keys;
   if (!risks.guessed_share().empty())
@@ -330,35 +329,35 @@ std::string notes(const v1::RiskRegister& risks, const RegisterView& view, Colou
   keys.insert(keys.end(), {"? not set", "Means, rounded"});
   if (!view.shows_all) keys.emplace_back("Every risk: --all");
   if (!view.more.empty()) keys.push_back(view.more);
-  return text + paint(fmt::format("{}", fmt::join(keys, "   ")), Tone::dim, colour) + "\n";
+  return text + footer_lines(keys, screen);
 }
 
 std::string screen_with(const v1::RiskRegister& risks, const RegisterView& view, int most,
-                        Colour colour) {
+                        Screen screen) {
   const bool is_single = risks.designs_size() == 1;
   std::string text;
   if (is_single || view.leads_with_first) {
-    text = hanging_lines("", escape_line(risks.headline()), colour, Tone::strong) +
-           journeys_of_first(risks, colour) + risks_of_first(risks, most, colour) +
+    text = hanging_lines("", escape_line(risks.headline()), screen, Tone::strong) +
+           journeys_of_first(risks, screen) + risks_of_first(risks, most, screen) +
            (is_single ? "" : "\n");
     most = 0;
   }
   if (!is_single)
-    text += hanging_lines("", escape_line(risks.recommendation()), colour, Tone::strong);
+    text += hanging_lines("", escape_line(risks.recommendation()), screen, Tone::strong);
   for (int first = 1; first < risks.designs_size() && (first == 1 || view.shows_all);
        first += kMostProposals)
-    text += side_by_side(risks, first, most, colour);
-  return text + tipping_points(risks, colour) + notes(risks, view, colour);
+    text += side_by_side(risks, first, most, screen);
+  return text + tipping_points(risks, screen) + notes(risks, view, screen);
 }
 
 }  // namespace
 
-std::string register_text(const v1::RiskRegister& risks, const RegisterView& view, Colour colour) {
-  if (view.shows_all) return screen_with(risks, view, std::numeric_limits<int>::max() / 2, colour);
+std::string register_text(const v1::RiskRegister& risks, const RegisterView& view, Screen screen) {
+  if (view.shows_all) return screen_with(risks, view, std::numeric_limits<int>::max() / 2, screen);
   for (int most = kMostRisks;; --most) {
-    std::string text = screen_with(risks, view, most, colour);
+    std::string text = screen_with(risks, view, most, screen);
     if (most <= kFewestRisks * risks.sections_size() || most <= kFewestRisks ||
-        std::ranges::count(text, '\n') <= kScreenLines)
+        std::cmp_less(std::ranges::count(text, '\n'), kFirstScreenLines))
       return text;
   }
 }

@@ -15,7 +15,7 @@ struct RegisterView {
   std::string more = {};  // a further flag, for the last line
 };
 
-std::string register_text(const v1::RiskRegister& risks, const RegisterView& view, Colour colour);
+std::string register_text(const v1::RiskRegister& risks, const RegisterView& view, Screen screen);
 
 // Without its recommendation.
 std::string register_markdown(const v1::RiskRegister& risks);

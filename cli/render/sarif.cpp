@@ -11,10 +11,11 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/briefing/finding.h"
 #include "analysis/search/review/identity.h"
 #include "base/escape.h"
+#include "cli/render/briefing_markdown.h"
 #include "cli/render/changes.h"
-#include "cli/render/remedy_text.h"
 #include "cli/render/source_review.h"
 
 namespace chokepoint::cli {
@@ -70,21 +71,6 @@ SarifJson sarif_rule(const std::string& id) {
     rule["help"]["text"] = "Repair the system, and play the same fault again.";
   }
   return rule;
-}
-
-std::string sarif_message(const v1::Finding& finding) {
-  std::string text = sarif_literal(finding.summary());
-  const auto add = [&](std::string_view label, const std::string& detail) {
-    if (!detail.empty()) text += fmt::format("\n{}: {}", label, sarif_literal(detail));
-  };
-  if (!change_label(finding).empty()) add("Before", finding.baseline().harm().text());
-  add("Cause", finding.cause());
-  add("Question", finding.question());
-  for (const v1::Remedy* remedy : all_remedies(finding)) {
-    add(remedy_label(*remedy), remedy_sentence(*remedy));
-  }
-  for (const std::string& assumed : finding.assumptions()) add("Assumes", assumed);
-  return text;
 }
 
 SarifJson sarif_location(const v1::Origin& origin, const SarifContext& context) {
@@ -154,7 +140,7 @@ void add_suppression(const v1::Acceptance& acceptance, SarifJson& result) {
   SarifJson& suppression = result["suppressions"].emplace_back();
   suppression["kind"] = acceptance.location().line() > 0 ? "inSource" : "external";
   suppression["status"] = "accepted";
-  suppression["justification"] = escape_line(acceptance_text(acceptance));
+  suppression["justification"] = escape_line(briefing::acceptance_text(acceptance));
 }
 
 // Each stands at its own line, which is where a pull request is annotated.
@@ -202,13 +188,14 @@ SarifJson sarif_result(const v1::Finding& finding, const v1::SearchReport& repor
   result["level"] = fails || finding.has_game_day() ? "error"
                     : finding.question().empty()    ? "warning"
                                                     : "note";
-  result["message"]["text"] = sarif_message(finding);
+  result["message"]["text"] =
+      section_lines(briefing::finding_section(report, finding), sarif_literal);
   result["locations"].push_back(sarif_location(finding.location(), context));
   result["partialFingerprints"]["findingId/v1"] = finding.id();
   add_sarif_parts(finding, report.source_review(), context, result);
   if (finding.has_acceptance()) add_suppression(finding.acceptance(), result);
   if (finding.has_baseline()) {
-    const char* known = change_label(finding).empty() ? "unchanged" : "updated";
+    const char* known = briefing::change_label(finding).empty() ? "unchanged" : "updated";
     result["baselineState"] = is_new ? "new" : known;
   }
   return result;

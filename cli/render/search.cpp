@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "cli/render/briefing.h"
 #include "cli/render/reading.h"
 #include "cli/render/review.h"
 #include "cli/render/table.h"
@@ -102,8 +103,8 @@ std::string capability_text(const v1::CapabilityCuts& cuts, const v1::SearchRepo
   return text;
 }
 
-std::string full_review(const v1::SearchReport& report, Colour colour, const ReviewedFile& file) {
-  std::string text = review_text(report, true, colour, file);
+std::string full_review(const v1::SearchReport& report, Screen screen, const ReviewedFile& file) {
+  std::string text = review_text(report, true, screen, file);
   text += fmt::format(
       "\n{} possible failure{} at peak load, {} runs. The tables list outages over {}.\n",
       report.candidates_size(), report.candidates_size() == 1 ? "" : "s", count_of(report.runs()),
@@ -111,22 +112,22 @@ std::string full_review(const v1::SearchReport& report, Colour colour, const Rev
   const std::string path = common_path(report);
   if (!path.empty()) text += fmt::format("Places are below {}\n", path);
   for (const v1::CapabilityCuts& one : report.capabilities())
-    text += capability_text(one, report, path, colour);
+    text += capability_text(one, report, path, screen.colour);
   return text;
 }
 
 }  // namespace
 
-std::string cuts(const std::vector<v1::SearchReport>& reports, Colour colour, bool shows_all,
+std::string cuts(const std::vector<v1::SearchReport>& reports, Screen screen, bool shows_all,
                  const ReviewedFile& file) {
-  if (reports.size() == 1 && !shows_all) return review_text(reports.front(), false, colour, file);
-  std::string text = reports.size() > 1 ? designs_review_text(reports, colour) : "";
-  if (!shows_all)
-    return text +
-           "\n- One --variant shows its reasons, questions and remedies. --all shows those of "
-           "all.\n";
+  if (reports.size() == 1 && !shows_all) return review_text(reports.front(), false, screen, file);
+  BriefingView view;
+  if (!shows_all) view.flags = {"One design's weaknesses: --variant NAME", "Those of all: --all"};
+  std::string text =
+      reports.size() > 1 ? briefing_text(briefing::designs_review(reports), view, screen) : "";
+  if (!shows_all) return text;
   for (const v1::SearchReport& report : reports)
-    text += (text.empty() ? "" : "\n") + full_review(report, colour, file);
+    text += (text.empty() ? "" : "\n") + full_review(report, screen, file);
   return text;
 }
 

@@ -6,12 +6,12 @@
 #include <vector>
 
 #include "chokepoint/v1/search.pb.h"
-#include "cli/render/first_screen.h"
 #include "cli/render/paint.h"
+#include "cli/render/review.h"
 
 namespace chokepoint::cli {
 
-std::string cuts(const std::vector<v1::SearchReport>& reports, Colour colour,
+std::string cuts(const std::vector<v1::SearchReport>& reports, Screen screen,
                  bool shows_all = false, const ReviewedFile& file = {});
 
 }  // namespace chokepoint::cli

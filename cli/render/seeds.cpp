@@ -15,7 +15,6 @@
 #include "analysis/play/run/result_bands.h"
 #include "cli/render/bands.h"
 #include "cli/render/comparison.h"
-#include "cli/render/designs.h"
 #include "cli/render/judgement.h"
 #include "cli/render/reading.h"
 #include "cli/render/table.h"
@@ -136,9 +135,11 @@ std::string seeds(const std::vector<v1::RunRecord>& records, Colour colour) {
   return fmt::format("{} ({}): {} runs, seeds {} to {}\n",
                      paint(first.scenario(), Tone::strong, colour), variant_name(first),
                      records.size(), first.seed(), records.back().seed()) +
-         (has_no_fault ? no_fault_notice(records, colour) : "") + expectations_of(records, colour) +
-         outages_of(records, colour) + verdict_of_seeds(records, colour) +
-         range_bands(bands::merged_bands(records), colour);
+         (has_no_fault
+              ? "\n" + hanging_lines("", findings::no_fault_text(first), colour, Tone::warning)
+              : "") +
+         expectations_of(records, colour) + outages_of(records, colour) +
+         verdict_of_seeds(records, colour) + range_bands(bands::merged_bands(records), colour);
 }
 
 }  // namespace chokepoint::cli

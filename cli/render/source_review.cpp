@@ -14,7 +14,6 @@
 
 #include "analysis/judge/harm.h"
 #include "base/escape.h"
-#include "cli/render/finding_text.h"
 #include "cli/render/screen_items.h"
 #include "cli/render/table.h"
 

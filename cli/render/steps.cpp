@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "cli/render/clock.h"
+#include "cli/render/reading.h"
 #include "cli/render/table.h"
 
 namespace chokepoint::cli {

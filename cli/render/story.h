@@ -1,20 +1,17 @@
 #pragma once
-// A run on one screen: what nobody can do, for how long, why, and what it costs.
+// A run on one screen: its briefing, and the lanes of its journeys.
 
 #include <string>
 
-#include "chokepoint/v1/findings.pb.h"
 #include "chokepoint/v1/record.pb.h"
 #include "cli/render/paint.h"
 
 namespace chokepoint::cli {
 
-Tone tone_of(v1::Severity severity);
-
-// The screen that `chokepoint run` prints. No line is wider than kLineWidth.
-std::string story(const v1::RunRecord& record, Colour colour);
+// The screen that `chokepoint run` prints. The lines of `more` stand above its footer.
+std::string story(const v1::RunRecord& record, Screen screen, const std::string& more = "");
 
 // Without a verdict, for a terminal that waits for it.
-std::string provisional_story(const v1::RunRecord& record, Colour colour);
+std::string provisional_story(v1::RunRecord record, Screen screen);
 
 }  // namespace chokepoint::cli

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include "cli/render/clock.h"
 #include "cli/render/lanes.h"
 #include "cli/render/reading.h"
 #include "cli/render/table.h"

@@ -13,7 +13,7 @@ namespace chokepoint::cli {
 // slot. Empty for a record without intervals.
 std::string swimlanes(const v1::RunRecord& record, Colour colour);
 
-// The time axis and the capabilities alone.
-std::string capability_lanes(const v1::RunRecord& record, Colour colour);
+// The time axis and the harmed capabilities, zoomed to the harm. An incident has all of both.
+std::string capability_lanes(const v1::RunRecord& record, const v1::Course& course, Screen screen);
 
 }  // namespace chokepoint::cli

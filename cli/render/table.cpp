@@ -121,14 +121,15 @@ void Table::add(std::vector<Cell> row) {
   rows_.push_back(std::move(row));
 }
 
-std::vector<std::size_t> Table::column_widths() const {
+std::vector<std::size_t> Table::column_widths(std::size_t line_width) const {
   std::vector<std::size_t> widths(columns_.size(), 0);
   for (const auto& row : rows_) {
     for (std::size_t i = 0; i < row.size(); ++i) {
       widths[i] = std::max(widths[i], width_of(row[i].text));
     }
   }
-  const std::size_t room = kLineWidth - kIndent - kColumnGap * (columns_.size() - 1);
+  const std::size_t room =
+      line_width - std::min(line_width, kIndent + kColumnGap * (columns_.size() - 1));
   while (std::accumulate(widths.begin(), widths.end(), std::size_t{0}) > room) {
     std::size_t& width = widths[narrowed_next(widths, narrowing_)];
     if (width <= kNarrowest) break;
@@ -159,17 +160,39 @@ std::string Table::row_text(const std::vector<Cell>& row, const std::vector<std:
   return text;
 }
 
-std::string Table::text(Colour colour) const {
-  const std::vector<std::size_t> widths = column_widths();
+std::string Table::text(Screen screen) const {
+  const std::vector<std::size_t> widths = column_widths(screen.width);
   std::string text;
-  auto remark = remarks_.begin();
-  for (std::size_t row = 0; row < rows_.size(); ++row) {
-    text += row_text(rows_[row], widths, colour);
-    for (; remark != remarks_.end() && remark->first <= row + 1; ++remark) {
-      for (const std::string& line : wrap(remark->second.text, kLineWidth - (3 * kIndent)))
-        text += std::string(3 * kIndent, ' ') + paint(line, remark->second.tone, colour) + "\n";
+  for (const std::vector<Cell>& row : rows_) text += row_text(row, widths, screen.colour);
+  return text;
+}
+
+std::string hanging_lines(std::string label, std::string_view text, Screen screen, Tone tone) {
+  constexpr std::size_t kWidestIndent = 32;
+  const Colour colour = screen.colour;
+  std::string lines;
+  if (width_of(label) > kWidestIndent) {
+    lines = paint(label.substr(0, label.find_last_not_of(' ') + 1), Tone::dim, colour) + "\n";
+    label.assign(label.find_first_not_of(' ') + 2, ' ');
+  }
+  for (const std::string& line : wrap(text, screen.width - width_of(label))) {
+    lines += paint(label, Tone::dim, colour) + paint(line, tone, colour) + "\n";
+    label.assign(width_of(label), ' ');
+  }
+  return lines;
+}
+
+std::string footer_lines(const std::vector<std::string>& entries, Screen screen) {
+  std::vector<std::string> lines;
+  for (const std::string& entry : entries) {
+    if (!lines.empty() && width_of(lines.back() + "   " + entry) <= screen.width) {
+      lines.back() += "   " + entry;
+    } else {
+      lines.push_back(entry);
     }
   }
+  std::string text;
+  for (const std::string& line : lines) text += hanging_lines("", line, screen, Tone::dim);
   return text;
 }
 

@@ -2,7 +2,6 @@
 // A table of text. Columns are as wide as their cells; when a line would not fit, first the last
 // column gives way, then the widest but the first, and their cells are wrapped between words.
 
-#include <map>
 #include <string>
 #include <utility>
 #include <vector>
@@ -28,24 +27,21 @@ class Table {
   explicit Table(std::vector<Align> columns, Narrowing narrowing = Narrowing::last_first);
 
   void add(std::vector<Cell> row);
-  // A line of its own below the last row, whatever the columns are.
-  void add_remark(Cell remark) { remarks_.emplace(rows_.size(), std::move(remark)); }
   std::size_t size() const { return rows_.size(); }
   bool is_empty() const { return rows_.empty(); }
 
-  // The rows, each line indented by two columns and ended by a newline, none wider than kLineWidth
+  // The rows, each line indented by two columns and ended by a newline, none wider than the screen
   // and none with spaces at its end.
-  std::string text(Colour colour) const;
+  std::string text(Screen screen) const;
 
  private:
-  std::vector<std::size_t> column_widths() const;
+  std::vector<std::size_t> column_widths(std::size_t line_width) const;
   std::string row_text(const std::vector<Cell>& row, const std::vector<std::size_t>& widths,
                        Colour colour) const;
 
   std::vector<Align> columns_;
   Narrowing narrowing_;
   std::vector<std::vector<Cell>> rows_;
-  std::multimap<std::size_t, Cell> remarks_;  // by the number of rows above them
 };
 
 // Cuts a text into lines of at most `width` columns, between words where possible, and after dashes
@@ -54,5 +50,12 @@ std::vector<std::string> wrap(std::string_view text, std::size_t width);
 
 // The same, but a text that needs more than `most_lines` ends with "…".
 std::vector<std::string> wrap(std::string_view text, std::size_t width, std::size_t most_lines);
+
+// Wraps the text, and indents further lines as far as the label reaches.
+std::string hanging_lines(std::string label, std::string_view text, Screen screen,
+                          Tone tone = Tone::plain);
+
+// Short entries side by side, on as few lines as possible.
+std::string footer_lines(const std::vector<std::string>& entries, Screen screen);
 
 }  // namespace chokepoint::cli

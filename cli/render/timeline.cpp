@@ -2,12 +2,14 @@
 
 #include <fmt/format.h>
 
+#include "analysis/briefing/run.h"
+#include "analysis/judge/course.h"
 #include "cli/render/bands.h"
-#include "cli/render/clock.h"
+#include "cli/render/briefing.h"
 #include "cli/render/injections.h"
-#include "cli/render/judgement.h"
 #include "cli/render/measures.h"
 #include "cli/render/phases.h"
+#include "cli/render/reading.h"
 #include "cli/render/steps.h"
 #include "cli/render/summary.h"
 #include "cli/render/swimlane.h"
@@ -38,8 +40,10 @@ std::string section(std::string_view title, const std::string& body, Colour colo
 }  // namespace
 
 std::string timeline(const v1::RunRecord& record, Colour colour) {
-  const std::string verdict = judgement_lines(record, colour, true);
-  return header(record, colour) + section("Capabilities", summary(record, colour), colour) +
+  v1::Briefing told = briefing::run_briefing(record, findings::assess_with_course(record));
+  told.clear_footer();
+  return header(record, colour) + "\n" + whole_briefing(told, colour) +
+         section("Capabilities", summary(record, colour), colour) +
          section("Over time", swimlanes(record, colour), colour) +
          section("Events and their causes", phases(record, colour), colour) +
          section("Faults injected", injections(record, colour), colour) +
@@ -47,7 +51,6 @@ std::string timeline(const v1::RunRecord& record, Colour colour) {
          section("Measures", measures(record, colour), colour) +
          section("Money", money(record), colour) +
          section("Expectations", verdicts(record, colour), colour) +
-         (verdict.empty() ? "" : "\n" + verdict) +
          all_range_bands(record.range_bands(), record.design(), colour) +
          section("To reproduce", "  " + record.reproduce() + "\n", colour);
 }

@@ -10,7 +10,7 @@
 #include <sstream>
 #include <vector>
 
-#include "cli/render/clock.h"
+#include "cli/render/reading.h"
 #include "cli/render/table.h"
 
 namespace chokepoint::cli {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/briefing/review.h"
 #include "analysis/search/search.h"
 #include "analysis/search/staged_progress.h"
 #include "base/processors.h"
@@ -52,6 +53,7 @@ std::string review_updates(const v1::StudioSearch& question, const std::string& 
   const auto send_update = [&] {
     is_heard = is_heard && send(json_line(message_json(update)));
     update.clear_report();
+    update.clear_briefing();
   };
   Throttle of_progress;
   Throttle of_reviews;
@@ -64,6 +66,7 @@ std::string review_updates(const v1::StudioSearch& question, const std::string& 
     of_reviews.offer([&] {
       *update.mutable_report() = so_far();
       update.mutable_report()->set_variant(question.variant());
+      *update.mutable_briefing() = briefing::review_for_page(update.report());
       send_update();
     });
   };
@@ -72,6 +75,7 @@ std::string review_updates(const v1::StudioSearch& question, const std::string& 
       {.progress = on_progress, .is_cancelled = [&] { return !is_heard; }, .on_news = on_news});
   if (!report) return json_line(error_json(report.error().message));
   *update.mutable_report() = *std::move(report);
+  *update.mutable_briefing() = briefing::review_for_page(update.report());
   update.set_progress(1);
   return json_line(message_json(update));
 }

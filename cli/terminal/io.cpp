@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdlib>
@@ -36,6 +37,12 @@ TerminalSize terminal_size(std::FILE* stream) {
 bool can_redraw(std::FILE* stream) {
   const char* terminal = std::getenv("TERM");
   return is_terminal(stream) && (terminal == nullptr || std::string_view(terminal) != "dumb");
+}
+
+Screen screen_for(std::FILE* stream) {
+  constexpr std::size_t kNarrowest = 60;
+  const std::size_t columns = is_terminal(stream) ? terminal_size(stream).columns : kLineWidth;
+  return {colour_for(stream), std::clamp(columns, kNarrowest, kLineWidth)};
 }
 
 Colour colour_for(std::FILE* stream) {

@@ -47,6 +47,9 @@ inline bool shows_rows_so_far(const Io& io) { return can_redraw(io.err) && is_te
 // Colour is for terminals only, and never with NO_COLOR set (https://no-color.org) or TERM=dumb.
 Colour colour_for(std::FILE* stream);
 
+// A terminal narrows the lines to its own width.
+Screen screen_for(std::FILE* stream);
+
 // Writes all of `text`, with its control characters and commands for CI logs escaped, and flushes.
 // Error (Code::unavailable): the stream is full, closed or broken.
 Status print(std::FILE* stream, std::string_view text);

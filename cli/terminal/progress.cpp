@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "cli/render/clock.h"
 #include "cli/render/reading.h"
 #include "cli/terminal/io.h"
 #include "scenarios/model/readable.h"

@@ -1,7 +1,8 @@
 #pragma once
-// The exit code of judged runs.
+// The exit code of judged runs, and its reason.
 
 #include <string>
+#include <vector>
 
 #include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/record.pb.h"
@@ -14,25 +15,24 @@ class VerdictExit {
   // `--fail-on system`: a missed default objective counts too.
   explicit VerdictExit(bool fails_on_system) : fails_on_system_(fails_on_system) {}
 
-  void add(v1::Outcome outcome, v1::Answer answer) {
-    misses_stated_ |= outcome == v1::OUTCOME_MISSED;
-    fails_ |= answer == v1::ANSWER_FAILS;
-  }
-  void add(const v1::RunRecord& record) { add(record.outcome(), record.judgement().answer()); }
-  void add(const v1::DesignTable& table) {
-    for (const v1::TableDay& day : table.days()) {
-      for (const v1::TableCell& cell : day.cells()) add(cell.outcome(), cell.judgement().answer());
-    }
-  }
+  void add(const v1::RunRecord& record);
+  void add(const v1::DesignTable& table);
 
-  Exit code() const {
-    return misses_stated_ || (fails_ && fails_on_system_) ? Exit::missed : Exit::met;
-  }
+  Exit code() const;
+
+  // The last line of a screen; empty for the exit code 0.
+  std::string line() const;
 
  private:
+  void add(const std::string& design, v1::Outcome outcome, v1::Answer answer);
+
   bool fails_on_system_;
-  bool misses_stated_ = false;
-  bool fails_ = false;
+  std::vector<std::string> missing_ = {};  // designs that miss what the file states
+  std::vector<std::string> failing_ = {};
+  std::vector<std::string> missed_ = {};  // objectives and expectations, where they are known
 };
+
+// "Exit code 1: REASON."
+std::string exit_line(Exit exit, const std::string& reason);
 
 }  // namespace chokepoint::cli

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "analysis/judge/harm.h"
+#include "analysis/judge/harm_words.h"
 #include "gameday/plan/service/service.h"
 #include "gameday/plan/size_search.h"
 #include "gameday/plan/watch.h"
@@ -34,9 +35,11 @@ std::string brief_observed_harm(const v1::RunRecord& record, double outage_s) {
   const double event_s =
       injections.empty() ? 0 : injections.rbegin()->at_s() - injections[0].at_s();
   if (sim::is_harmful(record.judgement().harm()))
-    return sim::brief_harm(record.judgement().harm(), probed,
-                           event_s > 0 ? event_s : record.horizon_s());
-  if (std::string text = sim::brief_downtime(outage_s, lost_s); !text.empty()) return text;
+    return sim::brief_harm(
+        {.design = probed, .event_s = event_s > 0 ? event_s : record.horizon_s()},
+        record.judgement().harm());
+  if (std::string text = sim::downtime_check({probed}, "", outage_s, lost_s).value; !text.empty())
+    return text;
   return sim::brief_added_latency(delay_s);
 }
 

@@ -4,15 +4,6 @@ import { NEVER_S } from '../text/durations.ts';
 
 const BY_RATIO_FROM = 10;
 
-/** A row of a review, a judgement, or a result that has only an answer. */
-interface Answered {
-  answer: string;
-  conditions?: Precondition[];
-}
-
-/** No condition saves an answer that fails. */
-export const conditions_of = ({ answer, conditions = [] }: Answered): Precondition[] => (answer === 'ANSWER_FAILS' ? [] : conditions);
-
 export function event_titles({ events }: Precondition, search: SearchReport): string[] {
   return events.map((name) => search.events.find(({ event }) => event === name)?.title || name);
 }

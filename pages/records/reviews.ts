@@ -1,11 +1,16 @@
 // The reviews of one scenario: which of them share a table, its rows, and their findings.
-import type { BaselineState, EventVerdict, Finding, RunRecord, SearchReport } from '../generated/schema.ts';
+import type { BaselineState, Briefing, EventVerdict, Finding, RunRecord, SearchReport } from '../generated/schema.ts';
 
 /** The order of the rows, as in search.proto. Events of a later version come last. */
 const EVENTS = ['nothing', 'machine', 'drain', 'zone', 'region', 'network', 'gray', 'dependency', 'release', 'data', 'traffic', 'theft', 'exploit', 'fault'];
 
+/** A search with its words. */
+export interface WordedSearch extends SearchReport {
+  briefing?: Briefing;
+}
+
 export interface ReviewedDesign {
-  search: SearchReport;
+  search: WordedSearch;
   /** A run of the same design, for the map. */
   record?: RunRecord;
 }

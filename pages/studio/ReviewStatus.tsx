@@ -3,7 +3,7 @@ import type { EditorView } from '@codemirror/view';
 import { useEffect, useRef } from 'preact/hooks';
 import { headline_of } from '../records/reviews.ts';
 import { plural } from '../text/names.ts';
-import { Statements } from '../view/ReviewFindings.tsx';
+import { Statements } from '../view/Sections.tsx';
 import { replace_text } from './editor/gesture.ts';
 import { list_changes } from './review_changes.ts';
 import type { Result, Search } from './search.ts';

@@ -57,8 +57,8 @@ async function request<Reply>(path: string, message?: unknown, signal?: AbortSig
 }
 
 export async function simulate(question: Question, signal?: AbortSignal): Promise<Answer> {
-  const { record, findings, mistakes, variants } = await request<StudioAnswer>('/api/run', { seed: '1', ...question }, signal);
-  return { mistakes, variants, record: record && findings && { ...record, findings } };
+  const { record, findings, briefing, mistakes, variants } = await request<StudioAnswer>('/api/run', { seed: '1', ...question }, signal);
+  return { mistakes, variants, record: record && findings && { ...record, findings, briefing } };
 }
 
 export const compare = (text: string, variant: string): Promise<DesignTable> => request<DesignTable>('/api/compare', { text, variant });

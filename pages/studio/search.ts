@@ -1,6 +1,7 @@
 // The review of the design: asks for a search, and remembers its result for each text, so that undo brings it back.
 import { computed, effect, signal } from '@preact/signals';
 import type { SearchReport } from '../generated/schema.ts';
+import type { WordedSearch } from '../records/reviews.ts';
 import { review } from './api.ts';
 import type { Studio } from './studio.ts';
 
@@ -118,11 +119,11 @@ export class Search {
   /** While it seeks all limits, the finished review stays on the page. */
   private async follow(text: string, variant: string, seeks_all_limits: boolean, stopped: AbortSignal): Promise<void> {
     const shows_from = seeks_all_limits ? Infinity : performance.now() + QUICK_MS;
-    let latest: SearchReport | undefined;
+    let latest: WordedSearch | undefined;
     this.progress.value = 0;
-    for await (const { report, progress } of review(text, variant, seeks_all_limits, stopped)) {
+    for await (const { report, briefing, progress } of review(text, variant, seeks_all_limits, stopped)) {
       this.progress.value = progress;
-      latest = report ?? latest;
+      if (report) latest = { ...report, briefing };
       if (!latest || (progress < 1 && performance.now() < shows_from)) continue;
       const others = this.results.value.filter((one) => one.text !== text || one.variant !== variant);
       this.results.value = [{ text, variant, report: latest, is_final: progress >= 1 }, ...others].slice(0, MOST_RESULTS);

@@ -2,8 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import type { Briefing as Told, Briefing_Item, Briefing_Part } from '../generated/schema.ts';
 import { Fold } from './Fold.tsx';
+import { TONES } from './Sections.tsx';
 
-const TONES: Record<string, string> = { TONE_GOOD: 'good', TONE_DOUBTFUL: 'poor', TONE_BAD: 'bad' };
 const MOST_ITEMS = 6;
 
 function Items({ items }: { items: Briefing_Item[] }) {

@@ -1,9 +1,11 @@
 // The program's answer for a run or an event: holds, fails or unknown.
-import type { Judgement as Judged } from '../generated/schema.ts';
-import { conditions_of } from '../records/conditions.ts';
-import { list_of, plural } from '../text/names.ts';
+import type { Briefing } from '../generated/schema.ts';
+import { Fact, section_of, SectionParts, SectionTable } from './Sections.tsx';
 
-const WORDS: Record<string, [string, string]> = { ANSWER_HOLDS: ['holds', 'good'], ANSWER_FAILS: ['fails', 'bad'] };
+const WORDS: Record<string, [string, string]> = { ANSWER_HOLDS: ['holds', 'good'], ANSWER_FAILS: ['FAILS', 'bad'] };
+
+/** The other facts of a run have their own figures on a page. */
+const OPEN_POINTS = ['open', 'note', 'assumes', 'holds if', 'holds with all of', 'unrelated'];
 
 export const answer_word = (answer: string): string => WORDS[answer]?.[0] ?? 'unknown';
 
@@ -11,24 +13,14 @@ export function AnswerWord({ of: { answer } }: { of: { answer: string } }) {
   return <b><span class={WORDS[answer]?.[1]}>{answer_word(answer)}</span></b>;
 }
 
-/** A provisional run has no judgement, and neither has one without a design. */
-export function Judgement({ judgement }: { judgement: Judged | undefined }) {
-  if (!judgement) return null;
-  const { faults, reason } = judgement;
-  const conditions = conditions_of(judgement);
-  const first = judgement.answer === 'ANSWER_HOLDS' ? conditions[0] : undefined;
-  const others = conditions.slice(first ? 1 : 0);
+/** The answer, each journey against its limits, and what the answer rests on. A provisional run has none. */
+export function Judgement({ briefing }: { briefing: Briefing | undefined }) {
+  if (!briefing?.answer) return null;
   return (
-    <>
-      <p class="judgement">
-        Verdict{faults.length > 0 && ` for ${list_of(faults)}`}: <AnswerWord of={judgement} />. {first && `It assumes that ${first.text}. `}{reason} {judgement.unrelated_harm}
-      </p>
-      {others.length > 0 && (
-        <details class="more-conditions">
-          <summary>{first ? plural(others.length, 'more assumption') : 'What it would take to hold'}</summary>
-          <ul class="caveats">{others.map(({ text }, i) => <li key={i}>{text}</li>)}</ul>
-        </details>
-      )}
-    </>
+    <div class="judgement">
+      <p>{briefing.title}: <b><Fact item={briefing.answer} /></b></p>
+      <SectionTable section={section_of(briefing, 'journeys')} />
+      <SectionParts section={section_of(briefing, 'facts')} shows={(label) => OPEN_POINTS.includes(label)} />
+    </div>
   );
 }

@@ -1,19 +1,16 @@
 // The review of one or more designs: the list of the chosen design, its map, and the details that are one step away.
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Overview, RunRecord, SearchReport } from '../generated/schema.ts';
+import type { Briefing, RunRecord, SearchReport } from '../generated/schema.ts';
 import { StillMap } from '../map/SystemMap.tsx';
 import { columns_of, finding_of, has_review, headline_of, type ReviewedDesign } from '../records/reviews.ts';
-import { plural } from '../text/names.ts';
 import { compared_price } from '../text/numbers.ts';
 import { Caveats } from './Caveats.tsx';
 import { Chokepoints } from './Chokepoints.tsx';
 import { Conditions } from './Conditions.tsx';
-import { Fold } from './Fold.tsx';
-import { paragraphs, type ReviewActions, ReviewFindings, Statements } from './ReviewFindings.tsx';
+import { type ReviewActions, ReviewFindings } from './ReviewFindings.tsx';
 import { ReviewTable } from './ReviewTable.tsx';
-
-const MOST_QUESTIONS = 3;
+import { section_of, SectionParts, SectionTable } from './Sections.tsx';
 
 function Title({ search, is_first, is_stale, stage }: { search: SearchReport; is_first: boolean; is_stale: boolean; stage: ComponentChildren }) {
   const { scenario, variant, overview } = search;
@@ -22,7 +19,7 @@ function Title({ search, is_first, is_stale, stage }: { search: SearchReport; is
     <header>
       {is_first ? <h1>{verdict}</h1> : <h2>What is weakest</h2>}
       {stage}
-      <p class="review-headline">{!is_first && <b>{verdict} </b>}{stage && overview?.method && 'Above are the faults of the file. The review below tries failures of its own. '}{overview?.method}</p>
+      <p class="review-headline">{!is_first && <b>{verdict} </b>}{stage && overview?.method && 'Above are the faults of the file. The review below tries failures of its own. '}{overview?.method && `${overview.method.replace(/\.$/, '')}.`}</p>
     </header>
   );
 }
@@ -40,19 +37,12 @@ function DesignChoice({ searches, chosen, choose }: { searches: SearchReport[]; 
   );
 }
 
-function Rest({ overview: { passed, conditions, load, questions, not_ranked, not_judged } }: { overview: Overview }) {
-  const more = questions.slice(MOST_QUESTIONS);
-  const asked = questions.length > 0 && (
-    <>
-      {paragraphs(questions.slice(0, MOST_QUESTIONS))}
-      {more.length > 0 && <Fold says={plural(more.length, 'more question')}>{paragraphs(more)}</Fold>}
-    </>
-  );
+function Rest({ briefing }: { briefing?: Briefing }) {
   return (
     <div class="review-rest">
-      <Statements
-        rows={[['Passed', paragraphs([passed, conditions])], ['Not counted', not_ranked], ['Load', load], ['Not judged', not_judged], ['Questions', asked]]}
-      />
+      <SectionTable section={section_of(briefing, 'missing')} />
+      <SectionParts section={section_of(briefing, 'rest')} />
+      <SectionParts section={section_of(briefing, 'game days')} />
     </div>
   );
 }
@@ -116,7 +106,7 @@ export function Review({ designs, record: unsearched, is_first = false, actions,
     );
   }
 
-  const { overview, baseline, events, game_days: days } = search;
+  const { overview, baseline, events } = search;
   const chosen = choice.id === null ? undefined : (finding_of(search, choice.id) ?? finding_of(search, overview?.explained ?? ''));
   const caveats = [...(baseline?.resolved.map(({ title }) => `No longer found: ${title}.`) ?? []), ...(baseline?.caveats ?? [])];
   const is_stale = actions?.is_stale ?? false;
@@ -134,15 +124,15 @@ export function Review({ designs, record: unsearched, is_first = false, actions,
   return (
     <section ref={section} class={search.is_unfinished || actions?.is_final === false ? 'review is-unsettled' : 'review'}>
       <Title search={search} is_first={is_first} is_stale={is_stale} stage={stage} />
+      {search.briefing?.subject && <p class="hint">{search.briefing.subject}</p>}
       {searches.length > 1 && <DesignChoice searches={searches} chosen={shown} choose={choose} />}
       {baseline && <div class="review-change"><p class="review-headline">{baseline.headline}</p><Caveats caveats={caveats} /></div>}
       <ReviewFindings key={shown} search={search} design={design} chosen={chosen} choose={(id) => set_choice({ design: shown, id })} actions={actions} />
-      {overview && !is_stale && <Rest overview={overview} />}
-      {days && <p class="evidence-summary"><b>{days.summary}</b> {days.ignored.join(' ')} {days.next_reason} <code>{days.next_command}</code></p>}
+      {!is_stale && <Rest briefing={search.briefing} />}
       {children}
       {design && !chosen && !stage && <StillMap design={design} />}
       <div class="review-parts">
-        {events.length > 0 && part('events', searches.length > 1 ? `All events, for ${searches.length} designs side by side` : 'All events',
+        {events.length > 0 && !search.briefing?.subject && part('events', searches.length > 1 ? `All events, for ${searches.length} designs side by side` : 'All events',
           <ReviewTable searches={searches} design={shown} choose={choose} />)}
         {(search.conditions.length > 0 || (actions && search.are_conditions_partial)) && part('conditions', 'Assumptions to check',
           <Conditions key={shown} search={search} seek_all={actions?.seek_all_limits} is_busy={is_stale || actions?.is_searching === true} />)}

@@ -22,7 +22,7 @@ function AnswerMark({ verdict }: { verdict: EventVerdict }) {
   const word = answer_word(answer);
   return (
     <>
-      <b class={`answer is-${word}`}><i aria-hidden="true">{SIGNS[answer] ?? '?'}</i>{word}</b>
+      <b class={`answer is-${word.toLowerCase()}`}><i aria-hidden="true">{SIGNS[answer] ?? '?'}</i>{word}</b>
       {first && <> <small>assumes that {first.text}{more.length > 0 && ` (and ${more.length} more)`}</small></>}
     </>
   );

@@ -80,7 +80,7 @@ export function Verdict({ record, ghost, is_example = false, says_only_fails = f
         {[...new Set(record.outages.flatMap(({ loops }) => loops.map(({ text }) => text)))].slice(0, MOST_LOOPS).map((text) => (
           <p key={text} class="loop"><b>Feedback loop:</b> {text}.</p>
         ))}
-        {has_verdict && <Judgement judgement={judgement} />}
+        {has_verdict && <Judgement briefing={record.briefing} />}
         {findings.assumptions?.slice(0, MOST_ASSUMPTIONS).map((text) => (
           <p key={text} class="assumed">
             <b>Assumed:</b> {text}

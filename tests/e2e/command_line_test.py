@@ -140,7 +140,7 @@ class FirstScreens(Workspace):
         self.scenario(capabilities={name: {"needs": "web", "slo": {"target": "99%", "rto": rto}} for name, rto in limits.items()},
                       users={"people": {"rate": "3/s", "uses": list(limits)}},
                       faults={"lost": {"every": "1y", "for": "2min", "down": "db"}})
-        self.assertIn("(limit 10 min)", self.chokepoint("compare", "shop.yaml", "--table").stdout)
+        self.assertRegex(self.chokepoint("compare", "shop.yaml", "--table").stdout, r"holds: buy down .* 10 min\n")
 
     def test_a_cell_has_the_rpo_of_the_store_that_lost_writes(self):
         store = {"type": "database", "in": "a", "standby": {"in": "b", "behind": "2min", "takes": "10s"}}
@@ -160,7 +160,7 @@ class FirstScreens(Workspace):
     def test_the_caller_of_an_optional_dependency_that_lies_does_not_wait(self):
         self.scenario(components={"web": {"needs": {"db": {"optional": True}}}, "db": {}},
                       faults={"lie": {"at": "5min", "for": "5min", "lying": "db"}})
-        self.assertIn("lie → db → web (uses the false answers)", self.chokepoint("run", "shop.yaml").stdout)
+        self.assertIn("db → web (uses the false answers)", self.chokepoint("run", "shop.yaml").stdout)
 
     def test_a_deep_check_can_include_an_optional_dependency(self):
         web = {"replicas": 4, "health_check": {"deep": True}, "needs": {"db": {"optional": True, "timeout": "200ms"}}}

@@ -45,7 +45,7 @@ class FinishedRows(Workspace):
             out, err = process.communicate()
         self.assertNotIn(process.returncode, (0, 1))
         self.assertIn("/dev/full", err)
-        self.assertRegex(out, "day-1 +FAILS")
+        self.assertRegex(out, "day-1: a +FAILS")
         self.assertIn("day-1", (self.folder / "t.xml").read_text(encoding="utf-8"))
 
     def test_a_repeated_table_comes_from_the_cache(self):

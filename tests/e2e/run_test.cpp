@@ -29,7 +29,7 @@ TEST(Run, EndsWithZeroWhenEveryExpectationIsMet) {
   const Outcome outcome = chokepoint({"run", starter()});
 
   EXPECT_EQ(outcome.exit, 0);
-  EXPECT_THAT(outcome.out, HasSubstr("Both expectations are met."));
+  EXPECT_THAT(outcome.out, HasSubstr("2 of 2 met"));
 }
 
 TEST(Run, EndsWithOneWhenAnExpectationIsMissed) {

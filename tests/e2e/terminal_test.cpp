@@ -47,14 +47,14 @@ TEST(Terminal, ShowsColours) {
   const Outcome outcome = chokepoint_on_terminal({.arguments = {"run", starter()}});
 
   EXPECT_EQ(outcome.exit, 0);
-  EXPECT_THAT(outcome.out, HasSubstr("\x1b[32mBoth expectations are met.\x1b[0m"));
+  EXPECT_THAT(outcome.out, HasSubstr("\x1b[32m2 of 2 met\x1b[0m"));
 }
 
 TEST(Terminal, ShowsNoColoursWhenAskedNotTo) {
   const Outcome outcome =
       chokepoint_on_terminal({.arguments = {"run", starter()}, .environment = {{"NO_COLOR", "1"}}});
 
-  EXPECT_THAT(outcome.out, HasSubstr("Both expectations are met."));
+  EXPECT_THAT(outcome.out, HasSubstr("2 of 2 met"));
   EXPECT_THAT(outcome.out, Not(::testing::ContainsRegex("\x1b\\[[0-9;]*m")));
 }
 

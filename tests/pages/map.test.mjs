@@ -167,6 +167,6 @@ test('a close vote has the digits that decide it', () => {
 
 test('"Infinity" and "NaN" are numbers only where the schema has numbers', () => {
   const runs = [{ horizon_s: 'NaN', design: { faults: { at: { title: 'Infinity', at: 'Infinity' } } } }];
-  const { title, runs: [run] } = read_report(JSON.stringify({ title: 'NaN', runs, playbacks: {}, findings: [], seed_warnings: {} }));
+  const { title, runs: [run] } = read_report(JSON.stringify({ title: 'NaN', runs, playbacks: {}, findings: [], run_briefings: [], searches: [], seed_warnings: {} }));
   assert.deepEqual([title, run.horizon_s, run.design.faults.at], ['NaN', NaN, { title: 'Infinity', at: Infinity }]);
 });

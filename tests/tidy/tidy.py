@@ -47,6 +47,7 @@ ROOMS = {
         "year": ". sweep",
         "compare": "outages days . concentration",
         "story": ".",
+        "briefing": ".",
         "migration": ".",
     },
     "gameday": {

@@ -1,6 +1,7 @@
 #include "analysis/compare/days/design_table.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <optional>
@@ -13,24 +14,19 @@
 #include "analysis/design/spared_parts.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/judge.h"
-#include "analysis/judge/ledger.h"
-#include "analysis/judge/planned_work.h"
 #include "analysis/judge/record/findings.h"
-#include "analysis/judge/record/impact.h"
 #include "analysis/judge/record/no_verdict.h"
 #include "analysis/judge/record/plain_words.h"
 #include "analysis/judge/record/reading.h"
 #include "analysis/judge/record/statements.h"
-#include "analysis/judge/waiting_work.h"
+#include "analysis/judge/run_checks.h"
 #include "analysis/play/harm_ranges.h"
-#include "analysis/play/ranges/probe.h"
 #include "analysis/play/words/condition_words.h"
 #include "analysis/register/journeys.h"
 #include "analysis/year/background.h"
 #include "scenarios/model/defects.h"
 #include "scenarios/model/health_checks.h"
 #include "scenarios/model/open_caches.h"
-#include "scenarios/model/readable.h"
 #include "sim/users/price.h"
 #include "sim/world/states.h"
 
@@ -50,94 +46,29 @@ void set_cell_status(TableCell::Status status, TableCell& cell) {
   cell.set_status_text(kWords.at(status));
 }
 
-// From the start of the first fault to the end of the last; without any, the whole run.
-double seconds_of_event(const v1::RunRecord& record) {
-  double from_s = record.horizon_s();
-  double to_s = 0;
-  for (const v1::Interval& interval : record.intervals()) {
-    const auto fault = record.design().faults().find(interval.subject());
-    if (interval.scope() != "fault" ||
-        (fault != record.design().faults().end() && is_standing_defect(fault->second)))
-      continue;
-    from_s = std::min(from_s, interval.from_s());
-    to_s = std::max(to_s, interval.to_s());
-  }
-  return to_s >= from_s ? to_s - from_s : record.horizon_s();
-}
-
-// " (limit 5 min)". Only where it holds, because another capability's harm may be the one to show.
-std::string limit_beside(const v1::RunRecord& record, std::optional<double> limit_s) {
-  if (!limit_s || record.judgement().answer() != v1::ANSWER_HOLDS) return "";
-  return fmt::format(" (limit {})", exact_duration(*limit_s));
-}
-
-std::optional<double> outage_limit_of(const v1::RunRecord& record, const std::string& capability) {
-  const auto limits =
-      outage_limits(record.design(), options_for_run({record.design(), record}, {}));
-  return limits.contains(capability) ? std::optional(limits.at(capability)) : std::nullopt;
-}
-
-// The `rpo` of the component that has lost these writes.
-std::optional<double> rpo_of_loss(const v1::RunRecord& record, double lost_writes_s) {
-  const auto loss = std::ranges::find_if(record.measures(), [&](const v1::Measure& one) {
-    return one.name() == findings::kLostWrites && one.value() == lost_writes_s;
-  });
-  return loss == record.measures().end() ? std::nullopt : rpo_of(record.design(), loss->subject());
-}
-
-std::string brief_tolerated_harm(const v1::RunRecord& record, const v1::RunFindings& found,
-                                 const v1::Ledger& ledger) {
-  const auto& all = ledger.capabilities();
-  const auto harm_of = [](const v1::RequestAccount& one) {
-    return std::max(one.longest_outage_s(), one.lost_s());
-  };
-  const double most_s = all.empty() ? 0 : harm_of(*std::ranges::max_element(all, {}, harm_of));
-  // Of capabilities with about the same harm, the one with the strictest limit.
-  const auto worst = std::ranges::max_element(all, {}, [&](const v1::RequestAccount& one) {
-    return std::tuple(harm_of(one) >= 0.9 * most_s,
-                      -outage_limit_of(record, one.capability()).value_or(0), harm_of(one));
-  });
-  const std::string text =
-      worst == all.end() ? "" : brief_downtime(worst->longest_outage_s(), worst->lost_s());
-  if (!text.empty()) {
-    const bool is_of_one =
-        all.size() > 1 && worst->lost_s() > kDefaultRto &&
-        std::ranges::count_if(all, [](const auto& one) { return one.lost_s() >= 1; }) == 1;
-    const std::string limit = limit_beside(record, outage_limit_of(record, worst->capability()));
-    if (!is_of_one) return text + limit;
-    return fmt::format("{} ({}{}", text, worst->capability(),
-                       limit.empty() ? ")" : ", " + limit.substr(2));
-  }
-  if (ledger.longest_wait_s() < found.min_outage_s() || ledger.longest_wait_s() <= 0)
-    return brief_added_latency(findings::added_latency_s(record, found.min_outage_s()));
-  const auto delay = std::ranges::find_if(record.measures(), [&](const v1::Measure& one) {
-    return one.name() == findings::kMessageDelay && one.value() == found.message_delay_s();
-  });
-  const std::optional<double> within = delay == record.measures().end()
-                                           ? std::nullopt
-                                           : wait_limit_of(record.design(), delay->subject());
-  return findings::length_of(ledger.longest_wait_s()) + " late" + limit_beside(record, within);
-}
-
-// Explains the figure of cells that fail by errors, because `run` gives a share of the whole run.
-void add_legend(v1::DesignTable& table) {
-  const auto has_errors = [](const TableCell& cell) {
-    const auto& harmed = cell.judgement().harm().capabilities();
-    return !harmed.empty() && harmed[0].lost_s() > 0 && !is_mostly_outage(harmed[0]);
-  };
-  if (std::ranges::any_of(table.days(), [&](const auto& day) {
-        return std::ranges::any_of(day.cells(), has_errors);
-      }))
-    table.add_remarks("Error rates cover the time of the failure, not the whole run.");
+// The largest harm that the objectives allow, and the lost writes if they count as much as an
+// outage.
+std::string brief_tolerated_harm(const v1::RunRecord& record, const v1::RunFindings& found) {
+  std::vector<Check> checks = tolerated_checks(record, found);
+  std::erase_if(checks, [](const Check& one) { return one.value.empty(); });
+  const v1::Harm& harm = record.judgement().harm();
+  std::vector<std::string> parts;
+  const bool has_writes = found.lost_writes_s() > harm.lost_writes_s() && !harm.loses_all_data();
+  if (!is_harmful(harm) && checks.size() > (has_writes ? 1 : 0))
+    parts.push_back(record.design().capabilities_size() > 1 ? checks[0].text()
+                                                            : checks[0].result());
+  if (has_writes && found.lost_writes_s() >= kDefaultRto) parts.push_back(checks.back().text());
+  return fmt::format("{}", fmt::join(parts, "; "));
 }
 
 // What the word of the cell leaves open.
 std::string open_point_in(const v1::Judgement& judgement) {
   if (judgement.answer() == v1::ANSWER_FAILS) return "";
+  const std::string remark = remark_of(judgement);
   const std::string clause = conditions_clause(judgement.answer(), judgement.conditions());
-  if (clause.empty()) return judgement.reason();
-  const bool asks = judgement.answer() == v1::ANSWER_UNKNOWN && !judgement.reason().empty();
-  return fmt::format("{}It {}.", asks ? judgement.reason() + " " : "", clause);
+  if (clause.empty()) return remark;
+  const bool asks = judgement.answer() == v1::ANSWER_UNKNOWN && !remark.empty();
+  return (asks ? remark + " " : "") + stories::as_sentence(clause);
 }
 
 // Faults of a day are numbered in the order of its phases.
@@ -170,18 +101,10 @@ TableCell cell_of_run(const v1::RunRecord& record) {
   cell.set_longest_outage_s(found.longest_outage_s());
   if (std::ranges::any_of(found.capabilities(), &v1::CapabilityImpact::is_lasting))
     cell.set_is_lasting(true);
-  const v1::Harm& harm = record.judgement().harm();
-  std::string& text = *cell.mutable_harm_text() =
-      brief_harm(harm, record.design(), seconds_of_event(record));
-  if (text.empty()) {
-    const v1::Judgement& judgement = record.judgement();
-    text = brief_tolerated_harm(
-        record, found, judgement.has_ledger() ? judgement.ledger() : ledger_of(record, found));
-  }
-  if (found.lost_writes_s() >= kDefaultRto && harm.lost_writes_s() <= 0 && !harm.loses_all_data())
-    text += fmt::format("{}{} of writes lost{}", text.empty() ? "" : "; ",
-                        findings::length_of(found.lost_writes_s()),
-                        limit_beside(record, rpo_of_loss(record, found.lost_writes_s())));
+  const std::string missed =
+      brief_harm(scope_of_run(record.design(), record), record.judgement().harm());
+  const std::string tolerated = brief_tolerated_harm(record, found);
+  cell.set_harm_text(missed + (missed.empty() || tolerated.empty() ? "" : "; ") + tolerated);
   return cell;
 }
 
@@ -440,7 +363,6 @@ void DesignTableBuilder::complete_cells() {
     table_.mutable_designs(design)->set_holds(days_with(table_, design, TableCell::STATUS_HOLDS));
     table_.mutable_designs(design)->set_fails(days_with(table_, design, TableCell::STATUS_FAILS));
   }
-  add_legend(table_);
 }
 
 v1::DesignTable DesignTableBuilder::finish_without_choice() && {

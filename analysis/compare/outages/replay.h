@@ -24,6 +24,9 @@ struct ReplayOptions {
   std::function<void(const EventRun&, bool)> on_run = {};
 };
 
+// Its cases are the places that it may hit. Code::not_found: it spares the design.
+Event real_outage(const v1::RealOutage& outage);
+
 // The caller sets the report's variant. An error if a run dies.
 Result<v1::OutageReport> replay_outages(const v1::Scenario& scenario, const ReplayOptions& options);
 

@@ -13,9 +13,11 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/judge/record/fault_words.h"
 #include "analysis/judge/record/reading.h"
 #include "analysis/judge/record/recorded.h"
 #include "base/sorted.h"
+#include "scenarios/model/incident.h"
 
 namespace chokepoint::findings {
 namespace {
@@ -266,6 +268,12 @@ v1::Outage with_long_overloads(v1::Outage outage, const v1::RunRecord& record) {
   return outage;
 }
 
+// All faults of the run begin together.
+bool is_one_event(const v1::RunRecord& record) {
+  const std::vector<const v1::Interval*> faults = told_faults(record);
+  return faults.empty() || faults.front()->from_s() == faults.back()->from_s();
+}
+
 // Capabilities that are down for the same reason share one explanation.
 void explain(const v1::Outage& outage, const v1::RunRecord& record, const sim::Relations& relations,
              v1::RunFindings& found) {
@@ -278,7 +286,12 @@ void explain(const v1::Outage& outage, const v1::RunRecord& record, const sim::R
   const v1::Outage named = with_long_overloads(outage, record);
   const auto fault = record.design().faults().find(way.front()->subject());
   const bool is_lie = fault != record.design().faults().end() && fault->second.has_lying();
-  next.set_chain(chain(way_to(*named.links().rbegin(), named), next.links(), is_lie));
+  Way main = way_to(*named.links().rbegin(), named);
+  // The name of the only fault says nothing, and may be a generated one.
+  if (main.size() > 2 && std::ranges::count(named.links(), "fault", &v1::Link::scope) == 1 &&
+      main.front()->scope() == "fault" && !is_incident(record.design()) && is_one_event(record))
+    main.erase(main.begin());
+  next.set_chain(chain(main, next.links(), is_lie));
   if (next.chain().empty()) next.set_chain(faults_during(outage, record));
   const v1::Link* first_cause = way_to(*first.links().rbegin(), first).front();
   const Way trigger = first_cause->subject() == way.front()->subject()

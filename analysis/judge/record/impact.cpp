@@ -172,7 +172,7 @@ std::map<std::string, std::vector<std::size_t>> slow_samples(const v1::RunRecord
   return slow;
 }
 
-double added_latency_s(const v1::RunRecord& record, double min_s) {
+std::map<std::string, double> added_latency_s(const v1::RunRecord& record, double min_s) {
   constexpr double kFewestSlowSamples = 3;
   EvidenceByName all;
   collect_numbers(record, all);
@@ -180,8 +180,8 @@ double added_latency_s(const v1::RunRecord& record, double min_s) {
   if (std::ranges::all_of(all, [&](const auto& entry) {
         return slow_samples_of(entry.second, step_s, min_s).empty();
       }))
-    return 0;
-  double added_s = 0;
+    return {};
+  std::map<std::string, double> added_s;
   for (const auto& [name, evidence] : all) {
     // A capability that is seldom used has few slow samples, but can have the longest delay.
     std::vector<double> slow;
@@ -190,7 +190,7 @@ double added_latency_s(const v1::RunRecord& record, double min_s) {
       slow.push_back(evidence.median_s[i]);
     if (slow.empty()) continue;
     std::ranges::sort(slow);
-    added_s = std::max(added_s, slow[slow.size() / 2] - usual_response(evidence.median_s));
+    added_s[name] = slow[slow.size() / 2] - usual_response(evidence.median_s);
   }
   return added_s;
 }

@@ -19,8 +19,8 @@ void add_impacts(const v1::RunRecord& record, v1::RunFindings& found);
 std::map<std::string, std::vector<std::size_t>> slow_samples(const v1::RunRecord& record,
                                                              double min_s);
 
-// The median latency that those samples add, for the capability where it is largest.
-double added_latency_s(const v1::RunRecord& record, double min_s);
+// The median latency that those samples add, for each capability that has some.
+std::map<std::string, double> added_latency_s(const v1::RunRecord& record, double min_s);
 
 // Enough requests fail to mention them: one in a thousand, or as many as in `min_outage_s`.
 bool loses_requests(const v1::CapabilityImpact& impact, const v1::RunFindings& found);

@@ -30,7 +30,7 @@ std::vector<std::string> untimed_faults(const v1::Scenario& design) {
   return names;
 }
 
-std::string fault_choices(const v1::Scenario& design) {
+std::vector<std::string> fault_choices(const v1::Scenario& design) {
   constexpr std::size_t kMostChoices = 8;
   std::vector<std::string> names = untimed_faults(design);
   if (names.empty()) {
@@ -40,19 +40,21 @@ std::string fault_choices(const v1::Scenario& design) {
       return fault.has_at() && fault.chance() >= 1;
     });
   }
-  if (names.empty()) return "";
   if (names.size() > kMostChoices + 1) {
     const std::size_t more = names.size() - kMostChoices;
     names.resize(kMostChoices);
-    names.push_back(fmt::format("or {} others", more));
+    names.push_back(fmt::format("{} others", more));
   }
-  return fmt::format(" Choose one: {}.", fmt::join(names, ", "));
+  return names;
 }
 
-std::string no_fault_text(const v1::RunRecord& record) {
-  if (record.has_design() && record.design().faults().empty())
+std::string no_fault_text(const v1::RunRecord& record, const std::string& designs) {
+  if (designs.empty() && record.has_design() && record.design().faults().empty())
     return "No fault was simulated: the scenario has none.";
-  return "No fault was simulated." + fault_choices(record.design());
+  const std::vector<std::string> choices = fault_choices(record.design());
+  return fmt::format(
+      "No fault was simulated{}.{}", designs.empty() ? "" : " in " + designs,
+      choices.empty() ? "" : fmt::format(" Choose one: {}.", fmt::join(choices, ", ")));
 }
 
 }  // namespace chokepoint::findings

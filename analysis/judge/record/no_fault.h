@@ -19,9 +19,9 @@ bool is_untested(const v1::Verdict& verdict, const v1::RunRecord& record);
 std::vector<std::string> untimed_faults(const v1::Scenario& design);
 
 // "No fault was simulated. Choose one: zone-lost, payment-down."
-std::string no_fault_text(const v1::RunRecord& record);
+std::string no_fault_text(const v1::RunRecord& record, const std::string& designs = "");
 
-// " Choose one: zone-lost, payment-down.", or nothing if `--fault` would not change a run.
-std::string fault_choices(const v1::Scenario& design);
+// Empty if `--fault` would not change a run.
+std::vector<std::string> fault_choices(const v1::Scenario& design);
 
 }  // namespace chokepoint::findings

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <map>
 #include <vector>
 
 #include "analysis/judge/harm.h"
@@ -121,10 +122,36 @@ std::string open_point_of(const v1::Scenario& design, const v1::Doubt& doubt) {
 std::string doubted_reason(const v1::Scenario& design, const v1::Judgement& judgement) {
   const std::string point = open_point_of(design, judgement.doubt());
   const char* end = point.ends_with('.') || point.ends_with('?') ? "" : ".";
-  if (judgement.answer() == v1::ANSWER_HOLDS)
-    return fmt::format("It holds as it is written, but this is unknown: {}{}", point, end);
-  return fmt::format("{} But that depends on an open question: {}{}", judgement.reason(), point,
+  return fmt::format("{}{}{}{}", judgement.reason(), judgement.reason().empty() ? "" : " ", point,
                      end);
+}
+
+std::string missing_field(const v1::Doubt& doubt) {
+  static const std::map<v1::Unknown, const char*> kFields = {
+      {v1::UNKNOWN_BACKUP, "backup"},
+      {v1::UNKNOWN_REBUILD, "backup"},
+      {v1::UNKNOWN_RESTORE_TIME, "restore"},
+      {v1::UNKNOWN_RESTORE_START, "restore"},
+      {v1::UNKNOWN_CAPACITY, "capacity"},
+      {v1::UNKNOWN_USERS, "users"},
+      {v1::UNKNOWN_PLACE, "in"},
+      {v1::UNKNOWN_ZONES, "places"},
+      {v1::UNKNOWN_LEVEL, "level"},
+      {v1::UNKNOWN_RACKS, "racks"},
+      {v1::UNKNOWN_ROLLOUT, "rollout"},
+      {v1::UNKNOWN_BYPASS, "optional"},
+      {v1::UNKNOWN_ASSUMPTION, "assumptions"},
+      {v1::UNKNOWN_RPO, "rpo"},
+      {v1::UNKNOWN_RTO, "rto"},
+      {v1::UNKNOWN_MESSAGE_DELAY, "within"}};
+  if (const auto known = kFields.find(doubt.unknown()); known != kFields.end())
+    return known->second;
+  if (doubt.unknown() != v1::UNKNOWN_RANGE || doubt.about().empty()) return "";
+  // The field follows the last name of the subject: components.web.needs.db.timeout.
+  const std::string& subject = doubt.about(0);
+  const std::string owner = "." + subject.substr(subject.rfind('/') + 1) + ".";
+  const std::size_t at = doubt.path().find(owner);
+  return at == std::string::npos ? doubt.path() : doubt.path().substr(at + owner.size());
 }
 
 }  // namespace chokepoint::sim

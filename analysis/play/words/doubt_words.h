@@ -17,7 +17,10 @@ std::string question_of(const v1::Scenario& design, const v1::Doubt& doubt,
 // What is open about a run: the assumption itself, or else the question.
 std::string open_point_of(const v1::Scenario& design, const v1::Doubt& doubt);
 
-// The reason of a judgement that has a `doubt`, and still the answer that ignores it.
+// The field whose value would settle the doubt: "backup". Empty if none would.
+std::string missing_field(const v1::Doubt& doubt);
+
+// The reason of a judgement, followed by what its `doubt` leaves open.
 std::string doubted_reason(const v1::Scenario& design, const v1::Judgement& judgement);
 
 }  // namespace chokepoint::sim

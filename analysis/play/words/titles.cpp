@@ -96,18 +96,6 @@ std::string any_of_list(const std::vector<std::string>& names, std::size_t most)
   return last == std::string::npos ? text : text.replace(last, 5, " or ");
 }
 
-std::string capability_title(const v1::Scenario& scenario, const std::string& name) {
-  const std::string title = stories::title_in(scenario.capabilities(), name);
-  const bool may_be_sentence =
-      title.find(' ') != std::string::npos && title.front() >= 'A' && title.front() <= 'Z';
-  return may_be_sentence ? '"' + title + '"' : title;
-}
-
-std::string component_title(const v1::Scenario& scenario, const std::string& name) {
-  const std::string title = stories::title_in(scenario.components(), name);
-  return title.starts_with("the ") ? title : name;
-}
-
 std::string title_of(const v1::Scenario& scenario, const std::vector<Failures>& sets) {
   if (sets.front().size() > 1) return joint_title(scenario, sets.front());
   const v1::Candidate& first = sets.front().front();

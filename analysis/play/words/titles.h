@@ -13,12 +13,6 @@ namespace chokepoint::sim {
 // "db crashes, hangs or returns errors". The first set leads; the others are alternatives to it.
 std::string title_of(const v1::Scenario& scenario, const std::vector<Failures>& sets);
 
-// Its title, or else its name. A title that may be a sentence stands in quotes.
-std::string capability_title(const v1::Scenario& scenario, const std::string& name);
-
-// Its title if that fits into any sentence, as "the order book" does; or else its name.
-std::string component_title(const v1::Scenario& scenario, const std::string& name);
-
 // "a, b, c or 4 more".
 std::string any_of_list(const std::vector<std::string>& names, std::size_t most = 3);
 

@@ -54,7 +54,9 @@ class Explainer {
     std::erase_if(shown, [](const v1::Finding* finding) { return !needs_play(*finding); });
     if (Status done = for_each(shown, &Explainer::play); !done) return done;
     if (Status done = for_each(first, &Explainer::add_causes_and_fix); !done) return done;
-    if (extent_ == Explained::first_screen || report_.has_baseline()) return Ok{};
+    if (extent_ == Explained::one_finding || extent_ == Explained::first_screen ||
+        report_.has_baseline())
+      return Ok{};
     FindingList later = numbered_findings(report_);
     std::erase_if(later, [&](const v1::Finding* finding) {
       return finding->number() > kFindingsWithCauses || std::ranges::count(first, finding) > 0;
@@ -80,7 +82,7 @@ class Explainer {
     return for_each_speculatively(
         findings.size(), options_.speculating_workers(),
         [&](std::size_t index) { return (this->*step)(own(findings[index])); },
-        [this] { return is_screen_full_; });
+        [this] { return has_explained_one_; });
   }
 
   // The summary gets the figures of a whole run.
@@ -88,9 +90,9 @@ class Explainer {
     if (!needs_play(finding)) return Ok{};
     const Result<v1::Harm> harm = played_harm(trials_, finding);
     if (!harm) return harm.error();
-    set_summary(
-        summary_of_run(written_.design, finding, *harm) + presumed_call_note(view_, finding),
-        finding);
+    set_summary(summary_of_run(written_.design, finding, *harm, options_.min_outage) +
+                    presumed_call_note(view_, finding),
+                finding);
     return Ok{};
   }
 
@@ -108,7 +110,9 @@ class Explainer {
     if (!before) return before.error();
     const Result<std::vector<TriedLine>> tried = try_lines(trials_, finding, suspects);
     if (!tried) return tried.error();
-    add_tried_lines(written_.design, *before, *tried, finding);
+    const Failures failures(finding.failures().begin(), finding.failures().end());
+    add_tried_lines(scope_of_failures(written_.design, failures, options_.min_outage), *before,
+                    *tried, finding);
     return Ok{};
   }
 
@@ -144,7 +148,7 @@ class Explainer {
                                 [&] { std::ignore = add_fix(); });
     Status done = try_causes(finding, &Explainer::confirm_causes);
     if (done && seeks_fix) done = add_fix();
-    is_screen_full_ = extent_ == Explained::first_screen && has_tested_change(finding);
+    has_explained_one_ = extent_ == Explained::one_finding && has_tested_change(finding);
     return done;
   }
 
@@ -163,7 +167,7 @@ class Explainer {
   SearchOptions options_;
   const Explained extent_;
   v1::SearchReport& report_;
-  bool is_screen_full_ = false;  // it explains only one finding
+  bool has_explained_one_ = false;
   // The same for every extent, so that the first screen and JSON explain the same finding.
   WorkBudget cause_budget_{options_.work_of_step};
   WorkBudget fix_budget_{options_.work_of_step};

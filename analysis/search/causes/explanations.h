@@ -22,6 +22,8 @@ struct WrittenDesign {
 
 enum class Explained : std::uint8_t {
   // The listed findings get their harm. Causes and a fix are sought until one finding has either.
+  one_finding,
+  // The listed findings get their harm, causes and fixes.
   first_screen,
   // The first ten findings get their causes, and the first three a fix. With a baseline, only the
   // first three that have changed get both.

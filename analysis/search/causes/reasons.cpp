@@ -109,12 +109,13 @@ void quote_change(const StatedValues& stated, v1::Change& change) {
   }
 }
 
-v1::Reason reason_of(const v1::Scenario& design, const v1::Finding& finding, const v1::Harm& before,
+v1::Reason reason_of(const HarmScope& scope, const v1::Finding& finding, const v1::Harm& before,
                      const TriedLine& tried) {
+  const v1::Scenario& design = scope.design;
   const SuspectLine& line = tried.line;
   v1::Reason reason;
   reason.set_text(fmt::format(fmt::runtime(line.neutral->text()),
-                              fmt::arg("subject", component_title(design, line.cause.subject())),
+                              fmt::arg("subject", line.cause.subject()),
                               fmt::arg("other", line.cause.other())));
   reason.set_written(line.stated->written);
   if (line.stated->file.empty()) {
@@ -128,12 +129,18 @@ v1::Reason reason_of(const v1::Scenario& design, const v1::Finding& finding, con
   const bool is_off = value == "null" || value == "0" || line.stated->value == "true" ||
                       (line.stated->value == "false" && value == "true");
   const bool is_limit = value == "null" && rule_of(line.stated->field).hurts() == v1::HURTS_LOW;
-  reason.set_tested(fmt::format(
-      "{}, {}.",
-      is_limit ? "Without that limit"
-      : is_off ? "Without that"
-               : "With " + value,
-      harm_after_change(design, finding, before, tried.harm, leading_capability(finding), false)));
+  // The run has measured only the leading capability.
+  const std::string leading = leading_capability(finding);
+  v1::Harm after = tried.harm;
+  auto& harmed = *after.mutable_capabilities();
+  harmed.erase(std::remove_if(harmed.begin(), harmed.end(),
+                              [&](const auto& one) { return one.capability() != leading; }),
+               harmed.end());
+  reason.set_tested(fmt::format("{}: {}",
+                                is_limit ? "without that limit"
+                                : is_off ? "without that"
+                                         : "with " + value,
+                                harm_after_change(scope, before, after, leading)));
   return reason;
 }
 
@@ -177,8 +184,9 @@ void drop_facts(const v1::Scenario& design, v1::Flaw flaw, v1::Finding& finding)
   word_reasons(finding);
 }
 
-void add_tried_lines(const v1::Scenario& design, const v1::Harm& before,
+void add_tried_lines(const HarmScope& scope, const v1::Harm& before,
                      const std::vector<TriedLine>& tried, v1::Finding& finding) {
+  const v1::Scenario& design = scope.design;
   auto& reasons = *finding.mutable_reasons();
   auto& causes = *finding.mutable_causes();
   erase_fact_reasons(design, finding);
@@ -204,7 +212,7 @@ void add_tried_lines(const v1::Scenario& design, const v1::Harm& before,
   for (const TriedLine& one : tried) {
     if (!one.is_cause) continue;
     (*causes.Add() = one.line.cause).set_capability(finding.capability());
-    *reasons.Add() = reason_of(design, finding, before, one);
+    *reasons.Add() = reason_of(scope, finding, before, one);
   }
   add_facts(true);
   word_reasons(finding);

@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "analysis/judge/harm_words.h"
 #include "analysis/search/causes/line_trials.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "chokepoint/v1/search.pb.h"
@@ -15,7 +16,7 @@ void drop_facts(const v1::Scenario& design, v1::Flaw flaw, v1::Finding& finding)
 
 // Adds the lines that are causes. A fact about a tried line gives way to the run, whatever that has
 // shown. `before` is the harm of the unchanged design.
-void add_tried_lines(const v1::Scenario& design, const v1::Harm& before,
+void add_tried_lines(const HarmScope& scope, const v1::Harm& before,
                      const std::vector<TriedLine>& tried, v1::Finding& finding);
 
 // Adds the lines of its facts, and of the changes of its fix.

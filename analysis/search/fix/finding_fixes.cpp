@@ -14,6 +14,7 @@
 #include "analysis/search/fix/fix_summary.h"
 #include "analysis/search/fix/trust_fix.h"
 #include "analysis/search/review/known_weaknesses.h"
+#include "analysis/search/words/outcome_words.h"
 #include "analysis/search/words/remedy_words.h"
 
 namespace chokepoint::sim {
@@ -222,7 +223,8 @@ Status fix_outage(const v1::Scenario& design, const v1::SearchReport& report,
     if (!uncured) return uncured.error();
     limits.uncured = *std::move(uncured);
   }
-  finding.mutable_decision()->set_then(after_fix_text(design, finding, outcome, leading, limits));
+  finding.mutable_decision()->set_then(after_fix_text(
+      scope_of_failures(design, failures, options.min_outage), outcome, leading, limits));
   return Ok{};
 }
 

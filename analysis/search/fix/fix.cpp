@@ -16,6 +16,7 @@
 #include "analysis/search/fix/own_faults.h"
 #include "analysis/search/fix/trust_fix.h"
 #include "analysis/search/review/known_weaknesses.h"
+#include "analysis/search/words/outcome_words.h"
 #include "analysis/search/words/overview.h"
 #include "base/sorted.h"
 
@@ -375,13 +376,14 @@ class FixSearch {
     outcome.set_title(title);
     *outcome.mutable_before() = trials_.harm({}, trial);
     *outcome.mutable_after() = trials_.harm(chosen_, trial);
-    const bool has_rto = std::ranges::any_of(
-        base_.capabilities(), [](const auto& entry) { return entry.second.slo().has_rto(); });
-    const std::string limit = findings::reading(options_.min_outage, v1::UNIT_DURATION);
-    for (v1::Harm* harm : {outcome.mutable_before(), outcome.mutable_after()}) {
-      if (is_harmful(*harm)) continue;
-      harm->set_text(has_rto ? "Meets its objectives." : fmt::format("No outage over {}.", limit));
-    }
+    const Failures& failures = trials_.failures(trial);
+    HarmScope scope = scope_of_failures(base_, failures, options_.min_outage);
+    scope.is_calm &= !failures.empty();  // the scenario's own faults
+    const v1::Harm& before = outcome.before();
+    const std::string leading =
+        before.capabilities().empty() ? "" : before.capabilities(0).capability();
+    outcome.mutable_after()->set_text(harm_after_change(scope, before, outcome.after(), leading));
+    describe_harm(scope, *outcome.mutable_before());
   }
 
   // Shows the first failure of the finding that does less harm now.

@@ -6,6 +6,7 @@
 
 #include "analysis/design/failures/failures.h"
 #include "analysis/judge/harm.h"
+#include "analysis/judge/harm_words.h"
 #include "analysis/judge/loss.h"
 #include "analysis/play/experiment/further_seeds.h"
 #include "analysis/play/own_faults.h"
@@ -79,7 +80,7 @@ Result<OwnFaultsResult> run_own_faults(const v1::Scenario& design, const Usual& 
       result.overloaded.insert(interval.subject());
   }
   Losses(design).sort(result.harm);
-  describe_harm(result.harm, design.currency());
+  describe_harm({design, options.min_outage}, result.harm);
   return result;
 }
 

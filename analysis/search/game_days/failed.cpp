@@ -50,16 +50,13 @@ v1::Finding observed_finding(const v1::RunRecord& record, const Failures& failur
   const std::string names = fmt::format("{}", fmt::join(faults, ", "));
   v1::Finding finding;
   set_identity(finding, weaknesses::kGameDay, fmt::format("{}", fmt::join(faults, "+")));
-  finding.set_title("a game day failed: " +
-                    (failures.empty() ? names : title_of(design, {failures})));
+  finding.set_title(fmt::format("a game day failed ({})",
+                                failures.empty() ? names : title_of(design, {failures})));
   finding.mutable_failures()->Assign(failures.begin(), failures.end());
   if (!failures.empty()) finding.set_event(std::string(event_of(design, failures)));
   v1::Harm& harm = *finding.mutable_harm() = record.judgement().harm();
   if (harm.text().empty()) harm.set_text(record.judgement().reason());
-  set_summary(fmt::format("A game day failed ({}): {}{}",
-                          failures.empty() ? names : title_of(design, {failures}), harm.text(),
-                          harm.text().ends_with('.') ? "" : "."),
-              finding);
+  set_summary(fmt::format("{}: {}", finding.title(), harm.text()), finding);
   if (!harm.capabilities().empty()) finding.set_capability(harm.capabilities(0).capability());
   const v1::Finding* simulated = failures.empty() ? nullptr : simulated_finding(failures, report);
   finding.set_cause(observed_cause(record, simulated));

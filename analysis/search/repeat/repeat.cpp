@@ -22,7 +22,7 @@
 #include "analysis/search/review/identity.h"
 #include "analysis/search/thefts/confirmation.h"
 #include "analysis/search/thefts/thefts.h"
-#include "analysis/search/words/finding_words.h"
+#include "analysis/search/words/outcome_words.h"
 #include "scenarios/loader/value_paths.h"
 #include "scenarios/model/readable.h"
 
@@ -73,17 +73,10 @@ void judge_by_outcome(const v1::Scenario& scenario, const Outcome& outcome, v1::
   *judgement.mutable_faults() = judgement_of(record.design(), record, {}).faults();
   const v1::Harm& harm = *judgement.mutable_harm() = outcome.harm;
   judgement.set_answer(is_harmful(harm) ? v1::ANSWER_FAILS : v1::ANSWER_HOLDS);
-  if (is_harmful(harm)) judgement.set_reason(harm.text());
+  if (is_harmful(harm)) judgement.set_reason(harm.text() + ".");
   judgement.mutable_chains()->Assign(outcome.chains.begin(), outcome.chains.end());
   judgement.mutable_causes()->Assign(outcome.causes.begin(), outcome.causes.end());
   if (outcome.doubt) set_doubt(scenario, *outcome.doubt, judgement);
-  const auto has_end = [](const auto& entry) {
-    return entry.second.has_at() && entry.second.has_for_();
-  };
-  if (std::ranges::any_of(harm.capabilities(), &v1::CapabilityHarm::until_repaired) &&
-      std::ranges::any_of(record.design().faults(), has_end))
-    *judgement.mutable_reason() +=
-        " The run ends the failure, but the verdict lets it last until its repair.";
   set_judgement(std::move(judgement), record);
 }
 
@@ -111,7 +104,7 @@ class FailureRepeater {
       values = ranges_.worse_values(outcome_);
       if (const Status done = play_with(values); !done) return done.error();
     }
-    describe_failure_harm(scenario_, outcome_.failures, outcome_.harm);
+    describe_failure_harm(scenario_, outcome_.failures, space_.options.min_outage, outcome_.harm);
 
     Result<RecordedTrial> trial = runner_.record_of(*outcome_.run);
     if (!trial) return trial.error();
@@ -121,7 +114,9 @@ class FailureRepeater {
       notes.emplace_back("the search has only estimated this harm, so its figures may differ");
     restore_context(scenario_, *trial->run.record.mutable_design());
     judge_by_outcome(scenario_, outcome_, trial->run.record);
-    if (trial->has_cut_timers) tell_real_onset(*trial->run.record.mutable_judgement());
+    if (trial->has_cut_timers)
+      trial->run.record.mutable_judgement()->mutable_reason()->append(
+          " The run shortens timers that are too long to simulate.");
     return RepeatedRun{.run = std::move(trial->run),
                        .failures = outcome_.failures,
                        .notes = std::move(notes),
@@ -152,16 +147,6 @@ class FailureRepeater {
                                   readable_quantity(value, unit_at(scenario_, path))));
     }
     return notes;
-  }
-
-  static void tell_real_onset(v1::Judgement& judgement) {
-    std::string text = " The timers are too long to simulate, so the times above are too early.";
-    for (const v1::CapabilityHarm& one : judgement.harm().capabilities()) {
-      if (!one.only_for_good()) continue;
-      text += fmt::format(" With its own timers, {} stops after {}.", one.capability(),
-                          readable_duration(one.onset_s()));
-    }
-    judgement.mutable_reason()->append(text);
   }
 
   const FailureSpace& space_;

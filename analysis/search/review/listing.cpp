@@ -18,16 +18,6 @@ namespace chokepoint::sim {
 
 namespace {
 
-// A scheduler moves a replica whose node is lost, so that outage is shorter than a crash for good.
-const v1::Harm& harm_of_lost_machine(const v1::Finding& finding) {
-  for (const std::string_view kind : {kinds::kNode, kinds::kComponent}) {
-    for (const v1::FailureSet& other : finding.alike()) {
-      if (other.failures(0).kind() == kind) return other.harm();
-    }
-  }
-  return finding.harm();
-}
-
 // One finding for each cause, also those that rest on a guess.
 FindingList leading_findings(const v1::SearchReport& report) {
   FindingList leading;
@@ -113,37 +103,6 @@ bool is_shown_row(const v1::SearchReport& report, const v1::EventVerdict& row) {
   if (!row.is_inherent()) return true;
   const v1::Finding* finding = finding_with_id(report, row.finding());
   return row.answer() == v1::ANSWER_FAILS && finding != nullptr && !finding->is_inherent();
-}
-
-FindingList single_replica_findings(const v1::SearchReport& report) {
-  constexpr std::size_t kFewestRows = 3;
-  FindingList singles;
-  for (const v1::Finding& finding : report.findings()) {
-    if (!finding.single_replica().empty()) singles.push_back(&finding);
-  }
-  std::ranges::stable_partition(singles,
-                                [](const v1::Finding* one) { return one->question().empty(); });
-  return singles.size() < kFewestRows ? FindingList() : singles;
-}
-
-std::string short_harm(const v1::Finding& finding) {
-  const v1::Harm& harm = harm_of_lost_machine(finding);
-  const bool is_fact = finding.question().empty();
-  if (harm.capabilities().empty()) return is_fact ? "loses writes" : "may lose writes";
-  const v1::CapabilityHarm& worst = harm.capabilities(0);
-  if (is_only_waiting(worst))
-    return fmt::format("{} the work of {}", is_fact ? "delays" : "may delay", worst.capability());
-  const bool stops = is_mostly_outage(worst) || worst.only_for_good();
-  std::vector<std::string> names;
-  for (const v1::CapabilityHarm& one : harm.capabilities()) {
-    if (!one.is_assumed() && (!stops || is_mostly_outage(one) || one.only_for_good()))
-      names.push_back(one.capability());
-  }
-  const bool recovers = is_mostly_outage(worst) && !worst.until_repaired() &&
-                        !harm.is_extrapolated() && !(harm.is_estimate() && has_long_outage(harm));
-  return fmt::format("{}{}{} {}{}", is_fact ? "" : "may ", stops ? "stop" : "impair",
-                     is_fact ? "s" : "", short_list(names, 1),
-                     recovers ? " for " + findings::length_of(worst.outage_s()) : "");
 }
 
 }  // namespace chokepoint::sim

@@ -36,11 +36,4 @@ const v1::Finding* finding_with_id(const v1::SearchReport& report, const std::st
 // A table leaves out a row that says nothing new, unless it fails for a ranked finding.
 bool is_shown_row(const v1::SearchReport& report, const v1::EventVerdict& row);
 
-// The findings about single replicas, in the order of their ranks; those that rest on a guess come
-// last. Empty if they are too few for a table.
-FindingList single_replica_findings(const v1::SearchReport& report);
-
-// "stops buy and search", or "may stop buy" if it rests on a guess.
-std::string short_harm(const v1::Finding& finding);
-
 }  // namespace chokepoint::sim

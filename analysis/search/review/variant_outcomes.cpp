@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "analysis/judge/harm.h"
+#include "analysis/judge/harm_words.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -41,15 +42,10 @@ void add_variant_outcome(const v1::SearchReport& review, v1::Finding& finding) {
   if (!holds && !is_less) return;
   v1::VariantOutcome& added = *finding.add_variants();
   added.set_variant(review.variant());
-  const std::string design =
-      review.variant().empty() ? "the base design" : "the variant " + review.variant();
-  if (holds) {
-    added.set_text(fmt::format("In {}, this failure breaks no objective.", design));
-  } else {
-    *added.mutable_harm() = outcome->harm();
-    added.set_text(
-        fmt::format("In {}, this failure does less harm. {}", design, outcome->harm().text()));
-  }
+  if (!holds) *added.mutable_harm() = outcome->harm();
+  added.set_text(fmt::format("{}: {}{}", review.variant().empty() ? "base" : review.variant(),
+                             answer_word(outcome->answer()),
+                             holds ? "" : ", " + outcome->harm().text()));
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "analysis/design/failures/control_graph.h"
 #include "analysis/design/trust/counts.h"
 #include "analysis/judge/harm.h"
+#include "analysis/judge/harm_words.h"
 #include "analysis/judge/record/amounts.h"
 #include "analysis/play/experiment/experiment.h"
 #include "scenarios/model/names.h"
@@ -98,7 +99,7 @@ TrustOutcome trust_outcome(const v1::Scenario& scenario, const TrustTrial& trial
     lost -= measure.value();
   }
   outcome.harm.set_lost_money(std::max(0.0, lost));
-  describe_harm(outcome.harm, scenario.currency());
+  describe_harm({scenario}, outcome.harm);
   return outcome;
 }
 

@@ -245,10 +245,10 @@ class TheftReviewer {
       finding.set_question(fmt::format(
           "A run with these compromises loses nothing. Does more than timing protect {}?", vault));
     }
-    std::string summary = summary_of(scenario_, finding);
+    std::string summary = summary_of(scenario_, finding, kDefaultRto);
     if (is_clearly_worse(unguarded, lead.harm(), {}) && unguarded.lost_money() > 0) {
       summary += fmt::format(
-          " If no team pauses it, they take {}.",
+          "; {} without a pause",
           findings::reading(unguarded.lost_money(), v1::UNIT_MONEY, scenario_.currency()));
     }
     set_summary(summary, finding);

@@ -120,12 +120,11 @@ void fill(std::string& text, std::string_view placeholder, const std::string& va
     text.replace(at, placeholder.size(), value);
 }
 
+// Empty for a plain call.
 std::string_view relation_verb(v1::Relation relation) {
   switch (relation) {
     case v1::RELATION_WAITS_FOR:
       return "waits for";
-    case v1::RELATION_CHOOSES:
-      return "routes to";
     case v1::RELATION_DELIVERS_TO:
       return "delivers to";
     case v1::RELATION_STARTS_WITH:
@@ -139,7 +138,7 @@ std::string_view relation_verb(v1::Relation relation) {
     case v1::RELATION_TRIGGERED_BY:
       return "is triggered by";
     default:
-      return "needs";
+      return "";
   }
 }
 
@@ -168,39 +167,19 @@ std::vector<CauseClause> cause_clauses(const v1::Scenario& design,
   return clauses;
 }
 
-std::string chain_sentence(const v1::Scenario& design, const v1::Chain& chain) {
+std::string chain_text(const v1::Chain& chain) {
   const auto& links = chain.links();
   const auto target = std::ranges::find(links, scopes::kComponent, &v1::ChainLink::scope);
   if (target == links.end() || target + 1 == links.end()) return "";
-  std::vector<std::string> parts;
-  std::vector<std::string> passed;  // between two links that plainly need each other
+  std::string text = end_of(chain);
   for (auto link = links.end() - 1; link != target; --link) {
     const v1::ChainLink& cause = *(link - 1);
-    if (link->relation() == v1::RELATION_NEEDS && cause.relation() == v1::RELATION_NEEDS &&
-        link - 1 != target) {
-      passed.push_back(cause.subject());
-      continue;
-    }
     const bool only_sends =
         link->relation() == v1::RELATION_WAITS_FOR && cause.relation() == v1::RELATION_DELIVERS_TO;
-    // A quorum needs no single member.
-    const auto has_members = [&](const std::string& name) {
-      const auto spec = design.components().find(name);
-      return spec != design.components().end() && spec->second.members_size() > 1;
-    };
-    const bool is_shared =
-        link->relation() == v1::RELATION_NEEDS &&
-        (has_members(link->subject()) || std::ranges::any_of(passed, has_members));
-    parts.push_back(fmt::format("{} {}{}",
-                                only_sends  ? "sends work to"
-                                : is_shared ? "counts on"
-                                            : relation_verb(link->relation()),
-                                component_title(design, cause.subject()),
-                                passed.empty() ? "" : " (through " + short_list(passed, 2) + ")"));
-    passed.clear();
+    const std::string_view verb = only_sends ? "" : relation_verb(link->relation());
+    text += fmt::format(" → {}{}", verb.empty() ? "" : fmt::format("({}) ", verb), cause.subject());
   }
-  return fmt::format("{} {}.", capability_title(design, end_of(chain)),
-                     fmt::join(parts, ", which "));
+  return text;
 }
 
 void word_reasons(v1::Finding& finding) {
@@ -209,12 +188,8 @@ void word_reasons(v1::Finding& finding) {
     clauses.push_back(reason.has_harm() ? fmt::format("{} ({})", reason.text(), reason.written())
                                         : reason.text());
   }
-  const std::string& chain = finding.chain_text();
-  finding.set_cause(clauses.empty() ? chain : fmt::format("{}.", fmt::join(clauses, "; ")));
-  finding.mutable_decision()->set_why(clauses.empty() || chain.empty()
-                                          ? finding.cause()
-                                          : chain.substr(0, chain.size() - 1) + "; " +
-                                                finding.cause());
+  finding.set_cause(clauses.empty() ? finding.chain_text()
+                                    : fmt::format("{}.", fmt::join(clauses, "; ")));
 }
 
 }  // namespace chokepoint::sim

@@ -21,11 +21,11 @@ struct CauseClause {
 std::vector<CauseClause> cause_clauses(const v1::Scenario& design,
                                        const std::vector<v1::Cause>& causes);
 
-// From the capability down to the first component that the failure hits: "buy needs web, which
-// waits for tips."
-std::string chain_sentence(const v1::Scenario& design, const v1::Chain& chain);
+// From the capability down to the first component that the failure hits: "buy → web → (waits for)
+// tips".
+std::string chain_text(const v1::Chain& chain);
 
-// Fills `cause` and the decision's `why` from `reasons` and `chain_text`.
+// Fills `cause` from `reasons`, or else from `chain_text`.
 void word_reasons(v1::Finding& finding);
 
 }  // namespace chokepoint::sim

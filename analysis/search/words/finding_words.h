@@ -10,10 +10,7 @@
 
 namespace chokepoint::sim {
 
-// Sets the text of the harm that these failures do.
-void describe_failure_harm(const v1::Scenario& design, const Failures& failures, v1::Harm& harm);
-
-// A further sentence, if the finding rests on an import's assumption that a system needs its only
+// A further clause, if the finding rests on an import's assumption that a system needs its only
 // database.
 std::string presumed_call_note(const DesignView& view, const v1::Finding& finding);
 

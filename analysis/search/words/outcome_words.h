@@ -1,32 +1,41 @@
 #pragma once
-// What a failure does, in one sentence. Each time belongs to one capability, and titles stand in
-// for names.
+// A failure and its harm, on one line. `default_rto` is the limit of the search for a capability
+// that states none.
 
 #include <string>
 
 #include "analysis/design/failures/failures.h"
+#include "analysis/judge/harm_words.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "chokepoint/v1/search.pb.h"
 
 namespace chokepoint::sim {
 
-// "the standby of the database hangs".
+// "the standby of db hangs".
 std::string plain_title(const v1::Scenario& design, const Failures& failures);
 
-// "If zone-a is lost, checkout stops for 31 min; browsing stops too."
-std::string summary_of(const v1::Scenario& design, const Failures& failures, const v1::Harm& harm);
-std::string summary_of(const v1::Scenario& design, const v1::Finding& finding);
+// Keeps a reference to the design.
+HarmScope scope_of_failures(const v1::Scenario& design, const Failures& failures,
+                            double default_rto);
+
+// Sets the text of the harm that these failures do.
+void describe_failure_harm(const v1::Scenario& design, const Failures& failures, double default_rto,
+                           v1::Harm& harm);
+
+// "zone-a is lost: checkout down 31 min (limit 5 min); also browse".
+std::string summary_of(const v1::Scenario& design, const Failures& failures, v1::Harm harm,
+                       double default_rto);
+std::string summary_of(const v1::Scenario& design, const v1::Finding& finding, double default_rto);
 
 // The same with the harm of a run, for a finding whose own harm is calculated.
-std::string summary_of_run(const v1::Scenario& design, const v1::Finding& finding, v1::Harm played);
+std::string summary_of_run(const v1::Scenario& design, v1::Finding finding, v1::Harm played,
+                           double default_rto);
 
-// A finding has one sentence about its harm, under each key that has such a text.
+// A finding has one line about its harm, under each key that has such a text.
 void set_summary(const std::string& sentence, v1::Finding& finding);
 
-// "checkout stops for only 45 s". A fix also names the limit that is still missed, and
-// the other capabilities that still suffer.
-std::string harm_after_change(const v1::Scenario& design, const v1::Finding& finding,
-                              const v1::Harm& before, const v1::Harm& after,
-                              const std::string& leading, bool is_fix);
+// "checkout down 45 s (limit 5 min)": first the `leading` capability, and then what else is left.
+std::string harm_after_change(const HarmScope& scope, const v1::Harm& before, v1::Harm after,
+                              const std::string& leading);
 
 }  // namespace chokepoint::sim

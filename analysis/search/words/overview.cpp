@@ -4,9 +4,8 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
-#include <set>
+#include <iterator>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,33 +15,12 @@
 #include "analysis/judge/harm.h"
 #include "analysis/judge/record/reading.h"
 #include "analysis/judge/record/thresholds.h"
-#include "analysis/play/words/titles.h"
 #include "analysis/search/review/identity.h"
 #include "analysis/search/review/listing.h"
 #include "analysis/search/words/theft_words.h"
 
 namespace chokepoint::sim {
 namespace {
-
-struct PassedWords {
-  std::string_view event;
-  std::string_view words;
-};
-
-// The load has a sentence of its own.
-constexpr auto kPassedWords = std::to_array<PassedWords>({
-    {events::kMachine, "the crash of one server"},
-    {events::kDrain, "draining nodes"},
-    {events::kZone, "losing one zone"},
-    {events::kRegion, "losing one region"},
-    {events::kNetwork, "one place that hangs or is cut off"},
-    {events::kGray, "errors or short delays that pass the health checks"},
-    {events::kDependency, "one failing dependency"},
-    {events::kRelease, "a release"},
-    {events::kData, "destroyed data"},
-    {events::kExploit, "an exploit"},
-    {events::kFault, "the file's other faults"},
-});
 
 // Later findings may be missing, or may turn out to be real.
 bool is_count_open(const v1::SearchReport& report) {
@@ -83,73 +61,28 @@ std::string overview_method(const v1::SearchReport& report, const FindingList& l
   };
   const bool has_users =
       std::ranges::count(report.candidates(), kinds::kSurge, &v1::Candidate::kind) > 0;
-  return fmt::format("Each failure lasts {}{}{}{}{}.", findings::length_of(kFailureLasts),
+  return fmt::format("Each failure lasts {}{}{}{}{}", findings::length_of(kFailureLasts),
                      std::ranges::any_of(listed, is_permanent) ? " or until recovery" : "",
                      std::ranges::any_of(listed, is_written) ? ", or as the file says" : "",
                      std::ranges::any_of(listed, has_own_length) ? ", unless stated" : "",
                      has_users ? ", at peak load" : "");
 }
 
-void add_passed(const v1::SearchReport& report, v1::Overview& overview) {
-  std::vector<std::string> passed;
-  for (const v1::EventVerdict& row : report.events()) {
-    if (row.answer() != v1::ANSWER_HOLDS || row.is_inherent() ||
-        row.game_day().observed() == v1::ANSWER_FAILS)
-      continue;
-    const auto* words = std::ranges::find(kPassedWords, row.event(), &PassedWords::event);
-    if (row.has_theft()) {
-      passed.push_back(row.title() + ", which " + row.outcome());
-    } else if (words != kPassedWords.end()) {
-      passed.push_back(std::string(words->words) +
-                       (row.reason().empty() ? "" : ", except those not counted"));
-    } else {
-      continue;
-    }
-    if (overview.conditions().empty() && !row.conditions().empty())
-      overview.set_conditions(
-          fmt::format("That assumes at least that {}.", row.conditions(0).text()));
-  }
-  if (!passed.empty()) overview.set_passed(fmt::format("{}.", fmt::join(passed, "; ")));
+void add_question(OpenQuestion one, std::vector<OpenQuestion>& open) {
+  if (!one.question.empty() && one.doubt->unknown() != v1::UNKNOWN_ENDS &&
+      std::ranges::count(open, one.question, &OpenQuestion::question) == 0)
+    open.push_back(std::move(one));
 }
 
-void add_questions(const v1::SearchReport& report, bool of_rows, v1::Overview& overview) {
-  std::set<std::string> asked;
-  const auto add = [&](const std::string& question, const v1::Doubt& doubt,
-                       const std::string& stake = "") {
-    if (!question.empty() && doubt.unknown() != v1::UNKNOWN_ENDS && asked.insert(question).second)
-      overview.add_questions(question + stake);
-  };
-  for (const v1::Finding* finding : questioned_findings(report)) {
-    add(finding->question(), finding->doubt(), " At stake: " + finding->summary());
+std::vector<OpenQuestion> questions_of_findings(const v1::SearchReport& report) {
+  std::vector<OpenQuestion> open;
+  FindingList findings = questioned_findings(report);
+  std::ranges::copy(numbered_findings(report), std::back_inserter(findings));
+  for (const v1::Finding* one : findings) {
+    if (!one->is_inherent())
+      add_question({one->question(), one->summary(), &one->doubt(), &one->location()}, open);
   }
-  for (const v1::Finding* finding : numbered_findings(report)) {
-    if (!finding->is_inherent()) add(finding->question(), finding->doubt());
-  }
-  for (const v1::EventVerdict& row : report.events()) {
-    if (of_rows && row.answer() == v1::ANSWER_UNKNOWN && !row.is_inherent())
-      add(row.reason(), row.doubt());
-  }
-}
-
-std::string not_ranked_text(const v1::SearchReport& report) {
-  std::vector<std::string> names;
-  for (const v1::Finding& finding : report.findings()) {
-    if (!finding.is_inherent() || finding.has_theft() || finding.failures().empty()) continue;
-    const v1::Candidate& failure = finding.failures(0);
-    const auto is_ranked = [&](const v1::Finding& one) {
-      return one.kind() == weaknesses::kComponent && one.subject() == failure.name();
-    };
-    const auto is_its_member = [&](const v1::Finding& one) {
-      return !one.is_inherent() && !one.failures().empty() &&
-             one.failures(0).kind() == kinds::kMember &&
-             one.failures(0).name().starts_with(failure.name() + "/");
-    };
-    if (std::ranges::any_of(report.findings(), is_its_member)) continue;
-    if (failure.kind() == kinds::kComponent || std::ranges::none_of(report.findings(), is_ranked))
-      names.push_back(failure.name());
-  }
-  if (names.empty()) return "";
-  return fmt::format("the complete loss of {}, which would hurt any design.", any_of_list(names));
+  return open;
 }
 
 void add_unjudged_parts(v1::SearchReport& report) {
@@ -170,21 +103,29 @@ bool has_tested_change(const v1::Finding& finding) {
          std::ranges::any_of(finding.reasons(), &v1::Reason::has_harm);
 }
 
-int most_questions_shown(const v1::Overview& overview) {
-  constexpr int kWithoutFindings = 5;
-  constexpr int kWithFindings = 3;  // in all
-  return overview.listed().empty() ? kWithoutFindings : kWithFindings - overview.listed_size();
-}
-
 bool shows_questions_of_rows(const v1::SearchReport& report) {
-  v1::Overview of_findings;
-  add_questions(report, false, of_findings);
-  return of_findings.questions_size() < most_questions_shown(report.overview());
+  constexpr std::ptrdiff_t kWithoutFindings = 5;
+  constexpr std::ptrdiff_t kWithFindings = 3;  // in all
+  const int listed = report.overview().listed_size();
+  return std::ssize(questions_of_findings(report)) <
+         (listed == 0 ? kWithoutFindings : kWithFindings - listed);
 }
 
+std::vector<OpenQuestion> open_questions(const v1::SearchReport& report) {
+  std::vector<OpenQuestion> open = questions_of_findings(report);
+  if (!shows_questions_of_rows(report)) return open;
+  for (const v1::EventVerdict& row : report.events()) {
+    if (row.answer() == v1::ANSWER_UNKNOWN && !row.is_inherent())
+      add_question({row.reason(), row.title(), &row.doubt(), &row.location()}, open);
+  }
+  return open;
+}
+
+// The load has a line of its own.
 bool is_passed(const v1::EventVerdict& row) {
-  return row.answer() == v1::ANSWER_HOLDS && !row.is_inherent() &&
-         std::ranges::count(kPassedWords, row.event(), &PassedWords::event) > 0;
+  return row.answer() == v1::ANSWER_HOLDS && !row.is_inherent() && !row.has_theft() &&
+         row.event() != events::kNothing && row.event() != events::kTraffic &&
+         row.event() != events::kTheft;
 }
 
 void point_rows_to_findings(v1::SearchReport& report) {
@@ -215,7 +156,7 @@ void add_overview(v1::SearchReport& report) {
   for (auto* findings : {report.mutable_findings(), report.mutable_unconfirmed()}) {
     for (v1::Finding& finding : *findings) {
       if (finding.summary().empty())
-        finding.set_summary(finding.title() + ". " + finding.harm().text());
+        finding.set_summary(finding.title() + ": " + finding.harm().text());
     }
   }
   add_unjudged_parts(report);
@@ -234,9 +175,6 @@ void add_overview(v1::SearchReport& report) {
     overview.set_explained((tested == listed.end() ? listed.front() : *tested)->id());
   }
   overview.set_method(overview_method(report, listed));
-  add_passed(report, overview);
-  add_questions(report, true, overview);
-  overview.set_not_ranked(not_ranked_text(report));
   *report.mutable_overview() = std::move(overview);
 }
 

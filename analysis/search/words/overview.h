@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "chokepoint/v1/search.pb.h"
 
@@ -11,8 +12,16 @@ namespace chokepoint::sim {
 // A run has confirmed a line as its cause, or a fix.
 bool has_tested_change(const v1::Finding& finding);
 
-// The first screen has room for so many. A full list of findings leaves them to --all.
-int most_questions_shown(const v1::Overview& overview);
+// Something that the design does not state, and that could hide a weakness.
+struct OpenQuestion {
+  std::string question;
+  std::string stake;  // the failure, with its harm if that is known
+  const v1::Doubt* doubt;
+  const v1::Origin* location;
+};
+
+// The most important comes first. They point into the report.
+std::vector<OpenQuestion> open_questions(const v1::SearchReport& report);
 
 // The questions of the findings leave room for those of the rows.
 bool shows_questions_of_rows(const v1::SearchReport& report);

@@ -94,18 +94,6 @@ std::string monthly_cost_text(const FixCost& cost) {
   return cost_sentences(cost, std::ceil(cost.per_year / kMonths), "month", cost.per_year > 0);
 }
 
-std::string prices_text(const std::vector<DesignPrice>& prices) {
-  if (std::ranges::none_of(prices, [](const DesignPrice& one) { return one.per_year.has_value(); }))
-    return "";
-  std::vector<std::string> parts;
-  parts.reserve(prices.size());
-  for (const DesignPrice& one : prices) {
-    parts.push_back(one.design + " " +
-                    (one.per_year ? readable_money(*one.per_year, one.currency) : "not stated"));
-  }
-  return fmt::format("Price a year: {}.", fmt::join(parts, "; "));
-}
-
 std::string remedy_sentence(const v1::Remedy& remedy) {
   if (remedy.source_text().empty()) return remedy.text();
   return fmt::format("{} In your files: {}", remedy.text(), remedy.source_text());
@@ -141,24 +129,22 @@ std::string remedies_text(const v1::Fix& fix) {
   return fmt::format("{}", fmt::join(sentences, " "));
 }
 
-std::string after_fix_text(const v1::Scenario& design, const v1::Finding& finding,
-                           const v1::FixOutcome& outcome, const std::string& leading,
-                           const FixLimits& limits) {
-  std::string text =
-      harm_after_change(design, finding, outcome.before(), outcome.after(), leading, true);
-  if (!limits.played.empty()) text = fmt::format("if {}, {}", limits.played, text);
-  text += limits.omits_latency ? " (without the delay between regions)." : ".";
-  if (limits.uncured.empty()) return text;
-  return fmt::format("{} The fix is not enough if {}.", text, title_of(design, limits.uncured));
+std::string after_fix_text(const HarmScope& scope, const v1::FixOutcome& outcome,
+                           const std::string& leading, const FixLimits& limits) {
+  std::string text = fmt::format(
+      "{}: {}", answer_word(is_harmful(outcome.after()) ? v1::ANSWER_FAILS : v1::ANSWER_HOLDS),
+      harm_after_change(scope, outcome.before(), outcome.after(), leading));
+  if (!limits.played.empty()) text += "; played: " + limits.played;
+  if (limits.omits_latency) text += "; delay between regions not counted";
+  if (!limits.uncured.empty()) text += "; still FAILS: " + title_of(scope.design, limits.uncured);
+  return text;
 }
 
 std::string theft_after_fix_text(const std::string& vault, const std::optional<v1::Theft>& theft) {
-  if (!theft) return fmt::format("No known set of compromises takes the funds of {}.", vault);
+  if (!theft) return "no known theft from " + vault;
   const std::string notice =
-      theft->notice_s() > 0
-          ? fmt::format(", and gives a warning of {}", findings::length_of(theft->notice_s()))
-          : "";
-  return fmt::format("a theft from {} needs {} compromised {}{}.", vault, theft->compromises(),
+      theft->notice_s() > 0 ? ", with a notice of " + findings::length_of(theft->notice_s()) : "";
+  return fmt::format("a theft from {} needs {} compromised {}{}", vault, theft->compromises(),
                      findings::agreeing("[party|parties]", theft->compromises()), notice);
 }
 

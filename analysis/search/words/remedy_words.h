@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "analysis/design/failures/failures.h"
+#include "analysis/judge/harm_words.h"
 #include "chokepoint/v1/scenario.pb.h"
 #include "chokepoint/v1/search.pb.h"
 
@@ -32,15 +33,6 @@ std::string yearly_cost_text(const FixCost& cost);
 // "It adds 2 replicas, for about 250 USD a month." Empty if it adds nothing.
 std::string monthly_cost_text(const FixCost& cost);
 
-struct DesignPrice {
-  std::string design;
-  std::optional<double> per_year;
-  std::string currency;
-};
-
-// "Price a year: base 16,000 EUR; standby 28,000 EUR." Empty if no design states one.
-std::string prices_text(const std::vector<DesignPrice>& prices);
-
 // The remedy, followed by its form in the user's own files.
 std::string remedy_sentence(const v1::Remedy& remedy);
 
@@ -55,9 +47,8 @@ struct FixLimits {
 };
 
 // What is left of the harm, first for the `leading` capability.
-std::string after_fix_text(const v1::Scenario& design, const v1::Finding& finding,
-                           const v1::FixOutcome& outcome, const std::string& leading,
-                           const FixLimits& limits);
+std::string after_fix_text(const HarmScope& scope, const v1::FixOutcome& outcome,
+                           const std::string& leading, const FixLimits& limits);
 
 // `theft` is the smallest one that is left.
 std::string theft_after_fix_text(const std::string& vault, const std::optional<v1::Theft>& theft);

@@ -44,7 +44,7 @@ Errors search_for_faults(const ScenarioSource& source, const controller::PlanReq
                          std::map<std::string, v1::Fault>& faults) {
   const Selection selection{.variant = request.variant, .overrides = request.overrides};
   const Result<sim::ChosenFinding> chosen =
-      announce_finding(source, selection, request.seed, request.finding, io);
+      chosen_failures(source, selection, request.seed, {}, request.finding, io);
   if (!chosen) return {chosen.error()};
   if (!chosen->script_warning.empty()) spdlog::warn("{}", chosen->script_warning);
   const sim::Failures& failures = chosen->failures;

@@ -7,7 +7,6 @@
 
 #include "base/atomic_file.h"
 #include "cli/commands/bad_days.h"
-#include "cli/commands/fault_flag.h"
 #include "cli/commands/playing.h"
 #include "cli/files/output_guard.h"
 #include "cli/gameday/commands/gameday.h"
@@ -86,7 +85,7 @@ Status resolve_fault_flag(GameDayPlanArguments& arguments, const Io& io) {
   request.variant = source.full_name(request.variant);
   const LoadResult loaded = source.load({request.variant, request.overrides});
   if (!loaded.errors.empty()) return Ok{};  // the planner reports them
-  Result<NamedEvents> events = events_named(request.faults, loaded.scenario, io);
+  Result<sim::NamedEvents> events = events_named(request.faults, loaded.scenario, io);
   if (!events) return events.error();
   if (events->has_only_faults()) return Ok{};
   if (request.faults.size() == 1 && events->failures.size() > events->lost.size())
@@ -96,7 +95,7 @@ Status resolve_fault_flag(GameDayPlanArguments& arguments, const Io& io) {
     return Error{
         .message = "a game day plays faults, lost places or components, one bad day or one finding",
         .hint = "write what you want to inject under 'faults' of the scenario"};
-  add_faults_for_lost(*events, kUsualLoss, request.faults, request.overrides);
+  sim::add_faults_for_lost(*events, kUsualLoss, request.faults, request.overrides);
   if (!events->finding.empty()) request.finding = events->finding;
   arguments.day = events->day;
   arguments.against = events->against;

@@ -8,8 +8,8 @@
 #include <tuple>
 
 #include "cli/gameday/render/baseline.h"
-#include "cli/gameday/render/briefing.h"
 #include "cli/render/bands.h"
+#include "cli/render/briefing.h"
 #include "cli/render/reading.h"
 #include "cli/render/table.h"
 #include "gameday/plan/service/bands.h"

@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "cli/gameday/render/briefing.h"
 #include "cli/gameday/render/down_lanes.h"
 #include "cli/gameday/render/observed.h"
+#include "cli/render/briefing.h"
 #include "gameday/plan/phrases.h"
 #include "gameday/verdict/words/result_briefing.h"
 

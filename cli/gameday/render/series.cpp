@@ -7,12 +7,11 @@
 #include <map>
 #include <vector>
 
+#include "analysis/briefing/days.h"
 #include "analysis/compare/days/design_table.h"
 #include "analysis/compare/days/series_table.h"
 #include "analysis/judge/record/reading.h"
 #include "base/escape.h"
-#include "cli/render/design_table.h"
-#include "cli/render/finding_text.h"
 #include "cli/render/table.h"
 
 namespace chokepoint::cli {
@@ -22,7 +21,7 @@ std::string words_of_cell(const v1::TableDay& day, int column) {
   if (column < 0) return "-";
   v1::TableCell cell = day.cells(column);
   cell.clear_note();
-  return status_and_harm(cell);
+  return briefing::cell_item(cell).text();
 }
 
 }  // namespace

@@ -159,11 +159,11 @@ TEST(LedgerLaws, TwoSeedsDifferOnlyByNoise) {
 
 TEST(Ledger, RareErrorsAddUpAgainstTheRto) {
   LedgerShop shop{.fault = "failing: db, share: 0.5%", .lasts_s = 86400};
-  EXPECT_THAT(shop.judged().reason(), HasSubstr("by the number of failed requests"));
+  EXPECT_THAT(shop.judged().reason(), HasSubstr("errors = 7 min"));
   shop.lasts_s = 7200;
   EXPECT_EQ(shop.judged().answer(), v1::ANSWER_HOLDS) << "36 s";
   shop.lasts_s = 0;
-  EXPECT_THAT(shop.judged().reason(), HasSubstr("without a repair")) << "7 min in a day";
+  EXPECT_THAT(shop.judged().reason(), HasSubstr("errors (limit 0.2%)")) << "7 min in a day";
   shop.more = "  blip: {at: 15min, for: 20s, failing: web}";
   EXPECT_EQ(shop.judged().answer(), v1::ANSWER_FAILS) << "a short outage hides nothing";
   shop.slo = "rto: 1h";
@@ -201,7 +201,7 @@ TEST(Ledger, SkippedTimeCountsRareErrorsInFull) {
 TEST(Ledger, ATimeoutIsSlowAndAnErrorAtOnceIsNot) {
   LedgerShop shop{.fault = "slow: db/0, by: 5s", .slo = "rto: 1h, p95: 300ms", .db = "replicas: 8"};
   const v1::Judgement timeouts = shop.judged();
-  EXPECT_EQ(timeouts.reason(), "It misses the p95 of buy (300 ms).");
+  EXPECT_EQ(timeouts.reason(), "buy p95 2 s (limit 300 ms).");
   EXPECT_NEAR(timeouts.harm().capabilities(0).p95_s(), 2, .1);
   shop.more = "  errors: {at: 5min, for: 30min, failing: web, share: 70%}";
   EXPECT_EQ(shop.judged().answer(), v1::ANSWER_FAILS) << "quick errors are not fast answers";
@@ -239,7 +239,7 @@ TEST(Ledger, UsersWhoLeaveDoNotEndTheOutage) {
   EXPECT_THAT(account_in(back).lost_s(), testing::AllOf(Ge(885), Le(960)))
       << "they return within a minute";
   shop.users = "elsewhere: {share: 10%, after: 1min, for_good: true}";
-  EXPECT_THAT(shop.judged().reason(), HasSubstr("Users leave for good"));
+  EXPECT_THAT(shop.judged().reason(), HasSubstr("users leave for good"));
 }
 
 TEST(Ledger, ASurgeLosesItsShareOfItsTimeInARunOfAnyLength) {

@@ -53,14 +53,14 @@ constexpr const char* kRestore =
 TEST(Objectives, AStatedRtoReplacesTheDefaultInBothDirections) {
   EXPECT_FALSE(is_harmful(harm_of_losing_a(store(failing_over_in("40s"), ""))));
   EXPECT_THAT(harm_of_losing_a(store(failing_over_in("40s"), "rto: 30s")).text(),
-              HasSubstr("(rto 30 s)"));
+              HasSubstr("(limit 30 s)"));
   EXPECT_TRUE(is_harmful(harm_of_losing_a(store(failing_over_in("5min"), ""))));
   EXPECT_FALSE(is_harmful(harm_of_losing_a(store(failing_over_in("5min"), "rto: 10min"))));
 }
 
 TEST(Objectives, AnRtoLongerThanTheExperimentExcusesNothingThatStaysDown) {
   const v1::Harm harm = harm_of_losing_a(store("", "rto: 8h"));
-  EXPECT_EQ(harm.text(), "Stops buy until it is repaired.");
+  EXPECT_EQ(harm.text(), "buy down until repaired (limit 8 h)");
   EXPECT_TRUE(harm.capabilities(0).until_repaired());
 }
 
@@ -68,7 +68,7 @@ TEST(Objectives, ErrorsThatGoOnBreakEveryRto) {
   const v1::Scenario design =
       store("", "rto: 8h", "faults: {flaky: {every: 1y, failing: db, share: 25%}}");
   EXPECT_THAT(try_failures(design, {{candidate(kinds::kFault, "flaky")}})->front().text(),
-              testing::MatchesRegex("2[4-6]% of buy requests fail until it is repaired."));
+              testing::MatchesRegex("buy 2[4-6]% errors .limit 1%."));
 }
 
 TEST(Objectives, ALostPlaceStaysLostUntilTheRunbookEnds) {
@@ -90,8 +90,9 @@ TEST(Objectives, ASlowTakeoverIsAwaitedToo) {
 
 TEST(Objectives, OneThatIsMissedWithoutAFailureIsTheFirstFinding) {
   const v1::SearchReport report = *search(store("takes: 300ms", "p95: 200ms"), kSingles);
-  EXPECT_EQ(report.findings(0).title(), "buy misses its p95 of 200 ms even when nothing fails");
-  EXPECT_EQ(report.findings(0).cause(), "buy needs db.");
+  EXPECT_EQ(report.findings(0).title(), "a limit is missed without any fault");
+  EXPECT_THAT(report.findings(0).summary(), testing::MatchesRegex("nothing fails: buy p95 .* .limit 200 ms."));
+  EXPECT_EQ(report.findings(0).cause(), "buy → db");
   EXPECT_NE(search(store("takes: 300ms", "p95: 2s"), kSingles)->findings(0).id(), "nothing");
 }
 

@@ -72,7 +72,7 @@ TEST(WaitingWork, BlamesTheWorkerAndNotAnOptionalSender) {
 TEST(WaitingWork, IsNotHiddenByAShortOutage) {
   const v1::Finding finding = lost_zone_of(
       with_worker("jobs, db", "worker", "  db: {in: r/a, standby: {in: r/b, takes: 2min}}\n"));
-  EXPECT_THAT(finding.harm().text(), AllOf(HasSubstr("buy stops for 2 min"), HasSubstr("in jobs")));
+  EXPECT_THAT(finding.harm().text(), AllOf(HasSubstr("buy down 2 min"), HasSubstr("in jobs until repaired")));
   EXPECT_THAT(finding.weak_points(), testing::IsSupersetOf({"db", "worker"}));
 }
 

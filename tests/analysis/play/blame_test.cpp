@@ -72,9 +72,9 @@ TEST(Blame, ALongRtoDoesNotExcuseAWithin) {
         "faults: {f: {at: 2min, for: 40min, down: worker}}\n");
   };
   EXPECT_THAT(verdict_with("jobs: {within: 5min}", "web").reason(),
-              HasSubstr("within of jobs (5 min)"));
+              HasSubstr("in jobs (limit 5 min)"));
   EXPECT_THAT(verdict_with("jobs", "web, jobs: {within: 5min}").reason(),
-              HasSubstr("within of jobs (5 min)"));
+              HasSubstr("in jobs (limit 5 min)"));
   EXPECT_EQ(verdict_with("jobs: {within: 2h}", "web").answer(), v1::ANSWER_HOLDS);
 }
 

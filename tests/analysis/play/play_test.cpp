@@ -62,7 +62,7 @@ TEST(Play, SlowAnswersAtRestExcuseOnlyThatMuch) {
         delay + "}}");
   };
   EXPECT_EQ(slowed_by("5ms").answer(), v1::ANSWER_HOLDS);
-  EXPECT_THAT(slowed_by("5ms").reason(), HasSubstr("Even without a fault"));
+  EXPECT_THAT(slowed_by("5ms").reason(), HasSubstr("Without any fault"));
   EXPECT_EQ(slowed_by("1s").answer(), v1::ANSWER_FAILS);
 }
 

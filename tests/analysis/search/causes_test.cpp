@@ -33,7 +33,7 @@ TEST(Causes, AreOnlyTheChainWhereTheStructureHasNoFlaw) {
   const std::vector<std::string> causes = causes_of(
       "web: {in: [zone-a, zone-b], needs: dns}, dns: {one_of: [east, west], ttl: 5min}, "
       "east: {type: external}, west: {type: external}");
-  EXPECT_THAT(causes, testing::Contains("api needs dns (through web), which routes to east."));
+  EXPECT_THAT(causes, testing::Contains("api → web → dns → east"));
 }
 
 }  // namespace

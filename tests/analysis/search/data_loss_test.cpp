@@ -90,10 +90,10 @@ TEST(DataLoss, HoldsWhereBackupAndRestoreMeetTheObjectives) {
 TEST(DataLoss, FailsOnlyOnStatedFacts) {
   const std::vector<std::pair<v1::Scenario, std::string>> cases = {
       {store_design("backup: 24h", "rpo: 1h"), "down until"},
-      {store_design("no_backup: true", "rpo: 1h"), "loses all data"},
-      {store_design("no_backup: true", "rto: 8h", kRestoreTeam), "loses all data"},
-      {store_design("backup: 1h", "", kRestoreTeam), "default rto"},
-      {store_design("", "rto: 1h", kRestoreTeam), "back in 4"}};
+      {store_design("no_backup: true", "rpo: 1h"), "all data lost"},
+      {store_design("no_backup: true", "rto: 8h", kRestoreTeam), "all data lost"},
+      {store_design("backup: 1h", "", kRestoreTeam), "default limit 1 min"},
+      {store_design("", "rto: 1h", kRestoreTeam), "down 4 h"}};
   for (const auto& [design, outcome] : cases) {
     const v1::EventVerdict row = row_for(review_of(design));
     EXPECT_EQ(row.answer(), v1::ANSWER_FAILS) << outcome;
@@ -108,7 +108,7 @@ TEST(DataLoss, RunsSayThatAllDataIsGoneEvenIfTheServiceComesBack) {
   EXPECT_THAT(findings::assess(record).headline().text(), HasSubstr("All data of db is lost"));
   const v1::Judgement judgement = judgement_of(design, record, {});
   EXPECT_EQ(judgement.answer(), v1::ANSWER_FAILS);
-  EXPECT_EQ(judgement.reason(), "It loses all data.");
+  EXPECT_EQ(judgement.reason(), "all data lost.");
 }
 
 TEST(DataLoss, AsksForWhatIsNotStated) {

@@ -150,7 +150,7 @@ TEST(EventTable, RanksACoordinationServiceThatOthersShare) {
       review_of(three_zones("web: {in: eu, needs: [api, consul]}, api: {in: eu, needs: consul}, "
                             "consul: {in: eu, replicas: 3, quorum: majority}"));
   EXPECT_EQ(report.findings(0).id(), "shared:consul");
-  EXPECT_THAT(row(report, "dependency"), Fails("buy needs consul"));
+  EXPECT_THAT(row(report, "dependency"), Fails("api → consul"));
 }
 
 TEST(EventTable, ShowsCachesThatHangAlikeAsOneCause) {
@@ -181,7 +181,7 @@ TEST(EventTable, RanksAProvidersRouterAndEndlessWaits) {
   EXPECT_THAT(row(review_of(three_zones(
                       "web: {in: eu, threads: 40, timeout: 24h, needs: api}, api: {in: eu}")),
                   "dependency"),
-              Fails("buy needs api"));
+              Fails("buy → web → api"));
 }
 
 TEST(EventTable, AsksAboutACacheInsteadOfBlamingItsDefaults) {

@@ -4,10 +4,10 @@
 #include <regex>
 #include <sstream>
 
-#include "cli/gameday/render/briefing.h"
 #include "cli/gameday/render/gameday_plan.h"
 #include "cli/gameday/render/gameday_result.h"
 #include "cli/gameday/render/gameday_status.h"
+#include "cli/render/briefing.h"
 #include "gameday/plan/faults/actions.h"
 #include "gameday/verdict/comparison.h"
 #include "scenarios/upgrade/results/release_steps.h"

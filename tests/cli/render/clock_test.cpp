@@ -1,5 +1,3 @@
-#include "cli/render/clock.h"
-
 #include <gtest/gtest.h>
 
 #include "cli/render/axis.h"

@@ -43,7 +43,7 @@ TEST(FindingsMarkdown, OpensWithTheTableBesideThatOfTheBaseline) {
   now.set_reason("a|b or @c|d?");
   EXPECT_THAT(findings_markdown(reports),
               HasSubstr("| event | baseline | now | why |\n|---|---|---|---|\n"
-                        "| a zone is lost | holds | **unknown** | a\\|b or `@c\\|d?` |\n"));
+                        "| a zone is lost | holds | unknown | a\\|b or `@c\\|d?` |\n"));
 }
 
 TEST(FindingsMarkdown, SharesOneCommentAmongAllVariants) {

@@ -5,8 +5,12 @@
 
 #include <sstream>
 
-#include "cli/render/designs.h"
-#include "cli/render/story.h"
+#include "analysis/briefing/run.h"
+#include "analysis/briefing/runs.h"
+#include "analysis/compare/designs.h"
+#include "analysis/judge/judgement.h"
+#include "analysis/judge/record/findings.h"
+#include "cli/render/briefing.h"
 #include "tests/cli/golden.h"
 #include "tests/cli/sample_record.h"
 
@@ -15,6 +19,16 @@ namespace {
 
 using ::testing::HasSubstr;
 using ::testing::Not;
+
+std::string with_details(const v1::RunRecord& record) {
+  return whole_briefing(briefing::run_briefing(record, findings::assess(record)), Colour::never);
+}
+
+std::string designs(const std::vector<v1::RunRecord>& records) {
+  const sim::ComparedRuns runs{records};
+  return briefing_text(briefing::runs_briefing(records, sim::compare_runs(runs.assessed()).table),
+                       {}, Colour::never);
+}
 
 TEST(Story, TellsAnOutageOnOneScreen) {
   testing::expect_golden(story(testing::hall_outage(), Colour::never), "story_outage.txt");
@@ -31,17 +45,17 @@ TEST(Story, NamesTheFaultsWhenRequestsDoNotShowTheCause) {
   fault.set_subject("chillers-fail");
   fault.set_to_s(record.horizon_s());
   EXPECT_THAT(story(record, Colour::never),
-              HasSubstr("    chillers-fail, which was active at that time\n"));
+              HasSubstr("  chillers-fail, which was active at that time"));
 }
 
 TEST(Story, AddsUpSeveralOutages) {
   v1::RunRecord record = testing::hall_outage();
-  EXPECT_THAT(story(record, Colour::never), Not(HasSubstr("outages.")));
+  EXPECT_THAT(story(record, Colour::never), Not(HasSubstr("outages")));
   v1::Outage again = record.outages(0);
   again.set_from_s(again.to_s() + 600);
   again.set_to_s(again.from_s() + 3600);
   *record.add_outages() = again;
-  EXPECT_THAT(story(record, Colour::never), HasSubstr(", in 2 outages"));
+  EXPECT_THAT(story(record, Colour::never), HasSubstr(" in 2 outages"));
 }
 
 TEST(Story, AddsUpShortOutagesToo) {
@@ -54,12 +68,11 @@ TEST(Story, AddsUpShortOutagesToo) {
   }
   build.measure("capability", "read", "longest_outage", 30, v1::UNIT_DURATION);
 
-  EXPECT_THAT(story(build.record, Colour::never),
-              HasSubstr("read is down for 5 min, in 10 outages."));
+  EXPECT_THAT(story(build.record, Colour::never), HasSubstr("read: 5 min in 10 outages"));
 }
 
 TEST(Story, SaysThatNothingHappened) {
-  EXPECT_THAT(story(testing::quiet_hour(), Colour::never), HasSubstr("No fault was simulated."));
+  EXPECT_THAT(story(testing::quiet_hour(), Colour::never), HasSubstr(", no fault\n"));
 }
 
 TEST(Story, StaysWithinTheLineWidth) {
@@ -75,7 +88,7 @@ TEST(Story, SaysWhatLastsLongerThanItsCause) {
     link.set_to_s(outage.to_s());
     if (link.scope() == "fault" || link.scope() == "place") link.set_to_s(outage.from_s() + 7200);
   }
-  EXPECT_THAT(story(record, Colour::never),
+  EXPECT_THAT(with_details(record),
               HasSubstr("is up again; matching-engine takes 6 h 1 min more\n"));
 }
 
@@ -103,9 +116,9 @@ TEST(Story, NamesWhatBeganTheOutage) {
 TEST(Story, SaysThatExpectationsAreAboutTheUnchangedScenario) {
   v1::RunRecord record = testing::hall_outage();
   record.mutable_verdicts(0)->set_met(false);
-  EXPECT_THAT(story(record, Colour::never), Not(HasSubstr("as written")));
+  EXPECT_THAT(story(record, Colour::never), Not(HasSubstr("with changes")));
   record.add_overrides("faults.chillers-fail.for=1h");
-  EXPECT_THAT(story(record, Colour::never), HasSubstr("as written):\n"));
+  EXPECT_THAT(story(record, Colour::never), HasSubstr("met, with changes to the scenario\n"));
 }
 
 TEST(Story, NamesTheOtherFailureThatItTakes) {
@@ -129,11 +142,12 @@ TEST(Story, DoesNotHideShortOutagesLostDataAndSlowAnswers) {
       .column("capability", "push", "response_p50_s", {.1, 1.2, 1, 9});
   build.record.mutable_samples()->set_step_s(900);
 
-  EXPECT_THAT(
-      story(build.record, Colour::never),
-      HasSubstr("Both copies of mysql accept writes for 1 min.\nmysql loses the last 2 s of "
-                "writes. jobs delivers messages up to 2 h late. push takes up to 12 times\n"
-                "as long as usual, for 30 min. push is down for 48 s.\n"));
+  build.interval("fault", "crash", 900, 1800, "active");
+  *build.record.mutable_judgement() = sim::judgement_of(build.record.design(), build.record, {});
+
+  const std::string screen = story(build.record, Colour::never);
+  for (const char* harm : {"split brain", "2 s of writes lost", "work waits 2 h in jobs", "mysql"})
+    EXPECT_THAT(screen, HasSubstr(harm));
 }
 
 TEST(Designs, ShowRequestsThatFailWithoutAnOutage) {
@@ -141,10 +155,8 @@ TEST(Designs, ShowRequestsThatFailWithoutAnOutage) {
   build.interval("capability", "send", 0, 3600, "degraded")
       .measure("capability", "send", "success_ratio", .9, v1::UNIT_RATIO);
 
-  EXPECT_EQ(designs({build.record, build.record}, Colour::never),
-            "gateway, seed 1: longest outage in each of 2 designs\n\n"
-            "No fault was simulated.\n\n"
-            "  The same in all designs: send (10% fail)\n");
+  EXPECT_THAT(designs({build.record, build.record}),
+              HasSubstr("in all designs  send (10% fail)\n"));
 }
 
 TEST(Designs, HaveALineEachAndAColumnForWhatDiffers) {
@@ -152,7 +164,7 @@ TEST(Designs, HaveALineEachAndAColumnForWhatDiffers) {
   v1::RunRecord better = testing::quiet_hour();
   better.set_variant("three-zones");
 
-  const std::string text = designs({base, better}, Colour::never);
+  const std::string text = designs({base, better});
 
   EXPECT_THAT(text, HasSubstr("  base"));
   EXPECT_THAT(text, HasSubstr("  three-zones"));

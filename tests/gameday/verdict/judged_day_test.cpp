@@ -56,7 +56,7 @@ TEST(JudgedDay, HoldsOrFailsInTheWordsOfASimulatedRun) {
   const v1::Judgement failed = answer_for(plan_with_rto(kFifteenSeconds, 10), day);
 
   EXPECT_EQ(failed.answer(), v1::ANSWER_FAILS);
-  EXPECT_EQ(failed.reason(), "It misses the rto of buy (10 s).");
+  EXPECT_EQ(failed.reason(), "buy down 15 s (limit 10 s).");
   EXPECT_THAT(failed.faults(), ElementsAre("trouble"));
 }
 
@@ -72,7 +72,7 @@ TEST(JudgedDay, AppliesDefaultsWithoutChangingTheOutcome) {
   const GameDayVerdicts verdicts = judge_game_day(plan_for(kFifteenSeconds), day_with_writes(3));
 
   EXPECT_THAT(verdicts.judgement.value_or(v1::Judgement()).reason(),
-              HasSubstr("default recovery point"));
+              HasSubstr("writes lost (default limit 0 s)"));
   EXPECT_EQ(outcome_of(verdicts), v1::OUTCOME_MET);
 }
 
@@ -105,7 +105,7 @@ TEST(JudgedDay, JudgesTheRpoByTheLostWrites) {
   EXPECT_EQ(outcome(day_with_writes(5)), v1::OUTCOME_MISSED);
   EXPECT_EQ(outcome(day_with_writes(0, "status 500")), v1::OUTCOME_INCONCLUSIVE);
   EXPECT_EQ(answer_for(plan_with_rpo(true), day_with_writes(5)).reason(),
-            "It misses the rpo of buy (2 s).");
+            "2.5 s of writes lost (limit 2 s).");
 }
 
 TEST(JudgedDay, IsUnknownWhenAFaultMissedOrTestsStillWait) {

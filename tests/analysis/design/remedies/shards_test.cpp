@@ -75,8 +75,8 @@ TEST(Shards, BreakTheRtoForTheirUsersAndRankByTheirShare) {
               index == 3);
   }
   EXPECT_EQ(texts[2],
-            "buy is down for 8 h 1 min for 16.7% of the users. It misses the rto of buy (10 min) "
-            "for 16.7% of the users.");
+            "buy is down for 8 h 1 min for 16.7% of the users. buy down 8 h 1 min "
+            "for 16.7% of the users (limit 10 min).");
   EXPECT_THAT(texts[1], HasSubstr("50% of the users"));
   for (std::size_t index = 1; index < ranks.size(); ++index)
     EXPECT_LT(ranks[index], ranks[index - 1]) << index;
@@ -104,7 +104,7 @@ TEST(Shards, AreNoRedundancyInCutSets) {
 
 TEST(Shards, GetRemediesThatFit) {
   const v1::Finding zone = finding_in(cells_with(1), "place:eu/a");
-  EXPECT_THAT(zone.harm().text(), HasSubstr("buy stops for 25% of the users"));
+  EXPECT_THAT(zone.harm().text(), HasSubstr("buy down 31 min for 25% of the users"));
   EXPECT_THAT(moves_of(zone), ElementsAre("spread c1", "shard-size web"));
   EXPECT_EQ(finding_in(cells_with(2), "place:eu/a").id(), "");
 
@@ -125,7 +125,7 @@ TEST(Shards, ThatRestartInTurnAreJudgedOneByOne) {
   };
   EXPECT_EQ(release_with("3min").harm().text(), "");
   EXPECT_THAT(release_with("12min").harm().text(),
-              HasSubstr("buy stops for 5% of the users for 12 min"));
+              HasSubstr("buy down 12 min for 5% of the users"));
 }
 
 TEST(PilotLight, IsRedundancyOnlyIfSomethingStartsIt) {
@@ -145,7 +145,7 @@ TEST(PilotLight, IsRedundancyOnlyIfSomethingStartsIt) {
       "teams: {ops: {watches: {down: buy}, runbook: {start: {scale: pilot, by: 2, takes: ";
   EXPECT_EQ(finding_in(design("0", team + "1min}}}}"), "place:eu/a").id(), "");
   EXPECT_THAT(finding_in(design("0", team + "20min}}}}"), "place:eu/a").harm().text(),
-              HasSubstr("buy stops for 23 min"));
+              HasSubstr("buy down 23 min"));
 }
 
 TEST(Shards, ExplainTheirOutageAlsoAfterAShortOneOfAllUsers) {

@@ -148,27 +148,17 @@ TEST(RunFindings, NameCapabilitiesAsTheyAreWrittenAndGroupEqualOutages) {
               ElementsAre("api, pull and use-0 are down for 10 min.", "Also down: web for 5 min."));
 }
 
-TEST(MissedVerdicts, NameTheObjectiveAndNeverReadLikeItsLimit) {
+TEST(MissedVerdicts, NameTheExpectationAndNeverReadLikeItsLimit) {
   v1::Verdict verdict;
-  verdict.set_name("rto of pay");
-  verdict.set_expected("at most 10s");
   verdict.set_unit(v1::UNIT_DURATION);
   v1::RunRecord record;
-  v1::Slo& slo = *(*record.mutable_design()->mutable_capabilities())["pay"].mutable_slo();
-  slo.set_rto(10);
-  slo.set_rpo(10);
   (*record.mutable_design()->mutable_expect())["brief"].mutable_is()->mutable_most()->set_value(10);
   const auto text_for = [&](double seconds, const std::string& observed) {
     verdict.set_value(seconds);
     verdict.set_observed(observed);
-    return missed_verdict_text(verdict, record);
+    return missed_expectation(verdict, record);
   };
-  EXPECT_EQ(text_for(51.574, "51.574s"),
-            "RTO missed: pay recovers in 52 s; the objective is 10 s.");
-  EXPECT_EQ(text_for(10.2, "10.2s"), "RTO missed: pay recovers in 10.2 s; the objective is 10 s.");
-  verdict.set_name("rpo of pay");
   verdict.set_expected("no more than 10s");  // the wording decides nothing
-  EXPECT_EQ(text_for(300, "5min"), "RPO missed: pay loses 5 min of writes; the objective is 10 s.");
   verdict.set_name("brief");
   EXPECT_EQ(text_for(300, "5min"), "brief: expected no more than 10 s, observed 5 min");
   EXPECT_EQ(text_for(10.2, "10.2s"), "brief: expected no more than 10 s, observed 10.2 s");

@@ -143,7 +143,7 @@ TEST(Vendors, GetACacheWhereNoSecondProviderCanBeWritten) {
   const v1::Finding finding = finding_about(report, "keys");
   EXPECT_THAT(moves_among(finding.fix().remedies()), ElementsAre("cache keys"));
   EXPECT_THAT(finding.decision().fix(), HasSubstr("only if they can be reused"));
-  EXPECT_THAT(finding.decision().then(), HasSubstr("stops only if the failure lasts 24 h"));
+  EXPECT_THAT(finding.decision().then(), HasSubstr("use down after 24 h"));
 }
 
 TEST(Vendors, RankWithSeveralReplicasAndGetAnEqualSecondProvider) {
@@ -201,7 +201,7 @@ TEST(MovesBetweenRegions, ProveNothingAboutADelayThatIsNotSimulated) {
     return *first_findings(review_with_fixes(loader_of(text))).front();
   };
 
-  EXPECT_THAT(finding_with("1s").decision().then(), HasSubstr("without the delay"));
+  EXPECT_THAT(finding_with("1s").decision().then(), HasSubstr("delay between regions not counted"));
   const v1::Finding impatient = finding_with("50ms");
   EXPECT_THAT(impatient.fix().remedies(), IsEmpty());
   EXPECT_THAT(impatient.remedies(0).text(), HasSubstr("May each write to db wait"));
@@ -229,7 +229,7 @@ TEST(FindingFixes, SayWhichFailuresOfTheFindingTheyDoNotCure) {
   const v1::Decision& decision = first_findings(report).front()->decision();
   EXPECT_THAT(decision.fix(), HasSubstr("Run 2 replicas of api."));
   EXPECT_THAT(decision.then(),
-              HasSubstr("The fix is not enough if api returns errors or gets a bad version."));
+              HasSubstr("still FAILS: api returns errors or gets a bad version"));
 }
 
 TEST(FindingFixes, ClaimNoObjectiveThatIsMissedWithoutAFailure) {
@@ -237,7 +237,7 @@ TEST(FindingFixes, ClaimNoObjectiveThatIsMissedWithoutAFailure) {
   text.insert(text.find("rto"), "p95: 50ms, ");
 
   EXPECT_EQ(finding_about(review_with_fixes(loader_of(text)), "a").decision().then(),
-            "the failure breaks no limit of use.");
+            "holds: use up");
 }
 
 TEST(FindingFixes, NameTheReplicasThatANewZoneGets) {
@@ -260,7 +260,7 @@ TEST(FindingFixes, MoveAllPartsThatShareTheZoneAndAddTheirPrices) {
               UnorderedElementsAre("spread web", "standby db"));
   EXPECT_EQ(finding.fix().added_price(), 12000);
   EXPECT_EQ(finding.decision().cost(), "It adds 1 replica, for about 1,000 EUR a month.");
-  EXPECT_EQ(finding.decision().then(), "use stops for only 1 min 32 s.");
+  EXPECT_EQ(finding.decision().then(), "holds: use down 1 min 32 s (limit 5 min)");
 }
 
 TEST(FindingFixes, RunAControlPlaneAtTheOwnersNearestOtherSite) {

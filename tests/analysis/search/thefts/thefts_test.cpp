@@ -92,7 +92,7 @@ TEST(Thefts, ListTheLargerSetThatGivesNoNotice) {
       "10d}, quick: {quorum: 2, members: [b, c]}");
   ASSERT_EQ(report.findings_size(), 2);
   EXPECT_EQ(report.findings(0).harm().text(),
-            "If 2 members of quick are compromised, attackers take the funds of vault.");
+            "2 members of quick are compromised: attackers take the funds of vault");
   EXPECT_EQ(report.vaults(0).theft().at_most(), 1);
   EXPECT_EQ(report.vaults(0).instant_theft().at_most(), 2);
   EXPECT_FALSE(report.vaults(0).has_freeze());

@@ -1,9 +1,8 @@
-#include "cli/commands/fault_flag.h"
+#include "analysis/compare/named_events.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <filesystem>
 #include <map>
 #include <optional>
 
@@ -11,13 +10,12 @@
 #include "analysis/search/repeat/finding_choice.h"
 #include "analysis/search/repeat/named_failures.h"
 #include "base/sorted.h"
-#include "cli/commands/bad_days.h"
 #include "scenarios/model/names.h"
 #include "scenarios/model/nearest.h"
 #include "scenarios/model/quantity.h"
 #include "scenarios/text/yaml.h"
 
-namespace chokepoint::cli {
+namespace chokepoint::sim {
 namespace {
 
 std::optional<std::string> loss_of(const std::string& word, const Names& names) {
@@ -40,33 +38,29 @@ std::string unused_fault_name(std::string part, const Names& names) {
 using ListOfDay = std::map<std::string, std::string>;  // by the name of the day
 
 // A file or folder with the name of a built-in list is no error, because the user has not named it.
-Finding<ListOfDay> days_to_choose(const std::string& against, const Io& io) {
+Result<ListOfDay> days_to_choose(const std::string& against, const DaysOfList& days_of_list) {
   using Lists = std::vector<std::string>;
   ListOfDay days;
   for (const std::string& list :
        against.empty() ? Lists{"bad-days", "design-review"} : Lists{against}) {
-    const Finding<std::vector<sim::Day>> listed = days_in(list, io);
-    if (!listed && !against.empty()) return listed.errors;
-    for (const sim::Day& day : listed.value) days.try_emplace(day.spec.name(), list);
+    const Result<std::vector<Day>> listed = days_of_list(list);
+    if (!listed && !against.empty()) return listed.error();
+    if (!listed) continue;
+    for (const Day& day : *listed) days.try_emplace(day.spec.name(), list);
   }
   return days;
 }
 
 // The catalogue also finds an outage by a part of its name, which here may be a misspelt fault.
 bool is_outage(const std::string& word) {
-  const Result<v1::RealOutage> outage = sim::find_outage(word);
+  const Result<v1::RealOutage> outage = find_outage(word);
   return outage && (outage->name() == word || word.starts_with("20"));
 }
 
 }  // namespace
 
-bool is_rereadable(const std::string& file) {
-  std::error_code ignored;
-  return file != "-" && !std::filesystem::is_other(file, ignored);
-}
-
 Result<NamedEvents> events_named(const std::vector<std::string>& words, const v1::Scenario& design,
-                                 const Io& io, const std::string& against) {
+                                 const DaysOfList& days_of_list, const std::string& against) {
   const Names names(design);
   NamedEvents events;
   for (const std::string& word : words) {
@@ -82,14 +76,14 @@ Result<NamedEvents> events_named(const std::vector<std::string>& words, const v1
       continue;
     }
     const bool has_kind = word.find(':') != std::string::npos;
-    if (has_kind && word.find('+') == std::string::npos && sim::parse_failures({word})) {
+    if (has_kind && word.find('+') == std::string::npos && parse_failures({word})) {
       events.failures.push_back(word);
       continue;
     }
-    const Finding<ListOfDay> listed = days_to_choose(against, io);
-    if (!listed) return listed.errors.front();
-    const ListOfDay& days = listed.value;
-    if (has_kind || sim::finding_number_in(word)) {
+    const Result<ListOfDay> listed = days_to_choose(against, days_of_list);
+    if (!listed) return listed.error();
+    const ListOfDay& days = *listed;
+    if (has_kind || finding_number_in(word)) {
       events.finding = word;
     } else if (days.contains(word)) {
       events.day = word;
@@ -142,4 +136,4 @@ void unschedule_others(const v1::Scenario& design, const std::vector<std::string
   if (!design.expect().empty()) overrides.emplace_back("expect=null");
 }
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::sim

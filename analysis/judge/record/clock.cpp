@@ -1,4 +1,4 @@
-#include "cli/render/clock.h"
+#include "analysis/judge/record/clock.h"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 
 #include "base/instant.h"
 
-namespace chokepoint::cli {
+namespace chokepoint::findings {
 namespace {
 
 using std::chrono::milliseconds;
@@ -67,4 +67,4 @@ double Clock::seconds_into_day() const {
 
 std::string offset_of(double at_s) { return "+" + length_of(at_s); }
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::findings

@@ -1,15 +1,17 @@
 #pragma once
-// The flag --fault, which also names whatever --failure, --finding, --day and --outage do.
+// What the words of --fault name, for every command: faults, lost parts, failures, a bad day, a
+// finding or a real outage.
 
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
 
+#include "analysis/compare/days/day.h"
 #include "base/result.h"
 #include "chokepoint/v1/scenario.pb.h"
-#include "cli/terminal/io.h"
 
-namespace chokepoint::cli {
+namespace chokepoint::sim {
 
 // A day, a finding or an outage comes alone.
 struct NamedEvents {
@@ -27,12 +29,12 @@ struct NamedEvents {
   }
 };
 
-// False for standard input and pipes. Their scenario cannot be read in advance to look up names.
-bool is_rereadable(const std::string& file);
+// Reads a file of bad days, or a list of the library.
+using DaysOfList = std::function<Result<std::vector<Day>>(const std::string&)>;
 
 // The scenario's own names come first, then the days of `against` or else of the library.
 Result<NamedEvents> events_named(const std::vector<std::string>& words, const v1::Scenario& design,
-                                 const Io& io, const std::string& against = "");
+                                 const DaysOfList& days_of_list, const std::string& against = "");
 
 // Turns each lost part into a fault, for commands that play no failure of a search.
 void add_faults_for_lost(const NamedEvents& events, double seconds,
@@ -43,4 +45,4 @@ void add_faults_for_lost(const NamedEvents& events, double seconds,
 void unschedule_others(const v1::Scenario& design, const std::vector<std::string>& faults,
                        std::vector<std::string>& overrides);
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::sim

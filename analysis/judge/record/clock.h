@@ -9,7 +9,7 @@
 #include "analysis/judge/record/reading.h"
 #include "chokepoint/v1/record.pb.h"
 
-namespace chokepoint::cli {
+namespace chokepoint::findings {
 
 inline constexpr double kMinute = 60;  // seconds
 inline constexpr double kHour = 3600;
@@ -45,9 +45,7 @@ class Clock {
 // Before any instant of a run, and on another day.
 inline constexpr double kLongBefore = -86400;
 
-using findings::length_of;
-
 // A length with a plus in front: +28 min; +0 s at the start.
 std::string offset_of(double at_s);
 
-}  // namespace chokepoint::cli
+}  // namespace chokepoint::findings

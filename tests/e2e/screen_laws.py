@@ -1,0 +1,89 @@
+"""For drawn designs, every format states the same status and figures for each result."""
+import json
+import random
+import re
+import unittest
+import xml.etree.ElementTree as ElementTree
+
+from day_workspace import DayWorkspace
+
+SEEDS = range(6)
+WORDS = {"ANSWER_HOLDS": "holds", "ANSWER_FAILS": "FAILS", "ANSWER_UNKNOWN": "unknown"}
+DAYS = {"bad_days": "ours", "days": [
+    {"name": "zone", "every": "4y", "phases": [{"down": "any zone", "for": "2h"}]},
+    {"name": "errors", "every": "1y", "phases": [{"failing": "any database", "for": "20min"}]}]}
+
+
+def drawn_design(seed):
+    draw = random.Random(seed)
+    database = {"type": "database", "in": "a", "backup": "1h"}
+    if draw.random() < .6:
+        database["standby"] = {"in": "b", "takes": f"{draw.choice([20, 90, 400])}s", "behind": draw.choice(["0s", "5s"])}
+    journeys = {"buy": {"needs": "web", "value": "2USD", "slo": {"target": "99.9%", "rto": f"{draw.choice([1, 5, 45])}min"}}}
+    if draw.random() < .5:
+        journeys["read"] = {"needs": draw.choice(["web", "db"])}
+    return {"scenario": "drawn", "places": ["a", "b"], "capabilities": journeys,
+            "components": {"web": {"in": ["a", "b"], "replicas": draw.choice([2, 4]), "needs": "db"}, "db": database},
+            "users": {name + "ers": {"rate": "5/s", "uses": name} for name in journeys}}
+
+
+def flat(text):
+    """Without line breaks, and without the escapes of Markdown and SARIF."""
+    return " ".join(text.replace("\\", "").split())
+
+
+class SameWords(DayWorkspace):
+    def output(self, *words):
+        return self.chokepoint(*words).stdout
+
+    def test_a_finding_reads_the_same_in_every_format(self):
+        seen = 0
+        for seed in SEEDS:
+            self.write("design.yaml", drawn_design(seed))
+            review = json.loads(self.output("search", "design.yaml", "--json"))[0]
+            screen = self.output("search", "design.yaml")
+            self.assertLessEqual(len(screen.splitlines()), 35)
+            markdown = flat(self.output("search", "design.yaml", "--markdown", "-"))
+            sarif = json.loads(self.output("search", "design.yaml", "--sarif", "-"))["runs"][0]["results"]
+            messages = {one["partialFingerprints"]["findingId/v1"]: flat(one["message"]["text"]) for one in sarif}
+            for finding in review["findings"]:
+                if finding["id"] not in review["overview"]["listed"]:
+                    continue
+                seen += 1
+                with self.subTest(seed=seed, finding=finding["id"]):
+                    self.assertIn(f"{finding['number']}. FAILS {finding['summary']}", flat(screen))
+                    self.assertIn("FAILS: " + finding["summary"], markdown)
+                    self.assertTrue(messages[finding["id"]].startswith(finding["summary"]))
+                    replay = flat(self.output("run", "design.yaml", "--finding", finding["id"]))
+                    for figure in re.findall(r"down (?:\d+ (?:h|min|s) ?)+(?= \()", finding["summary"])[:1]:
+                        self.assertIn(figure, replay)
+        self.assertGreater(seen, len(SEEDS))
+
+    def test_a_cell_reads_the_same_in_every_format_and_in_its_own_run(self):
+        self.write("days.yaml", DAYS)
+        compare = ["compare", "design.yaml", "--against", "days.yaml"]
+        for seed in SEEDS:
+            self.write("design.yaml", drawn_design(seed))
+            table = json.loads(self.output(*compare, "--json"))
+            markdown = flat(self.output(*compare, "--markdown", "-"))
+            screen = flat(self.output(*compare, "--table"))
+            cases = {one.get("name"): one for one in ElementTree.fromstring(self.output(*compare, "--junit", "-")).iter("testcase")}
+            for day in table["days"]:
+                cell = day["cells"][0]
+                if not day["name"]:
+                    continue
+                with self.subTest(seed=seed, day=day["name"]):
+                    status = WORDS[cell["judgement"]["answer"]]
+                    run = flat(self.output("run", "design.yaml", "--against", "days.yaml", "--day", day["name"]))
+                    self.assertIn(f": {status}.", run)
+                    verdicts = [one.get("message") for one in cases[day["title"]]]
+                    self.assertEqual([one.split(":")[0].split(".")[0] for one in verdicts], [] if status == "holds" else [status])
+                    for figure in re.findall(r"down (?:\d+ (?:h|min|s) ?)+(?= \()", cell["harm_text"]):
+                        for text in [run, markdown, *verdicts]:
+                            self.assertIn(figure, text)
+                    self.assertRegex(markdown, rf"\| {day['title']}[^|]*\| {status}\b")
+                    self.assertRegex(screen, rf"{day['title']}\S* (\S+ )?{status}\b")
+
+
+if __name__ == "__main__":
+    unittest.main()
