@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "analysis/design/remedies/remedies.h"
+#include "analysis/search/review/listing.h"
 #include "analysis/search/words/remedy_words.h"
 #include "analysis/search/words/theft_words.h"
 #include "base/escape.h"
@@ -76,7 +77,8 @@ void add_remedies(const v1::Finding& finding, Section& section) {
   add_part(section, "ask", questions, untested.empty() ? 1 : 0);
 }
 
-Items other_failures(const v1::SearchReport& report, const v1::Finding& finding, const std::string& section_title) {
+Items other_failures(const v1::SearchReport& report, const v1::Finding& finding,
+                     const std::string& section_title) {
   Items others;
   if (!finding.has_theft() && !section_title.starts_with(finding.title()))
     others.push_back(detail(plain(finding.title())));
@@ -108,6 +110,9 @@ Section finding_section(const v1::SearchReport& report, const v1::Finding& findi
                                   : status(is_open ? v1::ANSWER_UNKNOWN : v1::ANSWER_FAILS);
   section.set_title(finding.summary().empty() ? finding.title() : finding.summary());
   add_change(finding, section);
+  if (const v1::Finding* lead = sim::finding_with_id(report, finding.same_cause_as());
+      lead != nullptr && lead->number() > 0)
+    add_part(section, "same cause", {plain(fmt::format("as finding {}", lead->number()))});
   const Items causes = causes_of(finding);
   const bool has_line =
       std::ranges::any_of(causes, [](const Item& one) { return !one.place().empty(); });

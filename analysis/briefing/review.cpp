@@ -98,7 +98,9 @@ Section what_holds(const v1::SearchReport& report, bool has_verdicts = true) {
   std::uint32_t untried = 0;
   for (const v1::EventVerdict& row : report.events()) untried += row.untried();
   if (report.is_unfinished())
-    add_part(section, "not tried", {doubtful(untried > 0 ? fmt::format("{} failures", untried) : "the values that are not set")});
+    add_part(section, "not tried",
+             {doubtful(untried > 0 ? fmt::format("{} failures", untried)
+                                   : "the values that are not set")});
   add_part(section, "not judged", {plain(report.overview().not_judged())});
   add_part(section, "load limit", {plain(report.overview().load())}, 0);
   return section;
@@ -264,9 +266,10 @@ v1::Briefing fix_briefing(const v1::Fix& fix) {
     set_columns(outcomes, {is_side_effect ? "side effect" : "failure", "before", "after"});
     for (const v1::FixOutcome& one : fix.outcomes()) {
       if (one.is_side_effect() != is_side_effect) continue;
-      add_row(outcomes, {plain(one.title()), plain(one.before().text()),
-                         toned(one.after().text(),
-                               is_side_effect ? v1::Briefing::TONE_BAD : v1::Briefing::TONE_GOOD)});
+      add_row(outcomes,
+              {plain(one.title()), plain(one.before().text()),
+               toned(one.after().text(), sim::is_harmful(one.after()) ? v1::Briefing::TONE_BAD
+                                                                      : v1::Briefing::TONE_GOOD)});
     }
     add_section(outcomes, briefing);
   }

@@ -46,10 +46,11 @@ class RunNarrator {
     if (is_incident_) add_section(timeline(), briefing_);
     add_section(facts(), briefing_);
     if (!is_incident_) add_section(timeline(), briefing_);
-    briefing_.add_footer(
-        judgement_.seeds() > 1
-            ? fmt::format("Figures of seed {}; {} seeds judged", record_.seed(), judgement_.seeds())
-            : fmt::format("Figures of seed {}", record_.seed()));
+    const v1::Harm& harm = judgement_.harm();
+    briefing_.add_footer(harm.has_risk() && harm.risk().seed() != record_.seed()
+                             ? fmt::format("Table of seed {}, the rest of seed {}",
+                                           harm.risk().seed(), record_.seed())
+                             : fmt::format("Figures of seed {}", record_.seed()));
     return std::move(briefing_);
   }
 
@@ -67,7 +68,8 @@ class RunNarrator {
     } else {
       briefing_.set_title(fmt::format("{}, {}", name, event_title(record_)));
     }
-    if (clock.has_date()) briefing_.add_footer(fmt::format("From {} {} UTC", clock.date(0), clock.time(0)));
+    if (clock.has_date())
+      briefing_.add_footer(fmt::format("From {} {} UTC", clock.date(0), clock.time(0)));
     if (has_verdict_) *briefing_.mutable_answer() = status(judgement_.answer());
   }
 
@@ -88,7 +90,9 @@ class RunNarrator {
         const bool is_harmed = harmed != harm.capabilities().end();
         const v1::Answer answer = one.met() ? met_answer() : v1::ANSWER_FAILS;
         if (one.name() == objective_name("p95", name) && !(is_harmed && harmed->is_too_slow())) {
-          add_check({name, "p95 " + findings::reading(one.value(), v1::UNIT_DURATION),
+          add_check({name,
+                     fmt::format("p95 {}{}", findings::reading(one.value(), v1::UNIT_DURATION),
+                                 one.met() ? "" : ", also without a fault"),
                      exact_duration(spec.slo().p95())},
                     answer, section);
         } else if (one.name() == objective_name("target", name) && !found_.has_no_fault()) {
@@ -114,11 +118,15 @@ class RunNarrator {
     set_columns(section, {"", "journey", "result", "limit"});
     const sim::HarmScope scope = sim::scope_of_run(record_.design(), record_);
     const v1::Harm& harm = judgement_.harm();
-    for (const sim::Check& check : sim::loss_checks(record_.design(), harm))
+    for (const sim::Check& check : sim::loss_checks(scope, harm))
       add_check(check, judgement_.answer(), section);
     for (const v1::CapabilityHarm& one : harm.capabilities()) {
-      for (const sim::Check& check : sim::capability_checks(scope, harm, one))
+      for (sim::Check& check : sim::capability_checks(scope, harm, one)) {
+        if (harm.has_risk())
+          check.value +=
+              fmt::format(" in {} of {} runs", harm.risk().bad_runs(), harm.risk().runs());
         add_check(check, judgement_.answer(), section);
+      }
     }
     add_objectives(section);
     for (const sim::Check& check : sim::tolerated_checks(record_, found_))
@@ -167,9 +175,7 @@ class RunNarrator {
     add_part(section, "in all", outages);
     std::set<std::string> stores(found_.without_data().begin(), found_.without_data().end());
     for (const v1::Measure& one : record_.measures()) {
-      if ((one.name() == findings::kLostWrites || one.name() == findings::kSplitBrain) &&
-          one.value() > 0)
-        stores.insert(one.subject());
+      if (one.name() == findings::kSplitBrain && one.value() > 0) stores.insert(one.subject());
     }
     add_part(section, "data of", {plain(sim::short_list({stores.begin(), stores.end()}))});
   }
@@ -222,7 +228,8 @@ class RunNarrator {
   void add_conditions(Section& section) const {
     constexpr std::ptrdiff_t kMostOpen = 3;
     const bool holds = judgement_.answer() == v1::ANSWER_HOLDS;
-    const auto open = std::ranges::count(judgement_.conditions(), false, &v1::Precondition::is_usual);
+    const auto open =
+        std::ranges::count(judgement_.conditions(), false, &v1::Precondition::is_usual);
     Items conditions;
     for (const v1::Precondition& one : judgement_.conditions()) {
       const bool is_shown = holds || (!one.is_usual() && open <= kMostOpen);
@@ -231,7 +238,11 @@ class RunNarrator {
     if (holds && !conditions.empty() && judgement_.are_conditions_partial())
       conditions.push_back(detail(dim("other assumed values were not tried")));
     const auto least = static_cast<std::uint32_t>(holds ? 1 : open);
-    add_part(section, holds ? "assumes" : open > 1 ? "holds with all of" : "holds if", conditions, least);
+    add_part(section,
+             holds      ? "assumes"
+             : open > 1 ? "holds with all of"
+                        : "holds if",
+             conditions, least);
   }
 
   void add_open_points(Section& section) const {
@@ -286,16 +297,26 @@ class RunNarrator {
     }
     set_columns(section, {">time", "event", line.capability(), "held up by"});
     const double start_s = line.phases(0).from_s();
+    // Of the moments that read as the same time, the last one gives the state.
+    const auto add = [&](double at_s, std::string event, const Item& state,
+                         const std::string& causes) {
+      const std::string time = findings::offset_of(at_s - start_s);
+      if (!section.rows().empty() && section.rows().rbegin()->cells(0).text() == time) {
+        const std::string earlier = section.rows().rbegin()->cells(1).text();
+        event = earlier + (earlier.empty() || event.empty() ? "" : " ") + event;
+        section.mutable_rows()->RemoveLast();
+      }
+      add_row(section, {dim(time), plain(event), state, plain(causes)});
+    };
     for (const v1::Phase& phase : line.phases()) {
       const Item state = phase.down_s() > phase.impaired_s() ? toned("down", v1::Briefing::TONE_BAD)
                          : phase.impaired_s() > 0            ? doubtful("degraded")
                                                              : plain("up");
-      add_row(section,
-              {dim(findings::offset_of(phase.from_s() - start_s)), plain(phase.event()), state,
-               plain(sim::short_list({phase.causes().begin(), phase.causes().end()}, 1))});
+      add(phase.from_s(), phase.event(), state,
+          sim::short_list({phase.causes().begin(), phase.causes().end()}, 1));
     }
     if (const v1::Phase& last = *line.phases().rbegin(); !last.is_lasting())
-      add_row(section, {dim(findings::offset_of(last.to_s() - start_s)), {}, plain("up"), {}});
+      add(last.to_s(), "", plain("up"), "");
     return section;
   }
 
@@ -324,7 +345,7 @@ std::string event_title(const v1::RunRecord& record) {
   const double seconds = first.to_s() - first.from_s();
   const auto spec = record.design().faults().find(first.subject());
   if (spec != record.design().faults().end() && !spec->second.has_title() && seconds > 0 &&
-      first.to_s() < record.horizon_s())
+      !spec->second.has_destroyed() && first.to_s() < record.horizon_s())
     title += " for " + length_of(seconds);
   const std::size_t more = faults.size() - 1;
   return more == 0 ? title

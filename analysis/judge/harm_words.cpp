@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 #include "analysis/judge/harm.h"
 #include "analysis/judge/judge.h"
@@ -39,6 +40,11 @@ std::string length_beside(double seconds, double limit_s) {
   return seconds > limit_s && text == length_of(limit_s) ? "just over " + text : text;
 }
 
+std::string errors_beside(double share, double limit) {
+  const std::string text = share_text(share);
+  return (text == share_text(limit) ? fmt::format("{:.3g}%", 100 * share) : text) + " errors";
+}
+
 bool is_stopped(const v1::CapabilityHarm& one) {
   return is_mostly_outage(one) && !misses_rto_by_errors(one);
 }
@@ -59,9 +65,8 @@ std::string outage_length(const HarmScope& scope, const v1::Harm& harm,
   const bool is_calculated = harm.is_estimate() || harm.is_extrapolated();
   if (one.until_repaired() || (harm.is_estimate() && has_long_outage(harm))) {
     if (harm.loses_all_data()) return "for good";
-    if (scope.is_endless || is_calculated || harm.is_failure_permanent() ||
-        one.outage_s() <= limit_s)
-      return "until repaired";
+    if (scope.is_endless || is_calculated || harm.is_failure_permanent()) return "until repaired";
+    if (one.outage_s() <= limit_s) return "as long as the failure lasts";
   }
   if (is_calculated) return "for an unmeasured time";
   const std::string length = is_lower_bound(harm, one) ? "over " + length_of(one.outage_s())
@@ -69,15 +74,17 @@ std::string outage_length(const HarmScope& scope, const v1::Harm& harm,
   // The onset is that of the longest outage, so further losses may have come before it.
   const bool is_late =
       one.onset_s() > 2 * kDefaultRto && one.lost_s() <= one.outage_s() + kDefaultRto;
-  return is_late && !scope.event_s ? fmt::format("{}, starting after {}", length, length_of(one.onset_s()))
-                                   : length;
+  return is_late && !scope.event_s
+             ? fmt::format("{}, starting after {}", length, length_of(one.onset_s()))
+             : length;
 }
 
 Check calm_check(const HarmScope& scope, const v1::CapabilityHarm& one) {
   const double target = objectives_named(scope.design, one.capability()).target();
+  const double limit = target > 0 ? 1 - target : kSustainedErrorShare;
   return {one.capability(),
-          share_text(one.lost_s() / scope.event_s.value_or(kFailureLasts)) + " errors",
-          share_text(target > 0 ? 1 - target : kSustainedErrorShare), target <= 0};
+          errors_beside(one.lost_s() / scope.event_s.value_or(kFailureLasts), limit),
+          share_text(limit), target <= 0};
 }
 
 Check requests_check(const HarmScope& scope, const v1::Harm& harm, const v1::CapabilityHarm& one) {
@@ -93,8 +100,10 @@ Check requests_check(const HarmScope& scope, const v1::Harm& harm, const v1::Cap
     check.value = "errors for an unmeasured time";
   } else if (has_share && (one.until_repaired() || one.lost_s() <= limit_s)) {
     const auto rto = one.has_rto_s() ? std::optional(one.rto_s()) : std::nullopt;
-    check.value = share_text(share) + " errors";
-    check.limit = share_text(lasting_error_limit(rto, {.default_rto = scope.default_rto}));
+    const double limit = lasting_error_limit(rto, {.default_rto = scope.default_rto});
+    // The judge reads the worst half hour of a longer event.
+    check.value = errors_beside(share > limit ? share : one.lost_s() / kFailureLasts, limit);
+    check.limit = share_text(limit);
   } else {
     check.value = fmt::format("{}errors = {} down", has_share ? share_text(share) + " " : "",
                               length_beside(one.lost_s(), limit_s));
@@ -149,9 +158,9 @@ std::string harm_in_words(const HarmScope& scope, const v1::Harm& harm, bool is_
       parts.back() += others == 1 ? ", also " + harm.capabilities(1).capability()
                                   : fmt::format(", also {} others", others);
   }
-  for (const Check& check : loss_checks(scope.design, harm)) parts.push_back(check.text());
+  for (const Check& check : loss_checks(scope, harm)) parts.push_back(check.result());
   if (harm.has_risk()) {
-    if (parts.empty()) parts.emplace_back("collapses");
+    if (parts.empty() || harm.risk().is_collapse()) parts.emplace_back("collapses");
     parts.back() += fmt::format(" in {} of {} runs", harm.risk().bad_runs(), harm.risk().runs());
   }
   return fmt::format("{}", fmt::join(parts, "; "));
@@ -178,7 +187,8 @@ double outage_limit(const HarmScope& scope, const std::string& capability) {
 
 Check downtime_check(const HarmScope& scope, const std::string& capability, double longest_outage_s,
                      double lost_s) {
-  Check check{capability, "", exact_duration(outage_limit(scope, capability)), !objectives_named(scope.design, capability).has_rto()};
+  Check check{capability, "", exact_duration(outage_limit(scope, capability)),
+              !objectives_named(scope.design, capability).has_rto()};
   if (longest_outage_s >= std::max(1.0, lost_s / 2)) {
     check.value = "down " + length_of(longest_outage_s);
   } else if (lost_s >= 1) {
@@ -193,8 +203,17 @@ Check wait_check(const v1::Scenario& design, const std::string& queue, double se
           limit ? exact_duration(*limit) : "", !shortest_within(design, queue)};
 }
 
-Check lost_writes_check(double seconds, std::optional<double> rpo) {
-  return {"", length_beside(seconds, rpo.value_or(0)) + " of writes lost",
+Check lost_writes_check(const HarmScope& scope, double seconds, bool is_missed) {
+  std::set<std::optional<double>> limits;
+  for (const auto& [name, spec] : scope.design.components()) {
+    if (scope.store.empty() ? !spec.has_standby() && !spec.has_backup() : name != scope.store)
+      continue;
+    const std::optional<double> rpo = rpo_of(scope.design, name);
+    if ((seconds > rpo.value_or(0)) == is_missed) limits.insert(rpo);
+  }
+  if (limits.size() != 1) return {scope.store, length_of(seconds) + " of writes lost"};
+  const std::optional<double> rpo = *limits.begin();
+  return {scope.store, length_beside(seconds, rpo.value_or(0)) + " of writes lost",
           exact_duration(rpo.value_or(0)), !rpo};
 }
 
@@ -219,24 +238,18 @@ std::vector<Check> capability_checks(const HarmScope& scope, const v1::Harm& har
   return checks;
 }
 
-std::vector<Check> loss_checks(const v1::Scenario& design, const v1::Harm& harm) {
+std::vector<Check> loss_checks(const HarmScope& scope, const v1::Harm& harm) {
   std::vector<Check> checks;
   const auto add = [&](std::string value) { checks.push_back({.value = std::move(value)}); };
   if (harm.lost_money() > 0) {
-    add(findings::reading(harm.lost_money(), v1::UNIT_MONEY, design.currency()) + " lost");
+    add(findings::reading(harm.lost_money(), v1::UNIT_MONEY, scope.design.currency()) + " lost");
   } else if (harm.loses_unknown_amount()) {
     add("funds lost");
   }
   if (harm.loses_all_data()) {
     add("all data lost");
   } else if (harm.lost_writes_s() > 0) {
-    std::optional<double> strictest;
-    for (const auto& [name, spec] : design.capabilities()) {
-      const v1::Slo slo = objectives_of(design, spec);
-      if (slo.has_rpo() && slo.rpo() < harm.lost_writes_s())
-        strictest = std::min(strictest.value_or(slo.rpo()), slo.rpo());
-    }
-    checks.push_back(lost_writes_check(harm.lost_writes_s(), strictest));
+    checks.push_back(lost_writes_check(scope, harm.lost_writes_s(), true));
   }
   if (harm.split_brain_s() > 0) add("split brain");
   if (harm.blocks_drain()) add("drain blocked");

@@ -16,7 +16,7 @@ const char* answer_word(v1::Answer answer);
 
 // One measure beside its limit.
 struct Check {
-  std::string subject = {};  // a capability; empty for funds and data
+  std::string subject = {};  // a capability or a store; may be empty
   std::string value = {};    // "down 31 min"
   std::string limit = {};    // empty if any such harm is too much
   bool is_default = false;   // the design states no limit
@@ -32,6 +32,7 @@ struct HarmScope {
   // How long the faults last. If that is unknown, only errors until a repair get a share.
   std::optional<double> event_s = {};
   bool is_endless = false;  // they do not end, so the run has not measured harm until a repair
+  std::string store = {};   // the component that has lost writes, if that is known
   bool is_calm = false;     // nothing has failed, so errors count against the `target`
 };
 
@@ -43,14 +44,15 @@ Check downtime_check(const HarmScope& scope, const std::string& capability, doub
                      double lost_s);
 
 Check wait_check(const v1::Scenario& design, const std::string& queue, double seconds);
-Check lost_writes_check(double seconds, std::optional<double> rpo);
+// Without a `store`, it has a limit only if all stores that can lose so much share one.
+Check lost_writes_check(const HarmScope& scope, double seconds, bool is_missed);
 
 // What one of the harm's capabilities misses.
 std::vector<Check> capability_checks(const HarmScope& scope, const v1::Harm& harm,
                                      const v1::CapabilityHarm& one);
 
 // Lost funds and data, split brain and a blocked drain.
-std::vector<Check> loss_checks(const v1::Scenario& design, const v1::Harm& harm);
+std::vector<Check> loss_checks(const HarmScope& scope, const v1::Harm& harm);
 
 // "buy down 31 min (limit 5 min); also browse; 2 s of writes lost (limit 0 s)".
 std::string harm_text(const HarmScope& scope, const v1::Harm& harm);

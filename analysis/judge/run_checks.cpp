@@ -33,17 +33,30 @@ HarmScope scope_of_run(const v1::Scenario& design, const v1::RunRecord& record) 
   HarmScope scope{.design = design,
                   .default_rto = options_for_run({design, record}, {}).default_rto,
                   .is_calm = findings::has_no_fault(record)};
-  double from_s = record.horizon_s();
-  double to_s = 0;
+  std::vector<std::pair<double, double>> spans;
   for (const v1::Interval& interval : record.intervals()) {
     const auto fault = design.faults().find(interval.subject());
-    if (interval.scope() != "fault" ||
-        (fault != design.faults().end() && is_standing_defect(fault->second)))
-      continue;
-    from_s = std::min(from_s, interval.from_s());
-    to_s = std::max(to_s, interval.to_s());
+    if (interval.scope() == "fault" &&
+        (fault == design.faults().end() || !is_standing_defect(fault->second)))
+      spans.emplace_back(interval.from_s(), interval.to_s());
   }
-  scope.event_s = to_s > from_s ? to_s - from_s : record.horizon_s();
+  std::ranges::sort(spans);
+  double covered_s = 0;
+  double to_s = 0;
+  for (const auto& [from_s, end_s] : spans) {
+    covered_s += std::max(0.0, end_s - std::max(from_s, to_s));
+    to_s = std::max(to_s, end_s);
+  }
+  scope.event_s = covered_s > 0 ? covered_s : record.horizon_s();
+  // The judge counts the largest loss that misses its store's `rpo`.
+  double most_s = 0;
+  for (const v1::Measure& one : record.measures()) {
+    if (one.name() != findings::kLostWrites || one.value() <= most_s ||
+        one.value() <= rpo_of(design, one.subject()).value_or(0))
+      continue;
+    most_s = one.value();
+    scope.store = one.subject();
+  }
   scope.is_endless = to_s >= record.horizon_s();
   return scope;
 }
@@ -60,7 +73,8 @@ std::vector<Check> tolerated_checks(const v1::RunRecord& record, const v1::RunFi
     return seconds < 1 ? 0 : seconds;
   };
   double most_s = 0;
-  for (const v1::RequestAccount& one : ledger.capabilities()) most_s = std::max(most_s, downtime_of(one));
+  for (const v1::RequestAccount& one : ledger.capabilities())
+    most_s = std::max(most_s, downtime_of(one));
   // Of capabilities with about the largest harm, the one with the strictest limit comes first.
   std::ranges::stable_sort(*ledger.mutable_capabilities(), std::greater<>(), [&](const auto& one) {
     constexpr double kAboutAsMuch = .9;
@@ -88,7 +102,8 @@ std::vector<Check> tolerated_checks(const v1::RunRecord& record, const v1::RunFi
     checks.push_back(wait_check(design, wait->subject(), ledger.longest_wait_s()));
   const v1::Measure* writes = largest_named(record, findings::kLostWrites);
   if (writes != nullptr && writes->value() > harm.lost_writes_s() && !harm.loses_all_data())
-    checks.push_back(lost_writes_check(writes->value(), rpo_of(design, writes->subject())));
+    checks.push_back(
+        lost_writes_check({.design = design, .store = writes->subject()}, writes->value(), false));
   return checks;
 }
 

@@ -35,19 +35,6 @@ bool measures(const Yardstick& harm, const sim::EntryKey& key) {
   return false;
 }
 
-// The one on which some run has at most half the harm of another, or else any on which they differ.
-std::optional<Yardstick> telling_yardstick(const Runs& runs) {
-  std::optional<Yardstick> slight;
-  for (const Yardstick& one : Yardstick::all_for(runs)) {
-    const auto amount = [&](const Run* run) { return one.amount(*run).value_or(0); };
-    const auto [least, most] = std::ranges::minmax(runs, {}, amount);
-    if (!one.is_less(*least, *most)) continue;
-    if (2 * amount(least) <= amount(most)) return one;
-    if (!slight && one.kind() != Yardstick::Kind::failed_requests) slight = one;
-  }
-  return slight;
-}
-
 }  // namespace
 
 ToldChanges::ToldChanges(const Run& run, const Run& reference)
@@ -106,26 +93,6 @@ std::vector<std::string> ToldChanges::other_clauses(const Yardstick& lead, bool 
       clauses.push_back(std::move(clause));
   }
   return clauses;
-}
-
-std::vector<std::string> differing_harm(const Runs& runs) {
-  const std::optional<Yardstick> yardstick = telling_yardstick(runs);
-  if (!yardstick) return {};
-  std::vector<std::string> texts;
-  bool has_heading = false;
-  for (const Run* run : runs) {
-    const bool is_harmed = yardstick->amount(*run).value_or(0) > 0;
-    if (const std::optional<Yardstick> own = Yardstick::lead_for({run});
-        !is_harmed && own && run->record->judgement().answer() == v1::ANSWER_FAILS) {
-      texts.push_back(own->clause(*run));
-      has_heading = false;
-      continue;
-    }
-    texts.push_back(has_heading && is_harmed ? yardstick->amount_text(*run)
-                                             : yardstick->clause(*run));
-    has_heading |= is_harmed;
-  }
-  return texts;
 }
 
 }  // namespace chokepoint::stories

@@ -32,8 +32,4 @@ class ToldChanges {
   sim::Decision decision_;
 };
 
-// For each run, the harm in which they differ: "trade is down for 8 h", then only "3 min". Empty if
-// they have the same harm.
-std::vector<std::string> differing_harm(const Runs& runs);
-
 }  // namespace chokepoint::stories

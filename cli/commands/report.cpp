@@ -404,6 +404,14 @@ Exit report_from(ReportArguments arguments, const Io& io) {
   std::deque<ScenarioSource> scenarios;
   Result<std::optional<CompareArguments>> event = named_event(arguments, io);
   if (!event) return fail(io, event.error());
+  if (*event && (arguments.has_year || arguments.has_outages)) {
+    return fail(
+        io,
+        Error{
+            .message =
+                "--year and --outages do not go with this --fault, which is the page's only event",
+            .hint = "write two reports"});
+  }
   if (*event) {
     std::vector<const ScenarioSource*> sources;
     for (const std::string& input : std::exchange(arguments.inputs, {}))

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "analysis/judge/harm.h"
-#include "base/escape.h"
 #include "analysis/judge/record/missed_verdicts.h"
+#include "base/escape.h"
 
 namespace chokepoint::cli {
 namespace {
@@ -27,8 +27,10 @@ void VerdictExit::add(const v1::RunRecord& record) {
       record.judgement().answer());
   for (const v1::Verdict& one : record.verdicts()) {
     const bool is_expectation = findings::is_expectation(one, record);
-    if (!one.met())
-      add_name_once((is_expectation ? "the expectation " : "the ") + one.name(), missed_);
+    const char* const lead = is_expectation    ? "the expectation "
+                             : one.has_value() ? "the "
+                                               : "a proof of the ";
+    if (!one.met()) add_name_once(lead + one.name(), missed_);
   }
 }
 
@@ -49,7 +51,9 @@ std::string VerdictExit::line() const {
   return exit_line(
       code(),
       fmt::format("{} miss{} {}", sim::short_list(missing_, 2), missing_.size() == 1 ? "es" : "",
-                  missed_.empty() ? "a limit that the file states" : sim::short_list(missed_, 1)));
+                  missed_.empty() || (missing_.size() > 1 && missed_.size() > 1)
+                      ? "a limit that the file states"
+                      : sim::short_list(missed_, 1)));
 }
 
 std::string exit_line(Exit exit, const std::string& reason) {

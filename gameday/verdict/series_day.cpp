@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "analysis/judge/harm.h"
-#include "analysis/judge/harm_words.h"
+#include "analysis/judge/run_checks.h"
 #include "gameday/plan/service/service.h"
 #include "gameday/plan/size_search.h"
 #include "gameday/plan/watch.h"
@@ -20,11 +20,14 @@ namespace {
 
 // Also the harm that the objectives allow.
 std::string brief_observed_harm(const v1::RunRecord& record, double outage_s) {
-  v1::Scenario probed;
+  v1::Scenario probed = record.design();
+  probed.clear_capabilities();
   double lost_s = 0;
   double delay_s = 0;
   for (const auto& [name, resolution] : resolutions_of(record)) {
-    (*probed.mutable_capabilities())[name];
+    const auto spec = record.design().capabilities().find(name);
+    (*probed.mutable_capabilities())[name] =
+        spec == record.design().capabilities().end() ? v1::Capability() : spec->second;
     lost_s = std::max(lost_s, lost_time_of(record, name).value_or(0));
     if (const auto latency = latency_of(record, name);
         latency && latency->added_delay_s >= kClearlySlower)
@@ -35,9 +38,10 @@ std::string brief_observed_harm(const v1::RunRecord& record, double outage_s) {
   const double event_s =
       injections.empty() ? 0 : injections.rbegin()->at_s() - injections[0].at_s();
   if (sim::is_harmful(record.judgement().harm()))
-    return sim::brief_harm(
-        {.design = probed, .event_s = event_s > 0 ? event_s : record.horizon_s()},
-        record.judgement().harm());
+    return sim::brief_harm({.design = probed,
+                            .default_rto = sim::scope_of_run(probed, record).default_rto,
+                            .event_s = event_s > 0 ? event_s : record.horizon_s()},
+                           record.judgement().harm());
   if (std::string text = sim::downtime_check({probed}, "", outage_s, lost_s).value; !text.empty())
     return text;
   return sim::brief_added_latency(delay_s);

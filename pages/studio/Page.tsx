@@ -27,8 +27,10 @@ type Tab = 'text' | View;
 
 const TABS: { value: Tab; text: string }[] = [{ value: 'text', text: 'Text' }, { value: 'risks', text: 'Risks' }, { value: 'review', text: 'Review' }, { value: 'run', text: 'One run' }];
 
+const VIEWS: View[] = ['risks', 'review', 'run'];
+
 export function Page({ studio, guide, view, document }: PageProps) {
-  const shown = useSignal<View | undefined>(undefined);
+  const shown = useSignal(VIEWS.find((one) => location.hash === `#view=${one}`));
   const shows_text = useSignal(false);
   const applied = useSignal<Applied | undefined>(undefined);
   const main = useRef<HTMLElement>(null);
@@ -43,6 +45,7 @@ export function Page({ studio, guide, view, document }: PageProps) {
     shows_text.value = tab === 'text';
     if (tab === 'text') return;
     shown.value = tab;
+    history.replaceState(null, '', `#view=${tab}`);
     main.current?.scrollTo({ top: 0 });
   };
   useSignalEffect(() => show_mistakes(view, studio.mistakes.value));

@@ -55,7 +55,7 @@ function FindingMap({ finding, search, design }: { finding: Finding; search: Sea
 }
 
 /** The parts that stay visible while a finding is closed. */
-const NOTES = ['change', 'accepted', 'open', 'assumed'];
+const NOTES = ['change', 'accepted', 'same cause', 'open', 'assumed'];
 
 function Item({ finding, search, design, chosen, choose, actions }: ReviewFindingsProps & { finding: Finding }) {
   const is_open = finding === chosen;

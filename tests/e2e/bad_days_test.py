@@ -156,7 +156,7 @@ class Library(Pages):
     def test_a_run_counts_the_venues_that_stop(self) -> None:
         self.assertRegex(self.prose("run", "many-venues"),
                          r"7 of 20 venues stop, for up to 1 h 4 min\. Down: ((?!use-market)[^.])*\.")
-        self.assertRegex(self.chokepoint("search", "many-venues").stdout, "DNS provider is down, the market .*; 12 others stop")
+        self.assertRegex(self.prose("search", "many-venues"), r"1\. FAILS [^;]*; also (use-(?!market)[\w-]+,? ){2}and \d+ more")
         self.assertIn("16 of 20 venues stop", self.output("run", "many-venues", "--variant", "front-end-hour"))
 
     def test_many_venues_shows_what_each_second_provider_gains(self) -> None:
@@ -169,7 +169,7 @@ class Library(Pages):
         self.assertEqual(cells_of(story, "nodes")["One cloud region fails"]["note"], "4 directly, 2 through the stablecoin")
         ranked = [report["runs"][one["run"]]["variant"] for one in report["comparisons"][0]["ranking"]]
         self.assertLess(ranked.index(""), ranked.index("front-end-hour"), "the CDN does more harm than the region")
-        self.assertIn(f"{best_on(report)} ranks first", self.output("compare", "many-venues"))
+        self.assertIn(f"Choose {best_on(report)}:", self.output("compare", "many-venues"))
         designs = self.data("compare", "many-venues", "--story")["designs"]
         told = {one["variant"]: one["amount"] for one in designs if not one["has_other_faults"]}
         self.assertEqual(told[best_on(report)], min(told.values()))
@@ -219,7 +219,7 @@ class Thefts(Stories):
             parts[f"m{number}"] = {"quorum": 3, "members": [f"k{key}" for key in [*own, guest]]}
         parts |= {"owner": {"quorum": 2, "members": list(parts)}, "vault": {"funds": {"controlled_by": "owner"}}}
         self.write("keys.yaml", {"scenario": "keys", "components": parts})
-        self.assertIn("Fix: Require 3 of 20 members of owner.\n", self.chokepoint("search", "keys.yaml").stdout)
+        self.assertIn(" Require 3 of 20 members of owner.\n", self.chokepoint("search", "keys.yaml").stdout)
 
 
 if __name__ == "__main__":

@@ -14,6 +14,12 @@ def bridge(quorum=2, **funds):
         "escrow": {"type": "bridge", "funds": {"amount": "9MUSD", "released_by": "verifiers"} | funds}}}
 
 
+def difference(one, is_gain):
+    """The smaller harm comes first."""
+    harms = [one["harm_text"], one["first_harm_text"]]
+    return " instead of ".join(harms if is_gain else harms[::-1]) + f" at {one.get('largest_at')} ({one.get('cause')})"
+
+
 class Choice(DayWorkspace):
     def assert_headline(self, pattern, old, new):
         self.assertRegex(self.table(old=old, new=new)["headline"], pattern)
@@ -24,7 +30,8 @@ class Choice(DayWorkspace):
         for table in self.table(old=old, new=new), self.table(new=new, old=old):
             self.assertRegex(table["headline"], "^(Choose|Keep) new")
             second = table["designs"][1]
-            self.assertRegex(" ".join([table["headline"], *(one["text"] for one in second["gains"] + second["losses"])]), more)
+            differences = [difference(one, one in second["gains"]) for one in second["gains"] + second["losses"]]
+            self.assertRegex(" ".join([table["headline"], *differences]), more)
 
     def test_a_choice_says_where_it_rests_on_assumed_values(self):
         self.day(ZONE)
@@ -120,7 +127,7 @@ class Choice(DayWorkspace):
         for seed in range(1, 5):  # white hats are first in 1 - 1/e of the runs
             table = self.table(f"--seed={seed}", old=bridge(), new=bridge(bounty={"share": "10%", "found_in": "30d"}))
             self.assertRegex(table["headline"], "^Choose new")
-            self.assertRegex(table["designs"][1]["gains"][0]["text"], "on average instead of 9 million")
+            self.assertRegex(difference(table["designs"][1]["gains"][0], True), "on average instead of 9 million")
 
     def test_funds_lead_a_trade_off_with_downtime_that_has_no_value(self):
         old, new = service(db=database("20s")), service(db=database("30min"))
@@ -243,7 +250,7 @@ class Choice(DayWorkspace):
         designs = {f"in-{minutes}": service(db=database(f"{minutes}min")) for minutes in (60, 4, 30, 2, 12)}
         self.assertEqual(self.table(**designs)["ranking"], [3, 1, 4, 2, 0])
         screen = self.chokepoint("compare", *(f"{name}.yaml" for name in designs), "--against", "days.yaml").stdout
-        headline, rows, _ = screen.split("\n\n")
+        headline, rows, *_ = screen.split("\n\n")
         self.assertLessEqual(len(headline.splitlines()), 3)
         self.assertEqual([row.split()[0] for row in rows.splitlines()[1:]], ["in-2", "in-4", "in-12", "in-30", "in-60"])
 

@@ -47,8 +47,7 @@ class BadDays(Workspace):
     def test_the_worst_choice_counts_and_can_be_repeated(self):
         self.day({"down": "any zone", "for": "20min"})
         table = self.table("single.yaml", "paired.yaml", "--against", "days.yaml")
-        self.assertRegex(table["headline"], r"^paired is better: it saves 6,\d+ EUR of downtime.* It gains: \d\d s of downtime "
-                                            r"instead of 21 min\. But it costs 200 EUR more a year")
+        self.assertRegex(table["headline"], r"^Choose paired: it saves 6,\d+ EUR of downtime\. Worse: price")
         cells = table["days"][0]["cells"]
         self.assertEqual([cell["target"] for cell in cells], ["b", "a"])
         for cell in cells:
@@ -96,7 +95,8 @@ class BadDays(Workspace):
     def test_a_variant_cannot_win_by_moving_a_part_or_by_changing_the_fault(self):
         self.write("today.yaml", shop({"in": "a", "price": "100EUR"}, faults=ZONE_A, variants={
             "moved": {"components": {"db": {"in": "b"}}}, "shorter": {"faults": {"zone-a": {"for": "1min"}}}}))
-        self.assertRegex(self.chokepoint("compare", "today.yaml").stdout, r"zone-a +FAILS.*not counted.*not counted")
+        self.assertRegex(" ".join(self.chokepoint("compare", "today.yaml", "--table").stdout.split()),
+                         r"zone-a FAILS.*not counted.*not counted")
         self.assertIn("No day separates", self.chokepoint("compare", "today.yaml", "--fault", "zone-a").stdout)
         moved = json.loads(self.chokepoint("year", "today.yaml", "--json").stdout)["designs"][1]
         self.assertEqual((moved["spared"], moved.get("net_gain")), (["db"], None))

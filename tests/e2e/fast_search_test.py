@@ -42,7 +42,7 @@ class FastSearch(Workspace):
 
     def test_the_screen_lacks_no_fix_that_it_has_room_for(self):
         alone = self.search("--max-failures", "1")
-        self.assertIn("\nFix: ", alone)
+        self.assertIn("\n  fix ", alone)
         self.assertEqual(self.search("--max-failures", "1", "--sarif", "all.sarif"), alone)
 
     def test_the_gate_against_a_stored_result(self):

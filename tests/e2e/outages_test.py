@@ -70,7 +70,7 @@ class Outages(Designs):
     def test_usual_errors_are_not_blamed_on_it(self):
         self.design({"web": {"in": ["a", "b"], "replicas": 4, "needs": [{"maps": {"timeout": "1s"}}]},
                      "maps": {"type": "external", "takes": {"mean": "200ms"}}}, places=["a", "b"])
-        self.assertIn("as often as without", self.replay(MAY, "SURVIVES")["text"])
+        self.assertRegex(self.replay(MAY, "SURVIVES")["text"], r"^holds: buy errors = \d+ s down")
 
     def test_it_says_when_users_never_recovered(self):
         self.two_zones(["a", "b"], restarts=False)
@@ -90,7 +90,7 @@ class Outages(Designs):
     def test_messages_that_wait_for_hours_are_harm(self):
         self.design({"web": {"in": ["a", "b"], "needs": "jobs"}, "jobs": {"type": "queue", "needs": "worker"},
                      "worker": {"in": "a"}}, places=["a", "b"])
-        self.assertIn("jobs delivers messages up to", self.replay(MAY, "HARMED")["text"])
+        self.assertIn("in jobs (default limit 1 h)", self.replay(MAY, "HARMED")["text"])
 
     def test_lost_writes_are_harm(self):
         self.two_zones(["a", "b"], standby={"in": "a", "behind": "20min"})
@@ -99,7 +99,7 @@ class Outages(Designs):
     def test_another_region_is_only_hit_on_request(self):
         for prefix in ["eu-west-1", "europe-west1-", "azure/westeurope/"]:
             self.two_zones([prefix + "a", prefix + "b"])
-            self.assertRegex(self.printed("--outage", MAY), "Not affected.*--in-my-region")
+            self.assertRegex(self.printed("--outage", MAY), "not affected.*--in-my-region")
             self.replay(MAY, "HARMED", "--in-my-region")
 
     def test_a_silent_design_is_never_unaffected(self):

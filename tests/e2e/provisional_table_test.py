@@ -91,8 +91,9 @@ class ProvisionalTable(Workspace):
         command = [PROGRAM, "run", "shop.yaml", "--variant", "spare", "--fault", "lost"]
         (first, *_, final), _ = self.watch(command)
         self.assertRegex(first, r"(?s)^Provisional.*buy")
-        self.assertNotIn("Verdict", first)
-        self.assertIn("Verdict", final)
+        self.assertNotIn("holds", first)
+        self.assertIn(": holds.", final)
+        self.assertLessEqual(max(map(len, final.splitlines())), 80)
         self.assertNotIn("Provisional", final + "".join(self.watch([*command, "--json"])[0]))
 
     def test_a_fix_shows_the_days_that_fail_and_ends_as_in_a_pipe(self):
@@ -102,13 +103,13 @@ class ProvisionalTable(Workspace):
         self.assertRegex(first, r"(?s)^Provisional.*day-0 +FAILS")
         self.assertRegex("".join(later), r"(?s)Trying remedies for day-1.*1\. ")
         piped = subprocess.run(command, cwd=self.folder, env=self.environment, text=True, capture_output=True, check=False)
-        self.assertEqual(final.split(), piped.stdout.split())
+        self.assertCountEqual(final.split(), piped.stdout.split())  # the terminal is narrower
 
     def test_report_shows_its_table_and_reviews_only_the_first_design(self):
         self.command(2)
         command = [PROGRAM, "report", "shop.yaml", "--against", "days.yaml", "--variant", "base", "--variant", "spare"]
         shown = "".join(self.watch(command)[0])
-        self.assertIn(COMPLETE, shown)
+        self.assertIn("Provisional: ~ marks first runs", shown)
         self.assertEqual(self.reviewed_designs(), [""])
         self.watch([*command, "--all-reviews"])
         self.assertEqual(self.reviewed_designs(), ["", "spare"])

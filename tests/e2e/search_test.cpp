@@ -28,8 +28,8 @@ TEST(SearchCommand, FindsTheHallThatTheMarketHungOnAndThatAllRemediesDoNot) {
               HasSubstr("place use1-az4/hall-1"));
   EXPECT_THAT(outcome.out.substr(outcome.out.find(", all-remedies:")),
               AllOf(HasSubstr("place aws/us-east-1 "), Not(HasSubstr("place use1-az4/hall-1"))));
-  EXPECT_THAT(outcome.out,
-              ::testing::ContainsRegex("\n +base +all-remedies\n  nothing fails +holds +holds\n"));
+  EXPECT_THAT(outcome.out, ::testing::ContainsRegex(
+                               "\n  event +base +all-remedies\n  nothing fails +holds +holds\n"));
 }
 
 TEST(SearchCommand, CanBeAskedOfEveryScenarioOfTheLibrary) {
@@ -47,20 +47,16 @@ TEST(SearchCommand, CanBeAskedOfEveryScenarioOfTheLibrary) {
   EXPECT_GE(count, 12);
 }
 
-TEST(SearchCommand, ListsThreeFindingsAndExplainsOne) {
+TEST(SearchCommand, ListsThreeFindingsEachWithItsTestedFix) {
   const Outcome outcome =
       chokepoint({"search", source("scenarios/library/examples/shop.yaml"), "--max-failures", "1"});
-  EXPECT_THAT(
-      outcome.out,
-      AllOf(
-          HasSubstr("1. If eu/zone-b is lost, browsing stops for at least 1 h; buying stops too."),
-          HasSubstr("2. If certificate is down, browsing stops for 30 min"),
-          HasSubstr("3. If web gets a bad version, browsing stops for 29 min")));
-  EXPECT_THAT(part(outcome.out, "Why 1 happens: ", "\n\n"),
+  EXPECT_THAT(outcome.out, AllOf(HasSubstr("1. FAILS  web gets a bad version: browse down 29 min"),
+                                 HasSubstr("3. FAILS  payment is down: buy down 30 min")));
+  EXPECT_THAT(part(outcome.out, "2. FAILS  eu/zone-b is lost: browse down over 1 h", "\n\n"),
               AllOf(HasSubstr("shop.yaml:19  redis runs only in eu/zone-b"),
-                    HasSubstr("(threads: 50)"), HasSubstr("Tested: browsing stops for 1 min")));
-  EXPECT_THAT(outcome.out, AllOf(Not(HasSubstr("\n4. ")), HasSubstr("add --all"),
-                                 Not(HasSubstr("Not counted"))));
+                    HasSubstr("tested  FAILS: browse down 1 min")));
+  EXPECT_THAT(outcome.out, AllOf(Not(HasSubstr("\n4. ")), HasSubstr("Every weakness: --all"),
+                                 Not(HasSubstr("not counted"))));
 }
 
 TEST(SearchCommand, GivesAnArrayToOtherTools) {

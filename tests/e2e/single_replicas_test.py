@@ -36,35 +36,35 @@ class Review(Workspace):
             "capabilities": {"buy": "web", "browse": "web"}} | sections)
 
     def listed(self):
-        return re.findall(r"^\d\. If (\w+) is down, (.*)$", self.chokepoint("search", "shop.yaml").stdout, re.MULTILINE)
+        return re.findall(r"^\d\. FAILS  (\w+) is down: (.*)$", self.chokepoint("search", "shop.yaml").stdout, re.MULTILINE)
 
     def findings(self, file):
         return json.loads(self.chokepoint("search", file, "--json").stdout)[0]["findings"]
 
     def test_single_replicas_are_ordered_by_what_they_take_down(self):
         self.design()
-        self.assertEqual(self.listed(), [("zdb", "browse stops for 31 min; buy stops too."),
-                                         ("ads", "browse stops for 31 min."), ("cart", "buy stops for 31 min.")])
+        self.assertEqual(self.listed(), [("zdb", "browse down 31 min (default limit 1 min); also buy"),
+                                         ("ads", "browse down 31 min (default limit 1 min)"),
+                                         ("cart", "buy down 31 min (default limit 1 min)")])
 
     def test_a_guessed_call_is_no_fact(self):
         self.design(assumptions={"call": {"text": "web calls zdb", "about": "web/zdb", "topic": "calls", "if_wrong": "better"}})
         self.assertCountEqual([name for name, _ in self.listed()], ["ads", "cart"])
-        self.assertRegex(self.chokepoint("search", "shop.yaml").stdout, r"Question: .*zdb")
+        self.assertRegex(self.chokepoint("search", "shop.yaml").stdout, r"(?s)not set.*web calls zdb")
 
     def test_guessed_replicas_are_no_single_replica(self):
         self.design(assumptions={"count": {"text": "one is assumed", "about": "zdb", "topic": "replicas", "if_wrong": "better"}})
         finding = next(one for one in self.findings("shop.yaml") if one["id"] == "component:zdb")
         self.assertEqual(finding["cause"], "no file shows a second copy of zdb.")
-        self.assertEqual(finding["single_replica"], "")
 
     def test_the_first_screen_names_what_nothing_needs(self):
         self.scenario(components={"web": {"needs": "db"}, "db": {}, "bot": {"replicas": 1}})
-        self.assertIn("Not judged: bot, because no capability needs it.", self.chokepoint("search", "shop.yaml").stdout)
+        self.assertIn("not judged  bot, because no capability needs it.", self.chokepoint("search", "shop.yaml").stdout)
 
-    def test_markdown_has_them_as_a_table(self):
+    def test_markdown_has_each_with_its_line(self):
         self.design()
         self.chokepoint("search", "shop.yaml", "--markdown", "review.md")
-        self.assertRegex((self.folder / "review.md").read_text(), r"\| cart \| stops buy \| shop\.yaml:\d+ \|")
+        self.assertRegex((self.folder / "review.md").read_text(), r"FAILS: cart is down: buy down.*\n  - cause: `shop\.yaml:\d+`")
 
     def test_work_behind_a_queue_ranks_above_managed_services(self):
         (self.folder / "template.yaml").write_text(TEMPLATE)
@@ -73,7 +73,7 @@ class Review(Workspace):
         self.assertRegex(first["capability"], "^deliver-jobs")
         self.chokepoint("import", "template.yaml", "--out", "draft.yaml")
         screen = self.chokepoint("search", "draft.yaml").stdout
-        self.assertRegex(screen, r"\n1\. If [^\n]*deliver-jobs")
+        self.assertRegex(screen, r"\n1\. FAILS [^\n]*deliver-jobs")
 
 
 if __name__ == "__main__":

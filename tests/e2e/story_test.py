@@ -98,10 +98,10 @@ class Demo(Stories):
                      "misses the published 28 minutes until the halt\\.$"):
             self.assertRegex(prose, part)
 
-    def test_the_review_lists_the_hall_once_and_uses_titles(self):
+    def test_the_review_lists_the_hall_once_by_its_title(self):
         text = " ".join(self.chokepoint("search", "may-2026").stdout.split())
-        self.assertIn("1. If the cooling fails in one hall", text)
-        self.assertNotRegex(text, "hall-1 is lost|cancel-only")
+        self.assertEqual(text.count("FAILS The cooling fails in one hall"), 1)
+        self.assertNotRegex(text, "hall-1 is lost")
 
     def test_a_hall_stays_listed_if_the_heat_spares_its_servers(self):
         cooling = {"heating": "5degC/min", "settling": "30min", "trip": {"mean": "40degC", "deviation": "1degC"}}
@@ -111,7 +111,7 @@ class Demo(Stories):
                        "b": {"cooling": cooling | {"trip_of": {"pay/0": "200degC", "pay/1": "200degC"}}}},
             "components": {"web": {"in": "a", "replicas": 2}, "pay": {"in": "b", "replicas": 2}},
             "faults": {"heat": {"at": "1min", "for": "2h", "hot": ["a", "b"]}}})
-        self.assertIn("If b is lost, buy stops", self.chokepoint("search", "hot.yaml").stdout)
+        self.assertIn("b is lost: buy down", self.chokepoint("search", "hot.yaml").stdout)
 
     def test_a_short_failover_does_not_hide_a_long_overload(self):
         self.write("clinic.yaml", {
@@ -119,7 +119,7 @@ class Demo(Stories):
             "components": {"api": {"in": ["a", "b"], "replicas": 2, "capacity": "100/s", "needs": "db"},
                            "db": {"type": "database", "in": "a", "standby": {"in": "b", "takes": "30s"}}},
             "users": {"all": {"rate": "140/s", "uses": "view"}}, "faults": {"lost": {"at": "1min", "for": "10min", "down": "a"}}})
-        self.assertIn("lost → a → api (overloaded)", self.chokepoint("run", "clinic.yaml").stdout)
+        self.assertIn("  a → api (overloaded)", self.chokepoint("run", "clinic.yaml").stdout)
 
     def test_another_night_is_no_remedy(self):
         text = self.output("compare", "may-2026", "--story", "--variant", "base", "--variant", "drawn-racks")
@@ -152,7 +152,7 @@ class AnyScenario(Stories):
                       faults={"lost": {"at": "10min", "for": "20min", "down": "a"}},
                       variants={"moved": {"components": {"db": {"in": "b"}, "other": {"in": "a"}}}})
         self.assertRegex(" ".join(self.chokepoint("compare", "shop.yaml").stdout.split()),
-                         r"FAILS for base \(buy is down for [^)]*\) and moved \(see is down for")
+                         r"base FAILS: buy down .* moved FAILS \[1\]: see down")
 
     def test_the_samples_count_the_retries_of_users(self):
         self.scenario(users={"people": {"rate": "20/s", "uses": "buy", "retries": 2}})
@@ -201,7 +201,7 @@ class AnyScenario(Stories):
         self.assertNotIn("less", told["gain"])
         self.assertRegex(told["drawbacks"][0], r"^it fails in \d+ of \d+ runs$")
         self.assertRegex(" ".join(self.chokepoint("compare", "shop.yaml").stdout.split()),
-                         r"FAILS for erratic \(in \d+ of \d+ runs\)\. Keep base")
+                         r"^Keep base.* erratic FAILS: .* in \d+ of \d+ runs")
 
     def test_wording_changes_no_digest(self):
         self.scenario(**TWO_FAILURES, switches={"db": "no-db"}, incident=True)
@@ -218,27 +218,27 @@ class Endings(Stories):
         self.scenario(faults=LONG_FAULT, variants=SHORTER)
         for flags in ([], ["--details"]):
             self.assertRegex(self.prose("compare", "shop.yaml", *flags),
-                             r"FAILS for base \(buy is down for 3 h[^)]*\) and shorter \(\d min[^)]*\)\. Choose shorter")
+                             r"^Choose shorter.* base FAILS: down 3 h.* shorter FAILS: down \d min")
 
     def test_equal_designs_share_their_verdict(self):
         self.scenario(variants={"same": {"about": "The same."}})
-        self.assertIn("Verdict: FAILS for all designs. No day separates", self.prose("compare", "shop.yaml"))
+        self.assertRegex(self.prose("compare", "shop.yaml"), r"^No day separates.* base (FAILS.*\)) same \1")
 
     def test_no_default_objective_judges_an_incident(self):
         for declared in ({"incident": True}, {"expect": GIVEN}):
             self.scenario(faults=LONG_FAULT, variants=SHORTER, **declared)
             for words in (["run"], ["run", "--details"], ["run", "--seeds", "2"], ["compare"], ["compare", "--details"]):
-                self.assertNotRegex(self.output(*words, "shop.yaml"), "Verdict|default recovery", words)
+                self.assertNotRegex(self.output(*words, "shop.yaml"), "FAILS|default", words)
             self.assertIn("Choose shorter", self.output("compare", "shop.yaml"))
         self.scenario(expect=GIVEN, incident=False)
-        self.assertIn("default recovery", self.output("run", "shop.yaml"))
+        self.assertIn("1 min (default)", self.output("run", "shop.yaml"))
 
     def test_a_stated_objective_judges_an_incident(self):
         self.scenario(faults=LONG_FAULT, variants=SHORTER, incident=True,
                       capabilities={"buy": {"needs": "web", "slo": {"target": "99%", "rto": "30min"}}})
         done = self.chokepoint("compare", "shop.yaml")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("Verdict: holds for shorter; FAILS for base.", done.stdout)
+        self.assertRegex(done.stdout, r"base +FAILS: down 3 h.*\n +shorter +holds")
 
 
 class Switches(Stories):

@@ -59,7 +59,7 @@ async function open_studio(context, text, report) {
     assert.deepEqual(errors, []);
   });
   if (report) await page.route('**/api/review', (route) => route.fulfill({ body: `${JSON.stringify({ report, progress: 1 })}\n` }));
-  await page.goto(studio.address);
+  await page.goto(studio.review);
   return page;
 }
 
@@ -148,12 +148,11 @@ test('a run shows its conditions and its bands', options, async (context) => {
   const { least, most } = band_of(run, 'outage');
   const judgement = { answer: 'ANSWER_HOLDS', faults: ['fire'], conditions: [waits, busy] };
   const page = await open_results(context, { ...run, judgement });
-  assert.deepEqual(await words(page.locator('.judgement')), [`Verdict for fire: holds. It assumes that ${waits.text}.`]);
-  await page.getByText('1 more assumption').click();
-  assert.deepEqual(await words(page.locator('.more-conditions li')), [busy.text]);
+  assert.deepEqual(await words(page.locator('.judgement > p')), ['ranges, a goes down: holds']);
+  assert.deepEqual(await words(page.locator('.judgement :is(dt, dd p)')), ['assumes', waits.text, busy.text]);
   const [outage] = await words(page.locator('.verdict .bands li'));
   assert.equal(outage, `buy: outage ${duration(least)} to ${duration(most)} widened most by components.db.standby.takes`);
-  assert.match(await page.locator('.bands p').innerText(), /^Over the 3 stated ranges.*At worst: fails\.$/);
+  assert.match(await page.locator('.bands p').innerText(), /^Over the 3 stated ranges.*At worst: FAILS\.$/);
   await is_accessible(page);
   await page.setViewportSize({ width: 390, height: 800 });
   await has_no_sideways_scrolling(page);
@@ -161,17 +160,18 @@ test('a run shows its conditions and its bands', options, async (context) => {
 
 test('a run that misses an objective does not also say that it holds', options, async (context) => {
   const run = json_of('run', write('ranges.yaml', RANGES));
-  const page = await open_results(context, { ...run, judgement: { answer: 'ANSWER_UNKNOWN', reason: 'It misses the rto.', conditions: [waits, busy] } });
-  assert.deepEqual(await words(page.locator('.judgement')), ['Verdict: unknown. It misses the rto.']);
-  await page.getByText('What it would take to hold').click();
-  assert.deepEqual(await words(page.locator('.more-conditions li')), [waits.text, busy.text]);
+  const page = await open_results(context, { ...run, judgement: { answer: 'ANSWER_UNKNOWN', reason: 'How long?', conditions: [waits, busy] } });
+  assert.deepEqual(await words(page.locator('.judgement > p')), ['ranges, a goes down: unknown']);
+  const facts = await words(page.locator('.judgement :is(dt, dd p)'));
+  assert.deepEqual([facts[1], ...facts.slice(3).sort()], ['How long?', ...[waits.text, busy.text].sort()]);
+  assert.match(facts[2], /^holds (if|with all of)$/);
 });
 
 test('a year shows its bands', options, async (context) => {
   const year = json_of('year', write('year.yaml', RANGES.replace('at: 10min', 'every: 30d, for: 20min')), '--seeds', '1');
   const { least, most } = band_of(year.designs[0], 'availability');
   const page = await open_results(context, year);
-  const [availability] = await words(page.locator('.year .bands li'));
+  const [availability] = await words(page.locator('.bands li'));
   assert.equal(availability, `buy: availability ${share(least)} to ${share(most)} widened most by components.db.standby.takes`);
 });
 
@@ -218,5 +218,5 @@ users: {people: {rate: 100/s, uses: buy, demand: {period: 20s, points: [{at: 0s,
   await page.locator('.events').getByText('failures not tried').first().waitFor();
   await page.getByRole('button', { name: 'Stop', exact: true }).click();
   await page.getByRole('button', { name: 'Continue' }).waitFor();
-  assert.match(await page.locator('main').innerText(), /a dependency fails\s+✕fails.*Finding 1/s);
+  assert.match(await page.locator('main').innerText(), /a dependency fails\s+✕FAILS.*Finding 1/s);
 });

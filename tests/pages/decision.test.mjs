@@ -58,12 +58,12 @@ const finding = (id, more = {}) => ({
   remedies: [{ move: 'spread', component: id, text: 'An untested idea.' }], ...more,
 });
 const MARKUP = '<img src=x onerror="document.title=1">&amp;';
-const told = (number, id, more = {}) => finding(id, { number, summary: `If ${id} is lost, buy stops.`, ...more });
+const told = (number, id, more = {}) => finding(id, { number, summary: `${id} is lost: buy down`, ...more });
 const at = (line) => ({ file: 'shop.yaml', line });
 const fixed = (number, id, more = {}) => told(number, id, {
-  chain_text: `buy needs ${id}.`,
-  reasons: [{ text: 'web retries', location: at(14), written: 'retries: 3', tested: 'Without that, buy stops for 45 s.' }],
-  decision: { fix: `Fix ${id}.`, cost: 'It adds 1 replica.', then: 'buy stops for 40 s.' },
+  chain_text: `buy → ${id}`,
+  reasons: [{ text: 'web retries', location: at(14), written: 'retries: 3', tested: 'without that, it holds' }],
+  decision: { fix: `Fix ${id}.`, cost: 'It adds 1 replica.', then: 'holds: buy down 40 s' },
   fix: { remedies: [{ is_proved: true, changes: [
     { path: ['components', id, 'replicas'], value: '2', location: at(5), written: 'replicas: 1' },
     { path: ['components', id, 'in'], value: 'eu', location: at(6), written: 'in: eu' },
@@ -74,7 +74,7 @@ const fixed = (number, id, more = {}) => told(number, id, {
 test('a failed game day opens the list, also without any simulated failure', options, async (context) => {
   const observed = finding('odd', { title: 'a game day failed: odd', kind: 'game-day', failures: [], remedies: [], game_day: { id: 'day-1', observed: 'ANSWER_FAILS' } });
   const page = await open_search(context, [observed, finding('db')]);
-  assert.match(await page.locator('.finding.is-open').innerText(), /^–\s+a game day failed: odd.*cause of odd/s);
+  assert.match(await page.locator('.finding.is-open').innerText(), /^–\s+FAILS a game day failed: odd.*cause of odd/s);
 });
 
 test('the first printed page has the list, and the explained finding with its lines and its fix', options, async (context) => {
@@ -84,17 +84,17 @@ test('the first printed page has the list, and the explained finding with its li
   ];
   const overview = {
     headline: '3 weaknesses.', method: 'Method.', listed: ['vendor', 'db', 'log'], explained: 'db',
-    passed: 'Passed.', conditions: 'Conditions.', load: 'Load.', questions: ['Question?'], not_ranked: 'Unranked.',
+    load: 'Load.',
   };
   const page = await open_search(context, findings, { overview });
   assert.deepEqual(await words(page.locator('h1, .review-headline')), ['shop: 3 weaknesses.', 'Method.']);
-  const listed = [`1 If vendor is lost, buy stops. Assumed in 1 and 3: ${MARKUP}`, '2 If db is lost, buy stops.', '3 If log is lost, buy stops.'];
+  const listed = [`1 FAILS vendor is lost: buy down assumed: ${MARKUP}`, '2 FAILS db is lost: buy down', `3 FAILS log is lost: buy down assumed: ${MARKUP}`];
   assert.deepEqual(await words(page.locator('.finding > button')), listed);
   assert.deepEqual(await words(page.locator('.explanation:visible dd')), [
-    'buy needs db. shop.yaml:14 retries: 3 web retries. Without that, buy stops for 45 s.',
-    'Fix db. It adds 1 replica. shop.yaml:5 - replicas: 1 + replicas: 2 Tested: buy stops for 40 s.',
+    'shop.yaml:14 web retries (retries: 3); without that, it holds', 'buy → db', 'Fix db. It adds 1 replica.',
+    'shop.yaml:5 - replicas: 1 shop.yaml:5 + replicas: 2', 'holds: buy down 40 s', 'An untested idea.',
   ]);
-  assert.deepEqual(await words(page.locator('.review-rest dd')), ['Passed. Conditions.', 'Unranked.', 'Load.', 'Question?']);
+  assert.deepEqual(await words(page.locator('.review-rest :is(td, dd)')), ['Is it so?', 'Load.']);
   assert.ok(await page.locator('.events').isHidden());
   await is_accessible(page);
   await page.setViewportSize({ width: 390, height: 800 });
@@ -109,22 +109,22 @@ test('the first printed page has the list, and the explained finding with its li
 
   await page.emulateMedia({ media: 'screen' });
   await page.getByRole('button', { name: /^Show all findings/ }).click();
-  assert.deepEqual(await words(page.locator('.finding > button')), [...listed, '4 If guess is lost, buy stops. Question: Is it so?']);
+  assert.deepEqual(await words(page.locator('.finding > button')), [...listed, '4 unknown guess is lost: buy down open: Is it so?']);
 });
 
 test('a stored finding has its title, harm and cause, and no chain is guessed', options, async (context) => {
   const page = await open_search(context, [finding('db')]);
-  assert.match(await page.locator('.finding.is-open').innerText(), /^1\s+db is lost.*harm of db.*Why\s+cause of db\s+Not tested\s+An untested idea/s);
+  assert.match(await page.locator('.finding.is-open').innerText(), /^1\s+FAILS db is lost.*harm of db.*cause\s+cause of db\s+ask\s+An untested idea/s);
   assert.equal(await page.locator('.map').count(), 0);
 });
 
 test('a finding names the variants that are shown to do better, the best first', options, () => {
   const failures = [{ kind: 'component', name: 'db' }];
-  const harm = (lost_s, more) => ({ text: `Stops buy for ${lost_s} s.`, capabilities: [{ capability: 'buy', lost_s, outage_s: lost_s }], ...more });
+  const harm = (lost_s, more) => ({ text: `buy down ${lost_s} s`, capabilities: [{ capability: 'buy', lost_s, outage_s: lost_s }], ...more });
   const review = (variant, outcome, more) => ({ scenario: 'shop', variant, candidates: [], min_outage_s: 60, outcomes: [{ failures, ...outcome }], ...more });
   const fails = (...values) => ({ answer: 'ANSWER_FAILS', harm: harm(...values) });
   const holds = { answer: 'ANSWER_HOLDS' };
-  const { searches } = data_of(write('variants.json', JSON.stringify([
+  const { reviews } = data_of(write('variants.json', JSON.stringify([
     review('', fails(900), { findings: [finding('db', { harm: harm(900) })] }),
     review('shorter', fails(100)),
     review('safe', holds),
@@ -135,9 +135,8 @@ test('a finding names the variants that are shown to do better, the best first',
     review('other-failure', { ...holds, failures: [{ kind: 'hang', name: 'db' }] }),
     review('other-file', holds, { scenario: 'bank' }),
   ])));
-  assert.deepEqual(searches[0].findings[0].variants.map(({ text }) => text), [
-    'In the variant safe, this failure breaks no objective.', 'In the variant shorter, this failure does less harm. Stops buy for 100 s.',
-  ]);
+  const variants = reviews[0].sections[0].parts.find(({ title }) => title === 'variants');
+  assert.deepEqual(variants.items.map(({ text }) => text), ['safe: holds', 'shorter: FAILS, buy down 100 s']);
 });
 
 const FAILOVER = `scenario: failover
@@ -153,7 +152,7 @@ faults: {fire: {at: 30min, down: a}}
 test("the first page has the harm of the scenario's own fault, also if the first finding is about another", options, async (context) => {
   data_of(write('failover.yaml', FAILOVER));
   const page = await open_output(context);
-  assert.match(await page.locator('.finding.is-open b').first().innerText(), /^If b is lost/);
+  assert.match(await page.locator('.finding.is-open b').first().innerText(), /^FAILS b is lost/);
   assert.match(await page.locator('.review .own-faults').innerText(), /^With the scenario's fault fire: db loses the last 20 min of writes\./);
 });
 
@@ -214,7 +213,7 @@ test('the studio leaves out the example fault of an import, until it is edited',
   for (const [text, is_down] of [[draft(), false], [draft().replace('for: 10min', 'for: 20min'), true]]) {
     const studio = await serve(write('studio.yaml', text));
     context.after(studio.stop);
-    await page.goto(studio.address);
+    await page.goto(studio.review);
     await page.getByRole('button', { name: 'One run', exact: true }).click();
     assert.equal(/ down for /.test(await page.locator('.verdict h1').innerText()), is_down);
   }

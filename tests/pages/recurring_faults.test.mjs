@@ -49,6 +49,7 @@ async function report_on(command) {
   await has_no_sideways_scrolling(page);
   await is_accessible(page);
   assert.deepEqual(complaints, []);
+  for (const more of await page.getByText(/^(Show every risk|Each day of each design)/).all()) await more.click();
   const text = await page.locator('main').innerText();
   await page.close();
   return text.replace(/\s+/g, ' ');
@@ -58,12 +59,12 @@ test('the report on a run without a fault calls no objective met', { skip }, asy
   const text = await report_on('run');
   assert.match(text, /No fault was simulated\. Choose one: east-lost, west-lost\./);
   assert.match(text, /2 objectives not tested/);
-  assert.match(text, /Verdict: unknown\. No fault happened in this run\./);
+  assert.doesNotMatch(text, /\bholds\b/);
   assert.doesNotMatch(text, /\bmet\b/);
 });
 
 test('the report on a comparison has a row for each fault', { skip }, async () => {
-  assert.match(await report_on('compare'), /east-lost FAILS 10 min of writes lost holds /);
+  assert.match(await report_on('compare'), /east-lost FAILS 10 min of writes lost \(limit 5 min\) holds /);
 });
 
 test('the report on a year shows lost writes and missed objectives', { skip }, async () => {

@@ -69,7 +69,7 @@ function expected(record) {
 
 async function says_what_the_record_says(page, record) {
   const { worst, length, lost, stolen } = expected(record);
-  const headline = await page.locator('h1').first().innerText();
+  const headline = await page.locator('.says > :first-child').first().innerText();
   const says = await page.locator('.says').innerText();
   if (worst) assert.match(says, new RegExp(`down for (at least )?${length}`));
   else assert.doesNotMatch(headline, / down for /);
@@ -156,7 +156,7 @@ test('a report on everything is one small, accessible page in both themes and wi
     await has_no_sideways_scrolling(page);
     await is_accessible(page);
     const titles = (await page.locator('h2').allInnerTexts()).join('\n');
-    for (const title of ['5 designs', 'What is weakest', 'In a year', 'how-long', 'Verdict for slow-50ms', 'expectations', 'Run it again']) {
+    for (const title of ['5 designs', 'What is weakest', 'how-long', 'Verdict for slow-50ms', 'expectations', 'Run it again']) {
       assert.ok(titles.includes(title), `${title} in ${titles}`);
     }
     assert.deepEqual(complaints, []);
@@ -164,7 +164,7 @@ test('a report on everything is one small, accessible page in both themes and wi
   }
 });
 
-test('a scenario whose faults come at random has its year after the review', options, async () => {
+test('a scenario whose faults come at random opens on the register of its year', options, async () => {
   const file = `${library}examples/first.yaml`;
   const years = as_list(year_of_first());
   const url = written('year', [file, '--year']);
@@ -173,12 +173,10 @@ test('a scenario whose faults come at random has its year after the review', opt
     const { page, complaints } = await open(browser, url, { width, theme });
     assert.equal(await page.locator('h1').count(), 1);
     assert.equal(await page.locator('.events-frame thead button').count(), 2);
-    assert.equal(await page.locator('.verdict h2').innerText(), years[0].headline);
-    assert.ok((await page.locator('.year').innerText()).includes(worst.text));
-    assert.match(await page.locator('.says').first().innerText(), /95 ?% CI/);
-    const titles = (await page.locator('h2:not(.review *)').allInnerTexts()).map((title) => title.replace(/\s+/g, ' '));
-    const order = [years[0].headline, 'Causes of downtime', 'For example: payment-down for'];
-    assert.deepEqual(order.map((start) => titles.findIndex((title) => title.startsWith(start))), [0, 1, 2], titles.join('\n'));
+    assert.equal(await page.locator('h1').innerText(), years[0].risk_register.headline);
+    const { text } = years[0].risk_register.journeys.find(({ name }) => name === worst.capability).cells[0];
+    assert.ok((await page.locator('.risk-register').innerText()).includes(text.split(' ')[0]));
+    assert.match((await page.locator('h2').allInnerTexts()).join('\n'), /For example: payment-down\sfor/);
     await has_no_sideways_scrolling(page);
     await is_accessible(page);
     assert.deepEqual(complaints, []);
@@ -233,7 +231,7 @@ test('text of a scenario is never markup', options, async () => {
 test('each kind of data makes a page of its own', options, async () => {
   const search = chokepoint('search', `${library}examples/first.yaml`);
   const year = year_of_first();
-  for (const [title, result] of [['zone-a is lost', search], ['In a year', year], ['Game day', played()]]) {
+  for (const [title, result] of [['zone-a is lost', search], ['Failures cost', year], ['Game day', played()]]) {
     const { page, complaints } = await open(browser, written('single', [result]));
     assert.ok((await page.locator('main').innerText()).includes(title));
     assert.equal(await page.locator('section').count(), 1);

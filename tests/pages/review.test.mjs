@@ -10,6 +10,7 @@ import { has_browser, has_no_sideways_scrolling, is_accessible, launch, open } f
 import { compared_runs } from './compared_runs.mjs';
 import { program } from './studio_program.mjs';
 
+const OBJECTIVES = 'default_objectives: {rto: 1min, rpo: 1min}\n';
 const SHOP = `scenario: shop
 places: [aws/us-east-1/a, aws/us-east-1/b, aws/us-east-1/c]
 components:
@@ -61,12 +62,20 @@ after(async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('a design without faults opens with its review, and the map works by keyboard', options, async (context) => {
-  const page = await open_report(context, write('shop.yaml', SHOP), '--outages');
-  assert.match(await page.locator('h1').innerText(), /^shop: 1 weakness/);
+test('a list of days with its own limits gives the only verdicts', options, async (context) => {
+  const page = await open_report(context, write('shop.yaml', SHOP));
+  assert.match(await page.locator('h1').innerText(), /Failures cost .* a year/);
+  assert.match(await page.locator('.review').innerText(), /The days above give the verdicts/);
+  assert.doesNotMatch((await page.locator('.finding > button').allInnerTexts()).join(), /FAILS/);
+  assert.equal(await page.locator('.events').count(), 0);
+});
+
+test('a design with objectives has its review below the register, and the map works by keyboard', options, async (context) => {
+  const page = await open_report(context, write('shop.yaml', `${SHOP}${OBJECTIVES}`), '--outages');
+  assert.match(await page.locator('.review-headline').innerText(), /^shop: 1 weakness/);
   await page.getByRole('button', { name: 'All events' }).click();
-  assert.match(await page.locator('.events tr', { hasText: 'a zone is lost' }).innerText(), /fails.*Finding 1/s);
-  assert.match(await page.locator('.finding.is-open').innerText(), /If aws\/us-east-1\/a is lost, buy stops.*shop\.yaml:6.*standby.*Tested/s);
+  assert.match(await page.locator('.events tr', { hasText: 'a zone is lost' }).innerText(), /FAILS.*Finding 1/s);
+  assert.match(await page.locator('.finding.is-open').innerText(), /FAILS aws\/us-east-1\/a is lost: buy down.*shop\.yaml:6.*standby.*tested/s);
   assert.deepEqual(await nodes(page, '[data-tone=down]'), ['buy', 'db', 'orders']);
   assert.match(await page.locator('.replays tr', { hasText: '2026-05-07' }).innerText(), /\sno\s/);
   await is_accessible(page);
@@ -81,14 +90,14 @@ test('a design without faults opens with its review, and the map works by keyboa
 });
 
 test('each variant has a column, and a finding names the one that survives it', options, async (context) => {
-  const page = await open_report(context, write('variants.yaml', `${FAILOVER}  alone: {components: {db: {standby: null}}}\n`));
+  const page = await open_report(context, write('variants.yaml', `${FAILOVER}  alone: {components: {db: {standby: null}}}\n`), ...['base', 'alone', 'current'].map((name) => `--variant=${name}`));
   await page.getByRole('button', { name: 'All events' }).click();
   assert.deepEqual(await page.locator('.events thead button').allInnerTexts(), ['base', 'alone', 'current']);
   assert.match(await page.locator('h1').innerText(), /^failover: /);
-  const variants = await page.locator('.finding.is-open dt:text-is("Variants") + dd').innerText();
-  assert.equal(variants, 'In the variant current, this failure breaks no objective.');
+  const variants = await page.locator('.finding.is-open dt:text-is("variants") + dd').innerText();
+  assert.equal(variants, 'current: holds');
   const zone = page.locator('.events tr', { hasText: 'a zone is lost' });
-  assert.match((await zone.locator('.answer').allInnerTexts()).join(), /fails,.*fails,.*holds/s);
+  assert.match((await zone.locator('.answer').allInnerTexts()).join(), /FAILS,.*FAILS,.*holds/s);
   await zone.getByRole('button', { name: /of alone/ }).click();
   assert.equal(await page.locator('.finding .is-standby').count(), 0);
   assert.match(await page.locator('h1').innerText(), /^failover with alone: /);
@@ -99,6 +108,12 @@ test('each variant has a column, and a finding names the one that survives it', 
   assert.match(await page.locator('.story h3').first().innerText(), /loses the last 20 min of writes/);
 });
 
+test('a file with a scheduled fault and variants opens on that story', options, async (context) => {
+  const page = await open_report(context, write('story.yaml', FAILOVER));
+  assert.match(await page.locator('h1').innerText(), /20 min of writes/);
+  assert.equal(await page.locator('.review').count(), 0);
+});
+
 test('the report has the sentences of the terminal, in the same order', options, async (context) => {
   const file = write('same.yaml', SHOP.replace('needs: db', 'needs: [db, pay]').replace('capabilities', '  pay: {type: external}\ncapabilities'));
   const [{ overview, findings }] = JSON.parse(chokepoint('search', file, '--json'));
@@ -106,7 +121,7 @@ test('the report has the sentences of the terminal, in the same order', options,
   const listed = overview.listed.map((id) => findings.find((finding) => finding.id === id).summary);
   assert.equal(listed.length, 2);
   assert.deepEqual(await page.locator('.finding > button b').allInnerTexts(), listed);
-  const sentences = [overview.headline, overview.method, ...listed, overview.passed, overview.load];
+  const sentences = [overview.headline, ...listed.flatMap((summary, i) => [summary, findings[i].decision.then])];
   for (const screen of [await page.locator('.review').innerText(), chokepoint('search', file)]) {
     const text = screen.replace(/\s+/g, ' ');
     let at = 0;

@@ -90,7 +90,7 @@ const SHOP = search('', [
 test('a row points to its finding instead of giving a cause, and opens it', options, async (context) => {
   const page = await open_searches(context, [SHOP]);
   assert.deepEqual(await words(page.locator('.events tbody tr')), [
-    'nothing event holds', 'zone event fails back in 4 h 25 min Finding 2', 'dependency event unknown Finding 3', `data event unknown ${MARKUP}`,
+    'nothing event holds', 'zone event FAILS back in 4 h 25 min Finding 2', 'dependency event unknown Finding 3', `data event unknown ${MARKUP}`,
   ]);
   await page.getByRole('rowheader', { name: 'zone event' }).click();
   assert.match(await page.locator('.finding.is-open').innerText(), /^2\s+If db is lost\..*cause of db/s);
@@ -109,7 +109,7 @@ test('game days mark their rows, and name the next command', options, async (con
   ], { game_days: { summary: 'Summary.', ignored: ['Not counted.'], next_reason: 'Play next.', next_command: command } })]);
   assert.deepEqual(await words(page.locator('.evidence')), ['confirmed by one', MARKUP]);
   assert.deepEqual(await words(page.locator('.evidence.is-other')), [MARKUP]);
-  assert.deepEqual(await words(page.locator('.evidence-summary')), [`Summary. Not counted. Play next. ${command}`]);
+  assert.deepEqual(await words(page.locator('.review-rest dd')), ['Summary.', 'confirmed by one', MARKUP, 'Not counted.', `Play next. ${command}`]);
   await is_accessible(page);
   await page.setViewportSize({ width: 390, height: 800 });
   await has_no_sideways_scrolling(page);
@@ -119,13 +119,13 @@ test('many designs share one table on any screen, and paper has all reasons', op
   const others = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'x'.repeat(70)].map((name) =>
     search(name, [row('region', 'HOLDS', { reason: `reason of ${name}` })], { overview: { listed: [name] }, findings: [numbered(1, name)] }));
   const page = await open_searches(context, [SHOP, ...others], { theme: 'dark' });
-  assert.equal(await page.locator('table').count(), 1);
-  assert.deepEqual((await words(page.locator('tbody tr').first().locator('td'))).slice(0, 2), ['holds', 'does not apply']);
+  assert.equal(await page.locator('table.events').count(), 1);
+  assert.deepEqual((await words(page.locator('.events tbody tr').first().locator('td'))).slice(0, 2), ['holds', 'does not apply']);
   await page.getByRole('button', { name: 'Finding 5 of base: eu is lost' }).click();
   assert.match(await page.locator('.finding.is-open').innerText(), /cause of eu/);
   await page.locator('thead').getByRole('button', { name: 'b', exact: true }).press('Enter');
-  assert.deepEqual(await words(page.locator('.finding > button')), ['1 If b is lost.']);
-  const reasons = async () => (await page.locator('table').innerText()).match(/reason of \w+/g);
+  assert.deepEqual(await words(page.locator('.finding > button')), ['1 FAILS If b is lost.']);
+  const reasons = async () => (await page.locator('.events').innerText()).match(/reason of \w+/g);
   assert.deepEqual(await reasons(), ['reason of b']);
   for (const width of [1440, 800, 390]) {
     await page.setViewportSize({ width, height: 800 });
@@ -140,12 +140,12 @@ test('a baseline stands before the design, and new findings are marked', options
   const baseline = { name: 'old.yaml', headline: '1 finding is new.', events: [row('zone', 'HOLDS', { finding: 'db' })], resolved: [finding('cache')] };
   const findings = [finding('db', { baseline: { state: 'BASELINE_STATE_NEW' } })];
   const page = await open_searches(context, [search('', [row('zone', 'FAILS', { finding: 'db' })], { baseline, findings })]);
-  assert.deepEqual(await words(page.locator('table tr')), ['event baseline: old.yaml now', 'zone event holds fails Finding 1']);
+  assert.deepEqual(await words(page.locator('table tr')), ['event baseline: old.yaml now', 'zone event holds FAILS Finding 1']);
   assert.match(await page.locator('.review').innerText(), /1 finding is new\..*No longer found: cache is lost.*db is lost[^\n]* new/s);
 });
 
 test('a search of version 0.3 has its findings and no table', options, async (context) => {
   const page = await open_searches(context, [{ scenario: 'old', candidates: [], headline: '1 weakness.', findings: [finding('db')] }]);
   assert.match(await page.locator('.review').innerText(), /1 weakness\..*db is lost.*cause of db/s);
-  assert.equal(await page.locator('table').count(), 0);
+  assert.equal(await page.locator('table.events').count(), 0);
 });

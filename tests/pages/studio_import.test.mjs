@@ -22,7 +22,7 @@ before(async () => {
   writeFileSync(file, 'scenario: shop\ncomponents: {web: {}}\ncapabilities: {browse: web}\nusers: {all: {rate: 5/s, uses: browse}}\n');
   [browser, studio] = await Promise.all([launch(), serve(file)]);
   page = await browser.newPage();
-  await page.goto(studio.address);
+  await page.goto(studio.review);
   await page.waitForSelector('.picture', wait);
 });
 
@@ -90,7 +90,7 @@ async function open(name, context, directory = folder) {
   const own = await serve(name, directory);
   context.after(own.stop);
   const tab = await browser.newPage();
-  await tab.goto(own.address);
+  await tab.goto(own.review);
   return tab;
 }
 

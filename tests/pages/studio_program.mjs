@@ -11,7 +11,7 @@ export const program = [process.env.CHOKEPOINT, `${root}build/release/bin/chokep
 
 export const may_2026 = readFileSync(`${root}scenarios/library/incidents/coinbase-use1-az4-2026.yaml`, 'utf8');
 
-/** The address of the page, and how to end the program. */
+/** The address of the page, that of its review, and how to end the program. */
 export function serve(file, cwd) {
   return new Promise((resolve, reject) => {
     const child = spawn(program, ['studio', file], { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
@@ -19,6 +19,7 @@ export function serve(file, cwd) {
     child.on('exit', ended);
     child.stdout.on('data', (text) => resolve({
       address: /http:\S+/.exec(text)[0],
+      review: `${/http:\S+/.exec(text)[0]}#view=review`,
       stop: () => new Promise((stopped) => {
         child.off('exit', ended).once('exit', stopped);
         if (!child.kill()) stopped();

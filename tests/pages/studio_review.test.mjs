@@ -71,7 +71,7 @@ async function open_studio(context) {
     studio.stop();
     assert.deepEqual(errors, []);
   });
-  await page.goto(studio.address);
+  await page.goto(studio.review);
   await page.locator('.review:not(.is-unsettled) .finding.is-open').waitFor();
   const button = (name) => page.getByRole('button', { name, exact: true });
   const verdict = (text) => page.locator('.review-status', { hasText: text }).innerText();

@@ -57,7 +57,7 @@ std::string brief_tolerated_harm(const v1::RunRecord& record, const v1::RunFindi
   if (!is_harmful(harm) && checks.size() > (has_writes ? 1 : 0))
     parts.push_back(record.design().capabilities_size() > 1 ? checks[0].text()
                                                             : checks[0].result());
-  if (has_writes && found.lost_writes_s() >= kDefaultRto) parts.push_back(checks.back().text());
+  if (has_writes && found.lost_writes_s() >= kDefaultRto) parts.push_back(checks.back().result());
   return fmt::format("{}", fmt::join(parts, "; "));
 }
 

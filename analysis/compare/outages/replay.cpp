@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 #include <set>
 #include <string>
 #include <utility>
@@ -60,8 +61,9 @@ v1::OutageCase describe_case(const ExposureCase& hit, const v1::RunRecord& recor
 
 std::string as_sentence(const std::string& text) { return text.ends_with('.') ? text : text + "."; }
 
-std::pair<v1::OutageVerdict, std::string> conclude_replay(const v1::OutageReplay& replay,
-                                                          const OutageExposure& exposure) {
+std::pair<v1::OutageVerdict, std::string> conclude_replay(
+    const v1::OutageReplay& replay, const OutageExposure& exposure,
+    const std::vector<std::string>& open_points) {
   const auto cases_with = [&](v1::OutageVerdict verdict) {
     return std::ranges::count(replay.cases(), verdict, &v1::OutageCase::verdict);
   };
@@ -77,7 +79,9 @@ std::pair<v1::OutageVerdict, std::string> conclude_replay(const v1::OutageReplay
     return {v1::OUTAGE_VERDICT_NOT_AFFECTED, "not affected: " + exposure.why_spared};
   const std::string& worst = replay.cases(0).harm().text();
   if (cases_with(v1::OUTAGE_VERDICT_UNKNOWN) > 0)
-    return {v1::OUTAGE_VERDICT_UNKNOWN, "unknown: " + worst};
+    return {
+        v1::OUTAGE_VERDICT_UNKNOWN,
+        fmt::format("unknown: {}. {}", worst, fmt::join(open_points | std::views::take(1), ""))};
   return {v1::OUTAGE_VERDICT_SURVIVES, "holds: " + worst};
 }
 
@@ -163,7 +167,7 @@ Result<v1::OutageReport> replay_outages(const v1::Scenario& scenario,
     std::vector<std::string> open_points;
     if (Status played = play_cases(scenario, exposure, options, replay, open_points); !played)
       return played.error();
-    const auto [verdict, text] = conclude_replay(replay, exposure);
+    const auto [verdict, text] = conclude_replay(replay, exposure, open_points);
     replay.set_verdict(verdict);
     replay.set_text(text);
     replay.mutable_assumptions()->Add(exposure.assumptions.begin(), exposure.assumptions.end());

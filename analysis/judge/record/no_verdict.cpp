@@ -27,8 +27,4 @@ bool has_no_verdict(const v1::RunRecord& record) {
   return !states_objective(record) || record.judgement().answer() == v1::ANSWER_FAILS;
 }
 
-bool meets_stated_objectives(const v1::RunRecord& record) {
-  return states_objective(record) && !misses_stated_objective(record);
-}
-
 }  // namespace chokepoint::findings

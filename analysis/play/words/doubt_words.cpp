@@ -113,14 +113,11 @@ std::string question_of(const v1::Scenario& design, const v1::Doubt& doubt,
   }
 }
 
-std::string open_point_of(const v1::Scenario& design, const v1::Doubt& doubt) {
-  return doubt.unknown() == v1::UNKNOWN_ASSUMPTION
-             ? design.assumptions().at(doubt.assumption()).text()
-             : question_of(design, doubt);
-}
-
 std::string doubted_reason(const v1::Scenario& design, const v1::Judgement& judgement) {
-  const std::string point = open_point_of(design, judgement.doubt());
+  const v1::Doubt& doubt = judgement.doubt();
+  const std::string point = doubt.unknown() == v1::UNKNOWN_ASSUMPTION
+                                ? design.assumptions().at(doubt.assumption()).text()
+                                : question_of(design, doubt);
   const char* end = point.ends_with('.') || point.ends_with('?') ? "" : ".";
   return fmt::format("{}{}{}{}", judgement.reason(), judgement.reason().empty() ? "" : " ", point,
                      end);

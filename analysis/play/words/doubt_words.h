@@ -14,9 +14,6 @@ namespace chokepoint::sim {
 std::string question_of(const v1::Scenario& design, const v1::Doubt& doubt,
                         const Failures& failures = {}, const v1::Harm& harm = {});
 
-// What is open about a run: the assumption itself, or else the question.
-std::string open_point_of(const v1::Scenario& design, const v1::Doubt& doubt);
-
 // The field whose value would settle the doubt: "backup". Empty if none would.
 std::string missing_field(const v1::Doubt& doubt);
 

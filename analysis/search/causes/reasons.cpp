@@ -136,7 +136,7 @@ v1::Reason reason_of(const HarmScope& scope, const v1::Finding& finding, const v
   harmed.erase(std::remove_if(harmed.begin(), harmed.end(),
                               [&](const auto& one) { return one.capability() != leading; }),
                harmed.end());
-  reason.set_tested(fmt::format("{}: {}",
+  reason.set_tested(fmt::format("{}, it {}",
                                 is_limit ? "without that limit"
                                 : is_off ? "without that"
                                          : "with " + value,

@@ -116,7 +116,8 @@ class FailureRepeater {
     judge_by_outcome(scenario_, outcome_, trial->run.record);
     if (trial->has_cut_timers)
       trial->run.record.mutable_judgement()->mutable_reason()->append(
-          " The run shortens timers that are too long to simulate.");
+          " The run shortens timers that are too long to simulate, so its own times are too "
+          "early.");
     return RepeatedRun{.run = std::move(trial->run),
                        .failures = outcome_.failures,
                        .notes = std::move(notes),

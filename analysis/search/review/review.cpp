@@ -235,23 +235,6 @@ void add_overloaded(const Group& group, v1::Finding& finding) {
   finding.mutable_overloaded()->Assign(names.begin(), names.end());
 }
 
-std::string single_replica_of(const v1::Scenario& scenario, const v1::Finding& finding,
-                              const Group& group) {
-  const auto loses_machine = [&](const Evidence* one) {
-    return event_of(scenario, one->outcome.failures) == events::kMachine &&
-           one->outcome.is_fact() != finding.has_doubt();
-  };
-  const std::string& name = finding.subject();
-  if (finding.kind() != weaknesses::kComponent ||
-      owner_of(scenario, finding.failures(0).name()) != name ||
-      std::ranges::none_of(group, loses_machine))
-    return "";
-  const v1::Component& spec = scenario.components().at(name);
-  const bool is_single = spec.replicas().least() == 1 && !spec.has_standby() && !spec.fail_open() &&
-                         spec.members().empty() && !has_guessed_replicas(scenario, name);
-  return is_single ? name : "";
-}
-
 bool is_as_bad(const Evidence& one, const Evidence& lead) {
   return 2 * severity_of(one.outcome.harm) >= severity_of(lead.outcome.harm) &&
          one.exposure.likelihood >= std::min(lead.exposure.likelihood, Likelihood::occasional) &&
@@ -288,7 +271,6 @@ RankedFinding finding_from(const FailureSpace& space, const std::string& id, con
     alike.mutable_failures()->Assign(outcome.failures.begin(), outcome.failures.end());
     *alike.mutable_harm() = outcome.harm;
   }
-  finding.set_single_replica(single_replica_of(space.scenario, finding, group));
   add_affected(space, lead.outcome, finding);
   add_overloaded(group, finding);
   return ranked;

@@ -77,6 +77,32 @@ const v1::CapabilityHarm* harm_to(const v1::Harm& harm, const std::string& name)
   return found == harm.capabilities().end() ? nullptr : &*found;
 }
 
+// "the standby of db hangs".
+std::string plain_title(const v1::Scenario& design, const Failures& failures) {
+  if (failures.size() == 1 && failures.front().kind() == kinds::kFault)
+    return fault_words(design, failures.front());
+  const std::string& target = failures.front().name();
+  const std::string owner = owner_of(design, target);
+  const auto is_lying_member = [&](const v1::Candidate& one) {
+    return one.kind() == kinds::kLying && one.name() != owner &&
+           owner_of(design, one.name()) == owner;
+  };
+  if (failures.size() > 1 && !owner.empty() && std::ranges::all_of(failures, is_lying_member))
+    return fmt::format("{} members of {} are compromised", failures.size(),
+                       target_words(design, owner));
+  std::string title = title_of(design, {failures});
+  if (failures.size() > 1) {
+    for (const v1::Candidate& one : failures) {
+      if (hits_several_replicas(design, one))
+        replace_name(title, one.name(), "all of " + one.name());
+    }
+  }
+  if (failures.size() > 1 || owner.empty()) return title;
+  const std::string all = hits_several_replicas(design, failures.front()) ? "all of " : "";
+  replace_name(title, target, all + target_words(design, target));
+  return title + played_details(design, failures.front());
+}
+
 // Empty for the usual length, and for an event that has none.
 std::string failure_length(const v1::Scenario& design, const Failures& failures,
                            const v1::Harm& harm) {
@@ -107,35 +133,12 @@ std::string theft_summary(const v1::Scenario& design, const v1::Finding& finding
 std::string cured_text(const HarmScope& scope, const v1::Harm& after, const std::string& leading) {
   const v1::CapabilityHarm& allowed = after.allowed_outage();
   const Check check = downtime_check(scope, leading, allowed.outage_s(), 0);
-  return allowed.capability() == leading && !check.value.empty() ? check.text() : leading + " up";
+  return allowed.capability() == leading && !check.value.empty()
+             ? check.text()
+             : fmt::format("{} within its limit of {}", leading, check.limit);
 }
 
 }  // namespace
-
-std::string plain_title(const v1::Scenario& design, const Failures& failures) {
-  if (failures.size() == 1 && failures.front().kind() == kinds::kFault)
-    return fault_words(design, failures.front());
-  const std::string& target = failures.front().name();
-  const std::string owner = owner_of(design, target);
-  const auto is_lying_member = [&](const v1::Candidate& one) {
-    return one.kind() == kinds::kLying && one.name() != owner &&
-           owner_of(design, one.name()) == owner;
-  };
-  if (failures.size() > 1 && !owner.empty() && std::ranges::all_of(failures, is_lying_member))
-    return fmt::format("{} members of {} are compromised", failures.size(),
-                       target_words(design, owner));
-  std::string title = title_of(design, {failures});
-  if (failures.size() > 1) {
-    for (const v1::Candidate& one : failures) {
-      if (hits_several_replicas(design, one))
-        replace_name(title, one.name(), "all of " + one.name());
-    }
-  }
-  if (failures.size() > 1 || owner.empty()) return title;
-  const std::string all = hits_several_replicas(design, failures.front()) ? "all of " : "";
-  replace_name(title, target, all + target_words(design, target));
-  return title + played_details(design, failures.front());
-}
 
 HarmScope scope_of_failures(const v1::Scenario& design, const Failures& failures,
                             double default_rto) {
@@ -191,20 +194,22 @@ void set_summary(const std::string& sentence, v1::Finding& finding) {
 
 std::string harm_after_change(const HarmScope& scope, const v1::Harm& before, v1::Harm after,
                               const std::string& leading) {
-  std::vector<std::string> parts;
+  std::vector<std::string> cured;
   if (harm_to(before, leading) != nullptr && harm_to(after, leading) == nullptr)
-    parts.push_back(scope.is_calm ? leading + " within its limits"
+    cured.push_back(scope.is_calm ? leading + " within its limits"
                                   : cured_text(scope, after, leading));
+  if ((before.lost_writes_s() > 0 || before.loses_all_data()) && after.lost_writes_s() <= 0 &&
+      !after.loses_all_data())
+    cured.emplace_back("lost writes within their limit");
+  if (before.split_brain_s() > 0 && after.split_brain_s() <= 0)
+    cured.emplace_back("no split brain");
+  const std::string holds =
+      fmt::format("holds{}{}", cured.empty() ? "" : ": ", fmt::join(cured, "; "));
+  if (!is_harmful(after)) return holds;
   auto& all = *after.mutable_capabilities();
   std::stable_partition(all.begin(), all.end(),
                         [&](const v1::CapabilityHarm& one) { return one.capability() == leading; });
-  if (is_harmful(after)) parts.push_back(harm_text(scope, after));
-  if ((before.lost_writes_s() > 0 || before.loses_all_data()) && after.lost_writes_s() <= 0 &&
-      !after.loses_all_data())
-    parts.emplace_back("lost writes within the limit");
-  if (before.split_brain_s() > 0 && after.split_brain_s() <= 0)
-    parts.emplace_back("no split brain");
-  return parts.empty() ? "no harm" : fmt::format("{}", fmt::join(parts, "; "));
+  return "FAILS: " + harm_text(scope, after) + (cured.empty() ? "" : "; " + holds);
 }
 
 }  // namespace chokepoint::sim

@@ -11,9 +11,6 @@
 
 namespace chokepoint::sim {
 
-// "the standby of db hangs".
-std::string plain_title(const v1::Scenario& design, const Failures& failures);
-
 // Keeps a reference to the design.
 HarmScope scope_of_failures(const v1::Scenario& design, const Failures& failures,
                             double default_rto);
@@ -34,7 +31,7 @@ std::string summary_of_run(const v1::Scenario& design, v1::Finding finding, v1::
 // A finding has one line about its harm, under each key that has such a text.
 void set_summary(const std::string& sentence, v1::Finding& finding);
 
-// "checkout down 45 s (limit 5 min)": first the `leading` capability, and then what else is left.
+// "holds: checkout down 45 s (limit 5 min)". What still fails comes first, led by `leading`.
 std::string harm_after_change(const HarmScope& scope, const v1::Harm& before, v1::Harm after,
                               const std::string& leading);
 

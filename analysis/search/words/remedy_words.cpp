@@ -131,9 +131,7 @@ std::string remedies_text(const v1::Fix& fix) {
 
 std::string after_fix_text(const HarmScope& scope, const v1::FixOutcome& outcome,
                            const std::string& leading, const FixLimits& limits) {
-  std::string text = fmt::format(
-      "{}: {}", answer_word(is_harmful(outcome.after()) ? v1::ANSWER_FAILS : v1::ANSWER_HOLDS),
-      harm_after_change(scope, outcome.before(), outcome.after(), leading));
+  std::string text = harm_after_change(scope, outcome.before(), outcome.after(), leading);
   if (!limits.played.empty()) text += "; played: " + limits.played;
   if (limits.omits_latency) text += "; delay between regions not counted";
   if (!limits.uncured.empty()) text += "; still FAILS: " + title_of(scope.design, limits.uncured);

@@ -60,7 +60,7 @@ void describe_outcome(const HarmScope& scope, const v1::SearchRun& result, v1::E
   }
   row.set_lost_writes_s(std::max(harm.lost_writes_s(), result.lost_writes_s()));
   if (row.lost_writes_s() > harm.lost_writes_s() && !harm.loses_all_data())
-    parts.push_back(findings::length_of(row.lost_writes_s()) + " of writes lost");
+    parts.push_back(lost_writes_check(scope, row.lost_writes_s(), false).result());
   std::erase(parts, "");
   if (parts.empty()) parts.emplace_back(is_about_funds ? "no funds lost" : "no outage");
   row.set_outcome(fmt::format("{}", fmt::join(parts, "; ")));

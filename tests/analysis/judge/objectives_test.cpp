@@ -60,7 +60,7 @@ TEST(Objectives, AStatedRtoReplacesTheDefaultInBothDirections) {
 
 TEST(Objectives, AnRtoLongerThanTheExperimentExcusesNothingThatStaysDown) {
   const v1::Harm harm = harm_of_losing_a(store("", "rto: 8h"));
-  EXPECT_EQ(harm.text(), "buy down until repaired (limit 8 h)");
+  EXPECT_EQ(harm.text(), "buy down as long as the failure lasts (limit 8 h)");
   EXPECT_TRUE(harm.capabilities(0).until_repaired());
 }
 
@@ -91,7 +91,8 @@ TEST(Objectives, ASlowTakeoverIsAwaitedToo) {
 TEST(Objectives, OneThatIsMissedWithoutAFailureIsTheFirstFinding) {
   const v1::SearchReport report = *search(store("takes: 300ms", "p95: 200ms"), kSingles);
   EXPECT_EQ(report.findings(0).title(), "a limit is missed without any fault");
-  EXPECT_THAT(report.findings(0).summary(), testing::MatchesRegex("nothing fails: buy p95 .* .limit 200 ms."));
+  EXPECT_THAT(report.findings(0).summary(),
+              testing::MatchesRegex("nothing fails: buy p95 .* .limit 200 ms."));
   EXPECT_EQ(report.findings(0).cause(), "buy → db");
   EXPECT_NE(search(store("takes: 300ms", "p95: 2s"), kSingles)->findings(0).id(), "nothing");
 }

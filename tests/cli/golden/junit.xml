@@ -9,7 +9,7 @@
       <property name="answer" value="fails"/>
     </properties>
     <testcase classname="shop.system" name="holds" time="0">
-      <failure type="system" message="It misses the rto of buy (2 s).">It misses the rto of buy (2 s).</failure>
+      <failure type="system" message="buy down 15 s (limit 2 s).">buy down 15 s (limit 2 s).</failure>
     </testcase>
     <testcase classname="shop.objectives" name="rto of buy" time="0">
       <failure type="objectives" message="rto of buy: longest_outage of 15 s, must be at most 2 s">rto of buy: longest_outage of 15 s, must be at most 2 s</failure>

@@ -228,8 +228,7 @@ TEST(FindingFixes, SayWhichFailuresOfTheFindingTheyDoNotCure) {
 
   const v1::Decision& decision = first_findings(report).front()->decision();
   EXPECT_THAT(decision.fix(), HasSubstr("Run 2 replicas of api."));
-  EXPECT_THAT(decision.then(),
-              HasSubstr("still FAILS: api returns errors or gets a bad version"));
+  EXPECT_THAT(decision.then(), HasSubstr("still FAILS: api returns errors or gets a bad version"));
 }
 
 TEST(FindingFixes, ClaimNoObjectiveThatIsMissedWithoutAFailure) {
@@ -237,7 +236,7 @@ TEST(FindingFixes, ClaimNoObjectiveThatIsMissedWithoutAFailure) {
   text.insert(text.find("rto"), "p95: 50ms, ");
 
   EXPECT_EQ(finding_about(review_with_fixes(loader_of(text)), "a").decision().then(),
-            "holds: use up");
+            "holds: use within its limit of 1 min");
 }
 
 TEST(FindingFixes, NameTheReplicasThatANewZoneGets) {
