@@ -45,7 +45,7 @@ Section missing_values(const v1::SearchReport& report) {
     }
     const std::string subject = about.empty() ? ""
                                 : about.size() > 1
-                                    ? fmt::format(" of {} +{}", about[0], about.size() - 1)
+                                    ? fmt::format(" of {} +{} more", about[0], about.size() - 1)
                                     : " of " + about[0];
     Item name = plain(fmt::format("'{}'{}", field, subject), place);
     name.set_tone(v1::Briefing::TONE_DOUBTFUL);
@@ -206,7 +206,8 @@ v1::Briefing review_for_page(const v1::SearchReport& report, bool is_beside_days
       Section section = finding_section(report, finding);
       if (finding.is_inherent()) {
         section.clear_parts();
-        add_part(section, "path", {plain(finding.chain_text())});
+        add_part(section, "path",
+                 {plain(finding.chain_text().empty() ? finding.cause() : finding.chain_text())});
       }
       if (is_beside_days && section.status().tone() == v1::Briefing::TONE_BAD)
         section.mutable_status()->Clear();

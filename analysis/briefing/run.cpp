@@ -74,9 +74,10 @@ class RunNarrator {
   }
 
   void add_check(const sim::Check& check, v1::Answer answer, Section& section) const {
-    add_row(section, {has_verdict_ ? status(answer) : Item(), strong(check.subject),
-                      plain(check.value.empty() ? "up" : check.value),
-                      plain(check.limit + (check.is_default ? " (default)" : ""))});
+    add_row(section,
+            {has_verdict_ ? status(answer) : dim(found_.has_no_fault() ? "not tested" : ""),
+             strong(check.subject), plain(check.value.empty() ? "up" : check.value),
+             plain(check.limit + (check.is_default ? " (default)" : ""))});
   }
 
   // The stated objectives that the judgement's harm does not cover.

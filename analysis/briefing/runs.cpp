@@ -12,10 +12,10 @@
 #include "analysis/compare/designs.h"
 #include "analysis/judge/record/amounts.h"
 #include "analysis/judge/record/findings.h"
+#include "analysis/judge/record/missed_verdicts.h"
 #include "analysis/judge/record/no_fault.h"
 #include "analysis/judge/record/plain_words.h"
 #include "analysis/judge/record/reading.h"
-#include "analysis/judge/record/missed_verdicts.h"
 
 namespace chokepoint::briefing {
 namespace {
@@ -76,10 +76,11 @@ FigureColumn verdicts_of_runs(const Runs& runs, const v1::TableDay& day) {
   FigureColumn column{"result", {}};
   for (int design = 0; const sim::AssessedRun& run : runs) {
     const v1::TableCell& cell = day.cells(design++);
-    const bool is_silent =
-        run.found.has_no_verdict() ||
-        (run.found.has_no_fault() && cell.status() != v1::TableCell::STATUS_FAILS);
-    column.cells.push_back(is_silent ? Item() : cell_item(cell));
+    const bool is_untested =
+        run.found.has_no_fault() && cell.status() != v1::TableCell::STATUS_FAILS;
+    column.cells.push_back(is_untested                  ? dim("not tested")
+                           : run.found.has_no_verdict() ? Item()
+                                                        : cell_item(cell));
   }
   return column;
 }
@@ -136,8 +137,7 @@ v1::Briefing runs_briefing(const std::vector<v1::RunRecord>& records,
   const v1::RunRecord& first = records.front();
   const bool is_calm = std::ranges::all_of(records, findings::has_no_fault);
   v1::Briefing briefing;
-  const std::string event =
-      fmt::format("{}, {}", first.scenario(), event_title(first));
+  const std::string event = fmt::format("{}, {}", first.scenario(), event_title(first));
   briefing.set_title(is_calm || records.size() < 2 ? event : table.headline());
   if (briefing.title() != event) briefing.set_subject(event);
 

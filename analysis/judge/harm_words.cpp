@@ -89,8 +89,13 @@ Check calm_check(const HarmScope& scope, const v1::CapabilityHarm& one) {
 
 Check requests_check(const HarmScope& scope, const v1::Harm& harm, const v1::CapabilityHarm& one) {
   if (scope.is_calm) return calm_check(scope, one);
-  const double limit_s = one.has_rto_s() ? one.rto_s() : scope.default_rto;
-  Check check{one.capability(), "", exact_duration(limit_s), !one.has_rto_s()};
+  const v1::Slo slo = objectives_named(scope.design, one.capability());
+  // An estimate does not carry its limit.
+  const std::optional<double> rto = one.has_rto_s() ? std::optional(one.rto_s())
+                                    : slo.has_rto() ? std::optional(slo.rto())
+                                                    : std::nullopt;
+  const double limit_s = rto.value_or(scope.default_rto);
+  Check check{one.capability(), "", exact_duration(limit_s), !rto};
   const double share = one.lost_s() / scope.event_s.value_or(kFailureLasts);
   const bool has_share =
       (scope.event_s || one.until_repaired()) && share <= 1 && !harm.outlasts_cause();
@@ -99,13 +104,12 @@ Check requests_check(const HarmScope& scope, const v1::Harm& harm, const v1::Cap
   } else if (harm.is_extrapolated()) {
     check.value = "errors for an unmeasured time";
   } else if (has_share && (one.until_repaired() || one.lost_s() <= limit_s)) {
-    const auto rto = one.has_rto_s() ? std::optional(one.rto_s()) : std::nullopt;
     const double limit = lasting_error_limit(rto, {.default_rto = scope.default_rto});
     // The judge reads the worst half hour of a longer event.
     check.value = errors_beside(share > limit ? share : one.lost_s() / kFailureLasts, limit);
     check.limit = share_text(limit);
   } else {
-    check.value = fmt::format("{}errors = {} down", has_share ? share_text(share) + " " : "",
+    check.value = fmt::format("{}errors equal to {} down", has_share ? share_text(share) + " " : "",
                               length_beside(one.lost_s(), limit_s));
   }
   if (one.loses_users()) check.value += ", users leave for good";
@@ -192,7 +196,7 @@ Check downtime_check(const HarmScope& scope, const std::string& capability, doub
   if (longest_outage_s >= std::max(1.0, lost_s / 2)) {
     check.value = "down " + length_of(longest_outage_s);
   } else if (lost_s >= 1) {
-    check.value = fmt::format("errors = {} down", length_of(lost_s));
+    check.value = fmt::format("errors equal to {} down", length_of(lost_s));
   }
   return check;
 }

@@ -125,13 +125,14 @@ v1::Loss Losses::of(const v1::CapabilityHarm& harm, double lost_writes_s) const 
   const bool waits = harm.waits_s() > 0 && design_.components().contains(harm.queue()) &&
                      found != design_.capabilities().end();
   const double waiting = waits ? share_that_waits(harm.queue()) * kFailureLasts : 0;
-  // Work that is optional for the capability uses up none of its budget or value.
+  // Work that is optional for the capability uses up none of its budget.
   const bool is_needed = waiting > 0 && needs_queue(design_, harm.capability(), harm.queue());
   const double unserved = std::max(failing, is_needed ? waiting : 0);
   const double budget = spec.has_slo() ? budget_seconds(spec.slo()) : largest_budget_s_;
   v1::Loss loss;
   loss.set_budget_share(budget > 0 ? unserved / budget : 0);
-  loss.set_money(unserved * rate(harm.capability()) * spec.value());
+  // As in the ledger, work that waits is late, but keeps its value.
+  loss.set_money(failing * rate(harm.capability()) * spec.value());
   loss.set_requests(std::max(failing, waiting) * rate(harm.capability()));
   loss.set_seconds(failing);
   return loss;

@@ -64,7 +64,9 @@ class RegisterMaker {
       *result_.add_journeys() = std::move(row);
     for (v1::RiskSection& section : risk_sections(books_, columns_))
       *result_.add_sections() = std::move(section);
-    result_.set_headline(targets_sentence() + " " + loss_sentence());
+    result_.set_headline(
+        (books_.designs.front().fails_at_rest ? "The design fails even without a fault. " : "") +
+        targets_sentence() + " " + loss_sentence());
     if (columns_.size() > 1) {
       result_.set_recommendation(recommendation(books_, ranking_));
       add_balance();
@@ -246,7 +248,7 @@ class RegisterMaker {
       const std::string length =
           counted > 0 ? fmt::format(" (counted as {})", rough_length(counted)) : "";
       if (field.empty()) {
-        add_note("No recovery", short_list(subjects) + length, result_);
+        add_note("Never recovers", short_list(subjects) + length, result_);
       } else {
         unset.push_back(fmt::format("'{}'{}{}{}", field, subjects.empty() ? "" : " of ",
                                     first_and_more(subjects), length));

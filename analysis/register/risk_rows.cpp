@@ -314,7 +314,7 @@ class SectionMaker {
 
 std::string first_and_more(const std::vector<std::string>& names) {
   if (names.size() < 2) return names.empty() ? "" : names.front();
-  return fmt::format("{} +{}", names.front(), names.size() - 1);
+  return fmt::format("{} +{} more", names.front(), names.size() - 1);
 }
 
 std::vector<v1::RiskSection> risk_sections(const Books& books,

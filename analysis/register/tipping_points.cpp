@@ -232,7 +232,7 @@ class TippingPoints {
     const double left = loss() + (slope * (value - guess.assumed));
     return {value,
             fmt::format(
-                "{} loses {}", books_.designs.size() > 1 ? books_.designs[best_].name : "it",
+                "{} loses {} a year", books_.designs.size() > 1 ? books_.designs[best_].name : "it",
                 main_line() == AccountLine::KIND_FUNDS ? short_money(left) : rough_length(left)),
             RegisterFigure::TREND_BETTER};
   }

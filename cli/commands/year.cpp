@@ -40,7 +40,8 @@ Exit show_year(const v1::YearReport& report, const YearArguments& arguments, boo
                           {.shows_all = arguments.shows_all, .leads_with_first = true}, screen) +
                 range_bands(report.designs(0).range_bands(), screen.colour) +
                 exit_line(exit, briefing::design_name(report.designs(0).variant()) +
-                                    " misses a limit that the file states");
+                                    (sim::misses_slo(report) ? " misses an availability target"
+                                                             : " misses an objective of the file"));
   if (Status printed = print(io.out, text); !printed) return fail(io, printed.error());
   return exit;
 }

@@ -46,7 +46,7 @@ class BriefingScreen {
         }
       }
       if (giving == nullptr) return;
-      --giving->shown;
+      giving->give_way();
     }
   }
 
@@ -82,10 +82,10 @@ class BriefingScreen {
     const Briefing::Part* part;
     std::size_t shown;
 
-    std::size_t least() const {
-      constexpr std::size_t kFewestRows = 3;
-      return part == nullptr ? kFewestRows : part->least();
-    }
+    std::size_t least() const { return part == nullptr ? 1 : part->least(); }
+
+    // Some lines of an edit would mislead, so they go together.
+    void give_way() { shown = part != nullptr && part->items(0).is_code() ? least() : shown - 1; }
   };
 
   struct Group {

@@ -52,7 +52,7 @@ std::string VerdictExit::line() const {
       code(),
       fmt::format("{} miss{} {}", sim::short_list(missing_, 2), missing_.size() == 1 ? "es" : "",
                   missed_.empty() || (missing_.size() > 1 && missed_.size() > 1)
-                      ? "a limit that the file states"
+                      ? "an objective or an expectation of the file"
                       : sim::short_list(missed_, 1)));
 }
 

@@ -423,7 +423,7 @@ void add_loops(const Recorder& recorder, v1::Outage& outage) {
     // A loop that begins late in a long outage only delays the recovery.
     constexpr double kLongOutage = 600;
     if (*first - outage.from_s() > std::max(kLongOutage, outage.to_s() - *first))
-      loop.set_text("only towards the end, " + loop.text());
+      loop.set_text("late in the outage, " + loop.text());
   }
 }
 

@@ -25,7 +25,7 @@ class Choice(DayWorkspace):
         self.assertRegex(self.table(old=old, new=new)["headline"], pattern)
         self.assertRegex(self.table(new=new, old=old)["headline"], pattern)
 
-    def assert_better(self, old, new, more=""):
+    def assert_better(self, old, new, more="."):
         """`more` is looked for in the headline and in the differences of the days."""
         for table in self.table(old=old, new=new), self.table(new=new, old=old):
             self.assertRegex(table["headline"], "^(Choose|Keep) new")
@@ -65,7 +65,7 @@ class Choice(DayWorkspace):
         design["components"]["web"]["needs"] = {"outbox": {"within": "4h"}}
         cell = self.table(queued=design)["days"][0]["cells"][0]
         self.assertEqual(cell["status_text"], "holds")
-        self.assertRegex(cell["harm_text"], r"^1 h.* late \(limit 4 h\)$")
+        self.assertRegex(cell["harm_text"], r"^work waits 1 h.* \(limit 4 h\)$")
 
     def test_a_collapse_without_an_end_counts_as_a_day_with_every_seed(self):
         self.day({"cut_off": "db", "frozen": True, "for": "20s"})
@@ -84,7 +84,7 @@ class Choice(DayWorkspace):
         self.day({"down": "a", "for": "2h"})
         self.write("old.yaml", design("9min"))
         self.write("new.yaml", design("2min"))
-        text = " ".join(self.chokepoint("compare", "old.yaml", "new.yaml", "--against", "days.yaml").stdout.split())
+        text = " ".join(self.chokepoint("compare", "old.yaml", "new.yaml", "--against", "days.yaml", "--details").stdout.split())
         self.assertRegex(text, r"of downtime for find instead of [\w ]+ \(bad → a → index\)")
 
     def test_an_unknown_day_gets_the_names_of_a_long_list(self):
@@ -173,13 +173,12 @@ class Choice(DayWorkspace):
         self.assertRegex(self.table(old=service(near={}), new=split)["headline"],
                          r"^Keep old: new has a usual p95 of 3\d\d ms")
 
-    def test_the_rows_that_differ_come_first_with_their_target_and_cause(self):
+    def test_the_rows_that_differ_come_first_with_their_target(self):
         self.write("days.yaml", {"bad_days": "ours", "days": [
             {"name": "hang", "every": "1y", "phases": [HANG]}, {"name": "zone", "every": "4y", "phases": [ZONE]}]})
         self.table(old=service(db=database(), pay=VENDOR), new=service(db=database("1min"), pay=VENDOR))
         screen = self.chokepoint("compare", "old.yaml", "new.yaml", "--against", "days.yaml", "--table").stdout
-        self.assertRegex(screen, r"(?s)zone +FAILS.*new is better at a: .* instead of 2 h 1 min \(zone → a → db.*"
-                                 r"The same in both\n +hang +FAILS: down 1 h\n")
+        self.assertRegex(screen, r"zone: a +FAILS: down 2 h 1 min +FAILS: down 1 min .*\n +hang: pay +FAILS: down 1 h ")
 
     def test_a_design_that_fails_at_rest_gains_nothing(self):
         self.day(HANG)

@@ -95,7 +95,7 @@ class Concentration(Workspace):
         self.two_vendors("wallet", {}, {})
         effect = self.effects("swap.yaml", "wallet.yaml")["cloud-a", "wallet"]
         self.assertEqual(effect["effect"], "EFFECT_STOPPED")
-        self.assertIn("wallet is down", self.chokepoint(*shlex.split(effect["command"])[1:]).stdout)
+        self.assertIn("FAILS  wallet  ", self.chokepoint(*shlex.split(effect["command"])[1:]).stdout)
         self.assertIn("What one file says about rpc-one and rpc-two",
                       self.chokepoint("concentration", "swap.yaml", "wallet.yaml").stdout)
         self.assertIn("The files do not say which providers rpc-one and rpc-two",

@@ -41,9 +41,12 @@ class FastSearch(Workspace):
         self.assertEqual(self.search(*SINGLES), cold)
 
     def test_the_screen_lacks_no_fix_that_it_has_room_for(self):
-        alone = self.search("--max-failures", "1")
-        self.assertIn("\n  fix ", alone)
-        self.assertEqual(self.search("--max-failures", "1", "--sarif", "all.sarif"), alone)
+        def findings(*flags):
+            return [block for block in self.search("--max-failures", "1", *flags).split("\n\n") if block[0].isdigit()]
+
+        alone = findings()
+        self.assertEqual([block.count("\n  fix ") for block in alone], [1, 1, 1])
+        self.assertEqual(findings("--sarif", "all.sarif"), alone)
 
     def test_the_gate_against_a_stored_result(self):
         (self.folder / "old.json").write_text(self.search(*SINGLES))

@@ -109,7 +109,7 @@ class Loop(unittest.TestCase):
                   "faults.odder={every: 1y, for: 20s, down: web/1}", "--fault", "odd", "--fault", "odder")
         self.assertEqual(self.observed(), ["game-day:odd+odder"])
         text = self.chokepoint(*SEARCH, "--sarif", "out.sarif", "--markdown", "out.md")
-        self.assertIn("\n\nA game day failed (odd, odder): buy is down for 50 s.\n", text)
+        self.assertIn("\n\nFAILS  a game day failed (odd, odder): buy is down for 50 s\n", text)
         self.assertIn("Observed in game day day-1", text)
         self.assertNotIn("Not counted: day-", text)
         self.assertIn("A game day failed (odd, odder)", (self.folder / "out.md").read_text())

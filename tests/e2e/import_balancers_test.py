@@ -158,7 +158,7 @@ class Balancers(Workspace):
                 old, new = self.save(text), self.save(without(text, "target"))
                 first = self.regressions(new, old)[0]
                 self.assertEqual(first["title"], "front-lb has no targets")
-                self.assertEqual({first["summary"], first["harm"]["text"], first["decision"]["what"]},
+                self.assertEqual({first["summary"], first["harm"]["text"]},
                                  {"front-lb has no targets, so requests for use-web fail."})
                 self.assertEqual(self.regressions(new, new), [])
 

@@ -173,7 +173,7 @@ class Memcached(Drafts):
 
     def test_a_lost_server_is_an_outage_only_for_its_sessions(self):
         self.cached(["mc1", "mc2", "mc3"])
-        self.assertIn("use-web stays up", self.play("down: mc/0"))
+        self.assertIn("holds  use-web  up ", self.play("down: mc/0"))
         self.assertNotIn("mc", self.confirmed_weak_points())
         self.cached(["mc1", "mc2", "mc3"], setting="SESSION_SERVERS")
         self.assertIn("for 33.3% of the users", self.play("down: mc/0"))

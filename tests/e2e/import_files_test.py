@@ -112,7 +112,7 @@ class ImportFiles(unittest.TestCase):
         write("deploy/compose.yaml", COMPOSE)
         self.command("import", "deploy/", "--out", "deploy.yaml")
         self.assertEqual(self.command("search", "deploy/", "--json"), self.command("search", "deploy.yaml", "--json"))
-        self.assertIn("use-web is down", self.command("run", "-", stdin=COMPOSE.encode()))
+        self.assertIn("FAILS  use-web  down", self.command("run", "-", stdin=COMPOSE.encode()))
         self.assertIn("report.html", self.command("report", "deploy"))
 
     def test_a_broken_scenario_is_not_imported(self):

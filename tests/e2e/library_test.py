@@ -109,8 +109,8 @@ class ByName(Commands):
 class OnlyWhatIsKnown(Commands):
     def test_may_2026_claims_no_views_no_cost_and_no_prediction(self):
         text = " ".join(self.output("run", "may-2026").split())
-        self.assertRegex(text, r"viewing balances for (5 h 5|6 h).* The missed trading volume is (6\.99|7) billion USD")
-        self.assertRegex(text, "expectations are met, by fitting rather than prediction")
+        self.assertRegex(text, r"viewing balances for (5 h 5|6 h).* missed trading volume (6\.99|7) billion USD")
+        self.assertRegex(text, "expectations 16 of 16 met, by fitting rather than prediction")
         self.assertNotRegex(text, "stays? up|costs")
 
     def test_may_2026_names_both_causes_and_its_guess(self):
@@ -118,7 +118,7 @@ class OnlyWhatIsKnown(Commands):
         self.assertRegex(text, "23:48 1 h 41 min Kafka loses servers .* control plane fails. Trading stops, and waits for Kafka")
         self.assertRegex(text, "01:29 .* The matching engine has no quorum. Trading waits for Kafka and the matching engine")
         for shown in (text, self.output("compare", "may-2026", "--variant", "base", "--variant", "three-zones")):
-            self.assertRegex(shown, "Assumed: Trading depends on Kafka.* This is a guess")
+            self.assertRegex(" ".join(shown.split()), "assumed Trading depends on Kafka.* This is a guess")
 
     def test_may_2026_needs_more_than_a_short_loss_of_cooling(self):
         text = self.output("run", "may-2026", "--set", "faults.chillers-fail={for: 20min, fades_over: 1min}",
@@ -136,8 +136,8 @@ class OnlyWhatIsKnown(Commands):
                       users={"people": {"rate": "2/s", "uses": ["buy", "swap"]}},
                       faults={"lost": {"at": "5min", "every": "30d", "for": "5min", "down": "db"}},
                       variants={"same": {"about": "The same."}})
-        self.assertRegex(self.output("run", "shop.yaml"), r"It costs \d{3} EUR\. The missed turnover is \d{3},\d{3} EUR")
-        self.assertRegex(self.output("compare", "shop.yaml"), r"(?s)costs\n.*\n +missed turnover\n")
+        self.assertRegex(self.output("run", "shop.yaml"), r"cost +\d{3} EUR\n +missed turnover +\d{3},\d{3} EUR")
+        self.assertRegex(self.output("compare", "shop.yaml"), r" cost +missed turnover")
         record = json.loads(self.output("run", "shop.yaml", "--json"))
         self.assertEqual([cost["what"] for cost in record["costs"]], ["missed turnover", "value lost"])
         self.assertEqual(record["findings"]["cost_label"], "cost and missed turnover")

@@ -61,7 +61,7 @@ class Outages(Designs):
         self.two_zones(["a", "b"], standby="a")
         self.assertIn("How long does the failover of db take", self.replay("2026-05-07", "UNKNOWN")["text"])
         self.two_zones(["a", "b"], standby={"in": "a", "takes": "1min"})
-        self.assertIn("No 'rto' is stated for buy", str(self.replay("2026-05-07", "HARMED")["assumptions"]))
+        self.assertIn("(default limit 1 min)", self.replay("2026-05-07", "HARMED")["text"])
         self.assert_loses(self.replay("me-central", "HARMED"), 30 * 60)
         self.buy = WITH_RTO
         self.two_zones(["a", "b"], standby={"in": "a", "behind": "10min"})
@@ -70,7 +70,7 @@ class Outages(Designs):
     def test_usual_errors_are_not_blamed_on_it(self):
         self.design({"web": {"in": ["a", "b"], "replicas": 4, "needs": [{"maps": {"timeout": "1s"}}]},
                      "maps": {"type": "external", "takes": {"mean": "200ms"}}}, places=["a", "b"])
-        self.assertRegex(self.replay(MAY, "SURVIVES")["text"], r"^holds: buy errors = \d+ s down")
+        self.assertRegex(self.replay(MAY, "SURVIVES")["text"], r"^holds: buy errors equal to \d+ s down")
 
     def test_it_says_when_users_never_recovered(self):
         self.two_zones(["a", "b"], restarts=False)

@@ -200,7 +200,7 @@ class Prediction(unittest.TestCase):
     def test_findings_have_the_numbers_of_the_review(self):
         review = subprocess.run([CHOKEPOINT, "search", "tickets.yaml", "--all"], cwd=self.folder, capture_output=True,
                                 text=True, check=True).stdout
-        number, title = re.findall(r"^(\d+)\. (.*?)(?:, unknown)?(?: \(tickets.*)?$", review, re.MULTILINE)[-1]
+        number, title = re.findall(r"^(\d+)\. \w+  (.*?):", review, re.MULTILINE)[-1]
         self.assertIn(f"finding {number}: {title}", self.call("--finding", number).stderr)
 
     def test_the_first_screen_has_the_numbers_that_are_played(self):
@@ -209,7 +209,7 @@ class Prediction(unittest.TestCase):
             SCENARIO.replace("  payment:", singles).replace("[store,", "[store, ads, cart, mail: {only_for: buy},"))
         screen = subprocess.run([CHOKEPOINT, "search", "tickets.yaml"], cwd=self.folder, capture_output=True, text=True,
                                 check=True).stdout
-        items = re.findall(r"^(\d+)\. If (\S+) ", screen, re.MULTILINE)
+        items = re.findall(r"^(\d+)\. FAILS  (\S+) ", screen, re.MULTILINE)
         self.assertEqual(len(items), 3, screen)
         for number, name in items:
             self.assertIn(f"finding {number}: {name} ", self.call("--finding", number).stderr)

@@ -57,8 +57,8 @@ class Compare(Recovery):
         text = self.text("compare shop.yaml --table", 1)
         self.assertIn("Choose pilot-light: it saves", text)
         self.assertRegex(text,
-                         r"east-lost FAILS: down 4 h \d+ min, 24 h of .*holds \[1\], but down 40 min \(limit 1 h\); "
-                         r".*1 min of .*lost .*The same in both mail-down unknown \[2\]")
+                         r"east-lost FAILS: down 4 h \d+ min \(limit 1 h\); 24 h .*holds \[1\]: down 40 min \(limit 1 h\); "
+                         r".*1 min of .*lost .* mail-down unknown \[2\]")
 
     def test_names_the_worst_run_of_each_design(self):
         table = self.data("compare shop.yaml", 1)
@@ -88,7 +88,8 @@ class Compare(Recovery):
 
     def test_an_objective_can_be_missed_without_a_fault(self):
         changes = "--set capabilities.order.slo.p95=100ms --set components.db.takes=1s"
-        self.assertIn("fails even without a fault", self.text(f"compare shop.yaml --variant pilot-light {changes}", 1))
+        self.assertRegex(self.text(f"compare shop.yaml --variant pilot-light {changes}", 1),
+                         r"^The design fails even without a fault\. .* nothing fails .*always p95 \S+ s 100 ms FAILS")
 
     def test_a_run_that_ends_before_the_recovery_does_not_hold(self):
         results = self.results("compare shop.yaml --variant base --set horizon=30min", 0)
@@ -110,12 +111,12 @@ class Compare(Recovery):
         self.scenario(**RECOVERY | {"variants": {"drill": {"faults": {"mail-down": {"at": "5min"}}}}})
         text = self.text("compare shop.yaml", 0)
         self.assertIn("No fault was simulated in base. Choose one: east-lost, mail-down.", text)
-        self.assertIn("base not tested drill 2 of 2 met", text)
+        self.assertIn("base not tested drill unknown", text)
 
 
 class Run(Recovery):
     def test_without_a_fault_no_objective_is_met(self):
-        self.assertIn("No fault was simulated. Choose one: east-lost, mail-down.", self.text("run shop.yaml", 0))
+        self.assertIn("play one with --fault: east-lost or mail-down", self.text("run shop.yaml", 0))
         for words in ("", "--details", "--seeds 2"):
             text = self.text(f"run shop.yaml {words}", 0)
             self.assertRegex(text, "[Nn]ot tested")
@@ -124,10 +125,10 @@ class Run(Recovery):
         self.assertEqual(findings["untested_objectives"], ["rto of order", "rpo of order"])
 
     def test_random_faults_that_do_not_come_are_no_test(self):
-        self.assertIn("No fault was simulated.", self.text("run shop.yaml --set horizon=1h --at-random", 0))
+        self.assertIn("not tested order", self.text("run shop.yaml --set horizon=1h --at-random", 0))
 
     def test_a_harmless_fault_is_a_test(self):
-        self.assertRegex(self.text("run shop.yaml --fault mail-down", 0), "stays up.* Both expectations are met")
+        self.assertRegex(self.text("run shop.yaml --fault mail-down", 0), "^shop, mail goes down for 1 h: unknown.* order up 1 h")
 
     def test_an_rto_that_failed_requests_miss_is_not_counted_as_met(self):
         (self.folder / "errors.yaml").write_text("""
@@ -140,8 +141,7 @@ faults: {lost: {at: 5min, for: 30min, down: a}}
 expect: {short: {outage: buy, is: 0s..1min}}
 """)
         text = self.text("run errors.yaml", 1)
-        self.assertIn("It misses the rto of buy (2 min) by the number of failed requests.", text)
-        self.assertIn("RTO missed: buy has failed requests equal to an outage of", text)
+        self.assertRegex(text, r"FAILS buy 3\d% errors equal to 10 min down 2 min .* the rto of buy\.$")
 
 
 class Year(Recovery):
@@ -209,32 +209,32 @@ class SameVerdict(Recovery):
 
     def test_a_default_objective(self):
         self.shop({"down": "web", "for": "5min"})
-        self.check("FAILS", "the default recovery")
-        self.assertIn("Verdict for it: FAILS. It misses the default recovery", self.text("run shop.yaml --fault it", 0))
+        self.check("FAILS", "default limit 1 min")
+        self.assertRegex(self.text("run shop.yaml --fault it", 0), r"FAILS buy down 5 min.* 1 min \(default\)")
 
     def test_a_stated_rto(self):
         self.shop({"down": "web", "for": "5min"}, {"rto": "10min"})
         self.check("HOLDS", "^$")
         self.shop({"down": "web", "for": "20s"}, {"rto": "10s"})
-        self.check("FAILS", r"the rto of buy \(10 s\)", 1, 1)
+        self.check("FAILS", r"buy down .* \(limit 10 s\)", 1, 1)
 
     def test_errors_that_also_occur_without_the_fault(self):
         self.shop({"slow": "web", "by": "1ms", "for": "1h"}, web={"replicas": 1, "rate_limit": "4/s"})
         self.check("HOLDS", "Even without a fault")
         self.shop({"failing": "web", "share": "20%", "for": "1h"})
-        self.check("FAILS", "limit on failed requests")
+        self.check("FAILS", r"buy 20% errors")
 
     def test_errors_without_an_end_count_by_their_share(self):
         for share, slo, answer in ("3%", {"rto": "2h"}, "FAILS"), ("0.5%", None, "HOLDS"):
             self.shop({"failing": "web", "share": share}, slo, users={"rate": "2/s"})
-            self.check(answer, *(("rto of buy", 1, 1) if slo else ("^$",)))
+            self.check(answer, *(("buy 3% errors", 1, 1) if slo else ("^$",)))
             report = json.loads(self.chokepoint("search", "shop.yaml", "--max-failures", "1", "--json").stdout)
             rows = {row["event"]: row["answer"] for row in report[0]["events"]}
             self.assertEqual(rows["fault"], "ANSWER_" + answer)
 
     def test_slow_answers(self):
         self.shop({"slow": "web", "by": "1s", "for": "20min"}, {"p95": "500ms"})
-        self.check("FAILS", "the p95 of buy", 1, 1)
+        self.check("FAILS", "buy p95 .*limit 500 ms", 1, 1)
         late = self.data("run shop.yaml --fault it --set faults.it.at=1d", 1)
         self.assertEqual(late["judgement"]["answer"], "ANSWER_FAILS", "a day without the fault must not hide it")
 

@@ -61,20 +61,20 @@ class Replays(Stories):
 
     def test_bounties_count_among_the_costs(self):
         text = self.prose("compare", "bounty", "--variant", "base", "--variant", "a-tenth")
-        self.assertRegex(text, "costs in each of 2 designs.* a-tenth 650 million USD")
+        self.assertRegex(text, "a-tenth FAILS: 400 million USD lost 650 million USD")
 
     def test_a_run_uses_titles_and_dates_repeated_outages_by_the_first(self):
         self.scenario(**TWO_FAILURES | {"faults": {"early": {"at": "10min", "for": "5min", "down": "db"},
                                                    "late": {"at": "1h", "for": "30min", "down": "db"}}})
-        self.assertRegex(self.prose("run", "shop.yaml"), r"Buying is down for 35 min.* buying is down from "
-                         r"\+10 min.* late → the database → web at first because of early")
+        self.assertRegex(self.prose("run", "shop.yaml"), r"buy: 35 min in 2 outages cause late → db → web "
+                         r"at first because of early .* \+0 s The database goes down\. down db")
 
     def test_a_lane_shows_a_missed_p95_and_unusual_latency(self):
         for delay, objective in (("10ms", {"slo": {"target": "99%", "p95": "105ms"}}), ("2s", {})):
             self.scenario(horizon="72min", components={"web": {"takes": "100ms"}, "blog": {}}, users={},
                           capabilities={"buy": {"needs": "web"} | objective, "read": "blog"},
                           faults={"late": {"at": "12min", "for": "30min", "slow": "web", "by": delay}})
-            self.assertRegex(self.chokepoint("run", "shop.yaml").stdout, r"buy +─{12}▒{30,31}─+\n +read +─{72}\n")
+            self.assertRegex(self.chokepoint("run", "shop.yaml").stdout, r"holds +read +up(?s:.*)\n  buy +▒+─{1,4}\n  ▒ slow")
 
 
 class Demo(Stories):

@@ -41,6 +41,11 @@ def changed(scenario, draws):
     return scenario
 
 
+def facts(judgement):
+    """The stored records have no ledger, and an older release worded them."""
+    return judgement | {"ledger": None, "reason": None, "harm": judgement["harm"] | {"text": None}}
+
+
 class Law(unittest.TestCase):
     def output(self, *words):
         done = subprocess.run([CHOKEPOINT, *words, "--json"], cwd=self.folder, capture_output=True, text=True, check=False)
@@ -72,7 +77,7 @@ class Law(unittest.TestCase):
                 with self.subTest(day=day.name, seed=seed):
                     compared = self.judged(day, changed(scenario, random.Random(seed)))
                     self.assertIn("ledger", compared["judgement"])
-                    self.assertEqual(compared["judgement"] | {"ledger": None}, stored | {"ledger": None})
+                    self.assertEqual(facts(compared["judgement"]), facts(stored))
                     predictions.add(compared["prediction"]["result"])
         self.assertEqual(answers, {"ANSWER_HOLDS", "ANSWER_FAILS", "ANSWER_UNKNOWN"})
         self.assertLessEqual({"RESULT_MET", "RESULT_MISSED"}, predictions)

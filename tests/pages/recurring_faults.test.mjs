@@ -49,7 +49,7 @@ async function report_on(command) {
   await has_no_sideways_scrolling(page);
   await is_accessible(page);
   assert.deepEqual(complaints, []);
-  for (const more of await page.getByText(/^(Show every risk|Each day of each design)/).all()) await more.click();
+  for (const more of await page.getByText(/^(Show every risk|Each day of each design)/).elementHandles()) await more.click();
   const text = await page.locator('main').innerText();
   await page.close();
   return text.replace(/\s+/g, ' ');

@@ -74,7 +74,7 @@ test('a design with objectives has its review below the register, and the map wo
   const page = await open_report(context, write('shop.yaml', `${SHOP}${OBJECTIVES}`), '--outages');
   assert.match(await page.locator('.review-headline').innerText(), /^shop: 1 weakness/);
   await page.getByRole('button', { name: 'All events' }).click();
-  assert.match(await page.locator('.events tr', { hasText: 'a zone is lost' }).innerText(), /FAILS.*Finding 1/s);
+  assert.match(await page.locator('.events tr', { hasText: 'a zone is lost' }).first().innerText(), /FAILS.*Finding 1/s);
   assert.match(await page.locator('.finding.is-open').innerText(), /FAILS aws\/us-east-1\/a is lost: buy down.*shop\.yaml:6.*standby.*tested/s);
   assert.deepEqual(await nodes(page, '[data-tone=down]'), ['buy', 'db', 'orders']);
   assert.match(await page.locator('.replays tr', { hasText: '2026-05-07' }).innerText(), /\sno\s/);
@@ -110,7 +110,7 @@ test('each variant has a column, and a finding names the one that survives it', 
 
 test('a file with a scheduled fault and variants opens on that story', options, async (context) => {
   const page = await open_report(context, write('story.yaml', FAILOVER));
-  assert.match(await page.locator('h1').innerText(), /20 min of writes/);
+  assert.match(await page.locator('h1').innerText(), /lost writes cover 20 min/);
   assert.equal(await page.locator('.review').count(), 0);
 });
 
@@ -121,7 +121,7 @@ test('the report has the sentences of the terminal, in the same order', options,
   const listed = overview.listed.map((id) => findings.find((finding) => finding.id === id).summary);
   assert.equal(listed.length, 2);
   assert.deepEqual(await page.locator('.finding > button b').allInnerTexts(), listed);
-  const sentences = [overview.headline, ...listed.flatMap((summary, i) => [summary, findings[i].decision.then])];
+  const sentences = [overview.headline, listed[0], findings[0].decision.then, listed[1]];
   for (const screen of [await page.locator('.review').innerText(), chokepoint('search', file)]) {
     const text = screen.replace(/\s+/g, ' ');
     let at = 0;

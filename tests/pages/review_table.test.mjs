@@ -93,7 +93,7 @@ test('a row points to its finding instead of giving a cause, and opens it', opti
     'nothing event holds', 'zone event FAILS back in 4 h 25 min Finding 2', 'dependency event unknown Finding 3', `data event unknown ${MARKUP}`,
   ]);
   await page.getByRole('rowheader', { name: 'zone event' }).click();
-  assert.match(await page.locator('.finding.is-open').innerText(), /^2\s+If db is lost\..*cause of db/s);
+  assert.match(await page.locator('.finding.is-open').innerText(), /^2\s+FAILS\s+If db is lost\..*cause of db/s);
   await page.getByRole('button', { name: /^Finding 3/ }).press('Enter');
   assert.match(await page.locator('.finding.is-open > :focus').innerText(), /Question: How long does web wait/);
   await is_accessible(page);
@@ -109,7 +109,7 @@ test('game days mark their rows, and name the next command', options, async (con
   ], { game_days: { summary: 'Summary.', ignored: ['Not counted.'], next_reason: 'Play next.', next_command: command } })]);
   assert.deepEqual(await words(page.locator('.evidence')), ['confirmed by one', MARKUP]);
   assert.deepEqual(await words(page.locator('.evidence.is-other')), [MARKUP]);
-  assert.deepEqual(await words(page.locator('.review-rest dd')), ['Summary.', 'confirmed by one', MARKUP, 'Not counted.', `Play next. ${command}`]);
+  assert.deepEqual(await words(page.locator('.review-rest dd')), ['machine event', 'Summary.', 'confirmed by one', MARKUP, 'Not counted.', `Play next. ${command}`]);
   await is_accessible(page);
   await page.setViewportSize({ width: 390, height: 800 });
   await has_no_sideways_scrolling(page);
@@ -141,7 +141,7 @@ test('a baseline stands before the design, and new findings are marked', options
   const findings = [finding('db', { baseline: { state: 'BASELINE_STATE_NEW' } })];
   const page = await open_searches(context, [search('', [row('zone', 'FAILS', { finding: 'db' })], { baseline, findings })]);
   assert.deepEqual(await words(page.locator('table tr')), ['event baseline: old.yaml now', 'zone event holds FAILS Finding 1']);
-  assert.match(await page.locator('.review').innerText(), /1 finding is new\..*No longer found: cache is lost.*db is lost[^\n]* new/s);
+  assert.match(await page.locator('.review').innerText(), /1 finding is new\..*No longer found: cache is lost.*db is lost.*change\s+new/s);
 });
 
 test('a search of version 0.3 has its findings and no table', options, async (context) => {

@@ -82,7 +82,7 @@ test('a replica that is dragged to the other zone only moves the weakness', opti
   const { page, button, verdict } = await open_studio(context);
   await button('design on the map').click();
   await page.locator('.is-editable [data-component=db] .map-dot').dragTo(page.locator('.is-editable [data-component=db][data-place="b"]'));
-  assert.match(await verdict('After this edit'), /2 weaknesses.*Moved\s+If b is lost.*Before: If a is lost/s);
+  assert.match(await verdict('After this edit'), /2 weaknesses.*Moved\s+b is lost.*Before: a is lost/s);
   assert.doesNotMatch(await page.locator('main').innerText(), /holds/);
   await is_accessible(page);
 });
@@ -117,7 +117,7 @@ test('a tested fix is applied with one click, and undone', options, async (conte
   const fix = button(/^Apply: Give db a standby/);
   await fix.click();
   await page.locator('[data-component=db] .is-standby').waitFor();
-  assert.match(await verdict('After this edit'), /^Applied: Give db a standby.*1 weakness.*If a is lost/s);
+  assert.match(await verdict('After this edit'), /^Applied: Give db a standby.*1 weakness.*a is lost/s);
   const changed = (await saved()).split('\n').filter((line) => !SHOP.includes(line));
   assert.match(changed.join('\n'), /^ {2}db: .*standby.*# the oldest machine$/);
 
@@ -131,10 +131,10 @@ test('a tested fix is applied with one click, and undone', options, async (conte
 test('a remedy that was not tested cannot be applied', options, async (context) => {
   const { page, button } = await open_studio(context);
   await button(/^Show all findings/).click();
-  await button(/If pay is down/).click();
+  await button(/pay is down/).click();
   assert.equal(await button(/^Apply/).count(), 1);
   assert.doesNotMatch(await page.locator('.finding.is-open').innerText(), /Keep the last answers/);
-  await button(/If db is down/).click();
+  await button(/db is down/).click();
   assert.match(await page.locator('.finding.is-open').innerText(), /Not tested\s+Give db a standby/);
   assert.equal(await button(/^Apply/).count(), 0);
 });
@@ -142,10 +142,10 @@ test('a remedy that was not tested cannot be applied', options, async (context) 
 test('a variant stands beside the base', options, async (context) => {
   const { page, button, verdict } = await open_studio(context);
   await page.locator('.bar-top').getByText('cash').click();
-  assert.match(await verdict('From the base design to cash'), /1 weakness.*Gone\s+If pay is down/s);
+  assert.match(await verdict('From the base design to cash'), /1 weakness.*Gone\s+pay is down/s);
   await button('All events, for 2 designs side by side').click();
   assert.deepEqual(await page.locator('.events thead button').allInnerTexts(), ['base', 'cash']);
   await button(/^Finding \d of base: pay/).click();
   await page.locator('.bar-top [aria-pressed=true]', { hasText: 'as it is' }).waitFor();
-  assert.match(await page.locator('.finding.is-open').innerText(), /If pay is down/);
+  assert.match(await page.locator('.finding.is-open').innerText(), /pay is down/);
 });

@@ -21,6 +21,7 @@
 #include "analysis/judge/record/statements.h"
 #include "analysis/judge/run_checks.h"
 #include "analysis/play/harm_ranges.h"
+#include "analysis/play/risk.h"
 #include "analysis/play/words/condition_words.h"
 #include "analysis/register/journeys.h"
 #include "analysis/year/background.h"
@@ -177,6 +178,8 @@ Result<Calm> calm_of(v1::RunRecord run, const Effort& effort) {
   calm.year = *std::move(year);
   if (calm.at_peak.answer() != v1::ANSWER_HOLDS || !calm.year.has_answer())
     calm.year.set_answer(calm.at_peak.answer());
+  if (calm.at_peak.answer() == v1::ANSWER_FAILS && !calm.year.has_figure())
+    describe_risk(calm.run.design(), calm.at_peak, calm.year);
   return calm;
 }
 

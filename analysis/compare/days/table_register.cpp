@@ -87,7 +87,7 @@ void add_notes(const Comparison& comparison, v1::RiskRegister& result) {
         fmt::format("no design has {}; see --table", fmt::join(table.misspelt_targets(), ", ")),
         result);
   if (!table.untried_components().empty())
-    add_note("Untested",
+    add_note("No day hits",
              short_list({table.untried_components().begin(), table.untried_components().end()}, 6),
              result);
   for (int design = 1; design < table.designs_size(); ++design) {

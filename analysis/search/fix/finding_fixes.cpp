@@ -159,7 +159,7 @@ Result<std::vector<Failures>> uncured_failures(const v1::SearchReport& report,
 void word_fix(const v1::Scenario& design, const v1::Scenario& changed, v1::Finding& finding) {
   const FixCost cost = add_fix_cost(design, changed, *finding.mutable_fix());
   finding.mutable_decision()->set_fix(remedies_text(finding.fix()));
-  finding.mutable_decision()->set_cost(monthly_cost_text(cost));
+  finding.mutable_decision()->set_cost(added_cost_text(cost));
 }
 
 Status fix_theft(const v1::Scenario& design, const DesignLoader& load, const SearchOptions& options,

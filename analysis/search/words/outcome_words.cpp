@@ -196,8 +196,9 @@ std::string harm_after_change(const HarmScope& scope, const v1::Harm& before, v1
                               const std::string& leading) {
   std::vector<std::string> cured;
   if (harm_to(before, leading) != nullptr && harm_to(after, leading) == nullptr)
-    cured.push_back(scope.is_calm ? leading + " within its limits"
-                                  : cured_text(scope, after, leading));
+    cured.push_back(scope.is_calm || harm_to(before, leading)->lost_s() <= 0
+                        ? leading + " within its limits"
+                        : cured_text(scope, after, leading));
   if ((before.lost_writes_s() > 0 || before.loses_all_data()) && after.lost_writes_s() <= 0 &&
       !after.loses_all_data())
     cured.emplace_back("lost writes within their limit");

@@ -34,13 +34,12 @@ std::vector<std::string> added_parts(const FixCost& cost) {
   return parts;
 }
 
-std::string cost_sentences(const FixCost& cost, double price, const char* period,
-                           bool names_unpriced) {
+std::string cost_sentences(const FixCost& cost, bool names_unpriced) {
   const std::vector<std::string> parts = added_parts(cost);
   std::string text = "It adds " + (parts.empty() ? "no replicas" : findings::listed(parts));
-  if (price > 0) {
-    text += fmt::format(", for about {} a {}",
-                        findings::reading(price, v1::UNIT_MONEY, cost.currency), period);
+  if (cost.per_year > 0) {
+    text += fmt::format(", for about {} a year",
+                        findings::reading(cost.per_year, v1::UNIT_MONEY, cost.currency));
   }
   if (names_unpriced && !cost.unpriced.empty())
     text += ". No price is given for " + short_list(cost.unpriced);
@@ -83,15 +82,12 @@ std::size_t kind_rank(const v1::Remedy& remedy) {
 
 }  // namespace
 
-std::string yearly_cost_text(const FixCost& cost) {
-  return cost_sentences(cost, cost.per_year, "year", true);
-}
+std::string yearly_cost_text(const FixCost& cost) { return cost_sentences(cost, true); }
 
-std::string monthly_cost_text(const FixCost& cost) {
-  constexpr double kMonths = 12;
+std::string added_cost_text(const FixCost& cost) {
   if (added_parts(cost).empty() && cost.per_year <= 0) return "";
   // Without any price, nobody takes the cost for complete.
-  return cost_sentences(cost, std::ceil(cost.per_year / kMonths), "month", cost.per_year > 0);
+  return cost_sentences(cost, cost.per_year > 0);
 }
 
 std::string remedy_sentence(const v1::Remedy& remedy) {

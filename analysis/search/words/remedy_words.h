@@ -30,8 +30,8 @@ struct FixCost {
 
 // "It adds 2 replicas, for about 3,000 USD a year."
 std::string yearly_cost_text(const FixCost& cost);
-// "It adds 2 replicas, for about 250 USD a month." Empty if it adds nothing.
-std::string monthly_cost_text(const FixCost& cost);
+// The same for one finding. Empty if its fix adds nothing.
+std::string added_cost_text(const FixCost& cost);
 
 // The remedy, followed by its form in the user's own files.
 std::string remedy_sentence(const v1::Remedy& remedy);

@@ -159,7 +159,7 @@ TEST(LedgerLaws, TwoSeedsDifferOnlyByNoise) {
 
 TEST(Ledger, RareErrorsAddUpAgainstTheRto) {
   LedgerShop shop{.fault = "failing: db, share: 0.5%", .lasts_s = 86400};
-  EXPECT_THAT(shop.judged().reason(), HasSubstr("errors = 7 min"));
+  EXPECT_THAT(shop.judged().reason(), HasSubstr("errors equal to 7 min"));
   shop.lasts_s = 7200;
   EXPECT_EQ(shop.judged().answer(), v1::ANSWER_HOLDS) << "36 s";
   shop.lasts_s = 0;

@@ -72,7 +72,8 @@ TEST(WaitingWork, BlamesTheWorkerAndNotAnOptionalSender) {
 TEST(WaitingWork, IsNotHiddenByAShortOutage) {
   const v1::Finding finding = lost_zone_of(
       with_worker("jobs, db", "worker", "  db: {in: r/a, standby: {in: r/b, takes: 2min}}\n"));
-  EXPECT_THAT(finding.harm().text(), AllOf(HasSubstr("buy down 2 min"), HasSubstr("in jobs until repaired")));
+  EXPECT_THAT(finding.harm().text(),
+              AllOf(HasSubstr("buy down 2 min"), HasSubstr("in jobs until repaired")));
   EXPECT_THAT(finding.weak_points(), testing::IsSupersetOf({"db", "worker"}));
 }
 
@@ -89,8 +90,8 @@ v1::Loss loss_by_waiting(const std::string& need) {
   return Losses(design).of(harm);
 }
 
-TEST(WaitingWork, CountsTheMessagesAndTheirValueIfTheyAreNeeded) {
-  EXPECT_NEAR(loss_by_waiting("jobs").money(), 1800 * 10 * 2, 1e-6);
+TEST(WaitingWork, CountsTheMessagesAndTheBudgetButNoMoney) {
+  EXPECT_EQ(loss_by_waiting("jobs").money(), 0);
   EXPECT_NEAR(loss_by_waiting("jobs").budget_share(), 1800 / (.001 * 30 * 86400), 1e-6);
   EXPECT_NEAR(loss_by_waiting("jobs: {calls: 1%}").requests(), 180, 1e-6);
   EXPECT_EQ(loss_by_waiting("jobs: {optional: true}").budget_share(), 0);

@@ -258,7 +258,7 @@ TEST(FindingFixes, MoveAllPartsThatShareTheZoneAndAddTheirPrices) {
   EXPECT_THAT(moves_among(finding.fix().remedies()),
               UnorderedElementsAre("spread web", "standby db"));
   EXPECT_EQ(finding.fix().added_price(), 12000);
-  EXPECT_EQ(finding.decision().cost(), "It adds 1 replica, for about 1,000 EUR a month.");
+  EXPECT_EQ(finding.decision().cost(), "It adds 1 replica, for about 12,000 EUR a year.");
   EXPECT_EQ(finding.decision().then(), "holds: use down 1 min 32 s (limit 5 min)");
 }
 
