@@ -85,7 +85,7 @@ class Choice(DayWorkspace):
         self.write("old.yaml", design("9min"))
         self.write("new.yaml", design("2min"))
         text = " ".join(self.chokepoint("compare", "old.yaml", "new.yaml", "--against", "days.yaml", "--details").stdout.split())
-        self.assertRegex(text, r"of downtime for find instead of [\w ]+ \(bad → a → index\)")
+        self.assertRegex(text, r"of downtime for find 9 min [\w ]+ a → index")
 
     def test_an_unknown_day_gets_the_names_of_a_long_list(self):
         done = self.chokepoint("run", "first", "--against", "design-review", "--day", "load-triples")

@@ -112,11 +112,11 @@ class Loop(unittest.TestCase):
         self.assertIn("\n\nFAILS  a game day failed (odd, odder): buy is down for 50 s\n", text)
         self.assertIn("Observed in game day day-1", text)
         self.assertNotIn("Not counted: day-", text)
-        self.assertIn("A game day failed (odd, odder)", (self.folder / "out.md").read_text())
+        self.assertIn("a game day failed (odd, odder)", (self.folder / "out.md").read_text())
         first = json.loads((self.folder / "out.sarif").read_text())["runs"][0]["results"][0]
         self.assertEqual((first["ruleId"], first["partialFingerprints"]), ("game-day", {"findingId/v1": "game-day:odd+odder"}))
         (self.folder / "old.json").write_text(self.chokepoint(*SEARCH, "--json"))
-        self.assertIn("\na game day failed", self.chokepoint(*SEARCH, "--baseline", "old.json"))
+        self.assertIn("\nFAILS  a game day failed", self.chokepoint(*SEARCH, "--baseline", "old.json"))
 
     def test_a_shorter_fault_clears_no_failure_and_a_trial_is_none(self):
         self.play("FAILS", "--fault", "a-lost")

@@ -159,7 +159,7 @@ class Balancers(Workspace):
                 first = self.regressions(new, old)[0]
                 self.assertEqual(first["title"], "front-lb has no targets")
                 self.assertEqual({first["summary"], first["harm"]["text"]},
-                                 {"front-lb has no targets, so requests for use-web fail."})
+                                 {"front-lb has no targets: requests for use-web fail"})
                 self.assertEqual(self.regressions(new, new), [])
 
     def test_so_does_one_that_lost_its_rules(self):

@@ -142,7 +142,7 @@ class OnlyWhatIsKnown(Commands):
         self.assertEqual([cost["what"] for cost in record["costs"]], ["missed turnover", "value lost"])
         self.assertEqual(record["findings"]["cost_label"], "cost and missed turnover")
         year = " ".join(self.output("year", "shop.yaml").split())
-        self.assertRegex(year, r"Failed requests cost \d,\d{3} EUR a year\. Missed turnover: [\d.]+ million EUR a year")
+        self.assertRegex(year, r"Failures cost \d,\d00 EUR .* missed turnover [\d.]+ M EUR")
 
     def test_a_loan_on_stolen_tokens_is_no_second_loss(self):
         record = json.loads(self.output("run", "kelp", "--json"))

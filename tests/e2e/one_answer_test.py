@@ -62,7 +62,7 @@ class OneAnswer(Workspace):
     def check_runs(self, answer, objective):
         code, word = int(bool(objective)), WORDS[answer]
         for event in ["--fault", "trouble"], ["--against", "design.yaml", "--day", "trouble"], ["--failure", "fault:trouble"]:
-            self.assertIn(f"Verdict for trouble: {word}", self.output(code, "run", *event, "--out", "run"))
+            self.assertRegex(self.output(code, "run", *event, "--out", "run"), rf"^[^:]*:\s{word}\.")
             self.check_record(json.loads((self.folder / "run/record.json").read_text()), answer, objective)
             details = self.output(int(word == "FAILS"), "run", *event, "--details", "--fail-on", "system")
             self.assertEqual(re.findall(r"MISSED +(\w+) of quote", details), [objective] * code)
@@ -76,7 +76,7 @@ class OneAnswer(Workspace):
             self.assertRegex(self.output(code, "compare", *days, "--markdown", "t.md", "--junit", "t.xml"), rf"trouble +{word}")
             self.assertIn(f"| trouble | {word}", (self.folder / "t.md").read_text())
             self.assertEqual(len(ElementTree.parse(self.folder / "t.xml").findall(".//failure")), int(word == "FAILS"))
-        self.assertIn(f"Verdict: {word}", self.output(code, "compare", "--fault", "trouble"))
+        self.assertRegex(self.output(code, "compare", "--fault", "trouble"), rf"base +{word}")
         cell = json.loads(self.output(code, "compare", "--json"))["days"][-1]["cells"][0]
         self.assertEqual((cell["judgement"]["answer"], cell["outcome"] == "OUTCOME_MISSED"), (answer, bool(objective)))
 
@@ -117,7 +117,7 @@ class OneAnswer(Workspace):
         self.write("design.yaml", design)
         self.assertRegex(self.output(1, "compare"), r"FAILS: 3[5-7]% errors")
         self.assertIn("failed requests equal to an outage of", " ".join(self.output(1, "compare", "--story").split()))
-        self.assertNotIn("stops for", self.output(0, "concentration", "--provider", "feed"))
+        self.assertNotIn("quote down", self.output(0, "concentration", "--provider", "feed"))
         self.assertIn("lets it last until its repair", " ".join(self.output(1, "run", "--failure", "component:feed").split()))
 
     def test_a_story_shows_a_smaller_debt(self):

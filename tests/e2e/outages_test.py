@@ -65,7 +65,7 @@ class Outages(Designs):
         self.assert_loses(self.replay("me-central", "HARMED"), 30 * 60)
         self.buy = WITH_RTO
         self.two_zones(["a", "b"], standby={"in": "a", "behind": "10min"})
-        self.assertIn("within its objectives", self.replay("2026-05-07", "SURVIVES")["text"])
+        self.assertIn("(limit 5 min)", self.replay("2026-05-07", "SURVIVES")["text"])
 
     def test_usual_errors_are_not_blamed_on_it(self):
         self.design({"web": {"in": ["a", "b"], "replicas": 4, "needs": [{"maps": {"timeout": "1s"}}]},

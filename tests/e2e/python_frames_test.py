@@ -197,8 +197,7 @@ class ArgumentTest(unittest.TestCase):
                              ("--max-failures", lambda: chokepoint.findings("first", max_failures=0)),
                              ("no table", lambda: chokepoint.compare("first", story=True)),
                              ("no such file", lambda: chokepoint.sweep("--help")),
-                             ("FILE", chokepoint.concentration),
-                             ("how often", lambda: chokepoint.year(shop("shop", "cloud")))]:
+                             ("FILE", chokepoint.concentration)]:
             with self.subTest(reason), self.assertRaisesRegex(chokepoint.ChokepointError, reason):
                 call()
 

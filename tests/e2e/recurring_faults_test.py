@@ -220,7 +220,7 @@ class SameVerdict(Recovery):
 
     def test_errors_that_also_occur_without_the_fault(self):
         self.shop({"slow": "web", "by": "1ms", "for": "1h"}, web={"replicas": 1, "rate_limit": "4/s"})
-        self.check("HOLDS", "Even without a fault")
+        self.check("HOLDS", "Without any fault")
         self.shop({"failing": "web", "share": "20%", "for": "1h"})
         self.check("FAILS", r"buy 20% errors")
 
@@ -243,7 +243,7 @@ class SameVerdict(Recovery):
         self.shop({"cut_off": "a", "for": "10min"}, {"rto": "1h", "rpo": "1h"}, places=["a", "b"],
                   web={"type": "database", "in": "a", "standby": standby})
         self.check("FAILS", "split brain")
-        self.assertIn("A split brain follows from it.", self.text("year shop.yaml", 0))
+        self.assertIn("no fencing 1 y split brain none FAILS", self.text("year shop.yaml", 0))
 
     def test_an_assumption_about_what_is_hit(self):
         self.shop({"down": "web", "for": "20s"}, assumptions={"start": {"text": "web starts at once.", "about": "web"}})

@@ -169,7 +169,7 @@ class Baseline(Workspace):
         markdown = (self.folder / "out.md").read_text()
         self.assertIn(r"\<b\>x\</b\> \[y\](z) `@all`", markdown)
         self.assertNotIn("\n# end", markdown)
-        self.assertIn("Fix: Add a second", markdown)
+        self.assertIn("- fix: Add a second", markdown)
         result = json.loads((self.folder / "out.json").read_text())["runs"][0]["results"][0]
         self.assertIn(r"\[y\](z) @all {{0}}", result["message"]["text"])
         self.assertEqual(result["locations"][0]["physicalLocation"],

@@ -404,7 +404,7 @@ class Acceptances(FileGate):
         self.scenario(**weak, accepted={"db": {"reason": "It is cheaper"}, "mail": {"reason": "Long gone"}})
         self.search("shop.yaml", "old.yaml", 0)
         self.assertEqual([one["about"] for one in self.result["unmatched_acceptances"]], [["mail"]])
-        self.assertIn("Accepted: It is cheaper", self.comment)
+        self.assertIn("accepted: It is cheaper", self.comment)
         self.scenario(**weak, accepted={"db": {"reason": "It is cheaper", "until": "soon"}})
         self.search("shop.yaml", "old.yaml", 2)
         self.assertRegex(self.output, r"shop.yaml:\d+.*not a day")

@@ -59,7 +59,7 @@ class Patches(FileGate):
         rates = "---\n" + CLUSTER.replace("web", "rates").replace("replicas: 3", "replicas: 1 # ferret")
         self.gate(CLUSTER + rates, CLUSTER.replace("env: [", "env: [{name: RATES_URL, value: 'http://rates'}, ") + rates, 1)
         self.assertRegex(self.comment,
-                         r"RATES.*added\n  - If .*rates.*use-web.*\n  - Patch: Restore the line of old at new/app.yaml:15.\n")
+                         r"RATES.*added\n  - rates .*use-web.*\n  - Patch: Restore the line of old at new/app.yaml:15.\n")
         self.assertNotIn("replicas", self.comment)
 
 

@@ -112,7 +112,7 @@ class Fix(Workspace):
         fix = self.fix("shop.yaml")
 
         self.assertLess(self.largest("outage", "shop.yaml"), 60)
-        self.assertIn("No outage over 1 min.", [one["after"]["text"] for one in fix["outcomes"]])
+        self.assertIn("holds: use-web within its limit of 1 min", [one["after"]["text"] for one in fix["outcomes"]])
         self.assertTrue(any(one["title"].endswith("(one instance)") for one in fix["outcomes"]), fix["outcomes"])
 
     def test_survives_may_2026(self):

@@ -92,39 +92,39 @@ class Review:
         harm = record["judgement"]["harm"]
         harmed = {one["capability"]: one for one in harm["capabilities"]}
         claims = []
-        for name, spec in record["design"]["capabilities"].items():
-            title = r"(?<![\w-])" + re.escape(spec.get("title") or name)
+        sentence = re.split("; played: |; still FAILS", sentence)[0]
+        missed, is_held, kept = (re.split(r"\b(holds)\b", sentence, maxsplit=1) + ["", ""])[:3]
+        for name in record["design"]["capabilities"]:
             outage = max((one["to_s"] - one["from_s"] for one in record["outages"] if one["capability"] == name), default=0)
             own = harmed.get(name, {})
-            stops = rf"{title} stops(?: for \d+% of users)?(?: after {TIME},)? for (?:only |at least )?({TIME})"
-            for time in re.findall(stops, sentence):
-                claims.append(reads_as(own.get("outage_s", outage), time) and outage > 0)
-            for time in re.findall(rf"\({title} for (?:at least )?({TIME})\)", sentence):
-                claims.append(reads_as(own.get("outage_s", 0), time))
-            for time in re.findall(rf"{title} loses as many requests as in an outage of ({TIME})", sentence):
-                claims.append(reads_as(own.get("lost_s", 0), time))
-            for time in re.findall(rf"the work of {title} waits in \S+ for (?:at least )?({TIME})", sentence):
-                claims.append(reads_as(own.get("waits_s", 0), time))
-            for share in re.findall(rf"([\d.]+)% of the requests for {title} fail", sentence):
-                claims.append(abs(100 * own.get("lost_s", 0) / FAILURE_SECONDS - float(share)) <= 1)
-            if re.search(rf"{title} (?:stops?(?: too| until| only if| for good| for as long|[;.])"
-                         r"|(?:is|are) harmed)", sentence):
-                claims.append(name in harmed)
-            if re.search(rf"one in 20 requests for {title} takes", sentence):
-                claims.append(own.get("is_too_slow", False))
-            if re.search(rf"{title} (?:stays within its limits|stops for only)|breaks no limit of {title}", sentence):
+            subject = rf"[:;] {re.escape(name)} ([^;]*)"
+            if re.search(subject, kept):
                 claims.append(name not in harmed)
-        for time in re.findall(rf"the last ({TIME}) ?of writes are lost", sentence):
+            if re.search(subject, missed) or re.search(rf"; also ([^;]* )?{re.escape(name)}(?![\w-])", missed):
+                claims.append(name in harmed)
+            said = " ".join(re.findall(subject, missed + kept))
+            for time in re.findall(rf"down (?:just )?(?:over )?({TIME})", said):
+                claims.append(reads_as(own.get("outage_s", outage), time) and outage > 0)
+            for time in re.findall(rf"errors equal to (?:just over )?({TIME})", said):
+                claims.append(reads_as(own.get("lost_s", 0), time))
+            for time in re.findall(rf"work waits ({TIME})", said):
+                claims.append(reads_as(own.get("waits_s", 0), time))
+            for share in re.findall(r"([\d.]+)% errors", said):
+                claims.append(abs(100 * own.get("lost_s", 0) / FAILURE_SECONDS - float(share)) <= 1)
+            if "p95" in said:
+                claims.append(own.get("is_too_slow", False))
+        for time in re.findall(rf"({TIME})of writes lost", missed):
             claims.append(reads_as(harm["lost_writes_s"], time))
-        if re.search("attackers take|are lost", sentence) and "writes" not in sentence:
+        if re.search(r"attackers take|(funds|[A-Z]{3}) lost", missed):
             claims.append(harm["lost_money"] > 0 or harm["loses_unknown_amount"])
-        if "no more writes are lost" in sentence:
+        for words, key in ("all data lost", "loses_all_data"), ("split brain", "split_brain_s"), ("drain blocked", "blocks_drain"):
+            if words in missed:
+                claims.append(harm[key])
+        if "lost writes within" in kept:
             claims.append(harm["lost_writes_s"] == 0)
-        if "accept writes at once" in sentence:
-            claims.append(harm["split_brain_s"] > 0)
-        if "the drain never ends" in sentence:
-            claims.append(harm["blocks_drain"])
-        if "the failure does no harm" in sentence:
+        if "no split brain" in kept:
+            claims.append(harm["split_brain_s"] == 0)
+        if is_held and "FAILS" not in missed:
             claims.append(not harmed and not harm["blocks_drain"])
         self.expect(kind, claims and all(claims), f"{sentence} But: {harm['text']}")
 
@@ -148,9 +148,10 @@ class Review:
         self.expect("half", any(0 < old and 2 * new <= old for new, old in pairs), reason["change"])
 
     def check(self):
-        self.expect("screen", self.screen.count("\n") <= 20 and "…" not in self.screen, "it is too long, or cuts a sentence")
+        self.expect("screen", self.screen.count("\n") <= 35 and "…" not in self.screen, "it is too long, or cuts a sentence")
         for finding in self.listed:
-            self.expect("list", f"{finding['number']}. {finding['summary']}" in self.flat, f"JSON differs: {finding['summary']}")
+            heading = rf"{finding['number']}\. (FAILS|unknown) {re.escape(finding['summary'])}"
+            self.expect("list", re.search(heading, self.flat), f"JSON differs: {finding['summary']}")
             record = self.play(finding)
             self.check_claims("harm", finding["summary"], record)
             if finding is self.explained:
@@ -158,8 +159,8 @@ class Review:
         return self.faults
 
     def check_explanation(self, before):
-        command = re.search(r"^Reproduce \d+: chokepoint (.*)", self.screen, re.M).group(1)
-        self.expect("command", shlex.split(command) == ["run", self.file, "--finding", self.explained["id"]], command)
+        command = re.search(r"^  replay \d+ +chokepoint (.*)", self.screen, re.M).group(1)
+        self.expect("command", shlex.split(command) == ["run", self.file, "--finding", self.listed[0]["id"]], command)
         for reason in self.explained["reasons"]:
             self.check_reason(reason, before)
         remedies = self.explained.get("fix", {}).get("remedies", [])

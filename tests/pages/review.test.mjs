@@ -72,7 +72,7 @@ test('a list of days with its own limits gives the only verdicts', options, asyn
 
 test('a design with objectives has its review below the register, and the map works by keyboard', options, async (context) => {
   const page = await open_report(context, write('shop.yaml', `${SHOP}${OBJECTIVES}`), '--outages');
-  assert.match(await page.locator('.review-headline').innerText(), /^shop: 1 weakness/);
+  assert.match(await page.locator('.review-headline').first().innerText(), /^shop: 1 weakness/);
   await page.getByRole('button', { name: 'All events' }).click();
   assert.match(await page.locator('.events tr', { hasText: 'a zone is lost' }).first().innerText(), /FAILS.*Finding 1/s);
   assert.match(await page.locator('.finding.is-open').innerText(), /FAILS aws\/us-east-1\/a is lost: buy down.*shop\.yaml:6.*standby.*tested/s);

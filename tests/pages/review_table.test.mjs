@@ -95,7 +95,7 @@ test('a row points to its finding instead of giving a cause, and opens it', opti
   await page.getByRole('rowheader', { name: 'zone event' }).click();
   assert.match(await page.locator('.finding.is-open').innerText(), /^2\s+FAILS\s+If db is lost\..*cause of db/s);
   await page.getByRole('button', { name: /^Finding 3/ }).press('Enter');
-  assert.match(await page.locator('.finding.is-open > :focus').innerText(), /Question: How long does web wait/);
+  assert.match(await page.locator('.finding.is-open > :focus').innerText(), /open: How long does web wait/);
   await is_accessible(page);
   await page.setViewportSize({ width: 390, height: 800 });
   await has_no_sideways_scrolling(page);
@@ -141,7 +141,7 @@ test('a baseline stands before the design, and new findings are marked', options
   const findings = [finding('db', { baseline: { state: 'BASELINE_STATE_NEW' } })];
   const page = await open_searches(context, [search('', [row('zone', 'FAILS', { finding: 'db' })], { baseline, findings })]);
   assert.deepEqual(await words(page.locator('table tr')), ['event baseline: old.yaml now', 'zone event holds FAILS Finding 1']);
-  assert.match(await page.locator('.review').innerText(), /1 finding is new\..*No longer found: cache is lost.*db is lost.*change\s+new/s);
+  assert.match(await page.locator('.review').innerText(), /1 finding is new\..*No longer found: cache is lost.*db is lost.*change: new/s);
 });
 
 test('a search of version 0.3 has its findings and no table', options, async (context) => {

@@ -133,9 +133,9 @@ test('a remedy that was not tested cannot be applied', options, async (context) 
   await button(/^Show all findings/).click();
   await button(/pay is down/).click();
   assert.equal(await button(/^Apply/).count(), 1);
-  assert.doesNotMatch(await page.locator('.finding.is-open').innerText(), /Keep the last answers/);
+  assert.match(await page.locator('.finding.is-open').innerText(), /\nuntested\s[^]*Keep the last answers/);
   await button(/db is down/).click();
-  assert.match(await page.locator('.finding.is-open').innerText(), /Not tested\s+Give db a standby/);
+  assert.match(await page.locator('.finding.is-open').innerText(), /untested\s+Give db a standby/);
   assert.equal(await button(/^Apply/).count(), 0);
 });
 
