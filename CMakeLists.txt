@@ -1,12 +1,13 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(chokepoint VERSION 0.10.0 LANGUAGES CXX
         DESCRIPTION "Finds single points of failure before they cause an outage")
 
-if(POLICY CMP0167)
-  cmake_policy(SET CMP0167 NEW)  # Boost has its own configuration for CMake
+# Clang builds only the fuzz targets, with GCC's standard library.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "Chokepoint needs GCC 16, but this is GCC ${CMAKE_CXX_COMPILER_VERSION}. See docs/guides/install.md.")
 endif()
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -25,10 +26,10 @@ option(CHOKEPOINT_BENCH "Build the benchmarks and their peers" OFF)
 option(CHOKEPOINT_FUZZ "Build the fuzz targets" OFF)
 option(CHOKEPOINT_QUICK "Optimize only the simulator, for a shorter build" OFF)
 # There is no link-time optimization, because it saves less than 6 % of a search.
-option(CHOKEPOINT_PGO "Optimize the traffic engine with a profile of a few runs; needs Clang, its runtime and llvm-profdata" OFF)
-option(CHOKEPOINT_PRECOMPILED_HEADERS "Compile the headers that most files include only once; tested with Clang" ${CHOKEPOINT_QUICK})
+option(CHOKEPOINT_PGO "Optimize the traffic engine with a profile of a few runs" OFF)
+option(CHOKEPOINT_PRECOMPILED_HEADERS "Compile the headers that most files include only once" ${CHOKEPOINT_QUICK})
 option(CHOKEPOINT_WERROR "Treat warnings as errors" OFF)
-option(CHOKEPOINT_STATIC_LIBRARIES "Link gRPC, protobuf and libyaml statically, so that programs start faster" OFF)
+option(CHOKEPOINT_STATIC_LIBRARIES "Link libstdc++, gRPC, protobuf and libyaml statically" OFF)
 option(CHOKEPOINT_WITHOUT_XDS "Leave xDS out of static gRPC, for smaller programs; replaces a private function of gRPC 1.51" OFF)
 option(CHOKEPOINT_MERGE_SCHEMA "Compile generated files together; renames private names of protoc 3.21" OFF)
 set(CHOKEPOINT_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize=")

@@ -57,7 +57,7 @@ list(FILTER proxy_sources EXCLUDE REGEX "/(main|dns|json_rpc|stale_calls)\\.cpp$
 add_library(chokepoint_proxy STATIC ${proxy_sources})
 add_library(chokepoint::proxy ALIAS chokepoint_proxy)
 target_include_directories(chokepoint_proxy PUBLIC ${PROJECT_SOURCE_DIR})
-# Boost 1.74 does not know that clang has coroutines now.
+# Boost 1.74 does not know that Clang, which lints and fuzzes this code, has coroutines.
 target_compile_definitions(chokepoint_proxy PUBLIC BOOST_ASIO_HAS_CO_AWAIT)
 target_link_libraries(chokepoint_proxy
   PUBLIC chokepoint_proxy_messages Boost::headers Threads::Threads

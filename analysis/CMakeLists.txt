@@ -9,15 +9,12 @@ chokepoint_layer(solvers BUSY PUBLIC chokepoint::sim chokepoint::judge
   FOLDERS design/failures design/structure design/trust play/experiment)
 get_target_property(solver_sources chokepoint_solvers SOURCES)
 
-# Questions that take many runs: search, year and sweeps.
-chokepoint_layer(analysis PUBLIC chokepoint::solvers
+# Questions that take many runs: search, year and sweeps. A search spends under 3 % of its time here.
+chokepoint_layer(analysis LIGHT PUBLIC chokepoint::solvers
   PRIVATE chokepoint::statistics chokepoint::traffic fmt::fmt chokepoint::re2)
 get_target_property(analysis_sources chokepoint_analysis SOURCES)
 list(TRANSFORM analysis_sources REPLACE "/\\./" "/")
 list(REMOVE_ITEM analysis_sources ${judge_sources} ${solver_sources})
-set_target_properties(chokepoint_analysis PROPERTIES SOURCES "${analysis_sources}")
+set_target_properties(chokepoint_analysis PROPERTIES SOURCES "${analysis_sources}" UNITY_BUILD_BATCH_SIZE 24)
 embed(chokepoint_analysis ${CMAKE_CURRENT_SOURCE_DIR}/compare/outages/outages.yaml outage_catalog_text)
 embed(chokepoint_analysis ${CMAKE_CURRENT_SOURCE_DIR}/design/remedies/source_words.yaml remedy_source_words)
-# A search spends under 3 % of its time here, so the release saves size instead.
-target_compile_options(chokepoint_analysis PRIVATE $<$<CONFIG:Release>:-Os>
-  "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:Clang>>:SHELL:-Xclang -fno-validate-pch>")

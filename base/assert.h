@@ -2,6 +2,7 @@
 // Broken invariants end the program, in release builds too: a wrong prediction is worse than none.
 
 #include <cstdint>
+#include <source_location>
 
 namespace chokepoint {
 
@@ -9,15 +10,8 @@ namespace chokepoint {
 // a run; one run per process.
 void set_assert_context(std::uint64_t seed);
 
-// Where the assertion stands in the code. (std::source_location is beyond clang 14, which builds
-// the fuzz targets.)
-struct CodePlace {
-  const char* file;
-  int line;
-};
-
 [[noreturn]] void assertion_failed(const char* condition, const char* why,
-                                   CodePlace where = {__builtin_FILE(), __builtin_LINE()});
+                                   std::source_location where = std::source_location::current());
 
 }  // namespace chokepoint
 

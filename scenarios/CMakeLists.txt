@@ -78,10 +78,6 @@ target_compile_options(chokepoint_schema PRIVATE $<$<CONFIG:Release>:-Os>)
 add_custom_target(chokepoint_generated DEPENDS ${proto_headers} ${service_files})
 target_link_libraries(chokepoint_calls PUBLIC chokepoint::schema chokepoint::grpc)
 
-if(CHOKEPOINT_PRECOMPILED_HEADERS)
-  precompiled_headers(chokepoint_headers scenarios/headers.h fmt::fmt)
-endif()
-
 find_package(nlohmann_json 3.11 REQUIRED)
 chokepoint_layer(scenarios BUSY PUBLIC chokepoint::base chokepoint::schema
   PRIVATE fmt::fmt nlohmann_json::nlohmann_json chokepoint::yaml FOLDERS model loader text workload yaml)

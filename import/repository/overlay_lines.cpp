@@ -258,9 +258,8 @@ void OverlayLines::add_patch(Tree& tree, const Path& folder, const Json& entry,
   const bool is_in_file = !path.empty() && !is_inline(path);
   const Path file = joined(folder, is_in_file ? path : "");
   const std::string content = is_in_file ? content_of(file) : path + text(at(entry, "patch"));
-  const Excerpt whole = is_in_file          ? whole_file(tree.shown(file))
-                        : entry.is_object() ? written.below({{"patch"}})
-                                            : written;
+  Excerpt whole = is_in_file ? whole_file(tree.shown(file)) : written;
+  if (!is_in_file && entry.is_object()) whole = written.below({{"patch"}});
   change.target = at(entry, "target");
   if (const Json operations = typed_document(content); operations.is_array()) {
     change.kind = Change::Kind::operation;

@@ -11,7 +11,7 @@ add_executable(bench_cut_sets cut_sets.cpp)
 target_link_libraries(bench_cut_sets PRIVATE chokepoint::solvers chokepoint::warnings)
 
 add_executable(bench_ns3_mm10 peers/ns3_mm10.cpp)
-set_target_properties(bench_ns3_mm10 PROPERTIES CXX_STANDARD 17)  # its headers are not C++20
+set_target_properties(bench_ns3_mm10 PROPERTIES CXX_STANDARD 17)  # its headers are not C++23
 target_link_libraries(bench_ns3_mm10 PRIVATE ${NS3_CORE})
 
 add_executable(bench_chain peers/chain.cpp)

@@ -68,7 +68,7 @@ class Library(Repeating):
     def test_a_late_recovery_is_played_for_good_and_misses_its_objectives(self):
         done = self.chokepoint("run", "recovery", "--failure", "place:east")
         self.assertIn("the failure lasts until it is repaired", done.stderr)
-        self.assertRegex(done.stdout, r"Ordering is down for 4 h \d+ min")
+        self.assertRegex(done.stdout, r"order +down 4 h \d+ min")
         self.assertEqual(done.returncode, 1)
 
 
@@ -128,7 +128,7 @@ class Failures(Repeating):
         self.assertEqual(record["outages"][-1]["from_s"] // day, 30)
         self.assertEqual(record["judgement"]["harm"]["capabilities"][0]["onset_s"] // day, 30)
         longer = self.repeat("--failure", "component:db", "--set", "components.cache.stale_if_error=3y")
-        self.assertIn("With its own timers, buy stops after 3 years", longer["judgement"]["reason"])
+        self.assertIn("buy down after 3 years", longer["judgement"]["reason"])
 
     def test_mistakes_get_a_hint(self):
         self.scenario()

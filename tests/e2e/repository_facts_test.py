@@ -41,7 +41,7 @@ class Flaws(Repository):
             self.assertNotIn("web ->", self.screen())
             (self.folder / "draft.yaml").write_text(self.chokepoint("import", "repo").stdout)
             self.assertRegex(" ".join(self.chokepoint("search", "draft.yaml").stdout.split()),
-                             r"\d\. If .* This assumes a call to orders-db that no file shows")
+                             r"\d\. FAILS .*; assumes a call to \w+-db that no file shows")
 
     def test_a_machine_is_not_explained_by_the_list_of_another(self):
         self.files(main_tf='locals {\n  signers = ["signer"]\n  relays = ["relay"]\n}\n'

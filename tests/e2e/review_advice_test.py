@@ -54,23 +54,23 @@ class Advice(Workspace):
 
     def test_the_review_after_multi_az_asks_for_the_rto(self):
         self.terraform("false")
-        self.assertIn("automatic failover in about 2 min. In your files: multi_az = true", self.text("infra", "--all"))
+        self.assertIn("automatic failover in about 2 min. (In your files: multi_az = true)", self.text("infra", "--all"))
         self.terraform("true")
         after = self.text("infra", "--all")
         self.assertEqual(re.findall(r"(\w+ \w+) FAILS", after), ["dependency fails"], "only the provider's service is left")
         self.assertRegex(after, "a machine is lost unknown A failover of db may take up to .* State 'rto'")
-        self.assertEqual(after.count("ask A failover of db"), 1)
+        self.assertEqual(after.count("open A failover of db"), 1)
 
     def test_a_fix_says_which_failover_counts_and_advises_a_backup(self):
         self.terraform("false")
         fixed = self.text("infra", "--fix", "safer")
         self.assertRegex(fixed, r"in about 2 min\..* within 30 s\. This replaces the slower failover above\.")
-        self.assertIn("otherwise back it up.", fixed)
+        self.assertIn("'backup' of db", fixed)
 
     def test_a_failing_provider_is_listed(self):
         self.scenario(components={"web": {"needs": "dns"}, "dns": {"type": "external", "service": "aws/route53"}},
                       origins={"dns": {"type": "terraform/aws_route53_record"}}, faults={})
-        self.assertIn("1. If dns is down, buy stops for 30 min.", self.text("shop.yaml"))
+        self.assertIn("1. FAILS dns is down: buy down 30 min", self.text("shop.yaml"))
 
     def test_only_a_format_that_omits_the_backup_setting_gives_its_default(self):
         database = 'resource "aws_db_instance" "db" { %s }\n'
@@ -134,7 +134,7 @@ class Advice(Workspace):
         self.scenario(components={"web": WEB | {"in": "a"}, "db": {"in": "a", "replicas": 3}}, faults={})
         (gray,) = [one for one in self.review()["unconfirmed"] if one["id"] == "gray"]
         self.assertIn("db or web", gray["title"])
-        self.assertRegex(gray["harm"]["text"], r"^If one replica of web ")
+        self.assertRegex(gray["harm"]["text"], r"^one replica of web ")
 
     def test_an_unknown_zone_is_not_named(self):
         self.scenario(components={"web": WEB, "db": {"type": "database", "in": ["a", "b"], "one_place": True}})

@@ -94,6 +94,7 @@ def check_source(root, options, then="true"):
     clone = clone_into(root)
     quick = "-DCMAKE_BUILD_TYPE=None" if options.quick else ""
     root.run(f"cd {shlex.quote(str(clone))}; cmake -S . -B build -G Ninja -DCMAKE_CXX_COMPILER_LAUNCHER=ccache {quick} "
+             "-DCMAKE_CXX_COMPILER=g++ -DCHOKEPOINT_STATIC_LIBRARIES=ON "
              f"> /dev/null; cmake --build build -- -k 0 -j {options.jobs}; "
              f"rm -rf ~/prefix; cmake --install build --prefix ~/prefix > /dev/null; {then}")
     shutil.rmtree(root / clone)
@@ -103,7 +104,8 @@ def check_source(root, options, then="true"):
 
 def root_with_gcc(name, suite, options, *lists):
     root = Root(name, suite, options.keep)
-    root.install(" ".join(["git", "g++", *(one for one in packages_of("build", "pages", *lists) if "clang" not in one)]))
+    root.install(" ".join(["git", *packages_of("build", *lists)]))
+    root.install_toolchain()
     return root
 
 
@@ -121,6 +123,7 @@ def check_release(name, suite, options):
 def check_readme(name, suite, commands, options):
     root = Root(name, suite, options.keep)
     root.install("git sudo")
+    root.install_toolchain()
     (root / "etc/sudoers.d/tester").write_text(
         f'Defaults env_keep += "http_proxy https_proxy no_proxy"\n{USER} ALL=(ALL) NOPASSWD: ALL\n')
     clone = clone_into(root, options.host_cache)

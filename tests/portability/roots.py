@@ -13,6 +13,7 @@ from host import KEYRING, PROJECT, apt_settings, output, release, say  # noqa: E
 
 FOLDER = PROJECT / "build/portability"
 USER, USER_ID = "tester", 1000
+TOOLCHAIN = "/opt/toolchain"
 CERTIFICATES = "/etc/host-certificates.pem"
 
 
@@ -80,6 +81,17 @@ class Root:
         say(f"{self.path.name} {'#' if as_root else '$'} {script}")
         subprocess.run([*self.prefix(as_root), "bash", "-euo", "pipefail", "-c", script], check=True,
                        stdin=subprocess.DEVNULL)
+
+    def install_toolchain(self):
+        """GCC, CMake and Node.js from conda-forge, as docs/guides/install.md shows. The host needs micromamba."""
+        self.install("libc6-dev")
+        if not (self / TOOLCHAIN).exists():
+            output("micromamba", "create", "--yes", "--quiet", "--prefix", self / TOOLCHAIN, "--relocate-prefix", TOOLCHAIN,
+                   "--channel", "conda-forge", "gxx=16", "cmake=4.4", "nodejs=26")
+        self.run(f"ln -sf {TOOLCHAIN}/bin/{{cmake,cpack,ctest,node,npm}} /usr/local/bin", as_root=True)
+        compiler = self / "usr/local/bin/g++"
+        compiler.write_text(f'#!/bin/sh\nexec {TOOLCHAIN}/bin/g++ --sysroot=/ "$@"\n')
+        compiler.chmod(0o755)
 
     def install(self, packages):
         self.run(f"apt-get update -qq; apt-get install -y -qq --no-install-recommends {packages} > /dev/null", as_root=True)

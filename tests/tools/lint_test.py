@@ -14,7 +14,7 @@ from unittest import mock
 ROOT = Path(__file__).resolve().parents[2]
 PRESETS = {"version": 6,
            "configurePresets": [{"name": "lint", "generator": "Ninja", "binaryDir": "build/lint", "cacheVariables": {
-               "CMAKE_CXX_COMPILER": "clang++-19", "CMAKE_EXPORT_COMPILE_COMMANDS": "ON"}}],
+               "CMAKE_CXX_COMPILER": "g++", "CMAKE_EXPORT_COMPILE_COMMANDS": "ON"}}],
            "buildPresets": [{"name": "lint", "configurePreset": "lint"}]}
 FINDING = "#pragma once\ninline int* none() { return 0; }\n"
 

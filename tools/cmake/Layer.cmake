@@ -28,24 +28,34 @@ endfunction()
 #   BUSY   works in each run or search        -O1                -O2
 #   HOT    works for each simulated request   -O2                -O3
 function(chokepoint_quick target)
-  # Clang would refuse the precompiled headers, only because they were compiled with another level.
-  set(any_level "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-validate-pch>")
+  set(level)
   if(CHOKEPOINT_QUICK)
-    if("${ARGN}" MATCHES "BUSY|HOT")
-      target_compile_options(${target} PRIVATE $<IF:$<STREQUAL:${ARGN},HOT>,-O2,-O1> -fno-omit-frame-pointer)  # for perf
-      target_compile_options(${target} PRIVATE "${any_level}")
-    elseif("${ARGN}" STREQUAL "LIGHT")
+    if("${ARGN}" STREQUAL LIGHT)
       # Larger units repeat fewer headers. Unoptimized, they still take no longer than those of the simulator.
       set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 48)
+    elseif("${ARGN}" STREQUAL BUSY)
+      set(level -O1 -fno-omit-frame-pointer)  # for perf
+    elseif("${ARGN}" STREQUAL HOT)
+      set(level -O2 -fno-omit-frame-pointer)
     endif()
-  elseif("${ARGN}" MATCHES "LIGHT|HOT")
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:$<IF:$<STREQUAL:${ARGN},HOT>,-O3,-Os>>)
-    if("${ARGN}" STREQUAL "LIGHT")
-      target_compile_options(${target} PRIVATE "${any_level}")
+  elseif(CMAKE_BUILD_TYPE STREQUAL Release)
+    if("${ARGN}" STREQUAL LIGHT)
+      set(level -Os)
+    elseif("${ARGN}" STREQUAL HOT)
+      set(level -O3)
     endif()
   endif()
-  if(CHOKEPOINT_PRECOMPILED_HEADERS)
-    target_precompile_headers(${target} REUSE_FROM chokepoint_headers)
+  target_compile_options(${target} PRIVATE ${level})
+  # GCC needs a precompiled header for each level. The few HOT units would not repay theirs.
+  if(CHOKEPOINT_PRECOMPILED_HEADERS AND NOT "${ARGN}" STREQUAL HOT)
+    string(REGEX MATCH "-O." suffix "${level}")
+    set(headers chokepoint_headers${suffix})
+    if(NOT TARGET ${headers})
+      precompiled_headers(${headers} scenarios/headers.h fmt::fmt)
+      target_compile_options(${headers} PRIVATE ${level})
+    endif()
+    target_link_libraries(${target} PRIVATE fmt::fmt)  # GCC refuses a precompiled header that had other macros
+    target_precompile_headers(${target} REUSE_FROM ${headers})
   endif()
 endfunction()
 

@@ -8,9 +8,7 @@ target_compile_options(chokepoint_warnings INTERFACE
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(chokepoint_warnings INTERFACE -Wno-shadow -Wno-missing-field-initializers)
   # It takes each lookup with a temporary key for a reference into that key.
-  if(CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
-    target_compile_options(chokepoint_warnings INTERFACE -Wno-dangling-reference)
-  endif()
+  target_compile_options(chokepoint_warnings INTERFACE -Wno-dangling-reference)
   # Types of one source file as members of a private class or a coroutine frame.
   target_compile_options(chokepoint_warnings INTERFACE -Wno-subobject-linkage)
 endif()

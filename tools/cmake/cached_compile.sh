@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs Clang through ccache, so that all checkouts share their objects. Usage: cached_compile.sh CHECKOUT COMMAND...
+# Runs the compiler through ccache, so that all checkouts share their objects. Usage: cached_compile.sh CHECKOUT COMMAND...
 #
 # A precompiled header contains the paths of its checkout, so it is never cached, and its bytes are not hashed. That is
 # safe because each dependency file also lists all that the precompiled header includes.
@@ -9,23 +9,15 @@ export CCACHE_SLOPPINESS=pch_defines,time_macros
 export GLIBC_TUNABLES=glibc.malloc.hugetlb=1  # fewer page faults
 shift
 
-if [[ " $* " == *' -emit-pch '* ]]; then
+if [[ " $* " == *' -x c++-header '* ]]; then
   previous=
   for word; do
     if [[ $previous == -o ]]; then echo 'see the dependency file' > "$word.sum"; fi
     previous=$word
   done
-  exec "$@"
+  exec "$@" -fpch-deps "-fmacro-prefix-map=$CCACHE_BASEDIR/="
 fi
 
-command=()
-while (($#)); do
-  # CMake also names the source of the precompiled header, by an absolute path that ccache would hash.
-  if [[ "${*:1:3}" == '-Xclang -include -Xclang' ]]; then
-    shift 4
-  else
-    command+=("$1")
-    shift
-  fi
-done
-exec ccache "${command[@]}" "-fmacro-prefix-map=$CCACHE_BASEDIR/="
+precompiled=()
+if [[ " $* " == *' -Winvalid-pch '* ]]; then precompiled=(-fpch-deps -fpch-preprocess); fi
+exec ccache "$@" "${precompiled[@]}" "-fmacro-prefix-map=$CCACHE_BASEDIR/="

@@ -98,20 +98,21 @@ def generate_page_types() -> None:
 
 
 def merged_flags(commands: list[str]) -> list[str]:
-    """The include paths and macros of all targets."""
+    """The include paths and macros of all targets, and GCC's standard library."""
     flags = {word.split("=")[0]: word for command in commands
              for word in shlex.split(command.replace("-isystem ", "-isystem"))
              if word.startswith(("-I", "-isystem", "-D", "-std="))}
-    return ["-xc++", "-Wno-pragma-once-outside-header", *flags.values()]
+    gcc = Path(run(["g++", "-print-libgcc-file-name"]).stdout.strip()).resolve().parent
+    return ["-xc++", "-Wno-pragma-once-outside-header", f"--gcc-install-dir={gcc}", *flags.values()]
 
 
 def includes_by_file(files: list[str], flags: list[str]) -> dict[str, list[str]]:
     """All that each file includes, and the file itself. Leaves out a file with an include that does not exist."""
     database = Path("build/lint/scanned.json")
     database.write_text(json.dumps([{"directory": str(ROOT), "file": file,
-                                     "arguments": ["/usr/bin/clang++-19", *flags, "-c", file, "-o", f"{file}.o"]}
+                                     "arguments": ["/usr/bin/clang++-22", *flags, "-c", file, "-o", f"{file}.o"]}
                                     for file in files]), encoding="utf-8")
-    rules = subprocess.run(["clang-scan-deps-19", f"--compilation-database={database}"], capture_output=True, text=True,
+    rules = subprocess.run(["clang-scan-deps-22", f"--compilation-database={database}"], capture_output=True, text=True,
                            check=False).stdout.replace("\\\n", " ")
     return {target.removesuffix(".o"):
             clean_inputs.in_order(path.replace("\\ ", " ") for path in re.split(r"(?<!\\) +", paths.strip()))

@@ -1,23 +1,15 @@
 # Profile-guided optimization of the traffic engine. An instrumented copy of the engine plays a few short runs, and the
 # real one is compiled with their profile. The runs are deterministic, so each build gets the same profile.
-if(NOT CMAKE_CXX_COMPILER_ID STREQUAL Clang)
-  message(FATAL_ERROR "CHOKEPOINT_PGO needs Clang. Turn it off, or set CMAKE_CXX_COMPILER.")
-endif()
-string(REGEX MATCH "^[0-9]+" clang_version ${CMAKE_CXX_COMPILER_VERSION})
-find_program(LLVM_PROFDATA NAMES llvm-profdata-${clang_version} llvm-profdata)
-if(NOT LLVM_PROFDATA)
-  message(FATAL_ERROR "CHOKEPOINT_PGO needs llvm-profdata. Install the packages of packages/apt/release.txt, or turn it off.")
-endif()
-
-# A profile names local functions after their file, and the unity files of the two engines are in different folders.
-set(same_names "SHELL:-mllvm -static-func-full-module-prefix=false")
+set(profiles ${CMAKE_BINARY_DIR}/pgo/profiles)
+# GCC names a profile after its object file, and those of the two engines are in different folders.
+target_compile_options(chokepoint_traffic PRIVATE "SHELL:-dumpdir ${profiles}/")
 
 add_library(chokepoint_traffic_instrumented STATIC)
 foreach(property IN ITEMS SOURCES INCLUDE_DIRECTORIES LINK_LIBRARIES COMPILE_OPTIONS UNITY_BUILD_BATCH_SIZE)
   get_target_property(value chokepoint_traffic ${property})
   set_property(TARGET chokepoint_traffic_instrumented PROPERTY ${property} ${value})
 endforeach()
-target_compile_options(chokepoint_traffic_instrumented PRIVATE -fprofile-generate ${same_names})
+target_compile_options(chokepoint_traffic_instrumented PRIVATE -fprofile-generate)
 
 # The target chokepoint::sim would also link the real engine, which must wait for this program.
 add_executable(pgo_training ${CMAKE_CURRENT_LIST_DIR}/training.cpp)
@@ -27,34 +19,23 @@ target_link_libraries(pgo_training PRIVATE $<TARGET_FILE:chokepoint_sim> chokepo
 target_link_options(pgo_training PRIVATE -fprofile-generate)
 add_dependencies(pgo_training chokepoint_sim)
 
-# training_run(NAME FILE [--exact] CHANGE...): changes are written as for --set.
-function(training_run name file)
-  set(output ${CMAKE_BINARY_DIR}/pgo/${name}.profraw)
-  add_custom_command(
-    OUTPUT ${output}
-    COMMAND ${CMAKE_COMMAND} -E env LLVM_PROFILE_FILE=${output} $<TARGET_FILE:pgo_training> ${PROJECT_SOURCE_DIR}/${file} ${ARGN}
-    DEPENDS pgo_training ${PROJECT_SOURCE_DIR}/${file}
-    COMMENT "Training the profile: ${name}"
-    VERBATIM)
-  set(raw_profiles ${raw_profiles} ${output} PARENT_SCOPE)
-endfunction()
-
-set(raw_profiles)
-training_run(collapse lab/bench/designs/delivery.yaml horizon=200s "faults={lost: {at: 20s, down: us/b}}")
-training_run(slow-zone scenarios/library/examples/shop.yaml horizon=5min
-             "faults={late: {at: 1min, slow: eu/zone-a, by: 1s}}")
-training_run(exact lab/bench/designs/clinic.yaml --exact horizon=10min
-             "faults={late: {at: 8min, slow: postgres, by: 500ms}}")
-
-set(profile ${CMAKE_BINARY_DIR}/pgo/traffic.profdata)
-# Clang does not list the profile among the dependencies of an object, but it lists this empty header.
+set(training $<TARGET_FILE:pgo_training>)
+set(delivery ${PROJECT_SOURCE_DIR}/lab/bench/designs/delivery.yaml)
+set(shop ${PROJECT_SOURCE_DIR}/scenarios/library/examples/shop.yaml)
+set(clinic ${PROJECT_SOURCE_DIR}/lab/bench/designs/clinic.yaml)
+# GCC does not list the profile among the dependencies of an object, but it lists this empty header.
 set(stamp ${CMAKE_BINARY_DIR}/pgo/trained.h)
+# Each run adds to the profile. Changes are written as for --set.
 add_custom_command(
-  OUTPUT ${profile} ${stamp}
-  COMMAND ${LLVM_PROFDATA} merge -o ${profile} ${raw_profiles}
+  OUTPUT ${stamp}
+  COMMAND ${CMAKE_COMMAND} -E rm -rf ${profiles}
+  COMMAND ${training} ${delivery} horizon=200s "faults={lost: {at: 20s, down: us/b}}"
+  COMMAND ${training} ${shop} horizon=5min "faults={late: {at: 1min, slow: eu/zone-a, by: 1s}}"
+  COMMAND ${training} ${clinic} --exact horizon=10min "faults={late: {at: 8min, slow: postgres, by: 500ms}}"
   COMMAND ${CMAKE_COMMAND} -E touch ${stamp}
-  DEPENDS ${raw_profiles}
+  DEPENDS pgo_training ${delivery} ${shop} ${clinic}
+  COMMENT "Training the profile"
   VERBATIM)
-add_custom_target(pgo_profile DEPENDS ${profile})
+add_custom_target(pgo_profile DEPENDS ${stamp})
 add_dependencies(chokepoint_traffic pgo_profile)
-target_compile_options(chokepoint_traffic PRIVATE -fprofile-use=${profile} ${same_names} "SHELL:-Xclang -include -Xclang ${stamp}")
+target_compile_options(chokepoint_traffic PRIVATE -fprofile-use -fprofile-partial-training "SHELL:-include ${stamp}")

@@ -46,6 +46,15 @@ void add_outage(const v1::SearchRun& result, v1::EventVerdict& row) {
   if (is_mostly_outage(worst) && !row.until_repaired()) row.set_recovery_s(worst.outage_s());
 }
 
+// Another seed would give another time.
+bool waits_for_drawn_failover(const v1::Scenario& design, const v1::SearchRun& result) {
+  return std::ranges::any_of(result.components(), [&](const v1::SearchComponent& seen) {
+    const auto spec = design.components().find(seen.name());
+    return seen.down_s() > 0 && spec != design.components().end() &&
+           fails_over_by_itself(spec->second) && has_drawn_failover(spec->second);
+  });
+}
+
 // Fills `outcome` and the figures that it names.
 void describe_outcome(const HarmScope& scope, const v1::SearchRun& result, v1::EventVerdict& row) {
   const v1::Harm& harm = result.harm();
@@ -58,6 +67,8 @@ void describe_outcome(const HarmScope& scope, const v1::SearchRun& result, v1::E
     outage.value += for_users_hit(result);
     parts.push_back(scope.design.capabilities_size() > 1 ? outage.text() : outage.result());
   }
+  if (row.recovery_s() >= 1 && !harm.is_cut_off() && waits_for_drawn_failover(scope.design, result))
+    parts.back() += " in one random run";
   row.set_lost_writes_s(std::max(harm.lost_writes_s(), result.lost_writes_s()));
   if (row.lost_writes_s() > harm.lost_writes_s() && !harm.loses_all_data())
     parts.push_back(lost_writes_check(scope, row.lost_writes_s(), false).result());
