@@ -13,14 +13,14 @@ from pathlib import Path
 import licences
 import simgrid
 from host import output
-from linked import copyright_of, libraries_of, needed_by, package_of, source_of, source_packages
+from linked import copyright_of, is_compiler_runtime, libraries_of, needed_by, package_of, source_of, source_packages
 
 PREFIX = "/opt/chokepoint"  # only the units of systemd contain it
 # The libraries to bundle, by Debian source package.
 # Every program gets these from the archive, because their interfaces differ between distributions.
 BUNDLED = {"simgrid", "fmtlib", "spdlog", "cpp-httplib", "prometheus-cpp"}
 # Only the command line gets these from the archive. The daemons use those of the system, with its security updates.
-RUNTIME = {"glibc", "openssl", "zlib", "brotli", "libzstd", "gcc-12", "gcc-14"}
+RUNTIME = {"glibc", "openssl", "zlib", "brotli", "libzstd"}
 # The daemons get these from the system too.
 SYSTEM = {"curl", "sqlite3", "libmnl"}
 
@@ -36,8 +36,7 @@ def choose_libraries(programs: Path, simgrid_folder: Path | None) -> dict[str, P
         for name, library in libraries_of(program, simgrid_folder).items():
             if not is_cli and name not in needed:
                 continue
-            source = source_of(library)
-            if source in BUNDLED:
+            if is_compiler_runtime(library) or (source := source_of(library)) in BUNDLED:
                 chosen[name] = library
             elif source in RUNTIME:
                 chosen |= {f"runtime/{name}": library} if is_cli else {}
@@ -51,7 +50,8 @@ def choose_libraries(programs: Path, simgrid_folder: Path | None) -> dict[str, P
 
 def notices_of(libraries: dict[str, Path]) -> str:
     text = "\nThe folder lib of the archive contains these shared libraries. You can replace them.\n"
-    for source, library in sorted({source_of(library): library for library in libraries.values()}.items()):
+    from_debian = {source_of(library): library for library in libraries.values() if not is_compiler_runtime(library)}
+    for source, library in sorted(from_debian.items()):
         text += (f"\n==== {source} ({licences.REVIEWED[source].licence})\n\n"
                  f"Debian source package: {' '.join(source_packages()[package_of(library)])}\n\n"
                  + copyright_of(package_of(library)))
@@ -74,6 +74,8 @@ def make_portable(top: Path, launcher: Path, libraries: dict[str, Path]) -> None
         shutil.copyfile(library, top / "lib" / name)
         if library.name.startswith("libsimgrid."):
             output("strip", "--strip-unneeded", top / "lib" / name)
+    for folder in top.glob("lib/chokepoint*/"):
+        shutil.rmtree(folder)  # each package's copy of the compiler's libraries
     loader = next((top / "lib/runtime").glob("ld-*"))
     loader.chmod(0o755)
     loader.with_name("chokepoint").symlink_to(loader.name)

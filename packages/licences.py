@@ -12,7 +12,8 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 from host import PROJECT
-from linked import copyright_of, installed_package, libraries_of, needed_by, package_of, source_packages, static_libraries_of
+from linked import (copyright_of, installed_package, is_compiler_runtime, libraries_of, needed_by, package_of, source_packages,
+                    static_libraries_of)
 
 
 @dataclass(frozen=True)
@@ -27,8 +28,6 @@ class Review:
     wrong_in: tuple[str, ...] = ()  # upstream versions whose copyright file is known to be wrong
 
 
-GCC = Review("GPL-3.0 with the GCC Runtime Library Exception", ("libgcc_s.*", "libstdc++.*"),
-             quote="with version 3.1 of the GCC Runtime Library Exception")
 # By source package, for Debian 12 and 13.
 REVIEWED = {
     "abseil": Review("Apache-2.0"),
@@ -41,8 +40,6 @@ REVIEWED = {
     # Debian 12 omits lib/et. The NOTICE of that version's source, and Debian 13, give it a licence in the style of MIT.
     "e2fsprogs": Review("MIT", ("libcom_err.*",), "lib/et/com_err.c", wrong_in=("1.47.0",)),
     "fmtlib": Review("MIT"),
-    "gcc-12": GCC,
-    "gcc-14": GCC,
     "glibc": Review("LGPL-2.1-or-later", file="stdlib/exit.c",
                     quote="The GNU C Library is free software; you can redistribute it and/or modify it under the terms of "
                           "the GNU Lesser General Public License"),
@@ -157,6 +154,8 @@ def objections(programs: Iterable[Path], build: Path, simgrid: Path | None = Non
     for program in programs:
         static = static_libraries_of(program.name, build)
         for library in static | shared_libraries_of(program, simgrid, below_simgrid):
+            if is_compiler_runtime(library):
+                continue
             package = package_of(library)
             source = source_packages()[package][0]
             why = objection_to(package, library.name)

@@ -3,20 +3,22 @@
 import functools
 import re
 import sys
-import sysconfig
 from pathlib import Path
 
 from host import output
 
 
 def libraries_of(program: Path, preferred: Path | None = None) -> dict[str, Path]:
-    """Everything that the program loads, by name; from the preferred folder if it is there, and else from Debian."""
-    # The loader may prefer the newer libstdc++ and libgcc of a compiler that is not Debian's.
-    folders = [preferred, f"/usr/lib/{sysconfig.get_config_var('MULTIARCH')}"]
-    listing = output("env", f"LD_LIBRARY_PATH={':'.join(str(one) for one in folders if one)}", "ldd", program)
+    """Everything that the program loads, by name; from the preferred folder if it is there."""
+    listing = output("env", f"LD_LIBRARY_PATH={preferred or ''}", "ldd", program)
     if "not found" in listing:
         sys.exit(f"{program} lacks libraries:\n{listing}")
     return {Path(path).name: Path(path) for path in re.findall(r"^\t(?:\S+ => )?(/.+) \(0x", listing, re.M)}
+
+
+def is_compiler_runtime(library: Path) -> bool:
+    """These come from the compiler, not from Debian. notices/source-code.txt has their licence."""
+    return library.name.startswith(("libstdc++.", "libgcc_s."))
 
 
 def needed_by(program: Path) -> list[str]:

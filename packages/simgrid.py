@@ -12,7 +12,7 @@ from sources import download
 OPTIONS = ["-Denable_ns3=OFF", "-Denable_smpi=OFF", "-Denable_fortran=OFF", "-Denable_java=OFF", "-Denable_python=OFF",
            "-Denable_documentation=OFF", "-Denable_lto=OFF", "-Dminimal-bindings=ON",
            "-DCMAKE_DISABLE_FIND_PACKAGE_Eigen3=ON",
-           # The archive has Debian's libstdc++, so Debian's compiler builds what loads it.
+           # Debian's compiler is the one that its source package is known to build with.
            "-DCMAKE_C_COMPILER=/usr/bin/gcc", "-DCMAKE_CXX_COMPILER=/usr/bin/g++"]
 # SimGrid's own flags come first, and add debug information. Precompiled headers halve the time of the build.
 SETTINGS = """function(add_settings)

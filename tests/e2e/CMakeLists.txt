@@ -18,7 +18,7 @@ chokepoint_test_options(
   RunFolder.HasTheSameBytesForTheSameSeed
   RunFolder.IsTakenBackWhenAFileGrowsTooLargeAfterTheRun
   SearchCommand.FindsTheHallThatTheMarketHungOnAndThatAllRemediesDoNot
-  SearchCommand.ListsThreeFindingsAndExplainsOne
+  SearchCommand.ListsThreeFindingsEachWithItsTestedFix
   Terminal.ShowsHowFarALongRunIs
   LABELS long)
 chokepoint_test_options(SearchCommand.CanBeAskedOfEveryScenarioOfTheLibrary LABELS extended)

@@ -161,7 +161,8 @@ def put_program(root, path):
     shutil.copy(path, root + "/rb/")
     listed = subprocess.run(["ldd", path], capture_output=True, text=True, check=False).stdout
     for library in re.findall(r"(/\S+) \(0x", listed):
-        target = root + library
+        # The guest's loader looks only in the system's folders.
+        target = root + (library if library.startswith(("/lib", "/usr/lib")) else "/usr/lib/" + os.path.basename(library))
         if not os.path.exists(target):
             os.makedirs(os.path.dirname(target), exist_ok=True)
             shutil.copy(library, target)

@@ -94,7 +94,7 @@ def check_source(root, options, then="true"):
     clone = clone_into(root)
     quick = "-DCMAKE_BUILD_TYPE=None" if options.quick else ""
     root.run(f"cd {shlex.quote(str(clone))}; cmake -S . -B build -G Ninja -DCMAKE_CXX_COMPILER_LAUNCHER=ccache {quick} "
-             "-DCMAKE_CXX_COMPILER=g++ -DCHOKEPOINT_STATIC_LIBRARIES=ON "
+             "-DCMAKE_CXX_COMPILER=g++ "
              f"> /dev/null; cmake --build build -- -k 0 -j {options.jobs}; "
              f"rm -rf ~/prefix; cmake --install build --prefix ~/prefix > /dev/null; {then}")
     shutil.rmtree(root / clone)

@@ -1,4 +1,4 @@
-# The libraries of others. With CHOKEPOINT_STATIC_LIBRARIES, programs carry libstdc++, gRPC, protobuf and libyaml:
+# The libraries of others. With CHOKEPOINT_STATIC_LIBRARIES, programs carry gRPC, protobuf and libyaml with them:
 # they start in half the time, and the host of an agent needs few other packages. OpenSSL stays the distribution's,
 # so that it goes on being mended. TSan can only leave out shared libraries (tsan.supp).
 set(Protobuf_USE_STATIC_LIBS ${CHOKEPOINT_STATIC_LIBRARIES})
@@ -40,9 +40,6 @@ if(NOT CHOKEPOINT_STATIC_LIBRARIES)
   target_link_libraries(chokepoint_re2 INTERFACE PkgConfig::RE2)
   return()
 endif()
-
-# Debian's libstdc++ is older than the compiler's. libgcc stays shared: exceptions pass through SimGrid.
-add_link_options(-static-libstdc++)
 
 function(link_static_libraries target)
   foreach(name IN LISTS ARGN)

@@ -40,7 +40,9 @@ def layer_of(programs: Iterable[Path]) -> bytes:
     for program in programs:
         files[str(program) if program.is_relative_to("/usr") else f"/usr/bin/{program.name}"] = str(program)
         loaded = subprocess.run(["ldd", program], capture_output=True, text=True, check=False).stdout
-        files |= {os.path.normpath(library): library for library in re.findall(r"(/\S+) \(0x", loaded)}
+        for library in re.findall(r"(/\S+) \(0x", loaded):
+            is_of_system = library.startswith(("/lib", "/usr/lib"))  # the loader looks nowhere else
+            files[os.path.normpath(library) if is_of_system else f"/usr/lib/{Path(library).name}"] = library
     layer = io.BytesIO()
     with tarfile.open(fileobj=layer, mode="w") as tar:
         for name in ("tmp", "run", "var/lib"):

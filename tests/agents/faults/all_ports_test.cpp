@@ -126,7 +126,9 @@ class AllPorts : public testing::Test {
     service().set_process("app");
   }
   void TearDown() override {
-    if (agent_) EXPECT_TRUE(agent_->revert_all());
+    if (agent_) {
+      EXPECT_TRUE(agent_->revert_all());
+    }
   }
 
   v1::ServiceTarget& service() { return (*config_.mutable_services())["app"]; }

@@ -22,7 +22,9 @@ class Touching : public MountingTest {
     config_.set_lease(60);
   }
   void TearDown() override {
-    if (agent_) EXPECT_TRUE(agent_->revert_all());
+    if (agent_) {
+      EXPECT_TRUE(agent_->revert_all());
+    }
   }
 
   Injected inject(const std::string& text) {

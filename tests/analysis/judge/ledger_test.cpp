@@ -126,7 +126,9 @@ TEST(LedgerLaws, EachWantedRequestEndsInOneWay) {
     EXPECT_NEAR(account.lost_s(), lost_s, 4 * account.lost_error_s());
     EXPECT_EQ(account.falsely_answered() > 0, shop.fault.starts_with("lying"));
     EXPECT_EQ(account.gone() > 0, number % 5 == 2);
-    if (number % 5 == 1) EXPECT_NEAR(account.timed_out(), account.failed(), 1e-6 * wanted);
+    if (number % 5 == 1) {
+      EXPECT_NEAR(account.timed_out(), account.failed(), 1e-6 * wanted);
+    }
   }
 }
 

@@ -102,15 +102,17 @@ void expect_stated_chains(const v1::Scenario& design, const v1::Finding& finding
   SCOPED_TRACE(finding.DebugString());
   ASSERT_FALSE(finding.chains().empty());
   EXPECT_EQ(finding.chains(0).links().rbegin()->subject(), finding.capability());
-  if (!finding.harm().capabilities().empty())
+  if (!finding.harm().capabilities().empty()) {
     EXPECT_EQ(finding.harm().capabilities(0).capability(), finding.capability());
+  }
   for (const v1::Chain& chain : finding.chains()) {
     for (int index = 1; index < chain.links_size(); ++index)
       EXPECT_TRUE(is_stated(design, chain.links(index - 1), chain.links(index))) << index;
   }
   for (const v1::Cause& cause : finding.causes()) {
-    if (design.components().contains(cause.subject()) && !cause.capability().empty())
+    if (design.components().contains(cause.subject()) && !cause.capability().empty()) {
       EXPECT_TRUE(is_on_chains(finding, cause)) << cause.DebugString();
+    }
   }
 }
 
