@@ -18,6 +18,7 @@ endif()
 set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile several files together, which is several times faster")
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 24 CACHE STRING "The most files that a unity build compiles together")
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
+add_link_options(LINKER:--build-id)  # the key of the cache of runs; not every GCC asks for one
 set(CMAKE_INSTALL_RPATH_USE_LINK_PATH ON)  # for libraries outside the system's folders
 
 option(CHOKEPOINT_CLI_ONLY "Build only the command line; needs no libmnl, libcurl, SQLite or prometheus-cpp" OFF)

@@ -143,6 +143,7 @@ v1::Briefing runs_briefing(const std::vector<v1::RunRecord>& records,
 
   FigureColumn verdicts = verdicts_of_runs(runs, table.days(0));
   const bool are_judged =
+      std::ranges::none_of(records, findings::has_no_fault) &&
       std::ranges::none_of(verdicts.cells, [](const Item& one) { return one.text().empty(); });
   std::vector<FigureColumn> totals = amounts_of_runs(runs);
   totals.insert(totals.begin(), std::move(verdicts));

@@ -162,7 +162,7 @@ TEST(Run, UsesNoColourAndNoBarInAPipe) {
 TEST(Run, AnswersOnOneScreen) {
   const Outcome outcome = chokepoint({"run", incident()});
 
-  EXPECT_THAT(outcome.out, HasSubstr("\nTrading is down for 8 h"));
+  EXPECT_THAT(outcome.out, testing::StartsWith("Trading is down for 8 h"));
   EXPECT_THAT(outcome.out, HasSubstr("Trading waits for Kafka and the matching engine."));
   EXPECT_LE(std::count(outcome.out.begin(), outcome.out.end(), '\n'), 40);
 }

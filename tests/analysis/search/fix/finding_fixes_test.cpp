@@ -236,7 +236,7 @@ TEST(FindingFixes, ClaimNoObjectiveThatIsMissedWithoutAFailure) {
   text.insert(text.find("rto"), "p95: 50ms, ");
 
   EXPECT_EQ(finding_about(review_with_fixes(loader_of(text)), "a").decision().then(),
-            "holds: use within its limit of 1 min");
+            "holds: use within its limit of 5 min");
 }
 
 TEST(FindingFixes, NameTheReplicasThatANewZoneGets) {
