@@ -14,7 +14,7 @@ namespace {
 std::optional<int> host_bits(const std::string& text) {
   const std::size_t slash = text.find('/');
   const std::string address = text.substr(0, slash);
-  const bool is_v6 = address.find(':') != std::string::npos;
+  const bool is_v6 = address.contains(':');
   in6_addr bytes{};
   if (::inet_pton(is_v6 ? AF_INET6 : AF_INET, address.c_str(), &bytes) != 1) return std::nullopt;
   if (slash == std::string::npos) return 0;
@@ -41,7 +41,7 @@ bool is_host(const std::string& text) {
   // Digits and dots alone are a mistyped address.
   return text.size() <= kLongestName && std::ranges::all_of(text, is_allowed) &&
          text.find_first_not_of("0123456789.") != std::string::npos && !text.starts_with('.') &&
-         text.find("..") == std::string::npos;
+         !text.contains("..");
 }
 
 bool is_loopback(const std::string& address) {

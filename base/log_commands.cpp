@@ -3,8 +3,7 @@
 namespace chokepoint {
 
 std::string escape_log_commands(std::string_view text) {
-  if (text.find("::") == std::string_view::npos && text.find("##") == std::string_view::npos)
-    return std::string(text);
+  if (!text.contains("::") && !text.contains("##")) return std::string(text);
   std::string result;
   result.reserve(text.size());
   // Runners also skip Unicode's blanks and invisible marks, so only visible ASCII begins a line.

@@ -58,10 +58,10 @@ std::vector<std::string> quoted_words(std::string_view text) {
 bool names_credential(std::string_view name) {
   name.remove_prefix(std::min(name.find_first_not_of('-'), name.size()));
   return name.find_first_of("/ ") == name.npos &&
-         (is_credential_name(name) || std::ranges::count(kShortCredentialNames, name) > 0);
+         (is_credential_name(name) || std::ranges::contains(kShortCredentialNames, name));
 }
 
-bool is_scheme(std::string_view word) { return std::ranges::count(kSchemes, word) > 0; }
+bool is_scheme(std::string_view word) { return std::ranges::contains(kSchemes, word); }
 
 // As after `--password`, `password=`, `"password":` and `Bearer`.
 bool announces_credential(std::string_view before, std::string_view word) {

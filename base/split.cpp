@@ -6,8 +6,7 @@ namespace chokepoint {
 
 std::vector<std::string_view> split(std::string_view text, std::string_view separators) {
   std::vector<std::string_view> parts;
-  boost::split(parts, text,
-               [separators](char one) { return separators.find(one) != std::string_view::npos; });
+  boost::split(parts, text, [separators](char one) { return separators.contains(one); });
   std::erase(parts, std::string_view());
   return parts;
 }

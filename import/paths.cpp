@@ -38,8 +38,7 @@ class PathReader {
   Result<Imported> read(const std::vector<std::string>& paths) {
     Result<Imported> imported = read_all(paths);
     refused_.merge(border_.take_refused());
-    if (imported || refused_.empty() || imported.error().hint.find("--allow") != std::string::npos)
-      return imported;
+    if (imported || refused_.empty() || imported.error().hint.contains("--allow")) return imported;
     Error error = imported.error();
     error.hint += (error.hint.empty() ? "" : "\n") + escape_line(refusal_of(refused_names()));
     return error;
@@ -135,8 +134,7 @@ class PathReader {
       if (name.empty()) continue;
       Component& component = result_.facts.components.at(name);
       // Without a namespace to compare, `redis.conf` would lead to redis.
-      if (!component.network.scope.empty() || host.find('-') != std::string::npos ||
-          host.find(".svc") != std::string::npos) {
+      if (!component.network.scope.empty() || host.contains('-') || host.contains(".svc")) {
         component.runtime.other_environment = environment;
       }
     }
@@ -180,7 +178,7 @@ class PathReader {
       const std::string name = std::filesystem::path(whole).lexically_proximate(working).string();
       const bool is_reported = std::ranges::any_of(gaps_, [&](const repository::Gap& gap) {
         return (gap.text.starts_with(name + " (") || gap.text.starts_with(whole + " (")) &&
-               gap.next_step.find("--allow") != std::string::npos;
+               gap.next_step.contains("--allow");
       });
       if (!is_reported) names.insert(name);
     }
@@ -240,7 +238,7 @@ class PathReader {
     std::ranges::move(system->variables, std::back_inserter(variables_));
     result_.units.merge(system->units);
     for (const auto& [size, label] : system->labels) {
-      if (std::ranges::count(result_.labels, label) == 0) result_.labels.push_back(label);
+      if (!std::ranges::contains(result_.labels, label)) result_.labels.push_back(label);
     }
     std::ranges::move(system->rivals, std::back_inserter(result_.rivals));
     other_hosts_.merge(system->other_hosts);
@@ -333,8 +331,7 @@ class PathReader {
       // `import deploy/*.yaml` names the kustomization together with its resources.
       if (options.is_named && !is_kustomization(path)) return rejection->error;
       const std::string content = options.is_named ? "\n" + repository::content_of(path) : "";
-      if (content.find("\npatches") != std::string::npos ||
-          content.find("\nreplicas:") != std::string::npos) {
+      if (content.contains("\npatches") || content.contains("\nreplicas:")) {
         gaps_.push_back({"the patches of " + path, "name its folder instead of its files"});
       }
       return skip(path, *rejection);

@@ -70,7 +70,7 @@ std::optional<Rejection> read_decoded(const Input& input, DecodedInput& decoded,
   const std::string_view head = decoded.head();
   std::istream stream(&decoded);
   const std::string extension = extension_of(input.name);
-  const bool is_binary = head.find('\0') != std::string_view::npos;
+  const bool is_binary = head.contains('\0');
   const bool may_be_readable = !is_binary && !has_unreadable_name(input.name);
   if (may_be_readable && is_diagram(stream)) {
     if (!options.wants_diagrams) return Rejection{Rejection::Kind::diagram, {}};
@@ -81,7 +81,7 @@ std::optional<Rejection> read_decoded(const Input& input, DecodedInput& decoded,
     return unrelated_file("the page has no diagram of calls in Mermaid, PlantUML or Graphviz");
   }
   const bool is_compose =
-      std::filesystem::path(input.name).filename().string().find("compose.") != std::string::npos ||
+      std::filesystem::path(input.name).filename().string().contains("compose.") ||
       std::filesystem::path(input.name).filename().string().starts_with("docker-compose");
   const bool has_keys = is_compose || has_importable_keys(head);
   if (!has_keys && is_own_file(input.name, head)) {

@@ -3,6 +3,7 @@
 import functools
 import re
 import sys
+import sysconfig
 from pathlib import Path
 
 from host import output
@@ -13,7 +14,14 @@ def libraries_of(program: Path, preferred: Path | None = None) -> dict[str, Path
     listing = output("env", f"LD_LIBRARY_PATH={preferred or ''}", "ldd", program)
     if "not found" in listing:
         sys.exit(f"{program} lacks libraries:\n{listing}")
-    return {Path(path).name: Path(path) for path in re.findall(r"^\t(?:\S+ => )?(/.+) \(0x", listing, re.M)}
+    return {Path(path).name: debians_copy(Path(path)) for path in re.findall(r"^\t(?:\S+ => )?(/.+) \(0x", listing, re.M)}
+
+
+def debians_copy(library: Path) -> Path:
+    """A compiler's folder can hide further libraries of Debian from the loader, such as libquadmath."""
+    debians = Path("/usr/lib", sysconfig.get_config_var("MULTIARCH"), library.name)
+    is_own = is_compiler_runtime(library) or library.name.startswith("libsimgrid.")
+    return debians if debians.exists() and not is_own else library
 
 
 def is_compiler_runtime(library: Path) -> bool:

@@ -69,7 +69,7 @@ std::vector<fs::path> chosen_folders(const JournalChoice& choice) {
     std::error_code error;
     const fs::path folder = fs::canonical(path, error);
     if (error == std::errc::no_such_file_or_directory) continue;
-    if (std::ranges::count(folders, folder) == 0) folders.push_back(error ? path : folder);
+    if (!std::ranges::contains(folders, folder)) folders.push_back(error ? path : folder);
   }
   return folders;
 }

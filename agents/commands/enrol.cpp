@@ -190,7 +190,7 @@ Result<v1::AgentConfig> renew(const EnrolArguments& arguments, const v1::Bundle&
       certificate_files(bundle, config.controller(), path.parent_path());
   const Result<std::string> authority = read_text_file(files.front().path);
   if (config.agent() != bundle.bundle() || config.controller().address() != bundle.address() ||
-      std::ranges::count(config.places(), bundle.place()) == 0 || !authority ||
+      !std::ranges::contains(config.places(), bundle.place()) || !authority ||
       *authority != bundle.authority()) {
     return enrolled_already(path, ", for another agent, place or controller");
   }

@@ -95,7 +95,7 @@ Result<ProcessPorts> ProcessPorts::find(const v1::AgentConfig& config, const std
 bool ProcessPorts::is_spared(const InetSocket& socket) const {
   const std::string peer = socket.remote.host.some_host();
   const auto is_spared_end = [&](const Endpoint& end) {
-    return ports_left_alone_.contains(end.port) || std::ranges::count(controller_, end) > 0;
+    return ports_left_alone_.contains(end.port) || std::ranges::contains(controller_, end);
   };
   return is_spared_end(socket.local) || is_spared_end(socket.remote) || peer == kMetadata4 ||
          peer == kMetadata6;

@@ -32,7 +32,7 @@ void SparedConnections::start(const Route& route) {
   for (const InetSocket& socket : tcp_sockets()) {
     const Endpoint& service = is_remote_ ? socket.remote : socket.local;
     if (socket.state == InetSocket::established && service.port == route.port &&
-        (!is_remote_ || std::ranges::count(route.remote, service.host) > 0)) {
+        (!is_remote_ || std::ranges::contains(route.remote, service.host))) {
       undecided_[{socket.local, socket.remote}] = std::nullopt;
     }
   }

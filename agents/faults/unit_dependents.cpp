@@ -43,7 +43,7 @@ std::set<std::string> units_in(UnitProperties& properties,
 bool contains_this_process(const std::string& cgroup) {
   std::ifstream groups("/proc/self/cgroup");
   for (std::string line; !cgroup.empty() && std::getline(groups, line);) {
-    if ((line + "/").find(":" + cgroup + "/") != std::string::npos) return true;
+    if ((line + "/").contains(":" + cgroup + "/")) return true;
   }
   return false;
 }

@@ -21,7 +21,7 @@ constexpr std::string_view kLineEnd = "\r\n";
 
 bool names_audience(std::string field) {
   boost::to_lower(field);
-  const auto has = [&](const char* word) { return field.find(word) != std::string::npos; };
+  const auto has = [&](const char* word) { return field.contains(word); };
   return std::ranges::any_of(
              std::array{"host", "auth", "cookie", "key", "token", "session", "account", "tenant"},
              has) ||

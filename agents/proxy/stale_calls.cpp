@@ -70,7 +70,7 @@ std::optional<std::string> StaleCalls::instead_of(const std::string& method,
                                                   const std::string& call,
                                                   std::string_view result) {
   // A pattern among the host's reads, such as zks_*, does not reach a write that is known by name.
-  const auto lists = [&](const auto& names) { return std::ranges::count(names, method) > 0; };
+  const auto lists = [&](const auto& names) { return std::ranges::contains(names, method); };
   const bool is_named_write = lists(writes_) || matches(kKnownWrites, method);
   if (matches(kKnownReads, method) || lists(reads_) ||
       (matches(reads_, method) && !is_named_write)) {

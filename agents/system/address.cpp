@@ -118,7 +118,7 @@ std::string interface_towards(const std::vector<Network>& networks) {
   for (const Network& network : networks) {
     const std::optional<Network> source = source_for(*parse_network(likely_host({network})));
     for (const auto* one = all.get(); source && one != nullptr && one->if_index != 0; ++one) {
-      if (std::ranges::count(addresses_of(one->if_name), *source) > 0) return one->if_name;
+      if (std::ranges::contains(addresses_of(one->if_name), *source)) return one->if_name;
     }
   }
   return "";

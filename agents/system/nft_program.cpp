@@ -76,7 +76,7 @@ Error error_of_nft(const Descriptor& output, int status) {
   if (const std::size_t at = line.find("Error: "); at != std::string::npos) line.erase(0, at);
   Error error{.code = Code::unavailable, .message = ""};
   for (const int number : {EPERM, ENOENT}) {
-    if (line.starts_with("Error: ") && line.find(std::strerror(number)) != std::string::npos) {
+    if (line.starts_with("Error: ") && line.contains(std::strerror(number))) {
       error = netfilter_error(number);
     }
   }

@@ -21,7 +21,7 @@ constexpr std::array kRuntimeSockets = {"k3s/containerd/containerd.sock", "k0s/c
 v1::AgentConfig with_pod_target(const v1::AgentConfig& config, const std::string& name) {
   v1::AgentConfig extended = config;
   const std::optional<PodAddress> address = PodAddress::parse(name);
-  if (!address || std::ranges::count(config.pods().namespaces(), address->space) == 0)
+  if (!address || !std::ranges::contains(config.pods().namespaces(), address->space))
     return extended;
   const std::string container = address->whole_pod().name();
   v1::PodTarget& pod = *(*extended.mutable_containers())[container].mutable_pod();

@@ -40,7 +40,7 @@ Item shared_limit(Items& cells) {
     if (RE2::FullMatch(cell.text(), kLimit, &before, &is_default, &limit, &after)) {
       limits.insert(limit + (is_default.empty() ? "" : " (default)"));
       cell.set_text(before + after);
-    } else if (cell.text().find("limit ") != std::string::npos) {
+    } else if (cell.text().contains("limit ")) {
       return {};
     }
   }

@@ -129,7 +129,7 @@ Section finding_section(const v1::SearchReport& report, const v1::Finding& findi
   // The short form of a guess can be its title.
   Items guesses = each(finding.guesses(), v1::Briefing::TONE_DOUBTFUL);
   for (const std::string& one : finding.assumptions()) {
-    if (std::ranges::count(finding.guesses(), one) == 0) guesses.push_back(detail(doubtful(one)));
+    if (!std::ranges::contains(finding.guesses(), one)) guesses.push_back(detail(doubtful(one)));
   }
   if (!is_open) add_part(section, "assumed", guesses);
   add_part(section, "id", {detail(code(finding.id()))});

@@ -169,7 +169,7 @@ v1::Briefing short_review(const v1::SearchReport& report, const ReviewedFile& fi
   if (!missing.rows().empty()) rest.MergeFrom(draft_section(report, file.import_command));
   if (!first.empty()) {
     add_part(rest, fmt::format("replay {}", first.front()->number()),
-             {code(replay_command(file, *first.front()))});
+             {code(replay_command(file, *first.front()))}, 0);
   }
   add_section(rest, briefing);
   briefing.add_footer(report.overview().weaknesses() > first.size() ? "Every weakness: --all"

@@ -172,7 +172,7 @@ v1::DesignComparison compare_designs(const std::vector<AssessedRun>& runs) {
   }
   for (const AssessedRun& run : runs) {
     for (const std::string& text : run.found.assumptions()) {
-      if (std::ranges::count(result.assumptions(), text) == 0) result.add_assumptions(text);
+      if (!std::ranges::contains(result.assumptions(), text)) result.add_assumptions(text);
     }
   }
   add_capability_columns(runs, result);

@@ -13,7 +13,7 @@ namespace {
 // Only the judged record has the rows of targets that are missed even without a fault.
 void take_verdict(const v1::RunRecord& judged, v1::RunRecord& longer) {
   for (const v1::Verdict& row : judged.verdicts()) {
-    if (std::ranges::count(longer.verdicts(), row.name(), &v1::Verdict::name) == 0)
+    if (!std::ranges::contains(longer.verdicts(), row.name(), &v1::Verdict::name))
       *longer.add_verdicts() = row;
   }
   set_judgement(judged.judgement(), longer);

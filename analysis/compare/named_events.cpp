@@ -75,8 +75,8 @@ Result<NamedEvents> events_named(const std::vector<std::string>& words, const v1
         events.failures.push_back(*loss);
       continue;
     }
-    const bool has_kind = word.find(':') != std::string::npos;
-    if (has_kind && word.find('+') == std::string::npos && parse_failures({word})) {
+    const bool has_kind = word.contains(':');
+    if (has_kind && !word.contains('+') && parse_failures({word})) {
       events.failures.push_back(word);
       continue;
     }
@@ -128,7 +128,7 @@ void unschedule_others(const v1::Scenario& design, const std::vector<std::string
                        std::vector<std::string>& overrides) {
   for (const std::string& name : sorted_names(design.faults())) {
     const v1::Fault& fault = design.faults().at(name);
-    if (!fault.has_at() || std::ranges::count(faults, name) > 0) continue;
+    if (!fault.has_at() || std::ranges::contains(faults, name)) continue;
     overrides.push_back(fmt::format("faults.{}.at=null", name));
     if (!fault.has_every()) overrides.push_back(fmt::format("faults.{}.every=1y", name));
   }

@@ -37,7 +37,7 @@ std::string new_sibling(const v1::Scenario& scenario, const std::string& place,
     } else if (is_lettered && index <= 'z' - 'a') {
       name = stem + static_cast<char>('a' + index);
     }
-    if (unused_name(scenario, name) == name && std::ranges::count(taken, name) == 0) {
+    if (unused_name(scenario, name) == name && !std::ranges::contains(taken, name)) {
       return name;
     }
   }

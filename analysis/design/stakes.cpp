@@ -88,7 +88,7 @@ bool Stakes::cuts_off_redundancy(const std::string& component) const {
 bool Stakes::works_for_redundancy(const std::string& component) const {
   const v1::Component& spec = design_.components().at(component);
   const auto runs_it = [&](const auto& entry) {
-    return std::ranges::count(entry.second.needs(), component, &v1::Need::name) > 0;
+    return std::ranges::contains(entry.second.needs(), component, &v1::Need::name);
   };
   if (routed_.contains(component) || spec.type() != "service" ||
       std::ranges::none_of(design_.capabilities(), runs_it))

@@ -18,8 +18,7 @@ bool is_defined_by_files(const v1::Scenario& design, const std::string& name) {
   const auto origin = design.origins().find(name);
   // The type is FORMAT/KIND. Diagrams and game days have no kinds.
   return origin != design.origins().end() && design.components().contains(name) &&
-         origin->second.type().find('/') != std::string::npos &&
-         !design.components().at(name).has_funds() &&
+         origin->second.type().contains('/') && !design.components().at(name).has_funds() &&
          design.components().at(name).members().empty();
 }
 
@@ -182,7 +181,7 @@ bool is_guessed_field(const v1::Scenario& design, const std::string& name, std::
 bool may_be_better(const v1::Scenario& design, const std::string& subject, v1::Topic topic) {
   return std::ranges::any_of(design.assumptions(), [&](const auto& entry) {
     const v1::Assumption& one = entry.second;
-    return one.topic() == topic && std::ranges::count(one.about(), subject) > 0 &&
+    return one.topic() == topic && std::ranges::contains(one.about(), subject) &&
            (one.if_wrong() == v1::IF_WRONG_BETTER || one.if_wrong() == v1::IF_WRONG_EITHER);
   });
 }
@@ -220,7 +219,7 @@ bool has_guessed_replication(const v1::Scenario& design, const std::string& name
   return std::ranges::any_of(design.assumptions(), [&](const auto& entry) {
     const v1::Assumption& one = entry.second;
     return one.topic() == v1::TOPIC_REPLICAS && one.if_wrong() == v1::IF_WRONG_WORSE &&
-           std::ranges::count(one.about(), name) > 0;
+           std::ranges::contains(one.about(), name);
   });
 }
 
@@ -228,7 +227,7 @@ bool may_have_fewer_copies(const v1::Scenario& design, const std::string& name) 
   return std::ranges::any_of(design.assumptions(), [&](const auto& entry) {
     const v1::Assumption& one = entry.second;
     return (one.topic() == v1::TOPIC_PLACEMENT || one.topic() == v1::TOPIC_REPLICAS) &&
-           one.if_wrong() != v1::IF_WRONG_BETTER && std::ranges::count(one.about(), name) > 0;
+           one.if_wrong() != v1::IF_WRONG_BETTER && std::ranges::contains(one.about(), name);
   });
 }
 

@@ -139,7 +139,7 @@ class SymptomReader {
       stress_.emptied[name] = fault == nullptr ? 1 : fault->share();
     } else if (part == "standby") {
       stress_.lost_standby.insert(name);
-    } else if (std::ranges::count(spec.needs(), part, &v1::Need::name) > 0) {
+    } else if (std::ranges::contains(spec.needs(), part, &v1::Need::name)) {
       symptoms_.weak_needs.insert(target);
     } else if (part.empty() && kind != kinds::kRack && kind != kinds::kReplica) {
       symptoms_.failed.insert(name);
@@ -249,7 +249,7 @@ Symptoms symptoms_of(const v1::Scenario& scenario, const v1::Finding& finding) {
   symptoms.overloaded.insert(finding.overloaded().begin(), finding.overloaded().end());
   symptoms.affected.insert(finding.overloaded().begin(), finding.overloaded().end());
   for (const std::string& point : finding.weak_points()) {
-    if (point.find('/') != std::string::npos) symptoms.weak_needs.insert(point);
+    if (point.contains('/')) symptoms.weak_needs.insert(point);
   }
   for (const v1::Chain& chain : finding.chains()) {
     for (int index = 1; index < chain.links_size(); ++index) {

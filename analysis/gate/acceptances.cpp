@@ -31,7 +31,7 @@ class AcceptedRisk {
       const bool is_covered = covers_part(point);
       has_any |= is_covered;
       if (!is_covered &&
-          (old == earlier_.findings().end() || std::ranges::count(old->weak_points(), point) == 0))
+          (old == earlier_.findings().end() || !std::ranges::contains(old->weak_points(), point)))
         return false;
     }
     return has_any;
@@ -40,7 +40,7 @@ class AcceptedRisk {
   // A comment at a changed line accepts that change. What changes cause follows from those alone.
   bool leaves_to_changes(const v1::Finding& finding, const v1::BaselineComparison& result) const {
     const auto causes_it = [&](const v1::SourceChange& one) {
-      return std::ranges::count(one.findings(), finding.id()) > 0;
+      return std::ranges::contains(one.findings(), finding.id());
     };
     const auto is_here = [&](const v1::SourceChange& one) { return is_at(one.location()); };
     return acceptance_.about().empty() && std::ranges::any_of(result.changes(), causes_it) &&
@@ -80,7 +80,7 @@ class AcceptedRisk {
            std::ranges::none_of(acceptance_.location().lines(), is_passed);
   }
   bool names(const std::string& name) const {
-    return std::ranges::count(acceptance_.about(), name) > 0;
+    return std::ranges::contains(acceptance_.about(), name);
   }
 
   bool is_at(const auto& place) const {
@@ -115,7 +115,7 @@ void pass_on(v1::SearchReport& report) {
   for (v1::Finding& finding : findings) {
     std::vector<v1::SourceChange*> causes;
     for (v1::SourceChange& change : changes) {
-      if (std::ranges::count(change.findings(), finding.id()) > 0) causes.push_back(&change);
+      if (std::ranges::contains(change.findings(), finding.id())) causes.push_back(&change);
     }
     if (!finding.has_acceptance() && !causes.empty() &&
         std::ranges::all_of(causes, &v1::SourceChange::has_acceptance))

@@ -37,12 +37,12 @@ bool may_rename(const v1::Scenario& design, const v1::SearchReport& old,
   };
   const auto is_new_part = [&](const v1::Candidate& one) {
     return design.components().contains(one.name()) &&
-           std::ranges::count(old.candidates(), one.name(), &v1::Candidate::name) == 0 &&
-           std::ranges::count(old.unused(), one.name()) == 0;
+           !std::ranges::contains(old.candidates(), one.name(), &v1::Candidate::name) &&
+           !std::ranges::contains(old.unused(), one.name());
   };
   const auto is_new_capability = [&](const v1::CapabilityCuts& one) {
-    return std::ranges::count(old.capabilities(), one.capability(),
-                              &v1::CapabilityCuts::capability) == 0;
+    return !std::ranges::contains(old.capabilities(), one.capability(),
+                                  &v1::CapabilityCuts::capability);
   };
   return std::ranges::any_of(removed, is_gone) &&
          (std::ranges::any_of(report.candidates(), is_new_part) ||

@@ -363,7 +363,7 @@ class BaselineGate {
     for (const v1::Finding& old : baseline_.report.findings()) {
       if (is_about_removed(old, removed)) continue;
       const bool is_open =
-          std::ranges::count(report_.unconfirmed(), old.id(), &v1::Finding::id) > 0 ||
+          std::ranges::contains(report_.unconfirmed(), old.id(), &v1::Finding::id) ||
           std::ranges::any_of(report_.findings(), [&](const v1::Finding& now) {
             return now.id() == old.id() && is_regression(now);
           });

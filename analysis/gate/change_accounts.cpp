@@ -41,7 +41,7 @@ void leave_out(const v1::Scenario& design, const SearchOptions& options, SourceC
   for (const std::string& capability : options.capabilities)
     asked.merge(needed_for(capability, design));
   const auto is_left_out = [&](const std::string& name) {
-    return std::ranges::count(options.without, name) > 0 ||
+    return std::ranges::contains(options.without, name) ||
            (!options.capabilities.empty() && !asked.contains(name));
   };
   for (v1::SourceChange& change : changes) {
@@ -105,7 +105,7 @@ void link_simulation(const SimulatedChanges& simulated, v1::SearchReport& report
     }
   }
   for (const std::string& caveat : simulated.report.baseline().caveats()) {
-    if (std::ranges::count(result.caveats(), caveat) == 0) result.add_caveats(caveat);
+    if (!std::ranges::contains(result.caveats(), caveat)) result.add_caveats(caveat);
   }
   for (const v1::Finding& finding : simulated.report.findings()) {
     if (!is_regression(finding)) continue;
@@ -115,7 +115,7 @@ void link_simulation(const SimulatedChanges& simulated, v1::SearchReport& report
     if (!is_regression(own)) own = finding;
     for (v1::SourceChange* change :
          causes_of(finding, simulated.positions, *result.mutable_changes())) {
-      if (std::ranges::count(change->findings(), finding.id()) == 0)
+      if (!std::ranges::contains(change->findings(), finding.id()))
         change->add_findings(finding.id());
       change->set_is_worse(true);
       change->set_change_class(v1::CHANGE_CLASS_JUDGED);

@@ -15,7 +15,7 @@ namespace {
 using Thefts = std::vector<const v1::Finding*>;
 
 bool robs(const v1::Finding& finding, const std::string& vault) {
-  return std::ranges::count(finding.theft().vaults(), vault) > 0;
+  return std::ranges::contains(finding.theft().vaults(), vault);
 }
 
 class TheftComparison {
@@ -67,7 +67,7 @@ class TheftComparison {
     const v1::SmallestSet& keys = count_of(report_, vault)->keys();
     v1::BaselineState state = v1::BASELINE_STATE_UNCERTAIN;
     for (const v1::Finding& old : baseline_.findings()) {
-      if (!is_theft_finding(old) || std::ranges::count(old.affected(), vault) == 0) continue;
+      if (!is_theft_finding(old) || !std::ranges::contains(old.affected(), vault)) continue;
       const unsigned before = compromises_in({old.failures().begin(), old.failures().end()});
       if (finding.theft().compromises() >= before) return v1::BASELINE_STATE_NOT_WORSE;
       if (keys.has_at_most() && keys.at_most() < before) state = v1::BASELINE_STATE_WORSE;
@@ -78,7 +78,7 @@ class TheftComparison {
   v1::FindingBaseline change_at(const v1::Finding& finding, const std::string& vault) const {
     v1::FindingBaseline change;
     if (baseline_.vaults().empty() &&
-        std::ranges::count(baseline_.candidates(), vault, &v1::Candidate::name) > 0) {
+        std::ranges::contains(baseline_.candidates(), vault, &v1::Candidate::name)) {
       change.set_state(state_against_greedy_sets(finding, vault));
       return change;
     }
@@ -138,7 +138,7 @@ bool was_theft_known(const v1::EventVerdict& row, const v1::SearchReport& baseli
   return !baseline.vaults().empty() &&
          std::ranges::none_of(baseline.events(), [&](const v1::EventVerdict& old) {
            return old.answer() == v1::ANSWER_UNKNOWN &&
-                  std::ranges::count(old.theft().vaults(), row.theft().vaults(0)) > 0;
+                  std::ranges::contains(old.theft().vaults(), row.theft().vaults(0));
          });
 }
 

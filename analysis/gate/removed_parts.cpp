@@ -61,8 +61,8 @@ std::vector<v1::SourceChange> removed_parts(const v1::Scenario& design,
   }
   for (const v1::Protection& one : before) {
     const std::string& name = one.component();
-    if (std::ranges::count(report.unused(), name) > 0 &&
-        std::ranges::count(baseline.report.unused(), name) == 0 && !is_listed(name))
+    if (std::ranges::contains(report.unused(), name) &&
+        !std::ranges::contains(baseline.report.unused(), name) && !is_listed(name))
       add(name, "every need for " + name);
   }
   return all;

@@ -24,7 +24,7 @@ Status add_untried_releases(const v1::Scenario& design, const v1::SearchReport& 
   for (const v1::Candidate& release : baseline.candidates()) {
     const std::string& name = release.name();
     if (release.kind() != kinds::kBadVersion || was_tried(report, release)) continue;
-    if (std::ranges::count(options.without, name) > 0) continue;
+    if (std::ranges::contains(options.without, name)) continue;
     const std::vector<Failures> sets = {Failures{release}};
     const Result<std::vector<v1::Harm>> harms = try_failures(design, sets, options);
     if (!harms) return harms.error();

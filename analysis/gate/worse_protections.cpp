@@ -57,7 +57,7 @@ class ProtectionJoin {
     for (v1::Finding& finding : *report_.mutable_findings()) {
       if (!finding.is_inherent() && !is_regression(finding) &&
           finding.failures(0).kind() == kinds::kPlace && has_long_outage(finding.harm()) &&
-          std::ranges::count(finding.weak_points(), name) > 0)
+          std::ranges::contains(finding.weak_points(), name))
         finding.mutable_baseline()->set_state(v1::BASELINE_STATE_WORSE);
     }
   }
@@ -179,8 +179,8 @@ class ProtectionJoin {
   void excuse_capabilities_of(const std::string& balancer) {
     const auto is_its_own = [&](const v1::CapabilityHarm& harm) {
       const std::string& name = harm.capability();
-      return std::ranges::count(baseline_.capabilities(), name, &v1::CapabilityCuts::capability) ==
-                 0 &&
+      return !std::ranges::contains(baseline_.capabilities(), name,
+                                    &v1::CapabilityCuts::capability) &&
              design_.capabilities().contains(name) && needed_for(name, design_).contains(balancer);
     };
     for (v1::Finding& finding : *report_.mutable_findings()) {
@@ -269,7 +269,7 @@ void add_further_causes(const v1::Scenario& design, const SearchBaseline& baseli
     };
     const auto is_further = [&](const v1::Cause& cause) {
       return follows_from_design(cause) && is_changed(cause.subject()) &&
-             std::ranges::count(old->causes(), cause.subject(), &v1::Cause::subject) == 0 &&
+             !std::ranges::contains(old->causes(), cause.subject(), &v1::Cause::subject) &&
              cause.capability() == old->causes(0).capability();
     };
     const auto finding =

@@ -56,7 +56,7 @@ void add_hits(const v1::RunRecord& record, v1::Course& course) {
   for (const v1::Interval* fault : told_faults(record)) {
     const auto spec = record.design().faults().find(fault->subject());
     const bool is_triggered = spec != record.design().faults().end() && spec->second.has_when();
-    if (!is_triggered && std::ranges::count(places, fault->subject(), &v1::Interval::cause) == 0)
+    if (!is_triggered && !std::ranges::contains(places, fault->subject(), &v1::Interval::cause))
       add_hit(*fault, course);
   }
 }
@@ -112,7 +112,7 @@ void add_main_parts(const RunParts& run, const v1::Course& course, v1::Storyline
   std::vector<std::string> causes;
   for (const v1::Phase& phase : line.phases()) {
     for (const std::string& cause : phase.causes()) {
-      if (std::ranges::count(causes, cause) == 0) causes.push_back(cause);
+      if (!std::ranges::contains(causes, cause)) causes.push_back(cause);
     }
   }
   std::ranges::stable_sort(causes, {}, [&](const std::string& name) { return -seconds[name]; });
@@ -135,7 +135,7 @@ std::vector<std::string> followed_capabilities(const RunParts& run, const v1::Ru
       names, [&](const std::string& name) { return run.parts.contains(name); });
   const bool is_harmless = rest.begin() == names.begin();
   names.resize(std::min(names.size(), kMostStorylines));
-  if (std::ranges::count(run.record.injections(), v1::STATE_ROBBED, &v1::Injection::state) > 0) {
+  if (std::ranges::contains(run.record.injections(), v1::STATE_ROBBED, &v1::Injection::state)) {
     const bool leads = is_harmless || found.headline().kind() == v1::Statement::KIND_LOST_MONEY;
     names.emplace(leads ? names.begin() : names.end());
   }

@@ -303,7 +303,7 @@ class RunJudge {
 }  // namespace
 
 bool is_judged(const std::string& capability, const JudgeOptions& options) {
-  return options.capabilities.empty() || std::ranges::count(options.capabilities, capability) > 0;
+  return options.capabilities.empty() || std::ranges::contains(options.capabilities, capability);
 }
 
 v1::Harm judge_run(const JudgedRun& run, const Usual& usual, const JudgeOptions& options) {

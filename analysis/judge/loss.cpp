@@ -57,7 +57,7 @@ bool needs_queue(const v1::Scenario& design, const std::string& capability,
                 [&](const std::string& /*name*/, const v1::Component& spec) {
                   return required_of(spec, needed_by(spec));
                 });
-  return std::ranges::count(required, queue) > 0;
+  return std::ranges::contains(required, queue);
 }
 
 v1::CapabilityHarm harm_to_capability(const v1::Harm& harm, const std::string& name) {

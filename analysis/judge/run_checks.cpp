@@ -86,8 +86,7 @@ std::vector<Check> tolerated_checks(const v1::RunRecord& record, const v1::RunFi
   std::vector<Check> checks;
   for (const v1::RequestAccount& one : ledger.capabilities()) {
     const std::string& name = one.capability();
-    if (std::ranges::count(harm.capabilities(), name, &v1::CapabilityHarm::capability) > 0)
-      continue;
+    if (std::ranges::contains(harm.capabilities(), name, &v1::CapabilityHarm::capability)) continue;
     Check& check =
         checks.emplace_back(downtime_check(scope, name, one.longest_outage_s(), one.lost_s()));
     if (!check.value.empty()) {
@@ -98,7 +97,7 @@ std::vector<Check> tolerated_checks(const v1::RunRecord& record, const v1::RunFi
   }
   const v1::Measure* wait = largest_named(record, findings::kMessageDelay);
   if (wait != nullptr && ledger.longest_wait_s() >= found.min_outage_s() &&
-      std::ranges::count(harm.capabilities(), wait->subject(), &v1::CapabilityHarm::queue) == 0)
+      !std::ranges::contains(harm.capabilities(), wait->subject(), &v1::CapabilityHarm::queue))
     checks.push_back(wait_check(design, wait->subject(), ledger.longest_wait_s()));
   const v1::Measure* writes = largest_named(record, findings::kLostWrites);
   if (writes != nullptr && writes->value() > harm.lost_writes_s() && !harm.loses_all_data())

@@ -134,7 +134,7 @@ double AddedLoss::end_of_event_s() const {
   for (const auto* periods : {&record_.outages(), &record_.degradations()}) {
     for (const v1::Outage& one : *periods) {
       if (one.capability() == capability_ &&
-          std::ranges::count(one.links(), "fault", &v1::Link::scope) > 0)
+          std::ranges::contains(one.links(), "fault", &v1::Link::scope))
         until_s = std::max(until_s, one.to_s());
     }
   }

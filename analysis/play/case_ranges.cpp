@@ -75,7 +75,7 @@ std::optional<std::vector<v1::Precondition>> CaseRanges::needed_capacity(WorkBud
   probes_->spend_from(budget);
   if (ranges.has_stated_precondition(outcome))
     all = ranges.conditions({&outcome}, LimitDepth::first).value_or(all);
-  if (std::ranges::count(outcome.effects, kinds::kSurge, &v1::Candidate::kind) == 0) return all;
+  if (!std::ranges::contains(outcome.effects, kinds::kSurge, &v1::Candidate::kind)) return all;
   const auto values_of = [&](const Outcome& one) { return ranges.turning_values(one); };
   const auto spare = Headroom(view(), probes_->try_probes()).conditions({&outcome}, values_of, all);
   if (!spare) return std::nullopt;

@@ -124,7 +124,7 @@ void add_causes_of_outages(const v1::RunFindings& found, v1::TargetHarm& harm) {
     const std::string& cause = why.loops().empty() ? why.chain() : why.loops(0);
     if (!harm.has_cause()) harm.set_cause(cause);
     for (HarmRange& range : *harm.mutable_ranges()) {
-      if (std::ranges::count(why.capabilities(), range.capability()) > 0) range.set_cause(cause);
+      if (std::ranges::contains(why.capabilities(), range.capability())) range.set_cause(cause);
     }
   }
 }

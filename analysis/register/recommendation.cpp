@@ -102,8 +102,7 @@ class Recommender {
       const bool is_minor = !is_money(one.line) &&
                             (!one.is_serious || one.line == AccountLine::KIND_MISSED_OBJECTIVES);
       const std::string clause = clause_of(one, are_gains);
-      if (!clause.empty() && all.size() < (is_minor ? 1 : 2) &&
-          std::ranges::count(all, clause) == 0)
+      if (!clause.empty() && all.size() < (is_minor ? 1 : 2) && !std::ranges::contains(all, clause))
         all.push_back(clause);
     }
     if (all.size() == 2) {

@@ -64,8 +64,7 @@ std::string without_common_owner(std::string names) {
   const std::size_t slash = names.rfind('/', names.find(' '));
   if (slash == std::string::npos) return names;
   const std::string owner = names.substr(0, slash + 1);
-  if (names.find(" and " + owner) == std::string::npos || std::isdigit(names[slash + 1]) != 0)
-    return names;
+  if (!names.contains(" and " + owner) || std::isdigit(names[slash + 1]) != 0) return names;
   for (std::size_t at = 0; (at = names.find(owner, at)) != std::string::npos;)
     names.erase(at, owner.size());
   return names;

@@ -20,7 +20,7 @@ std::optional<MissingValue> missing_value_of(const v1::TargetHarm& harm) {
   if (const std::string field = missing_field(doubt); !field.empty()) {
     missing = {field,
                {doubt.about().begin(), doubt.about().end()},
-               std::ranges::count(kOfObjectives, doubt.unknown()) == 0};
+               !std::ranges::contains(kOfObjectives, doubt.unknown())};
   }
   const bool awaits_restore =
       missing && missing->changes_harm && doubt.topic() == v1::TOPIC_BACKUPS;
@@ -83,7 +83,7 @@ std::vector<std::string> missing_subjects(const Books& books,
     const MissingValue missing = risk->missing.value_or(MissingValue());
     for (const std::string& one :
          missing.field.empty() ? std::vector{books.days[risk->day].name} : missing.subjects) {
-      if (std::ranges::count(all, one) == 0) all.push_back(one);
+      if (!std::ranges::contains(all, one)) all.push_back(one);
     }
   }
   return all;

@@ -19,8 +19,9 @@ SearchOptions without_run_limit(SearchOptions options) {
 
 v1::Harm worded_harm(const v1::Scenario& scenario, const Losses& losses, const Failures& failures,
                      const v1::SearchRun& run, v1::Harm harm, double default_rto) {
-  if (run.longest_outage_s() > 0 && std::ranges::count(harm.capabilities(), run.longest_outage_of(),
-                                                       &v1::CapabilityHarm::capability) == 0) {
+  if (run.longest_outage_s() > 0 &&
+      !std::ranges::contains(harm.capabilities(), run.longest_outage_of(),
+                             &v1::CapabilityHarm::capability)) {
     harm.mutable_allowed_outage()->set_capability(run.longest_outage_of());
     harm.mutable_allowed_outage()->set_outage_s(run.longest_outage_s());
   }
@@ -52,7 +53,7 @@ Result<std::vector<v1::Harm>> try_failures(const v1::Scenario& scenario,
   for (std::size_t index = 0; index < sets.size(); ++index) {
     const v1::SearchRun& run = (*results)[index];
     v1::Harm harm = run.harm();
-    if (std::ranges::count(sets[index], kinds::kNothing, &v1::Candidate::kind) > 0)
+    if (std::ranges::contains(sets[index], kinds::kNothing, &v1::Candidate::kind))
       harm = calm_harm(scenario, runner.baseline());
     harms.push_back(worded_harm(scenario, losses, sets[index], run, harm, options.min_outage));
   }

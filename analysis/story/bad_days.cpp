@@ -58,8 +58,7 @@ std::vector<BadDay> dates_of(const v1::Scenario& base) {
   for (const std::vector<std::string>& faults : dates) {
     BadDay day{.title = subject_in(base.faults(), faults.front())};
     for (const std::string& name : names) {
-      if (std::ranges::count(faults, name) == 0)
-        day.overrides.push_back("faults." + name + "=null");
+      if (!std::ranges::contains(faults, name)) day.overrides.push_back("faults." + name + "=null");
     }
     days.push_back(std::move(day));
   }

@@ -197,7 +197,7 @@ void set_covered_time(const Runs& runs, const std::vector<std::string>& capabili
   for (const Run* run : runs) {
     horizon_s = std::max(horizon_s, run->record->horizon_s());
     for (const v1::Outage& outage : run->record->outages()) {
-      if (std::ranges::count(capabilities, outage.capability()) > 0)
+      if (std::ranges::contains(capabilities, outage.capability()))
         last_s = std::max(last_s, outage.to_s());
     }
     for (const std::string& name : capabilities) {

@@ -44,8 +44,7 @@ void fill_curve(const v1::Column& column, double step_s, const v1::Story& story,
 }  // namespace
 
 void add_curves(const Runs& runs, const std::string& capability, v1::Story& story) {
-  if (std::ranges::count(runs.front()->record->intervals(), "overloaded", &v1::Interval::state) ==
-      0)
+  if (!std::ranges::contains(runs.front()->record->intervals(), "overloaded", &v1::Interval::state))
     return;
   for (std::size_t i = 0; i < runs.size(); ++i) {
     const v1::Samples& samples = runs[i]->record->samples();

@@ -277,8 +277,8 @@ class Narrator {
       const Run* without =
           dropping == design_.switches().end() ? nullptr : without_guess(first_, *dropping);
       const bool concerns_outage = std::ranges::any_of(designs_, [&](const Run* run) {
-        return std::ranges::count(run->found.assumptions(), design_.assumptions().at(name).text()) >
-               0;
+        return std::ranges::contains(run->found.assumptions(),
+                                     design_.assumptions().at(name).text());
       });
       if (without == nullptr && !concerns_outage) continue;
       v1::StoryGuess& guess = *story.add_guesses();
@@ -304,7 +304,7 @@ std::vector<std::string> designs_without_guesses(const std::vector<v1::RunRecord
     if (!one.has_guess()) continue;
     for (const v1::RunRecord& design : designs) {
       DesignName name = DesignName::parse(design.variant());
-      if (std::ranges::count(name.switches, one.name()) > 0) continue;
+      if (std::ranges::contains(name.switches, one.name())) continue;
       name.switches.push_back(one.name());
       names.push_back(name.text());
     }

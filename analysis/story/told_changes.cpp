@@ -89,7 +89,7 @@ std::vector<std::string> ToldChanges::other_clauses(const Yardstick& lead, bool 
         (measures(lead, change.key) && (is_risky || is_shown_by(lead, are_gains))) ||
         (is_verdict && (is_risky || is_shown_by(lead, are_gains) || !clauses.empty())))
       continue;
-    if (std::string clause = clause_of(change, compares); std::ranges::count(clauses, clause) == 0)
+    if (std::string clause = clause_of(change, compares); !std::ranges::contains(clauses, clause))
       clauses.push_back(std::move(clause));
   }
   return clauses;

@@ -81,7 +81,7 @@ std::vector<Yardstick> Yardstick::all_for(const Runs& runs) {
   std::vector<std::string> capabilities;
   for (const Run* run : runs) {
     for (const v1::CapabilityImpact& impact : run->found.capabilities()) {
-      if (std::ranges::count(capabilities, impact.capability()) == 0)
+      if (!std::ranges::contains(capabilities, impact.capability()))
         capabilities.push_back(impact.capability());
     }
   }

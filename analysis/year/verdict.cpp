@@ -69,7 +69,7 @@ void add_notes(const v1::YearReport& report, v1::RiskRegister& result) {
     for (const std::string& caveat : design.caveats()) {
       if (&design == &first) {
         add_note("Caveat", caveat, result);
-      } else if (std::ranges::count(first.caveats(), caveat) == 0) {
+      } else if (!std::ranges::contains(first.caveats(), caveat)) {
         add_note("Caveat", design.variant() + ": " + caveat, result, true);
       }
     }

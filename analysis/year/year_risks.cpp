@@ -100,7 +100,7 @@ void add_to_books(const v1::YearOfDesign& design, std::size_t position, Books& b
   for (v1::TargetHarm risk : design.risks()) {
     const std::string name = risk.target();
     // Overlaps are so rare that only their yearly harm can tell designs apart.
-    const bool is_single = !name.empty() && name.find(kOverlap) == std::string::npos;
+    const bool is_single = !name.empty() && !name.contains(kOverlap);
     auto day = std::ranges::find(books.days, name, &DayBook::name);
     if (day == books.days.end()) {
       day = books.days.insert(day, {.name = name,
@@ -175,8 +175,7 @@ void add_risks(const v1::Scenario& scenario, const YearEstimate& year, const Bac
   auto& risks = *design.mutable_risks();
   risks.erase(std::remove_if(risks.begin(), risks.end(),
                              [](const v1::TargetHarm& one) {
-                               return one.ranges().empty() &&
-                                      one.target().find(kOverlap) != std::string::npos;
+                               return one.ranges().empty() && one.target().contains(kOverlap);
                              }),
               risks.end());
 }

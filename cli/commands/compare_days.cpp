@@ -76,7 +76,7 @@ Finding<std::vector<DesignColumn>> compared_designs(const DesignSources& sources
           {.seed = arguments.seed, .samples_components = arguments.on_cell != nullptr});
       if (!design) return design.errors;
       std::string name = column_name(sources, *source, variant);
-      if (std::ranges::count(designs, name, &DesignColumn::name) == 0)
+      if (!std::ranges::contains(designs, name, &DesignColumn::name))
         designs.push_back({std::move(name), source, std::move(design.value)});
     }
   }

@@ -111,7 +111,7 @@ class FixCommand {
     if (const std::string wrong = misspelt(variant_.name, v1::SPELLING_NAME); !wrong.empty()) {
       return Error{.message = "--fix: " + wrong, .hint = "name the new variant, as in --fix safer"};
     }
-    if (std::ranges::count(source_.variants_or_all({}), variant_.name) > 0) {
+    if (std::ranges::contains(source_.variants_or_all({}), variant_.name)) {
       return Error{.code = Code::conflict,
                    .message = fmt::format("there is a variant '{}' already", variant_.name),
                    .hint = "give --fix another name; nothing was changed"};

@@ -38,7 +38,7 @@ struct CopyName {
 
   // A command needs the files of the revision on disk.
   std::string in_hint(std::string hint) const {
-    if (top.empty() || hint.find(top) == std::string::npos) return hint;
+    if (top.empty() || !hint.contains(top)) return hint;
     const std::string folder = "../baseline";
     for (std::size_t at = 0; (at = hint.find(top, at)) != std::string::npos; at += folder.size())
       hint.replace(at, top.size(), folder);
@@ -164,7 +164,7 @@ Errors BaselineInput::open_path(const Io& io) {
   const bool is_pipe = path_ == "-" || std::filesystem::is_fifo(path_, ignored);
   const Result<std::string> text = path_ == "-" ? read_all(io.in) : read_text_file(path_);
   if (text && upgrade::is_result(*text)) return open_result(*text);
-  if (text && (text->empty() || text->find("\"min_outage_s\"") != std::string::npos)) {
+  if (text && (text->empty() || text->contains("\"min_outage_s\""))) {
     return {Error{.message = fmt::format("the baseline {} is {}", name_,
                                          text->empty() ? "empty" : "not valid JSON"),
                   .hint = "name the old design, or store 'chokepoint search OLD --json' again"}};
@@ -190,7 +190,7 @@ std::optional<bool> BaselineInput::is_exhaustive() const {
 Finding<sim::SearchBaseline> BaselineInput::select(const std::string& variant,
                                                    sim::SearchOptions options) const {
   if (!source_) return select_stored(variant);
-  const bool has_variant = std::ranges::count(source_->load({}).variants, variant) > 0;
+  const bool has_variant = std::ranges::contains(source_->load({}).variants, variant);
   const v1::Scenario design = source_->load({.variant = has_variant ? variant : ""}).scenario;
   Result<sim::SearchBaseline> baseline = sim::search_as_baseline(design, name_, std::move(options));
   if (!baseline) return baseline.error();

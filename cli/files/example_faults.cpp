@@ -12,7 +12,7 @@ std::vector<std::string> example_faults(const ScenarioSource& source, const Sele
   const v1::Scenario scenario = source.load(design).scenario;
   std::vector<std::string> names = sorted_names(scenario.faults());
   std::erase_if(names, [&](const std::string& name) {
-    if (!is_example_fault(scenario, name) || std::ranges::count(wanted, name) > 0) return true;
+    if (!is_example_fault(scenario, name) || std::ranges::contains(wanted, name)) return true;
     Selection without = design;
     without.overrides.push_back(removal_of_fault(name));
     return !source.load(without).errors.empty();

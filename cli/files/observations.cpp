@@ -106,7 +106,7 @@ std::vector<std::string> result_names(Observed kind) {
 bool has_own_signature(const fs::path& file) {
   return std::ranges::any_of(kResultFiles, [&](const ResultFile& own) {
     return own.name == file.filename().native() && !own.signature.empty() &&
-           existing_text(file).find(own.signature) != std::string::npos;
+           existing_text(file).contains(own.signature);
   });
 }
 
@@ -134,7 +134,7 @@ std::optional<Observed> observation_at(const fs::path& file) {
   const fs::path real = fs::canonical(file, error);
   if (error) return std::nullopt;
   const auto is_among = [&](const std::vector<std::string>& names) {
-    return std::ranges::count(names, real.filename().string()) > 0;
+    return std::ranges::contains(names, real.filename().string());
   };
   for (const Observed kind : kObservedKinds) {
     if (is_among(result_names(kind)) && is_among(observation_files(real.parent_path(), kind)))
@@ -142,7 +142,7 @@ std::optional<Observed> observation_at(const fs::path& file) {
   }
   const std::string text = existing_text(real);
   if (is_observed_record(text)) return Observed::game_day;
-  if (has_json_key(text, "trials", '[') && text.find("\"budget_s\":") != std::string::npos)
+  if (has_json_key(text, "trials", '[') && text.contains("\"budget_s\":"))
     return Observed::measurement;
   if (has_json_key(text, "stage", '"') && has_json_key(text, "observed", '{'))
     return Observed::series;

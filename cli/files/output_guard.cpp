@@ -80,7 +80,7 @@ Status check_unnamed_output(const fs::path& folder, const std::string& name, boo
                             const std::vector<std::string>& inputs, std::string_view signature) {
   const fs::path file = folder / name;
   const bool will_move = std::ranges::any_of(kObservedKinds, [&](Observed kind) {
-    return std::ranges::count(observation_files(folder, kind), name) > 0;
+    return std::ranges::contains(observation_files(folder, kind), name);
   });
   if (will_move) return check_not_users_file(file, inputs, signature);
   if (Status allowed = check_output(file, inputs, signature); !allowed) return allowed;
@@ -94,7 +94,7 @@ Status check_unnamed_output(const fs::path& folder, const std::string& name, boo
 Status check_run_files(const fs::path& folder, const std::vector<std::string>& inputs) {
   const std::vector<RunFile> files = files_of(v1::RunRecord());
   const auto contains = [&](const RunFile& file, std::string_view text) {
-    return existing_text(folder / file.name).find(text) != std::string::npos;
+    return existing_text(folder / file.name).contains(text);
   };
   // The record or the header of the series identifies a run, even if the other one is damaged.
   const bool has_run = contains(files[0], "\"fingerprint\"") ||

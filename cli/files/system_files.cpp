@@ -29,8 +29,7 @@ bool is_result_folder(const std::filesystem::path& folder) {
     if (!std::filesystem::is_regular_file(folder / name, ignored)) return false;
     std::string head(4096, '\0');
     std::ifstream(folder / name, std::ios::binary).read(head.data(), std::ssize(head));
-    return head.find("\"scenario\"") != std::string::npos ||
-           head.find("\"sweep\"") != std::string::npos;
+    return head.contains("\"scenario\"") || head.contains("\"sweep\"");
   };
   if (is_result("record.json") || is_result("sweep.json")) return true;
   const auto is_of_results = [](const std::filesystem::path& file) {
@@ -160,7 +159,7 @@ std::vector<std::string> choice_lines(const import::Imported& imported, std::siz
 Result<import::Imported> import_paths(const std::vector<std::string>& paths, const Io& io,
                                       const std::optional<std::string>& content) {
   Result<std::string> piped = content.value_or("");
-  if (!content && std::ranges::count(paths, "-") > 0) piped = read_all(io.in);
+  if (!content && std::ranges::contains(paths, "-")) piped = read_all(io.in);
   if (!piped) return piped.error();
   Progress progress(io.err, "reading");
   const auto show = [&](std::uint64_t done, std::uint64_t total) {

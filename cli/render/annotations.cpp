@@ -20,7 +20,7 @@ constexpr std::size_t kMostAnnotations = 50;
 std::string percent_encoded(std::string_view text, std::string_view special) {
   std::string result;
   for (const char c : escape_line(text)) {
-    if (special.find(c) == std::string_view::npos) {
+    if (!special.contains(c)) {
       result += c;
     } else {
       result += fmt::format("%{:02X}", c);

@@ -28,7 +28,7 @@ class BriefingScreen {
     }
   }
 
-  // The longest block gives way first.
+  // The longest block gives way first, and a command last.
   void fit(std::size_t most_lines) {
     for (Group& group : groups_) {
       for (Block& block : group.blocks)
@@ -39,7 +39,7 @@ class BriefingScreen {
       Block* giving = nullptr;
       for (Group& group : groups_) {
         for (Block& block : group.blocks) {
-          const std::size_t lines = count_of_lines(text_of(group, block));
+          const std::size_t lines = block.is_command() ? 0 : count_of_lines(text_of(group, block));
           if (block.shown <= block.least() || lines < longest) continue;
           longest = lines;
           giving = &block;
@@ -83,6 +83,10 @@ class BriefingScreen {
     std::size_t shown;
 
     std::size_t least() const { return part == nullptr ? 1 : part->least(); }
+
+    bool is_command() const {
+      return part != nullptr && part->items_size() == 1 && part->items(0).is_code();
+    }
 
     // Some lines of an edit would mislead, so they go together.
     void give_way() { shown = part != nullptr && part->items(0).is_code() ? least() : shown - 1; }

@@ -49,7 +49,7 @@ std::vector<std::string> patch_lines(const v1::Patch& patch) {
     const auto add = [&](const char* mark, const auto& own, const auto& others) {
       for (const std::string& line : own) {
         const std::string code = bare_code(line);
-        if (!code.empty() && std::ranges::count(others, code, bare_code) == 0)
+        if (!code.empty() && !std::ranges::contains(others, code, bare_code))
           lines.push_back(mark + code);
       }
     };
@@ -64,7 +64,7 @@ using Failures = std::vector<std::string>;
 template <class Item>
 void add_once(std::vector<Item>& items, Item item) {
   constexpr std::size_t kMostItems = 100;  // the text names only a few
-  if (items.size() < kMostItems && std::ranges::count(items, item) == 0)
+  if (items.size() < kMostItems && !std::ranges::contains(items, item))
     items.push_back(std::move(item));
 }
 
@@ -268,7 +268,7 @@ std::vector<std::string> baseline_notes(const v1::SearchReport& report) {
   std::vector<std::string> notes;
   std::set<std::string> said;
   for (const v1::EventVerdict& row : report.events()) {
-    if (std::ranges::count(result.new_unknowns(), row.event()) > 0 &&
+    if (std::ranges::contains(result.new_unknowns(), row.event()) &&
         said.insert(row.reason()).second)
       notes.push_back("Now unknown: " + briefing::located_reason(row));
   }

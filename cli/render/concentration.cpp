@@ -76,7 +76,7 @@ std::string provider_text(const v1::Concentration& result, const v1::ProviderRea
     table.add({{escape_line(effect->system()),
                 effect->effect() == Effect::EFFECT_STOPPED ? Tone::bad : Tone::plain},
                {escape_line(effect->text())}});
-    if (!effect->command().empty() && std::ranges::count(commands, effect->command()) == 0)
+    if (!effect->command().empty() && !std::ranges::contains(commands, effect->command()))
       commands.push_back(effect->command());
   }
   text += "\n" + table.text(colour) + "\n";

@@ -14,8 +14,8 @@ constexpr std::size_t kMaxLiteralBytes = 2000;
 
 // Backslashes do not stop mentions, references, emoji and bare links. Code spans do.
 bool needs_code_span(const std::string& word) {
-  return word.find_first_of("@#`$") != std::string::npos || word.find("://") != std::string::npos ||
-         word.find("www.") != std::string::npos || std::ranges::count(word, ':') > 1;
+  return word.find_first_of("@#`$") != std::string::npos || word.contains("://") ||
+         word.contains("www.") || std::ranges::count(word, ':') > 1;
 }
 
 }  // namespace
@@ -46,7 +46,7 @@ std::string markdown_literal(std::string_view text) {
       continue;
     }
     for (const char c : word) {
-      if (std::string_view("\\*_[]<>&|~").find(c) != std::string_view::npos) result += '\\';
+      if (std::string_view("\\*_[]<>&|~").contains(c)) result += '\\';
       result += c;
     }
   }

@@ -44,8 +44,7 @@ std::string sarif_uri(const std::string& file, const std::filesystem::path& root
   std::string uri = path.is_absolute() ? "file://" : "";
   for (const char c : path.generic_string()) {
     const auto byte = static_cast<unsigned char>(c);
-    const bool is_safe =
-        std::isalnum(byte) != 0 || std::string_view("/-._~").find(c) != std::string_view::npos;
+    const bool is_safe = std::isalnum(byte) != 0 || std::string_view("/-._~").contains(c);
     uri += is_safe ? std::string(1, c) : fmt::format("%{:02X}", byte);
   }
   return uri;
@@ -116,7 +115,7 @@ SarifJson sarif_fix(const v1::Patch& patch, const SarifContext& context) {
 void add_sarif_parts(const v1::Finding& finding, const v1::SourceReview& review,
                      const SarifContext& context, SarifJson& result) {
   for (const v1::WeakPart& part : review.parts()) {
-    if (std::ranges::count(part.findings(), finding.id()) == 0) continue;
+    if (!std::ranges::contains(part.findings(), finding.id())) continue;
     for (const v1::SourceLine& line : part.lines()) {
       if (line.setting().empty()) continue;
       v1::Origin origin;
@@ -181,7 +180,7 @@ SarifJson sarif_result(const v1::Finding& finding, const v1::SearchReport& repor
   result["ruleId"] = sarif_rule_id(finding);
   // The error of a change stands at its line.
   const auto causes_it = [&](const v1::SourceChange& change) {
-    return std::ranges::count(change.findings(), finding.id()) > 0;
+    return std::ranges::contains(change.findings(), finding.id());
   };
   const bool fails =
       (is_new || is_worse) && std::ranges::none_of(report.baseline().changes(), causes_it);

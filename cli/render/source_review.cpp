@@ -60,7 +60,7 @@ std::string witness_lines(const v1::WeakPart& part, const std::string& folder, C
   const int own = part.lines_size() - static_cast<int>(part.own_lines());
   std::vector<const v1::SourceLine*> lines = {&part.lines(own)};
   for (const v1::SourceLine& line : part.lines() | std::views::take(own)) {
-    if (line.of().find(".needs.") != std::string::npos) lines.push_back(&line);
+    if (line.of().contains(".needs.")) lines.push_back(&line);
   }
   for (const bool with_meaning : {true, false}) {
     std::vector<std::string> texts;
@@ -92,7 +92,7 @@ std::string added_lines(const v1::Patch& patch, const std::string& folder, Colou
   for (const v1::Hunk& hunk : patch.hunks()) {
     for (int index = 0; index < hunk.added_size(); ++index) {
       const std::string code = bare_code(hunk.added(index));
-      if (code.empty() || std::ranges::count(hunk.removed(), code, bare_code) > 0) continue;
+      if (code.empty() || std::ranges::contains(hunk.removed(), code, bare_code)) continue;
       const unsigned line = hunk.line() + static_cast<unsigned>(index);
       text += std::string(kRowIndent) +
               paint(place_in(folder, hunk.file(), line), Tone::dim, colour) +

@@ -93,7 +93,7 @@ class HelpScreen : public CLI::Formatter {
 
  private:
   bool is_common(const std::string& name) const {
-    return common_.empty() || std::ranges::count(common_, name) > 0;
+    return common_.empty() || std::ranges::contains(common_, name);
   }
 
   std::string positional_rows(const CLI::App& app) const {

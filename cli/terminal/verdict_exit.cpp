@@ -12,7 +12,7 @@ namespace chokepoint::cli {
 namespace {
 
 void add_name_once(const std::string& name, std::vector<std::string>& names) {
-  if (std::ranges::count(names, name) == 0) names.push_back(name);
+  if (!std::ranges::contains(names, name)) names.push_back(name);
 }
 
 }  // namespace

@@ -26,7 +26,7 @@ void add_count(const v1::Touched& one, v1::Touched& sum) {
   sum.set_spared_connections(sum.spared_connections() + one.spared_connections());
   sum.set_unread_connections(sum.unread_connections() + one.unread_connections());
   for (const std::string& method : one.skipped_methods()) {
-    if (std::ranges::count(sum.skipped_methods(), method) == 0) sum.add_skipped_methods(method);
+    if (!std::ranges::contains(sum.skipped_methods(), method)) sum.add_skipped_methods(method);
   }
   sum.set_has_stand_in_entries(sum.has_stand_in_entries() || one.has_stand_in_entries());
 }
@@ -113,7 +113,7 @@ void AgentParts::hear(const v1::Hello& hello) {
   for (auto& [id, part] : parts_) {
     // An order may have reached the agent after its greeting.
     if (part.agent != hello.agent() || part.step == Step::over || part.step == Step::ordered ||
-        std::ranges::count(hello.standing(), id, &v1::StandingFault::id) > 0)
+        std::ranges::contains(hello.standing(), id, &v1::StandingFault::id))
       continue;
     part.step = Step::over;
     part.problem = "its agent was away";

@@ -55,9 +55,8 @@ std::string query_part(const std::string& name, const std::string& value) {
 
 // A disruption budget and a rate limit both answer 429.
 bool is_from_budget(const HttpResponse& response) {
-  return response.status == kTooManyRequests &&
-         (response.body.find("DisruptionBudget") != std::string::npos ||
-          response.body.find("disruption budget") != std::string::npos);
+  return response.status == kTooManyRequests && (response.body.contains("DisruptionBudget") ||
+                                                 response.body.contains("disruption budget"));
 }
 
 bool asks_for_pause(const HttpResponse& response) {

@@ -188,7 +188,7 @@ void ClusterAgent::obey(const v1::ToAgent& order) {
   if (order.has_inject()) return inject(order);
   if (order.has_revert()) return revert(order);
   for (Held& held : held_) {
-    if (std::ranges::count(order.renew().ids(), held.id) > 0) held.renewed_s = now_s();
+    if (std::ranges::contains(order.renew().ids(), held.id)) held.renewed_s = now_s();
   }
 }
 
@@ -242,7 +242,7 @@ void ClusterAgent::survey(const v1::ToAgent& order) {
 
 void ClusterAgent::inject(const v1::ToAgent& order) {
   const v1::InjectOrder& wanted = order.inject();
-  if (std::ranges::count(held_, wanted.id(), &Held::id) > 0) return;
+  if (std::ranges::contains(held_, wanted.id(), &Held::id)) return;
   auto action = is_clean_ ? make_action(wanted.id(), wanted.cluster_fault())
                           : Error{.code = Code::unavailable,
                                   .message = "changes of an earlier controller may be in place"};

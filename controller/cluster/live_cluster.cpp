@@ -59,7 +59,7 @@ void LiveCluster::add_agents(v1::ClusterState& state) const {
     node.set_agent(hello->second.agent());
     node.set_can_be_cut_off(
         access_.nodes() &&
-        std::ranges::count(hello->second.offers(), kNodeInterface, &v1::OfferedTarget::name) > 0);
+        std::ranges::contains(hello->second.offers(), kNodeInterface, &v1::OfferedTarget::name));
   }
 }
 

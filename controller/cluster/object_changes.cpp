@@ -68,7 +68,7 @@ Result<std::vector<v1::ClusterPod>> pods_of_workloads(KubeApi& api,
   if (!read) return read.error();
   const v1::ClusterState state = reader.take();
   for (const v1::ClusterPod& pod : state.pods()) {
-    if (std::ranges::count(workloads, pod.workload()) > 0) pods.push_back(pod);
+    if (std::ranges::contains(workloads, pod.workload())) pods.push_back(pod);
   }
   return pods;
 }

@@ -178,7 +178,7 @@ class PodFaults final : public ClusterAction {
                    .message = "this controller may not do that to whole nodes",
                    .hint = "see 'nodes' of 'cluster' in its configuration; nothing was touched"};
     }
-    if (std::ranges::count(chosen_nodes(now), now.controller_node(), &v1::ClusterNode::name) == 0)
+    if (!std::ranges::contains(chosen_nodes(now), now.controller_node(), &v1::ClusterNode::name))
       return Ok{};
     return Error{.code = Code::conflict,
                  .message = fmt::format("the controller runs on {}, which the fault cuts off",
@@ -244,7 +244,7 @@ class PodFaults final : public ClusterAction {
     if (target_.port != 0U) set_target_name(address.name(), faults.emplace_back(each_));
     for (int i = 0; target_.port == 0U && i < pod.ports_size(); ++i) {
       address.port = pod.ports(i);
-      if (std::ranges::count(kPortsLeftAlone, pod.ports(i)) == 0)
+      if (!std::ranges::contains(kPortsLeftAlone, pod.ports(i)))
         set_target_name(address.name(), faults.emplace_back(each_));
     }
     return faults;

@@ -29,7 +29,7 @@ Result<v1::ProbeRequest> request_to_service(const std::string& text,
   const auto port = static_cast<std::uint32_t>(std::stoul(url->address.port));
   const v1::ClusterService* service = kubernetes::find_service(cluster, url->address.host, "");
   if (service == nullptr || service->is_alias() ||
-      std::ranges::count(service->ports(), port, &v1::ServicePort::port) == 0) {
+      !std::ranges::contains(service->ports(), port, &v1::ServicePort::port)) {
     return Error{
         .code = Code::denied,
         .message = fmt::format("{}:{} is no port of a Service in {}", one_line(url->address.host),

@@ -14,9 +14,7 @@
 namespace chokepoint::controller {
 namespace {
 
-bool has_text(std::string_view text, std::string_view part) {
-  return text.find(part) != std::string_view::npos;
-}
+bool has_text(std::string_view text, std::string_view part) { return text.contains(part); }
 
 bool looks_like_json(std::string_view text) {
   return text.starts_with('{') || text.starts_with('[');

@@ -192,8 +192,7 @@ Result<std::unique_ptr<HttpClient>> HttpClient::create(Url url, ClientSettings s
 // it gets the addresses as an entry of CURLOPT_RESOLVE; a numeric address needs none.
 Result<std::string> HttpClient::resolve(const Address& address, const Deadline& deadline) {
   in_addr numeric{};
-  if (address.host.find(':') != std::string::npos ||
-      ::inet_pton(AF_INET, address.host.c_str(), &numeric) == 1) {
+  if (address.host.contains(':') || ::inet_pton(AF_INET, address.host.c_str(), &numeric) == 1) {
     return std::string();
   }
   const bool is_configured = is_same_host(address, url_.address);

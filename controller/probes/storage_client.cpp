@@ -48,9 +48,7 @@ Status StorageClient::check() const {
 }
 
 bool StorageClient::has_value() const {
-  const auto has_mark = [](const std::string& text) {
-    return text.find(kValueMark) != std::string::npos;
-  };
+  const auto has_mark = [](const std::string& text) { return text.contains(kValueMark); };
   return has_mark(request_.http().url()) || has_mark(request_.http().body()) ||
          std::ranges::any_of(request_.command().command(), has_mark);
 }

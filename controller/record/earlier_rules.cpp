@@ -16,7 +16,7 @@ bool was_judged_up_to_0_4(const v1::Band& band, const v1::GameDayPlan& plan,
   if (band.measure() == "onset" || band.measure() == "recovery_time")
     return was_down && band.share() >= 1;
   return band.measure() == "slow_time" && !was_down &&
-         std::ranges::count(plan.windows(), band.capability(), &v1::DownWindow::capability) == 0;
+         !std::ranges::contains(plan.windows(), band.capability(), &v1::DownWindow::capability);
 }
 
 }  // namespace

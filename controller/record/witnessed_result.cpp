@@ -43,8 +43,8 @@ std::optional<v1::ShowReply> witnessed_result(const std::string& id, const v1::G
   bool has_end = false;
   for (const v1::GameDayNote& note : notes) {
     const bool is_foreign =
-        note.has_injection() && std::ranges::count(plan.injections(), note.injection().id(),
-                                                   &v1::PlannedInjection::id) == 0;
+        note.has_injection() &&
+        !std::ranges::contains(plan.injections(), note.injection().id(), &v1::PlannedInjection::id);
     if (is_foreign) return std::nullopt;
     stored.push_back({.id = id, .note = note});
     // The count of an active fault is only that of its first moment.

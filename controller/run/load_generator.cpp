@@ -33,9 +33,8 @@ constexpr double kMostCopies = 64;
 constexpr std::string_view kRatePlaceholder = "{rate}";
 
 bool takes_rate(const v1::LoadCommand& load) {
-  return std::ranges::any_of(load.command(), [](const std::string& word) {
-    return word.find(kRatePlaceholder) != std::string::npos;
-  });
+  return std::ranges::any_of(
+      load.command(), [](const std::string& word) { return word.contains(kRatePlaceholder); });
 }
 
 std::string with_rate(std::string word, double rate) {

@@ -179,7 +179,7 @@ Error all_of(const std::vector<Error>& errors) {
   for (std::size_t i = 0; i < std::min(errors.size(), kMostSaid); ++i) {
     one.message += (i == 0 ? "" : "\n") + one_line(errors[i].message, kLongestMistake);
     const std::string hint = one_line(errors[i].hint, kLongestMistake);
-    if (!hint.empty() && one.hint.find(hint) == std::string::npos) {
+    if (!hint.empty() && !one.hint.contains(hint)) {
       one.hint += (one.hint.empty() ? "" : "\n") + hint;
     }
   }

@@ -104,7 +104,7 @@ Status check_has_replicas(const std::string& place, const v1::Scenario& scenario
 
 Result<std::string> external_host(const std::string& component, const TargetNames& names) {
   std::string host = names.of(component);
-  if (host.find('.') != std::string::npos) return host;
+  if (host.contains('.')) return host;
   return cannot("it runs outside the cluster",
                 fmt::format("add --name {}=HOST, with the name that callers use", component));
 }

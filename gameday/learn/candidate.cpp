@@ -76,7 +76,7 @@ class PathCandidates {
     for (const Residual& one : miss.residuals) {
       if (one.is_met || !design.capabilities().contains(one.capability)) continue;
       missed_.insert(one.capability);
-      if (one.measure.find("response") != std::string::npos) slowed_.insert(one.capability);
+      if (one.measure.contains("response")) slowed_.insert(one.capability);
       needed_.merge(needed_for(one.capability, design));
     }
     for (const auto& [name, fault] : staged.faults()) {
@@ -137,14 +137,14 @@ class PathCandidates {
 
   void add_missing_needs(const std::string& callee) {
     const auto offers_it = [&](const auto& entry) {
-      return std::ranges::count(entry.second.one_of(), callee, &v1::Choice::name) > 0;
+      return std::ranges::contains(entry.second.one_of(), callee, &v1::Choice::name);
     };
     if (std::ranges::any_of(design_.components(), offers_it)) return;
     for (const std::string& capability : missed_) {
       const std::set<std::string> passed = needed_for(capability, design_);
       if (passed.contains(callee)) continue;
       const auto known = std::ranges::find_if(passed, [&](const std::string& one) {
-        return std::ranges::count(spec(one).needs(), callee, &v1::Need::name) > 0;
+        return std::ranges::contains(spec(one).needs(), callee, &v1::Need::name);
       });
       const std::string caller =
           known != passed.end() ? *known : likely_caller(design_, capability, callee);

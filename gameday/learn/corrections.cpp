@@ -18,7 +18,7 @@ constexpr double kHealthySeconds = 60;
 
 bool is_delayed(const std::string& component, const v1::Scenario& scenario) {
   return std::ranges::any_of(scenario.faults(), [&](const auto& one) {
-    return one.second.has_at() && std::ranges::count(one.second.slow().of(), component) > 0;
+    return one.second.has_at() && std::ranges::contains(one.second.slow().of(), component);
   });
 }
 

@@ -103,7 +103,7 @@ Learner::Steps Learner::with_step(Steps steps, const Candidate& change) {
     if (step.change.dimension && step.change.dimension->count && step.change.text != change.text)
       continue;
     std::erase_if(step.change.overrides, [&](const std::string& earlier) {
-      return std::ranges::count(change.overrides, path_in(earlier), path_in) > 0;
+      return std::ranges::contains(change.overrides, path_in(earlier), path_in);
     });
     if (step.change.dimension && change.dimension &&
         step.change.dimension->path == change.dimension->path) {
@@ -251,7 +251,7 @@ void Learner::accept(Steps steps) {
     const ObservationFit without = std::exchange(fits_[i], refit(overrides_of(steps), i));
     const bool has_gained = !without.keeps(fits_[i]) || is_far_worse(without, fits_[i]);
     for (Step& step : steps) {
-      if (step.change.is_proposal || std::ranges::count(earlier, step.change.overrides.back()) > 0)
+      if (step.change.is_proposal || std::ranges::contains(earlier, step.change.overrides.back()))
         continue;
       if (step.change.is_healthy_time ? i == healthy_ : has_gained) credit(step, i, without);
     }
@@ -300,7 +300,7 @@ void Learner::adopt(const std::vector<Candidate>& proposals) {
     std::size_t culprit = steps.size() - 1;
     std::tuple least(true, true, HUGE_VAL);
     for (std::size_t i = steps.size(); i-- > 0 && (std::get<0>(least) || std::get<1>(least));) {
-      if (std::ranges::count(near(steps[i].change), broken) == 0) continue;
+      if (!std::ranges::contains(near(steps[i].change), broken)) continue;
       const Overrides others = overrides_of(without_step(steps, i));
       const ObservationFit fit = refit(others, broken);
       const std::tuple rank(steps[i].change.is_counted, is_broken(others, broken), fit.excess());
@@ -329,7 +329,7 @@ void Learner::prune() {
     // Counts of several capabilities share one `only_for`, and the last step has them all.
     const Overrides later =
         overrides_of({others.begin() + static_cast<std::ptrdiff_t>(i), others.end()});
-    if (std::ranges::count(later, path_in(change.overrides.back()), path_in) > 0) continue;
+    if (std::ranges::contains(later, path_in(change.overrides.back()), path_in)) continue;
     std::vector<std::size_t> asked(steps_[i].explains.begin(), steps_[i].explains.end());
     for (const std::vector<std::size_t>& more : {near(change), all_})
       asked.insert(asked.end(), more.begin(), more.end());
@@ -414,7 +414,7 @@ v1::Learning Learner::result() {
     change.set_replaces_stated(contradicts_stated(step.change));
     std::set<std::size_t> explained = step.explains;
     for (const std::size_t i : all_) {
-      if (std::ranges::count(step.change.evidence, observations[i].id) > 0) explained.insert(i);
+      if (std::ranges::contains(step.change.evidence, observations[i].id)) explained.insert(i);
     }
     for (const std::size_t i : explained) change.add_explains(static_cast<std::uint32_t>(i));
     change.set_refutation(step.refutation);

@@ -139,8 +139,8 @@ std::vector<Learner::Screened> Learner::screen(std::size_t target) {
       one.measured_at = subject_in(one.dimension->path);
     const bool is_wrong = one.dimension
                               ? is_stated(one.dimension->path) &&
-                                    std::ranges::count(written_.ranges(), one.dimension->path,
-                                                       &v1::ValueRange::path) == 0
+                                    !std::ranges::contains(written_.ranges(), one.dimension->path,
+                                                           &v1::ValueRange::path)
                               : contradicts_stated(one);
     if (is_wrong) one.surprise += kStatedSurprise;
     std::optional<Screened> best =
@@ -224,7 +224,7 @@ std::vector<Learner::Explanation> Learner::explanations_of(std::size_t target) {
       nearby = try_nearby();
     }
     const std::vector<std::size_t> asked = witnesses(one.change, target);
-    if (nearby.broken && std::ranges::count(asked, *nearby.broken) > 0) continue;
+    if (nearby.broken && std::ranges::contains(asked, *nearby.broken)) continue;
     Assessment whole = assess(nearby.steps, asked);
     if (!whole.broken && whole.gain > 0) found.push_back({one, std::move(whole)});
   }

@@ -141,7 +141,7 @@ void Learner::narrow_learned_ranges() {
   const auto ranges = tests_.design(overrides()).scenario.ranges();
   for (const v1::ValueRange& range : ranges) {
     const auto step = std::ranges::find_if(steps_, [&](const Step& one) {
-      return std::ranges::count(one.change.overrides, range.path(), path_in) > 0;
+      return std::ranges::contains(one.change.overrides, range.path(), path_in);
     });
     const bool is_learned =
         step == steps_.end() ? is_measured(written_, range.path()) : step->range.has_value();
@@ -155,8 +155,7 @@ Result<std::vector<v1::FittedParameter>> Learner::fit(
   constexpr double kNoticeableGain = 0.25;
   std::vector<Candidate> changes;
   for (const FreeParameter& one : parameters) {
-    fits_times_ &= one.path.find(".takes") == std::string::npos ||
-                   one.path.find(".standby.") != std::string::npos;
+    fits_times_ &= !one.path.contains(".takes") || one.path.contains(".standby.");
     changes.push_back({.text = "{} for " + one.path,
                        .dimension = Dimension{one.path, one.range, number_at(written_, one.path)},
                        .suits_short_days = true});
@@ -172,7 +171,7 @@ Result<std::vector<v1::FittedParameter>> Learner::fit(
     }
     const Assessment tried = assess(with_step(steps_, *best), all_);
     const bool is_range =
-        std::ranges::count(written_.ranges(), parameter.path, &v1::ValueRange::path) > 0;
+        std::ranges::contains(written_.ranges(), parameter.path, &v1::ValueRange::path);
     if (!tried.broken && (tried.gain > 0 || tried.excess < -kNoticeableGain ||
                           (is_range && !contradicts_stated(*best))))
       accept(tried.steps);

@@ -9,7 +9,7 @@ namespace chokepoint::controller {
 
 ChosenPods chosen_pods(const v1::PodChoice& choice, const v1::ClusterState& cluster) {
   const auto allows = [](const auto& list, const std::string& value) {
-    return list.empty() || std::ranges::count(list, value) > 0;
+    return list.empty() || std::ranges::contains(list, value);
   };
   ChosenPods pods;
   for (const v1::ClusterPod& pod : cluster.pods()) {

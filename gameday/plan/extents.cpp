@@ -45,7 +45,7 @@ FaultExtents::FaultExtents(const v1::Scenario& written, const v1::Scenario& play
 bool FaultExtents::add(const Difference& difference) {
   // Paths of replicas and needs nest like those of places.
   const auto is_spared = [&](const std::string& target) {
-    if (std::ranges::count(difference.spared_calls, target) > 0) return true;
+    if (std::ranges::contains(difference.spared_calls, target)) return true;
     return std::ranges::any_of(difference.spared_targets, [&](const std::string& spared) {
       return places_overlap(spared, target);
     });
@@ -53,12 +53,12 @@ bool FaultExtents::add(const Difference& difference) {
   bool is_milder = false;
   for (std::size_t i = 0; i < extents_.size(); ++i) {
     v1::FaultExtent& extent = extents_[i];
-    if (std::ranges::count(difference.milder_faults, extent.fault()) == 0 &&
+    if (!std::ranges::contains(difference.milder_faults, extent.fault()) &&
         std::ranges::none_of(hit_[i], is_spared)) {
       continue;
     }
     is_milder = !difference.spares_only_restart;
-    if (std::ranges::count(extent.spared(), difference.text, &v1::Spared::text) > 0) continue;
+    if (std::ranges::contains(extent.spared(), difference.text, &v1::Spared::text)) continue;
     v1::Spared& spared = *extent.add_spared();
     spared.set_text(difference.text);
     spared.set_cure(difference.advice);

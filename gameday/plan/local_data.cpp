@@ -40,9 +40,9 @@ ChosenPods removed_pods(const v1::ClusterFault& fault, const v1::ClusterState& c
 
 bool keeps_data_of(const v1::ClusterFault& fault, const v1::ClusterPod& pod) {
   const bool is_named =
-      std::ranges::count(fault.pods().names(), pod.namespace_() + "/" + pod.name()) > 0 ||
-      (std::ranges::count(fault.pods().workloads(), pod.workload()) > 0 &&
-       std::ranges::count(fault.bloat().other_readers(), pod.workload()) == 0);
+      std::ranges::contains(fault.pods().names(), pod.namespace_() + "/" + pod.name()) ||
+      (std::ranges::contains(fault.pods().workloads(), pod.workload()) &&
+       !std::ranges::contains(fault.bloat().other_readers(), pod.workload()));
   return !pod.local_data().empty() && !is_named && !fault.deletes_local_data();
 }
 

@@ -77,7 +77,7 @@ Items SharedSentences::items() const {
 }
 
 bool tells(const std::string& whole, const std::string& text) {
-  return !text.empty() && whole.find(text.substr(1)) != std::string::npos;
+  return !text.empty() && whole.contains(text.substr(1));
 }
 
 bool is_about_restart(const std::string& warning,

@@ -253,7 +253,7 @@ Result<v1::SizeLimit> find_size_limit(const SizeSearch& search, const SizeSearch
                                       v1::GameDayPlan& plan) {
   Result<v1::SizeLimit> limit = play_size_search(search, kFirstStageEntries, calls, plan);
   const auto& never_down = plan.deployment().guards().never_down();
-  if (limit && std::ranges::count(never_down, limit->capability()) > 0) {
+  if (limit && std::ranges::contains(never_down, limit->capability())) {
     return Error{.code = Code::denied,
                  .message = fmt::format("{} But '{}' must never be down.", text_of(*limit),
                                         limit->capability()),

@@ -62,7 +62,7 @@ std::vector<std::string> further_fault_warnings(const std::vector<v1::PlannedInj
   std::set<std::string> triggered;
   for (const v1::PlannedInjection& injection : injections) {
     const auto fault = scenario.faults().find(injection.cause());
-    if (fault == scenario.faults().end() || std::ranges::count(chosen, fault->first) > 0) continue;
+    if (fault == scenario.faults().end() || std::ranges::contains(chosen, fault->first)) continue;
     (fault->second.has_when() ? triggered : scheduled).insert(fault->first);
   }
   std::vector<std::string> warnings;
@@ -266,7 +266,7 @@ void GameDayPlanner::account_for(const Difference& difference) {
   warning += is_included ? " The prediction allows for this." : " The prediction ignores this.";
   if (!difference.advice.empty()) warning += " " + difference.advice;
   differences_.emplace_back(difference, warning);
-  if (difference.needs_warning && std::ranges::count(warnings_, warning) == 0)
+  if (difference.needs_warning && !std::ranges::contains(warnings_, warning))
     warnings_.push_back(std::move(warning));
 }
 
@@ -399,7 +399,7 @@ Errors GameDayPlanner::plan(v1::GameDayPlan& made) {
     Errors unplayed;
     for (const Difference& difference : found) {
       account_for(difference);
-      if (std::ranges::count(required_faults_, difference.unplayed_fault) == 0) continue;
+      if (!std::ranges::contains(required_faults_, difference.unplayed_fault)) continue;
       unplayed.push_back({.message = difference.text, .hint = binding_hint(difference.text)});
     }
     if (!unplayed.empty()) return unplayed;

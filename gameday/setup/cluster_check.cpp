@@ -150,7 +150,7 @@ std::vector<ClusterProblem> admission_problems(const kubernetes::Objects& object
          "Add --set createNamespace=false. If `init --cluster` drafted agents there, delete the "
          "namespace instead."});
   }
-  const bool is_pod_security = admission.pod_refusal.find("PodSecurity") != std::string::npos;
+  const bool is_pod_security = admission.pod_refusal.contains("PodSecurity");
   if (!admission.namespace_refusal.empty() && admission.may_create_roles) {
     problems.push_back(
         {fmt::format("The cluster refuses a namespace with the Pod Security label {}: {}.", label,

@@ -49,7 +49,7 @@ std::string run_step(const InitArguments& arguments, const v1::Scenario& scenari
   for (const std::string& name : sorted_names(scenario.faults())) {
     const v1::Fault& fault = scenario.faults().at(name);
     const auto is_down = [&](const auto& host) {
-      return std::ranges::count(fault.down().of(), host.second) > 0;
+      return std::ranges::contains(fault.down().of(), host.second);
     };
     if (std::ranges::none_of(hosts, is_down)) continue;
     what = fmt::format("{} --fault {}", shell_quoted(arguments.file), name);

@@ -89,7 +89,7 @@ std::vector<v1::OpenPoint> blind_spots(const Terms& terms, const v1::RunRecord& 
     if (!probe.lost_part().empty()) spot = lost_shape(probe);
     for (const v1::FaultExtent& fault : record.game_day().extents()) {
       const auto& exposed = fault.capabilities();
-      if (!spot && (exposed.empty() || std::ranges::count(exposed, probe.capability()) > 0))
+      if (!spot && (exposed.empty() || std::ranges::contains(exposed, probe.capability())))
         spot = blind_spot_for(fault, probe, terms, record);
     }
     if (!spot) continue;

@@ -119,7 +119,7 @@ bool exceeds_idle_traffic(const v1::InjectionImpact& one, const v1::Baseline& ba
   const std::string target = one.target().substr(0, one.target().find('/'));
   const auto& components = baseline.components();
   const bool is_component =
-      std::ranges::count(components, target, &v1::ComponentBaseline::component) > 0;
+      std::ranges::contains(components, target, &v1::ComponentBaseline::component);
   double expected = 0;
   for (const v1::ComponentBaseline& component : components) {
     const bool is_hit = !is_component || component.component() == target ||

@@ -102,7 +102,7 @@ class ObjectiveCheck {
         outages_(observed_down(record, capability_)),
         length_s_(std::max({horizon_s, outages_.empty() ? 0 : outages_.back().to_s(), 1e-3})),
         is_whole_(is_whole),
-        is_broken_(std::ranges::count(broken, objective.name()) > 0) {
+        is_broken_(std::ranges::contains(broken, objective.name())) {
     const auto probe = terms.probes.find(capability_);
     if (probe == terms.probes.end()) return;
     const double blind_s = probe->second.every() * probe->second.failures();
@@ -197,7 +197,7 @@ class ObjectiveCheck {
         measure.harm == Harm::grows ? objective_.has_at_most() : objective_.has_at_least();
     const bool still_fails =
         is_still_down() ||
-        std::ranges::count(record_.game_day().recovery().not_back(), capability_) > 0;
+        std::ranges::contains(record_.game_day().recovery().not_back(), capability_);
     if (measure.is_cumulative && can_be_exceeded && still_fails) {
       return undecided(text, "it was still down at the end",
                        "look at the system, or raise `recover_within`");
@@ -376,7 +376,7 @@ std::vector<ObjectiveResult> objective_results(const Prediction& prediction,
   for (std::size_t i = 0; i < results.size(); ++i) {
     const ObjectiveCheck check(prediction.objectives->at(i), terms, as_planned, is_whole,
                                still_broken, prediction.horizon_s);
-    if (is_bad(results[i]) && std::ranges::count(still_broken, results[i].name) == 0 &&
+    if (is_bad(results[i]) && !std::ranges::contains(still_broken, results[i].name) &&
         !is_bad(check.result()))
       results[i] = check.undecided("", point.text(), point.cure());
   }

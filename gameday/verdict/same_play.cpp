@@ -43,7 +43,7 @@ std::string component_of(const v1::InjectionImpact& one) {
 // A search chooses the size of a file, and a cluster gives new names to its pods.
 std::string lasting_action(const v1::RunRecord& record, const v1::InjectionImpact& one) {
   const auto& limits = record.game_day().size_limits();
-  if (std::ranges::count(limits, component_of(one), &v1::SizeLimit::component) > 0)
+  if (std::ranges::contains(limits, component_of(one), &v1::SizeLimit::component))
     return one.action().substr(0, one.action().find(" by "));
   constexpr std::string_view kPod = "the pod ";
   std::string action = one.action();
@@ -105,7 +105,7 @@ std::set<std::string> actions_on(const v1::RunRecord& record, const std::string&
     const std::string hit = component_of(one);
     if (one.agent() == agent &&
         (hit == component ||
-         std::ranges::count(components, hit, &v1::ComponentBaseline::component) == 0))
+         !std::ranges::contains(components, hit, &v1::ComponentBaseline::component)))
       actions.insert(lasting_action(record, one));
   }
   return actions;

@@ -109,12 +109,12 @@ std::vector<v1::OpenPoint> early_end_points(const Terms& terms, const v1::RunRec
   const std::vector<std::string> broken = observed_harm(terms, record, false).broken;
   for (const v1::PlannedObjective& objective : terms.objectives) {
     const auto stated = stated_objective(objective);
-    if (!stated || stated->kind != "p95" || std::ranges::count(broken, objective.name()) > 0)
+    if (!stated || stated->kind != "p95" || std::ranges::contains(broken, objective.name()))
       continue;
     const std::string limit =
         fmt::format("the {} ({})", objective.name(), readable_duration(objective.at_most()));
     const auto probe = terms.probes.find(stated->capability);
-    if (std::ranges::count(missed, objective.name()) > 0) {
+    if (std::ranges::contains(missed, objective.name())) {
       slow.push_back(open_point(fmt::format("it missed {} until the game day ended early", limit),
                                 "play it to its end"));
     } else if (probe != terms.probes.end() &&

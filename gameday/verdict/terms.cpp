@@ -80,8 +80,8 @@ std::optional<StatedObjective> stated_objective(const v1::PlannedObjective& obje
 }
 
 bool Terms::states(std::string_view kind, const std::string& capability) const {
-  return std::ranges::count(objectives, objective_name(kind, capability),
-                            &v1::PlannedObjective::name) > 0;
+  return std::ranges::contains(objectives, objective_name(kind, capability),
+                               &v1::PlannedObjective::name);
 }
 
 Terms terms_of(const Prediction& plan, const v1::RunRecord& record) {

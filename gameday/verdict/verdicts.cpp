@@ -139,7 +139,7 @@ void add_wrong_data(const v1::RunRecord& record, DayVerdict& objectives) {
   }
   Reasons others(objectives.reasons().begin(), objectives.reasons().end());
   if (objectives.result() != DayVerdict::RESULT_MISSED) others.clear();
-  std::erase_if(others, [&](const std::string& one) { return std::ranges::count(wrong, one) > 0; });
+  std::erase_if(others, [&](const std::string& one) { return std::ranges::contains(wrong, one); });
   objectives = make_verdict(DayVerdict::RESULT_MISSED, {wrong, others});
 }
 
@@ -162,7 +162,7 @@ DayVerdict compare_with_prediction(const Prediction& prediction, const v1::RunRe
   for (const Compared& one : compare(prediction, resolutions_of(record), record)) {
     is_compared = is_compared || (one.decides && one.observed);
     const bool is_outside = is_whole ? !one.is_inside() : one.is_worse();
-    if (is_outside && std::ranges::count(outside, text_of(one)) == 0)
+    if (is_outside && !std::ranges::contains(outside, text_of(one)))
       outside.push_back(text_of(one));
     if (one.decides && one.is_open) {
       waiting.push_back(fmt::format("{}: it was still down at the end; raise `recover_within`",

@@ -77,8 +77,7 @@ void list_acceptances(Revision& revision) {
   for (const std::string& file : all) {
     if (file.empty() || !is_file(file) || !seen.insert(real_path(file)).second) continue;
     const Result<std::string> content = read_bytes(file, kMostBytes);
-    if (content && content->find("chokepoint:") != std::string::npos)
-      list_acceptances_in(file, *content, revision);
+    if (content && content->contains("chokepoint:")) list_acceptances_in(file, *content, revision);
   }
 }
 

@@ -142,7 +142,7 @@ std::vector<v1::SourceChange> broken_references(const RevisionPair& pair) {
            folders.contains(pair.folder_of(use.origin.file, false));
   };
   const auto in_scope = [](Uses uses, const std::string& scope) {
-    if (std::ranges::count(uses, scope, &Reference::scope) > 0)
+    if (std::ranges::contains(uses, scope, &Reference::scope))
       std::erase_if(uses, [&](const Reference* one) { return one->scope != scope; });
     return uses;
   };
@@ -178,7 +178,7 @@ std::vector<v1::SourceChange> broken_references(const RevisionPair& pair) {
     }
   }
   for (const Origin& store : after.deleted_stores) {
-    if (std::ranges::count(before.deleted_stores, store.resource, &Origin::resource) > 0) continue;
+    if (std::ranges::contains(before.deleted_stores, store.resource, &Origin::resource)) continue;
     changes.push_back(broken_change(store, store.resource, "the plan deletes this store"));
     changes.back().set_action(v1::CHANGE_ACTION_REMOVED);
   }

@@ -27,9 +27,7 @@ bool RevisionPair::may_have_moved(const Declaration& old) const {
   return std::any_of(first, last, [&](const auto& entry) {
     const Declaration& gap = *entry.second;
     const std::string written = gap.label + dumped(gap.value);
-    const auto is_written = [&](const std::string& name) {
-      return written.find(name) != std::string::npos;
-    };
+    const auto is_written = [&](const std::string& name) { return written.contains(name); };
     return gap.form == Form::unread || gap.type == kRemoteType ||
            std::ranges::any_of(names, is_written);
   });

@@ -66,7 +66,7 @@ std::string protections_text(const v1::SourceChange& change) {
   std::vector<std::string> parts;
   for (const v1::ProtectionChange& one : change.protections()) {
     const std::string part = protection_text(one);
-    if (std::ranges::count(parts, part) == 0) parts.push_back(part);
+    if (!std::ranges::contains(parts, part)) parts.push_back(part);
   }
   return abridged(parts);
 }
@@ -117,9 +117,8 @@ class Classifier {
     const v1::SourceChange& own = change.result;
     const std::string& attribute = own.attribute();
     if (own.location().resource() != broken.location().resource()) return false;
-    const bool is_same = broken.attribute().empty()
-                             ? attribute.empty()
-                             : attribute.find(broken.attribute()) != std::string::npos;
+    const bool is_same =
+        broken.attribute().empty() ? attribute.empty() : attribute.contains(broken.attribute());
     if (!is_same) return false;
     *broken.mutable_location() = own.location();
     for (const std::string& name : change.effect.components) broken.add_components(name);

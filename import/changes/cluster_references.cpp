@@ -143,7 +143,7 @@ class ReferenceFinder {
     for (const Object* one : selected(owner, value)) {
       if (!is_own || one == &owner) use.found.insert(object_key(one->kind, one->name));
     }
-    return !value.empty() && (!is_own || std::ranges::count(workloads_, &owner) > 0);
+    return !value.empty() && (!is_own || std::ranges::contains(workloads_, &owner));
   }
 
   bool resolve_target_port(const Object& service, const Json& port, Reference& use) const {

@@ -233,7 +233,7 @@ bool EditLocator::is_changed(const std::string& file, std::uint32_t line) {
 bool EditLocator::accepts_another_risk(const std::string& file, std::uint32_t line) {
   return std::ranges::any_of(after_.accepted, [&](const v1::Acceptance& one) {
     return one.location().line() == line && one.location().file() == file &&
-           (std::ranges::count(before_.accepted, one.reason(), &v1::Acceptance::reason) > 0 ||
+           (std::ranges::contains(before_.accepted, one.reason(), &v1::Acceptance::reason) ||
             is_changed(file, line));
   });
 }

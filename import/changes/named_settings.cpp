@@ -165,7 +165,7 @@ class SettingJudge {
     if (is_lower && (setting.after == nullptr || row.contains("unless")) && has_moved(row, edit))
       return false;
     // The section and its switch are one protection.
-    if (std::ranges::count(change.result.protections(), name, &v1::ProtectionChange::name) == 0) {
+    if (!std::ranges::contains(change.result.protections(), name, &v1::ProtectionChange::name)) {
       add_protection(component_of(change), edit.after->origin, name, *old, *now, is_lower, change);
     }
     return true;
@@ -176,8 +176,7 @@ class SettingJudge {
     if (const Part* part = parts_.defined_by(owner)) return part->name;
     // Such a file has a section for each component.
     const std::string& path = change.result.attribute();
-    if (owner.type == kValuesType && path.find('.') != std::string::npos)
-      return path.substr(0, path.rfind('.'));
+    if (owner.type == kValuesType && path.contains('.')) return path.substr(0, path.rfind('.'));
     const bool is_all = change.edits.size() > 1 || owner.label.ends_with("[0]");
     return is_all ? cloud::without_keys(owner.label) : owner.label;
   }

@@ -194,7 +194,7 @@ class PartJudge {
         return place.line() == line.line && place.file() == line.file;
       });
       Change* best = std::ranges::max(candidates.empty() ? here->second : candidates, {}, fit);
-      if (std::ranges::count(found, best) == 0) found.push_back(best);
+      if (!std::ranges::contains(found, best)) found.push_back(best);
     }
     return found;
   }
@@ -252,7 +252,7 @@ class PartJudge {
     if (own == edits_.end()) return;
     for (Change* change : own->second) {
       if (cloud::matches("*max*", change->edits.front().difference.field) &&
-          std::ranges::count(deciding, change) == 0)
+          !std::ranges::contains(deciding, change))
         deciding.push_back(change);
     }
   }

@@ -58,7 +58,7 @@ std::vector<v1::Hunk> parts_of(const v1::Hunk& hunk) {
   for (const std::string& old : hunk.added()) {
     const std::string key = key_in_line(old);
     if (!key.empty() && !hunk.removed().empty() &&
-        std::ranges::count(hunk.removed(), key, key_in_line) == 0)
+        !std::ranges::contains(hunk.removed(), key, key_in_line))
       add(0).add_added(old);
   }
   if (parts.size() == 2 && parts[0].SerializeAsString() == parts[1].SerializeAsString())
@@ -67,9 +67,7 @@ std::vector<v1::Hunk> parts_of(const v1::Hunk& hunk) {
 }
 
 bool has_private_name(const std::string& code, const Revision& revision) {
-  const auto is_within = [&](const std::string& name) {
-    return code.find(name) != std::string::npos;
-  };
+  const auto is_within = [&](const std::string& name) { return code.contains(name); };
   return std::ranges::any_of(revision.declarations, [&](const Declaration& one) {
     return std::ranges::any_of(one.private_names, is_within);
   });
@@ -90,7 +88,7 @@ std::optional<v1::Hunk> printable_hunk(const v1::Hunk& hunk, const Revision& bef
     for (const std::string& line : is_added ? hunk.added() : hunk.removed()) {
       const std::string code = code_in_line(line);
       if (code.empty() ||
-          std::ranges::count(is_added ? hunk.removed() : hunk.added(), code, code_in_line) > 0)
+          std::ranges::contains(is_added ? hunk.removed() : hunk.added(), code, code_in_line))
         continue;
       std::string rest = code;
       RE2::GlobalReplace(&rest, kSetting, "\\1");

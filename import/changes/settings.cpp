@@ -38,8 +38,7 @@ bool is_open(const Json& value) { return value.is_object() || is_unknown_value(v
 std::optional<Level> list_level(const Json& row, const Json& list) {
   // The zones of a DNS provider are domains.
   const auto is_domain = [](const Json& one) {
-    return one.is_structured() ||
-           (!is_unknown_value(one) && text(one).find('.') != std::string::npos);
+    return one.is_structured() || (!is_unknown_value(one) && text(one).contains('.'));
   };
   if (text(at(row, "count")) != "list" || std::ranges::any_of(list, is_domain)) return std::nullopt;
   return Level{static_cast<double>(list.size()), std::to_string(list.size())};
@@ -91,12 +90,10 @@ bool any_field(const Json& value, const std::string& field, const FieldTest& tes
   return false;
 }
 
-bool is_unknown_value(const Json& value) {
-  return text(value).find(kOpenBegin) != std::string::npos;
-}
+bool is_unknown_value(const Json& value) { return text(value).contains(kOpenBegin); }
 
 bool is_lookup(const Declaration& declaration) {
-  return declaration.key.find("data." + declaration.type + ".") != std::string::npos;
+  return declaration.key.contains("data." + declaration.type + ".");
 }
 
 bool is_released(const Declaration& old, const Revision& after) {

@@ -24,9 +24,9 @@ fs::path template_name(const std::string& file, const Declaration& templates) {
 // Whether the difference has this key, at its place or within its values.
 bool has_key(const Difference& difference, const std::string& key) {
   const auto is_within = [&](const Json* value) {
-    return value != nullptr && dumped(*value).find('"' + key + "\":") != std::string::npos;
+    return value != nullptr && dumped(*value).contains('"' + key + "\":");
   };
-  return std::ranges::count(difference.steps, key) > 0 || is_within(difference.before) ||
+  return std::ranges::contains(difference.steps, key) || is_within(difference.before) ||
          is_within(difference.after);
 }
 
@@ -78,7 +78,7 @@ bool is_value_rendered(const std::string& words, const std::vector<Edit>& edits)
   const bool is_plain = is_switch || cloud::is_digits(value);
   if (is_switch) value.clear();
   const auto has_it = [&](const Json* side) {
-    return side != nullptr && dumped(*side).find(value) != std::string::npos;
+    return side != nullptr && dumped(*side).contains(value);
   };
   const auto ends_in_it = [&](const Json& side) {
     return !is_switch && (":" + text(side)).ends_with(":" + value);

@@ -122,7 +122,7 @@ void add_unread(const std::string& name, const std::vector<std::string>& paths,
     for (const WordLines& lines : word_lines_of(*content)) {
       digest += digest_of_document(lines, is_yaml);
       if (one.type != kTemplatesType) continue;
-      const bool has_values = std::ranges::count(paths, file.string()) > 0;
+      const bool has_values = std::ranges::contains(paths, file.string());
       for (const WordLine& line : has_values ? with_sections(lines) : lines)
         one.text.emplace(line.words, Origin{.file = file.string(), .line = line.number});
     }

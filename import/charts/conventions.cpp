@@ -135,7 +135,7 @@ class ConventionalChart {
         name_ += (name_.empty() ? "" : "-") + first_text(values_, paths);
       return;
     }
-    const bool is_in_release = release.name.find(chart_) != std::string::npos;
+    const bool is_in_release = release.name.contains(chart_);
     name_ = is_in_release ? release.name : release.name + "-" + chart_;
   }
 

@@ -52,7 +52,7 @@ const Json* row_of(const Release& release) {
   for (const Json& row : at(chart_table(), "charts")) {
     const auto is_it = [&](const Json& name) { return text(name) == release.chart; };
     if (std::ranges::any_of(at(row, "names"), is_it) &&
-        release.address.find(text(at(row, "from"))) != std::string::npos) {
+        release.address.contains(text(at(row, "from")))) {
       return &row;
     }
   }

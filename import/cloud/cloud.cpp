@@ -91,7 +91,7 @@ void add_caveat(Topology& topology, const Node& node) {
   }
   // Terraform source asks the sharper question: it names the variable.
   const auto& asked = first.assumptions;
-  if (std::ranges::count(asked, assumption.topic, &Assumption::topic) == 0)
+  if (!std::ranges::contains(asked, assumption.topic, &Assumption::topic))
     topology.assume(std::move(assumption));
 }
 

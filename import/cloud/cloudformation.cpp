@@ -116,7 +116,7 @@ class TemplateReader {
   Resource described(const std::string& name, const std::string& type, const Json& properties,
                      const Stack& stack) {
     const Record& source = *stack.source;
-    const bool names_stack = field_name(name).find(field_name(stack.name)) != std::string::npos;
+    const bool names_stack = field_name(name).contains(field_name(stack.name));
     Resource resource{
         .origin = {source.file, source.line_of("Resources", name), name, "cloudformation/" + type},
         .type = terraform_type(type),

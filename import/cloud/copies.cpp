@@ -207,8 +207,7 @@ void drop_rehearsals(Topology& topology) {
   const auto is_named_by_server = [&](const Node& store) {
     const auto names_it = [&](Id part) {
       return std::ranges::any_of(topology.graph[part].links, [&](const Link& link) {
-        return link.evidence == Evidence::exact &&
-               std::ranges::count(store.members, link.other) > 0;
+        return link.evidence == Evidence::exact && std::ranges::contains(store.members, link.other);
       });
     };
     return store.kind.role() != Role::compute &&

@@ -188,7 +188,7 @@ void link_by_selectors(std::vector<Resource>& resources) {
       if (sides.empty()) return false;
       const auto values = target.values(by == "tags" ? by : by + "." + field_name(sides.front()));
       return (by != "tags" && sides.size() == 1) ? !values.empty()
-                                                 : std::ranges::count(values, sides.back()) > 0;
+                                                 : std::ranges::contains(values, sides.back());
     };
     for (Resource& resource : resources) {
       if (resource.type != from) continue;

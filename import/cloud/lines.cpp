@@ -80,8 +80,7 @@ Lines standby_lines(const ResourceGraph& graph, const Node& node) {
 
 void append_lines(Lines& lines, const Lines& more) {
   for (const Line& line : more) {
-    if (lines.size() < kMostFactLines && std::ranges::count(lines, line) == 0)
-      lines.push_back(line);
+    if (lines.size() < kMostFactLines && !std::ranges::contains(lines, line)) lines.push_back(line);
   }
 }
 
@@ -142,8 +141,7 @@ Lines default_lines(const Resource& resource, std::string_view setting) {
   line.value = value;
   line.is_default = true;
   // A dotted name is that of a setting in a nested block.
-  if (!value.empty() && name.find('.') == std::string::npos &&
-      resource.insertion.format != Slot::Format::none) {
+  if (!value.empty() && !name.contains('.') && resource.insertion.format != Slot::Format::none) {
     line.slot = resource.insertion;
     line.slot.keys.push_back(name);
   }

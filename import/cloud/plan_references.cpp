@@ -164,7 +164,7 @@ class PlanLinker {
     }
     Ids chosen;
     for (const Id id : all.ids) {
-      if (resources_[id].name.find(key) != std::string::npos) chosen.push_back(id);
+      if (resources_[id].name.contains(key)) chosen.push_back(id);
     }
     if (!chosen.empty()) all.ids = std::move(chosen);
     return all;

@@ -24,9 +24,7 @@ inline constexpr char kUnknownMark = '\x03';
 inline constexpr char kReferenceMark = '\x01';
 inline constexpr int kAnyBlock = -1;
 
-inline bool is_unknown(std::string_view value) {
-  return value.find(kUnknownMark) != std::string_view::npos;
-}
+inline bool is_unknown(std::string_view value) { return value.contains(kUnknownMark); }
 
 // One scalar of a resource. Its value may be secret: never print it.
 struct Attribute {

@@ -82,7 +82,7 @@ class Firewall {
     Ids groups = graph_.follow(node.parts, relation("security_groups")).ids;
     for (const Id part : node.parts) {
       for (const std::string_view tag : graph_[part].values("tags")) {
-        if (std::ranges::count(groups, tag_group(tag)) == 0) groups.push_back(tag_group(tag));
+        if (!std::ranges::contains(groups, tag_group(tag))) groups.push_back(tag_group(tag));
       }
     }
     return groups.empty() && !node.hosts.empty() ? groups_of(*node.hosts.front()) : groups;
@@ -142,7 +142,7 @@ class Firewall {
       return caller.kind.role() == Role::compute && (port == 0 || permit.ports.has(port));
     }
     const auto is_source = [&](const Node* node) {
-      return std::ranges::count(members_[source], node) > 0;
+      return std::ranges::contains(members_[source], node);
     };
     const auto holds_data = [](const Node* node) { return node->kind.role() == Role::store; };
     // A server in the group of a store is its client.

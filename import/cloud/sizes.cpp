@@ -99,7 +99,7 @@ Scaling scaling_of(const ResourceGraph& graph, Id member) {
     for (const std::string_view fields : {kind.get("count"), kind.get("least")})
       scaling.has_unknown_count |= std::ranges::any_of(source.values(fields), is_unknown);
     scaling.has_open_count |=
-        std::ranges::count(source.assumptions, v1::TOPIC_REPLICAS, &Assumption::topic) > 0;
+        std::ranges::contains(source.assumptions, v1::TOPIC_REPLICAS, &Assumption::topic);
   }
   if (!scaling.desired && !scaling.has_unknown_count) {
     scaling.default_count = documented_defaults(graph[member], kind["count_default"]);

@@ -73,7 +73,7 @@ bool is_burn_address(std::string_view address) {
 }
 
 bool is_system_address(std::string_view address) {
-  return address.find("00000000000000000000") != std::string_view::npos;
+  return address.contains("00000000000000000000");
 }
 
 std::string without_alias(const std::string& address) {

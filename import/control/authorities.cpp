@@ -88,7 +88,7 @@ PartyId Authorities::of_plain_address(const Account& account) {
     return unknown("this address belongs to a contract on another chain", kAskForMembers);
   // Only a direct call can come from an alias. The owners of a Safe sign.
   const Contract* caller = path_.empty() ? nullptr : discoveries_.find(path_.back());
-  const bool is_signer = caller != nullptr && std::ranges::count(caller->signers, account) > 0;
+  const bool is_signer = caller != nullptr && std::ranges::contains(caller->signers, account);
   if (!is_signer && discoveries_.possible_aliases.contains(account)) {
     return unknown(
         fmt::format("it is a key, or the alias of {} on the parent chain", without_alias(address)),
@@ -130,7 +130,7 @@ std::optional<PartyId> Authorities::of_multisig(const Contract& contract) {
     ways.push_back(of_module(contract, signers, module));
   if (contract.modules.empty()) {
     for (const Grant& grant : contract.granted("act")) {
-      if (std::ranges::count(contract.signers, grant.holder) == 0)
+      if (!std::ranges::contains(contract.signers, grant.holder))
         ways.push_back(of_grant(contract, grant, grant.delay_s));
     }
   }
@@ -167,11 +167,10 @@ std::optional<PartyId> Authorities::of_timelock(const Contract& contract) {
         });
     const PartyIds proposers = controllers(contract.possible_members("PROPOSER_ROLE"));
     const PartyIds finishers = controllers(executors);
-    const bool proposers_suffice =
-        is_open || !contract.roles.contains("EXECUTOR_ROLE") ||
-        std::ranges::all_of(proposers, [&](PartyId one) {
-          return one == kNobody || std::ranges::count(finishers, one) > 0;
-        });
+    const bool proposers_suffice = is_open || !contract.roles.contains("EXECUTOR_ROLE") ||
+                                   std::ranges::all_of(proposers, [&](PartyId one) {
+                                     return one == kNobody || std::ranges::contains(finishers, one);
+                                   });
     ways = proposers_suffice
                ? proposers
                : PartyIds{graph_.all_of(identity_of(contract.account), label_of(contract, "roles"),
@@ -243,7 +242,7 @@ PartyIds Authorities::upgraders(const Contract& contract) {
     }
   }
   for (const Account& admin : admins) {
-    if (std::ranges::count(grants, admin, &Grant::holder) == 0) grants.push_back({admin});
+    if (!std::ranges::contains(grants, admin, &Grant::holder)) grants.push_back({admin});
   }
   if (grants.empty()) {
     const std::vector<Account> owners = contract.accounts({"owner"});

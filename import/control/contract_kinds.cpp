@@ -17,7 +17,7 @@ bool has_function(const Contract& contract, const RE2& pattern) {
 bool name_has(const std::string& name, words::WordList wanted) {
   const std::string dashed = "-" + dashed_name(name) + "-";
   return std::ranges::any_of(wanted, [&](std::string_view word) {
-    return dashed.find("-" + std::string(word) + "-") != std::string::npos;
+    return dashed.contains("-" + std::string(word) + "-");
   });
 }
 
@@ -130,7 +130,7 @@ std::vector<Account> pausers_through(const Contract& module, const Account& targ
   for (const Json& role : module_roles(module)) {
     const std::string& chain = module.account.chain;
     if (!only_pauses(role) ||
-        std::ranges::count(accounts_in_keys(at(role, "targets"), chain), target) == 0)
+        !std::ranges::contains(accounts_in_keys(at(role, "targets"), chain), target))
       continue;
     for (const Account& member : accounts_in_keys(at(role, "members"), chain))
       pausers.push_back(member);

@@ -148,8 +148,8 @@ class DiscoveryReader {
     constexpr std::string_view kStart = "function ";
     for (const Json& line : list_at(at(document_, "abis"), address)) {
       const std::string declaration = text(line);
-      if (!declaration.starts_with(kStart) || declaration.find(") view") != std::string::npos ||
-          declaration.find(") pure") != std::string::npos)
+      if (!declaration.starts_with(kStart) || declaration.contains(") view") ||
+          declaration.contains(") pure"))
         continue;
       contract.functions.insert(
           declaration.substr(kStart.size(), declaration.find('(') - kStart.size()));
@@ -260,7 +260,7 @@ const Contract* Discoveries::find(const Account& account) const {
 Status Discoveries::add(const Record& record) { return DiscoveryReader(record, *this).read(); }
 
 bool has_discovery_keys(std::string_view head) {
-  const auto has = [&](std::string_view part) { return head.find(part) != std::string_view::npos; };
+  const auto has = [&](std::string_view part) { return head.contains(part); };
   return (has("\"entries\"") || has("\"contracts\"")) &&
          (has("\"configHash\"") || has("\"proxyType\"") || has("\"upgradeability\""));
 }

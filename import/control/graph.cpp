@@ -76,7 +76,7 @@ PartyId Graph::any_of(const std::string& identity, const Label& label, const Par
 }
 
 PartyId Graph::all_of(const std::string& identity, const Label& label, const PartyIds& members) {
-  if (std::ranges::count(members, kNobody) > 0) return kNobody;
+  if (std::ranges::contains(members, kNobody)) return kNobody;
   PartyIds needed = distinct(members);
   std::erase(needed, kAnyone);
   return needed.size() == 1 ? needed.front() : quorum(identity, label, needed.size(), needed);
@@ -113,7 +113,7 @@ void Graph::set_cancellers(PartyId timelock, const PartyIds& cancellers) {
 
 void Graph::add_doubt(PartyId party, Doubt doubt) {
   std::vector<Doubt>& doubts = parties_[party].doubts;
-  if (std::ranges::count(doubts, doubt) == 0) doubts.push_back(std::move(doubt));
+  if (!std::ranges::contains(doubts, doubt)) doubts.push_back(std::move(doubt));
 }
 
 }  // namespace chokepoint::import::control

@@ -86,7 +86,7 @@ class VaultReader {
         const PartyId users = graph_.unknown(
             label.origin.resource + "users", label, "the module " + module->title() + " can pause",
             "Who can use this module? Give <self> `members` and a `quorum`.");
-        if (std::ranges::count(paused_by, users) == 0) paused_by.push_back(users);
+        if (!std::ranges::contains(paused_by, users)) paused_by.push_back(users);
       }
     }
   }

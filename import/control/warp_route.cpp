@@ -199,7 +199,7 @@ class RouteReader {
   PartyId or_owner(const Json& module, PartyIds ways) {
     if (module.contains("owner")) {
       const PartyId party = owner(at(module, "owner"));
-      if (std::ranges::count(powers_.controlled_by, party) == 0) ways.push_back(party);
+      if (!std::ranges::contains(powers_.controlled_by, party)) ways.push_back(party);
     }
     return graph_.any_of(route_.file, label(origin_ + "-to-" + chain_ + "-routing"), ways);
   }

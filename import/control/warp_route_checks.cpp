@@ -90,7 +90,7 @@ bool has_route_keys(std::string_view head) {
   static const RE2 kSetting(
       R"((owner|mailbox|interchainSecurityModule)["']?\s*:\s*(["']?0x|\n|\r|\{))");
   const re2::StringPiece start(head.data(), head.size());
-  return head.find("0x") != std::string_view::npos && RE2::PartialMatch(start, kType) &&
+  return head.contains("0x") && RE2::PartialMatch(start, kType) &&
          RE2::PartialMatch(start, kSetting);
 }
 

@@ -20,9 +20,8 @@ bool mentions(std::string_view text, std::initializer_list<std::string_view> beg
   for (const unsigned char c : text)
     words += std::isalnum(c) != 0 ? static_cast<char>(std::tolower(c)) : ' ';
   words += ' ';
-  return std::ranges::any_of(beginnings, [&](std::string_view one) {
-    return words.find(" " + std::string(one)) != std::string::npos;
-  });
+  return std::ranges::any_of(
+      beginnings, [&](std::string_view one) { return words.contains(" " + std::string(one)); });
 }
 
 bool is_fallback_arrow(const Arrow& arrow) {

@@ -29,7 +29,7 @@ std::string leading_word(const std::string& line) {
 // What ends the comment, note or style that begins on this line; empty if none does.
 std::string block_end(const std::string& line) {
   const std::string word = leading_word(line);
-  if (line.starts_with("/'")) return line.find("'/") == std::string::npos ? "'/" : "";
+  if (line.starts_with("/'")) return !line.contains("'/") ? "'/" : "";
   if (word == "note" && line.find_first_of(":\"") == std::string::npos) return "endnote";
   if (word == "legend" || line == "title" || line == "header" || line == "footer")
     return "end" + word;
@@ -98,7 +98,7 @@ std::vector<std::string> macro_arguments(std::string_view text) {
 }
 
 Drawing::Role role_of_macro(const std::string& macro) {
-  const auto has = [&](const char* part) { return macro.find(part) != std::string::npos; };
+  const auto has = [&](const char* part) { return macro.contains(part); };
   if (macro.starts_with("Person") || macro == "User" || macro == "Users")
     return Drawing::Role::person;
   if (has("Queue")) return Drawing::Role::queue;
@@ -224,7 +224,7 @@ class PlantUmlReader {
     } else if (macro == "Rel" || macro.starts_with("Rel_") || macro.starts_with("RelIndex") ||
                macro.starts_with("BiRel")) {
       has_relations_ = true;
-      if (macro.find("_Back") != std::string::npos) std::swap(arguments[0], arguments[1]);
+      if (macro.contains("_Back")) std::swap(arguments[0], arguments[1]);
       if (!arguments[0].empty() && !arguments[1].empty())
         drawing_.connect({arguments[0]}, {arguments[1]}, arguments[2] + " " + arguments[3]);
     } else if (!is_style_macro(macro) && !arguments[1].empty()) {
@@ -275,15 +275,14 @@ class PlantUmlReader {
     } else if (is_quoted && (rest.starts_with('[') || !leading_word(rest).empty())) {
       to = take_element(rest);
     }
-    if (to.empty() || connector.find("hidden") != std::string::npos) return true;
+    if (to.empty() || connector.contains("hidden")) return true;
     from = id_of(from, is_actor ? Drawing::Role::person : Drawing::Role::plain);
     to = id_of(to, Drawing::Role::plain);
     // A line without a head joins an interface to the component that provides it.
     const bool has_head = connector.find_first_of(">(") != std::string::npos;
     // Beside the relations of C4, "a -left- b" only arranges the boxes.
     if (has_relations_ && !has_head && !connector.starts_with('<') && rest.empty() &&
-        std::ranges::any_of(connector, is_word_character) &&
-        connector.find('[') == std::string::npos) {
+        std::ranges::any_of(connector, is_word_character) && !connector.contains('[')) {
       return true;
     }
     if (!has_head && (connector.starts_with('<') || interfaces_.contains(to))) std::swap(from, to);

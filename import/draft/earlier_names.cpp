@@ -74,7 +74,7 @@ void keep_names_of_moved(Facts& facts, const Renames& moved) {
   for (const auto& [name, old_name] : moved) {
     for (Assumption& assumption : facts.assumptions) {
       const auto is_about_it = [&key = name](const std::string& subject) {
-        return ("/" + subject + "/").find("/" + key + "/") != std::string::npos;
+        return ("/" + subject + "/").contains("/" + key + "/");
       };
       if (std::ranges::none_of(assumption.about, is_about_it)) continue;
       rename_in_prose(assumption.text, name, old_name);

@@ -132,7 +132,7 @@ class Leftovers {
 
   static bool mentions_name(const DraftLine& line, const std::string& name) {
     return std::ranges::any_of(line.mentions, [&](const std::string& mention) {
-      return ("/" + mention + "/").find("/" + name + "/") != std::string::npos;
+      return ("/" + mention + "/").contains("/" + name + "/");
     });
   }
 
@@ -218,7 +218,7 @@ class Leftovers {
     for (const auto& [path, line] : lines_) {
       if (path.size() != 2 || path[0] != "places" || !is_outdated(path)) continue;
       const std::string& place = path[1];
-      const std::string region = place.find('/') == std::string::npos ? place : parent_place(place);
+      const std::string region = !place.contains('/') ? place : parent_place(place);
       const auto is_in_region = [&](const std::string& one) { return places_overlap(one, region); };
       if (std::ranges::any_of(used[false], is_in_region)) continue;
       if (!used[false].empty() && std::ranges::none_of(used[true], is_in_region)) continue;

@@ -57,8 +57,8 @@ bool is_in_unread_module(const Origin& origin, const Draft& draft) {
   const std::string& address = origin.resource;
   if (!address.starts_with("module.")) return false;
   const std::string call = address.substr(0, address.find_first_of(".[", sizeof("module")));
-  return std::ranges::any_of(
-      draft.unread, [&](const std::string& text) { return text.find(call) != std::string::npos; });
+  return std::ranges::any_of(draft.unread,
+                             [&](const std::string& text) { return text.contains(call); });
 }
 
 }  // namespace

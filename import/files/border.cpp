@@ -93,7 +93,7 @@ bool is_inside(const fs::path& path) {
   return std::ranges::any_of(g_border->roots_, [&](const fs::path& root) {
     if (!is_below(real, root)) return false;
     const std::string rest = "/" + real.native().substr(root.native().size()) + "/";
-    return rest.find("/.git/") == std::string::npos;
+    return !rest.contains("/.git/");
   });
 }
 
@@ -225,7 +225,7 @@ bool git_configuration_has(const fs::path& checkout, const std::string& text) {
   constexpr std::size_t kConfigurationBytes = std::size_t{1} << 20U;
   const Border git({checkout / ".git"});
   const Result<std::string> content = read_bytes(checkout / ".git/config", kConfigurationBytes);
-  return content && content->find(text) != std::string::npos;
+  return content && content->contains(text);
 }
 
 }  // namespace chokepoint::import

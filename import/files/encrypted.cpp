@@ -26,7 +26,7 @@ bool is_locked_file(const std::filesystem::path& file) { return is_locked(bytes_
 
 bool is_encrypted(const std::filesystem::path& file) {
   const std::string content = bytes_or_nothing(file);
-  return is_locked(content) || content.find("ENC[AES256_GCM,") != std::string::npos;
+  return is_locked(content) || content.contains("ENC[AES256_GCM,");
 }
 
 Error with_encryption_as_cause(Error error) {

@@ -115,8 +115,7 @@ bool has_file_name(const std::filesystem::path& path, std::string_view names) {
 
 bool has_signature(std::string_view head, std::string_view signatures) {
   return any_alternative(signatures, [&](std::string_view one) {
-    return one.starts_with('^') ? head.starts_with(one.substr(1))
-                                : head.find(one) != std::string_view::npos;
+    return one.starts_with('^') ? head.starts_with(one.substr(1)) : head.contains(one);
   });
 }
 
@@ -186,7 +185,7 @@ bool is_kustomization(const std::filesystem::path& path) {
 
 bool has_importable_keys(std::string_view head) {
   // UTF-16 without a byte order mark is not read, but must not pass for an unrelated file.
-  if (head.find('\0') != std::string_view::npos) {
+  if (head.contains('\0')) {
     std::string without_zeros(head);
     std::erase(without_zeros, '\0');
     return has_importable_keys(without_zeros);

@@ -23,7 +23,7 @@ struct Verb {
   std::size_t argument = 0;  // from 1; 0: the next one
   char letter = 0;
 
-  bool has(char flag) const { return flags.find(flag) != std::string::npos; }
+  bool has(char flag) const { return flags.contains(flag); }
 };
 
 Verb take_verb(std::string_view& rest) {
@@ -53,7 +53,7 @@ Verb take_verb(std::string_view& rest) {
 }
 
 std::string digits_of(const Verb& verb, const Value& value) {
-  if (std::string_view("bdoxX").find(verb.letter) != std::string_view::npos) {
+  if (std::string_view("bdoxX").contains(verb.letter)) {
     return fmt::format(
         fmt::runtime(fmt::format("{{:0{}{}}}", std::max<std::size_t>(verb.precision.value_or(1), 1),
                                  verb.letter)),

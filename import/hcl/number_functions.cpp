@@ -55,7 +55,7 @@ class Network {
  public:
   explicit Network(const std::string& text) {
     const std::size_t slash = text.find('/');
-    bits_ = text.find(':') == std::string::npos ? 32 : 128;
+    bits_ = !text.contains(':') ? 32 : 128;
     const char* end = text.data() + text.size();
     if (slash == std::string::npos ||
         inet_pton(family(), text.substr(0, slash).c_str(), bytes_.data()) != 1 ||

@@ -31,7 +31,7 @@ void for_each_property(Expression& json, const Take& take) {
 void interpret_strings(Expression& json, bool are_templates) {
   for (Expression& operand : json.operands) interpret_strings(operand, are_templates);
   const std::string text = json.value.text();
-  if (text.empty() || (are_templates && text.find('{') == std::string::npos)) return;
+  if (text.empty() || (are_templates && !text.contains('{'))) return;
   Parser parser(text, json.where);
   json = are_templates ? parser.whole_template() : parser.whole_expression();
 }

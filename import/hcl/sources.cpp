@@ -114,7 +114,7 @@ const Source* Sources::both(const Source* first, const Source* second) {
   if (second == nullptr) return first;
   std::vector<const Source*> parts = parts_of(first);
   for (const Source* part : parts_of(second)) {
-    if (std::ranges::count(parts, part) == 0) parts.push_back(part);
+    if (!std::ranges::contains(parts, part)) parts.push_back(part);
   }
   // An omitted setting without a known default says least.
   std::ranges::stable_partition(

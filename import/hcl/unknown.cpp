@@ -182,7 +182,7 @@ Value derived(std::string_view operation, std::span<const Value> inputs,
 }
 
 bool has_cause(const Value& value) {
-  return std::ranges::count(marks_in(value.text()), Mark::Kind::cause, &Mark::kind) > 0;
+  return std::ranges::contains(marks_in(value.text()), Mark::Kind::cause, &Mark::kind);
 }
 
 Value causes_of(const Value& unknown) {

@@ -254,7 +254,7 @@ Lines rule_lines(const kubernetes::Object& object, const Json& part,
 void add_lines(Lines& lines, const Lines& more) {
   constexpr std::size_t kMaxLines = 3;
   for (const Line& line : more) {
-    if (lines.size() < kMaxLines && std::ranges::count(lines, line) == 0) lines.push_back(line);
+    if (lines.size() < kMaxLines && !std::ranges::contains(lines, line)) lines.push_back(line);
   }
 }
 

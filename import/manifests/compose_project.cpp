@@ -211,7 +211,7 @@ class ProjectLoader {
       for (const Json& path : entry.is_object() ? at(entry, "path") : entry) {
         const Record* included = open(record, text(path));
         if (included == nullptr) {
-          const bool is_remote = text(path).find(':') != std::string::npos;
+          const bool is_remote = text(path).contains(':');
           project_.missing[is_remote ? text(path) : Path(text(path)).lexically_normal().string()] =
               origin_of_includes(record);
           continue;

@@ -41,7 +41,7 @@ bool is_build_variant(const std::string& image) {
 const Product& product_by_evidence(const Container& container) {
   const std::string repository = repository_of(container.image);
   const Product& image = product_leading(base_name(repository));
-  if (image.protocol == "redis" && container.command.find('\n') == std::string::npos &&
+  if (image.protocol == "redis" && !container.command.contains('\n') &&
       words::has_word(container.command + " " + container.name, {"sentinel"})) {
     return product_named("sentinel");
   }

@@ -118,7 +118,7 @@ std::vector<Setting> ForwardAuth::settings_of(const ComposeService& service) con
     const std::string key = boost::to_lower_copy(label.key());
     const std::string value = text(label.value());
     if (key.starts_with("caddy") && key.ends_with(".forward_auth"))
-      addresses.insert(value.find("://") == std::string::npos ? "http://" + value : value);
+      addresses.insert(!value.contains("://") ? "http://" + value : value);
     if (!key.starts_with("traefik.http.routers.")) continue;
     if (key.ends_with(".middlewares")) add_middleware_names(value, names);
     if (key.ends_with(".rule")) names.insert(names.end(), for_all_.begin(), for_all_.end());

@@ -183,7 +183,7 @@ class ClusterReader {
       const Object* service = objects_.find("Service", name, object.space);
       const bool is_free =
           service == nullptr ||
-          (unit.row != nullptr && std::ranges::count(units_.unbacked_services(), service) > 0);
+          (unit.row != nullptr && std::ranges::contains(units_.unbacked_services(), service));
       if (!name.empty() && is_free) network.services.insert(name);
     }
     // Objects without a namespace may be applied to one that the files create.

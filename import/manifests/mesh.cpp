@@ -97,8 +97,7 @@ struct CallPolicy {
 };
 
 bool names_errors(const std::string& conditions) {
-  return conditions.find("5xx") != std::string::npos ||
-         words::has_word(conditions, {"500", "internal"});
+  return conditions.contains("5xx") || words::has_word(conditions, {"500", "internal"});
 }
 
 CallPolicy istio_policy(const Json& route) {

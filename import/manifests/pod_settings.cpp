@@ -132,7 +132,7 @@ class PodReader {
   // A text is as secret as the variables in it.
   Setting literal(const std::string& value) const {
     const bool uses_secret = std::ranges::any_of(
-        secrets_, [&](const std::string& name) { return value.find(name) != std::string::npos; });
+        secrets_, [&](const std::string& name) { return value.contains(name); });
     return {.value = expanded(value), .is_secret = uses_secret};
   }
 

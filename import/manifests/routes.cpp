@@ -108,7 +108,7 @@ class RouteReader {
 
   std::string backend_of(const Json& backend, const Object& route) {
     std::string host = text(backend.is_object() ? at(backend, "name") : backend);
-    if (host.empty() || host.find('@') != std::string::npos ||
+    if (host.empty() || host.contains('@') ||
         text(at(backend, {"port", "name"})) == "use-annotation") {
       return {};  // built into the controller
     }
@@ -184,9 +184,8 @@ class RouteReader {
     std::tuple<bool, bool, std::string> best;
     for (const auto& [unit, product] : controllers_) {
       const std::string command = unit->described().command + " ";
-      const bool names_it = command.find("class=" + name + " ") != std::string::npos;
-      const bool fits =
-          described.empty() ? product != "contour" : described.find(product) != std::string::npos;
+      const bool names_it = command.contains("class=" + name + " ");
+      const bool fits = described.empty() ? product != "contour" : described.contains(product);
       const bool is_open = facts_.journeys.contains("use-" + unit->component);
       if (names_it || fits) best = std::max(best, std::tuple(names_it, is_open, unit->component));
     }

@@ -78,8 +78,7 @@ void add_node_rules(const Unit& unit, PodSet& set) {
   const Json& pod = *unit.workload.pod;
   const auto add_lines_of = [&](const Json& rule) {
     const std::string written = rule.dump(-1, ' ', false, Json::error_handler_t::replace);
-    if (written.find("/zone\"") != std::string::npos ||
-        written.find(kHostLabel) != std::string::npos)
+    if (written.contains("/zone\"") || written.contains(kHostLabel))
       add_zone_lines(rule_lines(unit.object(), rule, {}, "limits the nodes of its pods"), set);
   };
   for (const Json* rules : {&pod, &at(pod, "affinity")}) {

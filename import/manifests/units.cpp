@@ -130,7 +130,7 @@ Container Unit::described(const Json* other) const {
 
 Units::Units(const kubernetes::Objects& objects) : objects_(objects), workloads_(objects) {
   for (const Object* object : objects.all()) {
-    if (object->group.find('.') != std::string::npos) add_operated(*object);
+    if (object->group.contains('.')) add_operated(*object);
   }
   // The later row is the more specific one: a pooler has the label of its database too.
   std::set<const Object*> claimed;

@@ -77,7 +77,7 @@ bool is_tcp(const std::string& metric, const Json& labels) {
 bool counts_requests(const std::string& metric, const Json& labels) {
   if (is_tcp(metric, labels) || words::has_word(metric, {"failed"})) return false;
   if (!at(labels, "le").is_null()) return text(at(labels, "le")) == "+Inf";
-  return metric.find("_count") != std::string::npos ||
+  return metric.contains("_count") ||
          !words::has_word(metric, {"bytes", "seconds", "milliseconds", "ms"});
 }
 

@@ -99,7 +99,7 @@ class ClueFollower {
       const std::string& other = facts_.components.at(store).network.scope;
       if (!fits(clue, store)) continue;
       const bool is_named = clue.origin.starts_with(store);
-      const bool is_own = key_of(store).find(key_of(clue.caller)) != std::string::npos;
+      const bool is_own = key_of(store).contains(key_of(clue.caller));
       if (is_named || is_own || scope == other || scope.empty() || other.empty()) {
         by_score[is_named ? 2 : is_own ? 1 : 0].insert(store);
       }

@@ -31,7 +31,7 @@ struct ServerList {
 std::map<std::string, ServerList> server_lists(const Facts& facts, const Resolver& resolver,
                                                const Component& client, const Setting& setting) {
   std::map<std::string, ServerList> lists;
-  const bool is_variable = !setting.name.empty() && setting.value.find('\n') == std::string::npos;
+  const bool is_variable = !setting.name.empty() && !setting.value.contains('\n');
   for (const HostReference& address : find_hosts(setting)) {
     const std::string callee = callee_at_host(facts, resolver, client, address.host);
     if (!is_memcached(facts, callee)) continue;

@@ -71,9 +71,7 @@ bool denies_host(const Facts& facts, const ListedCall& listed) {
          caller->second.omitted.contains(kDeniedCallLine + plain_name(listed.callee));
 }
 
-bool is_drawn_only(const Component& component) {
-  return component.origin.type.find('/') == std::string::npos;
-}
+bool is_drawn_only(const Component& component) { return !component.origin.type.contains('/'); }
 
 // Requests of users take this way, or it is a way to the network or to a service of the cluster.
 bool is_route(const Facts& facts, const Component& caller, const std::string& callee) {

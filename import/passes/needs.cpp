@@ -78,7 +78,7 @@ bool names_state(const std::string& text) {
 bool keeps_data(const Component& cache) {
   return cache.runtime.is_persistent ||
          std::ranges::any_of(cache.network.settings, [](const Setting& setting) {
-           return setting.value.find("appendonly yes") != std::string::npos;
+           return setting.value.contains("appendonly yes");
          });
 }
 

@@ -36,7 +36,7 @@ std::string take_nginx_word(std::string_view& text) {
   const std::string_view ends = is_quoted ? text.substr(0, 1) : " \t\r\n;{";
   const std::size_t begin = is_quoted ? 1 : 0;
   std::size_t end = begin;
-  while (end < text.size() && ends.find(text[end]) == std::string_view::npos)
+  while (end < text.size() && !ends.contains(text[end]))
     end += text[end] == '\\' || text.substr(end, 2) == "${" ? 2 : 1;
   std::string word(text.substr(begin, end - begin));
   text.remove_prefix(std::min(end + begin, text.size()));
@@ -163,7 +163,7 @@ class NginxConfig {
     NginxPass pass;
     if (const auto upstream = upstreams_.find(target); upstream != upstreams_.end()) {
       for (const Directive& line : upstream->second->directives) {
-        if (line.front() == "server" && line.size() > 1 && std::ranges::count(line, "down") == 0)
+        if (line.front() == "server" && line.size() > 1 && !std::ranges::contains(line, "down"))
           pass.servers.push_back(upstream_server(line));
       }
       pass.has_least_conn = upstream->second->find("least_conn") != nullptr;
@@ -176,7 +176,7 @@ class NginxConfig {
     pass.connect_timeout = nginx_seconds(value("_connect_timeout"));
     const Directive* conditions = inherited(block, module + "_next_upstream");
     const auto names = [&](const char* condition) {
-      return conditions != nullptr && std::ranges::count(*conditions, condition) > 0;
+      return conditions != nullptr && std::ranges::contains(*conditions, condition);
     };
     const int servers = static_cast<int>(pass.servers.size());
     const int tries = nginx_count(value("_next_upstream_tries")).value_or(0);
@@ -194,9 +194,7 @@ class NginxConfig {
 }  // namespace
 
 std::vector<NginxPass> nginx_passes(const std::vector<Setting>& settings) {
-  const auto has_pass = [](const Setting& one) {
-    return one.value.find("_pass") != std::string::npos;
-  };
+  const auto has_pass = [](const Setting& one) { return one.value.contains("_pass"); };
   if (std::ranges::none_of(settings, has_pass)) return {};
   NginxConfig config;
   for (const Setting& setting : settings) config.add_file(setting.value);

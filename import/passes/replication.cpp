@@ -47,11 +47,10 @@ void refine_replication(Facts& facts, const std::string& name, const NameSet& ca
   Component& store = facts.components.at(name);
   Replication& replication = store.runtime.replication;
   for (const Setting& setting : store.network.settings) {
-    if (words::has_word(setting.name, {"galera", "wsrep"}) ||
-        setting.value.find("gcomm://") != std::string::npos) {
+    if (words::has_word(setting.name, {"galera", "wsrep"}) || setting.value.contains("gcomm://")) {
       replication = Replication::quorum;
     } else if (words::has_word(setting.name, {"patroni", "repmgr"}) ||
-               setting.value.find("cluster-enabled yes") != std::string::npos) {
+               setting.value.contains("cluster-enabled yes")) {
       replication = Replication::failover;
     }
   }

@@ -35,7 +35,7 @@ Lines lines_with(const std::string& host, const Setting& setting) {
   std::istringstream text(setting.value);
   std::uint32_t number = setting.text_line;
   for (std::string line; std::getline(text, line) && found.size() < 2; ++number) {
-    if (line.find(host) != std::string::npos && RE2::PartialMatch(line, word))
+    if (line.contains(host) && RE2::PartialMatch(line, word))
       found.push_back({.file = setting.lines.front().file, .line = number});
   }
   return found.size() == 1 ? found : setting.lines;
@@ -222,7 +222,7 @@ class AddressLinker {
   // None for a host without a domain, because its name may be that of any component.
   std::vector<const ListedCall*> listed_calls_to(const std::string& host) const {
     std::vector<const ListedCall*> calls;
-    if (host.find('.') == std::string::npos) return calls;
+    if (!host.contains('.')) return calls;
     const auto [first, last] = listed_.equal_range(plain_name(host));
     for (auto one = first; one != last; ++one) calls.push_back(one->second);
     return calls;
@@ -360,10 +360,9 @@ class AddressLinker {
   // For a setting that leads somewhere, although its value shows no host.
   void add_clue(const Setting& setting, const std::vector<HostReference>& addresses) {
     const std::string& value = setting.value;
-    const bool is_unknown = value.empty() ? !setting.origin.empty()
-                                          : value.find("${") != std::string::npos ||
-                                                is_placeholder_host(value) ||
-                                                value.find("{{") != std::string::npos;
+    const bool is_unknown =
+        value.empty() ? !setting.origin.empty()
+                      : value.contains("${") || is_placeholder_host(value) || value.contains("{{");
     const bool has_host = std::ranges::any_of(addresses, &HostReference::is_certain);
     const bool may_have_host = is_address_name(setting.name) || setting.name.ends_with("_CONFIG");
     if (!is_unknown || has_host || value.starts_with('/') || !may_have_host) return;

@@ -117,11 +117,11 @@ std::string Resolver::find_from(const Component& caller, std::string_view host) 
 
 std::string Resolver::find_namesake(std::string_view host) const {
   std::string name = canonical_host(host);
-  if (name.find('.') != std::string::npos && !is_ip_address(name) && is_private_host(name)) {
+  if (name.contains('.') && !is_ip_address(name) && is_private_host(name)) {
     if (std::string found = find_in_cluster(name, {}, true); !found.empty()) return found;
   }
-  if (name.find(".svc") != std::string::npos) name.resize(name.find('.'));
-  if (name.find('-') == std::string::npos) return {};
+  if (name.contains(".svc")) name.resize(name.find('.'));
+  if (!name.contains('-')) return {};
   std::set<std::string> namesakes;
   for (const auto& [service, by_scope] : services_) {
     if (service != name && !service.ends_with("-" + name)) continue;

@@ -77,7 +77,7 @@ std::string quoted_for_git(const std::string& path) {
     escaped +=
         byte < ' ' || c == '"' || c == '\\' ? fmt::format("\\{:03o}", byte) : std::string(1, c);
   }
-  return escaped == path && path.find(' ') == std::string::npos ? path : "\"" + escaped + "\"";
+  return escaped == path && !path.contains(' ') ? path : "\"" + escaped + "\"";
 }
 
 std::string diff_line(char mark, std::string_view line) {

@@ -39,7 +39,7 @@ Lines editable_lines(const Component& component) {
   const auto add = [&](const Lines& more) {
     for (const Line& line : more) {
       if (line.slot.format != Slot::Format::none && !other_values(line.value).empty() &&
-          std::ranges::count(lines, line.slot, &Line::slot) == 0)
+          !std::ranges::contains(lines, line.slot, &Line::slot))
         lines.push_back(line);
     }
   };

@@ -170,7 +170,7 @@ std::optional<std::vector<Json>> generate_applications(Tree& tree, const Record&
     for (const Parameters& parameters : *sets) {
       applications.push_back(filled(at(set.value, {"spec", "template"}), parameters));
       const Json& source = at(applications.back(), {"spec", "source"});
-      if (text(at(source, "path")).find("{{") != std::string::npos) return std::nullopt;
+      if (text(at(source, "path")).contains("{{")) return std::nullopt;
     }
   }
   return applications;

@@ -65,15 +65,13 @@ constexpr auto kHelpers = std::to_array<std::pair<const char*, const char*>>({
     {"apiVersion", "v1"},
 });
 
-bool is_template(const Path& copy) {
-  return copy.string().find("/templates/") != std::string::npos;
-}
+bool is_template(const Path& copy) { return copy.string().contains("/templates/"); }
 
 // These make no object that runs, and often fail.
 bool is_left_out(const Path& copy) {
   // A schema changes no object, and may refer to the network.
   return copy.filename() == "values.schema.json" || copy.filename() == "NOTES.txt" ||
-         (copy.string().find("/templates/tests/") != std::string::npos && is_yaml(copy));
+         (copy.string().contains("/templates/tests/") && is_yaml(copy));
 }
 
 // A placeholder for each text that only `test` has. Switches and numbers would change the design.
@@ -129,8 +127,8 @@ Result<std::string> ChartCopy::render(const Path& tool, const std::string& relea
     if (!first) first = error;
     if (repairs == kMaxChartRepairs || output.error().code == Code::timed_out) return *first;
     const std::string& errors = sandbox.errors();
-    if (errors.find("no template") != std::string::npos && define_missing_helpers()) continue;
-    if ((errors.find("execution error") != std::string::npos &&
+    if (errors.contains("no template") && define_missing_helpers()) continue;
+    if ((errors.contains("execution error") &&
          (relax_checks(errors, false) || relax_checks(errors, true))) ||
         add_section(errors) || borrow_test_values()) {
       if (!lack_of_values_) lack_of_values_ = std::move(error);
@@ -184,7 +182,7 @@ bool ChartCopy::define_missing_helpers() {
   }
   std::string& helpers = rewritten_[kHelperFile];
   for (const std::string& name : used) {
-    if (defined.contains(name) || name.find('/') != std::string::npos) continue;
+    if (defined.contains(name) || name.contains('/')) continue;
     const auto* const known = std::ranges::find_if(kHelpers, [&](const auto& one) {
       return RE2::PartialMatch(name, fmt::format("(?:{})$", one.first));
     });
@@ -214,7 +212,7 @@ bool ChartCopy::relax_checks(const std::string& errors, bool all) {
     re2::StringPiece rest(written);
     for (std::string check, message, value;
          RE2::FindAndConsume(&rest, kCheck, &check, &message, &value);) {
-      if (value.empty() && errors.find(message) == std::string::npos) continue;
+      if (value.empty() && !errors.contains(message)) continue;
       const std::size_t start = content.find(check);
       if (start == std::string::npos) continue;
       content.replace(start, check.size(), R"(default "$UNSET")");

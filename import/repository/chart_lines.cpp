@@ -35,9 +35,9 @@ bool is_count_value(const Steps& path, const Json& value) {
 bool is_address_value(const Steps& path, const Json& value) {
   const Step& named = path[path.size() - (path.size() > 1 && path.back().key == "value" ? 2 : 1)];
   const std::string written = text(value);
-  return value.is_string() && !written.empty() && written.find('\n') == std::string::npos &&
+  return value.is_string() && !written.empty() && !written.contains('\n') &&
          (passes::is_address_name(named.is_item ? named.name : named.key) ||
-          written.find("://") != std::string::npos);
+          written.contains("://"));
 }
 
 // Sets a value of a further layer. That replaces lists whole, so it gets their other items too.
@@ -57,7 +57,7 @@ std::vector<std::string> values_named_in(std::string_view source) {
   std::vector<std::string> paths;
   re2::StringPiece rest(source.data(), source.size());
   for (std::string path; RE2::FindAndConsume(&rest, kValue, &path);) {
-    if (std::ranges::count(paths, path) == 0) paths.push_back(path);
+    if (!std::ranges::contains(paths, path)) paths.push_back(path);
   }
   return paths;
 }
@@ -147,7 +147,7 @@ class ChartLines::ObjectLocator : public Locator {
       if (text(set) == printed && !printed.empty()) equal.push_back(one);
     }
     const bool has_branch =
-        node.text.find(printed) != std::string::npos &&
+        node.text.contains(printed) &&
         RE2::PartialMatch(node.text, RE2(R"(\b)" + RE2::QuoteMeta(printed) + R"(\b)", RE2::Quiet));
     if (equal.size() == 1 && !has_branch) return used_at(values().find(equal.front()), nodes);
     // The template has the default.
@@ -164,7 +164,7 @@ class ChartLines::ObjectLocator : public Locator {
   const ValueLines& values() const { return chart_->values_; }
 
   bool has_literal(const std::string& value) const {
-    return file_.text().find(value) != std::string::npos &&
+    return file_.text().contains(value) &&
            RE2::PartialMatch(file_.text(), RE2(R"((?m): +["']?)" + RE2::QuoteMeta(value) +
                                                    R"(["']? *($|[\r#,}]))",
                                                RE2::Quiet));
@@ -226,8 +226,7 @@ class ChartLines::ObjectLocator : public Locator {
   Found used_at(Found found, const std::vector<const Outline*>& nodes) const {
     if (found.lines.empty() || nodes.size() != 1) return found;
     const Outline& node = *nodes.front();
-    if (node.text.find(kActionMask) != std::string::npos)
-      add_lines(found.lines, found_at(file_, node).lines);
+    if (node.text.contains(kActionMask)) add_lines(found.lines, found_at(file_, node).lines);
     return found;
   }
 
@@ -250,7 +249,7 @@ class ChartLines::ObjectLocator : public Locator {
     const auto may_decide = [&](const auto& mark) {
       const Json& value = value_at(values().merged(), mark.second);
       return is_number ? value.is_number() && text(value) == printed
-                       : value.is_string() && printed.find(text(value)) != std::string::npos;
+                       : value.is_string() && printed.contains(text(value));
     };
     const std::map<std::string, Steps>& marks = chart_->marks().values;
     is_unmarked = std::ranges::none_of(marks, may_decide);
@@ -262,9 +261,8 @@ class ChartLines::ObjectLocator : public Locator {
     for (std::string mark; RE2::FindAndConsume(&rest, text_mark(), &mark);) seen.push_back(mark);
     if (is_number) seen = {marked};
     // A file with several addresses has no single line.
-    const auto mark = seen.size() == 1 && printed.find('\n') == std::string::npos
-                          ? marks.find(seen.front())
-                          : marks.end();
+    const auto mark =
+        seen.size() == 1 && !printed.contains('\n') ? marks.find(seen.front()) : marks.end();
     return mark != marks.end() && may_decide(*mark) ? values().find(mark->second) : Found();
   }
 
@@ -282,7 +280,7 @@ class ChartLines::ObjectLocator : public Locator {
       for (std::uint32_t line = 1; begin < content.size(); ++line) {
         const std::size_t end = std::min(content.find('\n', begin), content.size());
         const std::string one = content.substr(begin, end - begin);
-        if (one.find(name) != std::string::npos && RE2::PartialMatch(one, definition))
+        if (one.contains(name) && RE2::PartialMatch(one, definition))
           found.lines.push_back({helper.string(), line, name});
         begin = end + 1;
       }

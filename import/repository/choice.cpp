@@ -23,7 +23,7 @@ bool is_add_on(const Unit& unit, const std::vector<Unit>& all) {
   if (unit.source.format != Format::manifests) return false;
   return std::ranges::any_of(all, [&](const Unit& root) {
     const auto is_named = [&](const Path& file) {
-      return root.letters.find(letters_of(file.filename().string())) != std::string::npos;
+      return root.letters.contains(letters_of(file.filename().string()));
     };
     return root.source.format == Format::terraform && !root.is_part && root.has_compute &&
            !root.has_cluster && root.workloads.size() > 4 * unit.workloads.size() &&
@@ -36,7 +36,7 @@ bool is_add_on(const Unit& unit, const std::vector<Unit>& all) {
 bool is_local_copy(const Unit& unit, const std::vector<Unit>& all) {
   const auto runs_services = [](const Unit& other) { return other.has_services && !other.is_part; };
   const auto never_pulls = [](const Path& file) {
-    return content_of(file).find("imagePullPolicy: Never") != std::string::npos;
+    return content_of(file).contains("imagePullPolicy: Never");
   };
   return unit.source.format == Format::manifests && std::ranges::any_of(all, runs_services) &&
          std::ranges::any_of(unit.source.files, never_pulls);
@@ -260,7 +260,7 @@ class Chooser {
 
   void add_reason(const std::string& reason) {
     std::vector<std::string>& reasons = choice_.reasons;
-    if (std::ranges::count(reasons, reason) > 0) return;
+    if (std::ranges::contains(reasons, reason)) return;
     reasons.insert(reason == kProductionFirst ? reasons.begin() : reasons.end(), reason);
   }
 
@@ -329,7 +329,7 @@ class Chooser {
       if (!other.unit->is_kubernetes()) return false;
       const auto named = std::ranges::count_if(other.workloads, [&](const Named& workload) {
         const std::string name = letters_of(workload.key);
-        return name.size() >= kShortestName && unit.letters.find(name) != std::string::npos;
+        return name.size() >= kShortestName && unit.letters.contains(name);
       });
       return named >= 2 && named * 2 >= std::ssize(other.workloads);
     });

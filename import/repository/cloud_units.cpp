@@ -190,8 +190,7 @@ std::vector<std::string> production_settings(const terraform::Root& root, const 
   const bool selects = !own.empty() && RE2::PartialMatch(text, kSelects);
   if (!selects && RE2::PartialMatch(text, kIsTemporary)) {
     settings.emplace_back("terraform.workspace=default");
-  } else if (selects ||
-             (!chosen.empty() && text.find("terraform.workspace") != std::string::npos)) {
+  } else if (selects || (!chosen.empty() && text.contains("terraform.workspace"))) {
     settings.push_back("terraform.workspace=" + name);
   }
   if (name.empty() || root.has_automatic_values || !root.variable_files.empty()) return settings;
@@ -264,8 +263,7 @@ void label_siblings(std::vector<Unit>& units) {
       const auto common =
           std::ranges::count_if(own, [&](const std::string& one) { return theirs.contains(one); });
       const bool is_region = without_region(label).empty() || words::has_word(label, {"dr"});
-      if (label.find('/') != std::string::npos || is_region || common * 2 <= std::ssize(own))
-        continue;
+      if (label.contains('/') || is_region || common * 2 <= std::ssize(own)) continue;
       unit.environment = {
           .label = label, .stage = Stage::staging, .is_clear = true, .family = family};
     }
@@ -285,7 +283,7 @@ bool may_have_state(const Unit& root, const Unit& state) {
   }
   // A remote module may create anything.
   return own == theirs || std::ranges::any_of(root.workloads, [](const Workload& one) {
-           return one.name.find('/') != std::string::npos;
+           return one.name.contains('/');
          });
 }
 
@@ -293,7 +291,7 @@ void link_states(const std::vector<terraform::Root>& roots, std::vector<Unit>& u
   for (const Unit& state : units) {
     if (state.source.format != Format::state) continue;
     const bool is_in_root =
-        std::ranges::count(roots, state.source.folder, &terraform::Root::folder) > 0;
+        std::ranges::contains(roots, state.source.folder, &terraform::Root::folder);
     for (Unit& unit : units) {
       if (unit.source.format != Format::terraform) continue;
       const auto root = std::ranges::find(roots, unit.source.folder, &terraform::Root::folder);
@@ -336,7 +334,7 @@ void add_roots(Tree& tree, const Options& options, std::vector<Unit>& units) {
            words::has_word(tree.relative(one.folder), {"example", "examples", "samples"});
   };
   const bool is_one_module =
-      std::ranges::count(roots, tree.folder(), &terraform::Root::folder) == 0 && !has_configured;
+      !std::ranges::contains(roots, tree.folder(), &terraform::Root::folder) && !has_configured;
   const bool has_examples = std::ranges::any_of(roots, is_example);
   // A root that has lost all its resources is still applied, and then deletes them.
   const auto may_delete = [&](const terraform::Root& one) {

@@ -40,7 +40,7 @@ std::vector<Workload> services_of(Tree& tree, std::vector<Path> files) {
       if (service.contains("image")) services[name].image = image_name(text(at(service, "image")));
     }
     for (Path& included : referenced_by(tree, files[i], false)) {
-      if (std::ranges::count(files, included) == 0) files.push_back(std::move(included));
+      if (!std::ranges::contains(files, included)) files.push_back(std::move(included));
     }
   }
   std::vector<Workload> workloads;

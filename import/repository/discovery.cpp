@@ -18,7 +18,7 @@ std::vector<Path>& list_for(Tree& tree, const Path& file, SortedFiles& sorted) {
   if (!stream) return sorted.others;
   const DecodedInput decoded(**stream);
   const std::string_view head = decoded.head();
-  const auto has = [&](std::string_view part) { return head.find(part) != std::string_view::npos; };
+  const auto has = [&](std::string_view part) { return head.contains(part); };
   if (has("\"terraform_version\"") && has("\"type\"") && !is_yaml(file)) return sorted.states;
   const bool is_compose = words::has_word(file.filename().string(), {"compose"});
   if (!has_importable_keys(head) && !is_compose) {
@@ -54,7 +54,7 @@ SortedFiles sort_files(Tree& tree, const std::vector<Path>& files) {
     const Path folder = file.parent_path();
     if (is_kustomization(file)) {
       // Users of Flux also give this name to a file with its objects.
-      if (content_of(file).find("\nspec:") != std::string::npos) {
+      if (content_of(file).contains("\nspec:")) {
         sorted.manifests.push_back(file);
       } else if (file == kustomization_in(folder)) {
         sorted.kustomizations.push_back(folder);

@@ -28,7 +28,7 @@ std::vector<GapGroup> group_gaps(const std::vector<Gap>& gaps) {
     if (gap.is_harmless) continue;
     auto group = std::ranges::find(groups, gap.next_step, &GapGroup::next_step);
     if (group == groups.end()) group = groups.insert(group, GapGroup{gap.next_step});
-    if (std::ranges::count(group->texts, gap.text) > 0) continue;
+    if (std::ranges::contains(group->texts, gap.text)) continue;
     group->texts.push_back(gap.text);
     group->workloads += gap.workloads;
   }
@@ -50,8 +50,8 @@ std::string hint_of(const std::vector<std::string>& steps) {
     }
   }
   if (commands.empty()) return "take these steps:" + rest;
-  const bool can_export = commands.find("helm pull") != std::string::npos &&
-                          std::ranges::count(steps, kExportCluster) == 0;
+  const bool can_export =
+      commands.contains("helm pull") && !std::ranges::contains(steps, kExportCluster);
   return fmt::format("run these commands, and try again:{}{}{}{}", commands,
                      rest.empty() ? "" : "\nfor the rest:", rest,
                      can_export ? std::string("\nor ") + kExportCluster : "");

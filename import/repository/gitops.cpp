@@ -112,8 +112,8 @@ void use_pulled_chart(const Tree& tree, const Record& object, const RemoteChart&
       address.starts_with("oci://")
           ? shell_quoted(address)
           : fmt::format("{} --repo {}", shell_quoted(name), shell_quoted(address));
-  const bool can_pull = address.find("://") != std::string::npos && !chart.name.starts_with('-');
-  const char* masked = address.find('*') == std::string::npos ? "" : ", with your own value for *";
+  const bool can_pull = address.contains("://") && !chart.name.starts_with('-');
+  const char* masked = !address.contains('*') ? "" : ", with your own value for *";
   const std::string version =
       chart.version.empty() ? "" : " --version " + shell_quoted(chart.version);
   leave_absent(
@@ -320,8 +320,7 @@ void add_argo_units(const Tree& tree, const Record& object, const Json& applicat
   const Json& destination = at(spec, "destination");
   std::string cluster = text(at(destination, "name"));
   if (cluster.empty()) cluster = text(at(destination, "server"));
-  if (cluster == "in-cluster" || cluster.find("kubernetes.default") != std::string::npos ||
-      cluster.find("{{") != std::string::npos) {
+  if (cluster == "in-cluster" || cluster.contains("kubernetes.default") || cluster.contains("{{")) {
     cluster.clear();
   }
   for (const Json& source : sources) {

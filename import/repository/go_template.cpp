@@ -133,7 +133,7 @@ class TemplateExpander {
   void print(const Term& value) {
     const std::size_t last = result_.text.find_last_not_of(" \t");
     const bool is_block = last == std::string::npos || result_.text[last] == '\n' ||
-                          std::ranges::count(tokens_, "nindent") > 0;
+                          std::ranges::contains(tokens_, "nindent");
     if (value) {
       result_.text += printed(*value);
     } else if (is_block) {

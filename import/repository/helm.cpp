@@ -165,8 +165,8 @@ class Chart {
       chart.next_step = fmt::format("run `{}`", download_command());
       // A library makes the objects of the chart itself, from the values at the top.
       if (chart.name == "common" && chart.scope.size() == 1 && !has_workloads) {
-        const bool is_template = chart.address.find("bjw-s") != std::string::npos ||
-                                 chart.address.find("k8s-at-home") != std::string::npos;
+        const bool is_template =
+            chart.address.contains("bjw-s") || chart.address.contains("k8s-at-home");
         chart.name = is_template ? "app-template" : release_;
         chart.scope.clear();
       }
@@ -333,13 +333,13 @@ class Chart {
       if (!is_file(entry) || std::filesystem::file_size(entry, error) > kMaxChartFileBytes)
         continue;
       copy_.add_file(entry, copy / name);
-      if (!is_yaml(entry) || copy.string().find("/templates") == std::string::npos) continue;
+      if (!is_yaml(entry) || !copy.string().contains("/templates")) continue;
       const std::string content = content_of(entry);
       if (makes_workload(content)) {
         result_.workloads.push_back({.name = guessed_name(entry, content, release_)});
       }
-      result_.may_have_applications |= content.find("argoproj.io/") != std::string::npos ||
-                                       content.find("toolkit.fluxcd.io/") != std::string::npos;
+      result_.may_have_applications |=
+          content.contains("argoproj.io/") || content.contains("toolkit.fluxcd.io/");
     }
   }
 

@@ -72,7 +72,7 @@ class HelmfileReader {
     std::vector<Path> found = {folder};
     for (const Path& segment : Path(pattern)) {
       for (const Path& parent : std::exchange(found, {})) {
-        if (segment.string().find('*') == std::string::npos) {
+        if (!segment.string().contains('*')) {
           found.push_back(joined(parent, segment.string()));
           continue;
         }
@@ -100,7 +100,7 @@ class HelmfileReader {
         continue;
       }
       const std::string path = expand_template(text(entry), context).text;
-      has_all &= path.find("$UNSET") == std::string::npos;
+      has_all &= !path.contains("$UNSET");
       const std::vector<Path> files = files_matching(file.parent_path(), path);
       has_all &= !files.empty();
       for (const Path& one : files) {

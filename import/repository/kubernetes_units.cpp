@@ -142,7 +142,7 @@ class KubernetesFinder {
     for (const Path& chart : files_.charts) {
       const std::string name = chart.filename().string();
       if (is_below(file, chart) && (is_named || chart != tree_.folder())) return chart;
-      if (relative.find(name) != std::string::npos) by_name.push_back(chart);
+      if (relative.contains(name)) by_name.push_back(chart);
       if (is_below(file, chart.parent_path()) || files_.charts.size() == 1) nearby.push_back(chart);
     }
     std::ranges::stable_sort(by_name, {}, [](const Path& one) { return one.native().size(); });
@@ -237,7 +237,7 @@ class KubernetesFinder {
                     .environment = environment_of(tree_.relative(folder))}};
       }
       // Its kustomization does not list these files.
-      const bool is_unlisted = std::ranges::count(files_.kustomizations, folder) > 0;
+      const bool is_unlisted = std::ranges::contains(files_.kustomizations, folder);
       for (Unit& single : singles) {
         Unit& unit = units_.emplace_back(std::move(single));
         const Rendering sketch = renderer_.sketch(unit.source);

@@ -95,7 +95,7 @@ bool is_kustomization_key(const std::string& key) {
 }
 
 bool is_inline(const std::string& reference) {
-  return reference.find('\n') != std::string::npos || reference.starts_with('{');
+  return reference.contains('\n') || reference.starts_with('{');
 }
 
 std::vector<Source> charts_of_kustomization(const Tree& tree, const Path& file,

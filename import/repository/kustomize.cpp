@@ -32,8 +32,7 @@ void list_resources(const Path& root, const Path& folder, Json& resources) {
       if (!is_link(entry) && !is_file(entry / "Chart.yaml")) {
         list_resources(root, entry, resources);
       }
-    } else if (is_folder(entry) ||
-               (is_yaml(entry) && content_of(entry).find("apiVersion") != std::string::npos)) {
+    } else if (is_folder(entry) || (is_yaml(entry) && content_of(entry).contains("apiVersion"))) {
       resources.push_back(entry.lexically_relative(root).string());
     }
   }
@@ -98,7 +97,7 @@ class Overlay {
   }
 
   void visit(const Path& folder, const Json& additions = Json::object()) {
-    if (std::ranges::count(open_, folder) > 0 || open_.size() == kMaxOverlayDepth ||
+    if (std::ranges::contains(open_, folder) || open_.size() == kMaxOverlayDepth ||
         ++visits_ > kMaxKustomizations) {
       if (std::exchange(is_endless_, true)) return;
       result_.gaps.push_back({tree_.shown(folder) + " (it includes itself, or too much)",
@@ -190,7 +189,7 @@ class Overlay {
     if (!is_remote(reference) && is_relative && is_file(path)) {
       // The tool loads only files below the folder, so it gets a copy there.
       Path copy = path;
-      if (!is_below(path, folder) || reference.find("..") != std::string::npos) {
+      if (!is_below(path, folder) || reference.contains("..")) {
         const Path inside = Path(".chokepoint") / std::to_string(files_.size()) / path.filename();
         copy = folder / moved_[folder].try_emplace(reference, inside.string()).first->second;
       }
@@ -243,13 +242,11 @@ class Overlay {
         if (!is_remote(reference) && Path(reference).is_relative() &&
             !kustomization_in(path).empty()) {
           // With too many `..`, the tool would leave the copy for the files themselves.
-          if (reference.find("..") != std::string::npos)
-            entry = path.lexically_relative(folder).string();
+          if (reference.contains("..")) entry = path.lexically_relative(folder).string();
           visit(path);
           return true;
         }
-        if (is_remote(reference) &&
-            reference.find("kubernetes/ingress-nginx") != std::string::npos) {
+        if (is_remote(reference) && reference.contains("kubernetes/ingress-nginx")) {
           charts.push_back({{"name", "ingress-nginx"}, {"namespace", "ingress-nginx"}});
           return false;
         }
@@ -344,7 +341,7 @@ class Overlay {
     std::vector<Record> added;
     for (Record& patched : patched_workloads(tree_, folder, document)) {
       const auto is_it = [&](const Record& one) { return name_of(one) == name_of(patched); };
-      if (std::ranges::count(final_names_, name_of(patched)) == 0 &&
+      if (!std::ranges::contains(final_names_, name_of(patched)) &&
           std::ranges::none_of(result_.objects, is_it) && std::ranges::none_of(added, is_it) &&
           !is_platform_chart(name_of(patched))) {
         added.push_back(std::move(patched));

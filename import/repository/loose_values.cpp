@@ -56,7 +56,7 @@ void list_loose_values(Tree& tree, const std::vector<Path>& all, const SortedFil
   std::vector<std::set<std::string>> charts;
   for (const Path& folder : sorted.charts) charts.push_back(keys_of_chart(tree, folder));
   for (const Path& file : sorted.settings) {
-    const bool is_named = file.stem().string().find("values") != std::string::npos;
+    const bool is_named = file.stem().string().contains("values");
     if (is_used(file) || (!is_named && charts.empty())) continue;
     const Json& values = mapping_of(tree, file);
     const auto takes_it = [&](const auto& chart) { return has_most_keys(chart, values); };

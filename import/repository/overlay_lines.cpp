@@ -46,10 +46,9 @@ bool matches_selector(const Json& selector, const Json& labels) {
   for (std::string negation, key, sign, value, verb, list;
        RE2::Consume(&rest, kTerm, &negation, &key, &sign, &value, &verb, &list);) {
     std::erase(list, ' ');
-    const bool is_met =
-        labels.contains(key) &&
-        ((sign + verb).empty() ||
-         ("," + value + list + ",").find("," + text(at(labels, key)) + ",") != std::string::npos);
+    const bool is_met = labels.contains(key) &&
+                        ((sign + verb).empty() ||
+                         ("," + value + list + ",").contains("," + text(at(labels, key)) + ","));
     if (is_met == (negation == "!" || sign == "!=" || verb == "notin")) return false;
   }
   return true;
@@ -323,8 +322,7 @@ void OverlayLines::attach(Record& object, const Record* source, std::size_t inde
     if (!matches_target(at(target, "kind"), {kind})) return false;
     // The name of a generated object has a hash, and may have a prefix.
     if (source == nullptr)
-      return ("-" + name_of(object) + "-").find("-" + text(at(target, "name")) + "-") !=
-             std::string::npos;
+      return ("-" + name_of(object) + "-").contains("-" + text(at(target, "name")) + "-");
     return index >= change.first && index < change.end && !target.is_null() &&
            (change.kind != Change::Kind::count || takes_count_entry(kind)) &&
            matches_target(at(target, "name"), names) &&

@@ -324,7 +324,7 @@ class SystemReader {
       // What a root fills in with templatefile() is small beside what it builds.
       const bool is_filled = std::ranges::any_of(units_, [&](const Unit& unit) {
         return unit.source.format == Format::terraform && system_.units.contains(unit.name) &&
-               unit.letters.find(letters_of(file.filename().string())) != std::string::npos;
+               unit.letters.contains(letters_of(file.filename().string()));
       });
       system_.gaps.push_back({tree_.shown(file) + " (it is a template)",
                               "render the templates, and name the result too",

@@ -27,7 +27,7 @@ std::vector<std::string> selectors_of(const std::vector<const Unit*>& some,
     const std::string group = group_of(unit);
     const bool is_whole = has_groups && !group.empty() && group != main && surplus[group] > 0;
     const std::string& selector = is_whole ? group : unit->name;
-    if (std::ranges::count(selectors, selector) == 0) selectors.push_back(selector);
+    if (!std::ranges::contains(selectors, selector)) selectors.push_back(selector);
   }
   return selectors;
 }

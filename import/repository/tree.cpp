@@ -94,8 +94,8 @@ const Result<std::vector<Record>>& Tree::documents(const Path& file) {
   const Result<std::string> content = decoded_content(file);
   Result<std::vector<Record>> records = content ? parse_documents(*content) : content.error();
   // Deployment scripts fill in tags and names. Blocks and loops cannot be guessed.
-  if (!records && content && content->find("apiVersion") != std::string::npos &&
-      content->find("{{") != std::string::npos && content->find("{%") == std::string::npos) {
+  if (!records && content && content->contains("apiVersion") && content->contains("{{") &&
+      !content->contains("{%")) {
     const Expansion filled = expand_template(*content, Json());
     Result<std::vector<Record>> second = parse_documents(filled.text);
     if (filled.is_complete && second) records = std::move(second);
@@ -160,7 +160,7 @@ Json with_guessed_types(Json value) {
 std::uint32_t line_with(std::string_view content, std::string_view part, std::uint32_t first) {
   for (std::uint32_t line = 1; !content.empty(); ++line) {
     const std::string_view one = content.substr(0, content.find('\n'));
-    if (line >= first && one.find(part) != std::string_view::npos) return line;
+    if (line >= first && one.contains(part)) return line;
     content.remove_prefix(std::min(one.size() + 1, content.size()));
   }
   return 0;

@@ -94,8 +94,7 @@ Value file_set(Module& module, const std::string& folder, const std::string& wri
   if (!top) return outside_repository(module);
   const RE2 pattern(pattern_of_glob(glob.substr(fixed.size())), RE2::Quiet);
   if (!pattern.ok()) throw hcl::Failure("the pattern of fileset() is not valid");
-  const bool is_deep =
-      glob.find("**") != std::string::npos || glob.find('/', fixed.size()) != std::string::npos;
+  const bool is_deep = glob.contains("**") || glob.find('/', fixed.size()) != std::string::npos;
   Value::Items found;
   for (std::vector<fs::path> open = {*top}; !open.empty();) {
     const std::vector<fs::path> entries = entries_of(open.back());

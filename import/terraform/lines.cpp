@@ -159,7 +159,7 @@ Value sourced_input(Module& module, std::string_view name, const Value& value, b
   if (is_given || module.caller.module->download() != nullptr) return value;
   // The default of a published module is in no file of the user. It may follow another input.
   const auto parts = hcl::parts_of(value.source());
-  if (std::ranges::count(parts, false, &Source::is_default) > 0) return value;
+  if (std::ranges::contains(parts, false, &Source::is_default)) return value;
   Source omitted{
       .where = module.caller.block->where, .name = std::string(name), .is_default = true};
   if (value.kind() == Value::Kind::boolean || value.kind() == Value::Kind::number)

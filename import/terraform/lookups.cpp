@@ -26,8 +26,8 @@ std::set<std::string> identifying_terms(const cloud::Resource& resource) {
         "functionname|cidrblock|tags.name|resourcegroupname|"
         "virtualnetworkname",
         field);
-    const bool is_computed = std::ranges::count(hcl::marks_in(attribute.value),
-                                                hcl::Mark::Kind::reference, &hcl::Mark::kind) > 0;
+    const bool is_computed = std::ranges::contains(hcl::marks_in(attribute.value),
+                                                   hcl::Mark::Kind::reference, &hcl::Mark::kind);
     if (identifies && (!is_computed || field == "name")) {
       terms.insert(resource.type + " " + field + "=" + attribute.value);
     }

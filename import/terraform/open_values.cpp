@@ -45,8 +45,7 @@ void add_fields_of(std::string_view condition, std::string& pattern) {
 bool is_or_contains(std::string_view pattern, const std::string& field) {
   if (cloud::matches(pattern, field)) return true;
   const std::size_t found = pattern.find("|" + field + ".");
-  return found != std::string_view::npos ||
-         pattern.find("|*" + field + ".") != std::string_view::npos;
+  return found != std::string_view::npos || pattern.contains("|*" + field + ".");
 }
 
 std::string terraform_command(const RootModule& root, std::string_view words) {

@@ -84,7 +84,7 @@ Value zones_of_region(Instance& instance, bool wants_ids) {
     const Value wanted = hcl::element_of(filter, Value::of_text("values")).value_or(Value());
     const bool is_list = by.text() == "zone-name" && wanted.has_items() &&
                          std::ranges::none_of(wanted.items(), [](const Value& one) {
-                           return one.text().find('*') != std::string::npos;
+                           return one.text().contains('*');
                          });
     if (!is_list || wants_ids) return {};
     list = Value::of_items(Value::of_items(wanted.items(), Value::Kind::set).items(),

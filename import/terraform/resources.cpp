@@ -293,7 +293,7 @@ class ResourceWriter {
     if (key.kind() == Value::Kind::number) return "[" + key.as_text() + "]";
     const std::string& text = key.text();
     if (key.is_unknown() || secrets.finds_one_in(text) || text.size() > kLongestInstanceKey ||
-        text.find('@') != std::string::npos) {
+        text.contains('@')) {
       return fmt::format("[{}]", repetition.position);
     }
     return "[\"" + public_host(text) + "\"]";

@@ -135,10 +135,9 @@ class RootFinder {
   bool is_shared(const fs::path& file, const Root& root, const std::vector<Root>& roots) {
     const auto is_namesake = [&](const Root& other) {
       const std::string name = other.folder.filename().string();
-      return name != root.folder.filename() &&
-             (file.parent_path().filename() == name ||
-              ("-" + plain_name(file.stem().string()) + "-").find("-" + plain_name(name) + "-") !=
-                  std::string::npos);
+      return name != root.folder.filename() && (file.parent_path().filename() == name ||
+                                                ("-" + plain_name(file.stem().string()) + "-")
+                                                    .contains("-" + plain_name(name) + "-"));
     };
     const auto is_declared = [&](const hcl::Argument& argument) {
       return std::ranges::any_of(roots, [&](const Root& one) {
@@ -215,8 +214,7 @@ class RootFinder {
       for (const auto& [name, block] : states->second) {
         const std::optional<fs::path> owner =
             owner_of(constant_settings(block), root.folder, owners);
-        if (owner && std::ranges::count(root.upstream, *owner) == 0)
-          root.upstream.push_back(*owner);
+        if (owner && !std::ranges::contains(root.upstream, *owner)) root.upstream.push_back(*owner);
       }
     }
     for (const fs::path& child : children) describe(child, owners, seen, root);

@@ -111,7 +111,7 @@ Value TerragruntFile::value_of(const hcl::Block& block, std::string_view name) {
 
 Value TerragruntFile::inputs() {
   Value::Members all;
-  const bool is_deep = std::ranges::count(includes(), "deep", &Include::strategy) > 0;
+  const bool is_deep = std::ranges::contains(includes(), "deep", &Include::strategy);
   for (TerragruntFile* layer : layers()) {
     const hcl::Expression* written = layer->syntax_->find("inputs");
     Value own = written == nullptr ? Value::of_members({}) : layer->each_alone(*written);

@@ -25,7 +25,7 @@ bool has_member_addresses(const Endpoint& peer) {
 std::pair<std::string, std::string> scoped_host(const Endpoint& peer) {
   const std::string& host = peer.host;
   if (is_ip_address(host)) return {host, ""};
-  if (host.find('.') == std::string::npos) return {host, peer.scope};
+  if (!host.contains('.')) return {host, peer.scope};
   const std::size_t svc = (host + ".").find(".svc.");
   const std::string local = host.substr(0, svc);
   const std::size_t dot = local.rfind('.');

@@ -50,7 +50,7 @@ bool takes_a_number(std::string_view name) {
 bool is_naming_path(std::string_view path) {
   constexpr std::array<std::string_view, 6> kPaths = {"name", "id",   "key",
                                                       "uuid", "slug", "metadata.name"};
-  return std::ranges::count(kPaths, path) > 0;
+  return std::ranges::contains(kPaths, path);
 }
 
 // The scalars of an entry that can take a number, by their lower-case paths down to metadata.name.
@@ -143,7 +143,7 @@ class Copier {
   // Only signs that the name has already. The number must not run into one of its own.
   static std::string_view joint_for(std::string_view name) {
     for (const std::string_view sign : {"-", "_"}) {
-      if (name.find(sign) != std::string_view::npos) return sign;
+      if (name.contains(sign)) return sign;
     }
     if (trailing_digits(name).empty()) return "";
     const bool has_small =

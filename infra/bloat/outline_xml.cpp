@@ -29,7 +29,7 @@ Part start_element(std::string_view text, Span tag) {
 void end_element(std::string_view text, Part& element, Span tag) {
   const Span content = trimmed(text, {element.whole.end, tag.begin});
   element.whole.end = tag.end;
-  if (!element.parts.empty() || content.in(text).find('<') != std::string_view::npos) return;
+  if (!element.parts.empty() || content.in(text).contains('<')) return;
   element.kind = Part::Kind::scalar;
   element.value = content;
 }

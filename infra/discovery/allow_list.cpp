@@ -81,8 +81,8 @@ class TargetDraft {
     for (std::size_t index = 1; targets.contains(name); ++index) name = replica_name(wanted, index);
     if (section == "services") {
       with_service_.insert(component);
-      const bool is_stale = std::ranges::count(additions_.stale, component) > 0;
-      if (is_stale || std::ranges::count(additions_.http, component) > 0) {
+      const bool is_stale = std::ranges::contains(additions_.stale, component);
+      if (is_stale || std::ranges::contains(additions_.http, component)) {
         fields.add("speaks", "http");
       } else if (expected_.contains(component) &&
                  expected_.at(component).product() == kDnsProduct) {
@@ -194,7 +194,7 @@ class TargetDraft {
     const bool has_pid_file = found_.contains(reader) && found_.at(reader).has_pid_file;
     const std::vector<std::string> containers = containers_of(reader);
     for (const auto& [name, container] : file_containers_.at(reload->component)) {
-      if (container.empty() ? !has_pid_file : std::ranges::count(containers, container) == 0) {
+      if (container.empty() ? !has_pid_file : !std::ranges::contains(containers, container)) {
         return Error{
             .code = Code::not_found,
             .message =
@@ -220,7 +220,7 @@ class TargetDraft {
     const int port = colon == std::string::npos ? 0 : parse_port(call->value.substr(colon + 1));
     std::string host = call->value.substr(0, colon);
     if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
-    if (port == 0 || host.empty() || host.find('/') != std::string::npos) {
+    if (port == 0 || host.empty() || host.contains('/')) {
       return Error{.message = fmt::format("'{}' must be a host and a port", call->value),
                    .hint = fmt::format("write {}, such as payment=pay.example:443", kForm)};
     }
@@ -229,7 +229,7 @@ class TargetDraft {
     bool has_container = false;
     bool has_process = false;
     for (const auto& [caller, running] : found_) {
-      if (std::ranges::count(expected_.at(caller).needs(), callee) == 0) continue;
+      if (!std::ranges::contains(expected_.at(caller).needs(), callee)) continue;
       (running.containers.empty() ? has_process : has_container) = true;
       for (const std::string& container : containers_of(caller)) {
         add("services", container + "-to-" + callee, callee,

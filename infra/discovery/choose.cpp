@@ -191,7 +191,7 @@ Result<Assignment> parse_assignment(const std::string& text, const std::string& 
   std::vector<std::string> names = sorted_names(expected);
   std::erase_if(names, [&](const auto& name) { return !kinds.contains(expected.at(name).kind()); });
   const std::string component = text.substr(0, equals);
-  if (std::ranges::count(names, component) > 0) {
+  if (std::ranges::contains(names, component)) {
     return Assignment{.component = component, .value = text.substr(equals + 1)};
   }
   const char* const none = kinds == std::set<std::string>{"file"}

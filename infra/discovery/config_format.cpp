@@ -33,7 +33,7 @@ bool is_section_line(std::string_view line) { return line.starts_with('[') && li
 
 bool is_ini_line(std::string_view line) {
   return is_section_line(line) ||
-         (line.find('=') != std::string_view::npos && line.find_first_of("{};<") > line.find('='));
+         (line.contains('=') && line.find_first_of("{};<") > line.find('='));
 }
 
 bool is_env_line(std::string_view line) {

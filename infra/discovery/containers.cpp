@@ -44,7 +44,7 @@ std::map<int, int> container_ports(const std::string& text) {
     const std::size_t arrow = one.find("->");
     const bool is_published = arrow != std::string::npos;
     const int port = leading_number(is_published ? one.substr(arrow + 2) : one);
-    if (port == 0 || one.find("/tcp") == std::string::npos) continue;
+    if (port == 0 || !one.contains("/tcp")) continue;
     int& on_host = ports[port];
     if (is_published) on_host = leading_number(one.substr(one.rfind(':', arrow) + 1));
   }

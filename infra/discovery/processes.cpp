@@ -78,7 +78,7 @@ std::string unit_of(const fs::path& process) {
   std::ifstream groups(process / "cgroup");
   for (std::string line; std::getline(groups, line);) {
     std::string last = fs::path(line.substr(line.rfind(':') + 1)).filename();
-    if (last.ends_with(".service") && line.find("/user@") == std::string::npos) return last;
+    if (last.ends_with(".service") && !line.contains("/user@")) return last;
   }
   return "";
 }
@@ -109,7 +109,7 @@ std::set<int> own_ports_of(const Listener& listener, const std::vector<Listener>
   // These carry the connections of others, and those of people.
   constexpr std::array<std::string_view, 4> kTunnels = {"ssh", "sshd", "sshd-session", "kubectl"};
   if (listener.runs_us || listener.executable.empty() ||
-      std::ranges::count(kTunnels, listener.name) > 0) {
+      std::ranges::contains(kTunnels, listener.name)) {
     return {};
   }
   std::set<int> ports = listener.ports;
@@ -135,7 +135,7 @@ std::vector<Listener> listeners_in(const fs::path& proc) {
   for (const fs::path& folder : entries_of(proc)) {
     Listener listener{.folder = folder, .name = {}, .command = {}, .ports = {}, .unit = {}};
     if (!(std::ifstream(folder / "comm") >> listener.name)) continue;  // no process, or it ended
-    if (std::ranges::count(kForwarders, listener.name) > 0) continue;
+    if (std::ranges::contains(kForwarders, listener.name)) continue;
     for (const fs::path& file : entries_of(folder / "fd")) {
       const auto port = ports.find(link_target(file).string());
       if (port != ports.end()) listener.ports.insert(port->second);
@@ -159,7 +159,7 @@ std::string script_of(const Listener& listener) {
       ".py", ".js", ".mjs", ".cjs", ".ts", ".jar", ".rb", ".php", ".pl", ".dll", ".exs"};
   for (std::size_t i = 1; i < listener.command.size(); ++i) {
     const fs::path word = listener.command[i];
-    if (std::ranges::count(kEndings, word.extension().string()) > 0) return word.stem();
+    if (std::ranges::contains(kEndings, word.extension().string())) return word.stem();
     if (listener.command[i - 1] == "-m" && listener.name.starts_with("python")) return word;
   }
   return "";
@@ -211,7 +211,7 @@ void add_process_target(const Listener& listener, const fs::path& pid_file, Runn
   running.target =
       Yaml::map({{"pid_file", pid_file.string()}, {"executable", listener.executable}});
   std::error_code error;
-  if (std::ranges::count(argument_paths(listener), pid_file) == 0 ||
+  if (!std::ranges::contains(argument_paths(listener), pid_file) ||
       !listener.command.front().starts_with('/') ||
       !fs::equivalent(listener.command.front(), listener.executable, error)) {
     return;

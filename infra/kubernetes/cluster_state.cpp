@@ -170,7 +170,7 @@ StateReader::StateReader(const Objects& objects, const std::vector<std::string>&
   state_.mutable_namespaces()->Assign(namespaces.begin(), namespaces.end());
   for (const Object* node : objects.of("Node")) *state_.add_nodes() = node_state(*node);
   for (const Object* object : objects.of("Service")) {
-    if (std::ranges::count(namespaces, object->space) == 0) continue;
+    if (!std::ranges::contains(namespaces, object->space)) continue;
     Service service{.state = &(*state_.add_services() = service_state(*object)),
                     .selector = Selector::read(at(object->spec(), "selector"))};
     for (const Json& entry : at(object->spec(), "ports")) {
@@ -193,7 +193,7 @@ void StateReader::add_pod(Json pod) {
 
 void StateReader::add_pod(const Object& object) {
   const std::string phase = text(at(object.json, {"status", "phase"}));
-  if (std::ranges::count(state_.namespaces(), object.space) == 0 || phase == "Succeeded" ||
+  if (!std::ranges::contains(state_.namespaces(), object.space) || phase == "Succeeded" ||
       phase == "Failed")
     return;
   const Json running = running_containers(object);

@@ -150,7 +150,7 @@ std::vector<const Workload*> Workloads::select(const Selector& selector,
   if (!found.empty()) return found;
   for (const Object* pod : running_pods(selector, space)) {
     const auto owner = workload_of_.find(pod);
-    if (owner != workload_of_.end() && std::ranges::count(found, &workloads_[owner->second]) == 0)
+    if (owner != workload_of_.end() && !std::ranges::contains(found, &workloads_[owner->second]))
       found.push_back(&workloads_[owner->second]);
   }
   return found;

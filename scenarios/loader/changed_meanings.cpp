@@ -27,7 +27,7 @@ struct QueueNeed {
 
 bool has_users(const v1::Scenario& scenario, const std::string& capability) {
   return std::ranges::any_of(scenario.users(), [&](const auto& group) {
-    return std::ranges::count(group.second.uses(), capability, &v1::Use::name) > 0;
+    return std::ranges::contains(group.second.uses(), capability, &v1::Use::name);
   });
 }
 
@@ -103,7 +103,7 @@ Errors conditions_that_now_watch_calls(const Node& tree, const v1::Scenario& sce
           "write 'degraded: {}' to watch its replicas, or add 'share: {}' to watch its calls", name,
           is_slow ? "5%" : "1%");
     }
-    if (std::ranges::count(names, name) == 0) names.push_back(name);
+    if (!std::ranges::contains(names, name)) names.push_back(name);
   }
   if (names.empty()) return {};
   warning.message =

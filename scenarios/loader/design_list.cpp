@@ -38,7 +38,7 @@ std::vector<std::string> read_design_list(const Node& root, const CheckDesignNam
                     "for example, designs: [base, standby]; define each under 'variants'"});
     } else if (const std::optional<Error> unknown = check(item->text)) {
       problems.add({item->at, "designs: " + unknown->message, unknown->hint});
-    } else if (std::ranges::count(names, item->text) > 0) {
+    } else if (std::ranges::contains(names, item->text)) {
       problems.add(
           {item->at, fmt::format("designs: '{}' is listed twice", item->text), "remove one"});
     } else {

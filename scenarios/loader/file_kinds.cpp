@@ -105,7 +105,7 @@ bool is_meant_as_scenario(std::string_view text) {
   const NodePtr root = parse_document(source, ignored);
   if (root == nullptr) {
     return *first == "scenario" || *first == "components" ||
-           (is_known(*first) && text.find("\nscenario:") != std::string_view::npos);
+           (is_known(*first) && text.contains("\nscenario:"));
   }
   if (detect_file_kind(text).id != FileKind::Id::scenario) return false;
   if (*first == "scenario") return true;  // results name theirs too, but in JSON

@@ -31,9 +31,8 @@ std::string suggest_library_names(std::string word) {
     const std::vector<std::string> names = {std::string(scenario.name),
                                             std::string(scenario.full_name)};
     const bool is_part =
-        word.size() >= kShortestPart && std::ranges::any_of(names, [&](const std::string& name) {
-          return name.find(word) != std::string::npos;
-        });
+        word.size() >= kShortestPart &&
+        std::ranges::any_of(names, [&](const std::string& name) { return name.contains(word); });
     if (is_part || !nearest(word, names).empty()) near.push_back("'" + names.front() + "'");
   }
   return near.empty() ? "" : fmt::format("did you mean {}?", fmt::join(near, " or "));

@@ -66,7 +66,7 @@ void check_guess(const Entry& guess, const Node& base, Problems& problems) {
   const Entry* assumptions = base.find("assumptions");
   const auto known =
       assumptions == nullptr ? std::vector<std::string>() : keys_of(*assumptions->value);
-  if (std::ranges::count(known, guess.value->text) > 0) return;
+  if (std::ranges::contains(known, guess.value->text)) return;
   problems.add({guess.value->at, fmt::format("there is no assumption '{}'", guess.value->text),
                 known.empty() ? "describe the guess under 'assumptions', and name that entry here"
                               : hint_for_unknown(guess.value->text, known, "there are")});
@@ -173,7 +173,7 @@ std::vector<std::string> Switches::names() const {
 NodePtr Switches::combined(const NodePtr& start, const std::vector<std::string>& names,
                            const Node& base, Problems& problems) const {
   const auto is_on = [&](const v1::Switch& one) {
-    return std::ranges::count(names, one.name()) > 0;
+    return std::ranges::contains(names, one.name());
   };
   const bool has_remedy = std::ranges::any_of(
       all_, [&](const v1::Switch& one) { return is_on(one) && !one.has_guess(); });
@@ -191,7 +191,7 @@ NodePtr Switches::combined(const NodePtr& start, const std::vector<std::string>&
 
 void Switches::drop_guesses(const std::vector<std::string>& names, v1::Scenario& scenario) const {
   for (const v1::Switch& one : all_) {
-    if (one.has_guess() && std::ranges::count(names, one.name()) > 0)
+    if (one.has_guess() && std::ranges::contains(names, one.name()))
       scenario.mutable_assumptions()->erase(one.guess());
   }
 }

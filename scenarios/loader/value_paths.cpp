@@ -71,7 +71,7 @@ auto* holder_of(Scenario& scenario, std::string_view path) {
     take_step(path);
     message = find_component(scenario, take_step(path));
   }
-  while (message != nullptr && path.find('.') != std::string_view::npos) {
+  while (message != nullptr && path.contains('.')) {
     const FieldDescriptor* field = message->GetDescriptor()->FindFieldByName(take_step(path));
     const int index = field->is_repeated() ? index_of_entry(*message, field, take_step(path)) : 0;
     message = index < 0 ? nullptr : child_of(*message, field, index);

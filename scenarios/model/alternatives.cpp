@@ -19,7 +19,7 @@ std::vector<std::string> through_choices(std::vector<std::string> names,
       continue;
     }
     for (const v1::Choice& choice : spec->second.one_of()) {
-      if (std::ranges::count(names, choice.name()) == 0) names.push_back(choice.name());
+      if (!std::ranges::contains(names, choice.name())) names.push_back(choice.name());
     }
   }
   return found;
@@ -29,8 +29,8 @@ bool connects_to(const v1::Component& caller, const std::string& callee,
                  const v1::Scenario& scenario) {
   const std::vector<std::string> needed = needed_to_run(caller);
   return !is_direct_choice(caller) &&
-         (std::ranges::count(needed, callee) > 0 ||
-          std::ranges::count(through_choices(needed, scenario), callee) > 0);
+         (std::ranges::contains(needed, callee) ||
+          std::ranges::contains(through_choices(needed, scenario), callee));
 }
 
 bool offers_fallbacks(const v1::Component& spec) {

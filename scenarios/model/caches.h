@@ -15,7 +15,7 @@ inline bool is_cache(const v1::Component& spec) { return spec.hits() > 0 || spec
 
 // Whether its cache may answer requests for the capability.
 inline bool may_hit(const v1::Component& cache, std::string_view capability) {
-  return cache.hits_for().empty() || std::ranges::count(cache.hits_for(), capability) > 0;
+  return cache.hits_for().empty() || std::ranges::contains(cache.hits_for(), capability);
 }
 
 inline double hits_of(const v1::Component& cache, std::string_view capability) {

@@ -34,7 +34,7 @@ inline std::uint32_t error_status_of(const v1::Fault& fault) {
 
 inline bool retries_errors(const v1::Retry& retry, std::uint32_t status = kUsualErrorStatus) {
   return (!retry.has_errors() || retry.errors()) &&
-         (retry.statuses().empty() || std::ranges::count(retry.statuses(), status) > 0);
+         (retry.statuses().empty() || std::ranges::contains(retry.statuses(), status));
 }
 
 }  // namespace chokepoint

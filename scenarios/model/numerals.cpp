@@ -21,7 +21,7 @@ std::string ungrouped(std::string_view text, char separator, char decimal_mark) 
   if (text.find_first_of(".,", mark + 1) != std::string_view::npos) return {};
   std::string digits(text.substr(0, mark));
   const std::size_t first = digits.starts_with('-') ? 1 : 0;
-  if (digits.find(separator) != std::string::npos) {
+  if (digits.contains(separator)) {
     if (digits[first] == '0') return {};
     for (std::size_t at = first; at < mark; ++at) {
       const bool separates = (mark - at) % (kDigitsInGroup + 1) == 0;

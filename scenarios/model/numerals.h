@@ -16,7 +16,7 @@ struct Numeral {
   std::string with_decimal_point = {};
   std::string with_decimal_comma = {};
 
-  bool has_comma() const { return text.find(',') != std::string_view::npos; }
+  bool has_comma() const { return text.contains(','); }
 };
 
 // Takes the number off the front of `rest`. Nothing if none is there, as in "inf" or "+3".

@@ -95,8 +95,8 @@ std::optional<ServerAddress> ServerAddress::parse(std::string_view text) {
 }
 
 std::string ServerAddress::text() const {
-  return host.find(':') == std::string::npos ? fmt::format("{}:{}", host, port)
-                                             : fmt::format("[{}]:{}", host, port);
+  return !host.contains(':') ? fmt::format("{}:{}", host, port)
+                             : fmt::format("[{}]:{}", host, port);
 }
 
 std::string target_name(const v1::PrimitiveFault& fault) {

@@ -15,7 +15,7 @@ inline bool has_remote_storage(const v1::Component& spec) {
                                                          "aws/rds",        "azure/mariadb",
                                                          "azure/mysql",    "azure/postgresql"};
   return spec.replicas().most() == 1 && spec.replicas().is_fixed_group() &&
-         std::ranges::count(kServices, spec.service()) > 0;
+         std::ranges::contains(kServices, spec.service());
 }
 
 }  // namespace chokepoint

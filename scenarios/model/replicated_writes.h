@@ -21,7 +21,7 @@ inline bool is_only_holder_of_rpo(const v1::Scenario& design, const std::string&
     const std::vector<std::string> needed =
         reachable(design, roots,
                   [](const auto& /*name*/, const v1::Component& spec) { return needed_by(spec); });
-    return std::ranges::count(needed, name) > 0 &&
+    return std::ranges::contains(needed, name) &&
            std::ranges::none_of(needed, [&](const std::string& one) {
              return stores_data(design.components().at(one));
            });

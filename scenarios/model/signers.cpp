@@ -45,8 +45,8 @@ bool has_signers(const v1::Scenario& scenario, const std::string& component) {
          std::ranges::any_of(scenario.components(), [&](const auto& other) {
            const v1::Funds& funds = other.second.funds();
            return funds.released_by() == component ||
-                  std::ranges::count(funds.controlled_by(), component) > 0 ||
-                  std::ranges::count(funds.paused_by(), component) > 0;
+                  std::ranges::contains(funds.controlled_by(), component) ||
+                  std::ranges::contains(funds.paused_by(), component);
          });
 }
 

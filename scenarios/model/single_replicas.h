@@ -64,7 +64,7 @@ inline bool is_singled_out(const v1::Scenario& scenario, const v1::Component& sp
   return std::ranges::any_of(scenario.faults(), [&](const auto& entry) {
     const v1::Fault& fault = entry.second;
     if (fault.frozen())
-      return runs_on_machines(spec) && std::ranges::count(fault.cut_off().of(), kAnyMachine) > 0;
+      return runs_on_machines(spec) && std::ranges::contains(fault.cut_off().of(), kAnyMachine);
     return spec.balance() == v1::BALANCE_LEAST_CONN && divides_replicas(fault, spec);
   });
 }

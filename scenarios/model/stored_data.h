@@ -29,7 +29,7 @@ inline bool stores_data(const v1::Component& spec) {
   // A proxy or a scheduler can have a standby too, but it replicates nothing.
   const bool replicates = spec.standby().sync() || spec.standby().behind() > 0;
   return is_database(spec) || spec.data() > 0 || spec.writes() > 0 || replicates ||
-         std::ranges::count(kManagedStores, spec.service()) > 0;
+         std::ranges::contains(kManagedStores, spec.service());
 }
 
 }  // namespace chokepoint::sim

@@ -48,9 +48,7 @@ struct TargetSelector {
   auto operator<=>(const TargetSelector&) const = default;
 };
 
-inline bool is_selector(std::string_view target) {
-  return target.find(' ') != std::string_view::npos;
-}
+inline bool is_selector(std::string_view target) { return target.contains(' '); }
 
 Result<TargetSelector> parse_selector(std::string_view target);
 

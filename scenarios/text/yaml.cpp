@@ -52,7 +52,7 @@ bool needs_quotes(const std::string& text, bool is_string) {
   const std::string lower = boost::to_lower_copy(text);
   constexpr std::array kBooleans = {"y", "n", "yes", "no", "on", "off", "true", "false"};
   return lower == "null" ||
-         (is_string && (std::ranges::count(kBooleans, lower) > 0 || is_number_or_date(lower)));
+         (is_string && (std::ranges::contains(kBooleans, lower) || is_number_or_date(lower)));
 }
 
 // Also a JSON string, if the text is UTF-8.

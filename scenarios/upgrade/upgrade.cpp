@@ -23,7 +23,7 @@ void check_scenario(ScenarioFile file, Conversion& copy) {
   if (!base.errors.empty()) return;
   for (const std::string& variant : base.variants) {
     for (const Error& warning : file.load({.variant = variant}).changed_meanings) {
-      if (std::ranges::count(copy.warnings, warning.message, &Error::message) == 0)
+      if (!std::ranges::contains(copy.warnings, warning.message, &Error::message))
         copy.warnings.push_back(warning);
     }
   }

@@ -118,7 +118,7 @@ double peak_factor(const std::string& name, const v1::Users& users, const Schedu
     level = std::max(level, point.level());
   double surge = 1;
   for (const ActiveFault& fault : schedule.faults) {
-    if (std::ranges::count(fault.spec->busy().of(), name) > 0)
+    if (std::ranges::contains(fault.spec->busy().of(), name))
       surge = std::max(surge, fault.spec->by().value());
   }
   return level * surge;
@@ -206,7 +206,7 @@ std::optional<Excess> check_calls(const v1::Scenario& scenario, const NeedGraph&
   for (const Vertex& vertex : graph.vertices) {
     is_failed.push_back(std::ranges::any_of(schedule.faults, [&](const ActiveFault& fault) {
       const bool only_errors = fault.spec->share() >= 1 &&
-                               std::ranges::count(fault.spec->failing().of(), vertex.name) > 0;
+                               std::ranges::contains(fault.spec->failing().of(), vertex.name);
       return only_errors || share_lost(scenario, *fault.spec, vertex) >= 1;
     }));
   }

@@ -12,9 +12,7 @@ inline char byte_at(std::string_view text, std::size_t offset) {
   return offset < text.size() ? text[offset] : '\n';
 }
 
-inline bool is_one_of(char byte, std::string_view bytes) {
-  return bytes.find(byte) != std::string_view::npos;
-}
+inline bool is_one_of(char byte, std::string_view bytes) { return bytes.contains(byte); }
 
 inline bool ends_line(std::string_view text, std::size_t offset) {
   return text[offset] == '\n' || (text[offset] == '\r' && !text.substr(offset).starts_with("\r\n"));

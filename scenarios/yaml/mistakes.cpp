@@ -111,8 +111,8 @@ std::optional<Mistake> no_break_space_in(std::string_view text, const Value& sca
   const std::size_t space = written.find("\u00a0");
   if (space == std::string_view::npos) return std::nullopt;
   const std::string_view word = written.substr(0, space);
-  const bool is_syntax = word.empty() || word == "-" ||
-                         (word.ends_with(':') && word.find(' ') == std::string_view::npos);
+  const bool is_syntax =
+      word.empty() || word == "-" || (word.ends_with(':') && !word.contains(' '));
   const std::size_t before = text.substr(0, scalar.begin).find_last_not_of(" -");
   if (!is_syntax || !is_one_of(byte_at(text, before), "\r\n")) return std::nullopt;
   return no_break_space_at(scalar.begin + space);

@@ -65,7 +65,7 @@ bool Component::has_callers_at(const Rack* rack) {
 // clients. Users, queues, and callers that can fail over to another place check from outside.
 void Component::find_checkers() {
   const auto is_needed_by = [this](const auto& entry) {
-    return std::ranges::count(entry.second.needs(), name(), &v1::Need::name) > 0;
+    return std::ranges::contains(entry.second.needs(), name(), &v1::Need::name);
   };
   const bool is_entry = is_entry_ =
       std::ranges::any_of(world_.scenario.capabilities(), is_needed_by);

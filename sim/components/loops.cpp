@@ -25,7 +25,7 @@ void note_loop(const Component& component, const char* kind,
 std::string only_caller(const v1::Scenario& design, const std::string& name) {
   std::vector<std::string> callers;
   for (const auto& [caller, spec] : design.components()) {
-    if (std::ranges::count(needed_to_run(spec), name) > 0) callers.push_back(caller);
+    if (std::ranges::contains(needed_to_run(spec), name)) callers.push_back(caller);
   }
   return callers.size() == 1 ? callers.front() : "callers";
 }

@@ -19,7 +19,7 @@ PAGE = JsonPage()
 PRINTS = {command: (message, is_list) for command, message, is_list in COMMANDS}
 FROZEN = HERE / "released/public-keys.txt"
 TYPES = {"object": (dict,), "text": (str,), "code": (str,), "number as text": (str,), "number": (int, float), "boolean": (bool,)}
-PRICE = "--set components.database.price=1000EUR"
+PRICE = "--set 'components.database.price={per_replica: 1000EUR}'"
 # The row of the page's table of commands, and a command that fills some of its keys.
 SIMULATED = [
     ("run", "run first --fault zone-a-lost --set 'capabilities.buy.slo={target: 99.9%, rto: 3h}'"

@@ -146,9 +146,9 @@ class Advice(Workspace):
 
     def test_answers_belong_in_a_draft(self):
         self.terraform("false")
-        advice = "belong in a draft, not in your own files. To write one: chokepoint import infra --out draft.yaml"
+        advice = "belong in a draft, not in your own files. To write one:.{,12}chokepoint import infra --out draft.yaml"
         for words in (("--all",), ("--markdown", "-"), ("--fix", "safer")):
-            self.assertEqual(self.text("infra", *words).count(advice), 1, words)
+            self.assertEqual(len(re.findall(advice, self.text("infra", *words))), 1, words)
         self.chokepoint("import", "infra", "--out", "draft.yaml")
         self.assertEqual(self.text("draft.yaml").count("belong in the draft"), 1)
         self.scenario()

@@ -16,6 +16,7 @@ PRESETS = {"version": 6,
            "configurePresets": [{"name": "lint", "generator": "Ninja", "binaryDir": "build/lint", "cacheVariables": {
                "CMAKE_CXX_COMPILER": "g++", "CMAKE_EXPORT_COMPILE_COMMANDS": "ON"}}],
            "buildPresets": [{"name": "lint", "configurePreset": "lint"}]}
+PROJECT = "cmake_minimum_required(VERSION 4.4)\nproject(small CXX)\n"
 FINDING = "#pragma once\ninline int* none() { return 0; }\n"
 
 
@@ -51,7 +52,7 @@ class Lint(unittest.TestCase):
 
     def test_a_finding_counts_in_a_new_header_but_not_in_an_old_one(self):
         self.write("CMakePresets.json", json.dumps(PRESETS))
-        self.write("CMakeLists.txt", "project(small CXX)\ninclude_directories(.)\nadd_library(small base/user.cpp)\n")
+        self.write("CMakeLists.txt", PROJECT + "include_directories(.)\nadd_library(small base/user.cpp)\n")
         self.write("base/user.cpp", '#include "base/old.h"\n')
         self.lint(0)
         self.write("base/new.h", FINDING)
@@ -62,7 +63,7 @@ class Lint(unittest.TestCase):
 
     def test_files_that_do_not_compile_together_are_reported_and_checked_separately(self):
         self.write("CMakePresets.json", json.dumps(PRESETS))
-        self.write("CMakeLists.txt", "project(small CXX)\nadd_library(small base/one.cpp)\n")
+        self.write("CMakeLists.txt", PROJECT + "add_library(small base/one.cpp)\n")
         self.write("base/one.cpp", "static int* same() { return nullptr; }\n")
         self.write("base/two.cpp", "static int* same() { return nullptr; }\n")
         self.assertRegex(self.lint(0), "warning: clang-tidy base .* only in parts.*\n.*redefinition of 'same'")
@@ -77,7 +78,7 @@ class Lint(unittest.TestCase):
 
     def test_two_programs_are_no_clash(self):
         self.write("CMakePresets.json", json.dumps(PRESETS))
-        self.write("CMakeLists.txt", "project(small CXX)\nadd_library(small base/one.cpp)\n")
+        self.write("CMakeLists.txt", PROJECT + "add_library(small base/one.cpp)\n")
         for name in ("one", "two"):
             self.write(f"base/{name}.cpp", "int main() { return 0; }\n")
         self.assertNotIn("only in parts", self.lint(0))
@@ -94,7 +95,7 @@ class Lint(unittest.TestCase):
 
     def test_only_changed_input_is_checked_again_also_in_another_checkout(self):
         self.write("CMakePresets.json", json.dumps(PRESETS))
-        self.write("CMakeLists.txt", "project(small CXX)\ninclude_directories(.)\nadd_library(small base/user.cpp)\n")
+        self.write("CMakeLists.txt", PROJECT + "include_directories(.)\nadd_library(small base/user.cpp)\n")
         self.write("base/old.h", "using Handle = int;\n")
         self.write("base/user.cpp", '#include "base/old.h"\nHandle none() { return 0; }\n')
         self.write("sim/other.cpp", "int one() { return 1; }\n")

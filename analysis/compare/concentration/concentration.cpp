@@ -335,7 +335,7 @@ bool is_known_as(const v1::ProviderReach& provider, const std::string& name) {
   const std::string failure = failure_name(candidate(kinds::kComponent, name));
   return provider.kind() == provider_kinds::kVendor &&
          std::ranges::any_of(provider.effects(), [&](const ProviderEffect& one) {
-           return one.through().empty() && std::ranges::count(one.failures(), failure) > 0;
+           return one.through().empty() && std::ranges::contains(one.failures(), failure);
          });
 }
 

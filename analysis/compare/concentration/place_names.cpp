@@ -45,7 +45,7 @@ std::string site_path(const std::string& place) {
   if (const std::string zone = zone_name_in(site, last); above == region && !zone.empty())
     return region + "/" + zone;
   // us-east-1-cell1 is a place inside its region.
-  const bool is_inside = last.find(site.region + "-") != std::string::npos;
+  const bool is_inside = last.contains(site.region + "-");
   return is_below_region || is_inside ? above + "/" + last : region;
 }
 
@@ -81,7 +81,7 @@ std::string stated_part(const v1::Scenario& design, const std::string& place) {
     return place.substr(0, at == 0 ? 0 : at - 1);
   const auto assumes_it = [&](const auto& one) {
     return one.second.topic() == v1::TOPIC_PLACEMENT &&
-           std::ranges::count(one.second.about(), place) > 0;
+           std::ranges::contains(one.second.about(), place);
   };
   const bool is_imported =
       !design.origins().empty() || std::ranges::any_of(design.assumptions(), assumes_it);

@@ -187,7 +187,7 @@ ProviderEffect DesignSystems::effect_on(std::size_t position, const Outcome& out
   effect.set_effect(is_used ? ProviderEffect::EFFECT_SURVIVES : ProviderEffect::EFFECT_NOT_STATED);
   bool is_sure = false;  // of any harm
   for (const v1::CapabilityHarm& harm : outcome.harm.capabilities()) {
-    if (std::ranges::count(system.capabilities, harm.capability()) == 0) continue;
+    if (!std::ranges::contains(system.capabilities, harm.capability())) continue;
     const bool is_outage = is_mostly_outage(harm) || harm.only_for_good();
     if (effect.effect() != ProviderEffect::EFFECT_STOPPED)
       effect.set_effect(is_outage ? ProviderEffect::EFFECT_STOPPED

@@ -79,7 +79,7 @@ std::string variant_of_day(const std::string& name) {
 }
 
 bool has_day_name(const Day& day, const std::string& name) {
-  return day.spec.name() == name || std::ranges::count(day.fault_names, name) > 0;
+  return day.spec.name() == name || std::ranges::contains(day.fault_names, name);
 }
 
 void add_new_days(const std::vector<Day>& more, std::vector<Day>& days) {

@@ -62,7 +62,7 @@ struct WeightedChoice {
 std::string family_of(const v1::Scenario& design, const DayTarget& target) {
   std::string owner = owner_of(design, target.names.front());
   for (const std::string& name : sorted_names(design.components())) {
-    if (std::ranges::count(design.components().at(name).one_of(), owner, &v1::Choice::name) > 0)
+    if (std::ranges::contains(design.components().at(name).one_of(), owner, &v1::Choice::name))
       return name;
   }
   return owner.empty() ? target.label : owner;
@@ -193,7 +193,7 @@ class DayCaseMaker {
       std::vector<std::string> families;
       for (const DayTarget& target : targets) {
         const auto has_it = [&](const auto& made) {
-          return std::ranges::count(made.second, target.label, &DayTarget::label) > 0;
+          return std::ranges::contains(made.second, target.label, &DayTarget::label);
         };
         if (selector.scope == SelectorScope::another && std::ranges::any_of(so_far.choice, has_it))
           continue;
@@ -277,10 +277,10 @@ class DayCaseMaker {
             !meant.empty())
           missing += fmt::format(" (did you mean '{}'?)", meant);
       }
-      if (names.empty() && std::ranges::count(cases_.missing, missing) == 0)
+      if (names.empty() && !std::ranges::contains(cases_.missing, missing))
         cases_.missing.push_back(missing);
       for (std::string& name : names) {
-        if (std::ranges::count(all, name) == 0) all.push_back(std::move(name));
+        if (!std::ranges::contains(all, name)) all.push_back(std::move(name));
       }
     }
     return all;
@@ -303,7 +303,7 @@ class DayCaseMaker {
       if (phase.has_destroyed())
         std::ranges::copy(mirrors_of(design_, name), std::back_inserter(names));
       for (std::string& one : names) {
-        if (std::ranges::count(all, one) == 0) all.push_back(std::move(one));
+        if (!std::ranges::contains(all, one)) all.push_back(std::move(one));
       }
     }
     return all;
@@ -357,7 +357,7 @@ class DayCaseMaker {
       const auto own = design_.faults().find(name);
       const bool replaces =
           is_named && name == wanted && own != design_.faults().end() && !is_defect(own->second);
-      return std::ranges::count(one.faults, name) > 0 || (names_.find(name) && !replaces);
+      return std::ranges::contains(one.faults, name) || (names_.find(name) && !replaces);
     };
     std::string name = wanted;
     for (int number = 2; is_taken(name); ++number) name = fmt::format("{}-{}", wanted, number);

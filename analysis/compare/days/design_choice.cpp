@@ -34,7 +34,7 @@ std::string price_difference(const Books& books, const Decision& decision) {
 void add_day_order(const Comparison& comparison, v1::DesignTable& table) {
   std::vector<std::uint32_t> order;
   const auto add = [&](std::size_t day) {
-    if (std::ranges::count(order, day) == 0) order.push_back(static_cast<std::uint32_t>(day));
+    if (!std::ranges::contains(order, day)) order.push_back(static_cast<std::uint32_t>(day));
   };
   if (!table.days().empty() && table.days(0).name().empty()) add(0);
   for (const std::uint32_t design : table.ranking()) {

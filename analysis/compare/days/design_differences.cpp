@@ -52,10 +52,10 @@ void add_differing_entries(const Entries& one, const Entries& other,
 std::set<std::string> direct_dependents(const v1::Scenario& design, const std::string& name) {
   std::set<std::string> names;
   for (const auto& [caller, spec] : design.components()) {
-    if (std::ranges::count(needed_by(spec), name) > 0) names.insert(caller);
+    if (std::ranges::contains(needed_by(spec), name)) names.insert(caller);
   }
   for (const auto& [caller, spec] : design.capabilities()) {
-    if (std::ranges::count(spec.needs(), name, &v1::Need::name) > 0) names.insert(caller);
+    if (std::ranges::contains(spec.needs(), name, &v1::Need::name)) names.insert(caller);
   }
   return names;
 }

@@ -341,7 +341,7 @@ void DesignTableBuilder::note_open_caches() {
   for (const v1::Scenario& design : context_.designs) {
     for (const OpenCache& cache : open_caches(design)) {
       const std::string remark = stories::as_sentence(cache.warning() + "; " + cache.hint());
-      if (std::ranges::count(table_.remarks(), remark) == 0) table_.add_remarks(remark);
+      if (!std::ranges::contains(table_.remarks(), remark)) table_.add_remarks(remark);
     }
   }
 }

@@ -71,7 +71,7 @@ void undo_new_targets(const v1::Scenario& design, const v1::Scenario& baseline,
     return is_only_in(design, baseline, target);
   };
   const auto is_new_or_kept = [&](const std::string& target) {
-    return is_new(target) || std::ranges::count(old.of(), target) > 0;
+    return is_new(target) || std::ranges::contains(old.of(), target);
   };
   if (std::ranges::any_of(now.of(), is_new) && std::ranges::all_of(now.of(), is_new_or_kept))
     v1::Fault::GetReflection()->MutableMessage(&fault, state)->CopyFrom(old);

@@ -181,7 +181,7 @@ std::string skipped_days_text(const v1::Series& series) {
   std::vector<std::string> open;
   for (const SeriesDay& day : series.days()) {
     if (day.stage() == SeriesDay::STAGE_SKIPPED && day.has_choice_of() &&
-        std::ranges::count(open, day.choice_of()) == 0)
+        !std::ranges::contains(open, day.choice_of()))
       open.push_back(day.choice_of());
   }
   if (!open.empty())

@@ -24,7 +24,7 @@ struct Contender {
 };
 
 bool has_target(const v1::TableCell& cell, const std::string& name) {
-  return std::ranges::count(cell.harms(), name, &v1::TargetHarm::target) > 0;
+  return std::ranges::contains(cell.harms(), name, &v1::TargetHarm::target);
 }
 
 // Its verdict is open for lack of a place, a capacity or a backup that the other design states.
@@ -79,7 +79,7 @@ bool hides_target(const Contender& own, const v1::Scenario& other, const std::st
       })) {
     return has_signers(own.design, council) &&
            std::ranges::none_of(own.cell.harms(), [&](const v1::TargetHarm& one) {
-             return one.target().find(council + "/") != std::string::npos;
+             return one.target().contains(council + "/");
            });
   }
   if (!other.components().contains(name) || !components.contains(name)) return false;

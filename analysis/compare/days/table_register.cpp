@@ -59,7 +59,7 @@ void note_unused_frequencies(const Comparison& comparison, v1::RiskRegister& res
       for (const auto& [name, frequency] : spec.risks()) {
         const auto day = std::ranges::find(table.days(), name, &v1::TableDay::name);
         const auto uses_it = [&](const v1::TargetHarm& one) {
-          return std::ranges::count(one.stated_by(), component) > 0;
+          return std::ranges::contains(one.stated_by(), component);
         };
         if (day == table.days().end()) {
           const std::string meant = nearest(name, days);

@@ -118,11 +118,11 @@ bool is_bridge_verifier(const v1::Scenario& design, const std::string& name) {
   if (is_multisig(design.components().at(name))) return false;
   bool verifies = false;
   for (const auto& [vault, spec] : design.components()) {
-    if (vault != name && std::ranges::count(spec.members(), name, &v1::Party::name) > 0) {
+    if (vault != name && std::ranges::contains(spec.members(), name, &v1::Party::name)) {
       if (!is_bridge_verifier(design, vault)) return false;
       verifies = true;
     }
-    if (std::ranges::count(spec.funds().controlled_by(), name) > 0) return false;
+    if (std::ranges::contains(spec.funds().controlled_by(), name)) return false;
     if (spec.funds().released_by() != name) continue;
     if (spec.role() != noun_of(TargetKind::bridge)) return false;
     verifies = true;
@@ -331,7 +331,7 @@ SimilarTarget similar_target(const v1::Scenario& design, const std::string& name
     const std::size_t slash = service.find('/');
     constexpr std::size_t kAcronym = 4;
     if (service.empty()) continue;
-    if (lower.find('/') == std::string::npos) known.push_back(service.substr(0, slash));
+    if (!lower.contains('/')) known.push_back(service.substr(0, slash));
     if (const std::string product = service.substr(slash + 1);
         product.size() > kAcronym && !nearest(lower.substr(lower.find('/') + 1), {product}).empty())
       known.push_back(service);

@@ -36,7 +36,7 @@ Result<v1::RealOutage> find_outage(const std::string& name) {
   for (const v1::RealOutage& outage : outage_catalog().outages()) {
     if (outage.name() == name || date_of(outage) == name) return outage;
     names.push_back(outage.name());
-    if (outage.name().find(name) != std::string::npos) similar.push_back(outage.name());
+    if (outage.name().contains(name)) similar.push_back(outage.name());
   }
   if (similar.size() == 1) return find_outage(similar.front());
   if (const std::string close = nearest(name, names); similar.empty() && !close.empty())

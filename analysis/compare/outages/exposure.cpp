@@ -59,7 +59,7 @@ class ExposureFinder {
 
  private:
   void assume(std::string sentence) {
-    if (std::ranges::count(found_.assumptions, sentence) == 0)
+    if (!std::ranges::contains(found_.assumptions, sentence))
       found_.assumptions.push_back(std::move(sentence));
   }
 
@@ -183,7 +183,7 @@ class ExposureFinder {
                    std::map<std::string, double>& targets) {
     const auto service = std::ranges::find_if(phase.services(), [&](const std::string& name) {
       return name == component.service ||
-             (is_suspect && std::ranges::count(component.may_be, name) > 0);
+             (is_suspect && std::ranges::contains(component.may_be, name));
     });
     if (service == phase.services().end()) return;
     has_service_ = true;
@@ -267,7 +267,7 @@ class ExposureFinder {
     const std::string names = components_where([](const CloudComponent& one) {
       // A service that the catalog lacks may be misspelt.
       const bool is_listed =
-          std::ranges::count(outage_catalog().services(), one.service, &v1::CloudService::name) > 0;
+          std::ranges::contains(outage_catalog().services(), one.service, &v1::CloudService::name);
       return one.spec->external() && !is_listed && one.may_be.empty();
     });
     if (!names.empty()) assume(fmt::format("Third parties, assumed to keep working: {}.", names));

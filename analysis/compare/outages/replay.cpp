@@ -26,7 +26,7 @@ namespace chokepoint::sim {
 namespace {
 
 void add_once(std::vector<std::string>& notes, const std::string& note) {
-  if (!note.empty() && std::ranges::count(notes, note) == 0) notes.push_back(note);
+  if (!note.empty() && !std::ranges::contains(notes, note)) notes.push_back(note);
 }
 
 v1::OutageCase describe_case(const ExposureCase& hit, const v1::RunRecord& record,

@@ -66,7 +66,7 @@ std::vector<std::string> mirrors_of(const v1::Scenario& design, const std::strin
     if (entry.second.shard_size() == 1) continue;  // no shard stands in for another
     const std::vector<StoreNames> sides = own_stores_of_alternatives(design, entry.second);
     const auto own = std::ranges::find_if(
-        sides, [&](const StoreNames& side) { return std::ranges::count(side, name) > 0; });
+        sides, [&](const StoreNames& side) { return std::ranges::contains(side, name); });
     if (own == sides.end()) continue;
     const auto position = static_cast<std::size_t>(std::ranges::find(*own, name) - own->begin());
     for (const StoreNames& side : sides) {

@@ -42,7 +42,7 @@ std::string_view kind_of_stop(const v1::Scenario& scenario, const v1::Fault& fau
   const std::string owner = owner_of(scenario, target);
   if (owner.empty()) {
     if (!places_with_racks(scenario, target).empty()) return kinds::kPlace;
-    return target.find('/') == std::string::npos ? kinds::kSoftware : kinds::kReplica;
+    return !target.contains('/') ? kinds::kSoftware : kinds::kReplica;
   }
   const v1::Component& spec = scenario.components().at(owner);
   if (target == owner)
@@ -50,7 +50,7 @@ std::string_view kind_of_stop(const v1::Scenario& scenario, const v1::Fault& fau
   const std::string part = target.substr(owner.size() + 1);
   if (part == "standby") return kinds::kStandby;
   if (part == "control-plane") return kinds::kControlPlane;
-  if (std::ranges::count(spec.members(), part, &v1::Party::name) > 0) return kinds::kMember;
+  if (std::ranges::contains(spec.members(), part, &v1::Party::name)) return kinds::kMember;
   return scenario.components().contains(part) ? kinds::kErrors : kinds::kReplica;
 }
 
@@ -160,7 +160,7 @@ std::vector<std::string> seats_of(const v1::Scenario& scenario, const std::strin
   const std::string party = target.substr(owner.size() + 1);
   std::vector<std::string> seats;
   for (const auto& [name, spec] : scenario.components()) {
-    if (std::ranges::count(spec.members(), party, &v1::Party::name) > 0)
+    if (std::ranges::contains(spec.members(), party, &v1::Party::name))
       seats.push_back(name + "/" + party);
   }
   std::ranges::sort(seats);

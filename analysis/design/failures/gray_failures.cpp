@@ -31,7 +31,7 @@ bool may_switch_from(const v1::Component& spec, const std::string& alternative) 
     return false;
   if (!spec.one_of(0).has_share() && !spec.has_shard_size())
     return spec.one_of(0).name() == alternative;
-  return std::ranges::count(spec.one_of(), alternative, &v1::Choice::name) > 0;
+  return std::ranges::contains(spec.one_of(), alternative, &v1::Choice::name);
 }
 
 std::vector<std::string> choosers_of(const v1::Scenario& scenario, const std::string& alternative) {

@@ -73,7 +73,7 @@ Failures impairments_of(const v1::Scenario& scenario, const Dependencies& depend
     const auto runs_it = [&](const std::string& user) {
       const v1::Component& spec = scenario.components().at(user);
       return spec.software() == name ||
-             std::ranges::count(spec.members(), name, &v1::Party::software) > 0;
+             std::ranges::contains(spec.members(), name, &v1::Party::software);
     };
     if (!counted.contains(owner) && std::ranges::none_of(counted, runs_it))
       found.push_back(candidate(kinds::kLying, name));

@@ -20,7 +20,7 @@ bool is_single_instance(const v1::Component& spec) {
 bool has_guessed_replicas(const v1::Scenario& scenario, const std::string& name) {
   return std::ranges::any_of(scenario.assumptions(), [&](const auto& entry) {
     const v1::Assumption& one = entry.second;
-    return one.topic() == v1::TOPIC_REPLICAS && std::ranges::count(one.about(), name) > 0 &&
+    return one.topic() == v1::TOPIC_REPLICAS && std::ranges::contains(one.about(), name) &&
            (one.if_wrong() == v1::IF_WRONG_BETTER || one.if_wrong() == v1::IF_WRONG_EITHER);
   });
 }

@@ -26,7 +26,7 @@ namespace {
 // Whether a fault, team or expectation names a need that ends in `suffix`.
 bool is_need_referenced(const v1::Scenario& scenario, const std::string& suffix) {
   const auto mentions = [&](const auto& entry) {
-    return entry.second.ShortDebugString().find(suffix + '"') != std::string::npos;
+    return entry.second.ShortDebugString().contains(suffix + '"');
   };
   return std::ranges::any_of(scenario.faults(), mentions) ||
          std::ranges::any_of(scenario.teams(), mentions) ||
@@ -39,7 +39,7 @@ void copy_faults(DesignEdit& edit, const std::string& first, const std::string& 
   const v1::Scenario& scenario = edit.base();
   for (const std::string& name : sorted_names(scenario.faults())) {
     v1::Fault fault = scenario.faults().at(name);
-    if (fault.has_when() || std::ranges::count(state_of(fault).of->of(), first) == 0) continue;
+    if (fault.has_when() || !std::ranges::contains(state_of(fault).of->of(), first)) continue;
     if (fault.has_at() && !fault.has_every() && !fault.has_for_()) continue;
     mutable_fault_targets(fault).clear_of();
     mutable_fault_targets(fault).add_of(second);
@@ -66,11 +66,10 @@ bool redirect_needs(DesignEdit& edit, const std::string& from, const std::string
     is_needed = true;
   };
   for (const auto& [name, spec] : edit.base().components()) {
-    if (std::ranges::count(spec.needs(), from, &v1::Need::name) > 0) redirect(edit.component(name));
+    if (std::ranges::contains(spec.needs(), from, &v1::Need::name)) redirect(edit.component(name));
   }
   for (const auto& [name, spec] : edit.base().capabilities()) {
-    if (std::ranges::count(spec.needs(), from, &v1::Need::name) > 0)
-      redirect(edit.capability(name));
+    if (std::ranges::contains(spec.needs(), from, &v1::Need::name)) redirect(edit.capability(name));
   }
   return is_needed;
 }
@@ -136,7 +135,7 @@ double patience_with(const v1::Scenario& scenario, const std::string& name,
   for (const auto& [group, users] : scenario.users())
     patience = std::min(patience, users.patience());
   for (const auto& [caller, spec] : scenario.components()) {
-    if (std::ranges::count(needed_to_run(spec), name) == 0) continue;
+    if (!std::ranges::contains(needed_to_run(spec), name)) continue;
     const auto need = std::ranges::find(spec.needs(), name, &v1::Need::name);
     if (need != spec.needs().end()) patience = std::min(patience, timeout_of(spec, *need));
     patience = std::min(patience, patience_with(scenario, caller, known));
@@ -230,7 +229,7 @@ std::optional<Proposal> second_provider(const MoveSite& site) {
       (!spec.in().empty() && !is_vendor(site.scenario, site.name)))
     return std::nullopt;
   const auto needs_it = [&](const auto& entry) {
-    return std::ranges::count(entry.second.needs(), site.name, &v1::Need::name) > 0;
+    return std::ranges::contains(entry.second.needs(), site.name, &v1::Need::name);
   };
   const auto relies_on_it = [&](const auto& entry) {
     return needs_it(entry) || is_only_choice(entry.second, site.name);

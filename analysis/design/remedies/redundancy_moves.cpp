@@ -87,7 +87,7 @@ PlaceList surviving_places(const MoveSite& site, const std::string& lost) {
   std::set<std::string> domains;
   for (const std::string& path : replica_places(site.scenario, site.spec, lost)) {
     const bool is_new_domain = domains.insert(domain_like(lost, path)).second;
-    const bool is_new_place = std::ranges::count(places, path) == 0;
+    const bool is_new_place = !std::ranges::contains(places, path);
     if (site.spec.has_quorum() ? is_new_domain : is_new_place) places.push_back(path);
   }
   for (std::size_t count = domains.size(); count < fewest_copies(site.spec); ++count) {
@@ -192,7 +192,7 @@ bool is_needed_while_running(const MoveSite& site) {
     });
   };
   const auto runs_with_it = [&](const auto& entry) {
-    return std::ranges::count(needed_to_run(entry.second), site.name) > 0;
+    return std::ranges::contains(needed_to_run(entry.second), site.name);
   };
   return std::ranges::any_of(site.scenario.capabilities(), needs_it) ||
          std::ranges::any_of(site.scenario.components(), runs_with_it);
@@ -281,7 +281,7 @@ std::optional<Proposal> spread_over_places(const MoveSite& site) {
   if (places.empty() || (is_regional(site.spec) && is_region)) return ask_about_region(site, lost);
   const PlaceList today = replica_places(site.scenario, site.spec, lost);
   FarPlaces far{.places = places};
-  std::erase_if(far.places, [&](const auto& path) { return std::ranges::count(today, path) > 0; });
+  std::erase_if(far.places, [&](const auto& path) { return std::ranges::contains(today, path); });
   far.distance = distance_between_regions(site.scenario, today.front(), far.places);
   if (far.distance && !can_leave_region(site, today.front(), far.places))
     return ask_about_region(site, lost);

@@ -145,7 +145,7 @@ std::vector<Move> moves_for(const v1::Scenario& scenario, const Symptoms& sympto
       if (spec == scenario.components().end() || !seen.insert(name).second) continue;
       std::optional<Proposal> proposal = rule.propose({scenario, symptoms, name, spec->second});
       if (!proposal) continue;
-      if (std::ranges::count(kOperatorsMoves, rule.propose) > 0 && is_vendor(scenario, name))
+      if (std::ranges::contains(kOperatorsMoves, rule.propose) && is_vendor(scenario, name))
         continue;
       Move move{row, rule.cost, name, std::move(*proposal)};
       if (move.proposal.apply && !keys.insert(move_key(scenario, move)).second) continue;
@@ -182,7 +182,7 @@ void drop_moves_beyond_compose(const v1::Scenario& scenario, std::vector<Move>& 
                                        move_rules::relocate};
   std::erase_if(moves, [&](const Move& move) {
     return is_compose_service(scenario, move.component) &&
-           std::ranges::count(kForMachines, kMoveRules[move.row].propose) > 0;
+           std::ranges::contains(kForMachines, kMoveRules[move.row].propose);
   });
 }
 
@@ -220,7 +220,7 @@ void find_sites(const v1::Scenario& scenario, const v1::Finding& finding, const 
         (leads ? leading : further).push_back(std::move(name));
     }
   }
-  std::erase_if(further, [&](const auto& name) { return std::ranges::count(leading, name) > 0; });
+  std::erase_if(further, [&](const auto& name) { return std::ranges::contains(leading, name); });
 }
 
 // The same without chains: all that stops working.

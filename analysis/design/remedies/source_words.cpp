@@ -35,7 +35,7 @@ std::string source_words(const std::string& origin_type, const std::string& move
     const std::size_t at = text.find(placeholder);
     if (at != std::string::npos) text.replace(at, placeholder.size(), value);
   }
-  return text.find('$') == std::string::npos ? text : std::string();
+  return !text.contains('$') ? text : std::string();
 }
 
 }  // namespace chokepoint::sim

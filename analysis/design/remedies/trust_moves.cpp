@@ -30,8 +30,7 @@ bool releases_funds(const MoveSite& site) {
 }
 
 bool is_on_theft_path(const MoveSite& site, const std::string& name) {
-  return site.symptoms.theft != nullptr &&
-         std::ranges::count(site.symptoms.theft->path(), name) > 0;
+  return site.symptoms.theft != nullptr && std::ranges::contains(site.symptoms.theft->path(), name);
 }
 
 // One of its members is enough, and that is a multisig which the theft goes through.
@@ -85,7 +84,7 @@ Proposal require_votes(const MoveSite& site, unsigned needed) {
             for (int number = 1; voter_count(spec) < count; ++number) {
               const std::string member =
                   unused_name(edit.base(), fmt::format("{}-key-{}", name, number));
-              if (std::ranges::count(spec.members(), member, &v1::Party::name) > 0) continue;
+              if (std::ranges::contains(spec.members(), member, &v1::Party::name)) continue;
               spec.add_members()->set_name(member);
             }
           }};
@@ -164,7 +163,7 @@ std::optional<Proposal> timelock(const MoveSite& site) {
   if (theft == nullptr || site.spec.members().empty()) return std::nullopt;
   const v1::Funds& funds = site.scenario.components().at(theft->vaults(0)).funds();
   const bool releases = funds.released_by() == site.name;
-  if (!releases && std::ranges::count(funds.controlled_by(), site.name) == 0) return std::nullopt;
+  if (!releases && !std::ranges::contains(funds.controlled_by(), site.name)) return std::nullopt;
   const bool is_watched = std::ranges::any_of(site.scenario.teams(), [&](const auto& team) {
     return std::ranges::any_of(team.second.runbook(),
                                [&](const auto& step) { return step.second.pause() == site.name; });

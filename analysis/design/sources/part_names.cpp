@@ -31,7 +31,7 @@ std::string name_stem(std::string name) {
 
 bool is_ingress(const std::string& name) {
   return product_in(name).role == ProductRole::ingress ||
-         std::ranges::count(split_words(name), "ingress") > 0;
+         std::ranges::contains(split_words(name), "ingress");
 }
 
 bool is_own_proxy(const v1::Scenario& design, const std::string& name) {

@@ -25,7 +25,7 @@ bool is_known_forwarder(const v1::Scenario& design, const std::string& name) {
          std::ranges::none_of(design.assumptions(), [&](const auto& entry) {
            const v1::Assumption& one = entry.second;
            return (one.topic() == v1::TOPIC_UNREAD || one.topic() == v1::TOPIC_CALLS) &&
-                  std::ranges::count(one.about(), name) > 0;
+                  std::ranges::contains(one.about(), name);
          });
 }
 

@@ -97,7 +97,7 @@ class PartFinder {
     return callers != callers_.end() &&
            std::ranges::all_of(callers->second, [&](const std::string& caller) {
              const auto& choices = spec(caller).one_of();
-             return choices.size() > 1 && std::ranges::count(choices, name, &v1::Choice::name) > 0;
+             return choices.size() > 1 && std::ranges::contains(choices, name, &v1::Choice::name);
            });
   }
 
@@ -158,8 +158,8 @@ class PartFinder {
     // A caller that also has the address of a possible copy may choose between the two.
     if (const auto namesake = namesakes_.find(chain.back()->callee);
         namesake != namesakes_.end() && !chain.back()->line.is_arrow() &&
-        std::ranges::count(calls_.from(chain.back()->caller), namesake->second,
-                           &QuotedCall::callee) > 0)
+        std::ranges::contains(calls_.from(chain.back()->caller), namesake->second,
+                              &QuotedCall::callee))
       return PartLink::addressed;
     return callee.type() == "cache" && !chain.back()->line.is_arrow() ? PartLink::addressed
                                                                       : PartLink::called;

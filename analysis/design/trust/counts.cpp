@@ -280,7 +280,7 @@ class CompromiseCounter {
             graph_.target(id).kind != TrustTarget::Kind::unresolved)
           continue;
         const std::string& question = graph_.question_about(graph_.target(id).name);
-        if (std::ranges::count(count.questions(), question) == 0) count.add_questions(question);
+        if (!std::ranges::contains(count.questions(), question)) count.add_questions(question);
       }
     }
   }
@@ -313,18 +313,18 @@ class CompromiseCounter {
       attack.others.erase(attack.others.begin() + index);
     }
     const Attack more = trace_attack(graph_, path.vault, path.root, lead.set);
-    if (std::ranges::count(attack.theft.vaults(), path.vault) == 0)
+    if (!std::ranges::contains(attack.theft.vaults(), path.vault))
       attack.theft.add_vaults(path.vault);
     attack.theft.set_at_least(std::min(attack.theft.at_least(), path.at_least));
     attack.evades_teams = attack.evades_teams && path.past_teams != ThresholdFormula::kFalse;
     attack.takes_control = attack.takes_control && more.takes_control;
     attack.lying_members.insert(more.lying_members.begin(), more.lying_members.end());
     for (const std::string& name : more.theft.path()) {
-      if (std::ranges::count(attack.theft.path(), name) == 0) attack.theft.add_path(name);
+      if (!std::ranges::contains(attack.theft.path(), name)) attack.theft.add_path(name);
     }
     for (const v1::Candidate& one : more.failures) {
       if (one.kind() == kinds::kMember &&
-          std::ranges::count(attack.failures, one.name(), &v1::Candidate::name) == 0)
+          !std::ranges::contains(attack.failures, one.name(), &v1::Candidate::name))
         attack.failures.insert(attack.failures.begin(), one);
     }
   }

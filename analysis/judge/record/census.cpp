@@ -53,7 +53,7 @@ std::optional<Census> Census::of(const v1::Scenario& design) {
 std::vector<const v1::CapabilityImpact*> Census::stopped(const v1::RunFindings& found) const {
   std::vector<const v1::CapabilityImpact*> down;
   for (const v1::CapabilityImpact& impact : found.capabilities()) {
-    if (impact.is_down() && std::ranges::count(capabilities, impact.capability()) > 0)
+    if (impact.is_down() && std::ranges::contains(capabilities, impact.capability()))
       down.push_back(&impact);
   }
   return down;

@@ -332,7 +332,7 @@ Way origins_of(const v1::Outage& outage) {
 const v1::Link* common_origin(const std::vector<const v1::Outage*>& outages) {
   for (const v1::Link* link : origins_of(*outages.front())) {
     const auto comes_from_link = [&](const v1::Outage* outage) {
-      return std::ranges::count(origins_of(*outage), link->subject(), &v1::Link::subject) > 0;
+      return std::ranges::contains(origins_of(*outage), link->subject(), &v1::Link::subject);
     };
     if (link->scope() != "fault" && std::ranges::all_of(outages, comes_from_link)) return link;
   }

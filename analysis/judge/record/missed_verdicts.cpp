@@ -40,7 +40,7 @@ std::string observed_text(const v1::Verdict& verdict, const std::vector<double>&
                           const std::string& currency) {
   const auto rounded = [&](double value) { return reading(value, verdict.unit(), currency); };
   const bool may_round = verdict.has_value() && !bounds.empty() &&
-                         std::ranges::count(bounds, rounded(verdict.value()), rounded) == 0;
+                         !std::ranges::contains(bounds, rounded(verdict.value()), rounded);
   return may_round ? rounded(verdict.value()) : readable_text(verdict.observed(), currency);
 }
 
@@ -51,7 +51,8 @@ bool is_objective(const v1::Verdict& verdict, const v1::RunRecord& record) {
 }
 
 bool is_expectation(const v1::Verdict& verdict, const v1::RunRecord& record) {
-  return !is_objective(verdict, record) && !verdict.name().starts_with(objective_name("target", ""));
+  return !is_objective(verdict, record) &&
+         !verdict.name().starts_with(objective_name("target", ""));
 }
 
 bool is_missed_within_limit(const v1::Verdict& verdict, const v1::RunRecord& record) {

@@ -13,8 +13,8 @@ namespace chokepoint::findings {
 
 bool has_no_fault(const v1::RunRecord& record) {
   return !record.has_game_day() && record.injections().empty() &&
-         std::ranges::count(record.intervals(), "fault", &v1::Interval::scope) == 0 &&
-         std::ranges::count(record.events(), v1::EVENT_KIND_FAULT, &v1::Event::kind) == 0;
+         !std::ranges::contains(record.intervals(), "fault", &v1::Interval::scope) &&
+         !std::ranges::contains(record.events(), v1::EVENT_KIND_FAULT, &v1::Event::kind);
 }
 
 bool is_untested(const v1::Verdict& verdict, const v1::RunRecord& record) {

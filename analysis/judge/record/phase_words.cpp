@@ -57,10 +57,10 @@ class PhaseTeller {
       const v1::RoleSpan* span = longest_span(name, v1::ROLE_CAUSE);
       // One that was out before has not changed: only what it had waited for is back.
       const bool is_new =
-          span != nullptr && std::ranges::count(before_.causes(), name) == 0 &&
+          span != nullptr && !std::ranges::contains(before_.causes(), name) &&
           run_.span_at(name, before_.to_s() - ((before_.to_s() - before_.from_s()) / 10)) ==
               nullptr;
-      if (is_new && std::ranges::count(run_.thefts, name, &Theft::component) == 0 &&
+      if (is_new && !std::ranges::contains(run_.thefts, name, &Theft::component) &&
           span->state() != "degraded" && !is_hit_as_told(name, *span))
         sentences.push_back(
             fmt::format("{} {}.", subject_of_part(design_, name), predicate_of(span->state())));
@@ -129,7 +129,7 @@ class PhaseTeller {
     for (const std::string& name : before_.causes()) {
       const auto& spans = run_.spans_of(name);
       const auto last = std::ranges::upper_bound(spans, opens_until_s_, {}, &v1::RoleSpan::to_s);
-      if (last == spans.begin() || std::ranges::count(phase_.causes(), name) > 0) continue;
+      if (last == spans.begin() || std::ranges::contains(phase_.causes(), name)) continue;
       if (const v1::RoleSpan* now = run_.span_at(name, opens_until_s_)) {
         if (now->state() == "paused" && now->from_s() >= phase_.from_s())
           sentences.push_back(subject_of_part(design_, name) + " is paused.");
@@ -202,7 +202,7 @@ class PhaseTeller {
                          before_.down_s() > 0;
     if (waited_for.empty()) return goes_on ? " is still down" : " stops";
     const bool is_same = std::ranges::all_of(phase_.causes(), [this](const std::string& name) {
-      return std::ranges::count(before_.causes(), name) > 0;
+      return std::ranges::contains(before_.causes(), name);
     });
     return (!goes_on  ? " stops, and waits for "
             : is_same ? " still waits for "

@@ -36,7 +36,7 @@ std::string design_title(const v1::RunRecord& record) {
   std::vector<std::string> parts;
   if (!name.variant.empty()) parts.push_back(title_or(design.variant_title(), name.variant));
   for (const v1::Switch& one : design.switches()) {
-    if (std::ranges::count(name.switches, one.name()) > 0)
+    if (std::ranges::contains(name.switches, one.name()))
       parts.push_back(title_or(one.title(), one.name()));
   }
   if (!parts.empty()) return findings::listed(parts);

@@ -50,7 +50,7 @@ std::vector<StatedEdge> edges_from(const v1::Scenario& design, const std::string
     const auto need = std::ranges::find(spec.needs(), callee, &v1::Need::name);
     if (need != spec.needs().end()) {
       edges.push_back(edge_of(*need, spec.has_queue(), capability));
-    } else if (std::ranges::count(spec.one_of(), callee, &v1::Choice::name) > 0) {
+    } else if (std::ranges::contains(spec.one_of(), callee, &v1::Choice::name)) {
       edges.push_back(
           {callee, v1::RELATION_CHOOSES, spec.one_of_size() > 1 ? kAvoidableCost : kRequiredCost});
     } else if (design.components().contains(callee)) {
@@ -62,7 +62,7 @@ std::vector<StatedEdge> edges_from(const v1::Scenario& design, const std::string
 
 bool runs_software(const v1::Component& spec, const std::string& software) {
   return spec.software() == software ||
-         std::ranges::count(spec.members(), software, &v1::Party::software) > 0;
+         std::ranges::contains(spec.members(), software, &v1::Party::software);
 }
 
 void append(v1::Chain& chain, v1::ChainLink link, v1::Relation relation) {

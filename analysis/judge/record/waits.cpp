@@ -77,7 +77,7 @@ class WaitExplainer {
       const v1::Link& cause = outage.links(static_cast<int>(position));
       if (cause.from_s() >= wait_.to_s || cause.to_s() <= wait_.from_s) continue;
       origins_.insert(cause.subject());
-      if (std::ranges::count(own->obstacles(), position) > 0)
+      if (std::ranges::contains(own->obstacles(), position))
         obstacles_.insert(obstacle_sentence(cause));
     }
   }
@@ -180,7 +180,7 @@ class WaitExplainer {
     for (const v1::Interval& one : record_.intervals()) {
       if (spec == nullptr || one.scope() != "step" || !one.subject().starts_with(team) ||
           one.to_s() > step.from_s() || one.to_s() <= wait_.from_s ||
-          std::ranges::count(spec->after(), one.subject().substr(team.size())) == 0)
+          !std::ranges::contains(spec->after(), one.subject().substr(team.size())))
         continue;
       if (latest == nullptr || one.to_s() > latest->to_s()) latest = &one;
     }

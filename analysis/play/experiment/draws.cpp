@@ -35,8 +35,7 @@ std::string draw_of_impact(const v1::Scenario& scenario, const std::string& faul
       spec.share() < 1 && (spec.has_down() || spec.has_slow() || spec.has_cut_off() ||
                            spec.has_bad_version() || spec.has_lying());
   const bool names_rack = std::ranges::any_of(
-      state_of(spec).of->of(),
-      [](const std::string& target) { return target.find("/rack-") != std::string::npos; });
+      state_of(spec).of->of(), [](const std::string& target) { return target.contains("/rack-"); });
   if (picks_parts || names_rack || !open_target_of(spec).empty() || spec.has_hot() ||
       spec.spreads_over() > 0)
     return "what " + fault + " hits";

@@ -99,7 +99,7 @@ class FlawFinder {
   }
 
   bool destroys_any_data() const {
-    return std::ranges::count(outcome_.effects, kinds::kDestroyed, &v1::Candidate::kind) > 0;
+    return std::ranges::contains(outcome_.effects, kinds::kDestroyed, &v1::Candidate::kind);
   }
 
   bool is_on_a_chain(const std::string& name) const {
@@ -129,7 +129,7 @@ class FlawFinder {
 
   // A component, or a need (caller/callee).
   void add_weak_point(const std::string& point) {
-    if (reach(owner_of(view_.design, point)) && std::ranges::count(weak_points_, point) == 0)
+    if (reach(owner_of(view_.design, point)) && !std::ranges::contains(weak_points_, point))
       weak_points_.push_back(point);
   }
 
@@ -266,7 +266,7 @@ class FlawFinder {
         };
         if (spec.replicas().least() > 1 && std::ranges::any_of(spec.in(), is_there) &&
             needs_each_replica(view_.design, name) &&
-            std::ranges::count(causes_, name, &v1::Cause::subject) == 0)
+            !std::ranges::contains(causes_, name, &v1::Cause::subject))
           add(make_cause(v1::FLAW_NEEDS_EVERY_REPLICA, name));
       }
     }
@@ -442,7 +442,7 @@ void add_causes_without_capability(const DesignView& view, Outcome& outcome) {
                                      ? data_flaws(view, outcome, name)
                                      : flaws_of_target(view, effect, name, true);
     std::ranges::move(own, std::back_inserter(outcome.causes));
-    if (std::ranges::count(outcome.weak_points, name) == 0) outcome.weak_points.push_back(name);
+    if (!std::ranges::contains(outcome.weak_points, name)) outcome.weak_points.push_back(name);
   }
 }
 
@@ -490,7 +490,7 @@ void add_causes(const DesignView& view, Outcome& outcome) {
     }
     std::vector<std::string> added = finder.weak_points();
     std::erase_if(added, [&](const std::string& point) {
-      return std::ranges::count(outcome.weak_points, point) > 0;
+      return std::ranges::contains(outcome.weak_points, point);
     });
     std::ranges::move(finder.chains_with(added), std::back_inserter(outcome.chains));
     std::ranges::move(added, std::back_inserter(outcome.weak_points));

@@ -42,7 +42,7 @@ std::vector<std::string> DesignView::direct_callers(const std::string& component
   std::vector<std::string> callers;
   if (!dependencies.matters(component)) return callers;
   for (const std::string& caller : dependencies.callers(component)) {
-    if (std::ranges::count(needed_to_run(spec(caller)), component) > 0) callers.push_back(caller);
+    if (std::ranges::contains(needed_to_run(spec(caller)), component)) callers.push_back(caller);
   }
   std::ranges::sort(callers);
   return callers;

@@ -309,7 +309,7 @@ std::optional<v1::Doubt> OpenQuestions::about_kind(const Outcome& outcome) const
   const auto is_same_data = [&](const v1::Candidate& other) {
     return other.kind() == kinds::kDestroyed &&
            (&other == &effect ||
-            std::ranges::count(mirrors_of(design_, effect.name()), other.name()) > 0);
+            std::ranges::contains(mirrors_of(design_, effect.name()), other.name()));
   };
   if (std::ranges::all_of(outcome.effects, is_same_data))
     return doubt_about_data(view_, outcome.harm, effect.name());
@@ -402,7 +402,7 @@ std::optional<v1::Doubt> OpenQuestions::guess_behind(const std::string& weak_poi
                                is_stated_single_store(design_, weak_point);
   for (const v1::Doubt& point : pessimistic_) {
     if (needs_no_caller && point.topic() == v1::TOPIC_CALLS) continue;
-    const bool names_it = std::ranges::count(point.about(), weak_point) > 0;
+    const bool names_it = std::ranges::contains(point.about(), weak_point);
     // A copy that nobody knows of would also stand in for a component that hangs.
     const bool fits = is_topic_of(point.topic(), event) ||
                       (point.topic() == v1::TOPIC_REPLICAS && event == events::kDependency);

@@ -34,7 +34,7 @@ std::optional<v1::Doubt> doubt_about_surge(const DesignView& view, const Failure
   std::erase_if(unlimited, [&](const std::string& name) {
     const std::string path = "components." + name + ".capacity";
     return !reached.contains(name) || view.spec(name).has_capacity() ||
-           std::ranges::count(design.ranges(), path, &v1::ValueRange::path) > 0;
+           std::ranges::contains(design.ranges(), path, &v1::ValueRange::path);
   });
   if (unlimited.empty()) return std::nullopt;
   return make_doubt(v1::UNKNOWN_CAPACITY, v1::TOPIC_CAPACITY, unlimited, factor);

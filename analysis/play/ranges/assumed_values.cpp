@@ -71,7 +71,7 @@ std::optional<TurningPoint> RangeJudge::first_assumption(const Outcome& outcome)
 
 bool RangeJudge::is_on_paths(const Outcome& outcome, std::size_t guess) const {
   const auto judged = judged_.find(&outcome);
-  return judged != judged_.end() && std::ranges::count(judged->second.open, guess) > 0;
+  return judged != judged_.end() && std::ranges::contains(judged->second.open, guess);
 }
 
 TurningPoint RangeJudge::narrowed(const Outcome& outcome, const TurningPoint& bound) {

@@ -34,7 +34,7 @@ std::vector<v1::Precondition> strictest_conditions(const std::vector<v1::Precond
     v1::Precondition& same = kept[at->second];
     google::protobuf::RepeatedPtrField<std::string> events = same.events();
     for (const std::string& event : one.events()) {
-      if (std::ranges::count(events, event) == 0) events.Add(std::string(event));
+      if (!std::ranges::contains(events, event)) events.Add(std::string(event));
     }
     const bool is_usual = same.is_usual() && one.is_usual();
     if (is_stricter(one, same)) same = one;
@@ -74,7 +74,7 @@ std::vector<v1::Precondition> shortened_conditions(const std::vector<v1::Precond
 }
 
 bool is_about_stated_range(const v1::Scenario& design, const v1::Doubt& doubt) {
-  return std::ranges::count(design.ranges(), doubt.path(), &v1::ValueRange::path) > 0;
+  return std::ranges::contains(design.ranges(), doubt.path(), &v1::ValueRange::path);
 }
 
 v1::Doubt doubt_behind(const v1::Precondition& condition) {

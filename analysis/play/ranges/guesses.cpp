@@ -55,7 +55,7 @@ bool may_stay_with_lost(const v1::Scenario& design, const std::string& name) {
 bool acts_in(const Guess& guess, std::string_view event) {
   const auto& events = guess.rule().plausible().events();
   if (events.empty()) return event != events::kNothing && event != events::kData;
-  return std::ranges::count(events, event) > 0;
+  return std::ranges::contains(events, event);
 }
 
 // Any lag of its standby then breaks an objective, so the lag is a question and no assumption.

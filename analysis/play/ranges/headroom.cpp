@@ -65,7 +65,7 @@ Headroom::Headroom(const DesignView& view, const TryProbes& try_probes)
   for (const std::string& name : view.hosted_components()) {
     const v1::Component& spec = view.spec(name);
     const bool has_range =
-        std::ranges::count(view.design.ranges(), capacity_path(name), &v1::ValueRange::path) > 0;
+        std::ranges::contains(view.design.ranges(), capacity_path(name), &v1::ValueRange::path);
     if (rates_[name] > 0 && !has_range && !spec.has_capacity())
       per_replica_[name] = rates_[name] / serving_replicas(spec, spec.replicas().least());
   }
@@ -89,7 +89,7 @@ Headroom::Limits Headroom::limits_for(const Failures& failures) const {
       const v1::Component& spec = view_.spec(name);
       const bool may_lose =
           !stress.places.empty() ||
-          std::ranges::count(stress.lost_replicas, name, &LostReplicas::component) > 0;
+          std::ranges::contains(stress.lost_replicas, name, &LostReplicas::component);
       const unsigned left =
           may_lose ? surviving_replicas(loaded_, stress, name, spec) : spec.replicas().least();
       const double growth = rates.at(name) / serving_replicas(spec, left) / usual;

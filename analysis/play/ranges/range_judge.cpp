@@ -105,7 +105,7 @@ std::vector<Setting> RangeJudge::worse_corners(const std::vector<std::size_t>& o
       Setting reversed = *others;
       reversed[index] = end;
       if (end == guess.plain) reversed.erase(index);
-      if (std::ranges::count(corners, reversed) == 0) corners.push_back(std::move(reversed));
+      if (!std::ranges::contains(corners, reversed)) corners.push_back(std::move(reversed));
     }
   }
   std::erase(corners, Setting());
@@ -181,8 +181,7 @@ std::optional<Setting> RangeJudge::find_better_values(const Outcome& outcome) {
   if (destroys_data(outcome.effects) || (are_runs_costly_ && are_runs_costly_())) return *found;
   for (const std::vector<std::size_t>& group : groups) {
     Setting alone = *found;
-    std::erase_if(alone,
-                  [&](const auto& one) { return std::ranges::count(group, one.first) == 0; });
+    std::erase_if(alone, [&](const auto& one) { return !std::ranges::contains(group, one.first); });
     if (!alone.empty() && (alone == *found || holds_at(outcome, alone))) return alone;
   }
   return *found;

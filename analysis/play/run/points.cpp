@@ -211,7 +211,7 @@ std::size_t Survey::worst() const {
 std::vector<std::size_t> Survey::extremes(std::size_t most) const {
   Indices chosen = {0};
   const auto choose = [&](std::size_t point) {
-    if (chosen.size() <= most && std::ranges::count(chosen, point) == 0) chosen.push_back(point);
+    if (chosen.size() <= most && !std::ranges::contains(chosen, point)) chosen.push_back(point);
   };
   choose(worst());
   choose(best());

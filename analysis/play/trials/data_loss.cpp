@@ -61,8 +61,8 @@ void prepare_restore_run(const std::string& store, double hidden_for, Job& job) 
 }
 
 std::optional<double> end_without_restore(const std::string& store, const v1::RunRecord& record) {
-  if (std::ranges::count(findings::components_with_event(record, v1::DATA_EVENT_RESTORED), store) >
-      0)
+  if (std::ranges::contains(findings::components_with_event(record, v1::DATA_EVENT_RESTORED),
+                            store))
     return std::nullopt;
   return record.horizon_s();
 }

@@ -189,7 +189,7 @@ Status FailureRuns::run_deferred(const std::vector<Indices>& sets) {
     // An estimate may have copied the harm of a milder failure.
     const bool is_copy = !is_simulated(set) && results_.at(set).harm().is_extrapolated();
     Indices source = is_copy ? Indices{plans_[set.front()].at_least.value_or(set.front())} : set;
-    if (std::ranges::count(wanted, source) == 0) wanted.push_back(std::move(source));
+    if (!std::ranges::contains(wanted, source)) wanted.push_back(std::move(source));
   }
   if (Status done = simulate(wanted, false); !done) return done;
   return run_needed(runner_.affordable_runs() == 0);

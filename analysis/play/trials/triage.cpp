@@ -191,7 +191,7 @@ bool is_open_pair(const FailureSpace& space, const PairHalf& a, const PairHalf& 
     return x.size() != y.size() ? x.size() < y.size() : x < y;
   };
   return std::ranges::any_of(a.survivors, [&](const FailureSpace::Capability* capability) {
-    return std::ranges::count(b.survivors, capability) > 0 &&
+    return std::ranges::contains(b.survivors, capability) &&
            !std::ranges::binary_search(capability->cuts.sets, set, by_size);
   });
 }

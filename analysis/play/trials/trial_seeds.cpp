@@ -172,7 +172,7 @@ std::optional<std::vector<v1::SearchRun>> TrialRunner::runs_if_all_hold(
   std::vector<Trial> trials;
   for (const Failures& failures : sets)
     trials.push_back(trial_of(probes.emplace_back(Probe{failures}), true));
-  if (std::ranges::count(holds_in(probes), false) > 0) return std::nullopt;
+  if (std::ranges::contains(holds_in(probes), false)) return std::nullopt;
   Result<std::vector<v1::SearchRun>> results = run_uncounted(trials);
   if (!results) return std::nullopt;
   std::vector<std::size_t> closest(sets.size());

@@ -16,7 +16,7 @@ std::vector<TrialRunner::Trial> TrialRunner::written_trials(const Failures& fail
   std::vector<Trial> trials;
   if (failures.size() != 1) return trials;
   for (const auto& [name, choice] : faults_like(design_, failures.front())) {
-    if (std::ranges::count(options_.without, name) > 0) continue;
+    if (std::ranges::contains(options_.without, name)) continue;
     Trial& trial = trials.emplace_back(Trial{.failures = {candidate(kinds::kFault, name)}});
     if (!choice.empty()) trial.choices[name] = choice;
   }

@@ -39,8 +39,8 @@ std::string better_end_words(const v1::Scenario& design, const v1::Precondition&
   if (topic == v1::TOPIC_PLACEMENT) return "{subject} also runs outside the lost place";
   if (topic == v1::TOPIC_REPLICAS) return "{subject} has a second copy that takes over in time";
   if (condition.subject().empty()) return "no request needs the assumed calls";
-  return condition.subject().find('/') == std::string::npos ? "no request needs {subject}"
-                                                            : "{subject} does not need {other}";
+  return !condition.subject().contains('/') ? "no request needs {subject}"
+                                            : "{subject} does not need {other}";
 }
 
 std::string bound_text(const v1::Scenario& design, const v1::Precondition& condition) {
@@ -129,7 +129,7 @@ std::vector<std::string> condition_lines(const v1::Scenario& design,
     std::vector<std::string> titles;
     for (const v1::EventVerdict& row : report.events()) {
       const auto needs_it = [&](const v1::Precondition* one) {
-        return std::ranges::count(one->events(), row.event()) > 0;
+        return std::ranges::contains(one->events(), row.event());
       };
       if (std::ranges::any_of(kind, needs_it)) titles.push_back(row.title());
     }

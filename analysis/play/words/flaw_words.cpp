@@ -159,7 +159,7 @@ class FlawNamer {
   std::string of_whole_service() const {
     const v1::Component& spec = spec_of(hit_);
     if (hit_.empty() || targets_.front() != hit_ || !fault_.in().empty()) return "";
-    if (std::ranges::count(targets_, hit_ + "/standby") > 0) return "no remote standby";
+    if (std::ranges::contains(targets_, hit_ + "/standby")) return "no remote standby";
     if (fault_.has_bad_version() && spec.rollout().has_canary()) return "canary too weak";
     if (fault_.has_lying()) return "answers not verified";
     if (spec.type() == "certificate") return "late renewal";
@@ -216,7 +216,7 @@ class FlawNamer {
     if (is_cache(spec) && spec.fail_open()) return "slow bypass";
     const bool is_chosen = std::ranges::any_of(design_.components(), [&](const auto& one) {
       return one.second.one_of_size() > 1 &&
-             std::ranges::count(one.second.one_of(), hit_, &v1::Choice::name) > 0;
+             std::ranges::contains(one.second.one_of(), hit_, &v1::Choice::name);
     });
     if (is_chosen) return fault_.status() == 200 ? "no deep health check" : "slow failover";
     return spec.external() ? "one provider" : "no fallback";

@@ -38,7 +38,7 @@ std::string failure_verb(const v1::Scenario& scenario, const v1::Candidate& fail
 bool is_checked_deeply(const v1::Scenario& scenario, const std::string& name) {
   return std::ranges::any_of(scenario.components(), [&](const auto& caller) {
     return caller.second.health_check().deep() &&
-           std::ranges::count(caller.second.one_of(), name, &v1::Choice::name) > 0;
+           std::ranges::contains(caller.second.one_of(), name, &v1::Choice::name);
   });
 }
 
@@ -107,7 +107,7 @@ std::string title_of(const v1::Scenario& scenario, const std::vector<Failures>& 
   std::vector<std::string> subjects;
   std::vector<std::string> verbs;
   const auto add = [](std::vector<std::string>& list, const std::string& text) {
-    if (std::ranges::count(list, text) == 0) list.push_back(text);
+    if (!std::ranges::contains(list, text)) list.push_back(text);
   };
   for (const Failures& set : sets) {
     if (set.size() > 1) continue;

@@ -59,7 +59,7 @@ class Explainer {
       return Ok{};
     FindingList later = numbered_findings(report_);
     std::erase_if(later, [&](const v1::Finding* finding) {
-      return finding->number() > kFindingsWithCauses || std::ranges::count(first, finding) > 0;
+      return finding->number() > kFindingsWithCauses || std::ranges::contains(first, finding);
     });
     return for_each(later, &Explainer::play_and_add_causes);
   }

@@ -166,8 +166,7 @@ bool is_unsafe_to_paste(const StatedValues& stated, const v1::Fix& fix, const v1
   }
   if (change.value() == "null") return false;
   for (auto at = stated.upper_bound(keys); at != stated.end() && is_below(at->first); ++at) {
-    if (at->second.field != nullptr && change.value().find(at->first.back()) == std::string::npos)
-      return true;
+    if (at->second.field != nullptr && !change.value().contains(at->first.back())) return true;
   }
   return false;
 }

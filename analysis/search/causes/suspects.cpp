@@ -59,7 +59,7 @@ class SuspectFinder {
 
  private:
   bool is_involved(const std::string& name) const {
-    return std::ranges::count(components_, name) > 0;
+    return std::ranges::contains(components_, name);
   }
 
   void involve(const std::string& target) {
@@ -84,7 +84,7 @@ class SuspectFinder {
 
   bool calls_overloaded(const std::string& name) const {
     return std::ranges::any_of(design_.components().at(name).needs(), [this](const v1::Need& need) {
-      return std::ranges::count(finding_.overloaded(), need.name()) > 0;
+      return std::ranges::contains(finding_.overloaded(), need.name());
     });
   }
 
@@ -117,7 +117,7 @@ class SuspectFinder {
     if (const std::size_t at = value.find(kCapability); at != std::string::npos)
       value.replace(at, kCapability.size(), leading_);
     const bool is_other_need = keys[2] == "needs" && !is_involved(keys[3]) &&
-                               std::ranges::count(finding_.affected(), keys[3]) == 0;
+                               !std::ranges::contains(finding_.affected(), keys[3]);
     if (is_other_need || is_as_good(stated, value)) return std::nullopt;
     // A fault that nothing sets off is invalid, so it goes as a whole.
     const bool is_trigger = keys[0] == "faults" && keys[2] == "when";

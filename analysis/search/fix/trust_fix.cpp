@@ -82,7 +82,7 @@ class CountRaiser {
 
   const Attack* smallest_attack(const std::string& vault) const {
     const auto found = std::ranges::find_if(now_.counts.attacks, [&](const Attack& one) {
-      return std::ranges::count(one.theft.vaults(), vault) > 0;
+      return std::ranges::contains(one.theft.vaults(), vault);
     });
     return found == now_.counts.attacks.end() ? nullptr : &*found;
   }
@@ -110,7 +110,7 @@ class CountRaiser {
       std::optional<State> next;
       for (const Attack& attack : now_.counts.attacks) {
         if (!next && attack.theft.notice_s() <= exit_time &&
-            std::ranges::count(attack.theft.vaults(), vault) > 0)
+            std::ranges::contains(attack.theft.vaults(), vault))
           next = best_step(attack, vault, true);
       }
       if (!next) return;
@@ -187,10 +187,10 @@ void add_theft_outcomes(const v1::SearchReport& before, const v1::SearchReport& 
     if (!old.has_theft() || old.is_inherent()) continue;
     const std::string& vault = old.theft().vaults(0);
     const auto likeness = [&](const v1::Finding& one) {
-      if (std::ranges::count(one.theft().vaults(), vault) == 0)
+      if (!std::ranges::contains(one.theft().vaults(), vault))
         return std::tuple(false, false, false, 0.0);
       const auto& path = one.theft().path();
-      return std::tuple(true, std::ranges::count(path, *old.theft().path().rbegin()) > 0,
+      return std::tuple(true, std::ranges::contains(path, *old.theft().path().rbegin()),
                         one.id() == old.id(), -static_cast<double>(one.theft().compromises()));
     };
     const auto now = std::ranges::max_element(after.findings(), {}, likeness);

@@ -59,7 +59,7 @@ bool tests_row(const v1::Candidate& failure, const v1::EventVerdict& row,
                const v1::SearchReport& report, const v1::Scenario& scenario) {
   if (row.is_inherent() || row.event() != event_of(scenario, {failure}) ||
       failure.kind() == kinds::kRestart ||
-      std::ranges::count(report.unused(), owner_of(scenario, failure.name())) > 0) {
+      std::ranges::contains(report.unused(), owner_of(scenario, failure.name()))) {
     return false;
   }
   if (row.has_game_day() &&

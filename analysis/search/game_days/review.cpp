@@ -140,8 +140,8 @@ class GameDayEvidence {
   bool harms_searched(const v1::Harm& harm) const {
     return harm.capabilities().empty() ||
            std::ranges::any_of(harm.capabilities(), [&](const v1::CapabilityHarm& one) {
-             return std::ranges::count(report_.capabilities(), one.capability(),
-                                       &v1::CapabilityCuts::capability) > 0;
+             return std::ranges::contains(report_.capabilities(), one.capability(),
+                                          &v1::CapabilityCuts::capability);
            });
   }
 

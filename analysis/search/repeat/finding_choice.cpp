@@ -87,7 +87,7 @@ std::optional<ChosenFinding> find_by_id(const std::string& id, const v1::SearchR
   for (const v1::Finding* finding : numbered_findings(report)) {
     if (finding->id() == id) return chosen_as(id, *finding);
     known.insert(finding->id());
-    if (by_alias || std::ranges::count(finding->aliases(), id) == 0) continue;
+    if (by_alias || !std::ranges::contains(finding->aliases(), id)) continue;
     by_alias = chosen_as(id, *finding);
     by_alias->failures = failures_of_alias(id, *finding);
   }

@@ -169,7 +169,7 @@ Exposure component_exposure(const FailureSpace& space, const DesignView& view,
   const bool only_waits =
       !harm.capabilities().empty() && std::ranges::all_of(harm.capabilities(), is_only_waiting);
   if (only_waits &&
-      std::ranges::count(evidence.outcome.causes, v1::FLAW_OPTIONAL_WAIT, &v1::Cause::flaw) == 0)
+      !std::ranges::contains(evidence.outcome.causes, v1::FLAW_OPTIONAL_WAIT, &v1::Cause::flaw))
     return required();
   const std::string amplifier = amplifier_of(space, evidence.outcome);
   const auto cascade = [&](Likelihood likelihood) {

@@ -37,7 +37,7 @@ bool is_added_to_search(const v1::Finding* finding) {
   constexpr std::array kAddedKinds = {weaknesses::kGameDay, weaknesses::kRelease,
                                       weaknesses::kBackup, weaknesses::kStopped,
                                       weaknesses::kTargets};
-  return std::ranges::count(kAddedKinds, finding->kind()) > 0;
+  return std::ranges::contains(kAddedKinds, finding->kind());
 }
 
 }  // namespace

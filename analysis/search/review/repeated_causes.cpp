@@ -33,8 +33,8 @@ bool has_same_cause(const v1::Scenario& scenario, const v1::Finding& wider,
   return std::ranges::all_of(wider.weak_points(), [&](const std::string& name) {
     // A call to the component counts whether or not the search has played the component's hang.
     return name.ends_with("/" + component.subject()) ||
-           std::ranges::count(component.weak_points(), name) > 0 ||
-           std::ranges::count(component.overloaded(), name) > 0;
+           std::ranges::contains(component.weak_points(), name) ||
+           std::ranges::contains(component.overloaded(), name);
   });
 }
 
@@ -119,8 +119,8 @@ void mark_equal_patterns(const v1::Scenario& scenario, std::vector<RankedFinding
 
 bool harms_all_of(const v1::Finding& wider, const v1::Finding& other) {
   return std::ranges::all_of(other.harm().capabilities(), [&](const v1::CapabilityHarm& one) {
-    return std::ranges::count(wider.harm().capabilities(), one.capability(),
-                              &v1::CapabilityHarm::capability) > 0;
+    return std::ranges::contains(wider.harm().capabilities(), one.capability(),
+                                 &v1::CapabilityHarm::capability);
   });
 }
 

@@ -132,7 +132,7 @@ bool shares_most_weak_points(const Outcome& a, const Outcome& b) {
   const std::vector<std::string>& of_a = a.weak_points;
   const std::vector<std::string>& of_b = b.weak_points;
   const auto shared = static_cast<std::size_t>(std::ranges::count_if(
-      of_a, [&](const std::string& name) { return std::ranges::count(of_b, name) > 0; }));
+      of_a, [&](const std::string& name) { return std::ranges::contains(of_b, name); }));
   return 2 * shared > std::max(of_a.size(), of_b.size());
 }
 
@@ -257,13 +257,13 @@ RankedFinding finding_from(const FailureSpace& space, const std::string& id, con
     if (is_as_bad(*one, lead)) {
       ranked.as_bad.push_back(outcome.failures);
       for (const std::string& name : outcome.weak_points) {
-        if (!outcome.harm.is_estimate() && std::ranges::count(finding.weak_points(), name) == 0)
+        if (!outcome.harm.is_estimate() && !std::ranges::contains(finding.weak_points(), name))
           finding.add_weak_points(name);
       }
     }
     if (const auto& own = one->own_exposure; own && own->kind == weaknesses::kPlace) {
       const std::string own_id = finding_id(own->kind, own->subject);
-      if (own_id != id && std::ranges::count(finding.aliases(), own_id) == 0)
+      if (own_id != id && !std::ranges::contains(finding.aliases(), own_id))
         finding.add_aliases(own_id);
     }
     if (one == &lead) continue;

@@ -50,7 +50,7 @@ Job trust_job(const v1::Scenario& scenario, const TrustTrial& trial, std::uint64
   for (const std::string& vault : trial.vaults) {
     v1::Funds& funds = *design.mutable_components()->at(vault).mutable_funds();
     if (funds.amount() <= 0) funds.set_amount(1);
-    if (std::ranges::count(trial.released_only, vault) > 0) funds.clear_controlled_by();
+    if (std::ranges::contains(trial.released_only, vault)) funds.clear_controlled_by();
     const v1::Fault robbery = persistent_robbery(design, vault);
     lasts = std::max(lasts, robbery.for_().to());
     if (trial.robs) faults["theft from " + vault] = robbery;
@@ -78,7 +78,7 @@ Job trust_job(const v1::Scenario& scenario, const TrustTrial& trial, std::uint64
 TrustOutcome trust_outcome(const v1::Scenario& scenario, const TrustTrial& trial,
                            const v1::RunRecord& record) {
   const auto is_vault = [&](const std::string& name) {
-    return std::ranges::count(trial.vaults, name) > 0;
+    return std::ranges::contains(trial.vaults, name);
   };
   TrustOutcome outcome;
   if (!trial.robs) {

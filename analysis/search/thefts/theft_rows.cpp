@@ -168,7 +168,7 @@ void add_theft_rows(const v1::Scenario& scenario, const TheftReview& review,
         ++seen[vaults.front()] > 1 ? std::to_string(seen[vaults.front()]) : "";
     row.set_title(theft_row_title(vaults) + (number.empty() ? "" : ", way " + number));
     row.set_event(&row == &rows.front() &&
-                          std::ranges::count(table, events::kTheft, &v1::EventVerdict::event) == 0
+                          !std::ranges::contains(table, events::kTheft, &v1::EventVerdict::event)
                       ? std::string(events::kTheft)
                       : fmt::format("{}:{}{}{}", events::kTheft, vaults.front(),
                                     number.empty() ? "" : ":", number));

@@ -65,8 +65,8 @@ std::string question_of_guess(const v1::Scenario& scenario, const v1::Theft& the
       continue;
     const std::string& own = guess.question().empty() ? guess.text() : guess.question();
     for (const std::string& subject : guess.about()) {
-      if (std::ranges::count(theft.path(), owner_of(scenario, subject)) > 0) return own;
-      if (std::ranges::count(theft.vaults(), subject) == 0) continue;
+      if (std::ranges::contains(theft.path(), owner_of(scenario, subject))) return own;
+      if (!std::ranges::contains(theft.vaults(), subject)) continue;
       if (doubted.insert(subject).second && question.empty()) question = own;
     }
   }
@@ -171,7 +171,7 @@ class TheftReviewer {
         trials_.push_back({.failures = set, .robs = robs, .released_only = released_only});
       std::vector<std::string>& known = trials_[entry->second].vaults;
       for (const std::string& vault : vaults) {
-        if (std::ranges::count(known, vault) == 0) known.push_back(vault);
+        if (!std::ranges::contains(known, vault)) known.push_back(vault);
       }
     }
   }
@@ -331,7 +331,7 @@ TrustTrial trial_of_theft(const v1::Scenario& scenario, const SearchOptions& opt
   if (auto planned = TheftReviewer(scenario, options).trial_of(failures, first)) return *planned;
   TrustTrial trial{.failures = failures, .vaults = guarded_vaults(scenario)};
   std::erase_if(trial.vaults, [&](const std::string& vault) {
-    return !vaults.empty() && std::ranges::count(vaults, vault) == 0;
+    return !vaults.empty() && !std::ranges::contains(vaults, vault);
   });
   return trial;
 }

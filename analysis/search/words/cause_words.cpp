@@ -157,7 +157,7 @@ std::vector<CauseClause> cause_clauses(const v1::Scenario& design,
     fill(text, "{detail}", detail_of(design, cause));
     std::vector<std::string>& names = subjects[text];
     if (names.empty()) clauses.push_back({text, cause});
-    if (std::ranges::count(names, cause.subject()) == 0) names.push_back(cause.subject());
+    if (!std::ranges::contains(names, cause.subject())) names.push_back(cause.subject());
   }
   for (CauseClause& clause : clauses) {
     const std::vector<std::string>& names = subjects.at(clause.text);

@@ -24,7 +24,7 @@ bool has_presumed_callers(const DesignView& view, const std::string& store) {
     if (!presumes_callers(entry.second, store)) return false;
     const std::vector<std::string> callers = view.direct_callers(store);
     return !callers.empty() && std::ranges::all_of(callers, [&](const std::string& caller) {
-      return std::ranges::count(entry.second.about(), fmt::format("{}/{}", caller, store)) > 0;
+      return std::ranges::contains(entry.second.about(), fmt::format("{}/{}", caller, store));
     });
   });
 }

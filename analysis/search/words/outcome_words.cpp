@@ -62,7 +62,7 @@ bool replace_name(std::string& text, const std::string& name, const std::string&
 std::string fault_words(const v1::Scenario& design, const v1::Candidate& failure) {
   std::string title = stories::title_in(design.faults(), failure.name());
   if (title.ends_with('.')) title.pop_back();
-  if (title == failure.name() || title.size() < 2 || title.find(". ") != std::string::npos) {
+  if (title == failure.name() || title.size() < 2 || title.contains(". ")) {
     const v1::Fault& fault = design.faults().at(failure.name());
     const auto& targets = state_of(fault).of->of();
     return fmt::format("{} ({}: {})", failure.name(),

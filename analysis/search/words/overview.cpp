@@ -60,7 +60,7 @@ std::string overview_method(const v1::SearchReport& report, const FindingList& l
     return one->harm().is_failure_permanent();
   };
   const bool has_users =
-      std::ranges::count(report.candidates(), kinds::kSurge, &v1::Candidate::kind) > 0;
+      std::ranges::contains(report.candidates(), kinds::kSurge, &v1::Candidate::kind);
   return fmt::format("Each failure lasts {}{}{}{}{}", findings::length_of(kFailureLasts),
                      std::ranges::any_of(listed, is_permanent) ? " or until recovery" : "",
                      std::ranges::any_of(listed, is_written) ? ", or as the file says" : "",
@@ -70,7 +70,7 @@ std::string overview_method(const v1::SearchReport& report, const FindingList& l
 
 void add_question(OpenQuestion one, std::vector<OpenQuestion>& open) {
   if (!one.question.empty() && one.doubt->unknown() != v1::UNKNOWN_ENDS &&
-      std::ranges::count(open, one.question, &OpenQuestion::question) == 0)
+      !std::ranges::contains(open, one.question, &OpenQuestion::question))
     open.push_back(std::move(one));
 }
 
@@ -138,7 +138,7 @@ void point_rows_to_findings(v1::SearchReport& report) {
 
 void add_not_judged(const std::string& clause, v1::SearchReport& report) {
   std::string& text = *report.mutable_overview()->mutable_not_judged();
-  if (text.find(clause) != std::string::npos) return;
+  if (text.contains(clause)) return;
   if (!text.empty()) text.replace(text.size() - 1, 1, "; ");
   text += clause + ".";
 }

@@ -233,7 +233,7 @@ PartNames stated_copies_of(const v1::Scenario& design, const PartsReview& found)
       continue;
     const std::string copies = copies_of(design, name);
     std::string text = fmt::format("{} ({})", name, copies);
-    if (!copies.empty() && std::ranges::count(texts, text) == 0) texts.push_back(std::move(text));
+    if (!copies.empty() && !std::ranges::contains(texts, text)) texts.push_back(std::move(text));
   }
   return texts;
 }

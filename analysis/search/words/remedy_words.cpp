@@ -107,7 +107,7 @@ std::string remedies_text(const v1::Fix& fix) {
   for (const v1::Remedy* remedy : remedies) {
     const std::size_t rank = kind_rank(*remedy);
     if (is_long && (shown.size() == kMostInFull - 1 || !shown.insert(rank).second)) {
-      if (std::ranges::count(others[rank], remedy->component()) == 0)
+      if (!std::ranges::contains(others[rank], remedy->component()))
         others[rank].push_back(remedy->component());
     } else if (remedy->source_text().empty()) {
       sentences.push_back(remedy->text());

@@ -86,7 +86,7 @@ HarmScope scope_of_row(const FailureSpace& space, const EventRow& row) {
   const bool is_planned =
       event == events::kDrain ||
       (event == events::kRelease &&
-       std::ranges::count(space.candidates, kinds::kBadVersion, &v1::Candidate::kind) == 0);
+       !std::ranges::contains(space.candidates, kinds::kBadVersion, &v1::Candidate::kind));
   return {space.scenario, is_planned ? planned_outage_limit(rto) : rto};
 }
 

@@ -41,7 +41,7 @@ void add_timelock_causes(const v1::Scenario& scenario, const Attack& attack,
     const v1::Component& spec = scenario.components().at(name);
     if (spec.timelock() <= 0 || !theft.absent_teams().empty()) continue;
     const auto is_captured = [&](const std::string& one) {
-      return std::ranges::count(theft.path(), one) > 0;
+      return std::ranges::contains(theft.path(), one);
     };
     const bool is_toothless =
         !spec.cancelled_by().empty() && std::ranges::all_of(spec.cancelled_by(), is_captured);
@@ -76,7 +76,7 @@ std::vector<std::string> theft_causes(const v1::Scenario& scenario, const Attack
   const v1::Funds& funds = scenario.components().at(vault).funds();
   const auto& path = attack.theft.path();
   const bool is_released =
-      !attack.takes_control && std::ranges::count(path, funds.released_by()) > 0;
+      !attack.takes_control && std::ranges::contains(path, funds.released_by());
   if (is_released && scenario.components().at(funds.released_by()).members().empty())
     causes.push_back(fmt::format("{} releases what {} asks for", vault, funds.released_by()));
   add_timelock_causes(scenario, attack, causes);

@@ -29,9 +29,9 @@ std::optional<nlohmann::json> term_outside(const std::vector<std::string>& place
   for (const v1::ClusterNode& node : cluster.nodes()) {
     if (!kubernetes::is_in_places(node, cut)) {
       has_other_node = true;
-    } else if (std::ranges::count(places, node.zone()) == 0) {
+    } else if (!std::ranges::contains(places, node.zone())) {
       term["matchFields"].push_back(excluding("metadata.name", {node.name()}));
-    } else if (std::ranges::count(zones, node.zone()) == 0) {
+    } else if (!std::ranges::contains(zones, node.zone())) {
       zones.push_back(node.zone());
     }
   }

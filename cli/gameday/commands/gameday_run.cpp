@@ -42,8 +42,7 @@ constexpr const char* kPageName = "report.html";
 
 void add_new_problems(const Errors& found, Errors& problems) {
   for (const Error& error : found) {
-    if (std::ranges::count(problems, error.message, &Error::message) == 0)
-      problems.push_back(error);
+    if (!std::ranges::contains(problems, error.message, &Error::message)) problems.push_back(error);
   }
 }
 

@@ -134,7 +134,7 @@ class SeriesRun {
     for (const std::filesystem::path& folder : series_folders("records")) {
       const Result<v1::Series> other = series_in(folder);
       const auto is_shared = [&](const SeriesDay& day) {
-        return std::ranges::count(series_.days(), sim::name_in_list(day), sim::name_in_list) > 0;
+        return std::ranges::contains(series_.days(), sim::name_in_list(day), sim::name_in_list);
       };
       if (other && is_of_this_design(*other) && std::ranges::any_of(other->days(), is_shared))
         return can_be_resumed(*other) ? folder : "";

@@ -54,7 +54,7 @@ Status issue_certificates(const fs::path& folder, std::vector<std::string> addre
   }
   // The operator on the controller's machine calls it on the loopback interface.
   const std::string loopback = Endpoint().host;
-  if (!addresses.empty() && std::ranges::count(addresses, loopback) == 0) {
+  if (!addresses.empty() && !std::ranges::contains(addresses, loopback)) {
     addresses.push_back(loopback);
   }
   std::vector<pki::IssueOptions> all = {

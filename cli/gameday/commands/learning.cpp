@@ -40,7 +40,7 @@ std::string saving_command(const ScenarioSource& source, const std::string& file
                            const std::string& records, const std::string& variant) {
   const LoadResult played = source.load({variant});
   std::string name = "calibrated";
-  for (int count = 2; std::ranges::count(played.variants, name) > 0 &&
+  for (int count = 2; std::ranges::contains(played.variants, name) &&
                       (name != variant || !has_learned(played.scenario));
        ++count)
     name = fmt::format("calibrated-{}", count);

@@ -38,7 +38,7 @@ std::vector<std::string> former_days(const SeriesHistory& history) {
   for (std::filesystem::directory_iterator entry(history.folder, error);
        entry != std::filesystem::directory_iterator(); entry.increment(error)) {
     const std::string name = entry->path().filename();
-    if (std::ranges::count(history.series.days(), name, &SeriesDay::name) == 0 &&
+    if (!std::ranges::contains(history.series.days(), name, &SeriesDay::name) &&
         has_record(entry->path()))
       paths.push_back(entry->path());
   }
@@ -75,7 +75,7 @@ controller::LastTime SeriesHistory::last_time(const v1::RunRecord& record,
     };
     const v1::GameDayOrigin& origin = other->record().game_day();
     if (std::ranges::none_of(series.days(), is_other_row) &&
-        last.offer(other->record(), std::ranges::count(origin.faults(), day.name()) > 0))
+        last.offer(other->record(), std::ranges::contains(origin.faults(), day.name())))
       break;
     id = origin.previous_id();
   }
@@ -91,13 +91,13 @@ bool SeriesHistory::has_played(const SeriesDay& day, const GameDayRunArguments& 
     const Result<v1::ShowReply> shown = (*client)->show(id);
     return shown && std::ranges::all_of(own.plan.request.overrides, [&](const std::string& change) {
              return !change.starts_with("faults." + day.choice_of()) || !change.ends_with('}') ||
-                    std::ranges::count(shown->record().overrides(), change) > 0;
+                    std::ranges::contains(shown->record().overrides(), change);
            });
   };
   int plays = 0;
   for (const v1::GameDayStatus& one : history->game_days()) {
     if (one.scenario() != series.scenario() || !one.has_judgement() ||
-        std::ranges::count(one.faults(), sim::name_in_list(day)) == 0)
+        !std::ranges::contains(one.faults(), sim::name_in_list(day)))
       continue;
     if (!day.has_choice_of()) return true;
     if (!own.plan.request.faults.empty() && ++plays <= kMostEarlierPlays &&

@@ -81,7 +81,7 @@ std::vector<std::string> days_of_series(const fs::path& folder) {
   std::vector<std::string> names;
   for (const fs::path& day : subfolders_of(folder)) {
     if (std::error_code ignored; fs::is_empty(day, ignored)) continue;
-    if (series ? std::ranges::count(series->days(), name_before_move(day), &v1::SeriesDay::name) > 0
+    if (series ? std::ranges::contains(series->days(), name_before_move(day), &v1::SeriesDay::name)
                : observation_in(day) == Observed::game_day)
       names.push_back(day.filename());
   }
@@ -116,7 +116,7 @@ Result<EarlierResults> EarlierResults::move_aside(const ResultPlace& place, cons
     if (files.empty()) continue;
     earlier.kind_ = kind;
     std::ranges::copy_if(files, std::back_inserter(names), [&](const std::string& name) {
-      return std::ranges::count(names, name) == 0;
+      return !std::ranges::contains(names, name);
     });
     if (kind == Observed::series)
       std::ranges::move(days_of_series(place.folder), std::back_inserter(names));
@@ -187,7 +187,7 @@ Status check_outside_series(const fs::path& folder) {
   const fs::path named = named_folder(folder);
   const Result<v1::Series> around = series_in(named.parent_path());
   if (!around ||
-      std::ranges::count(around->days(), named.filename().string(), &v1::SeriesDay::name) == 0)
+      !std::ranges::contains(around->days(), named.filename().string(), &v1::SeriesDay::name))
     return check_no_open_series(folder);
   return Error{.code = Code::conflict,
                .message = fmt::format("'{}' is a day of a series", folder.string()),

@@ -69,7 +69,7 @@ std::vector<std::string> result_subfolders(const std::string& path) {
   if (results.empty()) return {};
   std::ranges::sort(results);
   const auto describes_system = [&](const std::filesystem::path& file) {
-    return std::ranges::count(results, file.parent_path().string()) == 0 &&
+    return !std::ranges::contains(results, file.parent_path().string()) &&
            !has_series(file.parent_path()) && !has_series(file.parent_path().parent_path()) &&
            is_importable(file);
   };

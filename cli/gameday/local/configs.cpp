@@ -33,7 +33,7 @@ Result<std::string> read_config(const fs::path& path, google::protobuf::Message&
 // any other file, which therefore need not be valid.
 Result<std::string> with_commands_of(const fs::path& file, const std::string& config) {
   const Result<std::string> unchecked = read_text_file(file);
-  if (!unchecked || unchecked->find("commands:") == std::string::npos) return config;
+  if (!unchecked || !unchecked->contains("commands:")) return config;
   v1::AgentConfig own;
   const Result<std::string> text = read_config(file, own);
   if (!text) return text.error();

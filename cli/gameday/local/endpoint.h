@@ -13,7 +13,7 @@ struct Endpoint {
   std::string host = "127.0.0.1";  // an IPv6 address has no brackets
   int port = kDefaultPort;
 
-  bool is_ipv6() const { return host.find(':') != std::string::npos; }
+  bool is_ipv6() const { return host.contains(':'); }
   bool is_loopback() const;
   std::string text() const;
 };

@@ -93,7 +93,7 @@ Status wait_for_agents(const v1::ControllerAddress& address, const AgentWait& wa
       const std::string& name = agent.hello().agent();
       missing.erase(name.substr(0, name.find('/')));
       has_agent = true;
-      has_nodes = has_nodes || name.find('/') != std::string::npos;
+      has_nodes = has_nodes || name.contains('/');
     }
     const SessionClock::duration waited = SessionClock::now() - begin;
     const bool may_grow = has_nodes && wait.is_new_controller && waited < kReconnectInterval;
@@ -165,7 +165,7 @@ Status wait_for_nodes(const v1::ControllerAddress& address) {
   while (!is_interrupted() && SessionClock::now() < deadline) {
     const Result<v1::AgentsReply> reply = (*client)->agents(true);
     if (!reply) return reply.error();
-    if (std::ranges::count(reply->cluster().nodes(), "", &v1::ClusterNode::agent) == 0) break;
+    if (!std::ranges::contains(reply->cluster().nodes(), "", &v1::ClusterNode::agent)) break;
     std::this_thread::sleep_for(std::chrono::seconds(1));
   }
   return Ok{};

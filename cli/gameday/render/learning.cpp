@@ -120,13 +120,13 @@ std::string explanation_of_day(const v1::Learning& learning, int day, const std:
   std::vector<std::string> changes;
   std::string details;
   for (const v1::LearnedChange& change : learning.changes()) {
-    if (std::ranges::count(change.explains(), day) == 0) continue;
+    if (!std::ranges::contains(change.explains(), day)) continue;
     changes.push_back(change.text());
     details += override_lines(change);
   }
   std::string open;
   for (const v1::Hypothesis& one : learning.hypotheses()) {
-    if (std::ranges::count(one.changes(0).explains(), day) > 0)
+    if (std::ranges::contains(one.changes(0).explains(), day))
       open = hypothesis_text(one, name, design);
   }
   if (changes.empty() && !open.empty()) return open;
@@ -183,7 +183,7 @@ std::string explanation_text(const v1::Learning& learning, const std::set<std::s
   }
   if (text.empty()) return "";
   for (const v1::LearnedChange& change : learning.changes()) {
-    if (text.find(override_lines(change)) == std::string::npos)
+    if (!text.contains(override_lines(change)))
       text += paragraph("For other observations: " + change.text(), "  ") + override_lines(change);
   }
   text += trust_in_model(learning);

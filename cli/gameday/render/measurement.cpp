@@ -96,7 +96,7 @@ std::string measurement_plan(const v1::Measurement& measurement, Colour colour) 
   std::vector<std::string> asked;
   for (const v1::ListedTrial& one : measurement.trials()) {
     if (!one.result().empty()) continue;
-    const bool is_new = std::ranges::count(asked, one.question()) == 0;
+    const bool is_new = !std::ranges::contains(asked, one.question());
     asked.push_back(one.question());
     table.add({{readable_duration(one.trial().longest_s())},
                {one.title() + condition_of(one.trial())},

@@ -80,7 +80,7 @@ v1::SeriesMessage series_message(const std::string& scenario, const v1::DesignTa
     row.set_predicted(words_of_cell(day, observed - 1));
     row.set_observed(words_of_cell(day, observed));
     row.set_last_time(words_of_cell(day, observed + 1));
-    row.set_is_worse(std::ranges::count(table.worse_days(), day.name()) > 0);
+    row.set_is_worse(std::ranges::contains(table.worse_days(), day.name()));
   }
   return message;
 }

@@ -226,7 +226,7 @@ std::string Agenda::add_played(PlannedTrial planned, const v1::ShowReply& ended)
   }
   const auto& never_down = staging_.deployment().guards().never_down();
   const bool is_cut_by_limit =
-      day.has_guard() && std::ranges::count(never_down, day.guard().capability()) == 0;
+      day.has_guard() && !std::ranges::contains(never_down, day.guard().capability());
   const bool may_go_on = status.state() == v1::GAME_DAY_STATE_INCONCLUSIVE ||
                          (status.state() == v1::GAME_DAY_STATE_ABORTED && is_cut_by_limit);
   return may_go_on ? "" : status.reason();
@@ -295,7 +295,7 @@ void Agenda::await_traffic(const PrimaryLookup& lookup) {
              copies_with(staging_.copies_of(name, reply->baseline()), v1::REACH_NOT_REACHED) <=
                  copies_with(staging_.copies_of(name), v1::REACH_NOT_REACHED);
     });
-    time_return(std::ranges::count(awaited, played_.back().trial().component()) > 0,
+    time_return(std::ranges::contains(awaited, played_.back().trial().component()),
                 reply->baseline().measured_at());
     if (counts == 0) began = reply->baseline().measured_at();
     if (counts == 0 && !awaited.empty() && lookup.on_wait) lookup.on_wait(awaited.front());

@@ -134,7 +134,7 @@ bool Staging::is_needed_without_calls(const std::string& component) const {
   bool is_needed = false;
   for (const auto& [capability, probe] : deployment().probes()) {
     if (round_trips(component, capability).value_or(0) >= kHardlyAny) return false;
-    is_needed |= std::ranges::count(required_by(scenario, capability), component) > 0;
+    is_needed |= std::ranges::contains(required_by(scenario, capability), component);
   }
   return is_needed;
 }
@@ -155,8 +155,8 @@ std::string front_of(const v1::Scenario& scenario, const std::string& capability
   const auto is_entry = [&](const v1::Need& need) {
     return scenario.components().at(need.name()).called() &&
            std::ranges::none_of(needs, [&](const v1::Need& other) {
-             return std::ranges::count(needed_to_run(scenario.components().at(other.name())),
-                                       need.name()) > 0;
+             return std::ranges::contains(needed_to_run(scenario.components().at(other.name())),
+                                          need.name());
            });
   };
   auto found = std::ranges::find_if(needs, [&](const v1::Need& need) {
@@ -169,7 +169,7 @@ std::string front_of(const v1::Scenario& scenario, const std::string& capability
 std::vector<std::string> required_by(const v1::Scenario& scenario, const std::string& capability) {
   std::vector<std::string> found;
   const auto add = [&](const std::string& name) {
-    if (scenario.components().contains(name) && std::ranges::count(found, name) == 0)
+    if (scenario.components().contains(name) && !std::ranges::contains(found, name))
       found.push_back(name);
   };
   const auto add_needs = [&](const auto& needs) {

@@ -69,7 +69,7 @@ std::optional<BoundFault> host_fault(const StagedCopy& copy, const Staging& stag
   if (!copy.member.interface().empty()) return std::nullopt;
   for (const std::string& name : sorted_names(staging.deployment().places())) {
     const v1::PlaceBinding& place = staging.deployment().places().at(name);
-    if (!place.interface().empty() && std::ranges::count(place.agents(), copy.member.agent()) > 0)
+    if (!place.interface().empty() && std::ranges::contains(place.agents(), copy.member.agent()))
       return packet_fault(copy.member.agent(), {.interface = place.interface()});
   }
   return std::nullopt;

@@ -64,7 +64,7 @@ class TrialListing {
   TrialList list() {
     std::vector<std::string> unbound;
     for (const std::string& name : sorted_names(staging_.scenario.components())) {
-      if (!request_.components.empty() && std::ranges::count(request_.components, name) == 0)
+      if (!request_.components.empty() && !std::ranges::contains(request_.components, name))
         continue;
       const v1::Component& spec = staging_.scenario.components().at(name);
       if (!spec.called()) continue;
@@ -391,7 +391,7 @@ class TrialListing {
       // A rough scenario may lack the need.
       const bool may_need = !needed_for(capability, staging_.scenario).contains(component) &&
                             staging_.round_trips(component, capability).value_or(1) > 0;
-      if (may_need || std::ranges::count(required_by(staging_.scenario, capability), component) > 0)
+      if (may_need || std::ranges::contains(required_by(staging_.scenario, capability), component))
         return capability;
     }
     return "";

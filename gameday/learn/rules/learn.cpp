@@ -133,7 +133,7 @@ std::string only_caller_of(const std::string& callee, const Lessons& lessons,
 bool is_required(const std::string& component, const Lessons& lessons,
                  const v1::Scenario& scenario) {
   return std::ranges::any_of(lessons.staging.deployment().probes(), [&](const auto& probe) {
-    return std::ranges::count(required_by(scenario, probe.first), component) > 0;
+    return std::ranges::contains(required_by(scenario, probe.first), component);
   });
 }
 

@@ -42,7 +42,7 @@ ChoiceTrials trials_of_choice(const v1::Component& choice, const Lessons& lesson
   for (const PlayedTrial& one : lessons.played) {
     const v1::Trial& trial = one.trial();
     const bool is_used =
-        std::ranges::count(choice.one_of(), trial.component(), &v1::Choice::name) > 0 &&
+        std::ranges::contains(choice.one_of(), trial.component(), &v1::Choice::name) &&
         (choice.one_of(0).has_share() || choice.one_of(0).name() == trial.component());
     if (!is_used || (loses_one_copy(trial) && trial.copies() > 1)) continue;
     const bool fails = one.seen.failed() >= kFewestHarmed;

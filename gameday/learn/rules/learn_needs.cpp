@@ -26,7 +26,7 @@ constexpr double kRoughCalls = 0.5;   // a count that is less certain than this,
 constexpr double kRoughShare = 0.25;  // ...this share of itself, is not used
 
 bool contains(const NameList& names, const std::string& name) {
-  return std::ranges::count(names, name) > 0;
+  return std::ranges::contains(names, name);
 }
 
 void apply(const std::vector<v1::Correction>& corrections, const Evidence& source,
@@ -56,7 +56,7 @@ class ComponentNeeds {
     for (const std::string& capability : sorted_names(lessons.staging.deployment().probes()))
       classify(capability);
     for (const PlayedTrial* one : fatal_waits_) {
-      if (std::ranges::count(trials_, one) == 0) trials_.push_back(one);
+      if (!std::ranges::contains(trials_, one)) trials_.push_back(one);
     }
   }
 
@@ -211,7 +211,7 @@ class ComponentNeeds {
     if (contains(required, name_)) return;
     for (const std::string& caller : required) {
       const v1::Component& spec = model_.spec(caller);
-      if (spec.has_queue() || std::ranges::count(spec.needs(), name_, &v1::Need::name) == 0)
+      if (spec.has_queue() || !std::ranges::contains(spec.needs(), name_, &v1::Need::name))
         continue;
       const v1::Need need = need_of(spec, name_);
       const std::string path = need_path(caller, name_);
@@ -316,7 +316,7 @@ class ComponentNeeds {
         if (contains(required, caller)) make_call_optional(caller, capability, evidence);
       }
       const auto& direct = model_.scenario().capabilities().at(capability).needs();
-      if (std::ranges::count(direct, name_, &v1::Need::name) == 0) continue;
+      if (!std::ranges::contains(direct, name_, &v1::Need::name)) continue;
       model_.note(fmt::format("{} Move it from the 'needs' of {} to those of its caller.",
                               evidence.text, capability));
     }

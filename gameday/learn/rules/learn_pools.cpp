@@ -34,8 +34,8 @@ std::map<std::string, SeenBurst> bursts_by_callee(const Lessons& lessons,
     const std::string& callee = one.trial().component();
     for (const std::string& caller : callers_of(callee, lessons, scenario)) {
       if (one.trial().burst() > 0 &&
-          std::ranges::count(capabilities_through(caller, callee, lessons, scenario),
-                             one.trial().burst_of()) > 0)
+          std::ranges::contains(capabilities_through(caller, callee, lessons, scenario),
+                                one.trial().burst_of()))
         bursts[callee] = {&one, burst_of(one, lessons.staging), caller};
     }
   }

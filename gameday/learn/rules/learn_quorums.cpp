@@ -144,7 +144,7 @@ class QuorumLearner {
     Evidence evidence = need_evidence();
     evidence.text += " " + timed.text;
     for (const std::string& id : timed.game_days) {
-      if (std::ranges::count(evidence.game_days, id) == 0) evidence.game_days.push_back(id);
+      if (!std::ranges::contains(evidence.game_days, id)) evidence.game_days.push_back(id);
     }
     model_.set(values, evidence);
   }

@@ -69,7 +69,7 @@ bool Losses::has_lost_quorum() const {
   bool are_all_left = true;
   for (std::uint32_t copy = 0; copy < copies; ++copy) {
     const v1::Reach own = copy < reach.size() ? reach[copy] : v1::REACH_UNKNOWN;
-    if (std::ranges::count(majority->trial().lost_copies(), copy) == 0) {
+    if (!std::ranges::contains(majority->trial().lost_copies(), copy)) {
       is_rest_used = is_rest_used || own == v1::REACH_REACHED;
       continue;
     }

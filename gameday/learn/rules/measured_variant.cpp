@@ -24,7 +24,7 @@ std::vector<v1::MeasuredValue> values_in(const v1::Learning& learning) {
       *value.mutable_game_days() = change.trials();
       for (const std::uint32_t i : change.explains()) {
         const std::string& id = learning.observations(static_cast<int>(i)).id();
-        if (!id.empty() && std::ranges::count(change.trials(), id) == 0) value.add_game_days(id);
+        if (!id.empty() && !std::ranges::contains(change.trials(), id)) value.add_game_days(id);
       }
     }
   }

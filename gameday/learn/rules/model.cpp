@@ -88,7 +88,7 @@ void MeasuredModel::narrow(const std::string& path, Span seen, const Evidence& e
 }
 
 void MeasuredModel::note(std::string text) {
-  if (std::ranges::count(notes_, text) == 0) notes_.push_back(std::move(text));
+  if (!std::ranges::contains(notes_, text)) notes_.push_back(std::move(text));
 }
 
 std::string MeasuredModel::span_text(const std::string& path, const Span& span) const {
@@ -96,7 +96,7 @@ std::string MeasuredModel::span_text(const std::string& path, const Span& span) 
 }
 
 bool MeasuredModel::is_default(const std::string& name) const {
-  return std::ranges::count(scenario_.defaults_used(), name) > 0;
+  return std::ranges::contains(scenario_.defaults_used(), name);
 }
 
 }  // namespace chokepoint::controller

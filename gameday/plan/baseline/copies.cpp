@@ -114,7 +114,7 @@ class CopyList {
   void add_spare_pods(const std::string& name, const v1::ComponentBinding& binding) {
     const v1::ClusterState& cluster = offered_.cluster();
     for (const v1::ClusterPod& pod : cluster.pods()) {
-      if (!pod.is_alive() || std::ranges::count(binding.workloads(), pod.workload()) == 0) continue;
+      if (!pod.is_alive() || !std::ranges::contains(binding.workloads(), pod.workload())) continue;
       const auto node = std::ranges::find(cluster.nodes(), pod.node(), &v1::ClusterNode::name);
       if (node == cluster.nodes().end() || node->agent().empty()) continue;
       v1::MemberBinding spare = binding.members(0);

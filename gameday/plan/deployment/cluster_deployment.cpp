@@ -248,7 +248,7 @@ void put_busy_pods_first(const v1::Baseline& baseline, const v1::Scenario& scena
   for (const v1::ComponentBaseline& measured : baseline.components()) {
     const std::string& name = measured.component();
     const auto kills_first = [&](const auto& fault) {
-      return std::ranges::count(fault.second.down().of(), name + "/0") > 0;
+      return std::ranges::contains(fault.second.down().of(), name + "/0");
     };
     const auto is_busy = [](const v1::CopyBaseline& copy) {
       return copy.caller().empty() && copy.reach() == v1::REACH_REACHED;

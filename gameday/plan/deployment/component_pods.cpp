@@ -185,7 +185,7 @@ std::vector<ComponentPods::Entry> ComponentPods::entries_of(const std::string& c
   for (const v1::ClusterService& service : cluster_.services()) {
     const auto is_selected = [&](const v1::ClusterPod* pod) {
       return pod->namespace_() == service.namespace_() &&
-             std::ranges::count(pod->services(), service.name()) > 0;
+             std::ranges::contains(pod->services(), service.name());
     };
     if (std::ranges::none_of(pods->second, is_selected)) continue;
     for (const v1::ServicePort& port : service.ports()) entries.push_back({&service, &port});
@@ -210,7 +210,7 @@ std::vector<ComponentPods::Entry> ComponentPods::entries_named_by(
 // The one that a caller names. Without any, all that are not for monitoring must lead to one port.
 std::optional<ComponentPods::Entry> ComponentPods::main_entry(const std::string& component) const {
   for (const auto& [caller, pods] : pods_) {
-    if (std::ranges::count(needed_by(scenario_.components().at(caller)), component) == 0) continue;
+    if (!std::ranges::contains(needed_by(scenario_.components().at(caller)), component)) continue;
     if (const auto named = entries_named_by(*pods.front(), component); !named.empty())
       return named.front();
   }

@@ -234,7 +234,7 @@ class Derivation {
       if (callee.empty() || !offer.is_remote()) continue;
       for (auto& [caller, instances] : instances_) {
         const v1::Component& spec = scenario_.components().at(caller);
-        if (std::ranges::count(needed_by(spec), callee) == 0 &&
+        if (!std::ranges::contains(needed_by(spec), callee) &&
             !connects_to(spec, callee, scenario_))
           continue;
         for (Instance& instance : instances) {
@@ -269,7 +269,7 @@ class Derivation {
       difference.advice = "To choose another, write the caller's 'calls' in a deployment file.";
     }
     difference.needs_warning = false;
-    if (std::ranges::count(derived_.differences, difference.text, &Difference::text) == 0)
+    if (!std::ranges::contains(derived_.differences, difference.text, &Difference::text))
       derived_.differences.push_back(std::move(difference));
   }
 
@@ -355,7 +355,7 @@ class Derivation {
 
   void bind_probes() {
     for (const std::string& capability : sorted_names(scenario_.capabilities())) {
-      if (std::ranges::count(offered_.probes(), capability) > 0) {
+      if (std::ranges::contains(offered_.probes(), capability)) {
         (*deployment().mutable_probes())[capability].set_every(kDerivedProbeInterval);
       }
     }
@@ -372,7 +372,7 @@ class Derivation {
 double shortest_patience(const v1::Scenario& scenario, const std::string& capability) {
   std::optional<double> patience;
   for (const auto& [name, users] : scenario.users()) {
-    if (std::ranges::count(users.uses(), capability, &v1::Use::name) > 0) {
+    if (std::ranges::contains(users.uses(), capability, &v1::Use::name)) {
       patience = std::min(patience.value_or(kLongestProbeTimeout), users.patience());
     }
   }
@@ -411,7 +411,7 @@ double longest_recovery(const std::vector<v1::RunRecord>& records) {
 // after the other, to report a hang.
 double guarded_timeout(const OwnGuards& own, const std::string& capability,
                        const v1::Probe& probe) {
-  if (std::ranges::count(own.never_down, capability) > 0) return 0;
+  if (std::ranges::contains(own.never_down, capability)) return 0;
   return own.outside_band ? std::floor(*own.outside_band / 2 - probe.every())
                           : kLongestProbeTimeout;
 }

@@ -11,9 +11,7 @@ namespace chokepoint::controller {
 
 std::string binding_hint(std::string_view message) {
   if (std::string hint = cluster_hint(message); !hint.empty()) return hint;
-  const auto has_reason = [&](const std::string& start) {
-    return message.find(": " + start) != std::string_view::npos;
-  };
+  const auto has_reason = [&](const std::string& start) { return message.contains(": " + start); };
   if (has_reason(kNoInterface) || has_reason(kNoNetworks)) {
     return "a fault in a place needs network interfaces: enrol the hosts again with --replace "
            "--interface NAME (--peers NETWORK limits it), or write 'interface' and 'networks' of "

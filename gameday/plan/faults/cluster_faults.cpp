@@ -115,7 +115,7 @@ class ClusterPrimitives {
   std::string other_readers() const {
     std::vector<std::string> others;
     for (const std::string& reader : binding_.readers()) {
-      if (!binding_.workloads().empty() && std::ranges::count(binding_.workloads(), reader) == 0)
+      if (!binding_.workloads().empty() && !std::ranges::contains(binding_.workloads(), reader))
         others.push_back(in_quotes(reader));
     }
     return others.empty() ? "" : fmt::format(", other_readers: [{}]", fmt::join(others, ", "));
@@ -333,7 +333,7 @@ std::optional<Primitives> cluster_primitives(const v1::Injection& injection, con
 
 std::string cluster_hint(std::string_view message) {
   for (const auto& [reason, hint] : kClusterHints) {
-    if (message.find(reason) != std::string_view::npos) return hint;
+    if (message.contains(reason)) return hint;
   }
   return "";
 }
@@ -350,7 +350,7 @@ bool hits_copy(const v1::ClusterFault& fault, const v1::ComponentBaseline& compo
   if (counted->host != hit.host || (!hit.host.empty() && counted->port != hit.port)) return false;
   const v1::PodChoice& choice = fault.pods();
   if (!choice.names().empty())
-    return std::ranges::count(choice.names(), counted->space + "/" + counted->pod) > 0;
+    return std::ranges::contains(choice.names(), counted->space + "/" + counted->pod);
   if (!choice.places().empty()) {
     const auto place = deployment.places().find(place_of_agent(copy.agent(), deployment));
     v1::ClusterNode node;

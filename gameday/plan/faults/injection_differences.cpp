@@ -216,9 +216,8 @@ class InjectionCheck {
     if (named.kind == Kind::need || named.kind == Kind::software || is_external) return;
     const Primitives made = primitives_of(injection, names_, run_.scenario, run_.deployment);
     const auto count = [&](const char* part) {
-      return std::ranges::count_if(made.faults, [&](const BoundFault& fault) {
-        return fault.body.find(part) != std::string::npos;
-      });
+      return std::ranges::count_if(
+          made.faults, [&](const BoundFault& fault) { return fault.body.contains(part); });
     };
     const auto blocks = count("service_block: ");
     const auto pauses = count("process_pause: ") + count("cgroup_freeze: ");
@@ -257,7 +256,7 @@ class InjectionCheck {
     if (files == run_.deployment.components().end() || has_workloads(config)) return;
     std::set<std::string> agents;
     for (const auto& [reader, binding] : run_.deployment.components()) {
-      if (std::ranges::count(needed_by(run_.scenario.components().at(reader)), config) == 0)
+      if (!std::ranges::contains(needed_by(run_.scenario.components().at(reader)), config))
         continue;
       for (const v1::MemberBinding& member : binding.members()) agents.insert(member.agent());
     }

@@ -20,7 +20,7 @@ Stretch joined_stretch(const std::vector<const Stretch*>& active, double from_s,
   for (const Stretch* one : active) {
     if (one->fault.packets.peers.empty()) return {one->fault, from_s, to_s, one->begun_by};
     for (const std::string& peer : one->fault.packets.peers) {
-      if (std::ranges::count(scope.peers, peer) == 0) scope.peers.push_back(peer);
+      if (!std::ranges::contains(scope.peers, peer)) scope.peers.push_back(peer);
     }
   }
   return {packet_fault(active.front()->fault.agent, scope), from_s, to_s, active.back()->begun_by};

@@ -93,7 +93,7 @@ class Placement {
            .spared_targets = {simulated_[i]}});
     }
     // Each further replica is in a place in which no agent offers one.
-    if (bound_.empty() || std::ranges::count(bound_, "") > 0 || run_.deployment.has_cluster())
+    if (bound_.empty() || std::ranges::contains(bound_, "") || run_.deployment.has_cluster())
       return;
     const Places real = real_places();
     for (const std::string& place : std::set(real.begin(), real.end())) {
@@ -187,7 +187,7 @@ class Placement {
                                          : "The deployment binds members of " + name_,
           run_.primaries.contains(name_) ? "is" : "to agents", fmt::join(known, ", "),
           simulated_[0].empty() ? "no place" : fmt::format("{}", fmt::join(simulated_, ", ")));
-      if (std::ranges::count(real, "") > 0) return difference;
+      if (std::ranges::contains(real, "")) return difference;
       difference.overrides.push_back(fmt::format("{}.in=[{}]", path, fmt::join(real, ", ")));
       if (spec_.replicas().least() == spec_.replicas().most() &&
           !spec_.replicas().is_fixed_group()) {

@@ -124,7 +124,7 @@ Result<std::vector<std::string>> schedule_overrides(const v1::Scenario& scenario
   std::set<std::string> chosen;
   double first = std::numeric_limits<double>::infinity();
   for (const auto& [name, fault] : scenario.faults()) {
-    if (choice.faults.empty() ? fault.has_at() : std::ranges::count(choice.faults, name) > 0) {
+    if (choice.faults.empty() ? fault.has_at() : std::ranges::contains(choice.faults, name)) {
       chosen.insert(name);
       if (fault.has_at()) first = std::min(first, fault.at());
     }

@@ -30,7 +30,7 @@ bool is_out_of_reach(const std::string& name, const StagedRun& run) {
 bool was_promoted(const std::string& name, const v1::RunRecord& record) {
   return std::ranges::any_of(record.samples().gauges(), [&](const v1::Gauge& gauge) {
     return gauge.subject() == name + "/standby" && gauge.metric() == "leading" &&
-           std::ranges::count(gauge.values(), 1) > 0;
+           std::ranges::contains(gauge.values(), 1);
   });
 }
 

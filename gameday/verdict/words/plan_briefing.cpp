@@ -242,7 +242,7 @@ std::string objective_text(const v1::PlannedObjective& objective) {
 
 std::string manual_step_text(const v1::PlannedWork& step) {
   static const std::regex kSyntax(R"([{}\[\]:"]|,(?= \w+:))");
-  const bool is_of_team = step.by().find('/') != std::string::npos;
+  const bool is_of_team = step.by().contains('/');
   return std::regex_replace(step.action(), kSyntax, "") +
          (is_of_team ? " (" + step.by() + ")" : "");
 }

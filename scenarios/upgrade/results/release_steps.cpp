@@ -70,7 +70,7 @@ void add_fault_intervals(v1::RunRecord& run) {
 // Keys and field numbers of 0.1 had other meanings, so result.h and stored_plan.h come first.
 void from_0_1(const ResultParts& old) {
   if (old.record != nullptr && !old.record->has_game_day() && !old.record->has_design() &&
-      std::ranges::count(old.record->intervals(), "fault", &v1::Interval::scope) == 0)
+      !std::ranges::contains(old.record->intervals(), "fault", &v1::Interval::scope))
     add_fault_intervals(*old.record);
 }
 
@@ -80,7 +80,7 @@ void from_0_2(const ResultParts& old) {
   v1::GameDayOrigin& day = *old.record->mutable_game_day();
   if (!day.faults().empty()) return;
   for (const v1::Injection& one : old.record->injections()) {
-    if (std::ranges::count(day.faults(), one.fault()) == 0) day.add_faults(one.fault());
+    if (!std::ranges::contains(day.faults(), one.fault())) day.add_faults(one.fault());
   }
 }
 
@@ -149,8 +149,8 @@ void add_finding_kind(v1::Finding& finding) {
   const std::size_t end = id.find_first_of(":/");
   finding.set_kind(id.substr(0, end));
   if (end != std::string::npos && id[end] == ':') finding.set_subject(id.substr(end + 1));
-  if (finding.cause().find(kUnknownBackupCause) != std::string::npos ||
-      finding.question().find(kUnknownBackupQuestion) != std::string::npos)
+  if (finding.cause().contains(kUnknownBackupCause) ||
+      finding.question().contains(kUnknownBackupQuestion))
     finding.add_causes()->set_flaw(v1::FLAW_UNKNOWN_BACKUP);
 }
 
@@ -246,7 +246,7 @@ void from_0_7(const ResultParts& old) {
 // A run had only the share of all requests that succeeded, and not the time without service.
 void from_0_8(const ResultParts& old) {
   if (old.record == nullptr || old.record->has_game_day() ||
-      std::ranges::count(old.record->measures(), "unserved_time", &v1::Measure::name) > 0)
+      std::ranges::contains(old.record->measures(), "unserved_time", &v1::Measure::name))
     return;
   for (v1::Measure one : RepeatedPtrField<v1::Measure>(old.record->measures())) {
     if (one.scope() != "capability" || one.name() != "success_ratio") continue;

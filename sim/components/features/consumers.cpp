@@ -166,7 +166,7 @@ std::vector<bool> Consumers::cut_off_from(const Component& consumer,
     const auto reaches = [&](const Rack* rack) { return places.reachable(leader, rack); };
     is_cut_off.push_back(!racks.empty() && std::ranges::none_of(racks, reaches));
   }
-  return std::ranges::count(is_cut_off, true) > 0 ? is_cut_off : std::vector<bool>();
+  return std::ranges::contains(is_cut_off, true) ? is_cut_off : std::vector<bool>();
 }
 
 std::vector<traffic::Consumer> Consumers::status(const std::vector<const Rack*>& leaders,
