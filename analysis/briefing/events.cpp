@@ -107,7 +107,8 @@ Section side_by_side(std::span<const EventColumn> columns, bool has_reasons = fa
                                                                                 cell->conditions())
                                                        : ""})));
     }
-    if (has_reasons) cells.push_back(plain(row.cells.back() == nullptr ? "" : located_reason(*row.cells.back())));
+    if (has_reasons)
+      cells.push_back(plain(row.cells.back() == nullptr ? "" : located_reason(*row.cells.back())));
     add_row(section, cells);
   }
   return section;

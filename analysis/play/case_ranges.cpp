@@ -52,8 +52,9 @@ v1::TargetHarm CaseRanges::harm() {
     if (judge_.answer() == v1::ANSWER_UNKNOWN) open_harm(view().design, judge_.judgement(), harm);
     return harm;
   }
-  for (const CaseProbes::Values& values : probes_->ranges().extreme_values(probes_->outcome())) {
-    if (const std::optional<v1::TargetHarm> other = probes_->harm_with(values)) {
+  CaseProbes& probes = *probes_;
+  for (const CaseProbes::Values& values : probes.ranges().extreme_values(probes.outcome())) {
+    if (const std::optional<v1::TargetHarm> other = probes.harm_with(values)) {
       widen_harm(*other, harm);
       if (!is_decided_ && judge_.answer() == v1::ANSWER_HOLDS &&
           std::ranges::any_of(other->ranges(), &v1::HarmRange::misses_objective))

@@ -16,6 +16,7 @@
 #include "analysis/judge/record/thresholds.h"
 #include "analysis/play/experiment/draws.h"
 #include "analysis/play/harm_ranges.h"
+#include "base/sorted.h"
 #include "scenarios/model/defects.h"
 #include "sim/random/stream.h"
 #include "sim/users/demand.h"
@@ -58,19 +59,19 @@ class DemandCycle {
     if (!lowest) return;
     const auto is_alike = [&](const HarmRange& range) {
       const HarmRange low = range_like(*lowest, range);
-      return !counts_requests(range) ||
+      return !is_about_requests(range) ||
              are_near(range.value(), low.value(), std::hypot(range.error(), low.error()));
     };
     std::vector<v1::TargetHarm> harms = {at_peak};
     if (!std::ranges::all_of(at_peak.ranges(), is_alike)) {
       while (harms.size() + 1 < dates_.size()) {
-        const bool is_over = std::ranges::none_of(harms.back().ranges(), counts_requests);
+        const bool is_over = std::ranges::none_of(harms.back().ranges(), is_about_requests);
         harms.push_back(is_over ? *lowest : harm_at(dates_[harms.size()]).value_or(harms.back()));
       }
       harms.push_back(*lowest);
     }
     for (HarmRange& range : *mean.mutable_ranges()) {
-      if (!counts_requests(range)) continue;
+      if (!is_about_requests(range)) continue;
       const HarmRange peak = range_like(at_peak, range);
       if (peak.value() <= 0) {
         range.clear_demand();
@@ -181,7 +182,7 @@ void correct_for_lengths(std::span<const v1::TargetHarm> runs, std::span<const d
   double variance = 0;
   for (const double one : excesses) variance += std::pow(one - excess, 2);
   for (HarmRange& range : *mean.mutable_ranges()) {
-    if (variance <= 0 || (!counts_requests(range) && range.kind() != HarmRange::KIND_WAITING))
+    if (variance <= 0 || (!is_about_requests(range) && range.kind() != HarmRange::KIND_WAITING))
       continue;
     double covariance = 0;
     for (std::size_t run = 0; run < runs.size(); ++run)
@@ -202,7 +203,7 @@ void correct_for_lengths(std::span<const v1::TargetHarm> runs, std::span<const d
 
 void follow_demand(const Job& job, const v1::RunRecord& record, const v1::TargetHarm& first,
                    const Usual& usual, CaseRunner& runner, v1::TargetHarm& mean) {
-  if (!Demand(job.scenario).is_constant() && std::ranges::any_of(mean.ranges(), counts_requests))
+  if (!Demand(job.scenario).is_constant() && std::ranges::any_of(mean.ranges(), is_about_requests))
     DemandCycle(job, record, usual, runner).follow(first, mean);
 }
 

@@ -135,7 +135,8 @@ std::string markdown_report(const v1::SearchReport& report, const ChangePatches&
       report.has_baseline() ? report.baseline().headline() : report.headline();
   return fmt::format("## Chokepoint: {}\n\n**Result:** {}\n",
                      markdown_literal(report.scenario() + variant), markdown_literal(headline)) +
-         markdown_list(open, budgets.open) + markdown_paragraph(briefing::events_section(report, true)) +
+         markdown_list(open, budgets.open) +
+         markdown_paragraph(briefing::events_section(report, true)) +
          markdown_paragraph(briefing::game_days_section(report)) +
          markdown_folded("Unknown", guesses, budgets.folded) +
          markdown_folded("No longer found", resolved, budgets.folded) +

@@ -30,7 +30,7 @@ SIMULATED = [
     ("search", "search drift"),
     ("search", "search old"),
     ("search", "search new --baseline old"),
-    ("compare", "compare first"),
+    ("compare", f"compare first {PRICE}"),
     ("compare", "compare first --fault payment-down --set faults.payment-down.for=null"),
     ("compare", f"compare first --against design-review --day zone-lost {PRICE}"),
     ("year", f"year first {PRICE}"),

@@ -77,7 +77,7 @@ class ChartGameDay(unittest.TestCase):
 
         self.assertTrue(wait(is_slow, 4), "the new pod answers at once")
         said += command.communicate(timeout=PATIENCE)[0]
-        self.assertIn("FAILS. It misses the p95 of buy", said)
+        self.assertIn("FAILS. buy p95 4", said)
         self.assertEqual(self.counts_in("latency"), {"latency": ["3 of 3 pods"]})
 
     def test_each_right_is_needed_and_all_changes_are_reverted(self):

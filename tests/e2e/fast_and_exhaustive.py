@@ -57,10 +57,10 @@ def answers(report):
 def screen(program, path, *flags):
     """The findings, the cause and what passed, each as one line."""
     text = subprocess.run([program, "search", path, *flags], capture_output=True, text=True, check=False).stdout
-    items = re.sub(r"\n +", " ", text).splitlines()
-    return {"findings on the screen": [one.partition(" Assumed")[0] for one in items if re.match(r"\d\. ", one)],
-            "causes": [one for one in items if one.startswith("Why")],
-            "passes": [one.partition(". ")[0] for one in items if one.startswith("Passed")]}
+    items = re.sub(r"\n {3,}", " ", text).splitlines()
+    return {"findings on the screen": [one for one in items if re.match(r"\d\. ", one)],
+            "causes": [one for one in items if one.startswith("  cause ")][:1],
+            "passes": [" ".join(one.split()) for one in items if one.startswith("  holds ")]}
 
 
 def compare(program, path, counts, only_screens):

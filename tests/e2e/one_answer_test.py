@@ -73,7 +73,8 @@ class OneAnswer(Workspace):
     def check_tables(self, answer, objective):
         code, word = int(bool(objective)), WORDS[answer]
         for days in [], ["--against", "design.yaml"]:
-            self.assertRegex(self.output(code, "compare", *days, "--markdown", "t.md", "--junit", "t.xml"), rf"trouble +{word}")
+            table = self.output(code, "compare", *days, "--table", "--markdown", "t.md", "--junit", "t.xml")
+            self.assertRegex(table, rf"trouble +{word}")
             self.assertIn(f"| trouble | {word}", (self.folder / "t.md").read_text())
             self.assertEqual(len(ElementTree.parse(self.folder / "t.xml").findall(".//failure")), int(word == "FAILS"))
         self.assertRegex(self.output(code, "compare", "--fault", "trouble"), rf"base +{word}")
@@ -115,10 +116,10 @@ class OneAnswer(Workspace):
                                  "spare": {"type": "external", "rate_limit": "32/s"}}
         design["users"]["callers"]["rate"] = "50/s"
         self.write("design.yaml", design)
-        self.assertRegex(self.output(1, "compare"), r"FAILS: 3[5-7]% errors")
+        self.assertRegex(self.output(1, "compare", "--table"), r"FAILS: 3[5-7]% errors")
         self.assertIn("failed requests equal to an outage of", " ".join(self.output(1, "compare", "--story").split()))
         self.assertNotIn("quote down", self.output(0, "concentration", "--provider", "feed"))
-        self.assertIn("lets it last until its repair", " ".join(self.output(1, "run", "--failure", "component:feed").split()))
+        self.assertRegex(self.output(1, "run", "--failure", "component:feed"), r"FAILS +quote +3[5-7]% errors")
 
     def test_a_story_shows_a_smaller_debt(self):
         self.write("design.yaml", {

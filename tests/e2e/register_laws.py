@@ -31,7 +31,7 @@ def drawn_shop(seed):
     if seed % 3 == 0:
         night, noon = draw.choice([5, 20, 50]), draw.choice([100, 300])
         users["demand"] = {"period": "24h", "points": [{"at": "0h", "level": f"{night}%"}, {"at": "12h", "level": f"{noon}%"},
-                                                        {"at": "24h", "level": f"{night}%"}]}
+                                                       {"at": "24h", "level": f"{night}%"}]}
         mean = (night + noon) / 200
     elif seed % 3 == 1:
         surge = draw.choice([3, 10])

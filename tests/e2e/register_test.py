@@ -63,7 +63,8 @@ class Register(Workspace):
         done = self.call("compare", "euros.yaml")
         self.assertEqual(done.returncode, 2)
         self.assertRegex(done.stderr, "EUR.*USD|USD.*EUR")
-        self.scenario(capabilities={"buy": {"needs": "web", "value": "2USD"}}, faults={"lost": {"every": "1y", "for": "1h", "down": "db"}},
+        self.scenario(capabilities={"buy": {"needs": "web", "value": "2USD"}},
+                      faults={"lost": {"every": "1y", "for": "1h", "down": "db"}},
                       variants={"euros": {"capabilities": {"buy": {"value": "2EUR"}}}})
         for command in ("year", "compare"):
             self.assertIn("cannot be netted", self.chokepoint(command, "shop.yaml").stderr)

@@ -23,7 +23,8 @@ def drawn_design(seed):
     if draw.random() < .5:
         journeys["read"] = {"needs": draw.choice(["web", "db"])}
     return {"scenario": "drawn", "places": ["a", "b"], "capabilities": journeys,
-            "components": {"web": {"in": ["a", "b"], "replicas": draw.choice([2, 4]), "needs": "db"}, "db": database},
+            "components": {"web": {"in": ["a", "b"], "replicas": draw.choice([2, 4]), "needs": ["db", "pay"]},
+                           "db": database, "pay": {"type": "external"}},
             "users": {name + "ers": {"rate": "5/s", "uses": name} for name in journeys}}
 
 
@@ -67,7 +68,8 @@ class SameWords(DayWorkspace):
             table = json.loads(self.output(*compare, "--json"))
             markdown = flat(self.output(*compare, "--markdown", "-"))
             screen = flat(self.output(*compare, "--table"))
-            cases = {one.get("name"): one for one in ElementTree.fromstring(self.output(*compare, "--junit", "-")).iter("testcase")}
+            junit = ElementTree.fromstring(self.output(*compare, "--junit", "-"))
+            cases = {one.get("name"): one for one in junit.iter("testcase")}
             for day in table["days"]:
                 cell = day["cells"][0]
                 if not day["name"]:

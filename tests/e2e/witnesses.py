@@ -117,7 +117,8 @@ class Review:
             claims.append(reads_as(harm["lost_writes_s"], time))
         if re.search(r"attackers take|(funds|[A-Z]{3}) lost", missed):
             claims.append(harm["lost_money"] > 0 or harm["loses_unknown_amount"])
-        for words, key in ("all data lost", "loses_all_data"), ("split brain", "split_brain_s"), ("drain blocked", "blocks_drain"):
+        losses = {"all data lost": "loses_all_data", "split brain": "split_brain_s", "drain blocked": "blocks_drain"}
+        for words, key in losses.items():
             if words in missed:
                 claims.append(harm[key])
         if "lost writes within" in kept:

@@ -102,6 +102,7 @@ component:
   rollout: {value: 90s, in: release}
   software: {value: runtime, in: runtime}
   price: {is_read_by: the comparison of designs}
+  risks: {is_read_by: the risk register}
   external: {is_read_by: game days and the search}
   service: {is_read_by: run --outage}
   title: {is_read_by: stories}

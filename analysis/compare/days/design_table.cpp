@@ -65,7 +65,7 @@ std::string brief_tolerated_harm(const v1::RunRecord& record, const v1::RunFindi
 // What the word of the cell leaves open.
 std::string open_point_in(const v1::Judgement& judgement) {
   if (judgement.answer() == v1::ANSWER_FAILS) return "";
-  const std::string remark = remark_of(judgement);
+  std::string remark = remark_of(judgement);
   const std::string clause = conditions_clause(judgement.answer(), judgement.conditions());
   if (clause.empty()) return remark;
   const bool asks = judgement.answer() == v1::ANSWER_UNKNOWN && !remark.empty();

@@ -25,7 +25,7 @@ using findings::length_of;
 // A component or one of its parts.
 std::string target_words(const v1::Scenario& design, const std::string& target) {
   const std::string owner = owner_of(design, target);
-  if (target == owner) return owner;
+  if (target == owner) return target;
   const std::string part = target.substr(owner.size() + 1);
   if (part == "standby") return "the standby of " + owner;
   if (part == "control-plane") return "the control plane of " + owner;
@@ -204,8 +204,7 @@ std::string harm_after_change(const HarmScope& scope, const v1::Harm& before, v1
     cured.emplace_back("lost writes within their limit");
   if (before.split_brain_s() > 0 && after.split_brain_s() <= 0)
     cured.emplace_back("no split brain");
-  const std::string holds =
-      fmt::format("holds{}{}", cured.empty() ? "" : ": ", fmt::join(cured, "; "));
+  std::string holds = fmt::format("holds{}{}", cured.empty() ? "" : ": ", fmt::join(cured, "; "));
   if (!is_harmful(after)) return holds;
   auto& all = *after.mutable_capabilities();
   std::stable_partition(all.begin(), all.end(),
