@@ -176,7 +176,7 @@ v1::TargetHarm harm_of_run(const v1::RunRecord& record, const v1::Judgement& jud
   }
   const Demand demand(record.design());
   for (HarmRange& range : *harm.mutable_ranges()) {
-    if (counts_requests(range) && range.kind() != HarmRange::KIND_SLOW_ANSWERS)
+    if (is_about_requests(range) && range.kind() != HarmRange::KIND_SLOW_ANSWERS)
       set_load(record, demand, range);
   }
   add_causes_of_outages(found, harm);
@@ -258,7 +258,7 @@ void open_harm(const v1::Scenario& design, const v1::Judgement& unknown, v1::Tar
   }
   const bool is_about_restore = unknown.doubt().topic() == v1::TOPIC_BACKUPS;
   for (HarmRange& range : *harm.mutable_ranges()) {
-    if (!is_about_restore || counts_requests(range)) range.set_least(0);
+    if (!is_about_restore || is_about_requests(range)) range.set_least(0);
   }
 }
 

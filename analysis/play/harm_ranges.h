@@ -18,7 +18,7 @@ inline double demand_of(const v1::HarmRange& range) {
 }
 inline double surge_of(const v1::HarmRange& range) { return range.has_surge() ? range.surge() : 1; }
 
-inline bool counts_requests(const v1::HarmRange& range) {
+inline bool is_about_requests(const v1::HarmRange& range) {
   return range.kind() == v1::HarmRange::KIND_DOWNTIME ||
          range.kind() == v1::HarmRange::KIND_FALSE_ANSWERS ||
          range.kind() == v1::HarmRange::KIND_SLOW_ANSWERS;
