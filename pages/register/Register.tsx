@@ -14,7 +14,7 @@ function Key({ register: { guessed_share, designs, tipping_points } }: { registe
     <p class="rr-key">
       {guessed_share && <span><span class="poor">~</span> guessed frequency ({guessed_share} of the loss)</span>}
       <span><Open>?</Open> a value is not set</span>
-      <span><b>+3</b> three more alike</span>
+      <span><b>+3 more</b> targets with the same harm</span>
       {designs[0].targets_met && <span><span class="rr-track rr-budget"><Piece kind="rr-kept" width={13} /><Piece kind="rr-over" width={9} /></span> error budget, and beyond</span>}
       {designs.length > 1 && <span><span class="rr-track"><Piece kind="rr-kept" width={11} /><Piece kind="rr-saved" width={11} /></span> loss kept, and saved</span>}
       {tipping_points.some(({ factor }) => factor) && <span><Scale factor={8} trend="TREND_SAME" /> the guess, and where it tips</span>}

@@ -20,7 +20,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const browser = await launch();
   const studio = source.endsWith('.yaml') ? await serve(source) : undefined;
   try {
-    const { page } = await open(browser, studio?.address ?? source, { width: studio ? STUDIO_WIDTH : WIDTH });
+    const { page } = await open(browser, studio?.review ?? source, { width: studio ? STUDIO_WIDTH : WIDTH });
     if (studio) await page.locator('.review:not(.is-unsettled) .finding.is-open').waitFor({ timeout: REVIEW_MS });
     const slider = page.getByRole('slider', { name: 'Time' }).first();
     const [first, last] = await Promise.all([selector.split(' to ')[0], selector.split(' to ').pop()].map((one) => page.locator(one).first().boundingBox()));

@@ -8,8 +8,7 @@
 #include "scenarios/loader/load.h"
 #include "sim/run.h"
 
-// NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming): from Clang's runtime
-extern "C" int __llvm_profile_write_file();
+extern "C" void __gcov_dump();  // from GCC's runtime
 
 int main(int argc, char** argv) {
   using namespace chokepoint;
@@ -22,5 +21,6 @@ int main(int argc, char** argv) {
     return 2;
   }
   sim::run(loaded.scenario, {.exact = is_exact, .measures_waits = false});
-  std::_Exit(__llvm_profile_write_file());  // a run is never taken apart, so no destructors
+  __gcov_dump();
+  std::_Exit(0);  // a run is never taken apart, so no destructors
 }
