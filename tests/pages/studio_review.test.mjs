@@ -149,3 +149,13 @@ test('a variant stands beside the base', options, async (context) => {
   await page.locator('.bar-top [aria-pressed=true]', { hasText: 'as it is' }).waitFor();
   assert.match(await page.locator('.finding.is-open').innerText(), /pay is down/);
 });
+
+test('the studio opens on the register, and a chosen variant stands beside the base', options, async (context) => {
+  const { page, button } = await open_studio(context);
+  await page.goto(page.url().replace('#view=review', ''));
+  const register = page.locator('.studio-register');
+  await register.getByText('Where does the').first().waitFor();
+  assert.match(await register.innerText(), /Failures (may )?cost .* a year\..*fire.*FAILS/s);
+  await button('cash').click();
+  await register.getByText('cash', { exact: true }).first().waitFor();
+});
