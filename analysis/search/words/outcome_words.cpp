@@ -189,6 +189,7 @@ std::string summary_of_run(const v1::Scenario& design, v1::Finding finding, v1::
 
 void set_summary(const std::string& sentence, v1::Finding& finding) {
   finding.set_summary(sentence);
+  finding.mutable_decision();  // scripts read its keys also where there is no fix
   finding.mutable_harm()->set_text(sentence);
 }
 
