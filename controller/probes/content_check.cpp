@@ -14,8 +14,6 @@
 namespace chokepoint::controller {
 namespace {
 
-bool has_text(std::string_view text, std::string_view part) { return text.contains(part); }
-
 bool looks_like_json(std::string_view text) {
   return text.starts_with('{') || text.starts_with('[');
 }
@@ -28,16 +26,16 @@ nlohmann::json value_of_body(nlohmann::json parsed, std::string_view body) {
 
 // A text for `contains` that tells the two answers apart, or none.
 std::string telling_text(const LostPart& part, std::string_view healthy, std::string_view other) {
-  if (has_text(healthy, part.markup) && !has_text(other, part.markup) &&
+  if (healthy.contains(part.markup) && !other.contains(part.markup) &&
       one_line(part.markup) == part.markup)
     return part.markup;
   const std::string key = fmt::format("\"{}\"", part.key);
   const auto tells = [&](const std::string& text) {
-    return !part.key.empty() && !has_text(other, text) && one_line(text) == text;
+    return !part.key.empty() && !other.contains(text) && one_line(text) == text;
   };
   for (const char* colon : {":", ": "}) {
     std::string pair = key + colon + part.status;
-    if (!part.status.empty() && has_text(healthy, pair) && tells(pair)) return pair;
+    if (!part.status.empty() && healthy.contains(pair) && tells(pair)) return pair;
   }
   return tells(key) ? key : "";
 }
@@ -46,7 +44,7 @@ std::string telling_text(const LostPart& part, std::string_view healthy, std::st
 bool asks_for_height(const std::string& method) {
   constexpr std::array kWords = {"blockNumber", "BlockByNumber", "blockcount",
                                  "Height",      "Slot",          "LatestLedger"};
-  return std::ranges::any_of(kWords, [&](const char* word) { return has_text(method, word); });
+  return std::ranges::any_of(kWords, [&](const char* word) { return method.contains(word); });
 }
 
 }  // namespace
@@ -146,7 +144,7 @@ std::string ContentCheck::judge_message(std::string_view message, double now_s) 
     --unconfirmed_calls_;
     return "";
   }
-  if (!has_text(message, rules_.contains)) return "";
+  if (!message.contains(rules_.contains)) return "";
   const std::optional<long double> value = rules_.advances.empty()
                                                ? freshness_.highest().value_or(0) + 1
                                                : number_at(parsed, rules_.advances);

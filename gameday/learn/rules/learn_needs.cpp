@@ -25,10 +25,6 @@ constexpr double kTimeNoise = 0.1;    // share of a response time
 constexpr double kRoughCalls = 0.5;   // a count that is less certain than this, and than...
 constexpr double kRoughShare = 0.25;  // ...this share of itself, is not used
 
-bool contains(const NameList& names, const std::string& name) {
-  return std::ranges::contains(names, name);
-}
-
 void apply(const std::vector<v1::Correction>& corrections, const Evidence& source,
            MeasuredModel& model) {
   for (const v1::Correction& correction : corrections) {
@@ -151,15 +147,15 @@ class ComponentNeeds {
 
   bool is_required_in_vain() const {
     return std::ranges::any_of(unaffected_, [&](const std::string& capability) {
-      return contains(required_by(model_.scenario(), capability), name_);
+      return std::ranges::contains(required_by(model_.scenario(), capability), name_);
     });
   }
 
   bool has_caller(const std::string& capability) const {
-    return std::ranges::any_of(needed_for(capability, model_.scenario()),
-                               [&](const std::string& other) {
-                                 return contains(needed_to_run(model_.spec(other)), name_);
-                               });
+    return std::ranges::any_of(
+        needed_for(capability, model_.scenario()), [&](const std::string& other) {
+          return std::ranges::contains(needed_to_run(model_.spec(other)), name_);
+        });
   }
 
   // A rough scenario lists all needs at the capability. Only the need of a component can be
@@ -208,7 +204,7 @@ class ComponentNeeds {
 
   void require(const std::string& capability, const Evidence& evidence) {
     const NameList required = required_by(model_.scenario(), capability);
-    if (contains(required, name_)) return;
+    if (std::ranges::contains(required, name_)) return;
     for (const std::string& caller : required) {
       const v1::Component& spec = model_.spec(caller);
       if (spec.has_queue() || !std::ranges::contains(spec.needs(), name_, &v1::Need::name))
@@ -241,7 +237,7 @@ class ComponentNeeds {
     const Evidence evidence = evidence_of(trials_, tolerating_text());
     const std::string caller = likely_caller(model_.scenario(), capability, name_);
     if (std::ranges::any_of(failing_, [&](const std::string& other) {
-          return contains(required_by(model_.scenario(), other), caller);
+          return std::ranges::contains(required_by(model_.scenario(), other), caller);
         })) {
       require(capability, evidence);
       return model_.note(fmt::format("{} The need stays required, because {} cannot do without it.",
@@ -286,7 +282,7 @@ class ComponentNeeds {
   void add_untested_need() {
     for (const std::string& capability : sorted_names(lessons_.staging.deployment().probes())) {
       const std::optional<v1::CallsPerRequest> waited = delayed_calls(capability);
-      if (!waited || waited->round_trips() < 1 || contains(tolerating_, capability) ||
+      if (!waited || waited->round_trips() < 1 || std::ranges::contains(tolerating_, capability) ||
           has_caller(capability) || needed_for(capability, model_.scenario()).contains(name_)) {
         continue;
       }
@@ -307,13 +303,14 @@ class ComponentNeeds {
       if (!needed_for(capability, model_.scenario()).contains(name_))
         add_need(capability, "true", evidence);
       const NameList required = required_by(model_.scenario(), capability);
-      if (!contains(required, name_)) continue;
+      if (!std::ranges::contains(required, name_)) continue;
       if (spec.hits() > 0 && !spec.needs().empty()) {
         model_.set("components." + name_ + ".fail_open", "true", evidence);
         return;
       }
       for (const std::string& caller : callers_of(name_, lessons_, model_.scenario())) {
-        if (contains(required, caller)) make_call_optional(caller, capability, evidence);
+        if (std::ranges::contains(required, caller))
+          make_call_optional(caller, capability, evidence);
       }
       const auto& direct = model_.scenario().capabilities().at(capability).needs();
       if (!std::ranges::contains(direct, name_, &v1::Need::name)) continue;
@@ -329,7 +326,7 @@ class ComponentNeeds {
     if (need.optional() || !is_for(need, capability)) return;
     for (const std::string& other : sorted_names(model_.scenario().capabilities())) {
       if (lessons_.staging.deployment().probes().contains(other) || !is_for(need, other) ||
-          !contains(required_by(model_.scenario(), other), caller)) {
+          !std::ranges::contains(required_by(model_.scenario(), other), caller)) {
         continue;
       }
       return model_.note(fmt::format("{} The need stays required, because no probe tests {}.",
@@ -353,11 +350,11 @@ class ComponentNeeds {
         if (counted->calls(i).capability() == capability && counted->calls(i).round_trips() <= 0)
           calls = counted->calls(i);
       }
-      const bool is_needed = contains(failing_, capability);
+      const bool is_needed = std::ranges::contains(failing_, capability);
       if (!calls || (is_needed && calls->round_trips() < kRoughCalls)) continue;
       // Only a refusal shows that a call for which nobody waits is not needed.
-      const bool is_cleared =
-          contains(tolerating_, capability) || contains(unaffected_, capability);
+      const bool is_cleared = std::ranges::contains(tolerating_, capability) ||
+                              std::ranges::contains(unaffected_, capability);
       if (!is_cleared && calls->round_trips() < kRoughCalls &&
           lessons_.staging.round_trips(name_, capability).value_or(1) > 0) {
         continue;
