@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -15,6 +16,7 @@
 #include "analysis/register/register.h"
 #include "analysis/year/slo_text.h"
 #include "analysis/year/year_risks.h"
+#include "scenarios/model/value_label.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -80,6 +82,16 @@ void add_notes(const v1::YearReport& report, v1::RiskRegister& result) {
   add_note("Estimate", first.lost_writes_text(), result, true);
 }
 
+std::string label_of_values(const v1::YearReport& report) {
+  std::set<std::string> labels;
+  for (const v1::YearOfDesign& design : report.designs()) {
+    for (const v1::YearOfCapability& year : design.capabilities()) {
+      if (year.value_lost() > 0) labels.insert(value_label(year.value_is()));
+    }
+  }
+  return labels.empty() ? kValueLost : fmt::format("{}", fmt::join(labels, " and "));
+}
+
 }  // namespace
 
 bool misses_slo(const v1::YearReport& report) {
@@ -105,6 +117,7 @@ void set_register(v1::RiskRegister result, v1::YearReport& report) {
 }
 
 void add_year_texts(v1::YearReport& report) {
+  report.set_value_label(label_of_values(report));
   for (v1::YearOfDesign& design : *report.mutable_designs()) {
     for (v1::YearOfCapability& year : *design.mutable_capabilities()) {
       year.set_text(availability_text(year, report.currency()));

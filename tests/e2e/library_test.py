@@ -141,6 +141,7 @@ class OnlyWhatIsKnown(Commands):
         record = json.loads(self.output("run", "shop.yaml", "--json"))
         self.assertEqual([cost["what"] for cost in record["costs"]], ["missed turnover", "value lost"])
         self.assertEqual(record["findings"]["cost_label"], "cost and missed turnover")
+        self.assertEqual(json.loads(self.output("year", "shop.yaml", "--json"))["value_label"], "missed turnover and value lost")
         year = " ".join(self.output("year", "shop.yaml").split())
         self.assertRegex(year, r"Failures cost \d,\d00 EUR .* missed turnover [\d.]+ M EUR")
 
