@@ -95,8 +95,9 @@ class Recipes(OnOneHost):
         replicas = ("redis-cli", "-p", "26379", "sentinel", "replicas", "main")
         self.assertTrue(wait(lambda: "ok" in self.command(*replicas).split(), 60))
         self.serve("writer", 8080)
+        # Sentinel pings each second, and waits 2 s from the first unanswered ping. It sees the promotion a second later.
         self.describe("""{app: {replicas: 1, needs: {db: {timeout: 1s}}},
-          db: {type: database, in: a, health_check: {every: 1s, misses: 2}, standby: {in: b, takes: 0s..1s}}}""",
+          db: {type: database, in: a, health_check: {every: 1s, misses: 3}, standby: {in: b, takes: 1s}}}""",
                       "for: 10s, down: db",
                       failover=self.recipe("sentinel-failover", {"down": "db"}, "127.0.0.1", "26379", "main"))
 
