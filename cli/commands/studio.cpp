@@ -4,7 +4,6 @@
 
 #include <csignal>
 #include <filesystem>
-#include <thread>
 
 #include "base/atomic_file.h"
 #include "cli/files/scenario_source.h"
@@ -18,17 +17,13 @@ namespace chokepoint::cli {
 
 namespace {
 
-// Ctrl-C is how a studio ends, and no failure.
-void wait_for_the_end(StudioServer& server) {
+// Ctrl-C is how a studio ends, and no failure. Threads that start later inherit the mask.
+sigset_t block_ending_signals() {
   sigset_t signals;
   sigemptyset(&signals);
   for (const int number : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&signals, number);
-  pthread_sigmask(SIG_BLOCK, &signals, nullptr);  // also in all threads from here on
-  std::thread serving([&server] { server.serve(); });
-  int received = 0;
-  sigwait(&signals, &received);
-  server.stop();
-  serving.join();
+  pthread_sigmask(SIG_BLOCK, &signals, nullptr);
+  return signals;
 }
 
 }  // namespace
@@ -64,8 +59,11 @@ Exit studio(const StudioArguments& arguments, const Io& io) {
     line += fmt::format("{} is read-only, so saving will fail; {}\n", source.path.string(),
                         writable.error().hint);
   }
+  const sigset_t ending = block_ending_signals();
+  server->serve();
   if (Status printed = print(io.out, line); !printed) return fail(io, printed.error());
-  wait_for_the_end(*server);
+  int received = 0;
+  sigwait(&ending, &received);
   return Exit::met;
 }
 

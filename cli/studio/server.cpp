@@ -7,6 +7,8 @@
 #include <unistd.h>
 
 #include <atomic>
+#include <chrono>
+#include <future>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -91,6 +93,7 @@ struct StudioServer::Parts {
   std::string page = {};
   httplib::Server http = {};
   int port = 0;
+  std::future<void> serving = {};
   std::atomic<bool> is_stopping = false;
   std::mutex saving = {};
   std::string last_saved = {};  // its hash
@@ -204,7 +207,13 @@ struct StudioServer::Parts {
 
 StudioServer::StudioServer(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
 StudioServer::StudioServer(StudioServer&&) noexcept = default;
-StudioServer::~StudioServer() = default;
+
+StudioServer::~StudioServer() {
+  if (!parts_ || !parts_->serving.valid()) return;
+  parts_->is_stopping = true;
+  parts_->http.stop();
+  parts_->serving.wait();
+}
 
 Result<StudioServer> StudioServer::start(const StudioSource& source, int port, Workers workers) {
   const Result<std::string_view> frame = page_file("studio.html");
@@ -243,11 +252,13 @@ std::string StudioServer::address() const {
   return fmt::format("http://{}:{}/", kHost, parts_->port);
 }
 
-void StudioServer::serve() { parts_->http.listen_after_bind(); }
-
-void StudioServer::stop() {
-  parts_->is_stopping = true;
-  parts_->http.stop();
+void StudioServer::serve() {
+  httplib::Server& http = parts_->http;
+  parts_->serving = std::async(std::launch::async, [&http] { http.listen_after_bind(); });
+  // cpp-httplib ignores a stop() that comes before its loop runs.
+  while (!http.is_running()) {
+    if (parts_->serving.wait_for(std::chrono::milliseconds(1)) == std::future_status::ready) return;
+  }
 }
 
 }  // namespace chokepoint::cli

@@ -28,8 +28,7 @@ class StudioServer {
   ~StudioServer();
 
   std::string address() const;  // http://127.0.0.1:PORT/
-  void serve();                 // until somebody calls stop()
-  void stop();                  // from any thread
+  void serve();                 // in a thread of its own, until the server is destroyed
 
  private:
   struct Parts;

@@ -111,6 +111,14 @@ class Saves(Workspace):
             self.assertEqual(sorted(statuses), [200, 409, 409, 409])
             self.assertEqual(self.shop.read_text(), texts[statuses.index(200)])
 
+    def test_a_studio_ends_on_a_signal_that_comes_right_after_its_address(self):
+        for _ in range(30):
+            studio = self.start("studio", "shop.yaml")
+            self.addCleanup(studio.kill)
+            studio.stdout.readline()
+            studio.terminate()
+            self.assertEqual(studio.wait(timeout=60), 0)
+
     def test_a_studio_keeps_its_port_and_a_read_only_file(self):
         port, token = self.studio()
         self.assertIn("is in use", self.start("studio", "shop.yaml", "--port", str(port)).stdout.readline())
