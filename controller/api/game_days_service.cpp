@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "controller/run/handed_in.h"
 #include "gameday/plan/faults/actions.h"
 #include "gameday/plan/states.h"
 #include "infra/rpc/credentials.h"
@@ -18,13 +19,18 @@ const std::set<Role> kOperators = {Role::operator_};
 const std::set<Role> kEverybody = {Role::operator_, Role::observer};
 constexpr int kMostWatchers = 64;  // each holds a thread
 
-Status check_version_of_command(const grpc::ServerContext& context) {
+Status check_version_of_caller(const grpc::ServerContext& context) {
   const auto header = context.client_metadata().find("user-agent");
   const std::string_view version =
       header == context.client_metadata().end()
           ? ""
           : version_in_user_agent({header->second.data(), header->second.size()});
-  return check_same_version("the command", version, own_version());
+  if (!version.empty()) return check_same_version("the caller", version, own_version());
+  return Error{.code = Code::denied,
+               .message = "the caller's version is missing",
+               .hint = fmt::format(
+                   "upgrade an older command; in your own client, begin the user agent with {}",
+                   own_user_agent())};
 }
 
 std::string audit_detail(const v1::GameDayPlan& plan) {
@@ -43,23 +49,28 @@ std::string page_address(const std::string& http, const grpc::ServerContextBase&
 }  // namespace
 
 Authorizer::Admission GameDaysService::admit(const grpc::ServerContext& context,
+                                             const google::protobuf::Message& request,
                                              const std::string& call, const std::set<Role>& roles,
                                              const std::string& detail, bool reverts) {
   const Caller caller = callers_.find(context.peer());
   Authorizer::Admission admission = authorizer_.admit(caller, call, roles, detail, reverts);
-  if (!admission.status.ok() || reverts) return admission;
-  if (const Status same = check_version_of_command(context); !same) {
-    authorizer_.refuse(caller, admission.who, call, same.error().message);
-    admission.status = status_of(same.error());
+  if (!admission.status.ok()) return admission;
+  Status fit = reverts ? Status(Ok{}) : check_version_of_caller(context);
+  if (fit) fit = check_request(request);
+  if (!fit) {
+    authorizer_.refuse(caller, admission.who, call, fit.error().message);
+    admission.status = status_of(fit.error());
   }
   return admission;
 }
 
 template <class Reply, class Work>
-grpc::Status GameDaysService::serve(const grpc::ServerContext& context, const std::string& call,
-                                    const std::set<Role>& roles, const std::string& detail,
-                                    bool reverts, Reply* reply, Work work) {
-  const Authorizer::Admission admission = admit(context, call, roles, detail, reverts);
+grpc::Status GameDaysService::serve(const grpc::ServerContext& context,
+                                    const google::protobuf::Message& request,
+                                    const std::string& call, const std::set<Role>& roles,
+                                    const std::string& detail, bool reverts, Reply* reply,
+                                    Work work) {
+  const Authorizer::Admission admission = admit(context, request, call, roles, detail, reverts);
   if (!admission.status.ok()) return admission.status;
   const Caller caller = callers_.find(context.peer());  // it may hang up during the work
   const Result<Reply> done = work(admission.who.name);
@@ -80,7 +91,7 @@ grpc::Status GameDaysService::Version(grpc::ServerContext* /*context*/,
 
 grpc::Status GameDaysService::Agents(grpc::ServerContext* context, const v1::AgentsRequest* request,
                                      v1::AgentsReply* reply) {
-  return serve(*context, "Agents", kEverybody, "", false, reply,
+  return serve(*context, *request, "Agents", kEverybody, "", false, reply,
                [&](const std::string& /*who*/) -> Result<v1::AgentsReply> {
                  return request->with_cluster() ? game_days_.agents_with_cluster()
                                                 : game_days_.agents();
@@ -91,8 +102,9 @@ grpc::Status GameDaysService::Submit(grpc::ServerContext* context, const v1::Sub
                                      v1::SubmitReply* reply) {
   const v1::GameDayPlan& plan = request->plan();
   const Caller caller = callers_.find(context->peer());
-  grpc::Status status = serve(*context, "Submit", kOperators, audit_detail(plan), false, reply,
-                              [&](const std::string& who) { return game_days_.submit(plan, who); });
+  grpc::Status status =
+      serve(*context, *request, "Submit", kOperators, audit_detail(plan), false, reply,
+            [&](const std::string& who) { return game_days_.submit(plan, who); });
   // Only the agents know what a command runs.
   for (const v1::InjectionPreview& preview : reply->previews()) {
     if (!status.ok() || !is_of_command(preview, plan)) continue;
@@ -107,14 +119,14 @@ grpc::Status GameDaysService::Submit(grpc::ServerContext* context, const v1::Sub
 
 grpc::Status GameDaysService::Check(grpc::ServerContext* context, const v1::SubmitRequest* request,
                                     v1::CheckReply* reply) {
-  return serve(*context, "Check", kOperators, audit_detail(request->plan()), false, reply,
+  return serve(*context, *request, "Check", kOperators, audit_detail(request->plan()), false, reply,
                [&](const std::string& /*who*/) { return game_days_.check(request->plan()); });
 }
 
 grpc::Status GameDaysService::LocatePrimary(grpc::ServerContext* context,
                                             const v1::LocatePrimaryRequest* request,
                                             v1::LocatePrimaryReply* reply) {
-  return serve(*context, "LocatePrimary", kOperators, request->command(), false, reply,
+  return serve(*context, *request, "LocatePrimary", kOperators, request->command(), false, reply,
                [&](const std::string& /*who*/) { return game_days_.locate(request->command()); });
 }
 
@@ -122,61 +134,61 @@ grpc::Status GameDaysService::MeasureBaseline(grpc::ServerContext* context,
                                               const v1::BaselineRequest* request,
                                               v1::BaselineReply* reply) {
   const IsCancelled is_cancelled = [&] { return is_ending_ || context->IsCancelled(); };
-  return serve(*context, "MeasureBaseline", kOperators, request->deployment().deployment(), false,
-               reply, [&](const std::string& /*who*/) {
+  return serve(*context, *request, "MeasureBaseline", kOperators,
+               request->deployment().deployment(), false, reply, [&](const std::string& /*who*/) {
                  return game_days_.baseline(request->deployment(), is_cancelled);
                });
 }
 
 grpc::Status GameDaysService::Start(grpc::ServerContext* context, const v1::StartRequest* request,
                                     v1::GameDayStatus* reply) {
-  return serve(*context, "Start", kOperators, request->id(), false, reply,
+  return serve(*context, *request, "Start", kOperators, request->id(), false, reply,
                [&](const std::string& /*who*/) { return game_days_.start(*request); });
 }
 
 grpc::Status GameDaysService::Abort(grpc::ServerContext* context, const v1::AbortRequest* request,
                                     v1::GameDayStatus* reply) {
-  return serve(*context, "Abort", kEverybody, request->id() + " " + request->reason(), true, reply,
-               [&](const std::string& who) {
+  return serve(*context, *request, "Abort", kEverybody, request->id() + " " + request->reason(),
+               true, reply, [&](const std::string& who) {
                  return game_days_.abort(request->id(), request->reason(), who);
                });
 }
 
 grpc::Status GameDaysService::Stop(grpc::ServerContext* context, const v1::StopRequest* request,
                                    v1::StopReply* reply) {
-  return serve(*context, "Stop", kEverybody, request->reason(), true, reply,
+  return serve(*context, *request, "Stop", kEverybody, request->reason(), true, reply,
                [&](const std::string& who) { return game_days_.stop(request->reason(), who); });
 }
 
-grpc::Status GameDaysService::Lift(grpc::ServerContext* context, const v1::LiftRequest* /*request*/,
+grpc::Status GameDaysService::Lift(grpc::ServerContext* context, const v1::LiftRequest* request,
                                    v1::StopReply* reply) {
-  return serve(*context, "Lift", kOperators, "", false, reply,
+  return serve(*context, *request, "Lift", kOperators, "", false, reply,
                [&](const std::string& /*who*/) { return game_days_.lift(); });
 }
 
 grpc::Status GameDaysService::MayContinue(grpc::ServerContext* context,
                                           const v1::MayContinueRequest* request,
                                           v1::MayContinueReply* reply) {
-  return serve(*context, "MayContinue", kEverybody, "", false, reply,
+  return serve(*context, *request, "MayContinue", kEverybody, "", false, reply,
                [&](const std::string& /*who*/) { return game_days_.may_continue(*request); });
 }
 
-grpc::Status GameDaysService::List(grpc::ServerContext* context, const v1::ListRequest* /*request*/,
+grpc::Status GameDaysService::List(grpc::ServerContext* context, const v1::ListRequest* request,
                                    v1::ListReply* reply) {
-  return serve(*context, "List", kEverybody, "", false, reply,
+  return serve(*context, *request, "List", kEverybody, "", false, reply,
                [&](const std::string& /*who*/) { return game_days_.list(); });
 }
 
 grpc::Status GameDaysService::Show(grpc::ServerContext* context, const v1::ShowRequest* request,
                                    v1::ShowReply* reply) {
-  return serve(*context, "Show", kEverybody, request->id(), false, reply,
+  return serve(*context, *request, "Show", kEverybody, request->id(), false, reply,
                [&](const std::string& /*who*/) { return game_days_.show(request->id()); });
 }
 
 grpc::Status GameDaysService::PostSeries(grpc::ServerContext* context,
                                          const v1::SeriesMessage* request,
                                          v1::PostSeriesReply* reply) {
-  return serve(*context, "PostSeries", kOperators, "", false, reply,
+  return serve(*context, *request, "PostSeries", kOperators, "", false, reply,
                [&](const std::string& who) -> Result<v1::PostSeriesReply> {
                  game_days_.post_series(*request, who);
                  return v1::PostSeriesReply();
@@ -184,9 +196,9 @@ grpc::Status GameDaysService::PostSeries(grpc::ServerContext* context,
 }
 
 grpc::Status GameDaysService::OpenPage(grpc::ServerContext* context,
-                                       const v1::OpenPageRequest* /*request*/,
+                                       const v1::OpenPageRequest* request,
                                        v1::OpenPageReply* reply) {
-  return serve(*context, "OpenPage", kEverybody, "", false, reply,
+  return serve(*context, *request, "OpenPage", kEverybody, "", false, reply,
                [&](const std::string& /*who*/) -> Result<v1::OpenPageReply> {
                  if (http_.empty()) {
                    return Error{.code = Code::not_found,
@@ -203,7 +215,7 @@ grpc::Status GameDaysService::OpenPage(grpc::ServerContext* context,
 grpc::Status GameDaysService::Watch(grpc::ServerContext* context, const v1::WatchRequest* request,
                                     grpc::ServerWriter<v1::GameDayStatus>* writer) {
   const Authorizer::Admission admission =
-      admit(*context, "Watch", kEverybody, request->id(), false);
+      admit(*context, *request, "Watch", kEverybody, request->id(), false);
   if (!admission.status.ok()) return admission.status;
   struct Count {
     explicit Count(std::atomic<int>& all) : all_(all) { ++all_; }

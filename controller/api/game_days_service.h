@@ -59,14 +59,16 @@ class GameDaysService final : public v1::GameDays::Service {
                         v1::OpenPageReply* reply) override;
 
  private:
-  // A call that `reverts` faults is admitted from any version, and also when the disk is full.
-  Authorizer::Admission admit(const grpc::ServerContext& context, const std::string& call,
+  // Checks the caller, its version and the required fields of the request. A call that `reverts`
+  // faults is admitted from any version, and also when the disk is full.
+  Authorizer::Admission admit(const grpc::ServerContext& context,
+                              const google::protobuf::Message& request, const std::string& call,
                               const std::set<Role>& roles, const std::string& detail, bool reverts);
   // Admits the call and does its work. The audit log gets each refusal.
   template <class Reply, class Work>
-  grpc::Status serve(const grpc::ServerContext& context, const std::string& call,
-                     const std::set<Role>& roles, const std::string& detail, bool reverts,
-                     Reply* reply, Work work);
+  grpc::Status serve(const grpc::ServerContext& context, const google::protobuf::Message& request,
+                     const std::string& call, const std::set<Role>& roles,
+                     const std::string& detail, bool reverts, Reply* reply, Work work);
 
   const ConnectedCallers& callers_;
   Authorizer& authorizer_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <chrono>
+#include <ranges>
 #include <string_view>
 #include <utility>
 
@@ -103,7 +104,11 @@ Result<std::multiset<std::uint64_t>> WriteLog::read(std::uint64_t value, std::ui
 Status WriteLog::read_back(std::vector<ConfirmedWrite>& writes,
                            const std::atomic<bool>& is_cancelled) {
   if (writes.empty()) return unread("no write was confirmed");
-  const std::uint64_t first = writes.front().value;
+  std::unique_lock lock(mutex_);
+  const std::vector<std::uint64_t> unconfirmed = unconfirmed_;
+  lock.unlock();
+  const std::uint64_t first =
+      std::ranges::fold_left(unconfirmed, writes.front().value, std::ranges::min);
   // An answer that repeats the request would hide every loss.
   const std::uint64_t unwritten = next_write_value();
   Result<std::multiset<std::uint64_t>> stored = read(unwritten, first);
@@ -119,17 +124,24 @@ Status WriteLog::read_back(std::vector<ConfirmedWrite>& writes,
     one.is_lost = !stored->contains(one.value);
     if (!one.is_lost) copies.push_back(stored->count(one.value));
   }
-  std::unique_lock lock(mutex_);
-  const std::vector<std::uint64_t> unconfirmed = unconfirmed_;
-  lock.unlock();
   // A write that failed at the client can have been executed, and more than once.
   for (const std::uint64_t value : unconfirmed) {
     if (is_cancelled || deadline.is_over()) break;
     if (reader_.has_value()) stored = read(value, first);
-    if (stored && stored->contains(value)) copies.push_back(stored->count(value));
+    if (!stored) continue;
+    is_failed_stored_[value] = stored->contains(value);
+    if (stored->contains(value)) copies.push_back(stored->count(value));
   }
   copies_ = std::move(copies);
+  failed_count_ = unconfirmed.size();
   return Ok{};
+}
+
+FailedWrites WriteLog::failed() const {
+  const auto stored = std::ranges::count(is_failed_stored_ | std::views::values, true);
+  return {.count = static_cast<std::uint32_t>(failed_count_),
+          .stored = static_cast<std::uint32_t>(stored),
+          .unread = static_cast<std::uint32_t>(failed_count_ - is_failed_stored_.size())};
 }
 
 std::uint32_t WriteLog::duplicates() const {

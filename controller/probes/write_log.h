@@ -1,9 +1,11 @@
 #pragma once
-// Writes numbered values to the staging system, and finds out which it has lost or duplicated.
+// Writes numbered values to the staging system, and finds out which it has lost, duplicated,
+// or stored although they failed for the client.
 // Thread rule: any thread, but one write at a time unless allows_overlap, and one read at a time.
 
 #include <atomic>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <set>
@@ -24,6 +26,13 @@ struct ConfirmedWrite {
   bool is_lost = false;
 };
 
+// The writes that failed for the client.
+struct FailedWrites {
+  std::uint32_t count = 0;
+  std::uint32_t stored = 0;
+  std::uint32_t unread = 0;
+};
+
 class WriteLog {
  public:
   // Errors: those of make_asker; invalid_input for a write without `{value}`.
@@ -41,6 +50,9 @@ class WriteLog {
   // Sets `is_lost` of each write. Errors: unavailable if a read fails, is incomplete, returns a
   // value that was never written, or was cancelled.
   Status read_back(std::vector<ConfirmedWrite>& writes, const std::atomic<bool>& is_cancelled);
+
+  // Up to the start of the latest read_back that succeeded.
+  FailedWrites failed() const;
 
   // The writes that the latest read_back found more often than usual.
   std::uint32_t duplicates() const;
@@ -60,6 +72,8 @@ class WriteLog {
   std::vector<std::uint64_t> unconfirmed_;
   // Only reads use these.
   std::vector<std::size_t> copies_;  // of each stored write
+  std::size_t failed_count_ = 0;
+  std::map<std::uint64_t, bool> is_failed_stored_;  // by value, at its latest read
   std::size_t usual_copies_ = 1;
   std::uint32_t usual_repeats_ = 0;
 };

@@ -1,14 +1,17 @@
 #include "controller/run/handed_in.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cmath>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "gameday/plan/make_plan.h"
 #include "gameday/plan/watch.h"
 #include "scenarios/loader/format_version.h"
+#include "scenarios/loader/rules.h"
 #include "scenarios/loader/within_rules.h"
 #include "scenarios/model/readable.h"
 #include "scenarios/upgrade/results/stored_plan.h"
@@ -20,6 +23,23 @@ constexpr const char* kAgain = "make a new plan: chokepoint gameday plan";
 constexpr double kClocksDiffer = 300;  // seconds
 
 Error wrong(std::string message) { return {.message = std::move(message), .hint = kAgain}; }
+
+// In proto3, an empty text and a zero are absent too.
+Status check_required_fields(const google::protobuf::Message& message, const char* hint) {
+  const auto& type = *message.GetDescriptor();
+  const auto& values = *message.GetReflection();
+  std::vector<std::string> missing;
+  for (int i = 0; i < type.field_count(); ++i) {
+    const auto* field = type.field(i);
+    const bool is_present = field->is_repeated() ? values.FieldSize(message, field) > 0
+                                                 : values.HasField(message, field);
+    if (!is_present && rule_of(field).required()) missing.emplace_back(field->name());
+  }
+  if (missing.empty()) return Ok{};
+  return Error{.message = fmt::format("{} of {} {} missing", fmt::join(missing, ", "), type.name(),
+                                      missing.size() == 1 ? "is" : "are"),
+               .hint = hint};
+}
 
 Status check_injections(const v1::GameDayPlan& plan) {
   if (plan.injections_size() > kMostInjections) {
@@ -74,6 +94,10 @@ Status check_life(const v1::GameDayPlan& plan, double now) {
 
 }  // namespace
 
+Status check_request(const google::protobuf::Message& request) {
+  return check_required_fields(request, "see the required fields in docs/reference/api.md");
+}
+
 Status check_handed_in(const v1::Deployment& deployment) {
   if (Status within = within_rules(deployment); !within) {
     return Error{.message = "the deployment is incomplete: " + within.error().message};
@@ -84,6 +108,7 @@ Status check_handed_in(const v1::Deployment& deployment) {
 Status check_handed_in(const v1::GameDayPlan& plan, double now) {
   if (Status known = check_format_version(plan.format_version(), "the plan"); !known) return known;
   if (upgrade::is_legacy_plan(plan)) return upgrade::legacy_plan_error();
+  if (Status whole = check_required_fields(plan, kAgain); !whole) return whole;
   const bool is_as_made = digest_of_plan(plan) == plan.plan_sha256() &&
                           digest_of_prediction(plan) == plan.prediction_sha256();
   if (!is_as_made) {

@@ -139,6 +139,10 @@ std::vector<v1::WriteCheck> WriteChecks::read(SteadyTime zero, const Patience& p
         check.set_arrived_late(read->first_missing - std::min(read->first_missing, read->missing));
         check.set_waited_s(read->waited_s);
         check.set_duplicated(log->duplicates());
+        const FailedWrites failed = log->failed();
+        check.set_failed(failed.count);
+        check.set_failed_but_stored(failed.stored);
+        check.set_failed_and_unread(failed.unread);
         if (log->allows_duplicates()) check.set_allows_duplicates(true);
       } else {
         check.set_confirmed(static_cast<std::uint32_t>(log->confirmed().size()));

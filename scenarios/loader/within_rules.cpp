@@ -28,6 +28,8 @@ Status number_within(const FieldDescriptor& field, double value) {
   const bool may_be_absent = !rule.required() && rule.default_().empty() && !rule.above_min();
   if (value == 0 && may_be_absent) return Ok{};
   if (is_in_range(value, rule)) return Ok{};
+  if (value == 0 && !field.has_presence())
+    return breach(field, fmt::format("is missing or 0, and must be {}", range_in_words(rule)));
   return breach(field, fmt::format("is {}, and must be {}", format_quantity(value, rule.unit()),
                                    range_in_words(rule)));
 }

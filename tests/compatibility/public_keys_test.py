@@ -19,6 +19,8 @@ PAGE = JsonPage()
 PRINTS = {command: (message, is_list) for command, message, is_list in COMMANDS}
 FROZEN = HERE / "released/public-keys.txt"
 TYPES = {"object": (dict,), "text": (str,), "code": (str,), "number as text": (str,), "number": (int, float), "boolean": (bool,)}
+# No stored game day has these, so PlayedGameDay checks them.
+FAILED_WRITES = {f"game_day.writes[].{key} of RunRecord" for key in ("failed", "failed_but_stored", "failed_and_unread")}
 PRICE = "--set 'components.database.price={per_replica: 1000EUR}'"
 # The row of the page's table of commands, and a command that fills some of its keys.
 SIMULATED = [
@@ -152,7 +154,7 @@ class RealOutput(ReleasedFiles):
         self.assertEqual(set(PRINTS) - {command for command, _ in outputs}, {"gameday run"})  # PlayedGameDay has that
         documented = {f"{key.path} of {message}" for message in PAGE.headings for key in PAGE.keys(message)}
         printed = set().union(*(rows_printed(command, output) for command, output in outputs))
-        self.assertEqual(sorted(documented - printed), [], "no command of this test prints these")
+        self.assertEqual(sorted(documented - printed - FAILED_WRITES), [], "no command of this test prints these")
 
     def test_the_example_of_a_game_day_is_real(self):
         """page_test.py runs the other examples, which need no stored results."""
@@ -166,13 +168,26 @@ class RealOutput(ReleasedFiles):
 class PlayedGameDay(PatientShop):
     bin = BIN
 
+    def more_probes(self):
+        """Stores each value first, and then fails if the shop is down."""
+        rows = str(self.folder / "rows")
+        script = f"echo $1 >> $0; : < /dev/tcp/127.0.0.1/{self.shop_port} || {{ echo $1 >> $0.failed; exit 1; }}"
+        writes = {"write": {"command": ["/bin/bash", "-c", script, rows, "{value}"]}, "read": {"command": ["/bin/cat", rows]}}
+        return f", order: {json.dumps({'writes': writes})}"
+
+    def deployment(self):
+        return super().deployment().replace("every: 100ms, timeout: 2s", f"every: 100ms, timeout: {HANG}s, request: order")
+
     def test_prints_the_documented_keys(self):
         done = subprocess.run([BIN / "chokepoint", "gameday", "run", "scenario.yaml", "--deployment", "deployment.yaml", "--json",
                                "--seeds", "3", "--controller", f"{self.host}:{self.port}"],
                               cwd=self.folder, capture_output=True, text=True, check=False, timeout=5 * HANG)
         self.assertTrue(done.stdout, done.stderr + self.logs())
-        self.assertLessEqual({"state of GameDayStatus", "game_day.id of RunRecord", "judgement of Comparison"},
+        self.assertLessEqual({"state of GameDayStatus", "game_day.id of RunRecord", "judgement of Comparison", *FAILED_WRITES},
                              rows_printed("gameday run", json.loads(done.stdout)))
+        (writes,) = json.loads(done.stdout)["record"]["game_day"]["writes"]
+        failed = len((self.folder / "rows.failed").read_text().split())
+        self.assertEqual((writes["failed"], writes["failed_but_stored"], writes["failed_and_unread"]), (failed, failed, 0))
 
 
 if __name__ == "__main__":

@@ -49,6 +49,8 @@ def check_units(root):
 def check_use(inside):
     """`inside` runs a command on the system that has the packages."""
     assert "Trading is down" in inside("chokepoint", "run", OUTAGE)
+    for path in ("docs/game_day_client.py", "scenarios/schema/chokepoint/v1/game_days.proto"):
+        assert "GameDays" in inside("cat", f"/usr/share/doc/chokepoint/{path}")
     for package, programs in PACKAGES.items():
         for program in programs:
             assert inside("sh", "-c", f"command -v {program}") == f"/usr/bin/{program}\n"

@@ -138,11 +138,22 @@ Item write_check_item(const v1::WriteCheck& check) {
     parts.push_back(fmt::format("{} stored more than once{}", check.duplicated(),
                                 check.allows_duplicates() ? ", which the probe allows" : ""));
   }
+  if (check.failed() > check.failed_and_unread()) {
+    const std::string read = count_of(check.failed() - check.failed_and_unread(), "failed write");
+    parts.push_back(
+        check.failed_but_stored() > 0
+            ? fmt::format("{} of {} stored anyway", grouped_digits(check.failed_but_stored()), read)
+            : fmt::format("none of {} is stored", read));
+  }
+  if (check.failed_and_unread() > 0)
+    parts.push_back(count_of(check.failed_and_unread(), "failed write") + " not read back");
   if (check.arrived_late() > 0) {
     parts.push_back(fmt::format("{} arrived late, within {} of the first read",
                                 check.arrived_late(), readable_duration(check.waited_s())));
   }
-  const auto unharmed = check.late() > 0 ? v1::Briefing::TONE_DOUBTFUL : v1::Briefing::TONE_PLAIN;
+  const auto unharmed = check.late() > 0 || check.failed_but_stored() > 0
+                            ? v1::Briefing::TONE_DOUBTFUL
+                            : v1::Briefing::TONE_PLAIN;
   return item(fmt::format("{}: {}", check.capability(), fmt::join(parts, "; ")),
               check.lost() > 0 || (check.duplicated() > 0 && !check.allows_duplicates())
                   ? v1::Briefing::TONE_BAD

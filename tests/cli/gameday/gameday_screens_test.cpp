@@ -234,6 +234,20 @@ TEST_F(GameDayScreens, ALateWriteIsNotLost) {
   EXPECT_THAT(result(), Not(HasSubstr("lost")));
 }
 
+TEST_F(GameDayScreens, FailedWritesThatWereStoredAreCounted) {
+  v1::WriteCheck& check = *day_.mutable_game_day()->add_writes();
+  check.set_capability("buy");
+  check.set_confirmed(131);
+  EXPECT_THAT(flat(result()), Not(HasSubstr("failed write")));
+  check.set_failed(424);
+  EXPECT_THAT(flat(result()), HasSubstr("none of 424 failed writes is stored"));
+  check.set_failed_but_stored(227);
+  EXPECT_THAT(flat(result()), HasSubstr("227 of 424 failed writes stored anyway"));
+  check.set_failed_and_unread(24);
+  EXPECT_THAT(flat(result()),
+              HasSubstr("227 of 400 failed writes stored anyway; 24 failed writes not read back"));
+}
+
 TEST_F(GameDayScreens, GuessesAtCausesComeOnRequest) {
   judge(v1::ANSWER_HOLDS, "");
   comparison_.add_warnings("Possible cause of the missed prediction: the cache.");

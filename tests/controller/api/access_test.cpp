@@ -277,9 +277,8 @@ TEST_F(Access, IsNobodysWhileTheListOfRevokedCertificatesCannotBeRead) {
 
 TEST_F(Access, OfAnotherVersionIsOnlyForStopping) {
   issue(Role::operator_, "maria");
-  for (const auto& [user_agent, words] :
-       {std::pair("", "the command has an older version"),
-        {"chokepoint/99.0.0", "the command has version 99.0.0"}}) {
+  for (const auto& [user_agent, words] : {std::pair("", "the caller's version is missing"),
+                                          {"chokepoint/99.0.0", "the caller has version 99.0.0"}}) {
     const Channel channel = dial(text("pki/maria.pem"), text("pki/maria.key"), user_agent);
     for (const auto& [name, call] : calls()) {
       if (name == "Attend") continue;

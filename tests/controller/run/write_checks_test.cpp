@@ -45,7 +45,7 @@ class AWritesProbe : public testing::Test {
     httplib::Server& server = pages_.server();
     server.Post("/rows", [this](const httplib::Request& request, httplib::Response& response) {
       const std::lock_guard lock(mutex_);
-      response.status = is_down_ ? 500 : 200;
+      response.status = is_down_ || loses_answers_ ? 500 : 200;
       if (!is_down_) rows_.push_back(request.body);
     });
     server.Get("/rows", [this](const httplib::Request& request, httplib::Response& response) {
@@ -58,6 +58,7 @@ class AWritesProbe : public testing::Test {
       const std::lock_guard lock(mutex_);
       const std::string key = request.get_param_value("n");
       response.status = std::ranges::count(rows_, key) > 0 ? 200 : 404;
+      if (key == unreadable_row_) response.status = 500;
       response.body = "row " + key;
     });
     server.Get("/echo", [](const httplib::Request& request, httplib::Response& response) {
@@ -86,7 +87,9 @@ class AWritesProbe : public testing::Test {
   static constexpr WriteChecks::Patience kBrief{.readable_s = 3, .newest_s = 2, .gaps_s = 1};
   std::mutex mutex_;
   std::vector<std::string> rows_;
+  std::string unreadable_row_;
   bool is_down_ = false;
+  bool loses_answers_ = false;
   Pages<httplib::Server> pages_;
   std::string url_;
   const v1::GameDayPlan plan_ = two_faults();
@@ -106,6 +109,44 @@ TEST_F(AWritesProbe, CountsOnlyConfirmedWritesAsLost) {
   EXPECT_EQ(check.capability(), "trade");
   EXPECT_EQ(check.confirmed(), 5);
   EXPECT_EQ(check.lost(), 2);
+}
+
+TEST_F(AWritesProbe, CountsTheFailedWritesThatWereStored) {
+  for (const char* const path : {"/rows?from={first}", "/row?n={value}"}) {
+    SCOPED_TRACE(path);
+    probe_reading(path);
+    loses_answers_ = true;
+    write(1, false);  // before the first confirmed one
+    loses_answers_ = false;
+    write(5);
+    is_down_ = true;
+    write(4, false);
+    is_down_ = false;
+    loses_answers_ = true;
+    write(2, false);
+
+    const v1::WriteCheck check = read();
+
+    EXPECT_EQ(check.failed(), 7);
+    EXPECT_EQ(check.failed_but_stored(), 3);
+    EXPECT_EQ(check.failed_and_unread(), 0);
+    EXPECT_EQ(check.confirmed(), 5);
+    EXPECT_EQ(check.lost() + check.late() + check.duplicated(), 0);
+  }
+}
+
+TEST_F(AWritesProbe, KnowsNothingOfAFailedWriteWhoseReadFails) {
+  probe_reading("/row?n={value}");
+  write(1);
+  loses_answers_ = true;
+  write(3, false);
+  unreadable_row_ = rows_.at(2);
+
+  const v1::WriteCheck check = read();
+
+  EXPECT_EQ(check.failed(), 3);
+  EXPECT_EQ(check.failed_but_stored(), 2);
+  EXPECT_EQ(check.failed_and_unread(), 1);
 }
 
 TEST_F(AWritesProbe, CallsTheNewestMissingWritesLateUntilALaterOneArrives) {
@@ -166,6 +207,7 @@ TEST_F(AWritesProbe, KnowsNothingOfLossesWhenTheReadFails) {
   const v1::WriteCheck check = WriteChecks(plan_, askers_).read({}, [] { return false; }).at(0);
 
   EXPECT_EQ(check.failure(), "status 404");
+  EXPECT_FALSE(check.has_failed_but_stored());
   EXPECT_EQ(check.lost(), 0);
 }
 

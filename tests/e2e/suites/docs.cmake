@@ -20,6 +20,7 @@ chokepoint_script_test(Docs.ShowWhatGameDaysPrint page_test.py ${bin}
   docs/guides/sre-teams.md docs/reference/game-day-verdicts.md docs/reference/learning.md
   LABELS long root PROCESSORS 2 COST 300)
 
+chokepoint_script_test(Docs.ShowAWorkingClientOfTheApi api_client_test.py ${bin} LABELS long PROCESSORS 1)
 chokepoint_script_test(Docs.ListTheKeysAndFlawsOfTheSchema schema_pages_test.py)
 chokepoint_script_test(Remedies.TheTableIsTheOneThatTheScriptPrints remedies_test.py ${PROJECT_SOURCE_DIR} ${program}
   LABELS long)
