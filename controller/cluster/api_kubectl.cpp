@@ -21,6 +21,7 @@ class Kubectl final : public KubeApi {
   Status for_each(const ObjectName& objects, const ListFilter& filter,
                   const Visit& visit) override {
     std::vector<std::string> options = {"--output=json"};
+    if (objects.space.empty() && objects.kind != "nodes") options.emplace_back("--all-namespaces");
     if (!filter.labels.empty()) options.push_back("--selector=" + filter.labels);
     if (!filter.fields.empty()) options.push_back("--field-selector=" + filter.fields);
     const Result<std::string> all = run("get", objects, options);

@@ -38,9 +38,10 @@ Code code_of_status(int status) {
 
 std::string path_of_object(const ObjectName& object) {
   const bool is_workload = object.kind == "deployments" || object.kind.ends_with("sets");
-  return fmt::format("{}{}/{}{}", is_workload ? "/apis/apps/v1" : "/api/v1",
-                     object.space.empty() ? "" : "/namespaces/" + object.space, object.kind,
-                     object.name.empty() ? "" : "/" + object.name);
+  const char* api = is_workload ? "/apis/apps/v1" : "/api/v1";
+  if (object.kind == "endpointslices") api = "/apis/discovery.k8s.io/v1";
+  return fmt::format("{}{}/{}{}", api, object.space.empty() ? "" : "/namespaces/" + object.space,
+                     object.kind, object.name.empty() ? "" : "/" + object.name);
 }
 
 // "&NAME=VALUE", percent-encoded; empty without a value.

@@ -10,6 +10,7 @@ std::string kind_of_resource(const std::string& resource) {
                                                             {"nodes", "Node"},
                                                             {"services", "Service"},
                                                             {"configmaps", "ConfigMap"},
+                                                            {"endpointslices", "EndpointSlice"},
                                                             {"deployments", "Deployment"},
                                                             {"statefulsets", "StatefulSet"},
                                                             {"daemonsets", "DaemonSet"}};

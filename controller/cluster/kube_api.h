@@ -15,11 +15,11 @@
 
 namespace chokepoint::controller {
 
-// A kind as the API's paths have it: pods, nodes, services, configmaps, events, deployments,
-// statefulsets or daemonsets.
+// A kind as the API's paths have it: pods, nodes, services, configmaps, endpointslices, events,
+// deployments, statefulsets or daemonsets.
 struct ObjectName {
   std::string kind;
-  std::string space = {};  // empty for a node
+  std::string space = {};  // empty for a node, or for a list over all namespaces
   std::string name = {};   // empty for a list
 };
 

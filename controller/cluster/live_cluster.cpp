@@ -10,6 +10,7 @@
 #include "controller/cluster/object_changes.h"
 #include "gameday/plan/chosen_pods.h"
 #include "infra/kubernetes/cluster_state.h"
+#include "infra/kubernetes/platform.h"
 #include "scenarios/model/pod_address.h"
 
 namespace chokepoint::controller {
@@ -27,6 +28,24 @@ Status LiveCluster::add_objects(const std::string& kind, kubernetes::Objects& ob
       objects.add(item);
     };
     if (Status read = api_->for_each({.kind = kind, .space = space}, {}, add); !read) return read;
+  }
+  return Ok{};
+}
+
+Status LiveCluster::add_platform(kubernetes::Objects& objects) {
+  const Status read =
+      api_->for_each({.kind = "endpointslices"}, {}, [&](const KubeApi::Json& slice) {
+        const auto labels = kubernetes::read_labels(kubernetes::at(slice, {"metadata", "labels"}));
+        if (kubernetes::platform_role(labels) != v1::PlatformPart::ROLE_UNSPECIFIED)
+          objects.add(slice);
+      });
+  if (!read) return read;
+  for (const v1::PlatformPart& part : kubernetes::platform_parts(objects)) {
+    const kubernetes::ObjectPath path(part.service());
+    if (objects.find("Service", path.middle, path.space) != nullptr) continue;
+    // Without it, the part only lacks its address.
+    if (const auto service = api_->get({"services", path.space, path.middle}))
+      objects.add(*service);
   }
   return Ok{};
 }
@@ -100,6 +119,7 @@ Result<v1::ClusterState> LiveCluster::look(Depth depth, const PodQueries& only) 
   Result<kubernetes::Objects> objects = nodes_and_services(depth == Depth::all);
   if (!objects) return objects.error();
   Status read = depth == Depth::all ? add_objects("configmaps", *objects) : Ok{};
+  const Status platform = depth == Depth::all ? add_platform(*objects) : Ok{};
   kubernetes::StateReader reader(*objects,
                                  {access_.namespaces().begin(), access_.namespaces().end()});
   for (const auto& [space, filter] : only.empty() ? queries_for({}, {}) : only) {
@@ -111,6 +131,12 @@ Result<v1::ClusterState> LiveCluster::look(Depth depth, const PodQueries& only) 
   v1::ClusterState state = reader.take();
   state.set_may_change_nodes(access_.nodes());
   state.set_controller_node(own_node_);
+  if (!platform) {
+    state.clear_platform();
+    state.set_platform_problem(platform.error().code == Code::denied
+                                   ? "it may not list EndpointSlices"
+                                   : platform.error().message);
+  }
   add_agents(state);
   return state;
 }

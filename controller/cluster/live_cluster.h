@@ -20,7 +20,7 @@ class LiveCluster {
  public:
   enum class Depth : std::uint8_t {
     services,  // and nodes, but no pods
-    pods,      // nodes and Services may be a few seconds old, and ConfigMaps are not read
+    pods,      // nodes and Services may be a few seconds old, without ConfigMaps and the platform
     all,
   };
 
@@ -48,6 +48,7 @@ class LiveCluster {
  private:
   std::string labels_of(const std::string& workload);
   Status add_objects(const std::string& kind, kubernetes::Objects& objects);
+  Status add_platform(kubernetes::Objects& objects);
   Result<kubernetes::Objects> nodes_and_services(bool must_be_fresh);
   void add_agents(v1::ClusterState& state) const;
 

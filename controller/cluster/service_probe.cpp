@@ -5,19 +5,19 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "base/sorted.h"
 #include "controller/probes/address.h"
 #include "controller/probes/one_line.h"
 #include "controller/probes/websocket_client.h"
 #include "infra/kubernetes/cluster_state.h"
+#include "infra/kubernetes/platform.h"
 #include "scenarios/model/pod_address.h"
 
 namespace chokepoint::controller {
 namespace {
 
-// The Service's own address is used, so no name can lead elsewhere, and no probe depends on the
-// cluster's DNS. TLS needs the name.
 Result<v1::ProbeRequest> request_to_service(const std::string& text,
                                             const v1::ClusterState& cluster) {
   constexpr std::string_view kTcp = "tcp://";
@@ -38,11 +38,9 @@ Result<v1::ProbeRequest> request_to_service(const std::string& text,
             "write http://SERVICE.NAMESPACE:PORT/PATH; any other request belongs "
             "under 'probes' in the values of the chart"};
   }
-  const bool needs_name = url->is_https || service->address().empty();
   const std::string server =
       ServerAddress{
-          needs_name ? fmt::format("{}.{}.svc", service->name(), service->namespace_())
-                     : service->address(),
+          kubernetes::probed_host(*service, url->is_https),
           // The name of a headless Service leads straight to its pods.
           service->address().empty()
               ? std::ranges::find(service->ports(), port, &v1::ServicePort::port)->target()
@@ -68,7 +66,30 @@ Result<v1::ProbeRequest> request_to_service(const std::string& text,
   return request;
 }
 
+// The host is empty if the request does not show it.
+v1::ProbedHost host_of_request(const v1::ProbeRequest& request) {
+  v1::ProbedHost probed;
+  const v1::HttpProbe& http =
+      request.has_writes() ? request.writes().write().http() : request.http();
+  const std::string& address =
+      request.has_tcp() ? request.tcp().address() : request.grpc_health().address();
+  if (const Result<Address> server = parse_address(address)) probed.set_host(server->host);
+  const Result<Url> url = request.has_websocket() ? parse_websocket_url(request.websocket().url())
+                                                  : parse_url(http.url());
+  if (url) probed.set_host(url->address.host);
+  probed.set_is_http(!request.has_tcp());
+  probed.set_keeps_connection(request.has_websocket() || http.keep_alive());
+  return probed;
+}
+
 }  // namespace
+
+void add_probed_hosts(const v1::ControllerConfig& config, v1::ClusterState& cluster) {
+  for (const auto& [name, request] : config.probes()) {
+    if (v1::ProbedHost probed = host_of_request(request); !probed.host().empty())
+      (*cluster.mutable_probed_hosts())[name] = std::move(probed);
+  }
+}
 
 Result<v1::ControllerConfig> with_service_probes(const v1::ControllerConfig& config,
                                                  const v1::Deployment& deployment,

@@ -13,4 +13,7 @@ Result<v1::ControllerConfig> with_service_probes(const v1::ControllerConfig& con
                                                  const v1::Deployment& deployment,
                                                  LiveCluster* cluster);
 
+// Sets `probed_hosts`.
+void add_probed_hosts(const v1::ControllerConfig& config, v1::ClusterState& cluster);
+
 }  // namespace chokepoint::controller

@@ -5,6 +5,7 @@
 #include <poll.h>
 
 #include <cerrno>
+#include <chrono>
 #include <cstring>
 #include <system_error>
 #include <thread>
@@ -93,34 +94,28 @@ std::string system_reason(int error) {
   return text;
 }
 
+Lookup::Lookup(Address address)
+    : Lookup(std::move(address), [](const Address& one) { return look_up(one, AI_ADDRCONFIG); }) {}
+
 Result<std::vector<Endpoint>> Lookup::endpoints(const Deadline& deadline) {
-  if (on_its_way_ == nullptr) {
-    if (auto numeric = look_up(address_, AI_NUMERICHOST)) return numeric;
-    on_its_way_ = std::make_shared<Answer>();
+  if (auto numeric = look_up(address_, AI_NUMERICHOST)) return numeric;
+  std::erase_if(asked_, [](const Answer& answer) {
+    return answer.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+  });
+  if (asked_.size() < kMostUnanswered) {
+    std::packaged_task<Result<std::vector<Endpoint>>(const Address&)> task(resolver_);
+    Answer answer = task.get_future().share();
     try {
-      std::thread([address = address_, answer = on_its_way_] {
-        auto endpoints = look_up(address, AI_ADDRCONFIG);
-        const std::lock_guard lock(answer->mutex);
-        answer->endpoints = std::move(endpoints);
-        answer->came.notify_all();
-      }).detach();
+      std::thread(std::move(task), address_).detach();
     } catch (const std::system_error& error) {
-      on_its_way_ = nullptr;
       return Error{.code = Code::unavailable,
                    .message = fmt::format("cannot look up {}: {}", address_.host, error.what())};
     }
+    asked_.push_back(std::move(answer));
   }
-  std::unique_lock lock(on_its_way_->mutex);
-  const bool has_come = on_its_way_->came.wait_until(
-      lock, deadline.at(), [this] { return on_its_way_->endpoints.has_value(); });
-  if (!has_come) {
-    return Error{.code = Code::timed_out,
-                 .message = deadline.missed("address of " + address_.host)};
-  }
-  Result<std::vector<Endpoint>> endpoints = *std::move(on_its_way_->endpoints);
-  lock.unlock();
-  on_its_way_ = nullptr;
-  return endpoints;
+  if (asked_.back().wait_until(deadline.at()) == std::future_status::ready)
+    return asked_.back().get();
+  return Error{.code = Code::timed_out, .message = deadline.missed("address of " + address_.host)};
 }
 
 Result<Descriptor> connect_to(Lookup& lookup, const Deadline& deadline) {

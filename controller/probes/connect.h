@@ -3,10 +3,11 @@
 
 #include <sys/socket.h>
 
-#include <condition_variable>
-#include <memory>
-#include <mutex>
-#include <optional>
+#include <cstddef>
+#include <functional>
+#include <future>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "base/descriptor.h"
@@ -25,11 +26,17 @@ struct Endpoint {
 };
 
 // Asks the system for the addresses of one host. The system's resolver cannot be told when to give
-// up, so names are looked up on a thread of their own, which is left to itself when it is too late;
-// the next lookup then waits for that one, so that there is never more than one.
+// up, so each lookup has a thread of its own, which is left to itself when it is too late. A lost
+// query so fails one test, as it would fail one user. Above a limit, a lookup waits for the latest.
 class Lookup {
  public:
-  explicit Lookup(Address address) : address_(std::move(address)) {}
+  // Blocks for as long as it likes.
+  using Resolver = std::function<Result<std::vector<Endpoint>>(const Address&)>;
+  static constexpr std::size_t kMostUnanswered = 16;
+
+  explicit Lookup(Address address);
+  Lookup(Address address, Resolver resolver)
+      : address_(std::move(address)), resolver_(std::move(resolver)) {}
 
   // Never empty. Errors: not_found; timed_out; unavailable when the resolver does not work. The
   // messages are whole texts for people.
@@ -38,14 +45,11 @@ class Lookup {
   const Address& address() const { return address_; }
 
  private:
-  struct Answer {
-    std::mutex mutex;
-    std::condition_variable came;
-    std::optional<Result<std::vector<Endpoint>>> endpoints;
-  };
+  using Answer = std::shared_future<Result<std::vector<Endpoint>>>;
 
   Address address_;
-  std::shared_ptr<Answer> on_its_way_;
+  Resolver resolver_;
+  std::vector<Answer> asked_;  // oldest first
 };
 
 // Connects to the first of the host's addresses that lets it; none may take more than its share of

@@ -32,6 +32,7 @@ Result<v1::AgentsReply> GameDays::agents_with_cluster() {
                  .message = "cannot ask the cluster; " + state.error().message,
                  .hint = state.error().hint};
   }
+  add_probed_hosts(config_, *state);
   v1::AgentsReply reply = agents();
   *reply.mutable_cluster() = *std::move(state);
   return reply;

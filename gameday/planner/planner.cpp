@@ -271,6 +271,15 @@ void GameDayPlanner::account_for(const Difference& difference) {
     warnings_.push_back(std::move(warning));
 }
 
+Status GameDayPlanner::allow_for_platform() {
+  if (!deployment().has_cluster()) return Ok{};
+  if (Status done = simulate(1); !done) return done;
+  for (const Difference& difference :
+       platform_differences({scenario(), deployment(), records_.front(), primaries_}, cluster_))
+    account_for(difference);
+  return Ok{};
+}
+
 std::vector<std::string> GameDayPlanner::move_to_extents(FaultExtents& extents) const {
   std::vector<std::string> warnings = warnings_;
   for (const auto& [difference, warning] : differences_) {
@@ -436,6 +445,7 @@ Errors GameDayPlanner::plan(v1::GameDayPlan& made) {
     }
     if (!unplayed.empty()) return unplayed;
   }
+  if (Status done = allow_for_platform(); !done) return {done.error()};
   if (Errors errors = fits_horizon_ ? fit_horizon() : Errors{}; !errors.empty()) return errors;
   if (Status done = predict(); !done) return {done.error()};
   const std::vector<v1::PlannedRate> rates =

@@ -71,6 +71,7 @@ class GameDayPlanner {
   // Applies the overrides if the scenario accepts them, and adds a warning. Misplaced copies also
   // become a correction.
   void account_for(const Difference& difference);
+  Status allow_for_platform();
   // The warnings, without those that an extent has as a spared part.
   std::vector<std::string> move_to_extents(FaultExtents& extents) const;
   // Extends `records_` to this many seeds.

@@ -3,8 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <ctime>
+
+#include "infra/kubernetes/platform.h"
 
 namespace chokepoint::import::manifests {
 namespace {
@@ -43,22 +44,6 @@ struct Probe {
         successes > 1 ? fmt::format(", hits: {}", std::min(successes, kMaxMisses)) : "");
   }
 };
-
-// Pods of a lost node get requests until node-monitor-grace-period ends: 50 s, or 40 s before
-// Kubernetes 1.32. It counts from the last heartbeat, up to 10 s earlier, and is checked every 5 s.
-const char* node_grace(const kubernetes::Objects& objects) {
-  constexpr int kFirstMinorWithLongerGrace = 32;
-  const auto is_old = [](const kubernetes::Object* node) {
-    const std::string version = text(at(node->json, {"status", "nodeInfo", "kubeletVersion"}));
-    int minor = kFirstMinorWithLongerGrace;
-    if (version.starts_with("v1.")) {
-      std::from_chars(version.data() + 3, version.data() + version.size(), minor);
-    }
-    return minor < kFirstMinorWithLongerGrace;
-  };
-  const auto nodes = objects.of("Node");
-  return !nodes.empty() && std::ranges::all_of(nodes, is_old) ? "30s..45s" : "40s..55s";
-}
 
 // A scenario has one check. It restarts a replica if the liveness probe has failed by then too.
 void add_health_check(const Json& container, const char* grace, Component& component) {
@@ -116,7 +101,7 @@ void add_observed_startup(const Unit& unit, Fields& fields) {
 void add_probes(const Unit& unit, const kubernetes::Objects& objects, Component& component) {
   static const Json kNoContainer;
   const Json& container = unit.container == nullptr ? kNoContainer : *unit.container;
-  add_health_check(container, node_grace(objects), component);
+  add_health_check(container, kubernetes::node_grace(objects), component);
   add_startup(container, component.fields);
   add_observed_startup(unit, component.fields);
 }

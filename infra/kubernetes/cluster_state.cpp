@@ -10,6 +10,7 @@
 #include <sstream>
 
 #include "base/instant.h"
+#include "infra/kubernetes/platform.h"
 #include "infra/kubernetes/pod_settings.h"
 #include "infra/kubernetes/workloads.h"
 
@@ -169,6 +170,8 @@ StateReader::StateReader(const Objects& objects, const std::vector<std::string>&
     : objects_(objects) {
   state_.mutable_namespaces()->Assign(namespaces.begin(), namespaces.end());
   for (const Object* node : objects.of("Node")) *state_.add_nodes() = node_state(*node);
+  state_.set_node_grace(node_grace(objects));
+  for (v1::PlatformPart& part : platform_parts(objects)) *state_.add_platform() = std::move(part);
   for (const Object* object : objects.of("Service")) {
     if (!std::ranges::contains(namespaces, object->space)) continue;
     Service service{.state = &(*state_.add_services() = service_state(*object)),

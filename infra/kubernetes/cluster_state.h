@@ -15,13 +15,13 @@ namespace chokepoint::kubernetes {
 
 // The nodes, and the pods and Services of these namespaces, each sorted by name. Pods that have
 // ended are left out. ConfigMaps among the objects give the files of pods, and more servers that
-// they call. It knows nothing of agents.
+// they call. EndpointSlices give the parts of the platform. It knows nothing of agents.
 v1::ClusterState cluster_state(const Objects& objects, const std::vector<std::string>& namespaces);
 
 // Makes the same state from one pod at a time, so that nobody must hold the JSON of all pods.
 class StateReader {
  public:
-  // `objects` has the nodes, Services and ConfigMaps, and must outlive the reader.
+  // `objects` has all but the pods, and must outlive the reader.
   StateReader(const Objects& objects, const std::vector<std::string>& namespaces);
 
   void add_pod(Json pod);

@@ -4,6 +4,10 @@ namespaces: []
 # Allows drains, and lets the loss of a zone or a node cut off whole nodes, with the pods of all namespaces.
 nodes: false
 
+# Lets the controller read the Services and EndpointSlices of all namespaces. Plans then know where the cluster's DNS, ingress
+# controllers and mesh gateways run.
+platform: true
+
 # The number of nodes that may have faults at the same time.
 blastRadius: 5000
 

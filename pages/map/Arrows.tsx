@@ -11,7 +11,7 @@ const width_of_load = scaleSqrt([0, 1], [1.5, 5]).clamp(true);
 export const has_labels = ({ is_across, layer_gap }: Style): boolean => layer_gap >= (is_across ? 100 : 56);
 
 function Call({ arrow, frame, style, busiest, is_dimmed }: { arrow: Arrow; frame: Frame; style: Style; busiest: number; is_dimmed: boolean }) {
-  const { from, to, edges, path, tip } = arrow;
+  const { from, to, edges, path, tip, middle } = arrow;
   const call = worst_of(edges.flatMap((edge) => frame.calls.get(`${edge.from}/${edge.to}`) ?? []));
   if (!call) return null;
   const traffic = edges.length === 1 && call.traffic?.calls ? call.traffic : undefined;
@@ -24,6 +24,7 @@ function Call({ arrow, frame, style, busiest, is_dimmed }: { arrow: Arrow; frame
       <path class="map-line" d={path} stroke-width={width} />
       {traffic && <path class="map-flow" d={path} stroke-width={0.55 * width} />}
       <path class="map-tip" d="M0 0l-8 -5v10z" transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`} />
+      {edges.length === 1 && call.counted && <text class="map-count" {...middle} text-anchor="middle" dominant-baseline="central">{call.counted}×</text>}
       {edges[0].kind === 'collateral' && (has_labels(style) || !style.is_across) && (
         <text class={call.tone === 'down' ? 'is-errors' : ''} {...label}>{call.tone === 'down' && 'stolen '}collateral</text>
       )}

@@ -56,6 +56,7 @@ function Details({ id, part, design }: { id: string; part: PartState; design: Sc
   return (
     <>
       <p><b>{node?.title ?? id.replace('place ', '')}</b> {facts.filter(Boolean).join(', ')} {node && <span class="soft">({describe(node, graph)})</span>}</p>
+      {part.counted && <dl class="map-counts" aria-label="Counted before the fault">{part.counted.rows.map(([label, value]) => <div key={label}><dt>{label}</dt><dd>{value}</dd></div>)}</dl>}
       {causes.length > 0 && <p class="map-why">It waits for {some_names(causes)}.</p>}
       {Boolean(part.notes?.length) && <p class="map-why">{part.notes?.join(' ')}</p>}
     </>
@@ -79,6 +80,7 @@ function Key({ graph, panels, columns }: { graph: SystemGraph; panels: Panel[]; 
       {panels.some(({ has_retries }) => has_retries) && line('retries', 'retries')}
       {graph.edges.length > 0 && <span>A → B: B needs A</span>}
       {panels.some(({ frame }) => [...frame.calls.values()].some(({ traffic }) => traffic)) && line('flow', 'traffic')}
+      {panels.some(({ frame }) => [...frame.parts.values()].some(({ counted }) => counted)) && <span>2×: calls per request, counted before the fault</span>}
       {dashed.length > 0 && line('dashed', dashed.join(' or '))}
       {columns.length > 1 && <span>Columns: {columns.join(', ')}</span>}
     </p>

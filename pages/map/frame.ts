@@ -3,10 +3,11 @@ import type { Component, Interval, Role } from '../generated/schema.ts';
 import { FAULT_WORDS, tone_of } from '../records/states.ts';
 import { duration } from '../text/durations.ts';
 import { for_users_hit } from '../text/numbers.ts';
+import { type Counted, counted_call, counted_part } from './counts.ts';
 import { notes_of } from './course.ts';
 import { capability_id, contains, graph_of, type MapEdge, type MapNode, place_id, type SystemGraph, spares_of } from './graph.ts';
 import { calls_between, key_of } from './paths.ts';
-import { parent_of, type Timeline } from './timeline.ts';
+import { append, parent_of, type Timeline } from './timeline.ts';
 
 /** From harmless to worst. */
 export const TONES = ['unknown', 'up', 'degraded', 'deceived', 'down'] as const;
@@ -64,6 +65,8 @@ export interface PartState {
   funds?: { left: number; stolen: number; most: number };
   backlog?: { waiting: number; most: number };
   traffic?: Traffic;
+  /** Of a game day, which knows no state of a component. */
+  counted?: Counted;
 }
 
 export interface CallState {
@@ -72,6 +75,8 @@ export interface CallState {
   is_followed?: boolean;
   /** The record counts calls where they arrive, so only the call of a sole caller has its own figures. */
   traffic?: Traffic;
+  /** Of a game day: the calls per request before its faults. */
+  counted?: string;
 }
 
 export interface Frame {
@@ -145,7 +150,10 @@ function is_split(timeline: Timeline, name: string, at_s: number): boolean {
 
 function component_at(timeline: Timeline, node: MapNode, component: Component, at_s: number): PartState {
   const interval = timeline.state('component', node.name, at_s);
-  if (!interval) return { ...UNOBSERVED };
+  if (!interval) {
+    const counted = counted_part(timeline.run.game_day?.baseline, node.name);
+    return counted ? { ...UNOBSERVED, state: counted.summary, counted } : { ...UNOBSERVED };
+  }
   const now = (metric: string) => timeline.gauge(metric, node.name, at_s);
   const peak = (metric: string) => timeline.peak(metric, node.name);
   const part: PartState = { ...state_of(interval), faults: [], dots: dots_at(timeline, node, component, at_s) };
@@ -218,14 +226,15 @@ export function frame_at(timeline: Timeline, time_s: number, followed = ''): Fra
   for (const path of all_places) {
     frame.parts.set(place_id(path), { ...place_at(timeline, path, at_s), faults: faults_on((target) => contains(path, target) || contains(target, path)) });
   }
-  const callers = new Map<string, number>();
-  for (const { to } of edges.filter(carries_requests)) callers.set(to, (callers.get(to) ?? 0) + 1);
+  const callers = new Map<string, string[]>();
+  for (const { from, to } of edges.filter(carries_requests)) append(callers, to, from);
   for (const edge of edges) {
     const [caller, callee] = [edge.from, edge.to].map((id) => frame.parts.get(id) ?? UNOBSERVED);
-    const is_sole = carries_requests(edge) && callers.get(edge.to) === 1;
+    const is_sole = carries_requests(edge) && callers.get(edge.to)?.length === 1;
     const is_robbed = Boolean(caller.funds?.stolen) && edge.kind === 'collateral';
     const tone = is_robbed ? 'down' : callee.tone === 'deceived' || callee.tone === 'unknown' ? callee.tone : 'up';
-    frame.calls.set(key_of(edge), { tone, traffic: is_sole ? callee.traffic : undefined });
+    const counted = callee.counted && carries_requests(edge) ? counted_call(timeline.run.game_day?.baseline, edge, callers.get(edge.to) ?? []) : undefined;
+    frame.calls.set(key_of(edge), { tone, traffic: is_sole ? callee.traffic : undefined, counted });
   }
   mark_harmed_calls(graph, frame, followed);
   return frame;

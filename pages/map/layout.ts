@@ -41,6 +41,8 @@ export interface Arrow {
   edges: MapEdge[];
   path: string;
   tip: Point;
+  /** On the path, halfway through the gap beside the callee. */
+  middle: Point;
 }
 
 export interface Style {
@@ -213,7 +215,8 @@ function arrow_of({ from, to, edges, points }: Route, { is_across, card_width }:
   const passed = is_across ? card_width / 2 : 20;
   const [x, y] = along(from, -half(from) - 1);
   const stops = [along(to, half(to)), ...points.flatMap((point) => [along(point, -passed), along(point, passed)]), along(from, -half(from) - 7)];
-  return { from, to, edges, path: line().curve(is_across ? curveBumpX : curveBumpY)(stops) ?? '', tip: { x, y } };
+  const middle = { x: (stops[0][0] + stops[1][0]) / 2, y: (stops[0][1] + stops[1][1]) / 2 };
+  return { from, to, edges, path: line().curve(is_across ? curveBumpX : curveBumpY)(stops) ?? '', tip: { x, y }, middle };
 }
 
 /** The drawing is never wider than `room`, so no text shrinks. */

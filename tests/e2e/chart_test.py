@@ -93,7 +93,9 @@ class Chart(unittest.TestCase):
 
     def test_rights_cover_only_the_allowed_namespaces_and_nodes_need_their_switch(self):
         chart = rendered(CHART)
-        self.assertEqual({right for right in rights_in(chart) if right[0] != "shop"}, {("", "nodes", "list")})
+        least = rights_in(rendered(CHART, "--set", "platform=false"))
+        self.assertEqual({right for right in least if right[0] != "shop"}, {("", "nodes", "list")})
+        self.assertEqual(rights_in(chart) - least, {("", "endpointslices", "list"), ("", "services", "get")})
         self.assertEqual(rights_in(rendered(CHART, "--set", "nodes=true")) - rights_in(chart),
                          {("", "nodes", "get"), ("", "nodes", "patch"), ("shop", "pods/eviction", "create")})
         self.assertNotIn("interfaces", yaml.safe_load(named(chart, "ConfigMap", "chokepoint-agent")["data"]["agent.yaml"]))

@@ -18,7 +18,7 @@ from network import wait
 
 PATIENCE = 60  # seconds
 SERVICE = "10.96.0.10"
-KINDS = {"pods": "Pod", "nodes": "Node", "services": "Service", "configmaps": "ConfigMap",
+KINDS = {"pods": "Pod", "nodes": "Node", "services": "Service", "configmaps": "ConfigMap", "endpointslices": "EndpointSlice",
          "deployments": "Deployment", "statefulsets": "StatefulSet", "daemonsets": "DaemonSet"}
 PAGE = 2  # a server may send fewer items than the limit
 WEB = ["python3", "-m", "http.server", "8080"]
@@ -88,6 +88,8 @@ class MockCluster:
         self.add("services", "web", spec={"clusterIP": SERVICE, "selector": {"app": "web"},
                                           "ports": [{"port": 80, "targetPort": 8080}]})
         self.add("configmaps", "features", data={"features.json": '{"flags": [{"name": "cart", "on": true}]}'})
+        self.add("endpointslices", "kube-dns-x1", {"kubernetes.io/service-name": "kube-dns"},
+                 endpoints=[{"addresses": ["10.244.0.2"], "nodeName": "node-1"}])["metadata"]["namespace"] = "kube-system"
         self.write_files(chart)
         subprocess.run(["ip", "addr", "add", SERVICE, "dev", "lo"], check=True)
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
@@ -172,6 +174,8 @@ class MockCluster:
         kind, name, part = [*words, "", ""][:3]
         verb = {"GET": "get" if name else "list", "POST": "create"}.get(method, method.lower())
         right = (space, f"{kind}/{part}" if part else kind, verb)
+        if right not in self.rights:
+            right = ("", *right[1:])  # a ClusterRole covers all namespaces
         self.used.add(right)
         if right not in self.rights:
             return 403, {"message": f"forbidden: {right}"}

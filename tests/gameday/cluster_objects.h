@@ -2,6 +2,7 @@
 // Objects of a running cluster, as its API lists them.
 
 #include <string>
+#include <vector>
 
 #include "infra/kubernetes/objects.h"
 
@@ -35,6 +36,22 @@ inline kubernetes::Json api_pod(const std::string& name, const std::string& node
       {{"kind", "StatefulSet"}, {"name", app}, {"controller", true}});
   pod.merge_patch(kubernetes::Json::parse(rest));
   return pod;
+}
+
+// The ready pods of a Service in kube-system, one on each of the nodes.
+inline kubernetes::Json api_slice(const std::string& service, const std::vector<std::string>& nodes,
+                                  const std::string& labels = "{}") {
+  kubernetes::Json slice = api_object("EndpointSlice", service + "-x1");
+  slice["metadata"]["namespace"] = "kube-system";
+  slice["metadata"]["labels"] = kubernetes::Json::parse(labels);
+  slice["metadata"]["labels"]["kubernetes.io/service-name"] = service;
+  for (const std::string& node : nodes) {
+    const std::string number = std::to_string(slice["endpoints"].size() + 1);
+    const std::string address = "10.8." + std::to_string(labels.size()) + "." + number;
+    slice["endpoints"].push_back(
+        {{"addresses", kubernetes::Json::array({address})}, {"nodeName", node}});
+  }
+  return slice;
 }
 
 }  // namespace chokepoint::controller

@@ -126,6 +126,26 @@ test('a game day has only the states that it observed', () => {
   assert.deepEqual(known(31), []);
 });
 
+test('a game day shows the calls that agents counted', () => {
+  const copy = (reach, more = {}) => ({ agent: 'host-1', caller: '', reach, without_probes: [{ seconds: 2, round_trips: 6 }], ...more });
+  const calls = (round_trips, capability = 'buy') => ({ capability, round_trips });
+  const part = (component, copies, more = {}) => ({ component, copies, calls: [], calls_by_caller: [], ...more });
+  const components = [
+    part('gateway', [copy('REACH_REACHED')], { calls: [calls(1.02)] }),
+    part('db', [copy('REACH_REACHED'), copy('REACH_NOT_REACHED', { agent: 'host-2' })],
+      { calls: [calls(2), calls(4, 'refund'), calls(0, 'browse')], calls_by_caller: [{ ...calls(2), caller: 'orders' }] }),
+    part('mail', [copy('REACH_NOT_REACHED')], { calls: [calls(0)] }),
+    part('orders', [copy('REACH_UNKNOWN')]),
+    part('stock', [copy('REACH_UNKNOWN', { without_probes: [] })]),
+  ];
+  const frame = frame_at(new Timeline({ design: { ...DESIGN, users: {} }, game_day: { baseline: { components } }, horizon_s: 30, injections: [], intervals: [] }), 5);
+  assert.deepEqual(components.map(({ component }) => frame.parts.get(component).state), ['1 call/request', '2–4 calls/request', 'no probe reaches it', '3 calls/s', 'not observed']);
+  assert.deepEqual(frame.parts.get('db').counted.rows, [
+    ['calls per request', '2 for buy, 4 for refund, 0 for browse'], ['from orders', '2 for buy'], ['without probes', '6 calls/s'], ['reached on', 'host-1'], ['not reached on', 'host-2'],
+  ]);
+  assert.deepEqual(['capability buy/gateway', 'orders/db', 'stock/db'].map((key) => frame.calls.get(key).counted), ['1', '2', undefined]);
+});
+
 const span = (scope, subject, state, from_s, to_s, cause = '') => ({ scope, subject, state, from_s, to_s, cause });
 const timeline_with = (run) => new Timeline({ design: { ...DESIGN, users: {} }, horizon_s: 1000, injections: [], intervals: [], ...run });
 

@@ -156,8 +156,9 @@ double deferred_calls(const std::vector<const Rounds*>& copies, const std::strin
   return deferred.total() / static_cast<double>(deferred.by_round.size());
 }
 
-void add_calls_per_request(const std::vector<const Rounds*>& copies, const Requests& requests,
-                           v1::ComponentBaseline& component) {
+std::vector<v1::CallsPerRequest> added_calls_per_request(const std::vector<const Rounds*>& copies,
+                                                         const Requests& requests) {
+  std::vector<v1::CallsPerRequest> all;
   for (const auto& [capability, sent] : requests) {
     Rise round_trips;
     Rise connections;
@@ -171,12 +172,13 @@ void add_calls_per_request(const std::vector<const Rounds*>& copies, const Reque
     if (deferred > calls) continue;
     const double uncertainty = round_trips.margin() / sent;
     if (uncertainty > std::max(kCallsWithin, kCallsWithinShare * calls)) continue;
-    v1::CallsPerRequest& one = *component.add_calls();
+    v1::CallsPerRequest& one = all.emplace_back();
     one.set_capability(capability);
     one.set_round_trips(calls);
     one.set_connections(std::max(0.0, connections.total()) / sent);
     one.set_uncertainty(uncertainty);
   }
+  return all;
 }
 
 }  // namespace
@@ -203,6 +205,13 @@ void judge_traffic(const std::vector<Rounds>& rounds, const Requests& requests,
     std::vector<const Rounds*> members;
     for (const int i : numbers) members.push_back(&rounds[static_cast<std::size_t>(i)]);
     const CopyGroup group(members, requests);
+    if (!caller.empty() &&
+        std::ranges::none_of(members, [](const Rounds* one) { return one->empty(); })) {
+      for (v1::CallsPerRequest& one : added_calls_per_request(members, requests)) {
+        one.set_caller(caller);
+        *component.add_calls_by_caller() = std::move(one);
+      }
+    }
     for (const int i : numbers) {
       const Rounds& own = rounds[static_cast<std::size_t>(i)];
       v1::CopyBaseline& copy = *component.mutable_copies(i);
@@ -218,7 +227,9 @@ void judge_traffic(const std::vector<Rounds>& rounds, const Requests& requests,
     }
   }
   if (has_replicas && busy.size() == 1) component.set_primary(reached_agent);
-  if (is_all_counted) add_calls_per_request(busy, requests, component);
+  if (!is_all_counted) return;
+  for (v1::CallsPerRequest& one : added_calls_per_request(busy, requests))
+    *component.add_calls() = std::move(one);
 }
 
 }  // namespace chokepoint::controller

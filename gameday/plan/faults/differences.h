@@ -8,6 +8,7 @@
 // - A process that is paused instead of killed needs no restart.
 // - Where only pods are cut off, readiness probes detect the loss.
 // - Agents replace a file at once, so the canary and the default rollout of a config are skipped.
+// - The cluster's DNS and gateways are added where their pods run, if a lost place takes some.
 // - A fault that no agent can inject does not happen; `gameday run` refuses it if it was named.
 //   `busy` stays, for a load generator.
 // Some differences get only a warning: faults and restarts in a scenario with teams or `when`, a
@@ -17,6 +18,7 @@
 #include <string>
 #include <vector>
 
+#include "chokepoint/v1/cluster.pb.h"
 #include "chokepoint/v1/deployment.pb.h"
 #include "chokepoint/v1/record.pb.h"
 #include "chokepoint/v1/scenario.pb.h"
@@ -64,6 +66,9 @@ std::vector<Difference> injection_differences(const StagedRun& run);
 
 // Faults in a component with a failover that agents can only play at its callers, or not at all.
 std::vector<Difference> stand_in_differences(const StagedRun& run);
+
+// The parts of a cluster's platform that the faults hit, or that the scenario has in other places.
+std::vector<Difference> platform_differences(const StagedRun& run, const v1::ClusterState& cluster);
 
 // Makes the member on `agent` the first one, which the simulation takes for the primary. The former
 // primary takes its position. A copy on a host that is not bound gets the names of the former one.

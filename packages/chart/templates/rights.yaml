@@ -38,6 +38,10 @@ kind: ClusterRole
 metadata: {name: {{ $name }}}
 rules:
   - {apiGroups: [""], resources: [nodes], verbs: [list{{ if .Values.nodes }}, get, patch{{ end }}]}
+  {{- if .Values.platform }}
+  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list]}
+  - {apiGroups: [""], resources: [services], verbs: [get]}
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

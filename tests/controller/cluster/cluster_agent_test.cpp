@@ -7,6 +7,7 @@
 #include "controller/cluster/action.h"
 #include "controller/cluster/cluster_survey.h"
 #include "controller/cluster/object_changes.h"
+#include "controller/cluster/service_probe.h"
 #include "controller/run/staging_survey.h"
 #include "gameday/plan/local_data.h"
 #include "scenarios/model/pod_address.h"
@@ -30,6 +31,7 @@ constexpr const char* kCrashing =
 class MockApi final : public KubeApi {
  public:
   Status for_each(const ObjectName& name, const ListFilter& filter, const Visit& visit) override {
+    if (name.kind == forbidden) return Error{.code = Code::denied, .message = "forbidden"};
     for (const auto& [key, one] : objects[name.kind]) {
       if (filter.labels.empty() ||
           kubernetes::at(one, {"metadata", "labels"}).contains(filter.labels))
@@ -56,6 +58,7 @@ class MockApi final : public KubeApi {
 
   std::map<std::string, std::map<std::string, Json>> objects;  // by kind and name
   bool has_budget = false;
+  std::string forbidden;  // a kind that may not be listed
 };
 
 class NodeLine final : public Line {
@@ -378,6 +381,37 @@ TEST_F(ClusterActions, TakeEntriesFromTheOwnerAndKeepALaterEdit) {
   api->objects["configmaps"]["edge"]["data"]["Caddyfile"] = "edited";
   ASSERT_TRUE(action->revert({}, now));
   EXPECT_EQ(caddyfile(), "edited");
+}
+
+TEST_F(ClusterActions, KnowThePlatformOrWhyTheyDoNot) {
+  add("endpointslices", api_slice("kube-dns", {"b1"}));
+  add("services", api_object("Service", "kube-dns", R"({"metadata": {"namespace": "kube-system"},
+    "spec": {"clusterIP": "10.9.0.10"}})"));
+  const auto seen = cluster.look(LiveCluster::Depth::all);
+  ASSERT_EQ(seen->platform_size(), 1);
+  EXPECT_THAT(seen->platform(0).nodes(), ElementsAre("b1"));
+  EXPECT_THAT(seen->services(), IsEmpty());
+  api->forbidden = "endpointslices";
+  const auto blind = cluster.look(LiveCluster::Depth::all);
+  EXPECT_EQ(blind->platform_problem(), "it may not list EndpointSlices");
+  EXPECT_EQ(blind->pods_size(), 1);
+}
+
+TEST(ProbedHosts, AreThoseThatARequestShows) {
+  v1::ControllerConfig config;
+  auto& probes = *config.mutable_probes();
+  probes["cart"].mutable_http()->set_url("http://web.shop/cart");
+  probes["feed"].mutable_websocket()->set_url("wss://feed.example/prices");
+  probes["db"].mutable_tcp()->set_address("db.shop:5432");
+  probes["own"].mutable_command()->add_command("/bin/true");
+  v1::ClusterState cluster;
+  add_probed_hosts(config, cluster);
+  const auto& hosts = cluster.probed_hosts();
+  ASSERT_EQ(hosts.size(), 3U);
+  EXPECT_EQ(hosts.at("cart").host(), "web.shop");
+  EXPECT_FALSE(hosts.at("cart").keeps_connection());
+  EXPECT_TRUE(hosts.at("feed").keeps_connection());
+  EXPECT_FALSE(hosts.at("db").is_http());
 }
 
 }  // namespace

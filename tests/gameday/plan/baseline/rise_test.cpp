@@ -71,6 +71,19 @@ v1::ComponentBaseline judged_loads(const std::vector<Load>& loads, int count,
   return judged_rounds(rounds);
 }
 
+TEST(TrafficRise, CountsTheCallsOfEachCaller) {
+  ImitatedTraffic traffic(1);
+  v1::ComponentBaseline store;
+  for (const char* caller : {"", "cart", "web"}) store.add_copies()->set_caller(caller);
+  judge_traffic({traffic.rounds({5, 0}, 3), traffic.rounds({2, 0}, 3), traffic.rounds({3, 0}, 3)},
+                {{"read", 3 * kRequestsInRound}}, store);
+  ASSERT_EQ(store.calls_by_caller_size(), 2);
+  EXPECT_EQ(store.calls(0).round_trips(), 5);
+  EXPECT_EQ(store.calls_by_caller(0).round_trips(), 2);
+  EXPECT_EQ(store.calls_by_caller(1).caller(), "web");
+  EXPECT_EQ(store.calls_by_caller(1).round_trips(), 3);
+}
+
 TEST(TrafficRise, FindsThePrimaryAmongHealthChecks) {
   const v1::ComponentBaseline store = judged_loads({{0, 7}, {20, 7}, {0, 7}}, 3);
 
