@@ -116,7 +116,7 @@ class CgroupDriver : public Driver {
     const std::string& name = fault_.has_cgroup_freeze() ? fault_.cgroup_freeze().cgroup()
                               : fault_.has_cpu_limit()   ? fault_.cpu_limit().cgroup()
                                                          : fault_.memory_limit().cgroup();
-    const auto target = allowed(config_.cgroups(), name, "cgroup");
+    const auto target = allowed(config_.cgroups(), name, "cgroup", lines_that_allow(name));
     if (!target) return target.error();
     const Result<std::string> found = path_of(*target);
     if (!found) return found.error();
@@ -178,6 +178,15 @@ class CgroupDriver : public Driver {
   }
 
  private:
+  std::string lines_that_allow(const std::string& name) const {
+    const auto unit = config_.units().find(name);
+    const std::string group = config_.containers().contains(name) ? "container: " + name
+                              : unit == config_.units().end()
+                                  ? std::string("path: /sys/fs/cgroup/GROUP")
+                                  : "path: /sys/fs/cgroup/system.slice/" + unit->second.unit();
+    return fmt::format("cgroups: {{{}: {{{}}}}}", name, group);
+  }
+
   Result<std::string> path_of(const v1::CgroupTarget& target) const {
     if (target.container().empty()) return target.path();
     return cgroup_of(config_, target.container(),

@@ -5,6 +5,7 @@
 // - Describe the revert with a message of journal.proto, and count what it hits in touched.cpp.
 // - List it in this file, driver.h, agents/local/preflight.cpp, agents/README.md and
 //   tests/agents/every_fault.h.
+// - Let a game day play it: see scenarios/model/fault_methods.h.
 #include "agents/faults/driver.h"
 
 #include "agents/faults/touched.h"
@@ -48,6 +49,7 @@ std::unique_ptr<Driver> make_driver(const v1::AgentConfig& config,
     case v1::PrimitiveFault::kConnectionReset:
     case v1::PrimitiveFault::kHttpDelay:
     case v1::PrimitiveFault::kHttpAbort:
+    case v1::PrimitiveFault::kResponseLoss:
     case v1::PrimitiveFault::kRpcAnswer:
     case v1::PrimitiveFault::kDnsAnswer:
       return make_service_fault(config, fault);

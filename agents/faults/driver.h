@@ -135,16 +135,23 @@ v1::Touched touched_by_command(const v1::UndoCommand& undo, bool was_seen);
 // Only after the revert is verified, because the check reads what the start has left there.
 void remove_command_folder(const v1::UndoCommand& undo);
 
-// The entry of the agent's configuration with this name, or why not.
+inline std::string permission_hint(std::string_view lines) {
+  return "nothing was touched; to allow it, add this to the agent's configuration and restart the "
+         "agent: " +
+         std::string(lines);
+}
+
+// The entry of the agent's configuration with this name, or why not. `lines` would add it.
 template <class Map>
-auto allowed(const Map& targets, const std::string& name, std::string_view kind)
-    -> Result<typename Map::mapped_type> {
+auto allowed(const Map& targets, const std::string& name, std::string_view kind,
+             std::string_view lines = {}) -> Result<typename Map::mapped_type> {
   const auto found = targets.find(name);
   if (found != targets.end()) return found->second;
   return Error{
       .code = Code::denied,
       .message = std::string("this agent may touch no ") + std::string(kind) + " '" + name + "'",
-      .hint = "only what stands in its own configuration; nothing was touched"};
+      .hint = lines.empty() ? "only what stands in its own configuration; nothing was touched"
+                            : permission_hint(lines)};
 }
 
 }  // namespace chokepoint::agents

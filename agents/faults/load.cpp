@@ -31,10 +31,10 @@ constexpr double kRoom = 64.0 * 1048576;  // bytes that a file system may give b
 
 std::string bytes_text(double bytes) { return format_quantity(bytes, v1::UNIT_BYTES); }
 
-Error too_much(const std::string& what) {
+Error too_much(const std::string& what, const std::string& limit) {
   return {.code = Code::denied,
           .message = fmt::format("this agent may not take {}", what),
-          .hint = "'load' in its own configuration says how much; nothing was touched"};
+          .hint = permission_hint(fmt::format("load: {{{}}}", limit))};
 }
 
 // The number of the file system.
@@ -143,7 +143,8 @@ class LoadDriver : public Driver {
  private:
   Status fill(const v1::CpuLoad& fault, Prepared& prepared, v1::EndLoad& undo) {
     if (fault.cores() > config_.load().cores()) {
-      return too_much(fmt::format("{} cores", fault.cores()));
+      return too_much(fmt::format("{} {}", fault.cores(), fault.cores() == 1 ? "core" : "cores"),
+                      fmt::format("cores: {}", fault.cores()));
     }
     undo.set_resource("cpu");
     undo.set_processes(fault.cores());
@@ -156,7 +157,8 @@ class LoadDriver : public Driver {
   }
 
   Status fill(const v1::MemoryLoad& fault, Prepared& prepared, v1::EndLoad& undo) {
-    if (fault.bytes() > config_.load().memory()) return too_much(bytes_text(fault.bytes()));
+    if (fault.bytes() > config_.load().memory())
+      return too_much(bytes_text(fault.bytes()), "memory: " + bytes_text(fault.bytes()));
     undo.set_resource("memory");
     undo.set_processes(1);
     undo.set_amount(fault.bytes());
@@ -173,7 +175,9 @@ class LoadDriver : public Driver {
   }
 
   Status fill(const v1::DiskFill& fault, Prepared& prepared, v1::EndLoad& undo) {
-    const auto folder = allowed(config_.folders(), fault.folder(), "folder");
+    const auto folder =
+        allowed(config_.folders(), fault.folder(), "folder",
+                fmt::format("folders: {{{}: {{path: PATH, keep: 10MB}}}}", fault.folder()));
     if (!folder) return folder.error();
     if (::access(folder->path().c_str(), F_OK) != 0) {
       return Error{.code = Code::not_found,

@@ -130,6 +130,14 @@ Status fill(const v1::HttpAbort& fault, ServiceRule& made) {
                .hint = "write 400 to 599, or 200 for an error in the body"};
 }
 
+Status fill(const v1::ResponseLoss& fault, ServiceRule& made) {
+  made.rule.kind = Kind::response_loss;
+  made.rule.share = fault.share();
+  made.plan = fmt::format("let {} execute all requests, and lose {} of its answers", made.service,
+                          of(fault.share()));
+  return Ok{};
+}
+
 // Empty for stale answers.
 Result<v1::FalseResult> allowed_lie(const v1::RpcAnswer& fault, const ServiceRule& made) {
   if (!fault.stale() && fault.false_result().empty())
@@ -219,6 +227,8 @@ Result<ServiceRule> service_rule(const v1::AgentConfig& config, const v1::Primit
       return made_of(config, fault.http_delay(), "http");
     case v1::PrimitiveFault::kHttpAbort:
       return made_of(config, fault.http_abort(), "http");
+    case v1::PrimitiveFault::kResponseLoss:
+      return made_of(config, fault.response_loss(), "http");
     case v1::PrimitiveFault::kRpcAnswer:
       return made_of(config, fault.rpc_answer(), "http");
     case v1::PrimitiveFault::kDnsAnswer:

@@ -20,8 +20,8 @@ struct ServiceRule {
 };
 
 // `fault` is one of stream_delay, stream_bandwidth, connection_reset, http_delay, http_abort,
-// rpc_answer and dns_answer. Errors: denied for a service that is not allowed, invalid_input for
-// what makes no sense together.
+// response_loss, rpc_answer and dns_answer. Errors: denied for a service that is not allowed,
+// invalid_input for what makes no sense together.
 Result<ServiceRule> service_rule(const v1::AgentConfig& config, const v1::PrimitiveFault& fault);
 
 }  // namespace chokepoint::agents

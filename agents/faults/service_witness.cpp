@@ -120,6 +120,7 @@ void serve(const Descriptor& listener, const proxy::Rule& rule, std::size_t samp
     }
     case Kind::http_delay:
     case Kind::http_abort:
+    case Kind::response_loss:
     case Kind::reset:
     case Kind::dns_answer:
       receive(socket.number(), 1);
@@ -191,6 +192,10 @@ bool goes_as_told(int socket, const proxy::Rule& rule, std::size_t sample) {
              since(begun) >= rule.delay_s - rule.jitter_s;
     case Kind::http_abort:
       return send_all(socket, request_of(rule)) && is_aborted(receive(socket, 1U << 20U), rule);
+    case Kind::response_loss: {  // without a service, the proxy would answer with status 502
+      char byte = 0;
+      return send_all(socket, request_of(rule)) && ::recv(socket, &byte, 1, 0) == 0;
+    }
     case Kind::rpc_answer:
       return send_all(socket, request_of(rule)) && is_false(receive(socket, 1U << 20U), rule);
     case Kind::dns_answer:

@@ -161,8 +161,9 @@ std::vector<Capability> preflight() {
   packets("packet_bandwidth", try_shaping, "a token bucket (HTB) behind a rule that times out");
   const std::string redirecting = packets(
       "redirection", try_redirecting, "new connections are led to chokepoint-proxy by nftables");
-  for (const char* const fault : {"stream_delay", "stream_bandwidth", "connection_reset",
-                                  "http_delay", "http_abort", "rpc_answer", "dns_answer"}) {
+  for (const char* const fault :
+       {"stream_delay", "stream_bandwidth", "connection_reset", "http_delay", "http_abort",
+        "response_loss", "rpc_answer", "dns_answer"}) {
     found.push_back(judged(fault, "",
                            redirecting.empty()
                                ? "chokepoint-proxy, before the service or redirected to"

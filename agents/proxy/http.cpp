@@ -43,6 +43,7 @@ struct Pending {
   std::string lie;          // the rule that is to change the answer; empty for none
   std::string call;         // the body, if there is such a rule
   std::string target;       // likewise, with its audience
+  std::string loss;         // the rule that is to lose the answer; empty for none
 };
 
 // The proxy's own answer to a request.
@@ -153,7 +154,7 @@ class HttpFilter final : public Filter {
     const Rule* const rule = in_force_.rule();
     is_request_held_ =
         rule != nullptr && (rule->kind == Kind::http_delay || rule->kind == Kind::http_abort ||
-                            rule->kind == Kind::rpc_answer);
+                            rule->kind == Kind::rpc_answer || rule->kind == Kind::response_loss);
     if (is_request_held_) rule_id_ = rule->id;
     request_ = HttpReader::of_request();
     request_bytes_ = std::string();
@@ -210,6 +211,11 @@ class HttpFilter final : public Filter {
     if (const Rule* const rule = wants(Kind::http_abort)) {
       refusal_ = {rule->status, rule->retry_after_s, rule->error_code};
       stage_ = Stage::awaiting_turn;
+      return;
+    }
+    if (wants(Kind::response_loss) != nullptr) {
+      forward(out);
+      pending_.back().loss = rule_id_;
       return;
     }
     const Rule* const lie = connection_.chosen(Kind::rpc_answer);
@@ -332,7 +338,8 @@ class HttpFilter final : public Filter {
     if (pending_.empty()) return stop_reading(out);
     answer_ = HttpReader::of_answer(pending_.front().is_head);
     answer_->message.keeps_body = !pending_.front().lie.empty();
-    is_answer_held_ = answer_->message.keeps_body || in_force_.is_draining();
+    is_answer_held_ =
+        answer_->message.keeps_body || !pending_.front().loss.empty() || in_force_.is_draining();
   }
 
   void read_answer(std::string_view& bytes, Output& out) {
@@ -343,6 +350,12 @@ class HttpFilter final : public Filter {
     const bool is_tunnel = answer.status == kSwitchingProtocols ||
                            (pending_.front().is_connect && answer.status / 100 == 2);
     if (answer.part == Part::invalid || is_tunnel) return stop_reading(out);
+    if (was_in_header && answer.status >= kFirstFinalStatus && !pending_.front().loss.empty() &&
+        in_force_.has(pending_.front().loss)) {
+      connection_.touch();
+      out.closes = true;
+      return;
+    }
     // After the revert, the client's next connection goes straight to the service.
     if (was_in_header && is_answer_held_ && in_force_.is_draining() && answer.keeps_alive &&
         answer.status >= kFirstFinalStatus && pending_.size() == 1 && stage_ == Stage::between) {

@@ -1,6 +1,7 @@
 #pragma once
-// Delays, refuses or falsifies the HTTP/1 requests that the rule in force names. Everything else
-// passes byte for byte, and so does the rest of a connection that is not valid HTTP/1.
+// Delays or refuses the HTTP/1 requests that the rule in force names, or falsifies or loses their
+// answers. Everything else passes byte for byte, and so does the rest of a connection that is not
+// valid HTTP/1.
 //
 // The exceptions for traffic that a rule spares:
 // - During a rule on HTTP, each request's header waits until it is complete, or until the client

@@ -10,14 +10,24 @@
 
 namespace chokepoint::proxy {
 
-enum class Kind { delay, bandwidth, reset, http_delay, http_abort, rpc_answer, dns_answer };
+enum class Kind {
+  delay,
+  bandwidth,
+  reset,
+  http_delay,
+  http_abort,
+  rpc_answer,
+  dns_answer,
+  response_loss
+};
 NLOHMANN_JSON_SERIALIZE_ENUM(Kind, {{Kind::delay, "delay"},
                                     {Kind::bandwidth, "bandwidth"},
                                     {Kind::reset, "reset"},
                                     {Kind::http_delay, "http_delay"},
                                     {Kind::http_abort, "http_abort"},
                                     {Kind::rpc_answer, "rpc_answer"},
-                                    {Kind::dns_answer, "dns_answer"}})
+                                    {Kind::dns_answer, "dns_answer"},
+                                    {Kind::response_loss, "response_loss"}})
 
 // Only the fields of its kind mean something.
 struct Rule {

@@ -18,6 +18,7 @@
 #include "analysis/judge/time_spans.h"
 #include "base/sorted.h"
 #include "scenarios/model/defects.h"
+#include "scenarios/model/fault_methods.h"
 #include "scenarios/model/objectives.h"
 #include "scenarios/model/user_share.h"
 
@@ -54,6 +55,11 @@ std::string doubt_about_run(const v1::Scenario& design, const v1::RunRecord& rec
   };
   if (design.capabilities().empty() && std::ranges::none_of(design.components(), holds_funds))
     return "The design has no 'capabilities' to judge.";
+  for (const v1::Injection& injection : record.injections()) {
+    const auto fault = design.faults().find(injection.fault());
+    if (fault != design.faults().end() && fault->second.has_starved())
+      return unsimulated_text(fault->first, fault->second);
+  }
   if (ends_too_early) {
     return fmt::format("The run ends after {}, before the recovery. Set a longer horizon.",
                        findings::length_of(record.horizon_s()));

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstdint>
+#include <limits>
 #include <string>
 #include <vector>
 
@@ -95,6 +97,11 @@ v1::Ledger ledger_of(const v1::RunRecord& record, const v1::RunFindings& found) 
       ledger.set_lost_messages(ledger.lost_messages() + one.value());
     if (name == "dead_letters" && one.value() > 0)
       ledger.set_dead_letters(ledger.dead_letters() + one.value());
+    if (name == "duplicates" && one.value() > 0) {
+      constexpr double kMost = std::numeric_limits<std::uint32_t>::max();
+      ledger.set_duplicated_writes(static_cast<std::uint32_t>(
+          std::min(kMost, ledger.duplicated_writes() + std::ceil(one.value()))));
+    }
     if (name == "bounty_paid") ledger.set_lost_funds(ledger.lost_funds() + one.value());
     if (name == "honest_blocked" || name == "withdrawals_waiting")
       ledger.set_frozen_funds(ledger.frozen_funds() + one.value());

@@ -1,5 +1,5 @@
 #pragma once
-// The harm to data that only a game day can show: duplicated writes and broken invariants.
+// The harm to data that the checks of a game day show: duplicated writes and broken invariants.
 
 #include <string>
 #include <vector>

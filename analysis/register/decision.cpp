@@ -21,6 +21,11 @@ LineKind netted_on(LineKind line) {
   return line == AccountLine::KIND_DOWNTIME_COST ? AccountLine::KIND_FUNDS : line;
 }
 
+// The graver line is the smaller one.
+LineKind gravity_of(LineKind line) {
+  return line == AccountLine::KIND_DUPLICATES ? AccountLine::KIND_SPLIT_BRAIN : line;
+}
+
 struct LineBalance {
   double gains = 0;
   double losses = 0;
@@ -102,10 +107,10 @@ class AccountJudge {
 
   Decision decide() && {
     std::ranges::stable_sort(decision_.changes, {}, [](const HarmChange& one) {
-      return std::tuple(!one.is_serious, netted_on(one.key.line), -std::abs(one.saved));
+      return std::tuple(!one.is_serious, gravity_of(netted_on(one.key.line)), -std::abs(one.saved));
     });
     std::ranges::stable_sort(decision_.lines, {}, [](const LineChange& one) {
-      return std::pair(!one.is_serious, one.line);
+      return std::pair(!one.is_serious, gravity_of(one.line));
     });
     const auto contested = std::ranges::find_if(netted_, [this](const auto& one) {
       return one.second.is_contested() || (reasons_.empty() && one.second.is_close());
@@ -117,7 +122,8 @@ class AccountJudge {
       reasons_ = {{contested->first, gains, true}, {contested->first, !gains, true}};
     }
     if (reasons_.empty()) return std::move(decision_);
-    const LineReason first = std::ranges::min(reasons_, {}, &LineReason::line);
+    const LineReason first =
+        std::ranges::min(reasons_, {}, [](const LineReason& one) { return gravity_of(one.line); });
     decision_.leads = first.is_gain;
     const bool are_all_alike =
         std::ranges::count(reasons_, first.is_gain, &LineReason::is_gain) == std::ssize(reasons_);
@@ -129,7 +135,7 @@ class AccountJudge {
       return one.is_certain && (one.saved > 0) == first.is_gain &&
              (one.is_serious || !first.is_serious);
     };
-    decision_.is_certain = first.line >= AccountLine::KIND_USUAL_P95 ||
+    decision_.is_certain = gravity_of(first.line) >= AccountLine::KIND_USUAL_P95 ||
                            std::ranges::any_of(decision_.changes, is_sure_reason);
     const bool is_netted =
         first.line == AccountLine::KIND_PRICE && netted_.contains(AccountLine::KIND_FUNDS);

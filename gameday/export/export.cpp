@@ -76,17 +76,19 @@ Result<Exported> export_faults(const v1::RunRecord& record, const v1::Scenario& 
   const Result<TargetNames> names = TargetNames::make(scenario, options);
   if (!names) return names.error();
   Occurrences occurrences = occurrences_of(record, scenario);
-  std::set<std::string> lossy;
+  std::set<std::string> unexported;
   std::erase_if(occurrences, [&](const Occurrence& one) {
     const auto fault = scenario.faults().find(one.fault);
-    if (fault == scenario.faults().end() || !fault->second.has_packet_loss()) return false;
-    lossy.insert(one.fault);
+    if (fault == scenario.faults().end()) return false;
+    const std::string what =
+        fault->second.has_packet_loss() ? "a loss of packets" : fault->second.with();
+    if (what.empty()) return false;
+    unexported.insert(
+        fmt::format("{}: {} is not exported; `gameday run` plays it", one.fault, what));
     return true;
   });
   Objects objects = objects_of(options.tool, occurrences, scenario, *names);
-  for (const std::string& fault : lossy)
-    objects.left_out.push_back(fault +
-                               ": a loss of packets is not exported; `gameday run` plays it");
+  objects.left_out.insert(objects.left_out.end(), unexported.begin(), unexported.end());
   for (const Occurrence& one : occurrences) {
     const auto fault = scenario.faults().find(one.fault);
     if (fault == scenario.faults().end()) continue;

@@ -10,6 +10,7 @@
 
 #include "analysis/judge/record/played_design.h"
 #include "gameday/learn/played_part.h"
+#include "gameday/plan/extents.h"
 #include "gameday/verdict/accepted/day_play.h"
 #include "gameday/verdict/accepted/track_record.h"
 #include "gameday/verdict/system_verdict.h"
@@ -166,6 +167,8 @@ class ObservationListing {
   void add_game_day(const std::string& file, v1::RunRecord record) {
     if (record.game_day().has_trial())
       return note(file, "a trial counts only through its measurement, so it is left out");
+    if (lacks_prediction(record.game_day()))
+      return note(file, fmt::format("{}, so it is left out", kNoPrediction));
     if (stand_in_of(record))
       return note(file, "agents played only a stand-in for its fault, so it is left out");
     if (std::ranges::any_of(record.game_day().impacts(), &v1::InjectionImpact::has_begun_late))

@@ -9,6 +9,7 @@
 #include "base/sorted.h"
 #include "gameday/plan/exposure.h"
 #include "gameday/plan/objectives.h"
+#include "scenarios/model/fault_methods.h"
 #include "scenarios/model/places.h"
 
 namespace chokepoint::controller {
@@ -38,6 +39,11 @@ FaultExtents::FaultExtents(const v1::Scenario& written, const v1::Scenario& play
     for (const std::string& capability : sorted_names(played.capabilities())) {
       if (can_harm(played, run, capability, name)) extent.add_capabilities(capability);
     }
+    const auto has_effects = [&](const std::string& target) {
+      return !played.components().at(callee_of_target(target)).idempotent();
+    };
+    if (loses_answers(fault) && std::ranges::any_of(targets, has_effects))
+      extent.set_can_duplicate(true);
     hit_.push_back(targets);
   }
 }

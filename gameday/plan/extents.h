@@ -1,6 +1,7 @@
 #pragma once
 // What each fault of a game day is to hit, and what agents leave out of that.
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,13 @@ class FaultExtents {
   std::vector<v1::FaultExtent> extents_;
   std::vector<std::vector<std::string>> hit_;  // by extent: the targets of its injections
 };
+
+// Whether a plan or a game day plays a fault of which the simulator has no model.
+template <class Day>
+bool lacks_prediction(const Day& day) {
+  return std::ranges::contains(day.extents(), v1::STATE_STARVED, &v1::FaultExtent::state);
+}
+inline constexpr const char* kNoPrediction = "the simulator has no model of 'starved'";
 
 // Gives each extent of the plan the times of its injections.
 void set_extent_times(v1::GameDayPlan& plan);

@@ -148,6 +148,20 @@ void add_local_data(const v1::ClusterState& cluster, v1::GameDayPlan& plan) {
   plan.mutable_kept_data()->Assign(kept.begin(), kept.end());
 }
 
+bool has_duplicates(const v1::RunRecord& run) {
+  return std::ranges::any_of(run.measures(), [](const v1::Measure& one) {
+    return one.name() == "duplicate_time" && one.value() > 0;
+  });
+}
+
+// The guard `outside_band` still compares with the runs.
+void remove_prediction(v1::GameDayPlan& plan) {
+  plan.clear_bands();
+  plan.clear_range_bands();
+  plan.clear_as_written();
+  if (plan.deployment().guards().stop_on_failure()) plan.clear_levels();
+}
+
 std::string digest_of(const v1::GameDayPlan& plan) {
   std::string bytes;
   {
@@ -236,6 +250,9 @@ v1::GameDayPlan make_plan(const PlanSources& sources) {
   if (sources.as_written) *plan.mutable_as_written() = *sources.as_written;
   plan.mutable_extents()->Assign(sources.extents.begin(), sources.extents.end());
   set_extent_times(plan);
+  if (std::ranges::any_of(plan.extents(), &v1::FaultExtent::can_duplicate))
+    plan.set_predicts_duplicates(std::ranges::any_of(sources.predictions, has_duplicates));
+  if (lacks_prediction(plan)) remove_prediction(plan);
   if (sources.cluster != nullptr) add_local_data(*sources.cluster, plan);
   plan.set_agents_hit(static_cast<std::uint32_t>(agents_at_once(plan)));
   v1::RunRecord shown = first;

@@ -97,6 +97,15 @@ std::vector<v1::OpenPoint> blind_spots(const Terms& terms, const v1::RunRecord& 
     point.set_text(fmt::format("the probe of {} {}", probe.capability(), spot->text));
     point.set_cure(spot->cure);
   }
+  const v1::GameDayOrigin& day = record.game_day();
+  if (std::ranges::any_of(day.extents(), &v1::FaultExtent::can_duplicate) &&
+      std::ranges::none_of(day.writes(), &v1::WriteCheck::has_duplicated) &&
+      std::ranges::none_of(day.checks(), &v1::CheckResult::is_invariant)) {
+    v1::OpenPoint& point = points.emplace_back();
+    point.set_text("nothing has checked whether calls were executed twice");
+    point.set_cure(
+        "add a `writes` probe or an --invariant, or write 'idempotent: true' at the component");
+  }
   return points;
 }
 

@@ -268,6 +268,7 @@ double Compared::normalised_error() const {
 std::vector<Compared> compare(const Prediction& prediction, const Resolutions& resolutions,
                               const v1::RunRecord& observed) {
   std::vector<Compared> all;
+  if (prediction.is_absent) return all;
   for (const auto& [capability, resolution] : resolutions) {
     CapabilityComparison(prediction, observed, capability, resolution).add_to(all);
   }

@@ -229,12 +229,13 @@ v1::Comparison compare_with_game_day(const Prediction& prediction, const v1::Run
     *comparison.mutable_recovery() = game_day.game_day().recovery();
   }
   std::vector<v1::ComparedCapability> capabilities;
-  bool is_inside = true;
+  bool is_inside = !prediction.is_absent;
+  const bool is_scored = comparison.is_whole() && !prediction.is_absent;
   for (const auto& [name, resolution] : resolutions_of(game_day)) {
     v1::ComparedCapability& capability = capabilities.emplace_back();
     capability.set_capability(name);
     capability.set_resolution_s(resolution);
-    if (comparison.is_whole()) {
+    if (is_scored) {
       const Score score = score_of(prediction, game_day, name, resolution);
       capability.set_score(score.sum());
       capability.set_outage_score(score.outage);
@@ -259,11 +260,11 @@ v1::Comparison compare_with_game_day(const Prediction& prediction, const v1::Run
   if (verdicts.prediction_as_written)
     *comparison.mutable_prediction_as_written() = *verdicts.prediction_as_written;
   for (std::string& warning : verdicts.warnings) comparison.add_warnings(std::move(warning));
-  if (comparison.is_whole()) comparison.set_score(score_against(prediction, game_day));
+  if (is_scored) comparison.set_score(score_against(prediction, game_day));
   std::stable_sort(capabilities.begin(), capabilities.end(),
                    [](const auto& a, const auto& b) { return a.score() > b.score(); });
   for (v1::ComparedCapability& one : capabilities) *comparison.add_capabilities() = std::move(one);
-  if (comparison.is_whole()) add_components(needed, comparison);
+  if (is_scored) add_components(needed, comparison);
   return comparison;
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
 
 #include "gameday/verdict/judged_day.h"
@@ -23,11 +25,34 @@ bool is_always_missed(const v1::PlannedObjective& objective, const Prediction& p
   return objective.predicted_met() <= 0 && (band == nullptr || band->low() > objective.at_most());
 }
 
+// Few lost answers can all have been those of health checks.
+std::optional<VerdictSurprise> surprise_of_duplicates(bool are_predicted,
+                                                      const v1::GameDayOrigin& day, bool is_whole) {
+  constexpr std::uint64_t kEnoughLosses = 10;
+  std::uint64_t losses = 0;
+  for (const v1::InjectionImpact& impact : day.impacts()) losses += impact.count();
+  const v1::WriteCheck* clean = nullptr;
+  for (const v1::WriteCheck& check : day.writes()) {
+    if (check.has_duplicated() && check.duplicated() == 0) clean = &check;
+    if (check.duplicated() == 0) continue;
+    if (are_predicted) return std::nullopt;
+    return VerdictSurprise{check.capability(), "it has duplicates, which no simulation had", true};
+  }
+  if (!are_predicted || !is_whole || clean == nullptr || losses < kEnoughLosses)
+    return std::nullopt;
+  return VerdictSurprise{clean->capability(), "it has no duplicates, unlike the simulation", false};
+}
+
 }  // namespace
 
 std::vector<VerdictSurprise> verdict_surprises(const Prediction& prediction,
                                                const v1::RunRecord& record, bool is_whole) {
-  if (!prediction.objectives) return {};
+  if (!prediction.objectives || prediction.is_absent) return {};
+  if (prediction.has_duplicates) {
+    if (const auto surprise =
+            surprise_of_duplicates(*prediction.has_duplicates, record.game_day(), is_whole))
+      return {*surprise};
+  }
   const std::vector<ObjectiveResult> results = objective_results(prediction, record, is_whole);
   std::vector<VerdictSurprise> worse;
   std::vector<VerdictSurprise> better;

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "gameday/plan/extents.h"
 #include "gameday/plan/service/bands.h"
 #include "gameday/plan/service/service.h"
 #include "scenarios/loader/stated_ranges.h"
@@ -96,6 +97,8 @@ Prediction prediction_of(const v1::GameDayPlan& plan) {
   prediction.corrections = {plan.corrections().begin(), plan.corrections().end()};
   prediction.deployment = plan.deployment();
   if (plan.has_as_written()) prediction.as_written = plan.as_written();
+  prediction.is_absent = lacks_prediction(plan);
+  if (plan.has_predicts_duplicates()) prediction.has_duplicates = plan.predicts_duplicates();
   return prediction;
 }
 
@@ -121,6 +124,8 @@ std::optional<Prediction> uncorrected(const Prediction& prediction) {
 Prediction prediction_of(const std::vector<v1::RunRecord>& records) {
   Prediction prediction = named_by(records.front());
   prediction.runs = static_cast<std::uint32_t>(records.size());
+  prediction.is_absent =
+      std::ranges::contains(records.front().injections(), v1::STATE_STARVED, &v1::Injection::state);
   prediction.bands = bands_of(records);
   widen_by_ranges(records.front(), prediction.bands);
   prediction.windows = down_windows(records);

@@ -34,6 +34,8 @@ struct Prediction {
   v1::Deployment deployment = {};
   // Known only from the scenario's file, which a plan does not contain.
   std::vector<OptionalNeed> optional_needs = {};
+  bool is_absent = false;                   // see lacks_prediction
+  std::optional<bool> has_duplicates = {};  // absent if no fault can cause any
 
   // Null if no run has the measure.
   const v1::Band* band(const std::string& capability, std::string_view measure) const;

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "gameday/plan/extents.h"
 #include "gameday/plan/service/service.h"
 #include "gameday/verdict/compare.h"
 #include "gameday/verdict/observation.h"
@@ -86,7 +87,7 @@ std::vector<std::string> present_deviations(const v1::GameDayPlan& plan,
 }  // namespace
 
 v1::GameDayVerdict prediction_so_far(const v1::GameDayPlan& plan, const v1::RunRecord& so_far) {
-  if (plan.has_trial() || plan.is_size_search() || stand_in_of(so_far))
+  if (plan.has_trial() || plan.is_size_search() || lacks_prediction(plan) || stand_in_of(so_far))
     return interim_verdict(v1::GameDayVerdict::RESULT_NOT_APPLICABLE);
   const Prediction prediction = prediction_of(plan);
   const std::vector<std::string> misses = lasting_misses(prediction, so_far);

@@ -52,8 +52,9 @@ std::map<std::string, FaultMeans> means_in(const Prediction& plan) {
     FaultMeans& one = means[planned.cause()];
     if (fault.has_rpc_answer())
       (fault.rpc_answer().stale() ? one.repeats_answers : one.falsifies_results) = true;
-    one.leaves_ports_open |=
-        fault.has_rpc_answer() || fault.has_http_abort() || fault.has_service_delay();
+    one.leaves_ports_open |= fault.has_rpc_answer() || fault.has_http_abort() ||
+                             fault.has_service_delay() || fault.has_http_delay() ||
+                             fault.has_stream_delay() || fault.has_response_loss();
     if (fault.has_process_pause() || fault.has_cgroup_freeze()) ++open_pauses[planned.cause()];
     if (fault.has_service_block()) --open_pauses[planned.cause()];
   }
@@ -92,6 +93,10 @@ Terms terms_of(const Prediction& plan, const v1::RunRecord& record) {
               .overruns = overruns_of(plan.injections, record)};
   // Only the bands name the capabilities that have neither a probe nor a limit.
   for (const v1::Band& band : plan.bands) terms.capabilities.insert(band.capability());
+  for (const v1::FaultExtent& fault : record.game_day().extents()) {
+    if (plan.is_absent)
+      terms.capabilities.insert(fault.capabilities().begin(), fault.capabilities().end());
+  }
   for (const auto& [name, probe] : plan.probes) terms.capabilities.insert(name);
   for (const v1::PlannedInjection& planned : plan.injections) {
     double& end_s = terms.planned_ends_s[planned.cause()];

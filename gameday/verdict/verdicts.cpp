@@ -9,6 +9,7 @@
 
 #include "analysis/judge/wrong_data.h"
 #include "gameday/plan/baseline/idle_copies.h"
+#include "gameday/plan/extents.h"
 #include "gameday/plan/service/service.h"
 #include "gameday/verdict/blind_probes.h"
 #include "gameday/verdict/compare.h"
@@ -310,7 +311,10 @@ GameDayVerdicts judge_game_day(const Prediction& prediction, const v1::RunRecord
   for (const v1::OpenPoint& point : spared_parts(record)) spared.push_back(point.text());
   for (const v1::OpenPoint& point : unanswered_invariants(record)) spared.push_back(point.text());
   verdicts.objectives = if_proven(verdicts.objectives, spared);
-  verdicts.prediction = if_proven(judge_prediction(prediction, record, is_whole, idle), unproven);
+  verdicts.prediction =
+      prediction.is_absent
+          ? make_verdict(DayVerdict::RESULT_NOT_APPLICABLE, {Reasons{kNoPrediction}})
+          : if_proven(judge_prediction(prediction, record, is_whole, idle), unproven);
   if (const std::optional<Prediction> written = uncorrected(prediction)) {
     verdicts.prediction_as_written =
         if_proven(judge_prediction(*written, record, is_whole, idle), unproven);

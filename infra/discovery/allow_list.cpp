@@ -12,6 +12,7 @@
 #include "base/sorted.h"
 #include "infra/discovery/config_format.h"
 #include "scenarios/model/command_secrets.h"
+#include "scenarios/model/fault_methods.h"
 #include "scenarios/model/http_errors.h"
 #include "scenarios/model/names.h"
 #include "scenarios/text/yaml.h"
@@ -297,7 +298,9 @@ void allow_http_faults(const v1::Scenario& scenario, const Found& found, Additio
   };
   for (const auto& [name, fault] : scenario.faults()) {
     add(fault.lying(), additions.stale);
-    if (describes_http_errors(fault)) add(fault.failing(), additions.http);
+    const FaultMethod* const method = method_of(fault);
+    if (describes_http_errors(fault) || (method != nullptr && method->reads_http))
+      add(fault.has_slow() ? fault.slow() : fault.failing(), additions.http);
   }
 }
 

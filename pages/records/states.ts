@@ -30,4 +30,5 @@ export const FAULT_WORDS: Record<string, string> = {
   node_drain: 'nodes are drained',
   new_version: 'new version',
   destroyed: 'data destroyed',
+  starved: 'short of a resource',
 };

@@ -48,11 +48,13 @@ class FaultCheck {
     check_sides();
     check_places();
     check_any();
+    check_method(v_, fault_, path_);
   }
 
   void run_without_design() const {
     check_by();
     check_details();
+    check_method(v_, fault_, path_);
   }
 
  private:
@@ -79,6 +81,7 @@ class FaultCheck {
 
   // `by` is asked for, allowed or not, each with its units.
   void check_by() const {
+    if (fault_.has_with() || fault_.has_starved()) return;  // see check_method
     const v1::Quantity& by = fault_.by();
     const auto is_factor = [&] { return by.unit() == v1::UNIT_RATIO && by.value() > 1; };
     bool is_right = !fault_.has_by();

@@ -92,6 +92,9 @@ constexpr Fit kFits[] = {
     {v1::STATE_NEW_VERSION, only(Kind::component), 0, "a component with replicas", has_replicas},
     {v1::STATE_DESTROYED, only(Kind::component), only(Kind::component),
      "a component with replicas; for the messages of a queue, write 'empty'", can_store},
+    {v1::STATE_STARVED,
+     only(Kind::component) | only(Kind::replica) | only(Kind::standby) | only(Kind::need), 0,
+     "a component, a replica, a standby or a need"},
     {v1::STATE_UP, 0, kAsked, "a capability, a place, a component or a part of one"},
     {v1::STATE_DEGRADED, 0, kAsked, "a capability, a place, a component or a part of one"},
     {v1::STATE_STARTED, 0, only(Kind::fault) | only(Kind::step), "a fault, or a step: TEAM/STEP"},
@@ -155,7 +158,7 @@ void check_share(const Validation& v, v1::State state, const std::string& name,
   if (!named) return;
   bool is_whole = (kWhole & only(named->kind)) != 0;
   is_whole |= state == v1::STATE_NODE_DOWN || state == v1::STATE_NODE_DRAIN ||
-              state == v1::STATE_NEW_VERSION;
+              state == v1::STATE_NEW_VERSION || state == v1::STATE_STARVED;
   is_whole |= state == v1::STATE_LYING && named->kind == Kind::place;
   if (state == v1::STATE_FAILING) is_whole = named->kind == Kind::control_plane;
   if (state == v1::STATE_SLOW) {

@@ -86,4 +86,7 @@ void check_shares(const Validation& v, const google::protobuf::Message& message,
 // Checks the fields of a fault whose targets are not known yet.
 void check_fault_alone(const Reading& read, const v1::Fault& fault, const Path& path);
 
+// The `with` of a fault.
+void check_method(const Validation& v, const v1::Fault& fault, const Path& path);
+
 }  // namespace chokepoint

@@ -6,11 +6,13 @@
 
 #include "chokepoint/v1/fault.pb.h"
 #include "chokepoint/v1/values.pb.h"
+#include "scenarios/model/fault_methods.h"
 
 namespace chokepoint {
 
 inline constexpr std::uint32_t kUsualErrorStatus = 503;
 inline constexpr std::uint32_t kErrorInBodyStatus = 200;
+inline constexpr std::uint32_t kResetStatus = 1;  // no answer comes, because of a reset
 
 // What to do if an HTTP fault meets TLS.
 inline constexpr const char* kInsteadOfTls =
@@ -28,11 +30,13 @@ inline bool describes_http_errors(const v1::Fault& fault) {
 }
 
 inline std::uint32_t error_status_of(const v1::Fault& fault) {
+  if (resets_connections(fault)) return kResetStatus;
   if (fault.has_status()) return fault.status();
   return fault.has_rpc_error() ? kErrorInBodyStatus : kUsualErrorStatus;
 }
 
 inline bool retries_errors(const v1::Retry& retry, std::uint32_t status = kUsualErrorStatus) {
+  if (status == kResetStatus) return true;
   return (!retry.has_errors() || retry.errors()) &&
          (retry.statuses().empty() || std::ranges::contains(retry.statuses(), status));
 }

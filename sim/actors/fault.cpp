@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "scenarios/model/fault_methods.h"
 #include "scenarios/model/http_errors.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/scheduling.h"
@@ -230,8 +231,10 @@ void Fault::strike(double left) {
                   .towards = spec_.towards(),
                   .is_gray = spec_.gray() || spec_.has_lying() ||
                              error_status_of(spec_) == kErrorInBodyStatus,
-                  .is_frozen = spec_.frozen()};
-    if (describes_http_errors(spec_)) effect.error_status = error_status_of(spec_);
+                  .is_frozen = spec_.frozen(),
+                  .loses_answers = loses_answers(spec_)};
+    if (describes_http_errors(spec_) || resets_connections(spec_))
+      effect.error_status = error_status_of(spec_);
     const bool is_factor =
         spec_.by().unit() == v1::UNIT_RATIO || spec_.by().unit() == v1::UNIT_NONE;
     if (state == v1::STATE_SLOW) {

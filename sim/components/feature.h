@@ -68,6 +68,20 @@ inline void note_error_status(const Entity& entity, traffic::Status& status) {
   });
 }
 
+// The shares of the calls that `failing` faults hit before and after their execution.
+struct FailingShares {
+  double errors;
+  double lost_answers;
+};
+inline FailingShares failing_shares(const Entity& entity) {
+  double executed = 1;
+  double delivered = 1;
+  entity.for_each(v1::STATE_FAILING, [&](const Effect& effect) {
+    (effect.loses_answers ? delivered : executed) *= 1 - effect.amount;
+  });
+  return {.errors = 1 - executed, .lost_answers = 1 - delivered};
+}
+
 // A measure in the base unit of scenarios/model/measures.h.
 struct OwnMeasure {
   std::string_view name;

@@ -194,7 +194,9 @@ traffic::Status Need::status() {
   status.silence = 1 - spared(v1::STATE_CUT_OFF) * (1 - keeping_to_lost());
   status.cut_off = 1 - spared(v1::STATE_CUT_OFF);
   status.errors = (1 - status.silence) * (1 - spared(v1::STATE_DOWN));
-  status.failing = 1 - spared(v1::STATE_FAILING);
+  const FailingShares failing = failing_shares(*this);
+  status.failing = failing.errors;
+  status.lost_answers = failing.lost_answers;
   note_error_status(*this, status);
   double longer = 0;
   for_each(v1::STATE_SLOW, [&](const Effect& effect) { longer += effect.amount; });

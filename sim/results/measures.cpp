@@ -8,6 +8,7 @@
 
 #include "base/assert.h"
 #include "base/sorted.h"
+#include "scenarios/model/fault_methods.h"
 #include "scenarios/model/measures.h"
 #include "scenarios/model/value_label.h"
 #include "sim/users/price.h"
@@ -195,6 +196,25 @@ void add_components(const Sources& from, v1::RunRecord& record) {
   }
 }
 
+// For each component whose answers were lost. Test requests show duplicates where users are few.
+void add_duplicates(const Sources& from, v1::RunRecord& record) {
+  const auto& faults = from.world.scenario.faults();
+  std::map<std::string, double> lossy_time;  // by component
+  for (const v1::Interval& interval : record.intervals()) {
+    if (interval.scope() != "fault") continue;
+    const auto fault = faults.find(interval.subject());
+    if (fault == faults.end() || !loses_answers(fault->second)) continue;
+    for (const std::string& target : fault->second.failing().of())
+      lossy_time[callee_of_target(target)] += interval.to_s() - interval.from_s();
+  }
+  Writer writer(record, "component");
+  for (const auto& [name, seconds] : lossy_time) {
+    const Requests::Duplicates found = from.requests.duplicates_at(*from.components.all().at(name));
+    writer.add("duplicates", name, found.of_users);
+    writer.add("duplicate_time", name, found.with_tests > 0 ? seconds : 0);
+  }
+}
+
 void add_places(const Sources& from, v1::RunRecord& record) {
   Writer writer(record, "place");
   for (const auto& place : from.places.all()) {
@@ -249,6 +269,7 @@ void add_measures(const Sources& sources, v1::RunRecord& record) {
   add_capabilities(sources, record);
   add_users(sources, record);
   sources.is_brief ? add_harm_to_components(sources, record) : add_components(sources, record);
+  add_duplicates(sources, record);
   add_places(sources, record);
   add_costs(sources.world.scenario, record);
 }

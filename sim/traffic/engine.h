@@ -39,10 +39,11 @@ struct FlowTotals {
 
 // Requests at a station.
 struct Counts {
-  double arrived = 0;  // offered, retries of callers included
-  double served = 0;   // finished own work
-  double wasted = 0;   // of those, finished after their caller had given up
-  double refused = 0;  // queue full, concurrency limit, shed
+  double arrived = 0;     // offered, retries of callers included
+  double served = 0;      // finished own work
+  double wasted = 0;      // of those, finished after their caller had given up
+  double refused = 0;     // queue full, concurrency limit, shed
+  double duplicated = 0;  // executed again, because an answer was lost
   void add(const Counts& other, double times);
 };
 

@@ -34,6 +34,7 @@ struct Retry {
   bool next_replica =
       false;  // never one that the call has tried; needs single replicas or fallbacks
   std::vector<std::uint32_t> statuses = {};  // of the errors that are retried; empty: all
+  bool has_idempotency_key = false;
 };
 
 struct Breaker {
@@ -199,6 +200,7 @@ struct Status {
   double sound_share = 1;  // of unlimited `servers`, which also count those that lack a need
   double replicas_without_pools = 1;  // that divide the servers, where `pools` is empty
   bool has_one_queue = false;         // one replica, such as a primary, limits all requests
+  double lost_answers = 0;            // share of the executed requests whose caller gets a reset
   bool operator==(const Status&) const = default;
 
   // Share of the first attempts that reach a server that can do them.

@@ -53,7 +53,8 @@ traffic::Retry to_retry(const v1::Retry& retry, double sticky) {
           .deadline = retry.has_deadline() ? retry.deadline() : kNever,
           .after_errors = !retry.has_errors() || retry.errors(),
           .next_replica = retry.next_replica(),
-          .statuses = {retry.statuses().begin(), retry.statuses().end()}};
+          .statuses = {retry.statuses().begin(), retry.statuses().end()},
+          .has_idempotency_key = retry.idempotency_key()};
 }
 
 traffic::Call to_call(const v1::Component& owner, const v1::Need& need, const Component& to) {

@@ -291,6 +291,21 @@ traffic::FlowTotals Requests::of_users(const std::string& users) const {
   return sum;
 }
 
+Requests::Duplicates Requests::duplicates_at(const Component& component) const {
+  Duplicates sum;
+  const auto add = [&](traffic::StationId station) {
+    const traffic::StationTotals& totals = engine_->station(station);
+    sum.of_users += totals.of_users.duplicated;
+    sum.with_tests += totals.duplicated;
+  };
+  if (component.spec().idempotent()) return sum;
+  add(stations_.at(&component));
+  for (const Connection& connection : connections_) {
+    if (&connection.need->to() == &component) add(connection.station);
+  }
+  return sum;
+}
+
 const traffic::StationTotals& Requests::of_component(const std::string& component) const {
   return engine_->station(stations_.at(&components_.find(component)));
 }

@@ -51,6 +51,12 @@ class Requests {
   // See unserved_time.h. It counts the test requests too.
   double unserved_time(const std::string& capability) const;
   const traffic::StationTotals& of_component(const std::string& component) const;
+  // Calls that the component has executed again after a lost answer.
+  struct Duplicates {
+    double of_users = 0;
+    double with_tests = 0;
+  };
+  Duplicates duplicates_at(const Component& component) const;
   traffic::Pressure pressure_on(const Component& component) const {
     return engine_->pressure(stations_.at(&component));
   }

@@ -28,6 +28,7 @@ struct Effect {
   bool is_frozen = false;            // for cut off: the process stands still
   double packet_loss = 0;            // for slow: a share
   std::uint32_t error_status = 0;    // for failing; 0: the usual one
+  bool loses_answers = false;        // for failing: the calls are executed first
   double since = 0;                  // filled in by World::apply
   const std::string& why() const { return cause.empty() ? by : cause; }
 };

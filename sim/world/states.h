@@ -15,7 +15,7 @@ namespace chokepoint::sim {
 inline bool is_fault(v1::State state) {
   return state <= v1::STATE_ROBBED || state == v1::STATE_DESTROYED ||
          state == v1::STATE_NODE_DOWN || state == v1::STATE_NODE_DRAIN ||
-         state == v1::STATE_NEW_VERSION;
+         state == v1::STATE_NEW_VERSION || state == v1::STATE_STARVED;
 }
 
 // A team's `repair` ends it. Destroyed data needs a restore instead.

@@ -30,6 +30,7 @@ inline const std::vector<std::string>& every_fault() {
       "connection_reset: {service: direct}",
       "http_delay: {service: pages, delay: 5ms}",
       "http_abort: {service: pages}",
+      "response_loss: {service: pages}",
       "rpc_answer: {service: pages, false_result: poor}",
       "dns_answer: {service: names, answer: fail}",
       "cpu_load: {share: 10%}",

@@ -66,7 +66,19 @@ def gateway(path):
     return get(BACK, path, 3)
 
 
+def retrying(path):
+    """Sends the number of the order as its idempotency key, if /run/keys exists."""
+    key = "?key" if pathlib.Path("/run/keys").exists() and path.startswith("/order/") else ""
+    for _ in range(9):
+        with contextlib.suppress(OSError):
+            return get(BACK, path + key, 3)
+    return get(BACK, path + key, 3)
+
+
 def engine(path):
+    path, _, key = path.partition("?")
+    if key and path.removeprefix("/order/") in BOOK.read_text().split():
+        return "ok"
     if path.startswith("/order/"):
         with BOOK.open("a") as book:
             print(path.removeprefix("/order/"), file=book)

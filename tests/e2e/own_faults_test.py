@@ -241,6 +241,53 @@ class SlowCommands(OnOneHost):
         self.assertNotIn("verified each revert", said)
 
 
+class Methods(OnOneHost):
+    TARGETS = ("--target", "app=8080", "--target", "engine=8081")
+    WRITES = {"buy": {"writes": {"write": {"http": URL + "order/{value}"}, "read": {"http": URL + "book"}}}}
+
+    def setUp(self):
+        super().setUp()
+        pathlib.Path("/run/book").write_text("")
+        self.serve("engine", 8081)
+        self.serve("retrying", 8080)
+
+    def describe_orders(self, fault, key="false", probes=None):
+        retries = f"{{attempts: 9, idempotency_key: {key}}}"
+        self.describe(f"{{app: {{replicas: 1, needs: {{engine: {{retries: {retries}}}}}}}, engine: {{replicas: 1}}}}",
+                      f"for: 4s, {fault}", probes)
+
+    def simulate(self):
+        said = self.command(BIN / "chokepoint", "run", "shop.yaml", "--json", codes=(0, 1))
+        return json.loads(said)["judgement"]["answer"].removeprefix("ANSWER_")
+
+    def prediction(self):
+        return self.record["game_day"]["prediction"]["result"].removeprefix("RESULT_")
+
+    def test_lost_answers_fail_a_client_without_a_key_as_predicted(self):
+        # At most 0.6 ** 16 of all days lose none of the first answers to 16 orders.
+        lost = "failing: engine, share: 40%, with: response_loss"
+        self.describe_orders(lost, probes=self.WRITES)
+        self.assertEqual((self.simulate(), self.play(*self.TARGETS, codes=(1,))), ("FAILS", "FAILS"), self.said)
+        book = pathlib.Path("/run/book").read_text().split()
+        self.assertEqual(self.record["judgement"]["ledger"]["duplicated_writes"], len(book) - len(set(book)))
+        self.assertEqual(self.prediction(), "MET", self.said)
+
+        pathlib.Path("/run/keys").touch()
+        self.describe_orders(lost, "true", self.WRITES)
+        self.assertEqual((self.simulate(), self.play(*self.TARGETS)), ("HOLDS", "HOLDS"), self.said)
+        self.assertEqual(self.prediction(), "MET", self.said)
+
+    def test_a_starved_component_is_judged_without_a_prediction(self):
+        self.describe_orders("starved: engine, with: memory_load, by: 8MB")
+        self.assertEqual(self.simulate(), "UNKNOWN")
+        self.assertIn("load: {memory: 8MB}", " ".join(self.command(*RUN, *self.TARGETS, codes=(2,)).split()))
+
+        with (self.folder / "gameday/agent.yaml").open("a") as config:
+            config.write("load: {memory: 8MB}\n")
+        self.assertEqual(self.play(*self.TARGETS), "HOLDS", self.said)
+        self.assertEqual(self.prediction(), "NOT_APPLICABLE")
+
+
 class Data(OnOneHost):
     ORDERS = "{app: {replicas: 1, needs: {engine: {timeout: 4s}}}, engine: {replicas: 1}}"
     TARGETS = ("--target", "app=8080", "--target", "engine=8081")

@@ -133,6 +133,7 @@ component:
   standbys: {value: {far: {in: zone-c, takes: 5s}}, in: total}
   quorum: {value: 100%, in: [first, left]}
   writes: {value: 90%, in: first, with: {replicas: 2}}
+  idempotent: {is_read_by: the count of duplicates}
   one_of: {value: [other, right], in: [left, runtime]}
   shard_size: {value: 1, in: [first, left]}
   members: {value: [other], in: runtime, with: {quorum: 1}}

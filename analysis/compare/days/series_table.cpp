@@ -7,6 +7,7 @@
 #include <cmath>
 #include <cstdint>
 #include <functional>
+#include <limits>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -154,6 +155,11 @@ void add_series_row(const SeriesDay& day, int observed, DesignTableBuilder& buil
 void set_prediction(const v1::RunRecord& run, SeriesDay& day) {
   *day.mutable_predicted() = cell_of_run(run);
   day.mutable_predicted()->mutable_judgement()->clear_chains();
+  // Its harm may be of any size, so it is played last.
+  if (std::ranges::contains(run.injections(), v1::STATE_STARVED, &v1::Injection::state)) {
+    *day.mutable_predicted() = cell_without_result("no prediction", v1::TableCell::STATUS_UNKNOWN);
+    return day.set_severity(std::numeric_limits<float>::max());
+  }
   const v1::RunFindings found = findings::assess(run);
   v1::Harm harm = run.judgement().harm();
   add_tolerated_harm(found, harm);

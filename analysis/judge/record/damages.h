@@ -21,7 +21,10 @@ struct SecondsField {
   void (Message::*setter)(double);
 
   double get(const Message& message) const { return (message.*getter)(); }
-  void set(Message& message, double seconds) const { (message.*setter)(seconds); }
+  // An optional field stays absent while it is 0.
+  void set(Message& message, double seconds) const {
+    if (seconds != get(message)) (message.*setter)(seconds);
+  }
 };
 
 struct Damage {
@@ -54,6 +57,18 @@ inline constexpr std::array kDamages = {
            .harm = {&v1::Harm::split_brain_s, &v1::Harm::set_split_brain_s},
            .range = v1::HarmRange::KIND_SPLIT_BRAIN,
            .line = v1::AccountLine::KIND_SPLIT_BRAIN},
+    Damage{.measure = "duplicate_time",
+           .title = "duplicate execution",
+           .noun = "duplicate execution",
+           .cause = "no idempotency key",
+           .prefix = "",
+           .verb = " executes retried calls again for ",
+           .statement = v1::Statement::KIND_DUPLICATES,
+           .found = {&v1::RunFindings::duplicate_time_s, &v1::RunFindings::set_duplicate_time_s},
+           .ledger = {&v1::Ledger::duplicate_time_s, &v1::Ledger::set_duplicate_time_s},
+           .harm = {&v1::Harm::duplicate_time_s, &v1::Harm::set_duplicate_time_s},
+           .range = v1::HarmRange::KIND_DUPLICATES,
+           .line = v1::AccountLine::KIND_DUPLICATES},
 };
 
 // The row whose `key` has this value, as in damage_with(&Damage::line, line). May be null.

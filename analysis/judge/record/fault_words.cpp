@@ -38,7 +38,8 @@ const char* verb_of(v1::State state) {
       {v1::STATE_DESTROYED, "[loses its|lose their] data"},
       {v1::STATE_NODE_DOWN, "[loses|lose] a node"},
       {v1::STATE_NODE_DRAIN, "[has its|have their] nodes drained"},
-      {v1::STATE_NEW_VERSION, "[gets|get] a new version"}};
+      {v1::STATE_NEW_VERSION, "[gets|get] a new version"},
+      {v1::STATE_STARVED, "[runs|run] short of a resource"}};
   const auto verb = kVerbs.find(state);
   return verb == kVerbs.end() ? "[is|are] hit by a fault" : verb->second;
 }

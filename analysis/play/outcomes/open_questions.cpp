@@ -244,6 +244,12 @@ std::optional<v1::Doubt> OpenQuestions::about_waiting(std::string_view event) co
 }
 
 std::optional<v1::Doubt> OpenQuestions::about_success(const Outcome& outcome) const {
+  for (const v1::Candidate& failure : outcome.failures) {
+    const auto fault = design_.faults().find(failure.name());
+    if (failure.kind() == kinds::kFault && fault != design_.faults().end() &&
+        fault->second.has_starved())
+      return make_doubt(v1::UNKNOWN_UNSIMULATED, v1::TOPIC_UNSPECIFIED, {failure.name()});
+  }
   for (const v1::Doubt& point : optimistic_) {
     if (!is_about_waiting(design_, point) && concerns(point, outcome)) return point;
   }

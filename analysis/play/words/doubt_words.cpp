@@ -11,6 +11,7 @@
 #include "analysis/judge/risk.h"
 #include "analysis/play/words/condition_words.h"
 #include "analysis/play/words/titles.h"
+#include "scenarios/model/fault_methods.h"
 #include "scenarios/model/scheduling.h"
 
 namespace chokepoint::sim {
@@ -78,6 +79,8 @@ std::string question_of(const v1::Scenario& design, const v1::Doubt& doubt,
       return fmt::format("How do new versions reach {}? State 'rollout'.", short_list(about, 2));
     case v1::UNKNOWN_UNTRIED:
       return fmt::format("Not tried: {}. Allow more runs with --max-runs.", event());
+    case v1::UNKNOWN_UNSIMULATED:
+      return unsimulated_text(first, design.faults().at(first));
     case v1::UNKNOWN_UNFINISHED:
       return "What do the failures do that were not tried? Search again to go on.";
     case v1::UNKNOWN_ENDS:

@@ -227,12 +227,15 @@ Copies copies_hit(const v1::PlannedInjection& injection, const v1::Deployment& d
   const bool is_on_host = std::ranges::any_of(deployment.places(), [&](const auto& place) {
     return is_on("interface", place.second.interface());
   });
+  // A starved host or disk hits the copies there that the scenario names.
+  const bool is_starved = injection.state() == v1::STATE_STARVED && members.empty();
+  const std::string target = injection.target().substr(0, injection.target().find('/'));
   Copies hit;
   for (const v1::ComponentBaseline& component : baseline.components()) {
     for (const v1::CopyBaseline& copy : component.copies()) {
       if (copy.agent() != injection.agent()) continue;
-      if (is_on_host || is_on("service", copy.target().service()) ||
-          members.contains(key_of_copy(copy))) {
+      if (is_on_host || (is_starved && component.component() == target) ||
+          is_on("service", copy.target().service()) || members.contains(key_of_copy(copy))) {
         hit.push_back(&copy);
       }
     }

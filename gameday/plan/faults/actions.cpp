@@ -90,11 +90,46 @@ AgentAction action_at_agent(const v1::PlannedInjection& planned) {
               fault.dns_answer().answer() == "slow" ? " answers late" : " gives no record"};
     case v1::PrimitiveFault::kCommand:
       return {"the command ", fault.command().command(), " runs"};
-    default:  // no planner writes the others
-      std::string text = planned.fault().substr(planned.fault().find('\n') + 1);
-      while (text.ends_with('\n')) text.pop_back();
-      return {text};
+    case v1::PrimitiveFault::kResponseLoss:
+      return {share_of(fault.response_loss().share(), "answers") + " of ",
+              fault.response_loss().service(), " are lost after execution"};
+    case v1::PrimitiveFault::kConnectionReset:
+      return {share_of(fault.connection_reset().share(), "connections") + " to ",
+              fault.connection_reset().service(), " are reset"};
+    case v1::PrimitiveFault::kHttpDelay:
+      return {"requests to ", fault.http_delay().service(),
+              " wait " + exact_duration(fault.http_delay().delay())};
+    case v1::PrimitiveFault::kStreamDelay:
+      return {"data from ", fault.stream_delay().service(),
+              " waits " + exact_duration(fault.stream_delay().delay())};
+    case v1::PrimitiveFault::kStreamBandwidth:
+      return {"the connections of ", fault.stream_bandwidth().service(),
+              " share " + format_quantity(fault.stream_bandwidth().rate(), v1::UNIT_BANDWIDTH)};
+    case v1::PrimitiveFault::kPacketBandwidth:
+      return {
+          "", fault.packet_bandwidth().interface(),
+          " sends at most " + format_quantity(fault.packet_bandwidth().rate(), v1::UNIT_BANDWIDTH)};
+    case v1::PrimitiveFault::kCpuLoad:
+      return {"the host of ", planned.target(),
+              fmt::format(" loses {} of its cores", fault.cpu_load().cores())};
+    case v1::PrimitiveFault::kMemoryLoad:
+      return {"the host of ", planned.target(),
+              fmt::format(" loses {} of memory",
+                          format_quantity(fault.memory_load().bytes(), v1::UNIT_BYTES))};
+    case v1::PrimitiveFault::kMemoryLimit:
+      return {"", fault.memory_limit().cgroup(),
+              fmt::format(" gets {} of memory",
+                          format_quantity(fault.memory_limit().bytes(), v1::UNIT_BYTES))};
+    case v1::PrimitiveFault::kDiskFill:
+      return {"the disk of ", fault.disk_fill().folder(), " is full"};
+    case v1::PrimitiveFault::kFileDenied:
+      return {"", fault.file_denied().file(), " cannot be opened"};
+    case v1::PrimitiveFault::KIND_NOT_SET:
+      break;
   }
+  std::string text = planned.fault().substr(planned.fault().find('\n') + 1);
+  while (text.ends_with('\n')) text.pop_back();
+  return {text};
 }
 
 // "each pod of web", "the pod web-1" or "each pod in zone-a".

@@ -17,6 +17,10 @@ std::string binding_hint(std::string_view message) {
            "--interface NAME (--peers NETWORK limits it), or write 'interface' and 'networks' of "
            "the places in the deployment; or choose a fault of a component with --fault NAME";
   }
+  if (has_reason(kNoOwnInterface)) {
+    return "write 'with: stream_bandwidth', or add 'interfaces: {NAME: {interface: eth0, peers: "
+           "[NETWORK], component: COMPONENT}}' to the agent's configuration";
+  }
   if (has_reason(kNoAgent)) {
     return "add a host there with `chokepoint init FILE --renew --host NAME=PLACE`, or name its "
            "agents under 'places' in the deployment";

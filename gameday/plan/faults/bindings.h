@@ -12,6 +12,7 @@ namespace chokepoint::controller {
 
 inline constexpr const char* kNoInterface =
     "neither the place nor a member on its agents has an 'interface'";
+inline constexpr const char* kNoOwnInterface = "the deployment binds no network interface to it";
 inline constexpr const char* kNoNetworks = "the deployment has no networks for";
 inline constexpr const char* kNoLie = "the deployment binds no service with a false result";
 inline constexpr const char* kNoAgent = "no agent stands for";

@@ -11,8 +11,10 @@
 #include "base/sorted.h"
 #include "gameday/plan/faults/actions.h"
 #include "gameday/plan/faults/bindings.h"
+#include "gameday/plan/faults/methods.h"
 #include "gameday/plan/faults/schedule.h"
 #include "infra/kubernetes/cluster_state.h"
+#include "scenarios/model/fault_methods.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/pod_address.h"
 #include "scenarios/model/readable.h"
@@ -73,6 +75,7 @@ class ClusterPrimitives {
         binding_(binding_of(named.whole)) {}
 
   std::optional<Primitives> make() const {
+    if (denies_file(written())) return denied_file();
     switch (injection_.state()) {
       case v1::STATE_NODE_DOWN:
       case v1::STATE_NODE_DRAIN:
@@ -80,6 +83,11 @@ class ClusterPrimitives {
         return disruption();
       case v1::STATE_BAD_VERSION:
         return bloat();
+      case v1::STATE_STARVED:
+        if (!binding_.workloads().empty() && !method_of(written())->is_on_calls)
+          return refused_because("agents starve a pod only with stream_bandwidth");
+        if (!method_of(written())->is_on_calls) return std::nullopt;
+        break;
       case v1::STATE_DOWN:
       case v1::STATE_CUT_OFF:
       case v1::STATE_SLOW:
@@ -107,6 +115,15 @@ class ClusterPrimitives {
                                                    : bound->second;
   }
 
+  const v1::Fault& written() const { return fault_behind(injection_, scenario_); }
+
+  // Each reader's own copy is covered, so the ConfigMap stays as it is.
+  std::optional<Primitives> denied_file() const {
+    if (binding_.readers().empty() || binding_.files().empty()) return std::nullopt;
+    return Primitives{.faults = {in_each(choice_of("workloads", binding_.readers()),
+                                         denied_file_fault(binding_.files(0).file()))}};
+  }
+
   std::string data_consent() const {
     return deployment_.cluster().deletes_local_data() ? "deletes_local_data: true\n" : "";
   }
@@ -128,10 +145,11 @@ class ClusterPrimitives {
     // Errors on a port for metrics would count as traffic, although no user gets one.
     const auto main =
         PodAddress::parse(binding_.members().empty() ? "" : binding_.members(0).service());
-    any.set_service(each_pod(main && injection_.state() == v1::STATE_FAILING ? main->port : 0));
+    const bool is_proxied = injection_.state() == v1::STATE_FAILING || written().has_with();
+    any.set_service(each_pod(main && is_proxied ? main->port : 0));
     Primitives made = member_faults(injection_, scenario_, any);
     if (made.faults.empty()) return refused_because("agents slow a pod by a time, not by a factor");
-    for (BoundFault& fault : made.faults) fault = in_each(choice, fault.body);
+    for (BoundFault& one : made.faults) one = in_each(choice, one.body);
     return made;
   }
 

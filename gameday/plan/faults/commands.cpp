@@ -13,7 +13,8 @@ namespace {
 bool is_plain(const v1::Injection& injection, const v1::Scenario& scenario) {
   const auto fault = scenario.faults().find(injection.fault());
   return fault != scenario.faults().end() && fault->second.share() >= 1 &&
-         fault->second.in().empty() && fault->second.towards().empty() && !fault->second.frozen();
+         fault->second.in().empty() && fault->second.towards().empty() && !fault->second.frozen() &&
+         !fault->second.has_with();
 }
 
 }  // namespace

@@ -9,6 +9,8 @@
 #include "gameday/plan/faults/bindings.h"
 #include "gameday/plan/faults/cluster_faults.h"
 #include "gameday/plan/faults/commands.h"
+#include "gameday/plan/faults/methods.h"
+#include "scenarios/model/fault_methods.h"
 #include "scenarios/model/http_errors.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/quantity.h"
@@ -34,12 +36,6 @@ std::string pause_fault(const v1::MemberBinding& member) {
   return fmt::format("cgroup_freeze: {{cgroup: {}}}", in_quotes(member.cgroup()));
 }
 
-// An empty one if the scenario does not have it.
-const v1::Fault& fault_behind(const v1::Injection& injection, const v1::Scenario& scenario) {
-  const auto fault = scenario.faults().find(injection.fault());
-  return fault == scenario.faults().end() ? v1::Fault::default_instance() : fault->second;
-}
-
 std::string http_error_fields(const v1::Fault& fault) {
   if (!describes_http_errors(fault)) return "";
   std::string fields = fmt::format(", status: {}", error_status_of(fault));
@@ -51,6 +47,8 @@ std::string http_error_fields(const v1::Fault& fault) {
 // What a state does to one member, apart from a pause. Empty: the binding lacks what it takes.
 std::string body_for(const v1::Injection& injection, const v1::Scenario& scenario,
                      const v1::MemberBinding& on) {
+  if (const v1::Fault& fault = fault_behind(injection, scenario); fault.has_with())
+    return method_on_member(injection, fault, on);
   const v1::State state = injection.state();
   if (state == v1::STATE_DOWN && !on.interface().empty()) {
     return fmt::format("packet_reject: {{interface: {}}}", in_quotes(on.interface()));
@@ -84,7 +82,11 @@ std::string body_for(const v1::Injection& injection, const v1::Scenario& scenari
 void add_member_faults(const v1::Injection& injection, const v1::Scenario& scenario, Kind kind,
                        const v1::MemberBinding& member, Primitives& made) {
   const auto add = [&](const std::string& body) {
-    if (!body.empty()) made.faults.push_back({member.agent(), body + "\n"});
+    const BoundFault fault{member.agent(), body + "\n"};
+    // Members on one host share its load and its disk.
+    const bool is_shared =
+        injection.state() == v1::STATE_STARVED && std::ranges::contains(made.faults, fault);
+    if (!body.empty() && !is_shared) made.faults.push_back(fault);
   };
   const bool is_down = injection.state() == v1::STATE_DOWN;
   const std::string pause = pause_fault(member);
@@ -110,7 +112,9 @@ Primitives freeze(const Members& members) {
   return made.faults.empty() ? none(kNoProcess) : made;
 }
 
-std::string_view lacks(const v1::Injection& injection) {
+std::string_view lacks(const v1::Injection& injection, const v1::Fault& fault) {
+  if (const FaultMethod* method = method_of(fault); method != nullptr && !method->is_on_calls)
+    return method->unit == v1::UNIT_BANDWIDTH ? kNoOwnInterface : "no agent runs beside it";
   const v1::State state = injection.state();
   if (state == v1::STATE_DOWN) return "the deployment binds no process, interface or service to it";
   if (state == v1::STATE_CUT_OFF) return "the deployment binds no interface or service to it";
@@ -194,8 +198,9 @@ void add_faults_at_callers(const v1::Injection& injection, const v1::Scenario& s
   }
 }
 
-// A bad version outgrows the files that are bound to the component.
-Primitives bad_version(const std::string& component, const v1::Deployment& deployment) {
+// A bad version outgrows the files that are bound to the component, unless they are denied.
+Primitives on_files(const std::string& component, const v1::Fault& fault,
+                    const v1::Deployment& deployment) {
   Primitives made;
   const auto bound = deployment.components().find(component);
   if (bound == deployment.components().end() || bound->second.files().empty()) {
@@ -203,7 +208,8 @@ Primitives bad_version(const std::string& component, const v1::Deployment& deplo
   }
   for (const v1::FileBinding& file : bound->second.files()) {
     const std::uint32_t entries = file.entries() > 0 ? file.entries() : kDefaultBloatEntries;
-    made.faults.push_back({file.agent(), bloat_fault(file.file(), entries)});
+    made.faults.push_back({file.agent(), denies_file(fault) ? denied_file_fault(file.file())
+                                                            : bloat_fault(file.file(), entries)});
   }
   return made;
 }
@@ -255,9 +261,16 @@ Networks networks_beyond(const std::string& place, const v1::Deployment& deploym
 
 }  // namespace
 
+const v1::Fault& fault_behind(const v1::Injection& injection, const v1::Scenario& scenario) {
+  const auto fault = scenario.faults().find(injection.fault());
+  return fault == scenario.faults().end() ? v1::Fault::default_instance() : fault->second;
+}
+
 std::string service_fault(const v1::Injection& injection, const v1::Scenario& scenario,
                           const std::string& name, bool all_ports) {
   if (name.empty()) return "";
+  if (const v1::Fault& fault = fault_behind(injection, scenario); fault.has_with())
+    return method_on_service(injection, fault, name);
   const std::string service = in_quotes(name);
   const char* const ports = all_ports ? ", all_ports: true" : "";
   switch (injection.state()) {
@@ -387,6 +400,9 @@ Primitives primitives_of(const v1::Injection& injection, const Names& names,
   }
   const bool is_place = named->kind == Kind::place || named->kind == Kind::rack;
   const v1::State state = injection.state();
+  const v1::Fault& fault = fault_behind(injection, scenario);
+  if (state == v1::STATE_BAD_VERSION || denies_file(fault))
+    return on_files(named->whole, fault, deployment);
   switch (state) {
     case v1::STATE_HOT:
       return none("agents switch off hosts, not cooling");
@@ -404,8 +420,6 @@ Primitives primitives_of(const v1::Injection& injection, const Names& names,
       return none("agents drain nodes only with the Helm chart");
     case v1::STATE_NEW_VERSION:
       return none("agents start releases only in a Kubernetes cluster");
-    case v1::STATE_BAD_VERSION:
-      return bad_version(named->whole, deployment);
     case v1::STATE_CUT_OFF:
     case v1::STATE_SLOW:
       if (is_place) return on_network(injection, deployment);
@@ -430,7 +444,7 @@ Primitives primitives_of(const v1::Injection& injection, const Names& names,
   if (is_place) return none("agents can only cut off or delay a place");
   const auto bound = deployment.components().find(named->whole);
   if (bound != deployment.components().end() && bound->second.resolvers_size() > 0 &&
-      injection.packet_loss() <= 0) {
+      injection.packet_loss() <= 0 && !fault.has_with()) {
     return dns_answers(injection, bound->second);
   }
   Primitives made;
@@ -443,7 +457,7 @@ Primitives primitives_of(const v1::Injection& injection, const Names& names,
     made.spares_process =
         !made.faults.empty() && (state == v1::STATE_DOWN || state == v1::STATE_CUT_OFF);
   }
-  return made.faults.empty() ? none(std::string(lacks(injection))) : made;
+  return made.faults.empty() ? none(std::string(lacks(injection, fault))) : made;
 }
 
 }  // namespace chokepoint::controller

@@ -24,6 +24,9 @@ struct Primitives {
 Primitives primitives_of(const v1::Injection& injection, const Names& names,
                          const v1::Scenario& scenario, const v1::Deployment& deployment);
 
+// The scenario's fault that caused the injection; an empty one if there is none.
+const v1::Fault& fault_behind(const v1::Injection& injection, const v1::Scenario& scenario);
+
 // What a state does to one member.
 Primitives member_faults(const v1::Injection& injection, const v1::Scenario& scenario,
                          const v1::MemberBinding& member);

@@ -90,8 +90,8 @@ Difference stand_in_for(const v1::Injection& injection, const std::string& name,
   const v1::Fault& fault = run.scenario.faults().at(injection.fault());
   const std::set<std::string> targets = targets_as_played(injection.fault(), run);
   const std::string key = state_word(injection.state());
-  const bool needs_name = !is_loss(injection.state()) || fault.frozen() || fault.share() < 1 ||
-                          !fault.in().empty() || !fault.towards().empty();
+  const bool needs_name = !is_loss(injection.state()) || fault.frozen() || fault.has_with() ||
+                          fault.share() < 1 || !fault.in().empty() || !fault.towards().empty();
   return {.text = fmt::format("Agents reach {0} only at its callers. That is a stand-in: it starts "
                               "no failover, and hits all copies of {0}.",
                               name),

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "base/sorted.h"
+#include "gameday/plan/extents.h"
 #include "gameday/plan/faults/actions.h"
 #include "gameday/plan/faults/cluster_faults.h"
 #include "gameday/plan/local_data.h"
@@ -69,6 +70,8 @@ std::string predicted_harm(const Prediction& prediction, const std::string& capa
 
 // The longest outage comes first.
 Items predicted_users(const v1::GameDayPlan& plan) {
+  if (lacks_prediction(plan))
+    return {item(fmt::format("nothing: {}", kNoPrediction), v1::Briefing::TONE_DOUBTFUL)};
   const Prediction prediction = prediction_of(plan);
   std::vector<v1::Band> outages;
   for (const v1::Band& band : plan.bands()) {
@@ -94,10 +97,17 @@ Items predicted_objectives(const v1::GameDayPlan& plan) {
   constexpr std::size_t kMostNames = 3;
   const std::uint32_t runs = predicting_runs(plan);
   Items items;
-  std::vector<std::string> met, met_if_short, unobserved, needs_writes;
+  std::vector<std::string> met, met_if_short, unpredicted, unobserved, needs_writes;
+  if (plan.has_predicts_duplicates()) {
+    items.push_back(plan.predicts_duplicates()
+                        ? item("retries are predicted to make duplicates", v1::Briefing::TONE_BAD)
+                        : item("no duplicates are predicted"));
+  }
   for (const v1::PlannedObjective& one : plan.objectives()) {
     const auto missed = std::lround((1 - one.predicted_met()) * runs);
-    if (missed > 0) {
+    if (lacks_prediction(plan)) {
+      unpredicted.push_back(objective_text(one));
+    } else if (missed > 0) {
       items.push_back(item(
           fmt::format("{}: missed in {} of {}", objective_text(one), missed, count_of(runs, "run")),
           v1::Briefing::TONE_BAD));
@@ -117,6 +127,7 @@ Items predicted_objectives(const v1::GameDayPlan& plan) {
   };
   add(met, "predicted to hold");
   add(met_if_short, "predicted to hold with the shortened fault");
+  add(unpredicted, "judged without a prediction");
   add(needs_writes, "can be checked only by a probe with `writes`");
   add(unobserved, "probes cannot observe it");
   return items;
@@ -150,7 +161,9 @@ Items closed_connections(const v1::GameDayPlan& plan) {
   std::set<std::string> targets;
   for (const v1::PlannedInjection& one : plan.injections()) {
     const v1::PrimitiveFault fault = primitive_fault(one);
-    if (fault.has_http_abort() || fault.has_rpc_answer()) targets.insert(one.target());
+    if (fault.has_http_abort() || fault.has_http_delay() || fault.has_response_loss() ||
+        fault.has_rpc_answer())
+      targets.insert(one.target());
   }
   if (targets.empty()) return {};
   return {item(fmt::format("idle connections to {} that would pass the fault",

@@ -199,7 +199,7 @@ class Estimator {
     if (!is_any_asked) pools = {{.in_rotation = replicas = 1}};
     // Of what is never called, `works` tells the failures. Replicas that work count also before
     // their first health check.
-    double in_rotation = status.servers > 0 ? status.answers() : 0;
+    double in_rotation = status.servers > 0 ? status.answers() * (1 - status.lost_answers) : 0;
     if (queues_ == Queues::measured) {
       in_rotation = std::min(1.0, in_rotation * component.ability().ejection_gain) *
                     (1 - component.measured().failed);

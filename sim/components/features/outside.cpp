@@ -41,7 +41,7 @@ class Impairments : public Feature {
       now.fail(1 - spared);
     }
     const Entity& active = component_.active();
-    give_errors(now, active.find(v1::STATE_FAILING), 1 - active.spared(v1::STATE_FAILING));
+    give_errors(now, active);
     note_error_status(active, now.status);
     for (const auto& replica : component_.replicas()) note_error_status(*replica, now.status);
     if (component_.others().follows_lies()) tell_lies(component_, now);
@@ -63,11 +63,13 @@ class Impairments : public Feature {
   }
 
  private:
-  // This share of the answers, by chance: the next one may be right.
-  void give_errors(Ability& now, const Effect* effect, double share) {
-    if (share <= 0) return;
-    now.limit(1 - share, effect->why());
-    now.status.failing += (1 - now.status.failing) * share;
+  // A share of the answers, by chance: the next one may be right.
+  static void give_errors(Ability& now, const Entity& active) {
+    const auto [errors, lost_answers] = failing_shares(active);
+    if (errors <= 0 && lost_answers <= 0) return;
+    now.limit((1 - errors) * (1 - lost_answers), active.find(v1::STATE_FAILING)->why());
+    now.status.failing += (1 - now.status.failing) * errors;
+    now.status.lost_answers = lost_answers;
   }
 };
 

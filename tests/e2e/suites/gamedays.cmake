@@ -68,6 +68,7 @@ chokepoint_script_test(OwnFaults.ThatAreSlow own_faults_test.py ${bin} SlowComma
 chokepoint_script_test(SystemVerdict.WrongDataAndStandIns own_faults_test.py ${bin} Data LABELS system PROCESSORS 1)
 chokepoint_script_test(SystemVerdict.DoubledOrdersOnTheExchange own_faults_test.py ${bin} Exchange
   LABELS system slow apt-staging PROCESSORS 1)
+chokepoint_script_test(SystemVerdict.LostAnswersAndStarving own_faults_test.py ${bin} Methods LABELS system PROCESSORS 1)
 chokepoint_script_test(SystemVerdict.Guard system_verdict_test.py ${bin} Guard LABELS system PROCESSORS 1)
 chokepoint_script_test(SystemVerdict.Model system_verdict_test.py ${bin} Model LABELS system PROCESSORS 1)
 chokepoint_script_test(SystemVerdict.Writes system_verdict_test.py ${bin} Writes LABELS system PROCESSORS 1)
