@@ -21,7 +21,7 @@ target_link_libraries(chokepoint_runtime PUBLIC protobuf::libprotobuf)
 chokepoint_layer(agents LIGHT
   PUBLIC chokepoint::scenarios chokepoint::bloat
   PRIVATE chokepoint::discovery fmt::fmt nlohmann_json::nlohmann_json PkgConfig::MNL
-  FOLDERS bloat faults journal local system targets)
+  FOLDERS bloat faults journal local system targets watch)
 target_link_libraries(chokepoint_agents PRIVATE chokepoint_proxy_messages chokepoint_runtime)
 
 # Small, static and without libraries: it must outlive the core and weigh nothing.

@@ -156,6 +156,8 @@ void add_enrol_options(CLI::App& command, EnrolArguments& arguments) {
                   "Interface to cut off when this host's place is lost, or 'none' (the only one)")
       ->type_name("NAME");
   repeatable("--peers", arguments.peers, "NETWORK", "Cut off only this network");
+  command.add_flag("--no-discovery", arguments.hides_programs,
+                   "Do not show the controller which programs run here, and whom they call");
   command.add_option("--state", arguments.state, "Folder of the journal (/var/lib/chokepoint)")
       ->type_name("FOLDER");
   command.add_flag("--replace", arguments.replaces,

@@ -28,6 +28,7 @@ enum class Witness {
   ordered,     // only the start order of the components says it
   hinted,      // a lower bound, or a name that fits
   configured,  // a manifest, a Compose file or a mesh
+  seen,        // agents saw it run
   measured,    // metrics
   traced,      // traces
 };

@@ -7,6 +7,7 @@
 #include "import/manifests/compose.h"
 #include "import/manifests/gateways.h"
 #include "import/manifests/kubernetes.h"
+#include "import/staging/topology.h"
 
 namespace chokepoint::import {
 namespace {
@@ -29,7 +30,11 @@ bool Sources::add(const Record& record) {
 
 Result<bool> Sources::add_checked(const Record& record) {
   if (add(record)) return true;
-  return control_.add(record);
+  if (!staging::is_topology(record.value)) return control_.add(record);
+  Result<Facts> seen = staging::topology_facts(record);
+  if (!seen) return seen.error();
+  merge(seen_, *std::move(seen));
+  return true;
 }
 
 bool Sources::collect(const Record& record) {
@@ -72,6 +77,7 @@ Facts Sources::resolve() {
   if (!cluster_.is_empty()) merge(facts, manifests::cluster_facts(cluster_));
   merge(facts, manifests::compose_facts(std::move(compose_)));
 
+  merge(facts, std::move(seen_));
   merge(facts, std::move(diagrams_));
   cloud_.merge_into(facts);
   control_.merge_into(facts);

@@ -22,7 +22,8 @@ class Sources {
  public:
   // Returns whether a collector knows the format of the record.
   bool add(const Record& record);
-  // The same, also for the files of bridges and multisigs. Their mistakes are errors.
+  // The same, also for topologies, and the files of bridges and multisigs. Their mistakes are
+  // errors.
   Result<bool> add_checked(const Record& record);
   void add_diagram(Facts diagram);
   void add_terraform(terraform::Evaluated source);
@@ -48,6 +49,7 @@ class Sources {
 
   cloud::Collector cloud_ = {};
   control::Collector control_ = {};
+  Facts seen_ = {};  // by agents
   Facts diagrams_ = {};
   std::vector<std::string> notes_ = {};  // of the records
   changes::Revision* listing_ = nullptr;

@@ -13,12 +13,14 @@
 #include "agents/commands/apply.h"
 #include "agents/commands/enrol_start.h"
 #include "agents/local/check_config.h"
+#include "agents/watch/host_watch.h"
 #include "base/atomic_file.h"
 #include "base/escape.h"
 #include "base/shell.h"
 #include "base/sorted.h"
 #include "infra/discovery/bundle.h"
 #include "infra/discovery/interfaces.h"
+#include "infra/discovery/seen_servers.h"
 #include "scenarios/loader/load_message.h"
 #include "scenarios/loader/text_file.h"
 #include "scenarios/text/yaml.h"
@@ -83,11 +85,47 @@ std::string describe_unmatched(const discovery::Candidates& candidates) {
       fmt::join(ids, ", "));
 }
 
+// For a bundle without a scenario: all programs that listen, or that call during a short watch.
+discovery::SeenTargets watched_targets() {
+  constexpr int kSeconds = 5;
+  fmt::print("watching this host for {} s\n", kSeconds);
+  (void)std::fflush(stdout);
+  v1::AgentConfig config;
+  (void)load_message_text("agent: enrol", "the defaults", config, "");
+  HostWatch watch(config, {});
+  watch.wait(-1, kSeconds);
+  watch.end_period();
+  const v1::HostView view = watch.view();
+  for (const std::string& gap : view.gaps()) fmt::print(stderr, "warning: {}\n", escape_line(gap));
+  std::vector<discovery::SeenServer> servers;
+  for (const v1::WatchedProgram& program : view.programs()) {
+    servers.push_back({.component = program.name(),
+                       .product = program.product(),
+                       .pid = program.pid(),
+                       .container = program.container()});
+  }
+  return discovery::targets_of_seen(servers, discovery::running_here());
+}
+
+Result<discovery::SeenTargets> find_targets(const EnrolArguments& arguments,
+                                            const v1::Bundle& bundle) {
+  if (bundle.components().empty()) {
+    if (arguments.targets.empty()) return watched_targets();
+    return Error{.message = "--target needs a bundle that was written for a scenario",
+                 .hint = "leave it out, and edit the agent's configuration afterwards"};
+  }
+  const discovery::Candidates candidates = discovery::running_here();
+  auto found = discovery::choose_targets(bundle.components(), candidates, arguments.targets);
+  if (!found) return found.error();
+  if (found->empty()) fmt::print("{}", describe_unmatched(candidates));
+  return discovery::SeenTargets{.expected = bundle.components(), .found = *std::move(found)};
+}
+
 Result<std::string> config_draft(const EnrolArguments& arguments, const v1::Bundle& bundle,
-                                 const discovery::Found& found, const fs::path& path) {
+                                 const discovery::SeenTargets& seen, const fs::path& path) {
   std::string warnings;
   const auto targets =
-      discovery::draft_targets(bundle.components(), found, arguments.additions, &warnings);
+      discovery::draft_targets(seen.expected, seen.found, arguments.additions, &warnings);
   if (!targets) return targets.error();
   fmt::print("{}", warnings);
   const Result<std::string> interfaces = interface_section(arguments);
@@ -98,13 +136,15 @@ Result<std::string> config_draft(const EnrolArguments& arguments, const v1::Bund
   return fmt::format(
       "# The agent changes nothing that is not listed here. Restart it after a change.\n"
       "# `chokepoint explain agent` lists all fields.\n"
-      "agent: {}\n{}places: [{}]\ncomponents: {}\n{}{}"
+      "agent: {}\n{}places: [{}]\ncomponents: {}\n{}{}{}{}"
       "controller:\n  address: {}\n  authority: {}\n  certificate: {}\n  key: {}\n",
       yaml_scalar(bundle.bundle()),
       arguments.state.empty()
           ? ""
           : fmt::format("state: {}\n", yaml_scalar(fs::absolute(arguments.state))),
-      yaml_scalar(bundle.place()), Yaml::list(sorted_names(found)).line(), *targets, *interfaces,
+      yaml_scalar(bundle.place()), Yaml::list(sorted_names(seen.found)).line(),
+      arguments.hides_programs ? "" : "discovery: true\n",
+      bundle.components().empty() ? "outgoing_calls: true\n" : "", *targets, *interfaces,
       yaml_scalar(bundle.address()), sibling(".ca.pem"), sibling(".pem"), sibling(".key"));
 }
 
@@ -175,7 +215,7 @@ Result<v1::AgentConfig> renew(const EnrolArguments& arguments, const v1::Bundle&
   const discovery::Additions& more = arguments.additions;
   if (!arguments.targets.empty() || !more.files.empty() || !more.calls.empty() ||
       !more.http.empty() || !more.reloads.empty() || !arguments.interface.empty() ||
-      !arguments.peers.empty()) {
+      !arguments.peers.empty() || arguments.hides_programs) {
     return enrolled_already(path, ", with its own targets");
   }
   v1::AgentConfig config;
@@ -203,11 +243,9 @@ Result<v1::AgentConfig> renew(const EnrolArguments& arguments, const v1::Bundle&
 
 Result<v1::AgentConfig> enrol_anew(const EnrolArguments& arguments, const v1::Bundle& bundle,
                                    const fs::path& path) {
-  const discovery::Candidates candidates = discovery::running_here();
-  const auto found = discovery::choose_targets(bundle.components(), candidates, arguments.targets);
-  if (!found) return found.error();
-  if (found->empty()) fmt::print("{}", describe_unmatched(candidates));
-  const Result<std::string> text = config_draft(arguments, bundle, *found, path);
+  const Result<discovery::SeenTargets> seen = find_targets(arguments, bundle);
+  if (!seen) return seen.error();
+  const Result<std::string> text = config_draft(arguments, bundle, *seen, path);
   if (!text) return text.error();
   v1::AgentConfig config;
   const Errors errors = load_message_text(*text, "the drafted configuration", config, "");
@@ -226,11 +264,17 @@ Result<v1::AgentConfig> enrol_anew(const EnrolArguments& arguments, const v1::Bu
   fmt::print("This host becomes the agent {} in {}. The controller at {} may then:\n{}",
              bundle.bundle(), bundle.place(), escape_line(bundle.address()),
              targets.empty() ? "  do nothing\n" : targets);
+  if (config.discovery()) {
+    fmt::print(
+        "It may also see the programs here, their ports and the addresses that they call, but no\n"
+        "arguments, variables or payloads. --no-discovery refuses that.\n");
+  }
   const auto has_process = [](const auto& service) { return !service.second.process().empty(); };
   if (!config.interfaces().empty() || std::ranges::any_of(config.services(), has_process)) {
     fmt::print("SSH, DNS and the connection to the controller are always spared.\n");
   }
-  if (const std::string ports = discovery::describe_other_ports(*found); !ports.empty()) {
+  if (const std::string ports = discovery::describe_other_ports(seen->found);
+      !ports.empty() && !bundle.components().empty()) {
     fmt::print(
         "Delays and errors hit one port of each server. If its callers use another, name only "
         "that:\n{}",

@@ -17,6 +17,7 @@ struct EnrolArguments {
   discovery::Additions additions = {};
   std::string interface = {};           // empty: the only one; "none": allow no packet faults
   std::vector<std::string> peers = {};  // empty: all
+  bool hides_programs = false;          // no discovery
   bool is_confirmed = false;
   bool replaces = false;  // an existing configuration, which is kept as a backup
   bool only_writes = false;

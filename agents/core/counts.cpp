@@ -3,11 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ctime>
 #include <utility>
 
 #include "agents/core/outcome.h"
 #include "agents/faults/target_survey.h"
 #include "agents/faults/target_traffic.h"
+#include "agents/watch/host_watch.h"
 
 namespace chokepoint::agents {
 namespace {
@@ -18,6 +20,7 @@ constexpr std::size_t kLongestCountId = 64;
 constexpr std::size_t kLongestCountReason = 200;
 constexpr std::chrono::seconds kCountLease(60);
 constexpr char kReportTotals = 't';
+constexpr char kReportLast = 'l';
 
 v1::OrderOutcome totals_of(const std::vector<Result<TrafficCounter>>& counters) {
   v1::OrderOutcome outcome = done();
@@ -46,10 +49,29 @@ void keep_counting(const v1::AgentConfig& config, const v1::CountOrder& order,
   } while (core.receive(static_cast<double>(kCountLease.count())));
 }
 
+// The life of a worker that watches the host. `took` is the processor time of each period, by which
+// the controller paces them.
+void keep_watching(const v1::AgentConfig& config, const v1::WatchOrder& order,
+                   MessageSocket& core) {
+  HostWatch watch(config, {order.pods().begin(), order.pods().end()});
+  v1::OrderOutcome outcome = done();
+  for (std::clock_t before = 0;;) {
+    const std::clock_t used = std::clock();
+    outcome.set_took(static_cast<double>(used - std::exchange(before, used)) / CLOCKS_PER_SEC);
+    core.send(outcome);
+    watch.wait(core.number(), static_cast<double>(kCountLease.count()));
+    const std::optional<std::string> word = core.receive();
+    if (!word) return;
+    watch.end_period();
+    if (word->front() == kReportLast) *outcome.mutable_view() = watch.view();
+  }
+}
+
 }  // namespace
 
 void Counts::take(const Clients::Command& command) {
-  const bool is_new = command.order.has_survey() || !command.order.count().targets().empty();
+  const v1::CountOrder& order = command.order.count();
+  const bool is_new = command.order.has_survey() || order.has_watch() || !order.targets().empty();
   const Status taken = is_new ? start(command) : read(command);
   if (!taken) clients_.answer(command.client, command.order.order(), "", outcome_of(taken.error()));
 }
@@ -61,10 +83,16 @@ Status Counts::start(const Clients::Command& command) {
     return Error{.message = fmt::format("a count can have {} targets, and an ID of {} bytes",
                                         kMostCountedTargets, kLongestCountId)};
   }
+  if (order.has_watch() && !config_.discovery()) {
+    return Error{.code = Code::denied,
+                 .message = "this host does not allow discovery",
+                 .hint = "its owner can write 'discovery: true' in the agent's configuration"};
+  }
   if (counts_.size() >= kMostCounts) {
     return Error{.code = Code::unavailable, .message = "the agent has too many counts"};
   }
   const auto work = [&](MessageSocket& core) {
+    if (order.has_watch()) return keep_watching(config_, order.watch(), core);
     if (!command.order.has_survey()) return keep_counting(config_, order, core);
     v1::OrderOutcome outcome = done();
     survey_targets(config_, command.order.survey(), outcome);
@@ -91,7 +119,7 @@ Status Counts::read(const Clients::Command& command) {
   count->order = command.order.order();
   count->is_last = command.order.count().is_last();
   count->asked = std::chrono::steady_clock::now();
-  count->worker.tell(kReportTotals);
+  count->worker.tell(count->is_last ? kReportLast : kReportTotals);
   return Ok{};
 }
 

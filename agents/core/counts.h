@@ -1,6 +1,6 @@
 #pragma once
-// The traffic counts and surveys that clients have started. Each has a worker, and ends with it.
-// Never waits. Thread rule: one thread.
+// The traffic counts, watches and surveys that clients have started. Each has a worker, and ends
+// with it. Never waits. Thread rule: one thread.
 
 #include <chrono>
 #include <list>

@@ -141,7 +141,7 @@ void Faults::plan(int client, const std::string& order, const v1::PlanOrder& pla
     return clients_.answer(client, order, "", outcome_of(valid.error()));
   }
   ask(client, order, [&](MessageSocket& core) {
-    const v1::AgentConfig config = with_pod_target(setup_.config, target_name(fault));
+    const v1::AgentConfig config = with_named_target(setup_.config, target_name(fault));
     const std::unique_ptr<Driver> driver = make_driver(config, fault);
     const Result<Draft> drafted = draft(config, fault, *driver, "planned");
     core.send(drafted ? planned(drafted->entry.object(), drafted->plan, drafted->bytes)

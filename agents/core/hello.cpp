@@ -46,6 +46,8 @@ v1::Hello hello_of(const v1::AgentConfig& config, const std::string& version) {
   add_targets(hello, "command", config.commands());
   add_offers(hello, config);
   hello.set_lease(config.lease());
+  hello.set_discovery(config.discovery());
+  hello.set_outgoing_calls(config.outgoing_calls());
   if (config.has_pods()) *hello.mutable_pods() = config.pods();
   return hello;
 }

@@ -188,7 +188,7 @@ void hold(const Setup& setup, const v1::PrimitiveFault& requested, const std::st
           MessageSocket& core) {
   const v1::PrimitiveFault fault = adapt_to_host(setup.config, requested);
   const double lease = setup.config.lease();
-  const v1::AgentConfig config = with_pod_target(setup.config, target_name(fault));
+  const v1::AgentConfig config = with_named_target(setup.config, target_name(fault));
   const std::unique_ptr<Driver> driver = make_driver(config, fault);
   const Result<Draft> drafted = draft(config, fault, *driver, id);
   core.send(drafted ? planned(drafted->entry.object(), drafted->plan, drafted->bytes)

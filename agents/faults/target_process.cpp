@@ -5,14 +5,39 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
+#include <vector>
 
 #include "agents/faults/driver.h"
 #include "agents/system/output.h"
 #include "agents/system/port_owner.h"
 #include "agents/system/process.h"
 #include "agents/targets/containers.h"
+#include "infra/discovery/process.h"
 
 namespace chokepoint::agents {
+namespace {
+
+Result<v1::ProcessIdentity> find_program(const v1::ProcessTarget& target) {
+  std::vector<discovery::Process> all = discovery::processes_of_program(target.program());
+  std::error_code error;
+  const std::string executable = std::filesystem::weakly_canonical(target.executable(), error);
+  std::erase_if(all, [&](const discovery::Process& one) { return one.executable != executable; });
+  if (all.size() > 1 && target.number() == 0) {
+    return Error{.code = Code::conflict,
+                 .message = fmt::format("{} processes run {}", all.size(), target.program()),
+                 .hint = "give each its own entry in 'processes', with a 'number'"};
+  }
+  const std::size_t index = std::max(target.number(), 1U) - 1;
+  if (const auto found = index < all.size() ? identify_process(all[index].pid) : std::nullopt)
+    return *found;
+  return Error{.code = Code::not_found,
+               .message = fmt::format("{} does not run the program {}", target.executable(),
+                                      target.program()),
+               .hint = "start it first; only root sees the processes of other users"};
+}
+
+}  // namespace
 
 Result<v1::ProcessIdentity> target_process(const v1::AgentConfig& config, const std::string& name) {
   const auto unit = config.units().find(name);
@@ -27,6 +52,7 @@ Result<v1::ProcessIdentity> target_process(const v1::AgentConfig& config, const 
   }
   const auto target = allowed(config.processes(), name, "process");
   if (!target) return target.error();
+  if (!target->program().empty()) return find_program(*target);
   if (target->port() != 0) return find_port_owner(target->port(), target->executable());
   return find_process(target->pid_file(), target->executable());
 }

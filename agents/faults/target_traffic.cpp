@@ -63,7 +63,7 @@ Result<TrafficCounter> count_traffic(const v1::AgentConfig& config,
                                      const v1::CountedTarget& target) {
   if (Status may = may_filter_packets(); !may) return may.error();
   const std::string& name = target.has_service() ? target.service() : target.process();
-  return (target.has_service() ? count_service : count_process)(with_pod_target(config, name),
+  return (target.has_service() ? count_service : count_process)(with_named_target(config, name),
                                                                 name);
 }
 

@@ -42,7 +42,7 @@ std::string batch_message(int type) {
   return netfilter_message(type, 0, subject, "");
 }
 
-void add_datagram(std::string_view datagram, NetlinkAnswer& answer) {
+void add_datagram(std::string_view datagram, const TakeMessage& take, NetlinkAnswer& answer) {
   while (true) {
     const auto header = from_raw_bytes<nlmsghdr>(datagram);
     if (header.nlmsg_len < sizeof header || header.nlmsg_len > datagram.size()) return;
@@ -50,6 +50,8 @@ void add_datagram(std::string_view datagram, NetlinkAnswer& answer) {
     if ((header.nlmsg_flags & NLM_F_DUMP_INTR) != 0) answer.is_interrupted = true;
     if (header.nlmsg_type == NLMSG_ERROR || header.nlmsg_type == NLMSG_DONE) {
       if (answer.error == 0) answer.error = -from_raw_bytes<int>(body);
+    } else if (take) {
+      take(body);
     } else {
       answer.messages.emplace_back(body);
     }
@@ -61,7 +63,8 @@ void add_datagram(std::string_view datagram, NetlinkAnswer& answer) {
 
 // The kernel answers during send(), and continues a dump during recv(). So nothing has to wait,
 // and a transaction without an answer has succeeded.
-NetlinkAnswer exchange_with_kernel(int socket, const std::string& messages) {
+NetlinkAnswer exchange_with_kernel(int socket, const std::string& messages,
+                                   const TakeMessage& take) {
   constexpr std::size_t kLargestDatagram = 65'536;
   NetlinkAnswer answer;
   if (messages.size() > kLargestDatagram) {
@@ -77,7 +80,7 @@ NetlinkAnswer exchange_with_kernel(int socket, const std::string& messages) {
   std::string buffer(kLargestDatagram, '\0');
   ssize_t got = 0;
   while ((got = ::recv(socket, buffer.data(), buffer.size(), MSG_DONTWAIT)) > 0) {
-    add_datagram({buffer.data(), static_cast<std::size_t>(got)}, answer);
+    add_datagram({buffer.data(), static_cast<std::size_t>(got)}, take, answer);
   }
   if (got < 0 && errno != EAGAIN && answer.error == 0) answer.error = errno;
   return answer;

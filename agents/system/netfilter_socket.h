@@ -2,6 +2,7 @@
 // Requests to the kernel's packet filter, in the netlink messages of linux/netfilter/nf_tables.h.
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -35,8 +36,11 @@ struct NetlinkAnswer {
   bool is_interrupted = false;        // a dump, by a change
 };
 
-// Sends the messages on a netlink socket, and reads the whole answer.
-NetlinkAnswer exchange_with_kernel(int socket, const std::string& messages);
+// Sends the messages on a netlink socket, and reads the whole answer. With `take`, that gets each
+// message of the answer, and none is kept.
+using TakeMessage = std::function<void(std::string_view)>;
+NetlinkAnswer exchange_with_kernel(int socket, const std::string& messages,
+                                   const TakeMessage& take = {});
 
 // Writes a list of netlink attributes. Numbers get network byte order.
 class NetlinkAttributes {

@@ -6,6 +6,7 @@
 #include <linux/inet_diag.h>
 #include <linux/netlink.h>
 #include <linux/sock_diag.h>
+#include <linux/unix_diag.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -28,14 +29,15 @@ constexpr std::size_t kLastDataReceived = 52;
 constexpr std::size_t kDataSegmentsIn = 152;
 constexpr std::size_t kDataSegmentsOut = 156;
 
-NetlinkAnswer ask_sock_diag(int type, int flags, const std::string& request) {
+NetlinkAnswer ask_sock_diag(int type, int flags, const std::string& request,
+                            const TakeMessage& take = {}) {
   const Descriptor socket(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_SOCK_DIAG));
   if (!socket.is_open()) return {.messages = {}, .error = errno};
   nlmsghdr header{};
   header.nlmsg_len = static_cast<std::uint32_t>(sizeof header + request.size());
   header.nlmsg_type = static_cast<std::uint16_t>(type);
   header.nlmsg_flags = static_cast<std::uint16_t>(NLM_F_REQUEST | flags);
-  return exchange_with_kernel(socket.number(), raw_bytes(header) + request);
+  return exchange_with_kernel(socket.number(), raw_bytes(header) + request, take);
 }
 
 Endpoint endpoint_in(int family, const void* address, std::uint16_t port) {
@@ -66,22 +68,52 @@ TcpConnection connection_in(std::string_view message, inet_diag_req_v2 request) 
           .handle = raw_bytes(request)};
 }
 
-}  // namespace
-
-Result<std::vector<TcpConnection>> tcp_connections() {
-  std::vector<TcpConnection> connections;
+Status each_socket(std::uint32_t states, const VisitConnection& visit) {
   for (const int family : {AF_INET, AF_INET6}) {
     inet_diag_req_v2 request{};
     request.sdiag_family = static_cast<std::uint8_t>(family);
     request.sdiag_protocol = IPPROTO_TCP;
     request.idiag_ext = 1U << (INET_DIAG_INFO - 1);
-    request.idiag_states = kOpenStates;
-    const NetlinkAnswer answer = ask_sock_diag(SOCK_DIAG_BY_FAMILY, NLM_F_DUMP, raw_bytes(request));
+    request.idiag_states = states;
+    const NetlinkAnswer answer =
+        ask_sock_diag(SOCK_DIAG_BY_FAMILY, NLM_F_DUMP, raw_bytes(request),
+                      [&](std::string_view row) { visit(connection_in(row, request)); });
     if (answer.error != 0) return system_error("cannot list the connections", answer.error);
-    for (const std::string& row : answer.messages)
-      connections.push_back(connection_in(row, request));
   }
+  return Ok{};
+}
+
+}  // namespace
+
+Status each_tcp_connection(const VisitConnection& visit) { return each_socket(kOpenStates, visit); }
+
+Status each_tcp_listener(const VisitConnection& visit) {
+  return each_socket(1U << InetSocket::listening, visit);
+}
+
+Result<std::vector<TcpConnection>> tcp_connections() {
+  std::vector<TcpConnection> connections;
+  const Status listed =
+      each_tcp_connection([&](const TcpConnection& one) { connections.push_back(one); });
+  if (!listed) return listed.error();
   return connections;
+}
+
+std::vector<UnixServerSocket> unix_server_sockets() {
+  unix_diag_req request{};
+  request.sdiag_family = AF_UNIX;
+  request.udiag_states = 1U << InetSocket::established | 1U << InetSocket::listening;
+  request.udiag_show = UDIAG_SHOW_NAME | UDIAG_SHOW_PEER;
+  std::vector<UnixServerSocket> sockets;
+  ask_sock_diag(SOCK_DIAG_BY_FAMILY, NLM_F_DUMP, raw_bytes(request), [&](std::string_view message) {
+    const auto row = from_raw_bytes<unix_diag_msg>(message);
+    message.remove_prefix(std::min(sizeof row, message.size()));
+    if (row.udiag_type != SOCK_STREAM || find_attribute(message, UNIX_DIAG_NAME).empty()) return;
+    sockets.push_back(
+        {.inode = row.udiag_ino,
+         .client = from_raw_bytes<std::uint32_t>(find_attribute(message, UNIX_DIAG_PEER))});
+  });
+  return sockets;
 }
 
 bool reset_connection(const TcpConnection& connection) {

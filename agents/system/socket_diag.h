@@ -1,7 +1,8 @@
 #pragma once
-// Open TCP connections, as the kernel's sock_diag shows them in this thread's network namespace.
+// Open connections, as the kernel's sock_diag shows them in this thread's network namespace.
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,18 @@ struct TcpConnection {
 // Also those that are being opened, or are closed at one end. Errors: unavailable without the
 // kernel's module tcp_diag.
 Result<std::vector<TcpConnection>> tcp_connections();
+
+// The same one at a time, in little memory.
+using VisitConnection = std::function<void(const TcpConnection&)>;
+Status each_tcp_connection(const VisitConnection& visit);
+Status each_tcp_listener(const VisitConnection& visit);
+
+// A listening Unix socket, or one that it has accepted.
+struct UnixServerSocket {
+  std::uint64_t inode = 0;
+  std::uint64_t client = 0;  // the inode of the other end; 0 for a listener
+};
+std::vector<UnixServerSocket> unix_server_sockets();
 
 // The peer gets a reset, and the owner ECONNABORTED. False if it has ended, without CAP_NET_ADMIN,
 // and in a kernel without CONFIG_INET_DIAG_DESTROY.

@@ -1,11 +1,14 @@
 #include "agents/system/sockets.h"
 
+#include <dirent.h>
 #include <fmt/format.h>
+#include <unistd.h>
 
+#include <array>
 #include <cstdlib>
 #include <cstring>
-#include <filesystem>
 #include <fstream>
+#include <memory>
 #include <sstream>
 #include <string_view>
 
@@ -66,16 +69,18 @@ std::vector<InetSocket> udp_sockets(const std::string& process) {
   return read_sockets(process, "udp");
 }
 
+// A busy host has tens of thousands, so this builds no path for each.
 Inodes sockets_of(const std::vector<std::int32_t>& processes) {
   constexpr std::string_view kSocket = "socket:[";
   Inodes inodes;
   for (const std::int32_t pid : processes) {
-    std::error_code error;
-    for (std::filesystem::directory_iterator file(fmt::format("/proc/{}/fd", pid), error), end;
-         file != end; file.increment(error)) {
-      std::error_code closed;
-      const std::string target = std::filesystem::read_symlink(file->path(), closed);
-      if (target.starts_with(kSocket)) inodes.insert(std::stoull(target.substr(kSocket.size())));
+    const std::unique_ptr<DIR, int (*)(DIR*)> folder(
+        ::opendir(fmt::format("/proc/{}/fd", pid).c_str()), ::closedir);
+    while (const dirent* file = folder ? ::readdir(folder.get()) : nullptr) {
+      std::array<char, 32> target{};
+      if (::readlinkat(::dirfd(folder.get()), file->d_name, target.data(), target.size() - 1) > 0 &&
+          std::strncmp(target.data(), kSocket.data(), kSocket.size()) == 0)
+        inodes.insert(std::strtoull(target.data() + kSocket.size(), nullptr, 10));
     }
   }
   return inodes;

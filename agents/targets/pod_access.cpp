@@ -18,8 +18,16 @@ constexpr std::array kRuntimeSockets = {"k3s/containerd/containerd.sock", "k0s/c
 
 }  // namespace
 
-v1::AgentConfig with_pod_target(const v1::AgentConfig& config, const std::string& name) {
+v1::AgentConfig with_named_target(const v1::AgentConfig& config, const std::string& name) {
   v1::AgentConfig extended = config;
+  if (const std::optional<CallAddress> call = CallAddress::parse(name);
+      call && config.outgoing_calls()) {
+    v1::ServiceTarget& service = (*extended.mutable_services())[name];
+    service.set_address(call->server.host);
+    service.set_port(call->server.port);
+    service.set_speaks("tcp");
+    service.set_container(call->container);
+  }
   const std::optional<PodAddress> address = PodAddress::parse(name);
   if (!address || !std::ranges::contains(config.pods().namespaces(), address->space))
     return extended;

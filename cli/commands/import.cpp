@@ -148,7 +148,7 @@ Exit import_system(const ImportArguments& arguments, const Io& io) {
   const std::string questions = ask(source, import::questions_of(facts, answers),
                                     Progress(io.err, "ranking questions").callback());
   if (!questions.empty()) text += questions + where_answers_go(is_printed ? "" : arguments.out);
-  if (!is_printed) {
+  if (!is_printed && arguments.names_next_step) {
     const std::string file = shell_quoted(arguments.out);
     text += fmt::format("next: chokepoint search {}{}\n", file,
                         facts.components.empty() ? "" : ", chokepoint run " + file);

@@ -13,6 +13,7 @@ struct ImportArguments {
   std::vector<std::string> files = {};  // "-" is standard input
   std::string out = {};                 // empty or "-": print the scenario
   std::string name = {};                // empty: the name of `out`
+  bool names_next_step = true;
 };
 
 // An earlier draft in `out` is updated: what a person changed in it stays. Any other file is never

@@ -140,6 +140,14 @@ grpc::Status GameDaysService::MeasureBaseline(grpc::ServerContext* context,
                });
 }
 
+grpc::Status GameDaysService::Discover(grpc::ServerContext* context,
+                                       const v1::DiscoverRequest* request, v1::Topology* reply) {
+  const IsCancelled is_cancelled = [&] { return is_ending_ || context->IsCancelled(); };
+  return serve(
+      *context, *request, "Discover", kOperators, "", false, reply,
+      [&](const std::string& /*who*/) { return game_days_.discover(*request, is_cancelled); });
+}
+
 grpc::Status GameDaysService::Start(grpc::ServerContext* context, const v1::StartRequest* request,
                                     v1::GameDayStatus* reply) {
   return serve(*context, *request, "Start", kOperators, request->id(), false, reply,

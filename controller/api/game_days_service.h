@@ -35,6 +35,8 @@ class GameDaysService final : public v1::GameDays::Service {
                      v1::CheckReply* reply) override;
   grpc::Status LocatePrimary(grpc::ServerContext* context, const v1::LocatePrimaryRequest* request,
                              v1::LocatePrimaryReply* reply) override;
+  grpc::Status Discover(grpc::ServerContext* context, const v1::DiscoverRequest* request,
+                        v1::Topology* reply) override;
   grpc::Status MeasureBaseline(grpc::ServerContext* context, const v1::BaselineRequest* request,
                                v1::BaselineReply* reply) override;
   grpc::Status Start(grpc::ServerContext* context, const v1::StartRequest* request,

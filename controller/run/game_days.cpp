@@ -232,18 +232,19 @@ Result<v1::BaselineReply> GameDays::baseline(const v1::Deployment& deployment,
                  [&] { return is_cancelled() || stops_.last_stop_at() != last_stop_at; });
 }
 
+std::unique_lock<std::timed_mutex> GameDays::turn_to_measure(const IsCancelled& is_cancelled) {
+  std::unique_lock measuring(measuring_, std::defer_lock);
+  while (!measuring.try_lock_for(std::chrono::milliseconds(100)) && !is_cancelled()) {
+  }
+  return measuring;
+}
+
 v1::BaselineReply GameDays::measure(const v1::Deployment& deployment,
                                     const IsCancelled& is_cancelled) {
-  std::unique_lock measuring(measuring_, std::defer_lock);
-  const auto wait_for_turn = [&] {
-    while (!measuring.try_lock_for(std::chrono::milliseconds(100))) {
-      if (is_cancelled()) return false;
-    }
-    return true;
-  };
+  const std::unique_lock measuring = turn_to_measure(is_cancelled);
   const Result<v1::ControllerConfig> config =
-      wait_for_turn() ? with_service_probes(config_, deployment, cluster_.get())
-                      : Error{.message = "the measurement was cancelled"};
+      measuring ? with_service_probes(config_, deployment, cluster_.get())
+                : Error{.message = "the measurement was cancelled"};
   const Result<Askers> askers = config ? baseline_askers(deployment, *config) : config.error();
   const bool has_standby_pods =
       cluster_ != nullptr && std::ranges::any_of(deployment.components(), [](const auto& entry) {

@@ -42,6 +42,8 @@ class GameDays {
   Result<v1::LocatePrimaryReply> locate(const std::string& command);
   Result<v1::BaselineReply> baseline(const v1::Deployment& deployment,
                                      const IsCancelled& is_cancelled);
+  Result<v1::Topology> discover(const v1::DiscoverRequest& request,
+                                const IsCancelled& is_cancelled);
   v1::AgentsReply agents() const;
   Result<v1::AgentsReply> agents_with_cluster();
   Result<v1::GameDayStatus> start(const v1::StartRequest& request);
@@ -76,6 +78,8 @@ class GameDays {
   PlanRequests requests_of(const v1::Deployment& deployment);
   void announce(const v1::GameDayNote& note);
   StateListener state_listener(const v1::GameDayPlan& plan, bool is_in_series = false);
+  // The lock is not held if the wait was cancelled.
+  std::unique_lock<std::timed_mutex> turn_to_measure(const IsCancelled& is_cancelled);
   v1::BaselineReply measure(const v1::Deployment& deployment, const IsCancelled& is_cancelled);
   void forget_done();
   Result<StoredGameDay> find(const std::string& id);

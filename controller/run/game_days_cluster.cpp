@@ -1,9 +1,13 @@
 // What the game days of a controller need from its Kubernetes cluster.
 #include <cstdlib>
+#include <mutex>
 #include <utility>
 
 #include "controller/cluster/service_probe.h"
+#include "controller/run/discovery.h"
 #include "controller/run/game_days.h"
+#include "controller/run/handed_in.h"
+#include "scenarios/loader/within_rules.h"
 
 namespace chokepoint::controller {
 
@@ -36,6 +40,34 @@ Result<v1::AgentsReply> GameDays::agents_with_cluster() {
   v1::AgentsReply reply = agents();
   *reply.mutable_cluster() = *std::move(state);
   return reply;
+}
+
+Result<v1::Topology> GameDays::discover(const v1::DiscoverRequest& request,
+                                        const IsCancelled& is_cancelled) {
+  v1::Deployment deployment;
+  deployment.set_deployment("discovery");
+  for (const auto& [journey, asked] : request.probes()) {
+    v1::Probe& probe = (*deployment.mutable_probes())[journey];
+    probe.set_every(1);
+    probe.set_timeout(1);
+    probe.set_failures(1);
+    probe.MergeFrom(asked);
+  }
+  v1::DiscoverRequest whole = request;
+  *whole.mutable_probes() = deployment.probes();
+  if (Status within = within_rules(whole); !within) return within.error();
+  if (Status fit = check_handed_in(deployment); !fit) return fit.error();
+  const double last_stop_at = stops_.last_stop_at();
+  const IsCancelled is_over = [&] {
+    return is_cancelled() || stops_.last_stop_at() != last_stop_at;
+  };
+  const std::unique_lock measuring = turn_to_measure(is_over);
+  if (!measuring) return Error{.code = Code::unavailable, .message = "the watch was cancelled"};
+  const auto config = with_service_probes(config_, deployment, cluster_.get());
+  const Result<v1::AgentsReply> offered = config ? agents_with_cluster() : config.error();
+  if (!offered) return offered.error();
+  return discover_topology(deployment, request.watch(), *config, offered->cluster(), registry_,
+                           is_over);
 }
 
 PlanRequests GameDays::requests_of(const v1::Deployment& deployment) {

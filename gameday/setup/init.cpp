@@ -181,20 +181,9 @@ Result<Drafts> init_this_host(const InitInput& input, const discovery::Candidate
   const Result<std::string> targets =
       discovery::draft_targets(expected, drafted, arguments.additions, &warnings);
   if (!targets) return targets.error();
-  const std::string agent = fmt::format(
-      "# For the agent on a staging host that runs {}. It changes nothing that is not listed "
-      "here.\n"
-      "agent: first-host\n"
-      "{}"
-      "controller: {{address: \"127.0.0.1:7443\"}} # on the same host\n",
-      component, *targets);
-  const std::string config = fmt::format(
-      "# For the controller, on the same host. For several hosts: chokepoint init --host\n"
-      "controller: staging\n"
-      "listen: \"127.0.0.1:7443\"\n"
-      "{}{}",
-      arguments.blast_radius == 0 ? "" : fmt::format("blast_radius: {}\n", arguments.blast_radius),
-      controller_draft_end(probe_lines(input, drafted)));
+  const std::string agent = local_agent_draft(*targets);
+  const std::string config =
+      local_controller_draft(arguments.blast_radius, probe_lines(input, drafted));
   Drafts made;
   made.files = {
       {"first.yaml", first_scenario_draft(arguments.file, input.text, component)},

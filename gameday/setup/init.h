@@ -15,7 +15,7 @@
 namespace chokepoint::controller {
 
 struct InitArguments {
-  std::string file = {};           // of the scenario
+  std::string file = {};           // of the scenario; empty: agents describe the system
   std::string folder = "gameday";  // of the drafts
   std::string cluster = {};        // output of `kubectl get ... -o json`; empty: look at this host
   std::string in_namespace = {};   // empty: all namespaces
@@ -27,6 +27,11 @@ struct InitArguments {
   std::vector<std::string> probes = {};   // CAPABILITY=URL
   std::uint32_t blast_radius = 0;         // 0: enough for the first game day and for one place
   bool is_renewal = false;  // only new certificates and bundles, in an existing folder
+  // Without a scenario:
+  bool is_local = false;       // start an agent on this host
+  bool is_in_cluster = false;  // ask the controller of the Helm chart
+  std::string chart_namespace = {};
+  double watch_s = 10;
 };
 
 struct InitInput {

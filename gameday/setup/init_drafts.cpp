@@ -38,6 +38,26 @@ std::string first_scenario_draft(const std::string& file, const std::string& tex
       yaml_scalar(target));
 }
 
+std::string local_agent_draft(const std::string& targets) {
+  return fmt::format(
+      "# For the agent on the staging host. It changes nothing that is not listed here.\n"
+      "agent: first-host\n"
+      "discovery: true # lets a series compare the scenario with what runs\n"
+      "{}"
+      "controller: {{address: \"127.0.0.1:7443\"}} # on the same host\n",
+      targets);
+}
+
+std::string local_controller_draft(std::uint32_t blast_radius, const std::string& probes) {
+  return fmt::format(
+      "# For the controller, on the same host. For several hosts: chokepoint init --host\n"
+      "controller: staging\n"
+      "listen: \"127.0.0.1:7443\"\n"
+      "{}{}",
+      blast_radius == 0 ? "" : fmt::format("blast_radius: {}\n", blast_radius),
+      controller_draft_end(probes));
+}
+
 std::string tls_controller_draft(const ControllerLocation& location) {
   return fmt::format(
       "# For the controller, on a machine that all agents reach, and that reaches the URLs below.\n"

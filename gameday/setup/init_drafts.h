@@ -1,6 +1,7 @@
 #pragma once
 // The parts that all forms of `chokepoint init` write.
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -34,6 +35,11 @@ struct Drafts {
 // first.yaml: the scenario with one harmless fault in `target`. `text` is a valid scenario.
 std::string first_scenario_draft(const std::string& file, const std::string& text,
                                  const std::string& target);
+
+// agent.yaml and controller.yaml for one host. `probes` are indented lines, and a `blast_radius` of
+// 0 is the default.
+std::string local_agent_draft(const std::string& targets);
+std::string local_controller_draft(std::uint32_t blast_radius, const std::string& probes);
 
 // The start of controller.yaml for a folder with certificates.
 std::string tls_controller_draft(const ControllerLocation& location);

@@ -45,6 +45,12 @@ std::string notes_on_places(const HostPlaces& hosts, const v1::Scenario& scenari
 // The fault that takes down a place with a host, or else the drafted one.
 std::string run_step(const InitArguments& arguments, const v1::Scenario& scenario,
                      const HostPlaces& hosts) {
+  if (arguments.file.empty()) {
+    return fmt::format("Then let the agents describe the system:\n  chokepoint init{}\n",
+                       arguments.folder == InitArguments().folder
+                           ? ""
+                           : " --out " + shell_quoted(arguments.folder));
+  }
   std::string what = shell_quoted((fs::path(arguments.folder) / "first.yaml").string());
   for (const std::string& name : sorted_names(scenario.faults())) {
     const v1::Fault& fault = scenario.faults().at(name);
@@ -128,15 +134,18 @@ Drafts init_hosts(const InitInput& input, const HostPlaces& hosts,
   std::vector<std::string> bundles;
   for (const auto& [name, place] : hosts) bundles.push_back(bundle_name(name));
   Drafts made;
-  made.files = {
-      {"first.yaml", first_scenario_draft(arguments.file, input.text, hosts.begin()->second)},
-      {kControllerFile, config}};
+  if (!arguments.file.empty()) {
+    made.files.push_back(
+        {"first.yaml", first_scenario_draft(arguments.file, input.text, hosts.begin()->second)});
+  }
+  made.files.push_back({kControllerFile, config});
   made.agents = sorted_names(hosts);
   made.summary = fmt::format(
-      "wrote first.yaml, {}, certificates and {} to {}\n"
+      "wrote {}{}, certificates and {} to {}\n"
       "the hosts must reach this machine at {}\n{}{}\n{}{}",
-      kControllerFile, fmt::join(bundles, ", "), arguments.folder, location.address,
-      listen_note(location), notes, enrol_step(hosts), run_step(arguments, scenario, hosts));
+      arguments.file.empty() ? "" : "first.yaml, ", kControllerFile, fmt::join(bundles, ", "),
+      arguments.folder, location.address, listen_note(location), notes, enrol_step(hosts),
+      run_step(arguments, scenario, hosts));
   return made;
 }
 

@@ -399,6 +399,9 @@ std::string origin_of(const Fact& fact) {
     case Witness::configured:
       text = fact.is_from_table ? "default" : "configured";
       break;
+    case Witness::seen:
+      text = "seen";
+      break;
     case Witness::measured:
       text = "metrics";
       break;

@@ -38,8 +38,8 @@ bool has_outdated_origin(const YamlEditor::Field& field, const Entry& entry) {
   if (is(of_table) || (entry.origin == of_table && is(origin_of({"", Witness::configured}))))
     return true;
   if (field.value == entry.value) return false;
-  const auto witnesses = {Witness::ordered, Witness::hinted, Witness::configured, Witness::measured,
-                          Witness::traced};
+  const auto witnesses = {Witness::ordered, Witness::hinted,   Witness::configured,
+                          Witness::seen,    Witness::measured, Witness::traced};
   return std::ranges::any_of(witnesses, [&](Witness witness) {
     return is(origin_of({"", witness, 0})) || is(origin_of({"", witness, 1}));
   });
@@ -64,7 +64,8 @@ bool is_outdated(const Path& path, const YamlEditor::Field& field, const std::se
   if (is_field && path[0] == "components") {
     return current.contains({"origins", path[1]}) &&
            (field.comment == "# configured" || field.comment == "# assumed" ||
-            field.comment == "# at least" || field.comment == "# default");
+            field.comment == "# at least" || field.comment == "# seen" ||
+            field.comment == "# default");
   }
   if (path.size() != 2 || path[0] != "assumptions" || !field.comment.empty()) return false;
   const chokepoint::Entry* about = field.node->find("about");

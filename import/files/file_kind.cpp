@@ -196,7 +196,7 @@ bool has_importable_keys(std::string_view head) {
           has("image:|build:|extends:|depends_on:|\"image\"|\"build\"")) ||
          (has("^include:|\ninclude:") && has("compose")) || (has("Resources") && has("AWS::")) ||
          (has("\"parent\"") && has("\"child\"")) || control::has_control_keys(head) ||
-         has(R"("terraform_version"|"root_module"|"resourceSpans"|"resource_spans"|"traceId"|"traceID"|"resultType")");
+         has(R"("terraform_version"|"root_module"|"resourceSpans"|"resource_spans"|"traceId"|"traceID"|"resultType"|"watched_s")");
 }
 
 bool has_scenario_keys(std::string_view head) {

@@ -30,6 +30,19 @@ NameList places_of(const Component& component) {
   return places == nullptr ? NameList() : *places;
 }
 
+NameList written_places(const std::vector<std::string>& places) {
+  std::map<std::string, int> counts;
+  for (const std::string& place : places) ++counts[place];
+  const bool is_even = std::ranges::all_of(
+      counts, [&](const auto& one) { return one.second == counts.begin()->second; });
+  NameList list;
+  for (const auto& [place, count] : counts) {
+    list.names.push_back(place);
+    if (!is_even) list.weights.push_back(std::to_string(std::min(count, kMaxCounted)));
+  }
+  return list;
+}
+
 const Product& running_product(const Facts& facts, const std::string& name) {
   const Runtime& runtime = facts.components.at(name).runtime;
   return runtime.is_known || !runtime.product.empty() ? product_named(runtime.product)

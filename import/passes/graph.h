@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "import/facts.h"
 
@@ -22,6 +23,11 @@ int most_replicas(const Component& component);
 
 // Its field `in`; empty without one.
 NameList places_of(const Component& component);
+
+inline constexpr int kMaxCounted = 1000;  // replicas of one place in `in`
+
+// The field `in` for the place of each replica: "a", "[a, b]" or "{a: 2, b: 1}".
+NameList written_places(const std::vector<std::string>& places);
 
 // Whether `lost` of its `all` pods are several, and so many that their loss stops it.
 bool is_fatal_share(const Component& component, int lost, int all);

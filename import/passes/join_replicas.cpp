@@ -14,6 +14,7 @@
 #include "import/passes/graph.h"
 #include "import/passes/passes.h"
 #include "import/passes/resolver.h"
+#include "scenarios/model/origins.h"
 
 namespace chokepoint::import::passes {
 namespace {
@@ -86,7 +87,7 @@ bool is_only_drawn(const Component& component) { return component.origin.type ==
 
 // Without an image to compare, service-a and api-v2 may well be programs of their own.
 bool may_be_replica(const std::string& name, const Component& component) {
-  if (words::has_word(name, {"shard"})) return false;
+  if (words::has_word(name, {"shard"}) || component.origin.type == kSeenProgramOrigin) return false;
   if (!is_only_drawn(component)) {
     return component.runtime.is_known || component.runtime.is_placeholder;
   }

@@ -16,7 +16,6 @@ using PlaceList = std::vector<std::string>;  // a place for each replica
 
 constexpr const char* kFirstZone = "zone-1";  // the draft writes it when no file names a zone
 constexpr int kMaxInventedZones = 6;
-constexpr int kMaxCounted = 1000;  // replicas of one place in `in`
 
 struct Location {
   PlaceList places = {};
@@ -32,20 +31,6 @@ bool has_usual_zone_name(const std::string& path) {
   static const RE2 usual(
       R"(([a-z]+-[a-z]+-?\d+/)?(zone-\w+|[a-z]+-[a-z]*(east|west|north|south|central)-?\d+-?[a-f]))");
   return RE2::FullMatch(path, usual);
-}
-
-// "a", "[a, b]" or "{a: 2, b: 1}".
-NameList written_places(const PlaceList& places) {
-  std::map<std::string, int> counts;
-  for (const std::string& place : places) ++counts[place];
-  const bool is_even = std::ranges::all_of(
-      counts, [&](const auto& one) { return one.second == counts.begin()->second; });
-  NameList list;
-  for (const auto& [place, count] : counts) {
-    list.names.push_back(place);
-    if (!is_even) list.weights.push_back(std::to_string(std::min(count, kMaxCounted)));
-  }
-  return list;
 }
 
 bool has_standby_replicas(const Component& component) {

@@ -15,6 +15,7 @@
 #include "scenarios/model/fault_methods.h"
 #include "scenarios/model/http_errors.h"
 #include "scenarios/model/names.h"
+#include "scenarios/model/topology.h"
 #include "scenarios/text/yaml.h"
 
 namespace chokepoint::discovery {
@@ -39,7 +40,7 @@ class TargetDraft {
       : expected_(expected), found_(found), additions_(additions) {}
 
   Result<std::string> text() {
-    for (const auto& [component, running] : found_) add_running(component, running);
+    for (const auto& [name, running] : found_) add_running(name, running);
     for (const std::string& file : additions_.files) {
       if (Status added = add_file(file); !added) return added.error();
     }
@@ -97,17 +98,27 @@ class TargetDraft {
     return name;
   }
 
-  void add_running(const std::string& component, const Running& running) {
+  void add_portless(const std::string& component, const Running& running) {
+    for (int number = 1; number <= running.copies && !running.section.empty(); ++number) {
+      Yaml fields = running.target;
+      if (running.copies > 1) fields.add("number", number);
+      add(running.section, component, component, fields, "found: " + running.what);
+    }
+  }
+
+  void add_running(const std::string& key, const Running& running) {
+    const std::string& component = running.component.empty() ? key : running.component;
+    if (running.copies > 0) return add_portless(component, running);
     const std::string comment = running.what.empty()
                                     ? "FILL IN: the port of " + component + " on this host"
                                     : "found: " + running.what;
     if (running.containers.empty()) {
       Yaml fields = Yaml::map({{"port", running.port}});
       if (!running.section.empty()) {
-        const std::string process = add(running.section, component, component, running.target);
+        const std::string process = add(running.section, key, component, running.target);
         if (running.is_whole) fields.add("process", process);
       }
-      add("services", component, component, fields, comment);
+      add("services", key, component, fields, comment);
       return;
     }
     std::size_t index = 0;
@@ -320,6 +331,8 @@ std::string describe_targets(const v1::AgentConfig& config) {
   };
   add(config.units(), [](const auto& unit) { return "stop or pause " + unit.unit(); });
   add(config.processes(), [](const auto& process) {
+    if (!process.program().empty())
+      return fmt::format("pause the program {} ({})", process.program(), process.executable());
     const std::string which =
         process.port() != 0
             ? fmt::format("the process at port {} ({})", process.port(), process.executable())
@@ -366,6 +379,8 @@ std::string describe_targets(const v1::AgentConfig& config) {
   if (config.load().cores() > 0 || config.load().memory() > 0) {
     rows.emplace_back("load", "use processor time or memory");
   }
+  if (config.outgoing_calls())
+    rows.emplace_back("calls", "delay or break connections from this host to any TCP server");
   std::ranges::stable_sort(rows, {}, [](const auto& row) { return row.first; });
   std::size_t width = 0;
   for (const auto& [name, action] : rows) width = std::max(width, name.size());

@@ -56,7 +56,8 @@ std::string bundle_text(const v1::Bundle& bundle) {
     components.add(name, Yaml::non_empty({{"kind", component.kind()},
                                           {"expected", component.expected()},
                                           {"product", component.product()},
-                                          {"needs", Yaml::list(component.needs())}}));
+                                          {"needs", Yaml::list(component.needs())},
+                                          {"worker", component.worker() ? Yaml(true) : Yaml()}}));
   }
   const auto pem = [](const std::string& text) -> Yaml {
     return Yaml(text).style(Yaml::Style::block);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <filesystem>
 
 #include "base/sorted.h"
 #include "scenarios/model/nearest.h"
@@ -35,9 +36,16 @@ int port_behind(const Running& running, int on_host) {
   return 0;
 }
 
+Matches portless_named(const std::string& name, const Candidates& candidates) {
+  return all_matching(candidates, [&](const auto&, const Running& running) {
+    return running.copies > 0 && name_key(running.id) == name_key(name);
+  });
+}
+
 Matches chosen_by(const std::string& choice, const Candidates& candidates) {
   Matches matches = all_matching(
       candidates, [&](const auto&, const Running& running) { return running.id == choice; });
+  if (matches.empty()) matches = portless_named(std::filesystem::path(choice).stem(), candidates);
   if (!matches.empty()) return matches;
   const std::size_t colon = choice.rfind(':');
   const int port = parse_port(choice.substr(colon + 1));
@@ -62,7 +70,8 @@ Error unmatched(const Assignment& target, const Candidates& candidates) {
   Matches matches =
       all_matching(candidates, [&](const std::string& key, const auto&) { return key == wanted; });
   if (matches.empty()) {
-    matches = all_matching(candidates, [](const auto&, const auto&) { return true; });
+    matches =
+        all_matching(candidates, [](const auto&, const Running& one) { return one.copies == 0; });
   }
   std::vector<std::string> choices;
   for (const auto& [id, running] : matches) {
@@ -152,7 +161,8 @@ Matches similar_to(const std::string& component, const Expected& expected,
   return matches;
 }
 
-// A fault on one component must not pause or cut off another one.
+}  // namespace
+
 void decide_processes(Found& found) {
   for (auto& [component, running] : found) {
     const bool is_shared = std::ranges::any_of(found, [&own = running](const auto& other) {
@@ -171,8 +181,6 @@ void decide_processes(Found& found) {
     running.is_whole = !is_shared && !running.section.empty();
   }
 }
-
-}  // namespace
 
 int parse_port(const std::string& text) {
   constexpr int kHighestPort = 65535;
@@ -224,7 +232,8 @@ Result<Found> choose_targets(const Expected& expected, const Candidates& candida
                                 return key == name_key(component);
                               });
     const auto is_usable = [](const auto& match) {
-      return match.second.port != 0 || !match.second.containers.empty();
+      const Running& running = match.second;
+      return running.port != 0 || !running.containers.empty() || running.copies > 0;
     };
     if (std::ranges::none_of(own, is_usable)) continue;
     if (own.size() == 1) {
@@ -241,7 +250,9 @@ Result<Found> choose_targets(const Expected& expected, const Candidates& candida
   }
   for (const std::string& component : services) {
     if (found.contains(component)) continue;
-    const Matches similar = similar_to(component, expected, candidates, found);
+    Matches similar = similar_to(component, expected, candidates, found);
+    if (similar.empty() && expected.at(component).worker())
+      similar = portless_named(component, candidates);
     if (similar.size() == 1) found.emplace(component, similar.begin()->second);
   }
   decide_processes(found);

@@ -22,6 +22,10 @@ using Found = std::map<std::string, Running>;
 Result<Found> choose_targets(const Expected& expected, const Candidates& candidates,
                              const std::vector<std::string>& targets);
 
+// Sets `section`, `target` and `is_whole` so that a fault on one component cannot pause or cut off
+// another one. choose_targets has done that.
+void decide_processes(Found& found);
+
 // The two sides of a flag's COMPONENT=VALUE. The component must be of one of these kinds. `form`
 // is the expected spelling, such as "--file COMPONENT=PATH".
 struct Assignment {

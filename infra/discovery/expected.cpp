@@ -8,6 +8,7 @@
 #include "scenarios/model/places.h"
 #include "scenarios/model/products.h"
 #include "scenarios/model/replicas.h"
+#include "scenarios/model/topology.h"
 
 namespace chokepoint::discovery {
 namespace {
@@ -17,6 +18,17 @@ bool runs_in(const std::string& place, const v1::Component& component) {
   const auto has_place = [&](const auto& part) { return std::ranges::any_of(part.in(), overlaps); };
   return place.empty() || has_place(component) || has_place(component.standby()) ||
          std::ranges::any_of(component.members(), has_place);
+}
+
+bool is_needed_by_requests(const std::string& name, const v1::Scenario& scenario) {
+  const auto is_caller = [&](const auto& other) {
+    return !other.second.has_queue() && std::ranges::contains(needed_by(other.second), name);
+  };
+  const auto is_entered = [&](const auto& capability) {
+    return std::ranges::contains(capability.second.needs(), name, &v1::Need::name);
+  };
+  return std::ranges::any_of(scenario.components(), is_caller) ||
+         std::ranges::any_of(scenario.capabilities(), is_entered);
 }
 
 const char* kind_of(const v1::Component& component) {
@@ -40,6 +52,7 @@ Expected expected_in(const std::string& place, const v1::Scenario& scenario) {
     if (component.type() == "dns") one.set_product(kDnsProduct);
     if (!is_server(one)) continue;
     one.set_expected(runs_in(place, component));
+    one.set_worker(one.expected() && !is_needed_by_requests(name, scenario));
     if (one.product().empty()) one.set_product(product_in(name).name);
     for (const std::string& need : through_choices(needed_by(component), scenario))
       one.add_needs(need);

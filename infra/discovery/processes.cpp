@@ -7,9 +7,11 @@
 #include <array>
 #include <cstdlib>
 #include <fstream>
+#include <optional>
 #include <sstream>
 #include <string_view>
 
+#include "infra/discovery/process.h"
 #include "scenarios/model/products.h"
 #include "scenarios/text/yaml.h"
 
@@ -18,15 +20,11 @@ namespace {
 
 namespace fs = std::filesystem;
 
-struct Listener {
-  fs::path folder;  // in procfs
-  std::string name;
-  std::vector<std::string> command;
-  std::set<int> ports;
-  std::string unit;
-  int pid = 0;
+struct Listener : Process {
+  std::string name = {};
+  std::set<int> ports = {};
+  std::string unit = {};
   std::set<int> ancestors = {};
-  std::string executable = {};
   std::set<int> own_ports = {};  // see Running
   bool runs_us = false;          // it is PID 1, or an ancestor of this command
 
@@ -73,24 +71,6 @@ fs::path link_target(const fs::path& link) {
   return fs::read_symlink(link, gone);
 }
 
-// The system service that the process belongs to, such as "nginx.service"; empty: none.
-std::string unit_of(const fs::path& process) {
-  std::ifstream groups(process / "cgroup");
-  for (std::string line; std::getline(groups, line);) {
-    std::string last = fs::path(line.substr(line.rfind(':') + 1)).filename();
-    if (last.ends_with(".service") && !line.contains("/user@")) return last;
-  }
-  return "";
-}
-
-// The path of the program, also after an upgrade has replaced its file.
-std::string executable_of(const Listener& listener) {
-  std::string program = link_target(listener.folder / "exe");
-  constexpr std::string_view kDeleted = " (deleted)";
-  if (program.ends_with(kDeleted)) program.resize(program.size() - kDeleted.size());
-  return program;
-}
-
 std::set<int> ancestors_of(const fs::path& proc, std::string process) {
   std::set<int> ancestors;
   while (true) {
@@ -132,37 +112,26 @@ std::vector<Listener> listeners_in(const fs::path& proc) {
   const std::string own_unit = unit_of(proc / "self");
   const std::set<int> own_ancestors = ancestors_of(proc, "self");
   std::vector<Listener> listeners;
-  for (const fs::path& folder : entries_of(proc)) {
-    Listener listener{.folder = folder, .name = {}, .command = {}, .ports = {}, .unit = {}};
-    if (!(std::ifstream(folder / "comm") >> listener.name)) continue;  // no process, or it ended
+  for (const int pid : process_ids(proc)) {
+    const fs::path folder = proc / std::to_string(pid);
+    Listener listener;
+    if (!(std::ifstream(folder / "comm") >> listener.name)) continue;  // it has ended
     if (std::ranges::contains(kForwarders, listener.name)) continue;
     for (const fs::path& file : entries_of(folder / "fd")) {
       const auto port = ports.find(link_target(file).string());
       if (port != ports.end()) listener.ports.insert(port->second);
     }
-    if (listener.ports.empty()) continue;
-    std::ifstream words(folder / "cmdline");
-    for (std::string word; std::getline(words, word, '\0');) listener.command.push_back(word);
+    std::optional<Process> process =
+        listener.ports.empty() ? std::nullopt : read_process(pid, proc);
+    if (!process) continue;
+    static_cast<Process&>(listener) = *std::move(process);
     if (std::string unit = unit_of(folder); unit != own_unit) listener.unit = std::move(unit);
-    std::istringstream(folder.filename().string()) >> listener.pid;
     listener.ancestors = ancestors_of(proc, folder.filename());
-    listener.executable = executable_of(listener);
     listener.runs_us = listener.pid <= 1 || own_ancestors.contains(listener.pid);
     listeners.push_back(std::move(listener));
   }
   for (Listener& listener : listeners) listener.own_ports = own_ports_of(listener, listeners);
   return listeners;
-}
-
-std::string script_of(const Listener& listener) {
-  constexpr std::array<std::string_view, 11> kEndings = {
-      ".py", ".js", ".mjs", ".cjs", ".ts", ".jar", ".rb", ".php", ".pl", ".dll", ".exs"};
-  for (std::size_t i = 1; i < listener.command.size(); ++i) {
-    const fs::path word = listener.command[i];
-    if (std::ranges::contains(kEndings, word.extension().string())) return word.stem();
-    if (listener.command[i - 1] == "-m" && listener.name.starts_with("python")) return word;
-  }
-  return "";
 }
 
 // Redis Sentinel is the program of Redis, and shows its role only in its command line.
@@ -259,10 +228,47 @@ void merge_candidate(std::vector<Running>& candidates, Running running) {
   *same = at_usual_port(*same);
 }
 
+// The programs that listen on no port. Those that have started a server, or this command, are no
+// candidates.
+std::vector<Running> portless_programs(const fs::path& proc,
+                                       const std::vector<Listener>& listeners) {
+  std::set<int> excluded = ancestors_of(proc, "self");
+  excluded.insert(1);
+  for (const Listener& listener : listeners) {
+    excluded.insert(listener.pid);
+    excluded.insert(listener.ancestors.begin(), listener.ancestors.end());
+  }
+  const std::string own_network = network_of(proc / "self");
+  std::vector<Running> programs;
+  for (const int pid : process_ids(proc)) {
+    const auto process = excluded.contains(pid) ? std::nullopt : read_process(pid, proc);
+    if (!process || network_of(process->folder) != own_network || is_plumbing(*process) ||
+        first_process_of(*process).pid != pid)
+      continue;
+    const std::string name = program_name(*process);
+    if (const auto same = std::ranges::find(programs, name, &Running::id); same != programs.end()) {
+      if (same->executable == process->executable) ++same->copies;
+      continue;
+    }
+    programs.push_back(
+        {.id = name,
+         .what = name + ", without a port",
+         .section = "processes",
+         .target = Yaml::map({{"program", name}, {"executable", process->executable}}),
+         .pid = pid,
+         .ancestors = ancestors_of(proc, std::to_string(pid)),
+         .executable = process->executable,
+         .is_pause_only = true,
+         .copies = 1});
+  }
+  return programs;
+}
+
 }  // namespace
 
 void add_processes(Candidates& found, const fs::path& proc) {
   const std::vector<Listener> listeners = listeners_in(proc);
+  found[kWithoutPort] = portless_programs(proc, listeners);
   for (const Listener& listener : listeners) {
     const std::string key = is_failover(listener) ? "sentinel" : name_key(listener.name);
     const std::string unit_key =

@@ -1,5 +1,6 @@
 #pragma once
-// Processes that listen on a TCP port in this network namespace, and their systemd services.
+// The processes of this network namespace: those that listen on a TCP port, with their systemd
+// services, and the programs without a port.
 
 #include <filesystem>
 

@@ -8,6 +8,7 @@
 #include "infra/discovery/containers.h"
 #include "infra/discovery/processes.h"
 #include "scenarios/model/products.h"
+#include "scenarios/model/topology.h"
 
 namespace chokepoint::discovery {
 

@@ -11,9 +11,6 @@
 
 namespace chokepoint::discovery {
 
-// The product of all DNS servers, and of each component with `type: dns`.
-inline constexpr const char* kDnsProduct = "dns";
-
 struct Running {
   std::string id = {};    // for --target: a unit, NAME:PORT, PROJECT/SERVICE or NAMESPACE/NAME
   std::string what = {};  // for people: "nginx.service, port 80"
@@ -42,11 +39,16 @@ struct Running {
   bool is_pause_only = false;
   // It serves only one component, so faults may block all its ports. choose_targets decides it.
   bool is_whole = false;
+  int copies = 0;  // of a program without a port
+  // Set if it is a further replica, whose key in `Found` is only the name of its target.
+  std::string component = {};
 };
 
 // What runs, by the name_key of its name. A candidate without a port still makes its name
 // ambiguous.
 using Candidates = std::map<std::string, std::vector<Running>>;
+// The key of all programs without a port. Only a worker or a flag can name one.
+inline constexpr const char* kWithoutPort = "";
 
 // The product of a program; empty if it is unknown.
 std::string product_of_program(const std::string& name);

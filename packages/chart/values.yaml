@@ -8,6 +8,9 @@ nodes: false
 # controllers and mesh gateways run.
 platform: true
 
+# Lets agents show which addresses the pods of those namespaces call, for `chokepoint init --cluster` and the drift of a series.
+discovery: false
+
 # The number of nodes that may have faults at the same time.
 blastRadius: 5000
 

@@ -158,20 +158,28 @@ class AgentRules {
   }
 
   void check(const Path& path, const v1::ProcessTarget& process) {
-    const bool has_port = process.port() != 0;
-    if (has_port == !process.pid_file().empty() || (has_port && !process.restart().empty())) {
+    const char* const by = process.port() != 0          ? "port"
+                           : !process.program().empty() ? "program"
+                                                        : "pid_file";
+    const bool has_pid_file = process.port() == 0 && process.program().empty();
+    if (has_pid_file == process.pid_file().empty() ||
+        (!has_pid_file && !process.restart().empty())) {
       return refuse(path, "", "a process needs either 'pid_file' or 'port'",
-                    "for example pid_file: /run/nginx.pid; only with that can it have a 'restart'");
+                    "for example pid_file: /run/nginx.pid; only with that can it have a 'restart'. "
+                    "One without a port can be named by its 'program'");
     }
-    if (!has_port) absolute(path, "pid_file", process.pid_file());
+    if (process.number() != 0 && process.program().empty())
+      refuse(path, "number", "'number' needs a 'program'", "remove it");
+    if (has_pid_file) absolute(path, "pid_file", process.pid_file());
     absolute(path, "executable", process.executable());
     if (!process.restart().empty()) absolute(path, "restart", process.restart(0));
     const auto [other, is_first] = process_names_.emplace(
-        has_port ? fmt::format("{} {}", process.port(), process.executable()) : process.pid_file(),
+        has_pid_file ? process.pid_file()
+                     : fmt::format("{} {} {} {}", process.port(), process.program(),
+                                   std::max(process.number(), 1U), process.executable()),
         path.steps.back());
     if (is_first) return;
-    refuse(path, "",
-           fmt::format("'{}' has the same {}", other->second, has_port ? "port" : "pid_file"),
+    refuse(path, "", fmt::format("'{}' has the same {}", other->second, by),
            "give each process one name, so that it has one fault at a time");
   }
 
@@ -181,7 +189,7 @@ class AgentRules {
     const bool is_reader = file.container().empty() ? config_.processes().contains(file.reload())
                                                     : file.reload() == file.container();
     if (is_reader && file.container().empty() &&
-        config_.processes().at(file.reload()).port() != 0) {
+        config_.processes().at(file.reload()).pid_file().empty()) {
       refuse(path, "reload", fmt::format("the agent can only pause '{}'", file.reload()),
              "name that process by its 'pid_file'");
     }

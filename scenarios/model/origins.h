@@ -25,6 +25,12 @@ inline constexpr std::string_view kGameDayOrigin = "game day";
 // The same for a trial of `gameday measure`. A baseline does not correct such a value.
 inline constexpr std::string_view kTrialOrigin = "trial";
 
+// Agents saw it run, or saw calls to the address in `resource`. No fault may hit a cluster's
+// platform.
+inline constexpr std::string_view kSeenProgramOrigin = "staging/program";
+inline constexpr std::string_view kSeenAddressOrigin = "staging/address";
+inline constexpr std::string_view kSeenPlatformOrigin = "staging/platform";
+
 inline bool is_from_staging(const v1::Origin& origin) {
   return origin.type() == kGameDayOrigin || origin.type() == kTrialOrigin;
 }

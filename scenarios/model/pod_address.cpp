@@ -99,6 +99,19 @@ std::string ServerAddress::text() const {
                              : fmt::format("[{}]:{}", host, port);
 }
 
+std::optional<CallAddress> CallAddress::parse(std::string_view name) {
+  constexpr std::string_view kPrefix = "call/";
+  const std::size_t arrow = name.find('>');
+  if (!name.starts_with(kPrefix) || arrow == std::string_view::npos) return std::nullopt;
+  const std::optional<ServerAddress> server = ServerAddress::parse(name.substr(arrow + 1));
+  if (!server) return std::nullopt;
+  return CallAddress{std::string(name.substr(kPrefix.size(), arrow - kPrefix.size())), *server};
+}
+
+std::string CallAddress::name() const {
+  return fmt::format("call/{}>{}", container, server.text());
+}
+
 std::string target_name(const v1::PrimitiveFault& fault) {
   const FieldDescriptor* target = target_field(kind_field(fault));
   if (target == nullptr) return "";

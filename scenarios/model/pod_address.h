@@ -44,6 +44,17 @@ struct ServerAddress {
   std::string text() const;
 };
 
+// The name of the calls to a server, for an agent with `outgoing_calls`: call/>10.0.0.20:443 from
+// its host, and call/web>10.0.0.20:443 from its container `web`.
+struct CallAddress {
+  std::string container;
+  ServerAddress server;
+
+  // Nothing for the name of another kind of target.
+  static std::optional<CallAddress> parse(std::string_view name);
+  std::string name() const;
+};
+
 // The name of the agent's target that the fault hits. Empty for a fault on the whole host.
 std::string target_name(const v1::PrimitiveFault& fault);
 // Requires a kind of fault that has a target.

@@ -56,6 +56,7 @@ ROOMS = {
         "learn": "measure . rules",
         "planner": ".",
         "export": ".",
+        "discovery": ".",
         "setup": ".",
     },
 }

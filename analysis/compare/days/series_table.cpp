@@ -106,6 +106,11 @@ std::string series_headline(const v1::Series& series) {
   name("Better than {1}: {0}.",
        [&](const SeriesDay& day) { return is_better(day) && !is_fixed(day); });
   name("The prediction was wrong for {}.", &SeriesDay::misses_prediction);
+  if (!series.drift().empty()) {
+    sentences.push_back(fmt::format(
+        "Staging differs from the scenario: {}{}.", series.drift(0).text(),
+        series.drift_size() > 1 ? fmt::format(", and {} more", series.drift_size() - 1) : ""));
+  }
   name("Not finished: {}.", is_pending);
   if (std::string skipped = skipped_days_text(series); !skipped.empty())
     sentences.push_back(std::move(skipped));
@@ -251,6 +256,8 @@ v1::DesignTable series_table(const v1::Series& series) {
     if (day.has_trend()) *table.mutable_days(row)->mutable_trend() = day.trend();
   }
   for (const std::string& name : days_that(series, has_regressed)) table.add_worse_days(name);
+  for (const v1::Drift& drift : series.drift())
+    table.add_remarks(fmt::format("Drift: {}. To follow it: {}", drift.text(), drift.edit()));
   const auto is_left = [](const SeriesDay& day) { return is_pending(day) || day.was_playable(); };
   if (const auto left = days_that(series, is_left).size(); left > 0 || !series.stopped().empty())
     table.set_days_left(static_cast<std::uint32_t>(left));

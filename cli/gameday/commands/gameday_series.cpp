@@ -17,6 +17,7 @@
 #include "base/shell.h"
 #include "base/wall_clock.h"
 #include "cli/files/observations.h"
+#include "cli/gameday/commands/discover.h"
 #include "cli/gameday/commands/learning.h"
 #include "cli/gameday/commands/series_baseline.h"
 #include "cli/gameday/commands/series_days.h"
@@ -73,6 +74,7 @@ class SeriesRun {
     take_over_earlier_days();
     check_days();
     if (arguments_.is_dry_run) return end_dry_run();
+    if (may_go_on() && is_unfinished(series_)) find_drift();
     const std::optional<Observed> stored = observation_in(folder_);
     keeps_earlier_ = !arguments_.resumes && stored && stored != Observed::measurement;
     if (may_go_on()) (void)print(io_.err, series_plan_text(series_, colour_for(io_.err)));
@@ -266,6 +268,12 @@ class SeriesRun {
       day.set_was_playable(std::ranges::any_of(earlier_.days(), was_open) ||
                            controller::has_played(day, baseline_.track()));
     }
+  }
+
+  void find_drift() {
+    const std::vector<v1::Drift> drift =
+        watch_for_drift(*session_, arguments_.plan.session, days_.scenario(), io_);
+    series_.mutable_drift()->Assign(drift.begin(), drift.end());
   }
 
   Exit end_dry_run() const {

@@ -11,7 +11,7 @@ using controller::InitArguments;
 
 // Drafts a harmless fault, and the configurations that it takes: for this host, for a cluster, or
 // for the `hosts`. Never overwrites, except for a renewal: a file that exists is Exit::invalid, as
-// is a scenario with errors.
+// is a scenario with errors. Without a scenario and without `hosts`, see init_from_staging.
 Exit init(const InitArguments& arguments, const Io& io);
 
 }  // namespace chokepoint::cli

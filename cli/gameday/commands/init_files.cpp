@@ -14,6 +14,7 @@
 #include "base/sorted.h"
 #include "base/wall_clock.h"
 #include "cli/files/run_folder.h"
+#include "cli/gameday/commands/discover.h"
 #include "cli/gameday/commands/init.h"
 #include "cli/gameday/local/endpoint.h"
 #include "cli/gameday/local/probes.h"
@@ -23,6 +24,7 @@
 #include "controller/pki/folder_lock.h"
 #include "controller/pki/pki.h"
 #include "gameday/setup/init_hosts.h"
+#include "gameday/setup/init_seen.h"
 #include "infra/discovery/bundle.h"
 #include "infra/discovery/interfaces.h"
 #include "scenarios/loader/library.h"
@@ -235,7 +237,9 @@ Result<std::string> renew_hosts(const InitArguments& arguments, const v1::Scenar
 
 Result<std::string> write_files(const InitArguments& arguments, const v1::Scenario& scenario,
                                 const std::string& text) {
-  const auto components = controller::components_to_stage(scenario);
+  const Result<std::vector<std::string>> components =
+      arguments.file.empty() ? std::vector<std::string>()
+                             : controller::components_to_stage(scenario);
   if (!components) return components.error();
   if (arguments.is_renewal) return renew_hosts(arguments, scenario);
   const auto probes = parse_probes(arguments.probes, scenario);
@@ -252,14 +256,50 @@ Result<std::string> write_files(const InitArguments& arguments, const v1::Scenar
   return write_drafts(arguments.folder, *made);
 }
 
+// The flags that say where the components of a scenario are.
+bool names_components(const InitArguments& arguments) {
+  const discovery::Additions& more = arguments.additions;
+  return !arguments.cluster.empty() || !arguments.in_namespace.empty() ||
+         arguments.cuts_whole_nodes || !arguments.targets.empty() || !more.files.empty() ||
+         !more.calls.empty() || !more.http.empty() || !more.reloads.empty() || !more.stale.empty();
+}
+
+Status check_flags(const InitArguments& arguments) {
+  if (!arguments.file.empty() && arguments.is_in_cluster) {
+    return Error{.message = "with a scenario, --cluster needs a file",
+                 .hint = "name the output of `kubectl get ... -o json`, or leave out the scenario"};
+  }
+  if (!arguments.file.empty()) return Ok{};
+  if (names_components(arguments)) {
+    return Error{
+        .message = "these flags need a scenario",
+        .hint = "name its file; without one, give only --local, --cluster or --host, and --probe"};
+  }
+  if (arguments.hosts.empty() && !arguments.controller.empty())
+    return Error{.message = "--controller needs --host",
+                 .hint = "add --host NAME=PLACE for each host"};
+  return Ok{};
+}
+
 }  // namespace
 
 Exit init(const InitArguments& arguments, const Io& io) {
-  const Result<std::string> text = read_scenario_text(arguments.file);
-  if (!text) return fail(io, text.error());
-  const LoadResult loaded = load_scenario_text(*text, arguments.file);
-  if (!loaded.errors.empty()) return fail(io, loaded.errors);
-  const Result<std::string> said = write_files(arguments, loaded.scenario, *text);
+  if (const Status fit = check_flags(arguments); !fit) return fail(io, fit.error());
+  Result<std::string> text = std::string();
+  Result<v1::Scenario> scenario = v1::Scenario();
+  if (arguments.file.empty()) {
+    scenario = controller::outline_of(arguments);
+    if (!scenario) return fail(io, scenario.error());
+    if (arguments.hosts.empty() && !arguments.is_renewal)
+      return init_from_staging(arguments, *scenario, io);
+  } else {
+    text = read_scenario_text(arguments.file);
+    if (!text) return fail(io, text.error());
+    LoadResult loaded = load_scenario_text(*text, arguments.file);
+    if (!loaded.errors.empty()) return fail(io, loaded.errors);
+    scenario = std::move(loaded.scenario);
+  }
+  const Result<std::string> said = write_files(arguments, *scenario, *text);
   if (!said) return fail(io, said.error());
   const Status printed = print(io.out, *said);
   return printed ? Exit::met : fail(io, printed.error());

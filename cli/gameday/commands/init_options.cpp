@@ -10,27 +10,30 @@ Subcommand add_init(CLI::App& app) {
   InitArguments& arguments = *parsed;
   CLI::App* command = app.add_subcommand("init", "Write the set-up files for game days");
   command->formatter(
-      with_examples("  chokepoint init shop.yaml                     # on one staging host\n"
-                    "  chokepoint init shop.yaml --host a=zone-a --host b=zone-b \\\n"
-                    "    --controller 10.0.0.7 --probe buy=http://shop.staging/buy\n",
-                    {"--host", "--controller", "--probe", "--cluster", "--target", "--calls",
-                     "--http", "--out"}));
+      with_examples("  chokepoint init --local --probe buy=http://127.0.0.1/buy\n"
+                    "  chokepoint init --host a=zone-a --host b=zone-b \\\n"
+                    "    --controller 10.0.0.7 --probe buy=http://shop.staging/buy\n"
+                    "  chokepoint init            # once the hosts are enrolled\n"
+                    "  chokepoint init shop.yaml  # for your own scenario, on this host\n",
+                    {"--local", "--host", "--cluster", "--controller", "--probe", "--target",
+                     "--calls", "--out"}));
   const auto repeatable = [&](const char* name, std::vector<std::string>& values, const char* form,
                               const std::string& about) {
     return command->add_option(name, values, about + "; repeatable")
         ->type_name(form)
         ->allow_extra_args(false);
   };
-  command->add_option("FILE", arguments.file, "Scenario")->required();
+  CLI::Option* file =
+      command->add_option("FILE", arguments.file, "Scenario (agents watch staging, and draft one)");
   CLI::Option* host =
       repeatable("--host", arguments.hosts, "NAME=PLACE", "Write a bundle for the agent of a host");
-  CLI::Option* cluster =
-      command
-          ->add_option(
-              "--cluster", arguments.cluster,
-              "Find the components in this output of `kubectl get ... -o json`, not on this host")
-          ->type_name("FILE")
-          ->excludes(host);
+  CLI::Option* cluster = command
+                             ->add_option("--cluster", arguments.cluster,
+                                          "Watch through the Helm chart; for a scenario: the "
+                                          "output of `kubectl get ... -o json`")
+                             ->type_name("[FILE]")
+                             ->expected(0, 1)
+                             ->excludes(host);
   CLI::Option* controller =
       command
           ->add_option("--controller", arguments.controller,
@@ -48,6 +51,18 @@ Subcommand add_init(CLI::App& app) {
           ->add_flag("--renew", arguments.is_renewal,
                      "In an existing folder: renew its certificates, and add or renew each --host")
           ->excludes(cluster, controller, probe, radius);
+  command->add_flag("--local", arguments.is_local, "Watch this host, with an agent of its own")
+      ->excludes(file, host, cluster, renew);
+  command->add_option("--watch", arguments.watch_s, "How long agents watch (10)")
+      ->type_name("SECONDS")
+      ->check(CLI::Range(1, 600))
+      ->excludes(file, host, renew);
+  command
+      ->add_option("--chart-namespace", arguments.chart_namespace,
+                   "With --cluster: namespace of the controller (chokepoint)")
+      ->type_name("NAME")
+      ->needs(cluster)
+      ->excludes(file);
   command->add_option("--namespace", arguments.in_namespace, "Look only in this namespace")
       ->type_name("NAME")
       ->needs(cluster);
@@ -75,7 +90,10 @@ Subcommand add_init(CLI::App& app) {
       ->excludes(host, cluster, renew);
   command->add_option("--out", arguments.folder, "Folder for the files (gameday)")
       ->type_name("FOLDER");
-  return {command, [parsed](const Io& io) { return init(*parsed, io); }};
+  return {command, [parsed, cluster](const Io& io) {
+            parsed->is_in_cluster = cluster->count() > 0 && parsed->cluster.empty();
+            return init(*parsed, io);
+          }};
 }
 
 }  // namespace chokepoint::cli

@@ -116,14 +116,15 @@ Result<LocalAgent> local_agent_config(const SessionOptions& options, const v1::S
       uses_file ? read_config(file, config) : discovered_targets(options, scenario, controller);
   if (!text) return text.error();
   if (!uses_file) {
-    text->insert(0, "agent: local\n");
+    text->insert(0, "agent: local\ndiscovery: true\n");
     if (has_file) text = with_commands_of(file, *text);
     if (!text) return text.error();
     const Errors errors = load_message_text(*text, "the targets of this host", config, "");
     if (!errors.empty()) return errors.front();
   }
   const std::string targets = discovery::describe_targets(config);
-  if (targets.empty()) {
+  const bool only_watches = scenario.components().empty();
+  if (targets.empty() && !only_watches) {
     return Error{.code = Code::not_found,
                  .message = uses_file ? file.string() + " allows no target"
                                       : "nothing runs here under the name of a component",
@@ -134,8 +135,10 @@ Result<LocalAgent> local_agent_config(const SessionOptions& options, const v1::S
   yaml["controller"] = Yaml::map({{"address", endpoint.text()}});
   return LocalAgent{
       .config = yaml.lines(),
-      .summary = fmt::format("The agent may touch only this{}:\n{}",
-                             uses_file ? ", as " + file.string() + " says" : "", targets)};
+      .summary = only_watches
+                     ? ""
+                     : fmt::format("The agent may touch only this{}:\n{}",
+                                   uses_file ? ", as " + file.string() + " says" : "", targets)};
 }
 
 }  // namespace chokepoint::cli

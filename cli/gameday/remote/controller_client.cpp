@@ -87,6 +87,24 @@ struct ControllerClient::Parts {
     return reply;
   }
 
+  // For a call that measures. It ends soon after `is_cancelled` returns true.
+  template <class Request, class Reply>
+  Result<Reply> call_long(Method<Request, Reply> method, const Request& request,
+                          const std::function<bool()>& is_cancelled) {
+    if (const Status same = check_version(); !same) return same.error();
+    grpc::ClientContext context;
+    context.set_deadline(std::chrono::system_clock::now() + kToMeasure);
+    Reply reply;
+    std::future<grpc::Status> answer = std::async(
+        std::launch::async, [&] { return (stub.get()->*method)(&context, request, &reply); });
+    while (answer.wait_for(std::chrono::milliseconds(100)) != std::future_status::ready) {
+      if (is_cancelled()) context.TryCancel();
+    }
+    const grpc::Status status = answer.get();
+    if (!status.ok()) return error_of(status);
+    return reply;
+  }
+
   std::unique_ptr<v1::GameDays::Stub> stub;
   std::atomic<bool> has_same_version = false;
 };
@@ -140,20 +158,14 @@ Result<v1::LocatePrimaryReply> ControllerClient::locate_primary(const std::strin
 
 Result<v1::BaselineReply> ControllerClient::measure_baseline(
     const v1::Deployment& deployment, const std::function<bool()>& is_cancelled) {
-  if (const Status same = check_version(); !same) return same.error();
   v1::BaselineRequest request;
   *request.mutable_deployment() = deployment;
-  grpc::ClientContext context;
-  context.set_deadline(std::chrono::system_clock::now() + kToMeasure);
-  v1::BaselineReply reply;
-  std::future<grpc::Status> call = std::async(
-      std::launch::async, [&] { return parts_->stub->MeasureBaseline(&context, request, &reply); });
-  while (call.wait_for(std::chrono::milliseconds(100)) != std::future_status::ready) {
-    if (is_cancelled()) context.TryCancel();
-  }
-  const grpc::Status status = call.get();
-  if (!status.ok()) return error_of(status);
-  return reply;
+  return parts_->call_long(&v1::GameDays::Stub::MeasureBaseline, request, is_cancelled);
+}
+
+Result<v1::Topology> ControllerClient::discover(const v1::DiscoverRequest& request,
+                                                const std::function<bool()>& is_cancelled) {
+  return parts_->call_long(&v1::GameDays::Stub::Discover, request, is_cancelled);
 }
 
 Result<v1::GameDayStatus> ControllerClient::start(const v1::StartRequest& request) {

@@ -31,9 +31,11 @@ class ControllerClient {
   Result<v1::SubmitReply> submit(const v1::GameDayPlan& plan);
   Result<v1::CheckReply> check(const v1::GameDayPlan& plan);
   Result<v1::LocatePrimaryReply> locate_primary(const std::string& command);
-  // Ends soon after `is_cancelled` returns true.
+  // These two end soon after `is_cancelled` returns true.
   Result<v1::BaselineReply> measure_baseline(const v1::Deployment& deployment,
                                              const std::function<bool()>& is_cancelled);
+  Result<v1::Topology> discover(const v1::DiscoverRequest& request,
+                                const std::function<bool()>& is_cancelled);
   Result<v1::GameDayStatus> start(const v1::StartRequest& request);
   Result<v1::GameDayStatus> abort(const std::string& id, const std::string& reason);
   Result<v1::StopReply> stop(const std::string& reason);

@@ -15,6 +15,7 @@
 #include "infra/kubernetes/cluster_state.h"
 #include "scenarios/model/needs.h"
 #include "scenarios/model/products.h"
+#include "scenarios/model/topology.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -229,6 +230,10 @@ Result<ClusterDeployment> derive_cluster_deployment(const v1::Scenario& scenario
     if (!agent.is_connected()) continue;
     add_choices(agent.hello().pods().targets(), scenario, choices.targets);
     add_choices(agent.hello().pods().calls(), scenario, choices.calls);
+  }
+  for (const auto& [name, component] : scenario.components()) {
+    if (std::string address = seen_address(scenario, name); !address.empty())
+      choices.calls.try_emplace(name, std::move(address));
   }
   const Result<ComponentPods> found = ComponentPods::find(scenario, offered.cluster(), choices);
   if (!found) return found.error();

@@ -19,6 +19,7 @@
 #include "scenarios/model/needs.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/pod_address.h"
+#include "scenarios/model/topology.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -368,6 +369,31 @@ class Derivation {
   DerivedDeployment derived_;
 };
 
+// An agent with `outgoing_calls` needs no entry for a vendor whose address the scenario has.
+void offer_seen_vendors(const v1::Scenario& scenario, v1::Hello& hello) {
+  for (const std::string& vendor : sorted_names(scenario.components())) {
+    const std::optional<ServerAddress> server =
+        ServerAddress::parse(seen_address(scenario, vendor));
+    if (!server || scenario.components().at(vendor).type() == "dns" ||
+        std::ranges::contains(hello.offers(), vendor, &v1::OfferedTarget::component))
+      continue;
+    std::set<std::string> containers;  // of its callers; empty for the host
+    for (const v1::OfferedTarget& offer : hello.offers()) {
+      const auto caller = scenario.components().find(offer.component());
+      if (caller != scenario.components().end() && connects_to(caller->second, vendor, scenario))
+        containers.insert(offer.kind() == "containers" ? offer.name() : offer.container());
+    }
+    for (const std::string& container : containers) {
+      v1::OfferedTarget& offer = *hello.add_offers();
+      offer.set_kind("services");
+      offer.set_name(CallAddress{container, *server}.name());
+      offer.set_component(vendor);
+      offer.set_container(container);
+      offer.set_is_remote(true);
+    }
+  }
+}
+
 double shortest_patience(const v1::Scenario& scenario, const std::string& capability) {
   std::optional<double> patience;
   for (const auto& [name, users] : scenario.users()) {
@@ -390,7 +416,11 @@ double guarded_timeout(const OwnGuards& own, const std::string& capability,
 }  // namespace
 
 DerivedDeployment derive_deployment(const v1::Scenario& scenario, const v1::AgentsReply& offered) {
-  return Derivation(scenario, offered).derive();
+  v1::AgentsReply all = offered;
+  for (v1::AgentStatus& agent : *all.mutable_agents()) {
+    if (agent.hello().outgoing_calls()) offer_seen_vendors(scenario, *agent.mutable_hello());
+  }
+  return Derivation(scenario, all).derive();
 }
 
 void fit_to_objectives(const v1::Scenario& written, const ProbeTerms& terms, const OwnGuards& own,

@@ -21,6 +21,9 @@ removes_state: true
 kubernetes: {{ empty .Values.runtimeSocket | ternary "/host/run" (print "/host/runtime/" (base .Values.runtimeSocket)) | quote }}
 longest: {{ .Values.longest | quote }}
 pods: {{ dict "namespaces" .Values.namespaces "targets" .Values.targets "calls" .Values.calls | toJson }}
+{{- if .Values.discovery }}
+discovery: true
+{{- end }}
 {{- with .Values.commands }}
 commands: {{ toJson . }}
 {{- end }}

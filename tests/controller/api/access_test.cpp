@@ -54,6 +54,13 @@ const std::map<std::string, std::function<grpc::Status(const Channel&)>>& calls(
            return stub.MeasureBaseline(&context, {}, &reply);
          });
        }},
+      {"Discover",
+       [](const Channel& channel) {
+         return people(channel, [](Stub& stub, Context& context) {
+           v1::Topology reply;
+           return stub.Discover(&context, {}, &reply);
+         });
+       }},
       {"Start",
        [](const Channel& channel) {
          return people(channel, [](Stub& stub, Context& context) {
@@ -188,10 +195,11 @@ class Access : public Served {
 };
 
 TEST_F(Access, OfOperatorsIsToEverythingThatPeopleDo) {
-  expect(issue_and_dial(Role::operator_, "maria"),
-         {"Submit", "Check", "LocatePrimary", "MeasureBaseline", "Start", "Lift", "Abort", "Stop",
-          "Agents", "Watch", "MayContinue", "List", "Show", "OpenPage", "PostSeries"},
-         grpc::StatusCode::PERMISSION_DENIED, "role operator is not allowed", "maria");
+  expect(
+      issue_and_dial(Role::operator_, "maria"),
+      {"Submit", "Check", "LocatePrimary", "MeasureBaseline", "Discover", "Start", "Lift", "Abort",
+       "Stop", "Agents", "Watch", "MayContinue", "List", "Show", "OpenPage", "PostSeries"},
+      grpc::StatusCode::PERMISSION_DENIED, "role operator is not allowed", "maria");
 }
 
 TEST_F(Access, OfObserversIsToLookingAndToTakingBack) {
@@ -302,8 +310,9 @@ TEST_F(Access, IsThatOfOurUserWithoutCertificates) {
   arguments.SetUserAgentPrefix(own_user_agent());
   expect(grpc::CreateCustomChannel("127.0.0.1:" + std::to_string(server_->port()),
                                    grpc::InsecureChannelCredentials(), arguments),
-         {"Submit", "Check", "LocatePrimary", "MeasureBaseline", "Start", "Lift", "Abort", "Stop",
-          "Agents", "Watch", "MayContinue", "List", "Show", "OpenPage", "PostSeries", "Attend"},
+         {"Submit", "Check", "LocatePrimary", "MeasureBaseline", "Discover", "Start", "Lift",
+          "Abort", "Stop", "Agents", "Watch", "MayContinue", "List", "Show", "OpenPage",
+          "PostSeries", "Attend"},
          grpc::StatusCode::OK, "", "user " + std::to_string(::geteuid()));
 
   const Authorizer& authorizer = server_->authorizer();
