@@ -17,6 +17,15 @@ hostile controller:
   - attempt: count the traffic of another port
     result: refused
     test: TrafficCounting.RefusesTargetsThatAreNotAllowed
+  - attempt: list the programs of a host that does not allow discovery
+    result: refused
+    test: HostWatching.IsRefusedUnlessTheHostAllowsIt
+  - attempt: read the arguments or variables of a program through discovery
+    result: a view has only names, ports and addresses
+    test: Discovery.NamesAProgramByNoArgumentButItsScript
+  - attempt: disturb the calls to any server, without 'outgoing_calls'
+    result: refused
+    test: OutgoingCalls.AreTargetsOnlyIfTheHostAllowsThem
   - attempt: fill the packet filter with counters
     result: 4 counts of 256 targets; they end with the agent
     test: TrafficCounting.KeepsFewCountsAndLeavesNothingWhenKilled

@@ -2,7 +2,7 @@
 chokepoint_test_program(chokepoint::agent_core chokepoint::services chokepoint::grpc chokepoint::proxy chokepoint_runtime
   chokepoint_cli_testing)
 chokepoint_tests_need(chokepoint-agent)
-chokepoint_test_options(core/* faults/* fuzz/* journal/* proxy/* system/* targets/*
+chokepoint_test_options(core/* faults/* fuzz/* journal/* proxy/* system/* targets/* watch/*
   local/core_test.cpp local/crash_sweep_test.cpp local/mutation_test.cpp local/refusals_test.cpp LABELS unit)
 chokepoint_test_options(link/* local/every_process_test.cpp local/guardian_test.cpp local/service_unit_test.cpp LABELS e2e)
 # As root, the link becomes a user of its own, and a restarted process gets back its user.

@@ -248,6 +248,81 @@ class OneHost(InNamespaces):
         self.assertFalse((self.folder / "gameday").exists())
 
 
+WEB = """
+import http.server as h, os, socket, urllib.request as u
+class Web(h.BaseHTTPRequestHandler):
+    def do_GET(self):
+        ports = [8081] + [8082] * os.path.exists("planted")
+        for url in [f"http://127.0.0.1:{port}/" for port in ports] + ["http://10.91.0.11:8080/"] * (self.path == "/buy"):
+            u.build_opener(u.ProxyHandler({})).open(url).close()
+        self.send_response(200)
+        self.end_headers()
+h.ThreadingHTTPServer(("", 8000), Web).serve_forever()
+"""
+POLLER = """
+import socket, time
+while time.sleep(0.3) is None:
+    socket.create_connection(("127.0.0.1", 8081)).close()
+    with socket.socket(type=socket.SOCK_DGRAM) as query:
+        query.sendto(b"?", ("10.91.0.11", 53))
+"""
+SECRET = "hunter2-s3cret"
+
+
+class Discovered(InNamespaces):
+    def serve(self, name, port, *prefix):
+        (self.folder / f"{name}.py").write_text(SERVER.replace("8080", str(port)))
+        self.start(*prefix, sys.executable, f"{name}.py", "--password", SECRET, env={**os.environ, "TOKEN": SECRET})
+
+    def test_drafts_a_system_keeps_edits_and_reports_a_new_dependency(self):
+        ip("netns", "add", "vendor")
+        ip("link", "add", "out", "up", "type", "veth", "peer", "eth0", "netns", "vendor")
+        ip("address", "add", "10.91.0.1/24", "dev", "out")
+        ip("-n", "vendor", "address", "add", "10.91.0.11/24", "dev", "eth0")
+        ip("-n", "vendor", "link", "set", "eth0", "up")
+        self.serve("bank", 8080, *inside("vendor"))
+        self.serve("stock", 8081)
+        self.serve("reviews", 8082)
+        (self.folder / "web.py").write_text(WEB)
+        self.start(sys.executable, "web.py")
+        self.assertTrue(wait(lambda: answers("http://127.0.0.1:8000/buy") and answers("http://127.0.0.1:8082/"), 60))
+        (self.folder / "poller.py").write_text(POLLER)
+        self.start(sys.executable, "poller.py", SECRET)
+        init = (BIN / "chokepoint", "init", "--local", "--watch", "5")
+        draft = self.folder / "gameday/staging.yaml"
+
+        said = self.command(*init, *(f"--probe={name}=http://127.0.0.1:8000/{name}" for name in ("browse", "buy")))
+
+        components = yaml.safe_load(draft.read_text())["components"]
+        vendor = "vendor-10-91-0-11-8080"
+        self.assertEqual({name: one.get("needs") for name, one in components.items()},
+                         {"web": {"stock": {}, vendor: {"only_for": ["buy"]}}, "stock": None, vendor: None,
+                          "poller": {"stock": {}, "dns-10-91-0-11": {}}, "dns-10-91-0-11": None})
+        self.assertEqual(list(yaml.safe_load((self.folder / "gameday/agent.yaml").read_text())["processes"]),
+                         ["poller", "stock", "web"])
+        days = yaml.safe_load((self.folder / "gameday/days.yaml").read_text())
+        self.assertEqual([day["name"] for day in days["days"]],
+                         [f"{name}-{fault}" for fault in ("slow", "down") for name in ("stock", vendor, "web")])
+
+        draft.write_text(draft.read_text().replace("  buy:\n", "  buy:\n    slo: {target: 99%, rto: 5s}\n"))
+        (self.folder / "planted").touch()
+        (self.folder / "one.yaml").write_text(yaml.safe_dump(days | {"days": days["days"][1:2]}))
+        said += self.command(BIN / "chokepoint", "gameday", "run", draft, "--against", "one.yaml", "--local", "--for", "4s",
+                             "--seeds", "2", "--fail-on", "system", "--out", "series", codes=(0, 3))
+        series = json.loads((self.folder / "series/series.json").read_text())
+        self.assertEqual([one["edit"] for one in series["drift"]],
+                         ["components.reviews={replicas: 1}", "components.web.needs.reviews={}"])
+        self.assertIn("Drift: new call web → reviews", said)
+        self.assertGreater(int(self.game_day(f"series/{vendor}-slow")["impacts"][0]["count"]), 0)
+
+        said += self.command(*init)
+        scenario = yaml.safe_load(draft.read_text())
+        self.assertIn("reviews", scenario["components"]["web"]["needs"])
+        self.assertEqual(scenario["capabilities"]["buy"]["slo"]["rto"], "5s")
+        self.assertNotIn(SECRET, said)
+        self.assertEqual([file for file in self.folder.rglob("*") if file.is_file() and SECRET.encode() in file.read_bytes()], [])
+
+
 class NamedController(InNamespaces):
     ADDRESS = "127.0.0.1:7000"
 

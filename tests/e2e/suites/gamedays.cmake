@@ -4,6 +4,7 @@ chokepoint_script_test(InitCluster.AllowsNamespacesAndCopiesNoPods init_cluster_
 chokepoint_script_test(Enrol.TurnsBundlesIntoConfigurations enrol_test.py ${bin} LABELS long)
 chokepoint_script_test(DerivedSetup.NamedController derived_setup_test.py ${bin} NamedController
   LABELS system apt-staging PROCESSORS 1)
+chokepoint_script_test(DerivedSetup.Discovered derived_setup_test.py ${bin} Discovered LABELS system PROCESSORS 1)
 chokepoint_script_test(DerivedSetup.OneHost derived_setup_test.py ${bin} OneHost LABELS system apt-staging PROCESSORS 1)
 chokepoint_script_test(DerivedSetup.ThreeHosts derived_setup_test.py ${bin} ThreeHosts
   LABELS system apt-staging PROCESSORS 1)

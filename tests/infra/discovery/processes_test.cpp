@@ -16,6 +16,7 @@
 #include "infra/discovery/allow_list.h"
 #include "infra/discovery/choose.h"
 #include "infra/discovery/containers.h"
+#include "infra/discovery/process.h"
 #include "scenarios/model/products.h"
 #include "tests/cli/temporary_folder.h"
 
@@ -89,6 +90,38 @@ TEST_F(Discovery, FindsAServerByTheLastWordOfItsName) {
   const Found found = find({"registry", "docker"});
   ASSERT_EQ(found.size(), 1);
   EXPECT_EQ(found.at("registry").port, 5000);
+}
+
+TEST_F(Discovery, FindsAProgramWithoutAPortOnlyForAWorkerOrAFlag) {
+  for (const char* command : {"mailer --id 1", "mailer --id 2", "cron"}) {
+    listen(command, 1, "/");
+    fs::remove(proc_ / std::to_string(pid_) / "fd/3");
+  }
+  EXPECT_TRUE(find({"mailer", "cron"}).empty());
+  EXPECT_EQ(find({"jobs"}, {"jobs=mailer.py"}).at("jobs").copies, 2);
+  described_["mailer"].set_worker(true);
+  EXPECT_THAT(*draft_targets({}, find({"mailer", "cron"}), {}),
+              HasSubstr("mailer-2: {program: mailer, executable: /usr/bin/mailer, number: 2, "
+                        "component: mailer}"));
+}
+
+TEST_F(Discovery, NamesAProgramByNoArgumentButItsScript) {
+  const fs::path folder = proc_ / "7";
+  fs::create_directories(folder / "root/srv/Orders_API/dist");
+  fs::create_symlink("/srv/Orders_API", folder / "cwd");
+  for (const char* file : {"dist/server.js", "mailer.py"})
+    write_text(folder / "root/srv/Orders_API" / file, "");
+  const auto name = [&](const char* executable, const std::vector<std::string>& command) {
+    return program_name({.folder = folder, .executable = executable, .command = command});
+  };
+  EXPECT_EQ(name("/usr/bin/node", {"node", "--max-old-space-size", "64", "dist/server.js"}),
+            "orders-api");
+  EXPECT_EQ(name("/usr/bin/python3.11", {"python3", "-u", "mailer.py", "s3cret.py"}), "mailer");
+  EXPECT_EQ(name("/usr/bin/python3.11", {"python3", "-m", "celery.bin", "s3cret"}), "celery");
+  EXPECT_EQ(name("/usr/bin/python3.11", {"python3", "-c", "s3cret", "mailer.py"}), "python");
+  EXPECT_EQ(name("/usr/bin/python3.11", {"gunicorn: master [s3cret]"}), "gunicorn");
+  EXPECT_EQ(name("/usr/bin/java", {"java", "Main", "--token", "s3cret.jar"}), "java");
+  EXPECT_EQ(name("/usr/bin/redis-server", {"s3cret", "mailer.py"}), "redis");
 }
 
 TEST_F(Discovery, FindsADnsServerOnlyInItsPlaceAndNeverTheStubOfTheHost) {
