@@ -130,6 +130,9 @@ Result<std::string> config_draft(const EnrolArguments& arguments, const v1::Bund
   fmt::print("{}", warnings);
   const Result<std::string> interfaces = interface_section(arguments);
   if (!interfaces) return interfaces.error();
+  // An owner who limits the faults in packets does not want those in all calls.
+  const bool allows_all_calls =
+      bundle.components().empty() && arguments.interface != "none" && arguments.peers.empty();
   const auto sibling = [&](const std::string& ending) {
     return yaml_scalar(fs::path(path).replace_extension(ending));
   };
@@ -144,7 +147,7 @@ Result<std::string> config_draft(const EnrolArguments& arguments, const v1::Bund
           : fmt::format("state: {}\n", yaml_scalar(fs::absolute(arguments.state))),
       yaml_scalar(bundle.place()), Yaml::list(sorted_names(seen.found)).line(),
       arguments.hides_programs ? "" : "discovery: true\n",
-      bundle.components().empty() ? "outgoing_calls: true\n" : "", *targets, *interfaces,
+      allows_all_calls ? "outgoing_calls: true\n" : "", *targets, *interfaces,
       yaml_scalar(bundle.address()), sibling(".ca.pem"), sibling(".pem"), sibling(".key"));
 }
 

@@ -13,13 +13,13 @@
 #include "agents/system/port_owner.h"
 #include "agents/system/process.h"
 #include "agents/targets/containers.h"
-#include "infra/discovery/process.h"
+#include "infra/discovery/processes.h"
 
 namespace chokepoint::agents {
 namespace {
 
 Result<v1::ProcessIdentity> find_program(const v1::ProcessTarget& target) {
-  std::vector<discovery::Process> all = discovery::processes_of_program(target.program());
+  std::vector<discovery::Process> all = discovery::portless_processes(target.program());
   std::error_code error;
   const std::string executable = std::filesystem::weakly_canonical(target.executable(), error);
   std::erase_if(all, [&](const discovery::Process& one) { return one.executable != executable; });

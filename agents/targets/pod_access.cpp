@@ -2,9 +2,12 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <filesystem>
 #include <optional>
 
+#include "agents/faults/timed_rules.h"
+#include "agents/system/address.h"
 #include "scenarios/model/pod_address.h"
 
 namespace chokepoint::agents {
@@ -16,12 +19,20 @@ constexpr double kLargestConfigMap = 1 << 20;  // bytes
 constexpr std::array kRuntimeSockets = {"k3s/containerd/containerd.sock", "k0s/containerd.sock",
                                         "crio/crio.sock", "containerd/containerd.sock"};
 
+// The servers of this host have their own targets, and SSH and DNS are always spared.
+bool is_other_server(const ServerAddress& server) {
+  constexpr std::uint32_t kOfSsh = 22;
+  const Result<Network> host = parse_network(server.host);
+  return host && !host->is_wildcard() && !is_local_address(host->unmapped()) &&
+         server.port != kOfSsh && server.port != kDnsPort;
+}
+
 }  // namespace
 
 v1::AgentConfig with_named_target(const v1::AgentConfig& config, const std::string& name) {
   v1::AgentConfig extended = config;
   if (const std::optional<CallAddress> call = CallAddress::parse(name);
-      call && config.outgoing_calls()) {
+      call && config.outgoing_calls() && is_other_server(call->server)) {
     v1::ServiceTarget& service = (*extended.mutable_services())[name];
     service.set_address(call->server.host);
     service.set_port(call->server.port);

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -103,6 +104,19 @@ void tell_namesakes_apart(const Shown& shown) {
   for (Program* program : shown) {
     if (program->seen.container().empty() && !program->listeners.empty())
       servers[program->seen.name()].push_back(program);
+  }
+  std::map<std::string, std::set<std::string>> services;  // of Compose, by name
+  for (const Program* program : shown) {
+    if (program->number != 0) services[program->seen.name()].insert(program->seen.container());
+  }
+  for (Program* program : shown) {
+    v1::WatchedProgram& seen = program->seen;
+    if (program->number != 0 && services[seen.name()].size() > 1) {
+      seen.set_name(discovery::valid_name(seen.container()));
+    } else if (seen.container().empty() && program->listeners.empty() &&
+               servers.contains(seen.name())) {
+      seen.set_name(seen.name() + "-worker");
+    }
   }
   for (auto& [name, namesakes] : servers) {
     if (namesakes.size() > kMostCompared) continue;
@@ -262,6 +276,10 @@ v1::HostView view_of(Programs& programs, const v1::AgentConfig& config, std::siz
       *view.add_programs() = std::move(seen);
     }
   }
+  const auto is_composed = [](const auto& target) { return target.second.has_compose(); };
+  if (std::ranges::any_of(config.containers(), is_composed) &&
+      std::ranges::none_of(shown, &Program::number))
+    view.add_gaps("`docker ps` shows no container of Compose");
   if (left_out > 0) view.add_gaps(fmt::format("{} programs are left out, of too many", left_out));
   return view;
 }

@@ -4,7 +4,7 @@
 // A program has the name of its target's component. Without a target, it is named after its
 // executable or script. Servers of the same name are replicas of one component if they are members
 // of one cluster, or if their arguments differ only in numbers. Otherwise their ports tell them
-// apart: shop-8080 and shop-8081.
+// apart: shop-8080 and shop-8081. A namesake without a port is shop-worker.
 
 #include <cstddef>
 

@@ -98,11 +98,13 @@ class DiscoveryRun {
   }
 
   Result<v1::Topology> run(const Askers& askers, double seconds) {
-    period_s_ = std::max(kShortestWatchPeriod,
-                         seconds / kWatchRounds / static_cast<double>(askers.size() + 1));
+    const double each_s = seconds / static_cast<double>(askers.size() + 1);
+    const int rounds =
+        std::max(kWatchRounds, static_cast<int>(std::ceil(each_s / kLongestWatchPeriod)));
+    period_s_ = std::max(kShortestWatchPeriod, each_s / rounds);
     ask(Step::start);
     Status played = Ok{};
-    for (int round = 0; round < kWatchRounds && played; ++round) {
+    for (int round = 0; round < rounds && played; ++round) {
       played = play("", nullptr, round == 0);
       for (auto one = askers.begin(); one != askers.end() && played; ++one)
         played = play(one->first, one->second.get(), false);

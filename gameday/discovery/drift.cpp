@@ -67,20 +67,28 @@ class DriftFinder {
     running_.insert(name);
   }
 
-  // A vendor's address may be unknown or have changed, so it stands for the caller's external need.
+  // The scenario may lack the address of a vendor or a managed store, or have an earlier one.
+  bool may_be_at(const std::string& name, const v1::SeenComponent& outside) const {
+    const std::string written = seen_address(scenario_, name);
+    const auto port_of = [](const std::string& address) {
+      return address.substr(address.rfind(':') + 1);
+    };
+    if (!written.empty()) return port_of(written) == port_of(outside.address());
+    return spec(name).external() || spec(name).type() == type_of_seen(topology_, outside);
+  }
+
   void match_vendors() {
     for (const v1::SeenCall& call : topology_.calls()) {
       const v1::SeenComponent* callee = find_seen(topology_, call.callee());
-      if (callee == nullptr || callee->address().empty() || callee->product() == kDnsProduct ||
-          known_.contains(call.callee()) || !known_.contains(call.caller()))
+      if (callee == nullptr || callee->address().empty() || known_.contains(call.callee()) ||
+          !known_.contains(call.caller()))
         continue;
-      for (const std::string& name : direct_callees(*known_.at(call.caller()).begin())) {
-        if (!spec(name).external() || running_.contains(name) ||
-            !seen_address(scenario_, name).empty())
-          continue;
-        match(call.callee(), name);
-        break;
-      }
+      const DriftNames needs = direct_callees(*known_.at(call.caller()).begin());
+      const auto same = std::ranges::find_if(needs, [&](const std::string& name) {
+        return !running_.contains(name) && may_be_at(name, *callee) &&
+               (callee->product() != kDnsProduct || spec(name).type() == kDnsProduct);
+      });
+      if (same != needs.end()) match(call.callee(), *same);
     }
   }
 
@@ -119,9 +127,10 @@ class DriftFinder {
       const v1::SeenComponent* seen = find_seen(topology_, name);
       if (seen == nullptr) return true;
       const ProductRole role = product_named(seen->product()).role;
-      // A plan adds the platform by itself.
-      return !known_.contains(name) && (seen->is_platform() || role == ProductRole::telemetry ||
-                                        role == ProductRole::platform);
+      // A plan adds the platform by itself, and Docker's resolver is a part of each container.
+      const bool is_given = seen->is_platform() || seen->address() == "127.0.0.11:53";
+      return !known_.contains(name) &&
+             (is_given || role == ProductRole::telemetry || role == ProductRole::platform);
     });
     return system;
   }
@@ -180,8 +189,8 @@ class DriftFinder {
         spec(caller).has_queue() || is_passed_through(caller))
       return false;
     return std::ranges::any_of(topology_.journeys(), [&](const v1::SeenJourney& journey) {
-      return scenario_.capabilities().contains(journey.name()) && is_for(need, journey.name()) &&
-             needed_for(journey.name(), scenario_).contains(caller);
+      return journey.requests() > 0 && scenario_.capabilities().contains(journey.name()) &&
+             is_for(need, journey.name()) && needed_for(journey.name(), scenario_).contains(caller);
     });
   }
 

@@ -8,6 +8,7 @@
 #include <functional>
 #include <iterator>
 #include <map>
+#include <ranges>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -26,6 +27,9 @@ struct SeenTraffic {
   std::vector<double> activity = {};  // by period
   bool is_counted = true;             // false for a Unix socket
   bool is_local = true;
+  std::uint32_t outside_port = 0;  // of a server that no agent watches
+  // That server is on a watched host. It may be a tunnel or a hidden container, or not exist.
+  bool is_doubtful = false;
 };
 
 // What other replicas and components send to one replica.
@@ -41,6 +45,7 @@ struct SeenLoad {
 bool is_raised(const SeenTraffic& traffic, const std::string& journey,
                const std::vector<WatchPeriod>& periods) {
   constexpr double kDeviations = 3;
+  if (!std::ranges::contains(periods, journey, &WatchPeriod::journey)) return false;
   if (!traffic.is_counted) return true;
   double idle = 0;
   double idle_s = 0;
@@ -95,10 +100,19 @@ class TopologyJoin {
     return {};
   }
 
+  // A client tries ::1 before it reaches a server at 127.0.0.1.
+  bool is_refused_variant(const SeenInstance& caller, const v1::OutgoingCall& call) const {
+    return call.address() == "::1" && !servers_.at({"127.0.0.1", call.port()}, &caller).empty();
+  }
+
   void add_call(const SeenInstance& caller, const v1::OutgoingCall& call) {
     const std::vector<const SeenInstance*> callees = callees_of(caller, call);
-    if (callees.empty() && call.pid() == 0 && !servers_.is_inside(call.address()))
-      add_traffic(caller.component, add_outside(call), call).is_local = false;
+    if (callees.empty() && call.pid() == 0 && !is_refused_variant(caller, call)) {
+      SeenTraffic& traffic = add_traffic(caller.component, add_outside(call), call);
+      traffic.is_local = false;
+      traffic.outside_port = call.port();
+      traffic.is_doubtful = servers_.is_inside(call.address());
+    }
     SeenNames counted;
     for (const SeenInstance* callee : callees) {
       if (callee == &caller) continue;
@@ -164,8 +178,9 @@ class TopologyJoin {
       const SeenLoad& load = loads_[instance];
       v1::SeenReplica& replica = *component.add_replicas() = instance->replica;
       if (!load.by_port.empty()) {
-        replica.set_port(
-            std::ranges::max(load.by_port, {}, [](const auto& one) { return one.second; }).first);
+        replica.set_port(std::ranges::max_element(load.by_port, {}, [](const auto& one) {
+                           return one.second;
+                         })->first);
       }
       if (load.peers > 0) component.set_is_cluster(true);
       if (instance->platform != nullptr) {
@@ -181,15 +196,36 @@ class TopologyJoin {
     component.mutable_aliases()->Assign(aliases.begin(), aliases.end());
   }
 
+  // A vendor may have several addresses, each with a part of the calls.
+  bool is_part_of_raised(const std::string& caller, const SeenTraffic& traffic,
+                         const std::string& journey) const {
+    if (traffic.outside_port == 0) return false;
+    SeenTraffic all{.activity = std::vector<double>(watch_.periods.size())};
+    for (const auto& [ends, other] : traffic_) {
+      if (ends.first == caller && other.outside_port == traffic.outside_port &&
+          !is_raised(other, journey, watch_.periods))
+        std::ranges::transform(other.activity, all.activity, all.activity.begin(), std::plus());
+    }
+    double rise = 0;
+    for (const auto& [period, activity] : std::views::zip(watch_.periods, traffic.activity)) {
+      if (period.journey.empty()) rise -= activity;
+      if (period.journey == journey) rise += activity;
+    }
+    return rise > 0 && is_raised(all, journey, watch_.periods);
+  }
+
   void write_call(const std::string& caller, const std::string& callee,
                   const SeenTraffic& traffic) {
-    v1::SeenCall& call = *topology_.add_calls();
+    v1::SeenCall call;
     call.set_caller(caller);
     call.set_callee(callee);
     call.set_is_local(traffic.is_local);
     for (const auto& [journey, servers] : watch_.probes) {
-      if (is_raised(traffic, journey, watch_.periods)) call.add_journeys(journey);
+      if (is_raised(traffic, journey, watch_.periods) ||
+          is_part_of_raised(caller, traffic, journey))
+        call.add_journeys(journey);
     }
+    if (!traffic.is_doubtful || !call.journeys().empty()) *topology_.add_calls() = std::move(call);
   }
 
   bool any_program(const std::string& name,
@@ -228,8 +264,9 @@ class TopologyJoin {
     }
     for (const ServerAddress& server : servers) {
       const std::vector<const SeenInstance*> found = servers_.at(server, nullptr);
-      if (!found.empty() && journey.entry().empty())
-        set_entry(*found.front(), server.port, journey);
+      if (!journey.entry().empty()) break;
+      for (const SeenInstance* instance : found | std::views::reverse)
+        set_entry(*instance, server.port, journey);
     }
     const std::vector<std::string> first = first_workers(name);
     if (journey.entry().empty() && !first.empty()) {
@@ -253,7 +290,9 @@ class TopologyJoin {
     auto& component = *std::ranges::find(*topology_.mutable_components(), instance.component,
                                          &v1::SeenComponent::name);
     for (v1::SeenReplica& replica : *component.mutable_replicas()) {
-      if (replica.port() == 0 && replica.pid() == instance.replica.pid())
+      if (replica.port() == 0 && replica.pid() == instance.replica.pid() &&
+          replica.agent() == instance.replica.agent() &&
+          replica.container() == instance.replica.container())
         replica.set_port(own_port(instance, port));
     }
   }
@@ -266,10 +305,15 @@ class TopologyJoin {
     for (const auto& [name, servers] : watch_.probes) call.add_journeys(name);
   }
 
-  // Everything on a host uses its resolver, and a vendor's clients need not know each other.
-  bool connects_callers(const std::string& name) const {
-    const v1::SeenComponent& component = components_.at(name);
-    return component.address().empty() && component.product() != kDnsProduct;
+  // The clients of a resolver, a vendor or an entry need not belong to the system, nor do its
+  // tools.
+  bool joins_system(const v1::SeenCall& call) const {
+    const v1::SeenComponent& callee = components_.at(call.callee());
+    const ProductRole role = product_named(components_.at(call.caller()).product()).role;
+    return callee.address().empty() && callee.product() != kDnsProduct &&
+           !std::ranges::contains(topology_.journeys(), call.callee(), &v1::SeenJourney::entry) &&
+           role != ProductRole::telemetry && role != ProductRole::admin &&
+           role != ProductRole::load;
   }
 
   void drop_unconnected() {
@@ -283,8 +327,7 @@ class TopologyJoin {
       before = kept.size();
       kept = called_from(topology_, kept);
       for (const v1::SeenCall& call : topology_.calls()) {
-        if (kept.contains(call.callee()) && connects_callers(call.callee()))
-          kept.insert(call.caller());
+        if (kept.contains(call.callee()) && joins_system(call)) kept.insert(call.caller());
       }
     }
     auto& components = *topology_.mutable_components();

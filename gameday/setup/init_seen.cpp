@@ -15,6 +15,7 @@
 #include "scenarios/model/needs.h"
 #include "scenarios/model/origins.h"
 #include "scenarios/model/replicas.h"
+#include "scenarios/model/topology.h"
 
 namespace chokepoint::controller {
 namespace {
@@ -81,26 +82,31 @@ Result<std::string> seen_agent_draft(const v1::Topology& topology,
   return local_agent_draft("outgoing_calls: true # to vendors\n" + *targets);
 }
 
-std::string first_days_draft(const v1::Scenario& scenario) {
+std::string first_days_draft(const v1::Scenario& scenario, const v1::Topology& topology) {
   Yaml days = Yaml::list().style(Yaml::Style::block);
   const auto add = [&](const std::string& name, const std::string& title, Yaml phase) {
     phase.add("for", "30s");
     days.add(Yaml::map({{"name", name}, {"title", title}, {"phases", Yaml::list().add(phase)}}));
   };
   const std::vector<std::string> targets = first_targets(scenario);
-  const discovery::Expected expected = discovery::expected_in("", scenario);
+  // A delay needs a port.
+  const auto is_portless = [&](const std::string& name) {
+    const v1::SeenComponent* seen = find_seen(topology, name);
+    return seen != nullptr && seen->address().empty() &&
+           std::ranges::none_of(seen->replicas(), &v1::SeenReplica::port);
+  };
   const auto is_replicated = [&](const std::string& name) {
     return scenario.components().at(name).replicas().least() > 1;
   };
   for (const std::string& name : targets) {
-    if (expected.at(name).worker()) {
+    if (is_portless(name)) {
       add(name + "-hangs", name + " hangs", Yaml::map({{"cut_off", name}, {"frozen", true}}));
     } else {
       add(name + "-slow", name + " is slow", Yaml::map({{"slow", name}, {"by", "200ms"}}));
     }
   }
   std::vector<std::string> servers = targets;
-  std::erase_if(servers, [&](const std::string& name) { return expected.at(name).worker(); });
+  std::erase_if(servers, is_portless);
   std::ranges::stable_partition(servers, is_replicated);
   for (const std::string& name : servers) {
     if (is_replicated(name)) {

@@ -24,6 +24,6 @@ Result<std::string> seen_agent_draft(const v1::Topology& topology,
 
 // A list of bad days for what the journeys need, the mildest first: delays, then lost replicas,
 // components and zones.
-std::string first_days_draft(const v1::Scenario& scenario);
+std::string first_days_draft(const v1::Scenario& scenario, const v1::Topology& topology);
 
 }  // namespace chokepoint::controller

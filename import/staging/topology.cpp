@@ -87,6 +87,9 @@ class TopologyReader {
                                          .about = journey.is_guess() ? "assumed" : "seen",
                                          .is_published = true};
       if (journey.is_guess()) guessed_entries_.insert(journey.entry());
+      if (passes::is_proxy(passes::running_product(facts_, journey.entry())) &&
+          facts_.components.at(journey.entry()).calls.empty())
+        idle_proxies_.insert(journey.entry());
     }
     add_questions();
     return std::move(facts_);
@@ -121,8 +124,18 @@ class TopologyReader {
       places.resize(std::min<std::size_t>(places.size(), 1));
       replicas = 1;
     }
+    if (replicas > 1 && may_be_namesakes(seen, component)) namesakes_.insert(seen.name());
     component.fields["replicas"] = seen_fact(ReplicaCount{replicas});
     if (!places.empty()) component.fields["in"] = seen_fact(passes::written_places(places));
+  }
+
+  // Replicas of a store connect to each other, and those of a service get the same calls.
+  bool may_be_namesakes(const v1::SeenComponent& seen, const Component& component) const {
+    if (!on_journeys_.contains(seen.name()) || seen.is_platform() || seen.product() == kDnsProduct)
+      return false;
+    if (is_store(component)) return !seen.is_cluster();
+    const auto is_called = [](const v1::SeenReplica& one) { return one.port() != 0; };
+    return seen.is_cluster() || !std::ranges::all_of(seen.replicas(), is_called);
   }
 
   // The copy that would take over after the loss of the primary's place.
@@ -223,6 +236,12 @@ class TopologyReader {
     ask(guessed_entries_,
         "no agent watches the server of a probe, so requests are assumed to enter at",
         v1::TOPIC_CALLS, v1::IF_WRONG_WORSE, "What stands before {}? Enrol its host, or add it.");
+    ask(namesakes_, "programs of one name are assumed to be replicas, although their calls differ",
+        v1::TOPIC_REPLICAS, v1::IF_WRONG_WORSE,
+        "Can each replica of {} serve for the others? If not, give its target another 'component' "
+        "in the agent's configuration.");
+    ask(idle_proxies_, "no call was seen behind these proxies", v1::TOPIC_CALLS, v1::IF_WRONG_WORSE,
+        "Does {} pass requests on, for example through a Unix socket? Then add its 'needs'.");
     ask(consumers_,
         "no request leads to these clients of a queue, so they are assumed to consume it",
         v1::TOPIC_REMARK, v1::IF_WRONG_UNSPECIFIED, "");
@@ -247,6 +266,8 @@ class TopologyReader {
   NameSet coordinated_;
   NameSet guessed_calls_;
   NameSet guessed_entries_;
+  NameSet namesakes_;
+  NameSet idle_proxies_;
   NameSet consumers_;
   NameSet managed_;
   NameSet unmanaged_;

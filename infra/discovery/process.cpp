@@ -32,17 +32,27 @@ bool is_interpreter(const std::string& executable) {
   return std::ranges::contains(kInterpreters, without_version(executable));
 }
 
-// The module after `-m`, or else the first word that is no option and that `accepts`.
-template <class Accepts>
-fs::path script_argument(const Process& process, Accepts accepts) {
+bool is_python_module(const Process& process, std::size_t word) {
+  return process.command[word - 1] == "-m" && without_version(process.executable) == "python";
+}
+
+// The position of the script or module among the words of an interpreter's command; 0 if it has
+// none. The words after the first positional one belong to the program, and may be secret.
+std::size_t script_position(const Process& process, const fs::path& folder) {
+  constexpr auto kBeforeOtherFiles = std::to_array<std::string_view>(
+      {"-r", "--require", "--import", "--loader", "--env-file", "--config"});
+  const bool is_java = without_version(process.executable) == "java";
   const std::vector<std::string>& words = process.command;
-  for (std::size_t i = 1; i < words.size(); ++i) {
-    if (words[i - 1] == "-m" && without_version(process.executable) == "python")
-      return words[i].substr(0, words[i].find('.'));
-    if ((words[i] == "-c" || words[i] == "-e") && is_interpreter(process.executable)) break;
-    if (!words[i].starts_with('-') && accepts(words[i])) return words[i];
+  for (std::size_t i = 1; i < words.size() && words[i] != "-c" && words[i] != "-e"; ++i) {
+    if (words[i].starts_with('-') || std::ranges::contains(kBeforeOtherFiles, words[i - 1]))
+      continue;
+    std::error_code error;
+    const bool is_file =
+        fs::is_regular_file(process.folder / "root" / (folder / words[i]).relative_path(), error);
+    if (is_python_module(process, i) || (is_file && (!is_java || words[i - 1] == "-jar"))) return i;
+    if (!words[i - 1].starts_with('-') && words[i] != "run") break;
   }
-  return {};
+  return 0;
 }
 
 // A script such as server.js is named after its folder.
@@ -61,29 +71,15 @@ std::string name_of_script(const fs::path& script) {
 std::string interpreted_name(const Process& process) {
   std::error_code error;
   const fs::path folder = fs::read_symlink(process.folder / "cwd", error);
-  bool is_file = false;
-  const fs::path script = script_argument(process, [&](const std::string& word) {
-    const fs::path inside = process.folder / "root" / (folder / word).relative_path();
-    return is_file = fs::is_regular_file(inside, error);
-  });
-  if (is_file) return name_of_script((folder / script).lexically_normal());
-  if (!script.empty()) return script;
+  if (const std::size_t at = script_position(process, folder); at != 0) {
+    const std::string& word = process.command[at];
+    return is_python_module(process, at) ? word.substr(0, word.find('.'))
+                                         : name_of_script((folder / word).lexically_normal());
+  }
   // A program that has replaced its command line, as gunicorn does, puts its name first.
   const std::string first = process.command.empty() ? "" : process.command.front();
   const std::string title = fs::path(first.substr(0, first.find_first_of(" :"))).filename();
   return without_version(title.empty() ? process.executable : title);
-}
-
-// Clock ticks since the boot.
-std::uint64_t start_time_of(const Process& process) {
-  constexpr int kFieldsBefore = 19;  // after the name
-  std::string line;
-  std::getline(std::ifstream(process.folder / "stat"), line);
-  std::istringstream fields(line.substr(line.rfind(')') + 1));
-  for (int i = 0; i < kFieldsBefore; ++i) fields >> line;
-  std::uint64_t ticks = 0;
-  fields >> ticks;
-  return ticks;
 }
 
 std::optional<Process> parent_of(const Process& process) {
@@ -134,11 +130,12 @@ std::string unit_of(const fs::path& folder) {
 std::string script_of(const Process& process) {
   constexpr std::array<std::string_view, 11> kEndings = {
       ".py", ".js", ".mjs", ".cjs", ".ts", ".jar", ".rb", ".php", ".pl", ".dll", ".exs"};
-  return script_argument(process,
-                         [&](const fs::path& word) {
-                           return std::ranges::contains(kEndings, word.extension().string());
-                         })
-      .stem();
+  for (std::size_t i = 1; i < process.command.size(); ++i) {
+    const fs::path word = process.command[i];
+    if (std::ranges::contains(kEndings, word.extension().string())) return word.stem();
+    if (is_python_module(process, i)) return word;
+  }
+  return "";
 }
 
 std::string valid_name(const std::string& text) {
@@ -161,24 +158,36 @@ std::string program_name(const Process& process) {
 Process first_process_of(Process process) {
   while (true) {
     std::optional<Process> parent = parent_of(process);
+    // Python starts the workers of uvicorn and others with `-c "from multiprocessing..."`.
+    const bool is_spawned = std::ranges::any_of(process.command, [](const std::string& word) {
+      return word.starts_with("from multiprocessing.");
+    });
     if (!parent || parent->executable != process.executable ||
-        program_name(*parent) != program_name(process))
+        (!is_spawned && program_name(*parent) != program_name(process)))
       return process;
     process = *std::move(parent);
   }
 }
 
 bool is_plumbing(const Process& process) {
-  constexpr auto kPlumbing = std::to_array<std::string_view>(
-      {"avahi-daemon", "chronyd", "containerd", "cupsd", "docker", "docker-proxy", "dockerd",
-       "epmd", "inet_gethost", "kubectl", "rootlesskit", "rootlessport", "rpcbind", "ssh", "sshd",
-       "sshd-session", "systemd", "systemd-timesyncd"});
+  constexpr auto kPlumbing =
+      std::to_array<std::string_view>({"avahi-daemon",    "chronyd",     "containerd",
+                                       "cupsd",           "docker",      "docker-proxy",
+                                       "dockerd",         "epmd",        "inet_gethost",
+                                       "kubectl",         "rootlesskit", "rootlessport",
+                                       "rpcbind",         "ssh",         "sshd",
+                                       "sshd-session",    "systemd",     "systemd-timesyncd",
+                                       "tailscaled",      "openvpn",     "wireguard-go",
+                                       "amazon-ssm-agent"});
+  constexpr auto kOfPeople = std::to_array<std::string_view>(
+      {"bash", "dash", "fish", "mongosh", "mysql", "psql", "redis-cli", "sh", "zsh"});
   const auto name_of = [](const Process& one) {
     return fs::path(one.executable).filename().string();
   };
   const std::string name = name_of(process);
   if (name.empty() || name == "chokepoint" || name.starts_with("chokepoint-") ||
-      std::ranges::contains(kPlumbing, name))
+      std::ranges::contains(kPlumbing, name) ||
+      std::ranges::contains(kOfPeople, program_name(process)))
     return true;
   for (auto above = parent_of(process); above; above = parent_of(*above)) {
     if (name_of(*above) == "chokepoint-controller") return true;
@@ -186,17 +195,15 @@ bool is_plumbing(const Process& process) {
   return false;
 }
 
-std::vector<Process> processes_of_program(const std::string& name) {
-  const std::string own_network = network_of("/proc/self");
-  std::vector<Process> found;
-  for (const int pid : process_ids()) {
-    std::optional<Process> process = read_process(pid);
-    if (process && program_name(*process) == name && network_of(process->folder) == own_network &&
-        first_process_of(*process).pid == pid)
-      found.push_back(*std::move(process));
-  }
-  std::ranges::stable_sort(found, {}, start_time_of);
-  return found;
+std::uint64_t start_time_of(const Process& process) {
+  constexpr int kFieldsBefore = 19;  // after the name
+  std::string line;
+  std::getline(std::ifstream(process.folder / "stat"), line);
+  std::istringstream fields(line.substr(line.rfind(')') + 1));
+  for (int i = 0; i < kFieldsBefore; ++i) fields >> line;
+  std::uint64_t ticks = 0;
+  fields >> ticks;
+  return ticks;
 }
 
 std::string network_of(const fs::path& folder) {

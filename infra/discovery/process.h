@@ -1,6 +1,7 @@
 #pragma once
 // One process of this host, and the program that it belongs to.
 
+#include <cstdint>
 #include <filesystem>
 #include <optional>
 #include <string>
@@ -41,11 +42,11 @@ std::string program_name(const Process& process);
 Process first_process_of(Process process);
 
 // Whether it serves the host or its people: Chokepoint with its probes, tunnels, container
-// runtimes and the like.
+// runtimes, interactive shells and the like.
 bool is_plumbing(const Process& process);
 
-// The first processes of the programs with this name, the oldest first.
-std::vector<Process> processes_of_program(const std::string& name);
+// Clock ticks since the boot.
+std::uint64_t start_time_of(const Process& process);
 
 // The target of its link to the network namespace. Empty if it has ended.
 std::string network_of(const std::filesystem::path& folder);

@@ -228,10 +228,7 @@ void merge_candidate(std::vector<Running>& candidates, Running running) {
   *same = at_usual_port(*same);
 }
 
-// The programs that listen on no port. Those that have started a server, or this command, are no
-// candidates.
-std::vector<Running> portless_programs(const fs::path& proc,
-                                       const std::vector<Listener>& listeners) {
+std::vector<Process> portless_among(const fs::path& proc, const std::vector<Listener>& listeners) {
   std::set<int> excluded = ancestors_of(proc, "self");
   excluded.insert(1);
   for (const Listener& listener : listeners) {
@@ -239,25 +236,33 @@ std::vector<Running> portless_programs(const fs::path& proc,
     excluded.insert(listener.ancestors.begin(), listener.ancestors.end());
   }
   const std::string own_network = network_of(proc / "self");
-  std::vector<Running> programs;
+  std::vector<Process> found;
   for (const int pid : process_ids(proc)) {
-    const auto process = excluded.contains(pid) ? std::nullopt : read_process(pid, proc);
-    if (!process || network_of(process->folder) != own_network || is_plumbing(*process) ||
-        first_process_of(*process).pid != pid)
-      continue;
-    const std::string name = program_name(*process);
+    auto process = excluded.contains(pid) ? std::nullopt : read_process(pid, proc);
+    if (process && network_of(process->folder) == own_network && !is_plumbing(*process) &&
+        first_process_of(*process).pid == pid)
+      found.push_back(*std::move(process));
+  }
+  return found;
+}
+
+std::vector<Running> portless_programs(const fs::path& proc,
+                                       const std::vector<Listener>& listeners) {
+  std::vector<Running> programs;
+  for (const Process& process : portless_among(proc, listeners)) {
+    const std::string name = program_name(process);
     if (const auto same = std::ranges::find(programs, name, &Running::id); same != programs.end()) {
-      if (same->executable == process->executable) ++same->copies;
+      if (same->executable == process.executable) ++same->copies;
       continue;
     }
     programs.push_back(
         {.id = name,
          .what = name + ", without a port",
          .section = "processes",
-         .target = Yaml::map({{"program", name}, {"executable", process->executable}}),
-         .pid = pid,
-         .ancestors = ancestors_of(proc, std::to_string(pid)),
-         .executable = process->executable,
+         .target = Yaml::map({{"program", name}, {"executable", process.executable}}),
+         .pid = process.pid,
+         .ancestors = ancestors_of(proc, std::to_string(process.pid)),
+         .executable = process.executable,
          .is_pause_only = true,
          .copies = 1});
   }
@@ -265,6 +270,13 @@ std::vector<Running> portless_programs(const fs::path& proc,
 }
 
 }  // namespace
+
+std::vector<Process> portless_processes(const std::string& program) {
+  std::vector<Process> found = portless_among("/proc", listeners_in("/proc"));
+  std::erase_if(found, [&](const Process& one) { return program_name(one) != program; });
+  std::ranges::stable_sort(found, {}, start_time_of);
+  return found;
+}
 
 void add_processes(Candidates& found, const fs::path& proc) {
   const std::vector<Listener> listeners = listeners_in(proc);

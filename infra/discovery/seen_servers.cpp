@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "infra/discovery/allow_list.h"
+#include "scenarios/model/topology.h"
 
 namespace chokepoint::discovery {
 namespace {
@@ -31,7 +32,12 @@ SeenTargets targets_of_seen(const std::vector<SeenServer>& servers, const Candid
   for (const SeenServer& server : servers) {
     std::optional<Running> running = candidate_for(server, candidates);
     const auto is_taken = [&](const auto& other) { return other.second.id == running->id; };
-    if (!running || std::ranges::any_of(targets.found, is_taken)) continue;
+    if (!running || server.product == kDnsProduct || std::ranges::any_of(targets.found, is_taken))
+      continue;
+    if (running->has_pid_file) {  // its command line may contain secrets
+      running->target.erase("restart");
+      running->is_pause_only = true;
+    }
     if (running->copies == 0) {
       if (running->product.empty()) running->product = server.product;
       if (server.port != 0 || running->containers.empty())

@@ -22,7 +22,7 @@ struct SeenTargets {
   Found found = {};
 };
 
-// Leaves out the servers that have ended since.
+// Leaves out resolvers, which the whole host needs, and the servers that have ended since.
 SeenTargets targets_of_seen(const std::vector<SeenServer>& servers, const Candidates& candidates);
 
 }  // namespace chokepoint::discovery

@@ -63,6 +63,7 @@ TEST(SeenSystem, AsksAboutWhatWasNotSeen) {
   const std::string text = text_of(draft.entries);
   EXPECT_THAT(text, HasSubstr("Does postgres -> etcd matter to users?"));
   EXPECT_THAT(text, HasSubstr("Do some requests need api -> search?"));
+  EXPECT_THAT(text, HasSubstr("Can each replica of api, pgbouncer serve for the others?"));
   EXPECT_THAT(text, Not(HasSubstr("traces")));
 }
 

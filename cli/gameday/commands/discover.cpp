@@ -12,6 +12,7 @@
 
 #include "base/atomic_file.h"
 #include "base/escape.h"
+#include "base/secrets.h"
 #include "base/shell.h"
 #include "cli/commands/import.h"
 #include "cli/gameday/remote/controller_client.h"
@@ -125,13 +126,14 @@ class SeenDrafts {
                          io_);
   }
 
-  Status write_days() {
+  Status write_days(const v1::Topology& topology) {
     const std::string file = path(controller::kSeenScenarioFile);
     const Result<std::string> text = read_text_file(file);
     if (!text) return text.error();
     const LoadResult loaded = load_scenario_text(*text, file);
     if (!loaded.errors.empty()) return loaded.errors.front();
-    return write_new(controller::kFirstDaysFile, controller::first_days_draft(loaded.scenario));
+    return write_new(controller::kFirstDaysFile,
+                     controller::first_days_draft(loaded.scenario, topology));
   }
 
   std::string summary() const {
@@ -140,9 +142,13 @@ class SeenDrafts {
       flags = " --cluster";
       if (!arguments_.chart_namespace.empty())
         flags += " --chart-namespace " + shell_quoted(arguments_.chart_namespace);
-      for (const std::string& probe : arguments_.probes) flags += " --probe " + shell_quoted(probe);
+
     } else if (arguments_.folder != InitArguments().folder) {
       flags += " --setup " + shell_quoted(arguments_.folder);
+    }
+    if (!std::ranges::contains(written_, kControllerFile)) {
+      for (const std::string& probe : arguments_.probes)
+        flags += " --probe " + shell_quoted(mask_secrets(probe));
     }
     return fmt::format(
         "\nwrote {} to {}{}\n"
@@ -207,7 +213,7 @@ Exit init_from_staging(const InitArguments& arguments, const v1::Scenario& outli
   if (done && arguments.is_local) done = drafts.write_local_configs(*topology, outline);
   if (!done) return fail(io, done.error());
   if (const Exit imported = drafts.write_scenario(); imported != Exit::met) return imported;
-  done = drafts.write_days();
+  done = drafts.write_days(*topology);
   if (done) done = print(io.out, drafts.summary());
   return done ? Exit::met : fail(io, done.error());
 }

@@ -45,7 +45,9 @@ TEST(OutgoingCalls, AreTargetsOnlyIfTheHostAllowsThem) {
   const v1::ServiceTarget service = with_named_target(config, name).services().at(name);
   EXPECT_EQ(fmt::format("{} {} {}", service.container(), service.address(), service.port()),
             "web 192.0.2.1 443");
-  EXPECT_TRUE(with_named_target(config, "call/>192.0.2.1").services().empty());
+  for (const char* spared :
+       {"call/>192.0.2.1", "call/>192.0.2.1:22", "call/>127.0.0.1:5432", "call/>localhost:80"})
+    EXPECT_TRUE(with_named_target(config, spared).services().empty()) << spared;
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ capabilities: {buy: cdn}
 users: {people: {rate: 5/s, uses: buy}}
 )";
 constexpr const char* kSeenShop = R"(
-  journeys {name: "buy" entry: "web"}
+  journeys {name: "buy" entry: "web" requests: 60}
   components {name: "web" replicas {}} components {name: "cache" replicas {}} components {name: "db" replicas {}}
   components {name: "broker" product: "rabbitmq" replicas {}}
   components {name: "vendor-1" address: "192.0.2.1:443"}

@@ -94,6 +94,16 @@ TEST_F(SeenTopology, LeavesOutWhatIsNotConnectedAndWhatRefuses) {
   EXPECT_EQ(topology_.components_size(), 2);
 }
 
+TEST_F(SeenTopology, SeesAVendorWithSeveralAddressesAndAServerBehindATunnel) {
+  add_host("a", "addresses: '10.0.0.1' programs {name: 'web' ports {port: 80} " +
+                    call("192.0.2.1", 443, 0, 0, 10) + call("192.0.2.2", 443, 0, 0, 10) +
+                    call("192.0.2.3", 443, 1, 1, 1) + call("127.0.0.1", 5432, 0, 30, 30) +
+                    "} programs {name: 'client' " + call("10.0.0.1", 80, 5, 5, 5) + "}");
+  EXPECT_THAT(calls(),
+              ElementsAre("web > postgres-127-0-0-1: browse buy", "web > vendor-192-0-2-1-443: buy",
+                          "web > vendor-192-0-2-2-443: buy", "web > vendor-192-0-2-3-443: "));
+}
+
 TEST_F(SeenTopology, FollowsPublishedPortsAndGuessesBehindAUnixSocket) {
   add_host("a",
            "addresses: '10.0.0.1' programs {name: 'nginx' container: 'shop/nginx' addresses: "

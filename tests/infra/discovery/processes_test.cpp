@@ -120,7 +120,8 @@ TEST_F(Discovery, NamesAProgramByNoArgumentButItsScript) {
   EXPECT_EQ(name("/usr/bin/python3.11", {"python3", "-m", "celery.bin", "s3cret"}), "celery");
   EXPECT_EQ(name("/usr/bin/python3.11", {"python3", "-c", "s3cret", "mailer.py"}), "python");
   EXPECT_EQ(name("/usr/bin/python3.11", {"gunicorn: master [s3cret]"}), "gunicorn");
-  EXPECT_EQ(name("/usr/bin/java", {"java", "Main", "--token", "s3cret.jar"}), "java");
+  EXPECT_EQ(name("/usr/bin/java", {"java", "-Xmx1g", "Main", "--token", "mailer.py"}), "java");
+  EXPECT_EQ(name("/usr/bin/node", {"node", "-r", "dist/server.js", "mailer.py"}), "mailer");
   EXPECT_EQ(name("/usr/bin/redis-server", {"s3cret", "mailer.py"}), "redis");
 }
 
