@@ -33,8 +33,9 @@
 namespace chokepoint::controller {
 namespace {
 
-// The defaults of resolv.conf.
-constexpr const char* kResolverPatience = "timeout: 5s, retries: 1";
+// The defaults of resolv.conf, for one attempt and for both.
+constexpr const char* kAttemptPatience = "timeout: 5s, retries: 1";
+constexpr const char* kQueryPatience = "timeout: 10s";
 // The measured response times already include the time of an added part.
 constexpr const char* kAddsNoTime = "takes: 0s, startup: 0s";
 
@@ -231,7 +232,8 @@ class PlatformCheck {
       overrides.push_back(fmt::format("{}.health_check.node_grace={}", path, node_grace()));
   }
 
-  // A capability cannot repeat a call, so the resolver of the probes is a component too.
+  // A capability cannot repeat a call, and the repeated calls of one need stay with their replica.
+  // So a lookup and a query are components too.
   static void add_calls(const v1::PlatformPart& part, const std::string& component,
                         const std::map<std::string, int>& calls,
                         std::vector<std::string>& overrides) {
@@ -241,9 +243,15 @@ class PlatformCheck {
     for (const auto& [capability, count] : calls)
       counts.push_back(fmt::format("{}: {}x", capability, count));
     if (is_cluster_dns(part)) {
-      overrides.push_back(
-          fmt::format("components.{}={{replicas: 1, {}, needs: {{{}: {{only_for: {{{}}}, {}}}}}}}",
-                      needed, kAddsNoTime, component, fmt::join(counts, ", "), kResolverPatience));
+      const std::string query = part.name() + "-query";
+      const auto add = [&](const std::string& name, const std::string& callee,
+                           const std::string& settings) {
+        overrides.push_back(fmt::format("components.{}={{replicas: 1, {}, needs: {{{}: {{{}}}}}}}",
+                                        name, kAddsNoTime, callee, settings));
+      };
+      add(query, component, kAttemptPatience);
+      add(needed, query,
+          fmt::format("only_for: {{{}}}, {}", fmt::join(counts, ", "), kQueryPatience));
     }
     for (const auto& [capability, count] : calls)
       overrides.push_back(fmt::format("capabilities.{}.needs.{}={{}}", capability, needed));
