@@ -9,6 +9,7 @@
 #include <linux/unix_diag.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstring>
 #include <string_view>
@@ -65,6 +66,7 @@ TcpConnection connection_in(std::string_view message, inet_diag_req_v2 request) 
           .received_ms_ago = number_at(kLastDataReceived),
           .sent_ms_ago = number_at(kLastDataSent),
           .has_queued_data = row.idiag_rqueue > 0 || row.idiag_wqueue > 0,
+          .cookie = from_raw_bytes<std::uint64_t>(raw_bytes(row.id.idiag_cookie)),
           .handle = raw_bytes(request)};
 }
 
@@ -97,6 +99,27 @@ Result<std::vector<TcpConnection>> tcp_connections() {
       each_tcp_connection([&](const TcpConnection& one) { connections.push_back(one); });
   if (!listed) return listed.error();
   return connections;
+}
+
+EndedConnections::EndedConnections()
+    : socket_(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_SOCK_DIAG)) {
+  constexpr int kBufferBytes = 2 << 20;
+  ::setsockopt(socket_.number(), SOL_SOCKET, SO_RCVBUFFORCE, &kBufferBytes, sizeof kBufferBytes);
+  ::setsockopt(socket_.number(), SOL_NETLINK, NETLINK_NO_ENOBUFS, &kBufferBytes,
+               sizeof kBufferBytes);
+  sockaddr_nl groups{};
+  groups.nl_family = AF_NETLINK;
+  groups.nl_groups = 1U << (SKNLGRP_INET_TCP_DESTROY - 1) | 1U << (SKNLGRP_INET6_TCP_DESTROY - 1);
+  (void)::bind(socket_.number(), reinterpret_cast<const sockaddr*>(&groups), sizeof groups);
+}
+
+// Each datagram has one socket.
+void EndedConnections::read(const VisitConnection& visit) const {
+  std::array<char, 1024> buffer{};
+  ssize_t got = 0;
+  while ((got = ::recv(socket_.number(), buffer.data(), buffer.size(), MSG_DONTWAIT)) >=
+         NLMSG_HDRLEN)
+    visit(connection_in(std::string_view(buffer.data(), got).substr(NLMSG_HDRLEN), {}));
 }
 
 std::vector<UnixServerSocket> unix_server_sockets() {

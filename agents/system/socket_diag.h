@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "agents/system/sockets.h"
+#include "base/descriptor.h"
 #include "base/result.h"
 
 namespace chokepoint::agents {
@@ -20,6 +21,7 @@ struct TcpConnection {
   std::uint32_t received_ms_ago = 0;
   std::uint32_t sent_ms_ago = 0;
   bool has_queued_data = false;  // unread, or not acknowledged
+  std::uint64_t cookie = 0;      // the kernel never gives it to another socket
   std::string handle;            // names this very socket to the kernel
 };
 
@@ -31,6 +33,19 @@ Result<std::vector<TcpConnection>> tcp_connections();
 using VisitConnection = std::function<void(const TcpConnection&)>;
 Status each_tcp_connection(const VisitConnection& visit);
 Status each_tcp_listener(const VisitConnection& visit);
+
+// Hears of the TCP sockets that end in this thread's network namespace. Without CAP_NET_ADMIN, it
+// hears nothing.
+class EndedConnections {
+ public:
+  EndedConnections();
+
+  // Those since the last call, without inodes. Of many thousands, only the first. Never waits.
+  void read(const VisitConnection& visit) const;
+
+ private:
+  Descriptor socket_;
+};
 
 // A listening Unix socket, or one that it has accepted.
 struct UnixServerSocket {

@@ -73,14 +73,13 @@ v1::HostView HostWatch::view() {
 
 void HostWatch::find_owners(const std::vector<std::int32_t>& processes) {
   for (const std::int32_t pid : processes) {
-    for (const std::uint64_t inode : sockets_of({pid}))
-      sockets_.try_emplace(inode, Socket{.pid = pid});
+    for (const std::uint64_t inode : sockets_of({pid})) owners_.try_emplace(inode, pid);
   }
 }
 
 Program* HostWatch::owner_of(std::uint64_t inode) {
-  const auto socket = sockets_.find(inode);
-  return socket == sockets_.end() ? nullptr : programs_.of(socket->second.pid);
+  const auto owner = owners_.find(inode);
+  return owner == owners_.end() ? nullptr : programs_.of(owner->second);
 }
 
 void HostWatch::read_trace() {
@@ -100,7 +99,9 @@ void HostWatch::read_tables(bool is_first) {
       gaps_.insert("the network of a container could not be entered");
       continue;
     }
+    ended_[name].read([&](const TcpConnection& one) { add_ended(name, one); });
     read_network(pid, is_first);
+
     if (!is_first || name == programs_.own_network()) continue;
     const std::vector<discovery::HostInterface> interfaces = discovery::host_interfaces();
     for (Program& program : programs_.all()) {
@@ -128,7 +129,7 @@ void HostWatch::read_network(std::int32_t pid, bool is_first) {
       Program* const caller = owner_of(connection.socket.inode);
       if (caller == nullptr) return;
       const std::uint32_t before =
-          std::exchange(sockets_.at(connection.socket.inode).sent, connection.sent);
+          std::exchange(open_[connection.cookie], {.caller = caller, .sent = connection.sent}).sent;
       add_activity(*caller, connection.socket.remote, is_first ? 0 : connection.sent - before);
     });
   }
@@ -144,6 +145,23 @@ void HostWatch::read_network(std::int32_t pid, bool is_first) {
     Program* const client = owner_of(socket.client);
     if (client != nullptr && client != server) client->unix_servers.insert(server);
   }
+}
+
+// A pool may close a connection that has carried many calls since the last look. If it was also
+// opened since, its caller is among those that have connected to its server.
+void HostWatch::add_ended(const std::string& network, const TcpConnection& connection) {
+  const Endpoint& server = connection.socket.remote;
+  if (const auto open = open_.extract(connection.cookie))
+    return add_activity(*open.mapped().caller, server, connection.sent - open.mapped().sent);
+  if (connection.sent < 2) return;  // its opening has counted as one call
+  std::vector<Program*> callers;
+  for (Program& program : programs_.all()) {
+    const auto call = program.calls.find(server);
+    if (call != program.calls.end() && call->second.size() > period_ && program.network == network)
+      callers.push_back(&program);
+  }
+  for (Program* caller : callers)
+    add_activity(*caller, server, (connection.sent - 1) / callers.size());
 }
 
 void HostWatch::add_activity(Program& caller, const Endpoint& server, std::uint64_t amount) const {

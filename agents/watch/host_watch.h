@@ -5,12 +5,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <unordered_map>
 #include <vector>
 
+#include "agents/system/socket_diag.h"
 #include "agents/watch/connect_trace.h"
 #include "agents/watch/programs.h"
 #include "chokepoint/v1/agent.pb.h"
@@ -32,8 +34,8 @@ class HostWatch {
   v1::HostView view();
 
  private:
-  struct Socket {
-    std::int32_t pid = 0;
+  struct OpenCall {
+    Program* caller = nullptr;
     std::uint32_t sent = 0;  // segments with data, at the last look
   };
 
@@ -42,14 +44,17 @@ class HostWatch {
   void read_trace();
   void read_tables(bool is_first);
   void read_network(std::int32_t pid, bool is_first);
+  void add_ended(const std::string& network, const TcpConnection& connection);
   void add_activity(Program& caller, const Endpoint& server, std::uint64_t amount) const;
 
   const v1::AgentConfig& config_;
   std::set<std::string> gaps_;
   std::optional<ConnectTrace> trace_;
   Programs programs_;
-  std::unordered_map<std::uint64_t, Socket> sockets_;  // by inode
-  std::set<std::int32_t> connecting_;                  // processes, in this period
+  std::map<std::string, EndedConnections> ended_;           // by network
+  std::unordered_map<std::uint64_t, std::int32_t> owners_;  // by inode
+  std::unordered_map<std::uint64_t, OpenCall> open_;        // by cookie
+  std::set<std::int32_t> connecting_;                       // processes, in this period
   std::size_t period_ = 0;
 };
 

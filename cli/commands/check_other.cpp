@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/assert.h"
+#include "chokepoint/v1/accepted.pb.h"
 #include "cli/gameday/files/game_day_files.h"
 #include "gameday/plan/deployment/complete_deployment.h"
 #include "gameday/plan/make_plan.h"
@@ -53,6 +54,10 @@ Errors check_other_file(const FileKind& kind, const std::string& file, const std
     case Id::bad_days: {
       v1::BadDays days;
       return load_bad_days(text, name, days);
+    }
+    case Id::baseline: {
+      v1::AcceptedBaseline baseline;
+      return load_message_text(text, name, baseline, "begin with 'baseline: SCENARIO'");
     }
     case Id::plan:
       return check_plan_file(file);

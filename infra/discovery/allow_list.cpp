@@ -380,7 +380,7 @@ std::string describe_targets(const v1::AgentConfig& config) {
     rows.emplace_back("load", "use processor time or memory");
   }
   if (config.outgoing_calls())
-    rows.emplace_back("calls", "delay or break connections from this host to any TCP server");
+    rows.emplace_back("calls", "delay or break connections from this host to any other");
   std::ranges::stable_sort(rows, {}, [](const auto& row) { return row.first; });
   std::size_t width = 0;
   for (const auto& [name, action] : rows) width = std::max(width, name.size());

@@ -322,7 +322,7 @@ std::string page() {
   std::string text = fmt::format("{}{}```\n", kIntroduction, built_in_types());
   std::set<const Descriptor*> written;
   for (const FileKind& kind : file_kinds()) {
-    if (kind.id == FileKind::Id::plan) continue;
+    if (kind.id == FileKind::Id::plan || kind.id == FileKind::Id::baseline) continue;
     for (const Descriptor* type : sections(kind.type)) {
       if (written.insert(type).second) text += section_text(type, words);
     }
@@ -383,7 +383,7 @@ Result<std::string> explain_in_any_file(std::string_view path) {
   std::string text;
   std::vector<std::string> elsewhere;
   for (const FileKind& kind : file_kinds().subspan(1)) {
-    if (kind.id == FileKind::Id::plan) continue;
+    if (kind.id == FileKind::Id::plan || kind.id == FileKind::Id::baseline) continue;
     const Result<std::string> other = explain_in(kind, path, explanation);
     if (!other) continue;
     elsewhere.push_back(fmt::format("{}.{}", kind.name, path));

@@ -8,6 +8,7 @@
 #include <sstream>
 #include <vector>
 
+#include "chokepoint/v1/accepted.pb.h"
 #include "chokepoint/v1/agent.pb.h"
 #include "chokepoint/v1/bad_days.pb.h"
 #include "chokepoint/v1/bundle.pb.h"
@@ -49,7 +50,7 @@ std::optional<std::string> first_key_in(std::string_view text) {
 
 std::span<const FileKind> file_kinds() {
   using Id = FileKind::Id;
-  static const std::array<FileKind, 9> kKinds = {{
+  static const std::array<FileKind, 10> kKinds = {{
       {Id::scenario, "scenario", "scenario", v1::Scenario::descriptor()},
       {Id::deployment, "deployment", "deployment", v1::Deployment::descriptor()},
       {Id::agent, "agent", "configuration of an agent", v1::AgentConfig::descriptor()},
@@ -59,6 +60,7 @@ std::span<const FileKind> file_kinds() {
       {Id::bundle, "bundle", "bundle", v1::Bundle::descriptor()},
       {Id::primitive_fault, "primitive_fault", "primitive fault", v1::PrimitiveFault::descriptor()},
       {Id::bad_days, "bad_days", "list of bad days", v1::BadDays::descriptor()},
+      {Id::baseline, "baseline", "accepted baseline", v1::AcceptedBaseline::descriptor()},
       {Id::plan, "plan", "plan", v1::GameDayPlan::descriptor()},
   }};
   return kKinds;

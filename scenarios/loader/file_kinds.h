@@ -21,6 +21,7 @@ struct FileKind {
     bundle,
     primitive_fault,
     bad_days,
+    baseline,
     plan
   };
 

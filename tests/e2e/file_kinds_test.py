@@ -20,6 +20,7 @@ FILES = {
     "controller": "controller: staging\nprobes: {buy: {http: 'http://127.0.0.1/'}}\n",
     "sweep": f"sweep: s\nscenario: {ROOT}/scenarios/library/examples/first.yaml\nruns: 1\n",
     "primitive_fault": "duration: 1s\nprocess_pause: {process: web}\n",
+    "baseline": "baseline: pay\ndays: [{day: lost, deployment: staging, faults: ['down: a, for 35 s'], verdict: fails}]\n",
 }
 
 

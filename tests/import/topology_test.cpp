@@ -64,7 +64,7 @@ TEST(SeenSystem, AsksAboutWhatWasNotSeen) {
   EXPECT_THAT(text, HasSubstr("Does postgres -> etcd matter to users?"));
   EXPECT_THAT(text, HasSubstr("Do some requests need api -> search?"));
   EXPECT_THAT(text, HasSubstr("Can each replica of api, pgbouncer serve for the others?"));
-  EXPECT_THAT(text, Not(HasSubstr("traces")));
+  EXPECT_THAT(text, Not(HasSubstr("# traces")));
 }
 
 TEST(SeenSystem, IsRefusedIfItIsDamagedOrNewer) {

@@ -2,6 +2,9 @@
 
 #include <gmock/gmock.h>
 
+#include <optional>
+
+#include "agents/system/wait.h"
 #include "agents/targets/pod_access.h"
 #include "tests/agents/running_core.h"
 #include "tests/agents/server.h"
@@ -25,6 +28,27 @@ TEST(HostWatching, CountsTheCallsOnOpenConnectionsByPeriod) {
   EXPECT_EQ(view.programs(0).ports(0).port(), 7700U);
   ASSERT_EQ(view.programs(0).calls_size(), 1);
   EXPECT_THAT(view.programs(0).calls(0).activity(), testing::ElementsAre(0, 7));
+}
+
+TEST(HostWatching, CountsTheCallsOnAConnectionThatHasEnded) {
+  if (!enter_own_network()) GTEST_SKIP() << "no network namespace can be made here";
+  const Server server(7700, repeat);
+  std::optional<Client> pooled(7700);
+  const v1::AgentConfig config;
+  HostWatch watch(config, {});
+  const EndedConnections ended;
+  for (int i = 0; i < 7; ++i) ASSERT_NE(pooled->ask("ready?"), "");
+  pooled.reset();
+  bool has_ended = false;
+  ASSERT_TRUE(wait_until(
+      [&] {
+        ended.read([&](const TcpConnection& one) { has_ended |= one.socket.remote.port == 7700; });
+        return has_ended;
+      },
+      kHangSeconds));
+  watch.end_period();
+
+  EXPECT_THAT(watch.view().programs(0).calls(0).activity(), testing::ElementsAre(7));
 }
 
 TEST(HostWatching, IsRefusedUnlessTheHostAllowsIt) {
