@@ -208,6 +208,9 @@ class RunNarrator {
         stores.insert(one.subject());
     }
     add_part(section, "data of", {plain(sim::short_list({stores.begin(), stores.end()}))});
+    if (const auto calls = record_.judgement().ledger().duplicated_writes(); calls > 0)
+      add_part(section, "duplicates",
+               {plain(grouped_digits(calls) + (calls == 1 ? " call" : " calls"))});
   }
 
   Section facts() const {

@@ -43,7 +43,7 @@ struct Counts {
   double served = 0;      // finished own work
   double wasted = 0;      // of those, finished after their caller had given up
   double refused = 0;     // queue full, concurrency limit, shed
-  double duplicated = 0;  // executed again, because an answer was lost
+  double duplicated = 0;  // executed more than once, because an answer was lost
   void add(const Counts& other, double times);
 };
 

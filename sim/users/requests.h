@@ -51,7 +51,7 @@ class Requests {
   // See unserved_time.h. It counts the test requests too.
   double unserved_time(const std::string& capability) const;
   const traffic::StationTotals& of_component(const std::string& component) const;
-  // Calls that the component has executed again after a lost answer.
+  // Calls that the component has executed more than once after a lost answer.
   struct Duplicates {
     double of_users = 0;
     double with_tests = 0;

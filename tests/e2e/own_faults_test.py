@@ -269,7 +269,7 @@ class Methods(OnOneHost):
         self.describe_orders(lost, probes=self.WRITES)
         self.assertEqual((self.simulate(), self.play(*self.TARGETS, codes=(1,))), ("FAILS", "FAILS"), self.said)
         book = pathlib.Path("/run/book").read_text().split()
-        self.assertEqual(self.record["judgement"]["ledger"]["duplicated_writes"], len(book) - len(set(book)))
+        self.assertEqual(self.record["judgement"]["ledger"]["duplicated_writes"], sum(book.count(one) > 1 for one in set(book)))
         self.assertEqual(self.prediction(), "MET", self.said)
 
         pathlib.Path("/run/keys").touch()

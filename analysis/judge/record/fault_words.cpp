@@ -9,6 +9,7 @@
 
 #include "analysis/judge/record/plain_words.h"
 #include "analysis/judge/record/reading.h"
+#include "scenarios/model/fault_methods.h"
 
 namespace chokepoint::findings {
 namespace {
@@ -25,7 +26,11 @@ std::string short_place(const v1::Scenario& design, const std::string& path) {
 }
 
 // For `agreeing`.
-const char* verb_of(v1::State state) {
+const char* verb_of(const v1::Injection& injection, const v1::Scenario& design) {
+  if (const auto fault = design.faults().find(injection.fault()); fault != design.faults().end()) {
+    if (loses_answers(fault->second)) return "[loses|lose] answers";
+    if (resets_connections(fault->second)) return "[resets|reset] connections";
+  }
   static const std::map<v1::State, const char*> kVerbs = {
       {v1::STATE_DOWN, "[goes|go] down"},
       {v1::STATE_SLOW, "[slows|slow] down"},
@@ -40,7 +45,7 @@ const char* verb_of(v1::State state) {
       {v1::STATE_NODE_DRAIN, "[has its|have their] nodes drained"},
       {v1::STATE_NEW_VERSION, "[gets|get] a new version"},
       {v1::STATE_STARVED, "[runs|run] short of a resource"}};
-  const auto verb = kVerbs.find(state);
+  const auto verb = kVerbs.find(injection.state());
   return verb == kVerbs.end() ? "[is|are] hit by a fault" : verb->second;
 }
 
@@ -147,7 +152,7 @@ std::string fault_sentence(const v1::RunRecord& record, const v1::Interval& faul
   const std::string side = first->towards().empty()
                                ? ""
                                : ", but only towards " + title_of_part(design, first->towards());
-  return fmt::format("{} {}{}.", listed(names), agreeing(verb_of(first->state()), targets.size()),
+  return fmt::format("{} {}{}.", listed(names), agreeing(verb_of(*first, design), targets.size()),
                      side);
 }
 

@@ -29,18 +29,20 @@ Result<std::string> read_config(const fs::path& path, google::protobuf::Message&
   return text;
 }
 
-// No flag declares commands, so those of the file stay, with its name and its limits. Flags replace
-// any other file, which therefore need not be valid.
-Result<std::string> with_commands_of(const fs::path& file, const std::string& config) {
+// No flag declares commands or resources to starve, so those of the file stay, with its name and
+// its limits. Flags replace any other file, which therefore need not be valid.
+Result<std::string> with_own_sections_of(const fs::path& file, const std::string& config) {
   const Result<std::string> unchecked = read_text_file(file);
-  if (!unchecked || !unchecked->contains("commands:")) return config;
+  const auto has = [&](const char* key) { return unchecked && unchecked->contains(key); };
+  if (!has("commands:") && !has("load:") && !has("folders:") && !has("cgroups:")) return config;
   v1::AgentConfig own;
   const Result<std::string> text = read_config(file, own);
   if (!text) return text.error();
-  if (own.commands().empty()) return config;
+  if (own.commands().empty() && !own.has_load() && own.folders().empty() && own.cgroups().empty())
+    return config;
   Yaml from = Yaml::parse(*text);
   Yaml yaml = Yaml::parse(config);
-  for (const char* key : {"agent", "commands", "limits", "longest"}) {
+  for (const char* key : {"agent", "commands", "load", "folders", "cgroups", "limits", "longest"}) {
     if (!from[key].empty()) yaml[key] = from[key];
   }
   return yaml.lines();
@@ -117,7 +119,7 @@ Result<LocalAgent> local_agent_config(const SessionOptions& options, const v1::S
   if (!text) return text.error();
   if (!uses_file) {
     text->insert(0, "agent: local\ndiscovery: true\n");
-    if (has_file) text = with_commands_of(file, *text);
+    if (has_file) text = with_own_sections_of(file, *text);
     if (!text) return text.error();
     const Errors errors = load_message_text(*text, "the targets of this host", config, "");
     if (!errors.empty()) return errors.front();

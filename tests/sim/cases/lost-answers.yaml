@@ -1,4 +1,4 @@
-# Each of the 600 calls in a minute loses its answer three times, so it is executed twice too often.
+# Each of the 600 calls in a minute loses its answer three times, so it is executed three times.
 scenario: lost-answers
 horizon: 5min
 components:
@@ -9,5 +9,5 @@ users: {people: {rate: 10/s, uses: buy}}
 faults: {lost: {at: 1min, for: 1min, failing: payment, with: response_loss}}
 expect:
   down: {outage: buy, is: 58s..62s}
-  twice: {duplicates: payment, is: 1000..1400}
+  repeated: {duplicates: payment, is: 500..700}
   during-the-fault: {duplicate_time: payment, is: 1min}

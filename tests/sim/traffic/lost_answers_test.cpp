@@ -1,5 +1,6 @@
 // With a share p of lost answers and n retries, a call is executed for the (k+1)th time with the
-// probability p^k. So its duplicates D have E[D] = sum p^k and E[D^2] = sum (2k - 1) p^k, k = 1..n.
+// probability p^k. So it is a duplicate with the probability p, and its extra executions X have
+// E[X] = sum p^k and E[X^2] = sum (2k - 1) p^k, k = 1..n.
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 
@@ -25,7 +26,7 @@ struct LossyShop {
 scenario: shop
 horizon: 15min
 components: {{web: {{needs: {{payment: {{{}}}}}}}, payment: {{{}}}}}
-capabilities: {{buy: {{needs: web, slo: {{rto: 10min}}}}}}
+capabilities: {{buy: {{needs: web, slo: {{target: 99.9%, rto: 10min}}}}}}
 users: {{people: {{rate: 50/s, uses: buy, {}}}}}
 faults: {{lost: {{at: 1min, for: {}, with: response_loss, {}}}}}
 )",
@@ -33,23 +34,30 @@ faults: {{lost: {{at: 1min, for: {}, with: response_loss, {}}}}}
   }
 };
 
-double duplicates_in(const v1::RunRecord& record) {
-  return measure(record, "component", "payment", "duplicates").value_or(-1);
-}
-
-// Requests are a Poisson process, so the variance of the sum is requests * E[D^2].
-void expect_duplicates(const LossyShop& shop, double p, int n, bool is_exact = true) {
+// Requests are a Poisson process, so the variance of a sum over them is requests * E[X^2].
+void expect_sum_over_requests(double observed, double mean, double square, bool is_exact) {
   constexpr double kRequests = 50 * 600;
   constexpr double kErrorOfLeap = .02;  // see kForShare in sim/traffic/leaps.cpp
+  const double error =
+      std::hypot(std::sqrt(kRequests * square), is_exact ? 0 : kErrorOfLeap * kRequests * mean);
+  EXPECT_NEAR(observed, kRequests * mean, 4 * error);
+}
+
+double of_payment(const v1::RunRecord& record, std::string_view name) {
+  return measure(record, "component", "payment", name).value_or(-1);
+}
+
+void expect_duplicates(const LossyShop& shop, double p, int n, bool is_exact = true) {
+  const v1::RunRecord record = run(shop.design(), {.exact = is_exact});
   double mean = 0;
   double square = 0;
   for (int k = 1; k <= n; ++k) {
     mean += std::pow(p, k);
     square += ((2 * k) - 1) * std::pow(p, k);
   }
-  const double error =
-      std::hypot(std::sqrt(kRequests * square), is_exact ? 0 : kErrorOfLeap * kRequests * mean);
-  EXPECT_NEAR(duplicates_in(run(shop.design(), {.exact = is_exact})), kRequests * mean, 4 * error);
+  const double requests = measure(record, "users", "people", "requested").value_or(0);
+  expect_sum_over_requests(of_payment(record, "served") - requests, mean, square, is_exact);
+  expect_sum_over_requests(of_payment(record, "duplicates"), p, p, is_exact);
 }
 
 TEST(LostAnswers, MakeAGeometricNumberOfDuplicates) { expect_duplicates({}, .3, 2); }
@@ -68,8 +76,10 @@ TEST(LostAnswers, CountBehindAPool) {
 
 // A user tries again only after both attempts of web have lost their answers.
 TEST(LostAnswers, AKeyDoesNotCoverTheRetriesOfUsers) {
-  expect_duplicates(
-      {.need = "retries: {attempts: 1, idempotency_key: true}", .users = "retries: 1"}, .3 * .3, 1);
+  const LossyShop shop{.need = "retries: {attempts: 1, idempotency_key: true}",
+                       .users = "retries: 1"};
+  expect_sum_over_requests(of_payment(run(shop.design(), {.exact = true}), "duplicates"), .3 * .3,
+                           .3 * .3, true);
 }
 
 v1::Judgement judgement_of_shop(const LossyShop& shop) {
