@@ -29,9 +29,12 @@ def connect() -> grpc.Channel:
 
 
 def read_plan(path: str) -> day.GameDayPlan:
-    fields = json.loads(pathlib.Path(path).read_text(encoding="utf-8"))
-    fields.pop("kind", None)  # names the kind of file, and is no field of the message
-    return json_format.ParseDict(fields, day.GameDayPlan())
+    try:
+        fields = dict(json.loads(pathlib.Path(path).read_text(encoding="utf-8")))
+        fields.pop("kind", None)  # names the kind of file, and is no field of the message
+        return json_format.ParseDict(fields, day.GameDayPlan())
+    except (TypeError, ValueError, json_format.ParseError) as error:
+        raise ValueError(f"{path} is no plan: {error}\nhint: make one with chokepoint gameday plan") from error
 
 
 def watch(controller: service.GameDaysStub, game_day: str) -> day.GameDayStatus:
@@ -71,7 +74,7 @@ def main() -> int:
         if hint := dict(error.trailing_metadata() or ()).get("grpc-status-details-bin"):
             print("hint:", hint.decode(), file=sys.stderr)
         return 2
-    except (OSError, ValueError, json_format.ParseError) as error:
+    except (OSError, ValueError) as error:
         print(error, file=sys.stderr)
         return 2
     print("verdict:", judge.Answer.Name(status.judgement.answer))

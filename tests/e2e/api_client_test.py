@@ -86,7 +86,7 @@ class WithCertificates(Certificates, Client):
 
 
 class OnLoopback(Client):
-    def test_a_plan_plays_to_its_end_unless_it_lacks_a_hash(self):
+    def test_a_plan_plays_to_its_end_and_a_broken_one_is_explained(self):
         self.write("scenario.yaml", SCENARIO.replace("horizon: 8s", "horizon: 5s").replace("2s, for: 3s", "1s, for: 1s"))
         self.plan()
         client = self.start_client()
@@ -101,6 +101,9 @@ class OnLoopback(Client):
         self.assertEqual(client.communicate(timeout=HANG)[0], "INVALID_ARGUMENT: plan_sha256 of GameDayPlan is missing\n"
                                                               "hint: make a new plan: chokepoint gameday plan\n")
         self.assertEqual(client.returncode, 2)
+
+        self.write("plan.json", SCENARIO)
+        self.assertRegex(self.start_client().communicate(timeout=HANG)[0], "^plan.json is no plan: ")
 
 
 if __name__ == "__main__":

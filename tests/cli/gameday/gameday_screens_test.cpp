@@ -238,7 +238,7 @@ TEST_F(GameDayScreens, FailedWritesThatWereStoredAreCounted) {
   v1::WriteCheck& check = *day_.mutable_game_day()->add_writes();
   check.set_capability("buy");
   check.set_confirmed(131);
-  EXPECT_THAT(flat(result()), Not(HasSubstr("failed write")));
+  EXPECT_THAT(flat(result()), Not(HasSubstr("is lost;")));
   check.set_failed(424);
   EXPECT_THAT(flat(result()), HasSubstr("none of 424 failed writes is stored"));
   check.set_failed_but_stored(227);
