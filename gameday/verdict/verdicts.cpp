@@ -281,6 +281,15 @@ void check_probes(const Prediction& prediction, Reasons& warnings) {
   }
 }
 
+// Without a prediction and stated objectives, only the default ones can decide the outcome.
+DayVerdict verdict_of_defaults(const v1::Judgement& system) {
+  if (system.answer() == v1::ANSWER_HOLDS)
+    return make_verdict(DayVerdict::RESULT_MET, {Reasons{"the default objectives"}});
+  const bool fails = system.answer() == v1::ANSWER_FAILS;
+  return make_verdict(fails ? DayVerdict::RESULT_MISSED : DayVerdict::RESULT_UNKNOWN,
+                      {Reasons{system.reason()}});
+}
+
 bool has_result(const GameDayVerdicts& verdicts, DayVerdict::Result result) {
   return verdicts.objectives.result() == result || verdicts.prediction.result() == result;
 }
@@ -335,6 +344,9 @@ GameDayVerdicts judge_game_day(const Prediction& prediction, const v1::RunRecord
   } else if (record.has_judgement()) {
     verdicts.judgement = record.judgement();
   }
+  if (prediction.is_absent && verdicts.judgement &&
+      verdicts.objectives.result() == DayVerdict::RESULT_NOT_APPLICABLE)
+    verdicts.objectives = verdict_of_defaults(*verdicts.judgement);
   verdicts.lists_objectives =
       prediction.objectives.has_value() || record.outcome() == v1::OUTCOME_INCONCLUSIVE;
   check_probes(prediction, warnings);

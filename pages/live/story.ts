@@ -108,6 +108,7 @@ function ended(day: ShowReply): Story {
       if ([day.status.objectives, day.status.prediction].some((verdict) => verdict?.result === 'RESULT_UNKNOWN')) {
         return { start: `${scenario} has`, end: 'an unknown verdict', tone: 'poor', then };
       }
+      if (day.status.prediction?.result === 'RESULT_NOT_APPLICABLE') return { start: `${scenario} has`, end: 'met its objectives', tone: 'good', then };
       return { start: `${scenario} went`, end: 'as predicted', tone: 'good', then };
     case 'INCONCLUSIVE':
       if (day.plan.trial) return { start: `${scenario} has`, end: 'finished a trial', tone: '', then };

@@ -189,6 +189,7 @@ function Capability({ compared, comparison, is_latency }: { compared: ComparedCa
 }
 
 function Bands({ day: { record }, comparison }: { day: ObservedGameDay; comparison: Comparison }) {
+  if (comparison.prediction?.result === 'RESULT_NOT_APPLICABLE') return <p class="hint">This game day has no prediction.</p>;
   const is_latency = record?.injections.some((one) => one.state === 'STATE_SLOW') ?? false;
   return (
     <>

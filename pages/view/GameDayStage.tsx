@@ -19,7 +19,7 @@ export function GameDayStage({ record, playback, is_live = false }: { record: Ru
   return (
     <Stage runs={predicted && shows_prediction ? [{ run: predicted, title: 'Predicted, in one simulated run' }, observed] : [observed]} time={time} opens_at_s={is_live ? record.horizon_s : undefined}>
       <div class="stage-controls">
-        {predicted && <label><input type="checkbox" checked={shows_prediction} onChange={() => { show_prediction(!shows_prediction); }} /> Side by side with one simulated run</label>}
+        {predicted && !record.game_day?.extents.some(({ state }) => state === 'STATE_STARVED') && <label><input type="checkbox" checked={shows_prediction} onChange={() => { show_prediction(!shows_prediction); }} /> Side by side with one simulated run</label>}
         {is_live && time.value !== undefined && <button type="button" class="action" onClick={() => (time.value = undefined)}>Back to now</button>}
       </div>
     </Stage>

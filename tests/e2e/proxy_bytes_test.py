@@ -352,6 +352,16 @@ class Http(AnyStream, Wire):
         self.assertEqual(receive(service), b"")
         self.assertEqual(self.proxy.touched(), 3)
 
+    def test_a_lost_answer_follows_the_whole_request(self):
+        self.proxy.follow({"kind": "response_loss"})
+        client, service = self.open(b"PUT / HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 2\r\n\r\n")
+        self.passes(service, client, CONTINUE)
+        self.passes(client, service, b"ab")
+        self.assertEqual(self.proxy.touched(), 0)
+        service.sendall(OK)
+        self.assertEqual(receive(client), b"")
+        self.assertEqual(self.proxy.touched(), 1)
+
     def test_a_delayed_request_arrives_whole_though_the_service_closed_meanwhile(self):
         self.proxy.follow(DELAY)
         client, service = self.open(GET)

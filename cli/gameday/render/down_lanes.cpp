@@ -72,6 +72,14 @@ std::string axis_of(double horizon_s, std::size_t slots) {
   return line.substr(0, line.find_last_not_of(' ') + 1);
 }
 
+// Without a prediction, an empty lane would promise that nothing fails.
+std::string predicted_line(const v1::Comparison& comparison, const v1::ComparedCapability& one,
+                           std::size_t slots) {
+  if (comparison.prediction().result() == v1::GameDayVerdict::RESULT_NOT_APPLICABLE)
+    return padded("(no prediction)", slots);
+  return line_of(one.predicted_down(), one.predicted_service(), comparison.horizon_s(), slots);
+}
+
 }  // namespace
 
 std::string down_lanes(const v1::Comparison& comparison, Colour colour) {
@@ -88,9 +96,7 @@ std::string down_lanes(const v1::Comparison& comparison, Colour colour) {
   for (const v1::ComparedCapability& one : comparison.capabilities()) {
     const std::string name = padded(shortened(one.capability(), kLongestName), name_width + 2);
     text += "  " + name + padded(kPredicted, kKindWidth) +
-            paint(line_of(one.predicted_down(), one.predicted_service(), horizon, slots),
-                  Tone::warning, colour) +
-            "\n";
+            paint(predicted_line(comparison, one, slots), Tone::warning, colour) + "\n";
     text += "  " + padded("", name_width + 2) + padded(kObserved, kKindWidth) +
             paint(line_of(one.observed_down(), one.observed_service(), horizon, slots), Tone::bad,
                   colour) +
@@ -113,16 +119,17 @@ std::string worst_down_lanes(const v1::Comparison& comparison, Colour colour) {
   const v1::ComparedCapability& worst =
       *std::ranges::max_element(comparison.capabilities(), {}, harm_of);
   constexpr std::size_t kSlots = 56;
-  const auto lane = [&](const char* kind, const Windows& down, const Levels& levels, Tone tone,
+  const auto lane = [&](const char* kind, const std::string& line, Tone tone,
                         const std::string& key) {
     return fmt::format("  {} {}  {}\n", paint(padded(kind, kKindWidth), Tone::strong, colour),
-                       paint(line_of(down, levels, comparison.horizon_s(), kSlots), tone, colour),
-                       paint(key, Tone::dim, colour));
+                       paint(line, tone, colour), paint(key, Tone::dim, colour));
   };
-  return lane(kPredicted, worst.predicted_down(), worst.predicted_service(), Tone::warning,
+  return lane(kPredicted, predicted_line(comparison, worst, kSlots), Tone::warning,
               shortened(worst.capability(), kLongestName)) +
-         lane(kObserved, worst.observed_down(), worst.observed_service(), Tone::bad,
-              "█ down, ░▒▓ partly, ~ slow");
+         lane(kObserved,
+              line_of(worst.observed_down(), worst.observed_service(), comparison.horizon_s(),
+                      kSlots),
+              Tone::bad, "█ down, ░▒▓ partly, ~ slow");
 }
 
 }  // namespace chokepoint::cli

@@ -94,7 +94,9 @@ std::string measures_of(const v1::Comparison& comparison, Colour colour) {
 }
 
 std::string scores_of(const v1::Comparison& comparison, Colour colour) {
-  if (!comparison.is_whole()) return "";
+  if (!comparison.is_whole() ||
+      comparison.prediction().result() == v1::GameDayVerdict::RESULT_NOT_APPLICABLE)
+    return "";
   Table table({Align::left, Align::right, Align::left});
   for (const v1::ComparedCapability& one : comparison.capabilities()) {
     table.add({{one.capability()},

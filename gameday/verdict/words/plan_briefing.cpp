@@ -71,7 +71,7 @@ std::string predicted_harm(const Prediction& prediction, const std::string& capa
 // The longest outage comes first.
 Items predicted_users(const v1::GameDayPlan& plan) {
   if (lacks_prediction(plan))
-    return {item(fmt::format("nothing: {}", kNoPrediction), v1::Briefing::TONE_DOUBTFUL)};
+    return {item(fmt::format("no prediction: {}", kNoPrediction), v1::Briefing::TONE_DOUBTFUL)};
   const Prediction prediction = prediction_of(plan);
   std::vector<v1::Band> outages;
   for (const v1::Band& band : plan.bands()) {

@@ -171,6 +171,26 @@ TEST(PredictionVerdict, OfAnAbortedGameDayIsUnknownUnlessItWasAlreadyWorse) {
   EXPECT_EQ(judge_game_day(plan_for({}), aborted_day(kDown, "lunch")).prediction.result(), kMissed);
 }
 
+TEST(PredictionVerdict, IsAbsentForAStarvedComponentSoTheDefaultsDecide) {
+  v1::GameDayPlan plan = plan_for({});
+  plan.add_extents()->set_state(v1::STATE_STARVED);
+  const GameDayVerdicts harmed =
+      judge_game_day(plan, probed_day({.failed = 1, .until_s = 80}, 100, 90));
+  EXPECT_EQ(harmed.prediction.result(), v1::GameDayVerdict::RESULT_NOT_APPLICABLE);
+  EXPECT_EQ(outcome_of(harmed), v1::OUTCOME_MISSED);
+  EXPECT_EQ(outcome_of(judge_game_day(plan, probed_day({}))), v1::OUTCOME_MET);
+}
+
+TEST(PredictionVerdict, IsMissedByDuplicatesAndUnknownIfNothingLooksForThem) {
+  v1::GameDayPlan plan = plan_for({});
+  plan.set_predicts_duplicates(false);
+  v1::RunRecord day = probed_day({});
+  day.mutable_game_day()->add_extents()->set_can_duplicate(true);
+  EXPECT_EQ(outcome_of(judge_game_day(plan, day)), v1::OUTCOME_INCONCLUSIVE);
+  day.mutable_game_day()->add_writes()->set_duplicated(1);
+  EXPECT_EQ(judge_game_day(plan, day).prediction.result(), kMissed);
+}
+
 TEST(ObjectivesVerdict, IsMissedAlthoughThePredictionWasRight) {
   v1::GameDayPlan plan = plan_for(kDown);
   add_objective(plan, "rto of buy", "longest_outage", 2).set_predicted_met(0);
