@@ -102,6 +102,10 @@ class ChartGameDay(unittest.TestCase):
         other_kinds = {("shop", kind, "patch") for kind in ("deployments", "daemonsets")}
         self.assertEqual(self.cluster.used, self.cluster.rights - other_kinds)
 
+    def test_a_plan_names_the_dns_pod_in_a_lost_zone(self):
+        done = self.run_command("run", "shop.yaml", "--finding", "place:zone-a", "--for", "5s", "--dry-run", "--seeds", "1")
+        self.assertIn("also hits 1 of 1 pod of cluster-dns (kube-system/kube-dns)", " ".join(done.stdout.split()))
+
     def test_a_probe_reaches_only_services_of_the_allowed_namespaces(self):
         for url in ("http://127.0.0.1:6443/", "http://web.other/", "http://web.shop:81/"):
             done = self.run_command("run", "shop.yaml", "--fault", "latency", "--dry-run", "--probe", f"buy={url}")
