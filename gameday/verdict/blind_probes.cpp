@@ -72,6 +72,12 @@ BlindSpot lost_shape(const v1::ProbeCoverage& probe) {
 
 }  // namespace
 
+bool sees_duplicates_of(const v1::WriteCheck& check, const v1::FaultExtent& fault) {
+  const auto& exposed = fault.capabilities();
+  return check.has_duplicated() && (check.duplicated() > 0 || check.failed_and_unread() == 0) &&
+         (exposed.empty() || std::ranges::contains(exposed, check.capability()));
+}
+
 double unnoticed_s(const v1::RunRecord& record, const std::string& capability) {
   const auto& probes = record.game_day().probes();
   const auto probe = std::ranges::find(probes, capability, &v1::ProbeCoverage::capability);
@@ -98,8 +104,13 @@ std::vector<v1::OpenPoint> blind_spots(const Terms& terms, const v1::RunRecord& 
     point.set_cure(spot->cure);
   }
   const v1::GameDayOrigin& day = record.game_day();
-  if (std::ranges::any_of(day.extents(), &v1::FaultExtent::can_duplicate) &&
-      std::ranges::none_of(day.writes(), &v1::WriteCheck::has_duplicated) &&
+  const auto is_unchecked = [&](const v1::FaultExtent& fault) {
+    return fault.can_duplicate() &&
+           std::ranges::none_of(day.writes(), [&](const v1::WriteCheck& check) {
+             return sees_duplicates_of(check, fault);
+           });
+  };
+  if (std::ranges::any_of(day.extents(), is_unchecked) &&
       std::ranges::none_of(day.checks(), &v1::CheckResult::is_invariant)) {
     v1::OpenPoint& point = points.emplace_back();
     point.set_text("nothing has checked whether calls were executed twice");

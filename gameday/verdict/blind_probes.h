@@ -16,4 +16,7 @@ std::vector<v1::OpenPoint> blind_spots(const Terms& terms, const v1::RunRecord& 
 // run counts them from the first one. In scenario seconds.
 double unnoticed_s(const v1::RunRecord& record, const std::string& capability);
 
+// Whether the probe's writes pass the fault, and all of them were read back.
+bool sees_duplicates_of(const v1::WriteCheck& check, const v1::FaultExtent& fault);
+
 }  // namespace chokepoint::controller

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "gameday/verdict/blind_probes.h"
 #include "gameday/verdict/judged_day.h"
 #include "gameday/verdict/objective_results.h"
 #include "gameday/verdict/service_bands.h"
@@ -33,7 +34,10 @@ std::optional<VerdictSurprise> surprise_of_duplicates(bool are_predicted,
   for (const v1::InjectionImpact& impact : day.impacts()) losses += impact.count();
   const v1::WriteCheck* clean = nullptr;
   for (const v1::WriteCheck& check : day.writes()) {
-    if (check.has_duplicated() && check.duplicated() == 0) clean = &check;
+    const auto is_seen = [&](const v1::FaultExtent& fault) {
+      return sees_duplicates_of(check, fault);
+    };
+    if (check.duplicated() == 0 && std::ranges::any_of(day.extents(), is_seen)) clean = &check;
     if (check.duplicated() == 0) continue;
     if (are_predicted) return std::nullopt;
     return VerdictSurprise{check.capability(), "it has duplicates, which no simulation had", true};

@@ -43,6 +43,8 @@ std::string_view target_instead(const Validation& v, const v1::Fault& fault,
                ? ""
                : "a component that gets requests, or the calls of one caller: CALLER/COMPONENT";
   }
+  if (spec != nullptr && spec->external() && !method.is_on_calls)
+    return "a component on your own hosts";
   if (kind == Kind::component || kind == Kind::replica || kind == Kind::standby) return {};
   if (!method.is_on_calls) return "a component, a replica or a standby";
   return kind == Kind::need ? "" : "a component, a replica, a standby or a need";

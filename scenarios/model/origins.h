@@ -31,6 +31,9 @@ inline constexpr std::string_view kSeenProgramOrigin = "staging/program";
 inline constexpr std::string_view kSeenAddressOrigin = "staging/address";
 inline constexpr std::string_view kSeenPlatformOrigin = "staging/platform";
 
+// A plan has added this part of the platform to its prediction.
+inline constexpr std::string_view kPlannedPlatformOrigin = "staging/plan";
+
 inline bool is_from_staging(const v1::Origin& origin) {
   return origin.type() == kGameDayOrigin || origin.type() == kTrialOrigin;
 }

@@ -196,7 +196,8 @@ void add_components(const Sources& from, v1::RunRecord& record) {
   }
 }
 
-// For each component whose answers were lost. Test requests show duplicates where users are few.
+// For each component whose answers were lost, or those of one of its alternatives. Test requests
+// show duplicates where users are few.
 void add_duplicates(const Sources& from, v1::RunRecord& record) {
   const auto& faults = from.world.scenario.faults();
   std::map<std::string, double> lossy_time;  // by component
@@ -204,8 +205,13 @@ void add_duplicates(const Sources& from, v1::RunRecord& record) {
     if (interval.scope() != "fault") continue;
     const auto fault = faults.find(interval.subject());
     if (fault == faults.end() || !loses_answers(fault->second)) continue;
-    for (const std::string& target : fault->second.failing().of())
-      lossy_time[callee_of_target(target)] += interval.to_s() - interval.from_s();
+    for (const std::string& target : fault->second.failing().of()) {
+      const std::string callee = callee_of_target(target);
+      for (const auto& [name, spec] : from.world.scenario.components()) {
+        if (name == callee || std::ranges::contains(spec.one_of(), callee, &v1::Choice::name))
+          lossy_time[name] += interval.to_s() - interval.from_s();
+      }
+    }
   }
   Writer writer(record, "component");
   for (const auto& [name, seconds] : lossy_time) {

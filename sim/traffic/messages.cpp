@@ -29,6 +29,15 @@ ReadyLane oldest_beside(ReadyLane next, const ConsumerGroup& group, double now, 
   return next;
 }
 
+// Whether a fact makes the next delivery fail again. Answers are lost by chance.
+bool has_binding_fact(std::uint64_t known, const std::vector<StationState>& stations) {
+  for (std::size_t i = 0; known != 0 && i < stations.size(); ++i) {
+    for (const Fact fact : {Fact::executed, Fact::executed_by_alternative, Fact::repeated})
+      known &= ~stations[i].fact_bits[static_cast<std::size_t>(fact)];
+  }
+  return known != 0;
+}
+
 }  // namespace
 
 void Engine::State::add_queues(std::vector<Queue> specs) {
@@ -254,7 +263,7 @@ void Engine::State::end_delivery(FeedState& feed, std::uint32_t visit, bool is_o
   group.open -= done.count;
   feed.open -= done.count;
   if (!is_ok) {
-    feed.has_bound_failures = done.known != 0 || done.has_facts;
+    feed.has_bound_failures = done.has_facts || has_binding_fact(done.known, stations);
     feed.paused_until = std::max(feed.paused_until, now - 1) + done.count / most_failures(feed);
     for (Lane& lane : feed.lanes) {
       if (lane.waiting() <= 0) lane.waits_since = now;
@@ -266,7 +275,7 @@ void Engine::State::end_delivery(FeedState& feed, std::uint32_t visit, bool is_o
   } else {
     feed.end_deliveries(done.count, is_ok, now + skipped);
   }
-  if (again > 0 && feed.has_bound_failures) {
+  if (again > 0 && (done.known != 0 || done.has_facts)) {
     returned[done.flow].push_back({again, done.known, {}});
     if (done.has_facts) returned[done.flow].back().facts = facts[visit];
   }

@@ -30,8 +30,10 @@ double Engine::State::longest_leap_with_rare_failures(const Totals& like) const 
     requests += flow.requests;
     failed += flow.failed;
   }
-  const bool may_fail =
-      failed > kRounding || std::ranges::any_of(like.stations, fails_now_and_then);
+  // One lost answer decides a verdict, so it counts before a window has seen any.
+  const auto loses_answers = [](const StationState& one) { return one.status.lost_answers > 0; };
+  const bool may_fail = failed > kRounding || std::ranges::any_of(stations, loses_answers) ||
+                        std::ranges::any_of(like.stations, fails_now_and_then);
   if (!may_fail || failed >= kEnoughFailures || requests >= kMostRequests) return kNever;
   return std::max(kSecondsPerRequest * requests, like.time);
 }

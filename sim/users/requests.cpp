@@ -298,8 +298,17 @@ Requests::Duplicates Requests::duplicates_at(const Component& component) const {
     sum.of_users += totals.of_users.duplicated;
     sum.with_tests += totals.duplicated;
   };
-  if (component.spec().idempotent()) return sum;
+  const auto& choices = component.spec().one_of();
+  const auto is_idempotent = [&](const v1::Choice& one) {
+    return components_.find(one.name()).spec().idempotent();
+  };
+  if (component.spec().idempotent() ||
+      (!choices.empty() && std::ranges::all_of(choices, is_idempotent)))
+    return sum;
   add(stations_.at(&component));
+  for (const auto& picker : pickers_) {
+    if (picker.component == &component) add(picker.station);
+  }
   for (const Connection& connection : connections_) {
     if (&connection.need->to() == &component) add(connection.station);
   }

@@ -60,6 +60,13 @@ bool is_same_system(const ReviewedDesign& design, Selection played, const v1::Ru
     if (moves_copies(correction)) continue;
     for (const std::string& change : correction.overrides()) std::erase(played.overrides, change);
   }
+  const LoadResult loaded = design.load(played);
+  for (const auto& [name, origin] : loaded.scenario.origins()) {
+    if (origin.type() != kPlannedPlatformOrigin) continue;
+    const std::string key = "." + name + "=";
+    std::erase_if(played.overrides,
+                  [&](const std::string& change) { return change.contains(key); });
+  }
   // The planner drops the default rollout, because agents replace all files at once.
   std::erase_if(played.overrides,
                 [](const std::string& change) { return change.ends_with(".rollout.over=0s"); });

@@ -52,9 +52,11 @@ class GameDayEvidence {
 
   // Records must come in order of time, and outlive this object.
   void add(const v1::RunRecord& record) {
-    // Trials and size searches test no objectives.
-    if (record.game_day().has_trial() ||
-        record.game_day().prediction().result() == v1::GameDayVerdict::RESULT_NOT_APPLICABLE) {
+    // Trials and size searches test no objectives. A starved day does, without a prediction.
+    const v1::GameDayOrigin& day = record.game_day();
+    if (day.has_trial() ||
+        (day.prediction().result() == v1::GameDayVerdict::RESULT_NOT_APPLICABLE &&
+         !std::ranges::contains(day.extents(), v1::STATE_STARVED, &v1::FaultExtent::state))) {
       return;
     }
     const ChosenFaults chosen = chosen_faults(design_, today_, record);

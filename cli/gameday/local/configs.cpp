@@ -33,8 +33,8 @@ Result<std::string> read_config(const fs::path& path, google::protobuf::Message&
 // its limits. Flags replace any other file, which therefore need not be valid.
 Result<std::string> with_own_sections_of(const fs::path& file, const std::string& config) {
   const Result<std::string> unchecked = read_text_file(file);
-  const auto has = [&](const char* key) { return unchecked && unchecked->contains(key); };
-  if (!has("commands:") && !has("load:") && !has("folders:") && !has("cgroups:")) return config;
+  const auto has = [&](const std::string& key) { return unchecked && unchecked->contains(key); };
+  if (!has("commands:") && !has("\nload:") && !has("folders:") && !has("cgroups:")) return config;
   v1::AgentConfig own;
   const Result<std::string> text = read_config(file, own);
   if (!text) return text.error();

@@ -228,7 +228,8 @@ Copies copies_hit(const v1::PlannedInjection& injection, const v1::Deployment& d
     return is_on("interface", place.second.interface());
   });
   // A starved host or disk hits the copies there that the scenario names.
-  const bool is_starved = injection.state() == v1::STATE_STARVED && members.empty();
+  const bool is_starved = injection.state() == v1::STATE_STARVED && members.empty() &&
+                          !primitive_fault(injection).has_stream_bandwidth();
   const std::string target = injection.target().substr(0, injection.target().find('/'));
   Copies hit;
   for (const v1::ComponentBaseline& component : baseline.components()) {

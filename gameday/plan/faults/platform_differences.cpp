@@ -20,11 +20,11 @@
 #include "gameday/plan/faults/bindings.h"
 #include "gameday/plan/faults/differences.h"
 #include "gameday/plan/faults/reduce.h"
-#include "gameday/plan/phrases.h"
 #include "infra/kubernetes/cluster_state.h"
 #include "infra/kubernetes/platform.h"
 #include "infra/kubernetes/pod_settings.h"
 #include "scenarios/model/needs.h"
+#include "scenarios/model/origins.h"
 #include "scenarios/model/places.h"
 #include "scenarios/model/pod_address.h"
 #include "scenarios/model/products.h"
@@ -38,6 +38,10 @@ constexpr const char* kAttemptPatience = "timeout: 5s, retries: 1";
 constexpr const char* kQueryPatience = "timeout: 10s";
 // The measured response times already include the time of an added part.
 constexpr const char* kAddsNoTime = "takes: 0s, startup: 0s";
+
+std::string platform_origin(const std::string& component) {
+  return fmt::format("origins.{}={{type: {}}}", component, kPlannedPlatformOrigin);
+}
 
 bool is_cluster_dns(const v1::PlatformPart& part) {
   return part.role() == v1::PlatformPart::ROLE_DNS;
@@ -132,8 +136,8 @@ class PlatformCheck {
     const auto hit = std::ranges::count_if(
         part.nodes(), [&](const std::string& node) { return nodes.contains(node); });
     if (hit == 0) return "";
-    return fmt::format("The fault also hits {} of {} of {} ({}).", hit,
-                       words::count_of(part.nodes_size(), "pod"), part.name(), part.service());
+    return fmt::format("The fault also hits {} of {} pod{} of {} ({}).", hit, part.nodes_size(),
+                       part.nodes_size() == 1 ? "" : "s", part.name(), part.service());
   }
 
   bool is_lost(const std::string& place) const {
@@ -248,6 +252,7 @@ class PlatformCheck {
                            const std::string& settings) {
         overrides.push_back(fmt::format("components.{}={{replicas: 1, {}, needs: {{{}: {{{}}}}}}}",
                                         name, kAddsNoTime, callee, settings));
+        overrides.push_back(platform_origin(name));
       };
       add(query, component, kAttemptPatience);
       add(needed, query,
@@ -289,9 +294,10 @@ class PlatformCheck {
       difference.overrides.push_back(fmt::format(
           "components.{}={{in: [{}], replicas: {}, {}, health_check: {{node_grace: {}}}}}", added,
           fmt::join(places, ", "), places.size(), kAddsNoTime, node_grace()));
+      difference.overrides.push_back(platform_origin(added));
     }
     add_calls(part, component, calls, difference.overrides);
-    difference.text += fmt::format(" The tests of {} {}.", words::some_of(sorted_names(calls)),
+    difference.text += fmt::format(" The tests of {} {}.", fmt::join(sorted_names(calls), " and "),
                                    is_cluster_dns(part) ? "look up a name there" : "pass it");
     return difference;
   }

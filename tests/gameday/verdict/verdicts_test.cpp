@@ -187,7 +187,15 @@ TEST(PredictionVerdict, IsMissedByDuplicatesAndUnknownIfNothingLooksForThem) {
   v1::RunRecord day = probed_day({});
   day.mutable_game_day()->add_extents()->set_can_duplicate(true);
   EXPECT_EQ(outcome_of(judge_game_day(plan, day)), v1::OUTCOME_INCONCLUSIVE);
-  day.mutable_game_day()->add_writes()->set_duplicated(1);
+  day.mutable_game_day()->mutable_extents(0)->add_capabilities("buy");
+  v1::WriteCheck& check = *day.mutable_game_day()->add_writes();
+  check.set_duplicated(0);
+  check.set_capability("another");
+  EXPECT_EQ(outcome_of(judge_game_day(plan, day)), v1::OUTCOME_INCONCLUSIVE);
+  check.set_capability("buy");
+  check.set_failed_and_unread(1);
+  EXPECT_EQ(outcome_of(judge_game_day(plan, day)), v1::OUTCOME_INCONCLUSIVE);
+  check.set_duplicated(1);
   EXPECT_EQ(judge_game_day(plan, day).prediction.result(), kMissed);
 }
 

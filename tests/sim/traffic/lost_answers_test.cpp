@@ -101,6 +101,31 @@ TEST(LostAnswers, FailItAlsoIfAllRetriesComeAfterTheFault) {
             v1::ANSWER_FAILS);
 }
 
+// About 108 are expected, and a window of a leap seldom has one.
+TEST(LostAnswers, FailItAlsoIfTheyAreRare) {
+  v1::Scenario design =
+      LossyShop{.fault = "failing: payment, share: 0.01%", .length = "6h"}.design();
+  design.set_horizon(7 * 3600);
+  EXPECT_EQ(judgement_of(design, run(design, {}), {}).answer(), v1::ANSWER_FAILS);
+}
+
+// The first vendor gets all calls, and each retry goes to the second one.
+TEST(LostAnswers, MakeDuplicatesAtASecondVendorDespiteAKey) {
+  const v1::Scenario design = load(R"(
+scenario: shop
+horizon: 15min
+components:
+  web: {needs: {payment: {retries: {attempts: 1, next_replica: true, idempotency_key: true}}}}
+  payment: {one_of: [first, second], health_check: {disabled: true}}
+  first: {type: external}
+  second: {type: external}
+capabilities: {buy: web}
+users: {people: {rate: 50/s, uses: buy}}
+faults: {lost: {at: 1min, for: 10min, with: response_loss, failing: first, share: 30%}}
+)");
+  expect_sum_over_requests(of_payment(run(design, {.exact = true}), "duplicates"), .3, .3, true);
+}
+
 TEST(LostAnswers, DoNoHarmWithAKey) {
   EXPECT_EQ(judgement_of_shop({.need = "retries: {attempts: 5, idempotency_key: true}"}).answer(),
             v1::ANSWER_HOLDS);

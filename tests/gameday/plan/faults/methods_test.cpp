@@ -141,6 +141,7 @@ TEST(FaultMethods, RefuseWhatDoesNotFit) {
            {"starved: web, with: cpu_load", "'by' is missing"},
            {"starved: web, with: memory_limit, by: 2s", "'by' does not fit memory_limit"},
            {"starved: web/db, with: disk_fill", "disk_fill cannot hit 'web/db'"},
+           {"starved: payment, with: cpu_load, by: 2", "on your own hosts"},
            {"down: web, with: cpu_load", "cpu_load only goes with 'starved'"},
            {"slow: web, by: 3x, with: http_delay", "'by' does not fit http_delay"},
            {"failing: web/0, with: response_loss", "response_loss cannot hit 'web/0'"},
