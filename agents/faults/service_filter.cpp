@@ -134,10 +134,10 @@ class ServiceFilterDriver : public Driver {
     return kFollowProcess;
   }
 
-  // Each reset is a packet.
+  // Packets count the attempts of callers, so idle connections that were reset are not added.
   std::optional<v1::Touched> touched(const v1::Undo& undo) override {
     std::optional<v1::Touched> touched = count_touched(undo);
-    if (touched) touched->set_count(touched->count() + resets_);
+    if (touched && touched->count() == 0 && resets_ > 0) return touched_of(resets_, "connections");
     return touched;
   }
 

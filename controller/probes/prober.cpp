@@ -12,6 +12,8 @@ namespace chokepoint::controller {
 namespace {
 
 constexpr double kMaxTestsInFlight = 32;
+// Share of the interval. In a fixed order, each probe behind a round robin could meet one replica.
+constexpr double kJitter = 0.05;
 
 int tests_in_flight(const v1::Probe& probe, const Asker& asker) {
   if (!asker.allows_overlap()) return 1;
@@ -28,6 +30,7 @@ Prober::Prober(std::string capability, const v1::Probe& probe, std::unique_ptr<A
           std::chrono::duration<double>(probe.every()))),
       asker_(std::move(asker)),
       listener_(listener),
+      random_(std::hash<std::string>()(capability_)),
       turns_(probe.failures()) {
   CHOKEPOINT_ASSERT(every_.count() > 0, "make_asker refuses a probe that never waits");
   CHOKEPOINT_ASSERT(asker_ != nullptr, "a prober has a question");
@@ -59,7 +62,9 @@ void Prober::run() {
     const SteadyTime point =
         claimed_ ? next_point(began_, every_, *claimed_, std::chrono::steady_clock::now()) : began_;
     claimed_ = point;
-    if (stopped_.wait_until(lock, point, [this] { return is_stopped_; })) return;
+    const auto jitter = std::chrono::duration_cast<SteadyTime::duration>(
+        every_ * std::uniform_real_distribution(0.0, kJitter)(random_));
+    if (stopped_.wait_until(lock, point + jitter, [this] { return is_stopped_; })) return;
     const std::uint64_t number = started_++;
     Asked asked;
     asked.began = std::chrono::steady_clock::now();

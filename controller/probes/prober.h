@@ -7,6 +7,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <random>
 #include <string>
 #include <thread>
 #include <vector>
@@ -27,10 +28,10 @@ class Prober {
     virtual void turned(const std::string& capability, const Turn& turn) = 0;
   };
 
-  // Asks at once, and then every `every` of the probe on a fixed grid (next_point). The probe is
-  // one that make_asker took, and `asker` what it gave; the listener outlives the prober.
-  // If the asker allows it, a slow test does not delay the next ones. Otherwise the probe would
-  // send the fewest tests when the system is worst (coordinated omission).
+  // Asks at once, and then every `every` of the probe on a grid (next_point) with jitter. The probe
+  // is one that make_asker took, and `asker` what it gave; the listener outlives the prober. If the
+  // asker allows it, a slow test does not delay the next ones. Otherwise the probe would send the
+  // fewest tests when the system is worst (coordinated omission).
   Prober(std::string capability, const v1::Probe& probe, std::unique_ptr<Asker> asker,
          Listener& listener);
   // Waits for a question on its way, and for the listener.
@@ -60,6 +61,7 @@ class Prober {
   bool is_stopped_ = false;
   std::optional<SteadyTime> claimed_;  // the latest point of the grid that a thread has taken
   std::uint64_t started_ = 0;          // number of tests
+  std::mt19937_64 random_;
 
   std::mutex report_mutex_;
   Turns turns_;

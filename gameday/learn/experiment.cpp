@@ -15,10 +15,11 @@ constexpr double kClearMiss = 2;  // tolerances
 constexpr std::uint32_t kBandRuns = 3;
 constexpr double kHorizon = 70;
 
-// The mildest first. {0} is the component, and {1} its first replica.
-constexpr std::array kExperiments = {
-    "slow: {0}, by: 200ms", "slow: {0}, by: 1s", "down: {1}", "cut_off: {1}",
-    "slow: {0}, by: 4s",    "failing: {0}",      "down: {0}", "cut_off: {0}"};
+// The mildest first. {0} is the component, and {1} its first replica. Errors are left out, because
+// only agents know whether a component speaks HTTP.
+constexpr std::array kExperiments = {"slow: {0}, by: 200ms", "slow: {0}, by: 1s", "down: {1}",
+                                     "cut_off: {1}",         "slow: {0}, by: 4s", "down: {0}",
+                                     "cut_off: {0}"};
 
 Result<Runs> runs_under(const std::string& fault, Overrides design, std::uint32_t count,
                         std::size_t observation, TestSet& tests) {

@@ -30,7 +30,7 @@ void Engine::State::bypass(std::uint32_t visit, double wait) {
   if (call.deadline == kNever && !call.is_abandoned) {  // it had no replica to be sent to
     const Call& spec = call.site->spec;
     call.arrived = now;
-    set_deadline(visit, std::min(gives_up_at(call), now + spec.timeout));
+    set_deadline(visit, std::min(deadline_of_caller(call), now + spec.timeout));
   }
   schedule(visit, Step::bypassed, now + wait);
 }
@@ -42,14 +42,15 @@ bool Engine::State::waits_for_station(const Visit& visit) {
 }
 
 // The last attempt has timed out, or a breaker has blocked it because the station is silent. The
-// calls that follow get a timeout of their own. Returns whether the caller goes on so.
+// calls that follow get a timeout of their own, and are no attempts that the deadline of the
+// retries would limit. Returns whether the caller goes on so.
 bool Engine::State::bypass_instead(std::uint32_t visit, bool was_blocked) {
   Visit& failed = visits[visit];
   const StationState& station = station_of(failed);
   const Call& call = failed.site->spec;
   if (!station.spec.fails_open || station.spec.bypass_after < kNever || !failed.can_bypass ||
-      failed.caller == kNone || call.is_relayed || call.is_fetched || now >= gives_up_at(failed) ||
-      (was_blocked && station.status.silence <= 0))
+      failed.caller == kNone || call.is_relayed || call.is_fetched ||
+      now >= deadline_of_caller(failed) || (was_blocked && station.status.silence <= 0))
     return false;
   failed.return_delay = 0;
   failed.is_blocked = true;  // the breaker has its result already

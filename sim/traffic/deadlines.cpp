@@ -7,7 +7,7 @@
 namespace chokepoint::sim::traffic {
 
 double Engine::State::deadline_of_caller(const Visit& call) const {
-  if (call.caller == kNone) return kNever;
+  if (!has_deadlines || call.caller == kNone) return kNever;
   const Visit& caller = visits[call.caller];
   return caller.arrived + caller.site->callee->spec.deadline;
 }

@@ -91,6 +91,12 @@ class Enrol(unittest.TestCase):
         self.addCleanup(server.kill)
         return int(server.stdout.readline())
 
+    def test_init_writes_the_whole_request_of_a_probe(self):
+        self.init(*HOSTS, "--controller", "127.0.0.1:7000", "--probe", "buy=http://127.0.0.1:1/buy",
+                  "--send", 'buy={"item": 1}', "--contains", "buy=paid")
+        self.assertEqual(self.read("gameday/controller.yaml")["probes"]["buy"]["http"],
+                         {"url": "http://127.0.0.1:1/buy", "method": "POST", "body": '{"item": 1}', "contains": "paid"})
+
     def test_init_writes_certificates_and_private_bundles(self):
         said = self.init_hosts()
         self.assertIn("chokepoint gameday run shop.yaml --fault zone-b-lost", said)

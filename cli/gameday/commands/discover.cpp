@@ -59,7 +59,8 @@ Result<SessionOptions> session_for(const InitArguments& arguments) {
   SessionOptions options{.folder = arguments.folder,
                          .is_local = arguments.is_local,
                          .is_in_cluster = arguments.is_in_cluster,
-                         .probes = arguments.probes};
+                         .probes = arguments.probes,
+                         .probe_details = arguments.probe_details};
   if (!arguments.chart_namespace.empty()) options.chart_namespace = arguments.chart_namespace;
   if (options.is_local || options.is_in_cluster || has_certificates(options.folder)) return options;
   return Error{.message = "init needs a scenario, or agents that describe the system",
@@ -106,7 +107,7 @@ class SeenDrafts {
   }
 
   Status write_local_configs(const v1::Topology& topology, const v1::Scenario& outline) {
-    const auto probes = parse_probes(arguments_.probes, outline);
+    const auto probes = parse_probes(arguments_.probes, arguments_.probe_details, outline);
     if (!probes) return probes.error();
     Yaml lines = Yaml::block();
     for (const auto& [name, request] : *probes) lines.add(name, request);
@@ -142,13 +143,16 @@ class SeenDrafts {
       flags = " --cluster";
       if (!arguments_.chart_namespace.empty())
         flags += " --chart-namespace " + shell_quoted(arguments_.chart_namespace);
-
     } else if (arguments_.folder != InitArguments().folder) {
       flags += " --setup " + shell_quoted(arguments_.folder);
     }
     if (!std::ranges::contains(written_, kControllerFile)) {
       for (const std::string& probe : arguments_.probes)
         flags += " --probe " + shell_quoted(mask_secrets(probe));
+      for (const ProbeFlag& flag : kProbeFlags) {
+        for (const std::string& text : arguments_.probe_details.*flag.values)
+          flags += fmt::format(" --{} {}", flag.name, shell_quoted(mask_secrets(text)));
+      }
     }
     return fmt::format(
         "\nwrote {} to {}{}\n"

@@ -12,6 +12,7 @@
 #include "cli/gameday/commands/gameday_plan.h"
 #include "cli/gameday/commands/gameday_run.h"
 #include "cli/gameday/commands/gameday_series.h"
+#include "cli/gameday/commands/probe_options.h"
 #include "cli/terminal/fail.h"
 #include "cli/terminal/help.h"
 #include "scenarios/model/quantity.h"
@@ -82,21 +83,7 @@ void add_staging(CLI::App& command, GameDayRequest& request) {
                            ->excludes("--cluster");
   repeated("--probe", session.probes, "CAPABILITY=URL",
            "Request that tests a capability; repeatable");
-  ProbeDetails& details = session.probe_details;
-  repeated(
-      "--send", details.send, "CAPABILITY=TEXT",
-      "Body of the probe's POST request, or a message that opens its feed; a feed takes several");
-  repeated("--contains", details.contains, "CAPABILITY=TEXT", "Text that a good answer contains");
-  repeated("--advances", details.advances, "CAPABILITY=PATH",
-           "Value in the JSON answer that must keep growing, such as result.number");
-  repeated("--max-age", details.max_age, "CAPABILITY=DURATION",
-           "How long that value may stand still (15s), or a feed be silent (the probe's timeout)");
-  repeated("--heartbeat", details.heartbeat, "CAPABILITY=TEXT",
-           "Message that keeps a feed open, such as 3 for Socket.IO");
-  repeated("--server-heartbeat", details.server_heartbeat, "CAPABILITY=TEXT",
-           "Message of the server that the heartbeat answers, such as 2; * stands for any text");
-  repeated("--heartbeat-every", details.heartbeat_every, "CAPABILITY=DURATION",
-           "Send the heartbeat this often, rather than as an answer");
+  add_probe_details(command, session.probe_details);
   repeated("--target", session.targets, "COMPONENT=CHOICE",
            "With --local: container, process or port of a component; in a cluster: its workload");
   repeated("--file", session.files, "COMPONENT=PATH",

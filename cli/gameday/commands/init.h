@@ -1,13 +1,16 @@
 #pragma once
 // chokepoint init: the files of a first game day.
 
+#include "cli/gameday/local/probes.h"
 #include "cli/terminal/exit.h"
 #include "cli/terminal/io.h"
 #include "gameday/setup/init.h"
 
 namespace chokepoint::cli {
 
-using controller::InitArguments;
+struct InitArguments : controller::InitArguments {
+  ProbeDetails probe_details = {};
+};
 
 // Drafts a harmless fault, and the configurations that it takes: for this host, for a cluster, or
 // for the `hosts`. Never overwrites, except for a renewal: a file that exists is Exit::invalid, as

@@ -174,7 +174,7 @@ controller::ControllerLocation location_of(const Endpoint& endpoint) {
 }
 
 Result<std::string> write_for_cluster(const controller::InitInput& input) {
-  const InitArguments& arguments = input.arguments;
+  const controller::InitArguments& arguments = input.arguments;
   const bool has_address = !arguments.controller.empty();
   const Result<Endpoint> endpoint = has_address ? parse_endpoint(arguments.controller) : Endpoint();
   if (!endpoint) return endpoint.error();
@@ -194,7 +194,7 @@ Result<std::string> write_for_cluster(const controller::InitInput& input) {
 }
 
 Result<std::string> write_for_hosts(const controller::InitInput& input) {
-  const InitArguments& arguments = input.arguments;
+  const controller::InitArguments& arguments = input.arguments;
   const Result<HostPlaces> hosts =
       controller::parse_hosts(arguments.hosts, input.scenario, controller::wrong_with_name);
   if (!hosts) return hosts.error();
@@ -242,7 +242,7 @@ Result<std::string> write_files(const InitArguments& arguments, const v1::Scenar
                              : controller::components_to_stage(scenario);
   if (!components) return components.error();
   if (arguments.is_renewal) return renew_hosts(arguments, scenario);
-  const auto probes = parse_probes(arguments.probes, scenario);
+  const auto probes = parse_probes(arguments.probes, arguments.probe_details, scenario);
   if (!probes) return probes.error();
   const controller::InitInput input{.arguments = arguments,
                                     .scenario = scenario,
@@ -265,6 +265,9 @@ bool names_components(const InitArguments& arguments) {
 }
 
 Status check_flags(const InitArguments& arguments) {
+  if (arguments.is_renewal && !arguments.probe_details.empty())
+    return Error{.message = "--renew changes no probe",
+                 .hint = fmt::format("edit 'probes' in {}", kControllerFile)};
   if (!arguments.file.empty() && arguments.is_in_cluster) {
     return Error{.message = "with a scenario, --cluster needs a file",
                  .hint = "name the output of `kubectl get ... -o json`, or leave out the scenario"};

@@ -1,6 +1,7 @@
 // The command line of chokepoint init.
 #include "cli/commands/commands.h"
 #include "cli/gameday/commands/init.h"
+#include "cli/gameday/commands/probe_options.h"
 #include "cli/terminal/help.h"
 
 namespace chokepoint::cli {
@@ -15,8 +16,8 @@ Subcommand add_init(CLI::App& app) {
                     "    --controller 10.0.0.7 --probe buy=http://shop.staging/buy\n"
                     "  chokepoint init            # once the hosts are enrolled\n"
                     "  chokepoint init shop.yaml  # for your own scenario, on this host\n",
-                    {"--local", "--host", "--cluster", "--controller", "--probe", "--target",
-                     "--calls", "--out"}));
+                    {"--local", "--host", "--cluster", "--controller", "--probe", "--send",
+                     "--target", "--calls", "--out"}));
   const auto repeatable = [&](const char* name, std::vector<std::string>& values, const char* form,
                               const std::string& about) {
     return command->add_option(name, values, about + "; repeatable")
@@ -41,6 +42,7 @@ Subcommand add_init(CLI::App& app) {
           ->type_name("HOST[:PORT]");
   CLI::Option* probe =
       repeatable("--probe", arguments.probes, "CAPABILITY=URL", "Request that tests a capability");
+  add_probe_details(*command, arguments.probe_details);
   CLI::Option* radius =
       command
           ->add_option("--blast-radius", arguments.blast_radius,

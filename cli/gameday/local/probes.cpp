@@ -68,15 +68,9 @@ Result<std::string> with_probe_details(const std::string& config, const ProbeDet
   if (!known) return known.error();
   Yaml yaml = Yaml::parse(config);
   std::map<std::string, std::vector<std::string>> sent;  // by feed; replaces those of the file
-  for (const auto& [flag, values] : {std::pair("send", &details.send),
-                                     {"contains", &details.contains},
-                                     {"advances", &details.advances},
-                                     {"max-age", &details.max_age},
-                                     {"heartbeat", &details.heartbeat},
-                                     {"server-heartbeat", &details.server_heartbeat},
-                                     {"heartbeat-every", &details.heartbeat_every}}) {
-    for (const std::string& text : *values) {
-      if (const Status added = add_detail(flag, text, *known, sent, yaml["probes"]); !added)
+  for (const ProbeFlag& flag : kProbeFlags) {
+    for (const std::string& text : details.*flag.values) {
+      if (const Status added = add_detail(flag.name, text, *known, sent, yaml["probes"]); !added)
         return added.error();
     }
   }
@@ -130,6 +124,20 @@ Result<std::map<std::string, Yaml>> parse_probes(const std::vector<std::string>&
                    .hint = "a capability has one probe"};
     }
   }
+  return probes;
+}
+
+Result<std::map<std::string, Yaml>> parse_probes(const std::vector<std::string>& flags,
+                                                 const ProbeDetails& details,
+                                                 const v1::Scenario& scenario) {
+  Result<std::map<std::string, Yaml>> probes = parse_probes(flags, scenario);
+  if (!probes || details.empty()) return probes;
+  Yaml config = Yaml::parse("controller: local\n");
+  for (const auto& [name, request] : *probes) config["probes"][name] = request;
+  const Result<std::string> text = with_probe_details(config.lines(), details);
+  if (!text) return text.error();
+  config = Yaml::parse(*text);
+  for (auto& [name, request] : *probes) request = config["probes"][name];
   return probes;
 }
 

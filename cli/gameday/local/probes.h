@@ -1,6 +1,7 @@
 #pragma once
 // The flag --probe CAPABILITY=URL, and those that refine it.
 
+#include <array>
 #include <map>
 #include <string>
 #include <vector>
@@ -32,6 +33,34 @@ struct ProbeDetails {
            heartbeat.empty() && server_heartbeat.empty() && heartbeat_every.empty();
   }
 };
+
+struct ProbeFlag {
+  const char* name;
+  std::vector<std::string> ProbeDetails::*values;
+  const char* value;
+  const char* about;
+};
+
+inline constexpr auto kProbeFlags = std::to_array<ProbeFlag>({
+    {"send", &ProbeDetails::send, "TEXT",
+     "Body of the probe's POST request, or a message that opens its feed; a feed takes several"},
+    {"contains", &ProbeDetails::contains, "TEXT", "Text that a good answer contains"},
+    {"advances", &ProbeDetails::advances, "PATH",
+     "Value in the JSON answer that must keep growing, such as result.number"},
+    {"max-age", &ProbeDetails::max_age, "DURATION",
+     "How long that value may stand still (15s), or a feed be silent (the probe's timeout)"},
+    {"heartbeat", &ProbeDetails::heartbeat, "TEXT",
+     "Message that keeps a feed open, such as 3 for Socket.IO"},
+    {"server-heartbeat", &ProbeDetails::server_heartbeat, "TEXT",
+     "Message of the server that the heartbeat answers, such as 2; * stands for any text"},
+    {"heartbeat-every", &ProbeDetails::heartbeat_every, "DURATION",
+     "Send the heartbeat this often, rather than as an answer"},
+});
+
+// As parse_probes, with the details in the requests.
+Result<std::map<std::string, Yaml>> parse_probes(const std::vector<std::string>& flags,
+                                                 const ProbeDetails& details,
+                                                 const v1::Scenario& scenario);
 
 // The configuration of a controller, with these details in its probes. Errors: invalid_input,
 // not_found.

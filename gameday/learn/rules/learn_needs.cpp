@@ -295,7 +295,7 @@ class ComponentNeeds {
 
   void make_optional() {
     const v1::Component spec = model_.spec(name_);
-    if (spec.fail_open() || spec.has_queue()) return;
+    if (spec.fail_open()) return;
     Evidence evidence = evidence_of(trials_, tolerating_text());
     if (!trials_.front()->trial().is_whole_process())
       evidence.text += " Only its port was blocked, so other uses of its process went untested.";

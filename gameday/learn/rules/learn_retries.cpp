@@ -148,6 +148,11 @@ class RetryLearner {
   // For each request, in a trial in which an agent counted each attempt and let none succeed.
   std::optional<double> attempts_in(const PlayedTrial& trial) const {
     if (lessons_.staging.offered.has_load() || are_errors_retried_elsewhere()) return std::nullopt;
+    // A count of connections includes the idle ones of a pool.
+    const auto counts_attempts = [](const v1::InjectionImpact& one) {
+      return counts_calls(one) && one.unit() != "connections";
+    };
+    if (std::ranges::none_of(trial.day.impacts(), counts_attempts)) return std::nullopt;
     double calls = 0;
     for (const auto& [capability, seen] : trial.seen.capabilities) {
       const std::optional<double> trips = lessons_.staging.round_trips(callee_, capability);

@@ -139,8 +139,9 @@ TEST(Losses, HarmlessOutcomesAreKeptToo) {
 }
 
 TEST(Words, EachFactAndEachUnknownHasASentence) {
-  const v1::Scenario design =
-      load("scenario: s\ncomponents: {a: {needs: b}, b: {}}\nassumptions: {x: {text: it is so}}\n");
+  const v1::Scenario design = load(
+      "scenario: s\ncomponents: {a: {needs: b}, b: {}}\nassumptions: {x: {text: it is so}}\n"
+      "faults: {f: {down: a}}\n");
   int facts = 0;
   for (int number = 1; number <= v1::Flaw_MAX; ++number) {
     if (!v1::Flaw_IsValid(number)) continue;
@@ -156,7 +157,7 @@ TEST(Words, EachFactAndEachUnknownHasASentence) {
     v1::Doubt doubt;
     doubt.set_unknown(static_cast<v1::Unknown>(number));
     doubt.set_assumption("x");
-    doubt.add_about("a");
+    doubt.add_about(number == v1::UNKNOWN_UNSIMULATED ? "f" : "a");
     EXPECT_NE(question_of(design, doubt), "") << v1::Unknown_Name(doubt.unknown());
   }
 }

@@ -40,11 +40,11 @@ class KnownShop : public Rehearsal {
  protected:
   void describe_shop(const std::string& front, const std::string& needs = "front") {
     describe(fmt::format(R"(scenario: shop
-components: {{front: {{{0}}}, store: {{}}, cache: {{}}, mail: {{}}, archive: {{}}}}
+components: {{front: {{{0}}}, store: {{}}, cache: {{}}, mail: {{{2}}}, archive: {{}}}}
 capabilities: {{browse: {{needs: {1}}}, order: {{needs: {1}}}}}
 users: {{people: {{rate: 4/s, uses: [browse, order]}}}}
 )",
-                         front, needs));
+                         front, needs, mail_));
     run("front", {{"browse", 1}, {"order", 1}});
     for (const auto& [name, callee] : callees_) run(name, callee.calls);
     count_ = [this](const v1::Trial& trial, v1::GameDayOrigin& day) { count(trial, day); };
@@ -111,9 +111,28 @@ users: {{people: {{rate: 4/s, uses: [browse, order]}}}}
       {"cache", {{{"browse", 1}, {"order", 0}}, 0.7, 1, true}},
       {"mail", {{{"browse", 0}, {"order", 1}}, 1.2}},
       {"archive", {{{"browse", 0}, {"order", 0}}}}};
+  std::string mail_;  // its fields
   double jitter_s_ = 0;
   double sent_ = 1;  // share of what the load command is told to send
 };
+
+TEST_F(KnownShop, CanDoWithoutABrokerThatItOnlyNotifies) {
+  callees_.at("mail").is_optional = true;
+  mail_ = "type: queue, needs: archive";
+  describe_shop("needs: [store, cache, mail: {only_for: order}]");
+  const MeasuredModel model = measure_shop();
+  EXPECT_TRUE(need_of(model.spec("front"), "mail").optional()) << model.text();
+}
+
+TEST_F(KnownShop, GetsNoRetriesFromTheIdleConnectionsOfAPool) {
+  describe_shop("");
+  count_ = [](const v1::Trial&, v1::GameDayOrigin& day) {
+    v1::InjectionImpact& reset = *day.add_impacts();
+    reset.set_unit("connections");
+    reset.set_count(40);
+  };
+  EXPECT_EQ(need_of(measure_shop().spec("front"), "mail").retries().attempts(), 0);
+}
 
 TEST_F(KnownShop, IsLearntFromComponentsWithoutNeeds) {
   describe_shop("");
