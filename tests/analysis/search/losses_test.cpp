@@ -141,7 +141,7 @@ TEST(Losses, HarmlessOutcomesAreKeptToo) {
 TEST(Words, EachFactAndEachUnknownHasASentence) {
   const v1::Scenario design = load(
       "scenario: s\ncomponents: {a: {needs: b}, b: {}}\nassumptions: {x: {text: it is so}}\n"
-      "faults: {f: {down: a}}\n");
+      "faults: {f: {at: 1s, down: a}}\n");
   int facts = 0;
   for (int number = 1; number <= v1::Flaw_MAX; ++number) {
     if (!v1::Flaw_IsValid(number)) continue;
