@@ -179,7 +179,7 @@ def renew_incident_pictures() -> None:
     renew_picture("may-2026-map.png", may, ".stage to .map", fragment="#t=7800")
     renew_picture("may-2026-remedies.png", may, "h1 to .stage-story", fragment="#standby+log")
     renew_picture("kelp.png", report_of("kelp"), ".stage to .map", fragment="#t=2200")
-    renew_picture("remedies.png", report_of("exchange"), ".remedy-table table")
+    renew_picture("remedies.png", report_of("exchange"), ".account .remedy-table table")
 
 
 def main() -> None:

@@ -94,7 +94,6 @@ Status write_concentration(const v1::Concentration& result, const std::string& p
     return json ? write_file(path, *json) : json.error();
   }
   v1::Report report;
-  report.set_title(result.title());
   *report.add_concentrations() = result;
   const Result<std::string> page = report_page(std::move(report));
   if (!page) return page.error();

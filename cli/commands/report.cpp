@@ -202,16 +202,24 @@ void hide_removed_examples(const v1::Scenario& base, v1::RunRecord& run) {
 }
 
 // The table behind the register of a scenario: that of its recurring faults, or else of the days of
-// design-review. A scenario that plays faults or switches of its own opens on those, and has none.
-Finding<v1::DesignTable> table_of_year(const ScenarioSource& source, const v1::Scenario& base,
+// design-review. A scenario that plays faults or switches of its own opens on those, and has none,
+// unless it has switches and lists the designs to rank.
+Finding<v1::DesignTable> table_of_year(const ScenarioSource& source, const LoadResult& loaded,
                                        CompareArguments designs,
                                        const std::vector<v1::RunRecord>& runs, const Io& io) {
+  const v1::Scenario& base = loaded.scenario;
   if (sim::has_only_recurring_faults(runs))
     return table_of_recurring_faults(source, designs, runs, io);
-  if (source.is_imported() || !base.switches().empty() || base.capabilities().empty() ||
-      is_incident(base) || !std::ranges::all_of(runs, findings::has_no_fault))
+  if (source.is_imported() || base.capabilities().empty() || is_incident(base))
     return v1::DesignTable();
-  if (designs.variants.empty() && runs.size() > kMostUnnamedDesigns) designs.variants = {"base"};
+  if (base.switches().empty()) {
+    if (!std::ranges::all_of(runs, findings::has_no_fault)) return v1::DesignTable();
+    if (designs.variants.empty() && runs.size() > kMostUnnamedDesigns) designs.variants = {"base"};
+  } else if (loaded.designs.empty() || !designs.variants.empty() || !designs.faults.empty()) {
+    return v1::DesignTable();
+  } else {
+    designs.on_cell = nullptr;  // the story's own days bring the runs for the map
+  }
   designs.against = kDesignReview;
   Finding<sim::Comparison> played = table_of_days({&source}, designs, io);
   if (!played) return played.errors;
@@ -262,7 +270,7 @@ Exit simulate(const ScenarioSource& source, const ReportArguments& arguments, v1
   }
   add_seed_warning(runs.front(), report, io);
   if (arguments.against.empty()) {
-    const auto table = table_of_year(source, loaded.scenario, designs, runs, io);
+    const auto table = table_of_year(source, loaded, designs, runs, io);
     if (!table) return fail(io, table);
     if (!table.value.days().empty()) *report.add_design_tables() = table.value;
   }
@@ -313,22 +321,6 @@ Exit add_input(const std::string& input, const ReportArguments& arguments, v1::R
   if (!is_scenario(input, *text))
     return exit_after(add_results_text(*text, input, report, unshown));
   return simulate(scenarios.emplace_back(input, *text), arguments, report, io);
-}
-
-std::string title_of(const v1::Report& report) {
-  if (report.stories_size() > 0 && !report.stories(0).title().empty())
-    return report.stories(0).title();
-  if (report.runs_size() > 0) return report.runs(0).scenario();
-  if (report.stories_size() > 0) return report.stories(0).scenario();
-  for (const v1::ObservedGameDay& day : report.game_days()) {
-    if (day.has_record()) return day.record().scenario();
-    if (day.has_comparison()) return day.comparison().scenario();
-  }
-  if (report.searches_size() > 0) return report.searches(0).scenario();
-  if (report.years_size() > 0) return report.years(0).scenario();
-  if (report.outage_reports_size() > 0) return report.outage_reports(0).scenario();
-  if (report.concentrations_size() > 0) return report.concentrations(0).title();
-  return report.sweeps_size() > 0 ? report.sweeps(0).sweep() : "Chokepoint";
 }
 
 // Replaces each folder of result folders by these.
@@ -458,7 +450,7 @@ Exit report_from(ReportArguments arguments, const Io& io) {
   }
   add_overview_of_game_days(report);
   sim::add_variant_outcomes(*report.mutable_searches());
-  report.set_title(arguments.title.empty() ? title_of(report) : arguments.title);
+  report.set_title(arguments.title);
   const Result<std::string> page = report_page(std::move(report));
   if (!page) return fail(io, page.error());
   if (Status written = write_file(arguments.out, *page); !written) return fail(io, written.error());

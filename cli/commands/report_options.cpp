@@ -26,7 +26,8 @@ Subcommand add_report(CLI::App& app) {
       ->required();
   command->add_option("-o,--out", arguments.out, "File for the report (report.html)")
       ->type_name("FILE");
-  command->add_option("--title", arguments.title, "Title (the name of the scenario)");
+  command->add_option("--title", arguments.title,
+                      "Heading of the page; further lines are its introduction");
   command
       ->add_option("--variant", arguments.variants,
                    "Variant to simulate; repeatable (base and all variants)")

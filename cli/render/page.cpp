@@ -145,6 +145,24 @@ void drop_unshown(v1::ComparedCapability& compared) {
   }
 }
 
+// The name of the browser's tab.
+std::string name_of_page(const v1::Report& report) {
+  if (!report.title().empty()) return report.title().substr(0, report.title().find('\n'));
+  if (report.stories_size() > 0 && !report.stories(0).title().empty())
+    return report.stories(0).title();
+  if (report.runs_size() > 0) return report.runs(0).scenario();
+  if (report.stories_size() > 0) return report.stories(0).scenario();
+  for (const v1::ObservedGameDay& day : report.game_days()) {
+    if (day.has_record()) return day.record().scenario();
+    if (day.has_comparison()) return day.comparison().scenario();
+  }
+  if (report.searches_size() > 0) return report.searches(0).scenario();
+  if (report.years_size() > 0) return report.years(0).scenario();
+  if (report.outage_reports_size() > 0) return report.outage_reports(0).scenario();
+  if (report.concentrations_size() > 0) return report.concentrations(0).title();
+  return report.sweeps_size() > 0 ? report.sweeps(0).sweep() : "Chokepoint";
+}
+
 }  // namespace
 
 void add_comparison(const std::vector<sim::AssessedRun>& runs, v1::Report& report) {
@@ -273,8 +291,8 @@ Result<std::string> report_page(v1::Report report) {
       data += c;
     }
   }
-  const std::string first_line = report.title().substr(0, report.title().find('\n'));
-  return filled(*frame, {{"{{TITLE}}", in_html(first_line)}, {"{{REPORT}}", std::move(data)}});
+  return filled(*frame,
+                {{"{{TITLE}}", in_html(name_of_page(report))}, {"{{REPORT}}", std::move(data)}});
 }
 
 }  // namespace chokepoint::cli

@@ -4,6 +4,7 @@ import { type Signal, useSignal } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Storyline } from '../generated/schema.ts';
+import { SaveSvg } from '../view/SaveSvg.tsx';
 import type { Row } from './Bars.tsx';
 import { notes_of, phase_at, storyline_of } from './course.ts';
 import type { MapEditor } from './editing.ts';
@@ -125,6 +126,7 @@ export function Stage({ runs, family, time: shared_time, opens_at_s, follows, ed
       </div>
       <SystemMap graph={graph} panels={panels} pinned={picture.pinned} path_for={picture.path_for} notes={picture.notes} editor={editor} />
       {children}
+      {!editor && <SaveSvg name="picture" />}
     </div>
   );
 }

@@ -49,6 +49,7 @@ export function Row({ kind, children, cell }: RowProps): JSX.Element {
       {children}
       {columns.map((design) => (
         <div role="cell" key={design} class={`rr-design ${design === 0 ? 'rr-first' : ''} ${register.designs[design].is_recommended ? 'rr-best' : ''}`}>
+          {kind === 'rr-head' && <b class="on-paper">{register.designs[design].name}</b>}
           {cell(design)}
         </div>
       ))}

@@ -2,10 +2,13 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { RiskRegister } from '../generated/schema.ts';
-import { Switch } from '../view/Switch.tsx';
+import { is_printing } from '../view/paper.ts';
+import { SaveSvg } from '../view/SaveSvg.tsx';
+import { useHeadline } from '../view/Title.tsx';
 import { Open, Piece, Shown, type TryRemedy } from './Cells.tsx';
 import { Balance, Scale, TippingPoints } from './Decision.tsx';
-import { layout_of } from './layout.ts';
+import { folded, layout_of, PAPER_WIDTH } from './layout.ts';
+import { Proposals } from './Proposals.tsx';
 import { Risks } from './Risks.tsx';
 import { Targets } from './Targets.tsx';
 
@@ -36,16 +39,17 @@ export function Register({ register, leads, try_remedy }: { register: RiskRegist
     measure();
     return () => observer.disconnect();
   }, []);
-  const layout = layout_of(register, width, chosen);
+  const layout = layout_of(register, is_printing.value ? PAPER_WIDTH : width, chosen);
   const { designs, sections, notes } = register;
-  const Title = leads ? 'h1' : 'h2';
-  const proposals = designs.map(({ name }, value) => ({ value, text: name })).slice(1);
+  // On paper, the first sheet has the decision, and the next has the risks that it sums up.
+  const appendix = is_printing.value && !shows_all ? sections.filter((section) => folded(register, section, layout.most_risks).risks.length < section.risks.length) : [];
+  const Title = useHeadline(leads);
   return (
     <section ref={element} class={`risk-register ${layout.is_narrow ? 'rr-narrow' : ''}`} style={{ '--designs': layout.columns.length }} aria-label="Risk register">
       <p class="rr-subject">{register.subject}</p>
       <Title class="rr-headline">{register.headline}</Title>
       {register.recommendation && <p class="rr-recommendation">{register.recommendation}</p>}
-      {layout.columns.length < designs.length && <Switch label="Proposal" choices={proposals} chosen={chosen} choose={choose} />}
+      {layout.columns.length < designs.length && <Proposals register={register} columns={layout.columns} choose={choose} />}
       <Shown.Provider value={{ ...layout, register, try_remedy, ...(shows_all && { most_risks: Infinity }) }}>
         <div class="rr-sheet">
           <div role="table" aria-label="Targets and risks">
@@ -57,9 +61,16 @@ export function Register({ register, leads, try_remedy }: { register: RiskRegist
       </Shown.Provider>
       <Key register={register} />
       <dl class="rr-notes">
-        {notes.filter(({ is_detail }) => shows_all || !is_detail).map(({ label, text }) => <div key={text}><dt>{label}</dt><dd>{text}</dd></div>)}
+        {notes.filter(({ is_detail }) => shows_all || is_printing.value || !is_detail).map(({ label, text }) => <div key={text}><dt>{label}</dt><dd>{text}</dd></div>)}
       </dl>
+      {appendix.length > 0 && (
+        <Shown.Provider value={{ ...layout, register, most_risks: Infinity }}>
+          <h2 class="rr-appendix">Every risk</h2>
+          <div class="rr-sheet" role="table">{appendix.map((section) => <Risks key={section.unit} section={section} />)}</div>
+        </Shown.Provider>
+      )}
       <button type="button" class="fold" aria-expanded={shows_all} onClick={() => show_all(!shows_all)}>{shows_all ? 'Show less' : 'Show every risk and note'}</button>
+      <SaveSvg name="register" />
     </section>
   );
 }

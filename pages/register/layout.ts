@@ -4,6 +4,8 @@ import type { RegisterLine, RiskRegister, RiskRow, RiskSection } from '../genera
 /** In pixels: the details of a risk, and each design. */
 const DETAILS_WIDTH = 640;
 const DESIGN_WIDTH = 132;
+/** A sheet of A4 at the zoom of Print.css. */
+export const PAPER_WIDTH = 1350;
 const MOST_PROPOSALS = 3;
 const MOST_RISKS = 11;
 const MOST_NARROW_RISKS = 7;

@@ -4,6 +4,7 @@ import type { Scenario, Story } from '../generated/schema.ts';
 import { date_and_time, has_date } from '../text/clock.ts';
 import { duration } from '../text/durations.ts';
 import { Sentence } from '../view/Sentence.tsx';
+import { useHeadline } from '../view/Title.tsx';
 import { RemedyTable } from './RemedyTable.tsx';
 import { has_happened, Switchboard, useStorySwitches } from './Switchboard.tsx';
 
@@ -36,7 +37,7 @@ function Notes({ story: { lesson, guesses } }: { story: Story }) {
 
 /** With `leads`, it opens the page. `stage` stands below its title. */
 export function Account({ story, design, leads, prefix, stage }: { story: Story; design?: Scenario; leads: boolean; prefix: string; stage?: ComponentChildren }) {
-  const Title = leads ? 'h1' : 'h2';
+  const Title = useHeadline(leads);
   const [on] = useStorySwitches(story, prefix);
   const changed = on > 0 ? story.combinations[on] : undefined;
   return (

@@ -1,5 +1,5 @@
 // The report: one section for each kind of data that it contains.
-import { type ComponentChildren, createContext, Fragment } from 'preact';
+import { type ComponentChildren, Fragment } from 'preact';
 import { useContext, useMemo } from 'preact/hooks';
 import type { RiskRegister, YearReport } from '../generated/schema.ts';
 import type { AssessedReport, AssessedRun } from '../records/read.ts';
@@ -13,15 +13,13 @@ import { Reproduce } from '../view/Reproduce.tsx';
 import { Review, type StagedDesign } from '../view/Review.tsx';
 import { Result, Sections } from '../view/Sections.tsx';
 import { Sweep } from '../view/Sweep.tsx';
+import { IsTitled, Title } from '../view/Title.tsx';
 import { Expectations } from '../view/Verdict.tsx';
 import { Account, StoredStory } from './Account.tsx';
 import { DesignTable } from './DesignTable.tsx';
 import { is_series, link_to_day, table_order } from './series.ts';
 import { Story } from './Story.tsx';
 import { has_happened, SwitchStage } from './Switchboard.tsx';
-
-/** A risk register has the title of the page. */
-const IsTitled = createContext(false);
 
 function Year({ report, year, leads }: { report: AssessedReport; year: YearReport; leads: boolean }) {
   return <>{year.risk_register && <Register register={year.risk_register} leads={leads} />}<Sections briefing={report.year_briefings[report.years.indexOf(year)]} /></>;
@@ -180,31 +178,25 @@ function OnRequest({ report }: { report: AssessedReport }) {
   );
 }
 
-/** The lines after the first are an introduction. */
-function Title({ text }: { text: string }) {
-  const [title, ...paragraphs] = text.split('\n');
-  return <><h1 class="title">{title}</h1>{paragraphs.map((one) => <p key={one} class="account-about">{one}</p>)}</>;
-}
-
-export function App({ report }: { report: AssessedReport }) {
+/** `name` is the heading of a page on which no result has one. */
+export function App({ report, name }: { report: AssessedReport; name: string }) {
   const scenarios = useMemo(() => by_scenario(report.runs), [report]);
   const lone_searches = report.searches.filter((search) => !report.runs.some((run) => run.scenario === search.scenario));
   const lone_reviews = [...new Set(lone_searches.map(({ scenario }) => scenario))].map((scenario) =>
     sections_of(lone_searches.filter((search) => search.scenario === scenario), []));
   const lone_stories = report.stories.filter((story) => !report.runs.some((run) => run.scenario === story.scenario));
   const unfolded = scenarios.filter((records) => !is_folded(report, records[0]!.scenario));
-  // A title of the user's own comes first.
-  const table_leads = scenarios.length === 0 && has_table(lone_reviews[0] ?? []) && report.title === lone_searches[0].scenario;
+  const table_leads = scenarios.length === 0 && has_table(lone_reviews[0] ?? []);
   const first_years = report.years.filter(({ scenario }) => !is_told(report, scenario));
   const registers = [...first_years, ...report.design_tables].flatMap(({ risk_register }) => risk_register ?? []);
-  // A title of the user's own comes first.
-  const is_titled = registers.length > 0 && (scenarios.length > 0 || ['Chokepoint', first_years[0]?.scenario].includes(report.title));
-  const leads = (register?: RiskRegister) => is_titled && register === registers[0];
+  const has_headline = registers.length > 0 || scenarios.length > 0 || table_leads || report.concentrations.length > 0;
+  const title = report.title.trim() || (has_headline ? '' : name);
+  const leads = (register?: RiskRegister) => !title && register === registers[0];
   const tables = table_order(report.design_tables).map((i) => [report.design_tables[i], i] as const);
   const newest_series = tables.find(([table]) => is_series(table))?.[0];
   return (
     <main>
-      {scenarios.length === 0 && !table_leads && !is_titled && report.concentrations.length === 0 && <Title text={report.title || 'Chokepoint'} />}
+      {title && <Title text={title} />}
       {first_years.map((year, i) => <Year report={report} key={i} year={year} leads={leads(year.risk_register)} />)}
       {tables.map(([table, i]) => (table.risk_register ? (
         <Fragment key={i}>
@@ -212,16 +204,16 @@ export function App({ report }: { report: AssessedReport }) {
           <details class="day-table"><summary>Each day of each design, with its run</summary><DesignTable table={table} briefing={report.table_briefings[i]} /></details>
         </Fragment>
       ) : <DesignTable key={i} table={table} briefing={report.table_briefings[i]} link_to={(day) => link_to_day(report, day)} shows_trends={table === newest_series} />))}
-      <IsTitled.Provider value={is_titled}>
+      <IsTitled.Provider value={title !== '' || registers.length > 0}>
         {scenarios.map((records) => (
           <ScenarioPart key={records[0]!.scenario} report={report} records={records} />
         ))}
+        {lone_stories.map((story, i) => <StoredStory key={i} story={story} />)}
+        {scenarios.length === 0 && report.concentrations.map((result, i) => <Concentration key={i} result={result} leads />)}
+        {lone_reviews.map((sections, i) => (
+          <Reviews key={i} sections={sections} records={[]} leads={table_leads && i === 0} />
+        ))}
       </IsTitled.Provider>
-      {lone_stories.map((story, i) => <StoredStory key={i} story={story} />)}
-      {scenarios.length === 0 && report.concentrations.map((result, i) => <Concentration key={i} result={result} leads />)}
-      {lone_reviews.map((sections, i) => (
-        <Reviews key={i} sections={sections} records={[]} leads={table_leads && i === 0} />
-      ))}
       {report.years.filter(({ scenario }) => is_told(report, scenario) && !opening_year(report, scenario)).map((year, i) => (
         <Year report={report} key={i} year={year} leads={false} />
       ))}

@@ -3,6 +3,8 @@ import { useRef, useState } from 'preact/hooks';
 import type { Briefing, DesignTable as Table, TableCell, TableDay } from '../generated/schema.ts';
 import { date_and_time, instant } from '../text/clock.ts';
 import { yearly_price } from '../text/numbers.ts';
+import { is_printing } from '../view/paper.ts';
+import { SaveSvg } from '../view/SaveSvg.tsx';
 import { Fact, section_of, SectionParts, Sections, SectionTable } from '../view/Sections.tsx';
 import { AccountBars } from './AccountBars.tsx';
 import { DayGrid, type GridCell } from './DayGrid.tsx';
@@ -18,11 +20,20 @@ const TONES: Record<TableCell['status'], string> = {
   STATUS_NOT_COUNTED: 'unjudged',
 };
 
+const PROPOSALS_ON_A_SHEET = 4;
+
 const is_played = ({ cells }: TableDay): boolean => cells.some(({ status }) => status !== 'STATUS_NO_TARGET');
 
 function question_of({ observed, designs }: Table): string {
   if (observed !== undefined) return 'How did staging do?';
   return designs.length > 1 ? 'Which design suffers least?' : 'On which bad days does it hold?';
+}
+
+/** On paper nobody can choose a proposal, so each stands beside the first design once. */
+function sheets_of(order: number[]): number[][] {
+  const proposals = order.filter((design) => design > 0);
+  const count = Math.max(1, Math.ceil(proposals.length / PROPOSALS_ON_A_SHEET));
+  return Array.from({ length: count }, (_, i) => [0, ...proposals.slice(i * PROPOSALS_ON_A_SHEET, (i + 1) * PROPOSALS_ON_A_SHEET)]);
 }
 
 /** Why predictions were missed. */
@@ -58,8 +69,8 @@ export function DesignTable({ table, briefing, link_to, shows_trends = false }: 
     grid.current?.scrollIntoView();
   };
   const shown = ranking ? [0, chosen] : table.designs.map((_, design) => design);
-  const cell_at = (day: number, column: number): GridCell => {
-    const design = shown[column];
+  const grids = ranking && is_printing.value ? sheets_of(order) : [shown];
+  const cell_at = (day: number, design: number): GridCell => {
     const { status, status_text, harm_text, target, note, reproduce } = days[day].cells[design];
     const has_worst = target && (status !== 'STATUS_HOLDS' || harm_text);
     const word = note > 0 ? `${status_text} [${note}]` : status_text;
@@ -82,17 +93,21 @@ export function DesignTable({ table, briefing, link_to, shows_trends = false }: 
       {days.length > 0 && (
         <div ref={grid}>
           {!table.risk_register && <AccountBars table={table} shown={shown} />}
-          <DayGrid
-            columns={shown.map((design) => table.designs[design]).map(({ name, price, currency }) => ({ title: name, detail: price === undefined ? '' : yearly_price(price, currency) }))}
-            rows={days.map(({ name, title }) => ({ title, detail: table.worse_days.includes(name) ? worse : '' }))}
-            cell_at={cell_at}
-            hint={is_series(table) ? 'Choose a cell to see its game day, or its simulated run.' : undefined}
-          />
+          {grids.map((designs, i) => (
+            <DayGrid
+              key={i}
+              columns={designs.map((design) => table.designs[design]).map(({ name, price, currency }) => ({ title: name, detail: price === undefined ? '' : yearly_price(price, currency) }))}
+              rows={days.map(({ name, title }) => ({ title, detail: table.worse_days.includes(name) ? worse : '' }))}
+              cell_at={(day, column) => cell_at(day, designs[column])}
+              hint={is_series(table) ? 'Choose a cell to see its game day, or its simulated run.' : undefined}
+            />
+          ))}
         </div>
       )}
       <Sections briefing={{ ...briefing, sections: briefing.sections.filter(({ id }) => id !== 'ranking').map((one) => ({ ...one, is_detail: one.id === 'differences' })) }} />
       {shows_trends && <Trends days={days} />}
       {table.explanation && <Explanation briefing={table.explanation} />}
+      <SaveSvg name="comparison" />
     </section>
   );
 }

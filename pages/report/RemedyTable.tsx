@@ -1,6 +1,7 @@
 // Which remedy helps on which bad day. The program has simulated and judged each cell.
 import type { Story, StoryCell, StoryDay, StoryRow } from '../generated/schema.ts';
 import { capital } from '../text/names.ts';
+import { SaveSvg } from '../view/SaveSvg.tsx';
 import { DayGrid, type GridCell } from './DayGrid.tsx';
 
 const EFFECTS: Record<StoryCell['effect'], { word: string; tone: string }> = {
@@ -69,6 +70,7 @@ export function RemedyTable({ story: { days, rows } }: { story: Story }) {
         rows={rows.map((row) => ({ title: title_of(row), detail: costs_of(row) }))}
         cell_at={cell_at}
       />
+      <SaveSvg name="remedies" />
     </section>
   );
 }

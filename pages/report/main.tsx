@@ -2,13 +2,12 @@
 import { render } from 'preact';
 import { Playbacks } from '../records/playbacks.ts';
 import { read_report } from '../records/read.ts';
+import { follow_printing } from '../view/paper.ts';
 import '../view/style.css';
 import { App } from './App.tsx';
 
 const page = document.getElementById('page')!;
 page.textContent = '';
 const report = read_report(document.getElementById('report')!.textContent!);
-render(<Playbacks.Provider value={report.playbacks}><App report={report} /></Playbacks.Provider>, page);
-
-// Paper cannot be opened.
-window.addEventListener('beforeprint', () => document.querySelectorAll('details').forEach((details) => (details.open = true)));
+render(<Playbacks.Provider value={report.playbacks}><App report={report} name={document.title} /></Playbacks.Provider>, page);
+follow_printing();

@@ -2,6 +2,8 @@
 import { useState } from 'preact/hooks';
 import type { Concentration as Result, ProviderEffect, ProviderReach } from '../generated/schema.ts';
 import { Caveats } from './Caveats.tsx';
+import { useFold } from './paper.ts';
+import { useHeadline } from './Title.tsx';
 
 const MOST_PROVIDERS = 12;
 
@@ -119,17 +121,18 @@ function Matrix({ result, providers }: { result: Result; providers: ProviderReac
 
 /** With `leads`, it has the title of the page. */
 export function Concentration({ result, leads }: { result: Result; leads: boolean }) {
-  const [shows_all, show_all] = useState(false);
+  const [shows_all, show_all] = useFold();
+  const Headline = useHeadline(leads);
   const providers = shows_all ? result.providers : result.providers.slice(0, MOST_PROVIDERS);
   const hidden = result.providers.length - providers.length;
   return (
     <section class="concentration">
       {leads && <p class="soft">Concentration of {result.title}, found by simulation</p>}
-      {leads ? <h1 class="title">{result.headline}</h1> : <h2>Which provider matters most? {result.headline}</h2>}
+      {leads ? <Headline class="title">{result.headline}</Headline> : <h2>Which provider matters most? {result.headline}</h2>}
       {leads && <h2>How many systems stop if one provider fails</h2>}
       <Legend providers={providers} />
       <Ranking providers={providers} systems={result.systems.length} />
-      {hidden > 0 && <button type="button" class="fold" onClick={() => show_all(true)}>Show {hidden} more</button>}
+      {hidden > 0 && <button type="button" class="fold" onClick={show_all}>Show {hidden} more</button>}
       {providers.length > 0 && <Matrix result={result} providers={providers} />}
       <Caveats caveats={result.notes} />
     </section>

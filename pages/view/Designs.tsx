@@ -5,6 +5,7 @@ import { capability_rows } from '../records/history.ts';
 import { type AssessedRun, down_in } from '../records/read.ts';
 import { duration } from '../text/durations.ts';
 import { placed } from './Lane.tsx';
+import { SaveSvg } from './SaveSvg.tsx';
 import { Result, SectionTable } from './Sections.tsx';
 
 const MOST_STRIPS = 5;
@@ -53,5 +54,5 @@ export function Designs({ records, briefing, chosen, choose }: DesignsProps) {
       extra={(_, index) => <Strips record={records[index]} names={names} />}
     />
   ));
-  return <Result name="designs" briefing={briefing} own={own} />;
+  return <Result name="designs" briefing={briefing} own={own}><SaveSvg name="designs" /></Result>;
 }

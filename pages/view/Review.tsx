@@ -7,6 +7,7 @@ import { finding_of, has_review, headline_of, type ReviewedDesign, type WordedSe
 import { compared_price } from '../text/numbers.ts';
 import { Caveats } from './Caveats.tsx';
 import { Conditions } from './Conditions.tsx';
+import { is_printing } from './paper.ts';
 import { type ReviewActions, ReviewFindings } from './ReviewFindings.tsx';
 import { ReviewTable } from './ReviewTable.tsx';
 import { Section, section_of, SectionParts, SectionTable } from './Sections.tsx';
@@ -145,6 +146,7 @@ export function Review({ designs, record: unsearched, is_first = false, actions,
         {search.caveats.length > 0 && part('notes', 'What the review assumed or left out', <Caveats caveats={search.caveats} />)}
         {part('sets', 'All sets of failures, by capability', sets)}
       </div>
+      {is_printing.value && designs.map((other, i) => i !== shown && <Review key={i} designs={[other]} />)}
     </section>
   );
 }

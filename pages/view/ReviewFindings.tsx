@@ -1,10 +1,11 @@
 // The list of a review: one line for each finding, which opens its explanation. The program has written and ordered them.
-import { useContext, useState } from 'preact/hooks';
+import { useContext } from 'preact/hooks';
 import type { Candidate, Finding, Scenario, SearchReport } from '../generated/schema.ts';
 import { Stage } from '../map/Stage.tsx';
 import { StillMap } from '../map/SystemMap.tsx';
 import { Playbacks, unpack } from '../records/playbacks.ts';
 import { change_of, finding_of, findings_by_number, type WordedSearch } from '../records/reviews.ts';
+import { useFold } from './paper.ts';
 import { Fact, section_of, SectionParts } from './Sections.tsx';
 import { Unbroken } from './Unbroken.tsx';
 
@@ -78,7 +79,7 @@ function Item({ finding, search, design, chosen, choose, actions }: ReviewFindin
 
 export function ReviewFindings(props: ReviewFindingsProps) {
   const { search, chosen } = props;
-  const [shows_all, show_all] = useState(false);
+  const [shows_all, toggle] = useFold();
   const all = findings_by_number(search);
   const listed = search.overview?.listed.flatMap((id) => finding_of(search, id) ?? []) ?? [];
   const others = all.filter((finding) => !listed.includes(finding));
@@ -91,7 +92,7 @@ export function ReviewFindings(props: ReviewFindingsProps) {
         {[...listed, ...(shows_all ? others : wanted)].map((finding) => <Item key={finding.id} finding={finding} {...props} />)}
       </ol>
       {(shows_all || wanted.length < others.length) && (
-        <button type="button" class="fold" aria-expanded={shows_all} onClick={() => show_all(!shows_all)}>
+        <button type="button" class="fold" aria-expanded={shows_all} onClick={toggle}>
           {shows_all ? 'Show less' : 'Show all findings'}
         </button>
       )}

@@ -86,12 +86,13 @@ export function Sections({ briefing, own }: SectionsProps) {
 }
 
 /** A whole result. */
-export function Result({ name = 'result', briefing, own }: SectionsProps & { name?: string; briefing: Briefing }) {
+export function Result({ name = 'result', briefing, own, children }: SectionsProps & { name?: string; briefing: Briefing; children?: ComponentChildren }) {
   const { title, answer, subject } = briefing;
   return (
     <section class={name}>
       <header><h2>{title}{answer && <>: <Fact item={answer} /></>}</h2>{subject && <p class="soft">{subject}</p>}</header>
       <Sections briefing={briefing} own={own} />
+      {children}
     </section>
   );
 }

@@ -5,6 +5,7 @@ import { count, money } from '../text/numbers.ts';
 import { Delta } from './Delta.tsx';
 import { Fact, Section, section_of, SectionParts, SectionTable } from './Sections.tsx';
 import { Sentence } from './Sentence.tsx';
+import { useHeadline } from './Title.tsx';
 
 export interface VerdictProps {
   record: AssessedRun;
@@ -30,7 +31,8 @@ function without_status({ columns, rows, ...rest }: Briefing_Section): Briefing_
 }
 
 export function Verdict({ record, ghost, is_example = false, says_only_fails = false }: VerdictProps) {
-  const Title = is_example ? 'h3' : 'h1';
+  const headline = useHeadline(true);
+  const Title = is_example ? 'h3' : headline;
   const { findings, briefing } = record;
   const answer = says_only_fails && briefing?.answer?.tone !== 'TONE_BAD' ? undefined : briefing?.answer;
   const is_withheld = says_only_fails && !answer;

@@ -179,9 +179,8 @@ class Library(Pages):
 
     def test_exchange_shows_which_remedy_helps_on_which_day(self) -> None:
         self.timeout = None
-        report = self.page("exchange")
-        story, = report["stories"]
-        self.assertEqual((report["searches"], len(story["days"]), best_on(report)), ([], 9, "all-of-them"))
+        story = self.data("compare", "exchange", "--story")
+        self.assertEqual(len(story["days"]), 9)
         # The zone, the name, the file, the provider, the signers, the cut, the cloud, the flaw and the users' keys.
         for switch, helped in {"clouds": "++...++..", "hall": "+....++..", "distributed": "..++.....", "multisig": "....+....",
                                "verifiers": "...+.....", "bounty": ".......+.", "wallets": "~~~.~~~.-"}.items():

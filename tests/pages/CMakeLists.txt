@@ -1,4 +1,4 @@
-# The pages, in Node.js and in Debian's Chromium.
+# The pages, in Node.js and in Debian's Chromium and Firefox.
 find_program(NODE NAMES node nodejs)
 if(NOT NODE)
   return()
@@ -13,4 +13,6 @@ foreach(file IN LISTS pages_tests)
     set_property(TEST Pages.${name} APPEND PROPERTY LABELS long apt-browser)
   endif()
 endforeach()
+set_property(TEST Pages.firefox Pages.remote APPEND PROPERTY LABELS long apt-firefox)
+set_property(TEST Pages.remote APPEND PROPERTY LABELS apt-remote)
 set_property(TEST Pages.site APPEND PROPERTY LABELS apt-python apt-site)

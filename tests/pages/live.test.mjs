@@ -1,44 +1,19 @@
 // A game day is watched and stopped from the live page, in a browser: node --test live.test.mjs
-// CHOKEPOINT names the program; the others are beside it. Skipped without them or without Chromium.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { dirname } from 'node:path';
-import { createInterface } from 'node:readline';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
-import { require_from_pages } from './load.mjs';
+import { has_browser, launch } from './browser.mjs';
+import { has_programs, stage } from './staging.mjs';
 
-const here = (path) => fileURLToPath(new URL(path, import.meta.url));
-const bin = dirname(process.env.CHOKEPOINT ?? here('../../build/release/bin/chokepoint'));
-const chromium_path = '/usr/bin/chromium';
-const needed = [`${bin}/chokepoint`, `${bin}/chokepoint-controller`, `${bin}/chokepoint-agent`, chromium_path];
-const skip = !needed.every((path) => existsSync(path));
+const skip = !has_programs || !has_browser;
 
 let browser;
-const stagings = [];
 
 before(async () => {
-  if (skip) return;
-  const { chromium } = require_from_pages('playwright-core');
-  browser = await chromium.launch({ executablePath: chromium_path, args: ['--no-sandbox'] });
+  if (!skip) browser = await launch();
 });
 
-after(async () => {
-  await browser?.close();
-  for (const staging of stagings) if (staging.exitCode === null) staging.kill('SIGINT');
-});
-
-/** Starts a script of tests/e2e, which answers each line with one line. */
-function stage(script) {
-  const staging = spawn('/usr/bin/python3', [here(`../e2e/${script}`), bin], { stdio: ['pipe', 'pipe', 'inherit'] });
-  stagings.push(staging);
-  const exit = new Promise((ends) => staging.on('exit', ends));
-  const lines = createInterface({ input: staging.stdout })[Symbol.asyncIterator]();
-  const next = async () => (await lines.next()).value ?? assert.fail(`${script} has failed`);
-  return { next, ask: (line) => (staging.stdin.write(`${line}\n`), next()), end: () => (staging.stdin.end(), exit) };
-}
+after(() => browser?.close());
 
 async function open(link) {
   const page = await browser.newPage({ ignoreHTTPSErrors: true });
@@ -67,8 +42,8 @@ async function paste(page, link) {
   assert.equal(new URL(page.url()).hash, '');
 }
 
-test('a game day is watched and stopped', { skip, timeout: 120_000 }, async () => {
-  const staging = stage('staged_game_day.py');
+test('a game day is watched and stopped', { skip, timeout: 120_000 }, async (context) => {
+  const staging = stage(context, 'staged_game_day.py');
   const link = await staging.next();
   const origin = new URL(link).origin;
 
@@ -126,8 +101,8 @@ test('a game day is watched and stopped', { skip, timeout: 120_000 }, async () =
   assert.equal(await staging.end(), 0, 'the shop is open again');
 });
 
-test('a tab outlives its controller, and stops a series between two days', { skip, timeout: 300_000 }, async () => {
-  const staging = stage('staged_series.py');
+test('a tab outlives its controller, and stops a series between two days', { skip, timeout: 300_000 }, async (context) => {
+  const staging = stage(context, 'staged_series.py');
   const page = await open(await staging.ask('link'));
   await staging.ask('restart');
   await assert_needs_link(page);

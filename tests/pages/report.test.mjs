@@ -31,7 +31,7 @@ function chokepoint(...words) {
 const as_list = (json) => (Array.isArray(json) ? json : [json]);
 
 /** The address of the page about some results: what --json printed, paths or flags. */
-function written(name, results, title = name) {
+function written(name, results, title = '') {
   const inputs = results.map((result, i) => {
     if (typeof result === 'string') return result;
     const file = join(folder, `${name}-${i}.json`);
