@@ -103,6 +103,17 @@ std::string_view cause_of(std::string_view text, const SyntaxError& error) {
   return error.problem;
 }
 
+// The parser notices an unclosed bracket only at the next entry, which is indented no deeper.
+std::size_t at_open_bracket(std::string_view text, const SyntaxError& error, std::size_t at) {
+  if (!error.problem.starts_with("did not find expected ','")) return at;
+  const auto indentation = [&](std::size_t offset) {
+    return skip_over(text, line_begin(text, offset), " ") - line_begin(text, offset);
+  };
+  const bool is_next_entry =
+      error.context_at < line_begin(text, at) && indentation(at) <= indentation(error.context_at);
+  return is_next_entry ? error.context_at : at;
+}
+
 }  // namespace
 
 std::optional<Mistake> no_break_space_in(std::string_view text, const Value& scalar) {
@@ -156,7 +167,8 @@ Mistake mistake_of(std::string_view text, const SyntaxError& found) {
   }
   const std::string_view cause = cause_of(text, error);
   for (const Translation& one : kTranslations) {
-    if (cause.starts_with(one.theirs)) return {at, 1, std::string(one.ours), std::string(one.hint)};
+    if (cause.starts_with(one.theirs))
+      return {at_open_bracket(text, error, at), 1, std::string(one.ours), std::string(one.hint)};
   }
   return {at, 1, std::string(cause), "correct the YAML in that line"};
 }
