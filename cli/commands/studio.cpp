@@ -54,6 +54,9 @@ Exit studio(const StudioArguments& arguments, const Io& io) {
       fmt::format("{}  (open it in a browser; Ctrl-C ends the studio)\n", server->address());
   if (!source.built_in.empty()) {
     line += fmt::format("Saving creates {} in this folder.\n", source.path.string());
+  } else if (source.path != arguments.file) {
+    line += fmt::format("Continuing with {} in this folder. Rename it to start anew.\n",
+                        source.path.string());
   }
   if (const Status writable = check_not_read_only(source.path); !writable) {
     line += fmt::format("{} is read-only, so saving will fail; {}\n", source.path.string(),

@@ -30,6 +30,7 @@
 #include "import/draft/draft.h"
 #include "import/draft/earlier_names.h"
 #include "import/import.h"
+#include "scenarios/loader/library.h"
 #include "scenarios/model/example_fault.h"
 
 namespace chokepoint::cli {
@@ -106,15 +107,19 @@ std::string run_answer(const v1::StudioRun& question, const std::string& name) {
   return message_json(answer);
 }
 
-// The base and the variant meet the file's faults, or the library's bad days if it has none.
+std::string check_answer(const v1::StudioFile& file, const std::string& name) {
+  return message_json(mistakes({.errors = ScenarioSource(name, file.text()).load({}).errors}));
+}
+
+// As `compare --against design-review`. The file's own faults alone seldom separate two designs.
 std::string comparison_answer(const v1::StudioSearch& question, const std::string& name) {
   const ScenarioSource source(name, question.text());
   const std::unique_ptr<std::FILE, int (*)(std::FILE*)> silence(std::fopen("/dev/null", "w"),
                                                                 std::fclose);
   if (silence == nullptr) return error_json("cannot open /dev/null");
-  const Finding<sim::Comparison> table =
-      table_of_days({&source}, {.variants = {"base", question.variant()}},
-                    {.out = silence.get(), .err = silence.get()});
+  const Finding<sim::Comparison> table = table_of_days(
+      {&source}, {.variants = {"base", question.variant()}, .against = std::string(kDesignReview)},
+      {.out = silence.get(), .err = silence.get()});
   return table ? message_json(table.value.table) : error_json(table.errors.front().message);
 }
 
@@ -165,6 +170,8 @@ std::string answer_to(const std::string& request, const std::string& name,
   switch (static_cast<Question>(request.front())) {
     case Question::run:
       return answer<v1::StudioRun>(json, name, run_answer);
+    case Question::check:
+      return answer<v1::StudioFile>(json, name, check_answer);
     case Question::review:
       return answer<v1::StudioSearch>(json, name, [&](const auto& question, const auto& file) {
         return review_updates(question, file, send);

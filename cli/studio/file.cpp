@@ -17,9 +17,16 @@ namespace fs = std::filesystem;
 
 namespace {
 
-bool is_on_disk(const StudioSource& source) {
+bool is_missing(const fs::path& path) {
   std::error_code ignored;
-  return source.built_in.empty() || fs::exists(source.path, ignored);
+  return fs::status(path, ignored).type() == fs::file_type::not_found;
+}
+
+bool holds_scenario(const fs::path& path) {
+  std::error_code ignored;
+  if (!fs::is_regular_file(path, ignored)) return false;
+  const Result<std::string> text = read_scenario_text(path);
+  return text && text->contains("scenario") && is_meant_as_scenario(*text);
 }
 
 v1::StudioFile studio_file(const StudioSource& source, std::string text) {
@@ -54,6 +61,7 @@ StudioSource new_studio_source(const std::string& scenario, std::string text) {
   fs::path copy = scenario + ".yaml";
   std::error_code ignored;
   for (int number = 2; fs::exists(fs::symlink_status(copy, ignored)); ++number) {
+    if (holds_scenario(copy)) return {.path = copy};
     copy = fmt::format("{}-{}.yaml", scenario, number);
   }
   return {.path = copy, .built_in = std::move(text)};
@@ -68,7 +76,7 @@ Status check_is_scenario(const fs::path& path, const std::string& text) {
 }
 
 Result<v1::StudioFile> open_file(const StudioSource& source) {
-  if (!is_on_disk(source)) {
+  if (!source.built_in.empty() && is_missing(source.path)) {
     v1::StudioFile file = studio_file(source, source.built_in);
     file.clear_sha256();
     return file;
@@ -81,7 +89,7 @@ Result<v1::StudioFile> open_file(const StudioSource& source) {
 Result<v1::StudioFile> save_file(const StudioSource& source, const v1::StudioFile& file,
                                  const std::string& last_saved) {
   const fs::path& path = source.path;
-  const bool exists = is_on_disk(source);
+  const bool exists = !is_missing(path);
   const Result<std::string> there = exists ? read_scenario_text(path) : std::string();
   if (!there) return there.error();
   const std::string hash = exists ? controller::sha256(*there) : "";
@@ -90,7 +98,7 @@ Result<v1::StudioFile> save_file(const StudioSource& source, const v1::StudioFil
   const Error changed{.code = Code::conflict,
                       .message = fmt::format("{} has changed on disk", path.filename().string()),
                       .hint = "copy your text, then reload the page"};
-  if (hash != file.sha256()) return changed;
+  if (exists && hash != file.sha256() && *there != file.text()) return changed;
   if (Status written = write_file(path, file.text(), {.expected = *there}); !written) {
     return written.error().code == Code::conflict ? changed : written.error();
   }

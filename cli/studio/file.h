@@ -17,10 +17,11 @@ struct StudioSource {
 };
 
 // A file itself, which starts empty if it does not exist yet. For a name of the library or for
-// none, a new file in the current folder.
+// none, as below.
 StudioSource studio_source(const std::string& argument);
 
-// A new file in the current folder, named after the scenario.
+// A file in the current folder, named after the scenario. If an earlier studio has saved it, the
+// work goes on there, without `text`.
 StudioSource new_studio_source(const std::string& scenario, std::string text);
 
 // Fails (Code::denied) if the text of this file is of another kind than a scenario.
@@ -32,8 +33,8 @@ Result<v1::StudioFile> open_file(const StudioSource& source);
 
 // Writes the text, all of it or nothing, and keeps the permissions. Returns the file as it was
 // saved. `last_saved` is the hash of this studio's last save, which it may replace whatever the
-// user had typed. Errors: conflict (it has changed on disk since it had that hash), denied (it is
-// read-only, or no scenario), unavailable (disk full).
+// user had typed. A file that is gone is written anew. Errors: conflict (it has got another text
+// since it had that hash), denied (it is read-only, or no scenario), unavailable (disk full).
 Result<v1::StudioFile> save_file(const StudioSource& source, const v1::StudioFile& file,
                                  const std::string& last_saved);
 

@@ -1,5 +1,7 @@
 #include "cli/studio/registers.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstdio>
 #include <memory>
@@ -20,6 +22,12 @@
 
 namespace chokepoint::cli {
 namespace {
+
+// On the command line, the user names the list. Here nobody has.
+v1::RiskRegister naming_its_list(v1::RiskRegister risks) {
+  risks.set_subject(fmt::format("{} from the list {}", risks.subject(), kDesignReview));
+  return risks;
+}
 
 Finding<v1::RiskRegister> register_of_days(const ScenarioSource& source,
                                            const std::vector<std::string>& variants,
@@ -45,7 +53,8 @@ Finding<v1::RiskRegister> register_of_days(const ScenarioSource& source,
   request.on_news = [&](const sim::TableSoFar& so_far) {
     of_registers.offer([&] {
       const v1::DesignTable table = so_far();
-      if (table.has_risk_register()) *update.mutable_risk_register() = table.risk_register();
+      if (table.has_risk_register())
+        *update.mutable_risk_register() = naming_its_list(table.risk_register());
     });
   };
   const Playing playing(io);
@@ -62,7 +71,7 @@ Finding<v1::RiskRegister> register_of_days(const ScenarioSource& source,
   if (!played) return played.error();
   if (!played->table.has_risk_register())
     return Error{.message = "no bad day applies to this design"};
-  return played->table.risk_register();
+  return naming_its_list(played->table.risk_register());
 }
 
 // Sends the register again with each remedy that becomes known.

@@ -161,6 +161,7 @@ struct StudioServer::Parts {
                 }));
     };
     add("/api/run", Question::run);
+    add("/api/check", Question::check);
     add("/api/compare", Question::compare);
     add("/api/import", Question::import);
     add_stream("/api/review", Question::review);

@@ -1,13 +1,16 @@
 // The top of the page: the file, its designs, and how the last run went.
+import type { Designer } from './designer.ts';
 import type { Document } from './document.ts';
+import { save } from './keys.ts';
 import type { Studio } from './studio.ts';
 
 export interface BarProps {
   studio: Studio;
   document: Document;
+  designer: Designer;
 }
 
-export function Bar({ studio, document }: BarProps) {
+export function Bar({ studio, document, designer }: BarProps) {
   const run = studio.run.value;
   const variants = ['', ...studio.variants.value.filter((variant) => variant !== '')];
   return (
@@ -31,7 +34,7 @@ export function Bar({ studio, document }: BarProps) {
       )}
       <span class="end">
         {run && <small class="took">simulated in {Math.round(run.took_ms)} ms{run.is_provisional && '; provisional, further runs follow'}</small>}
-        <button type="button" class="quiet" disabled={document.is_saved.value} onClick={() => void document.save()}>
+        <button type="button" class={document.is_saved.value ? 'is-saved' : ''} onClick={() => save(designer, document)}>
           {document.is_saved.value ? 'Saved' : 'Save'}
         </button>
       </span>

@@ -1,13 +1,12 @@
-// Which is better, the base or the variant that the studio shows.
+// Which is better, the base or the variant that the studio shows, as `compare --against design-review` says.
 import { useSignal, useSignalEffect } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { DesignTable } from '../generated/schema.ts';
+import { Statements } from '../view/Sections.tsx';
 import { compare, type Question } from './api.ts';
 import { Runner } from './runner.ts';
 import type { Studio } from './studio.ts';
-
-const MOST_DAYS = 4;
 
 export function Comparison({ studio }: { studio: Studio }): JSX.Element | null {
   const result = useSignal<{ question: Question; table?: DesignTable; trouble?: string } | undefined>(undefined);
@@ -30,11 +29,10 @@ export function Comparison({ studio }: { studio: Studio }): JSX.Element | null {
       {!is_known(question) ? <p class="hint">Comparing {question.variant} with the base…</p> : (
         <>
           <p><b>{table?.headline ?? trouble}</b></p>
-          <ul>
-            {rows.slice(0, MOST_DAYS).map(({ name, title, cells }) => (
-              <li key={name}>{title}: {cells.map(({ status_text, harm_text }, i) => `${table?.designs[i].name} ${status_text}${harm_text && ` (${harm_text})`}`).join('; ')}</li>
-            ))}
-          </ul>
+          <details>
+            <summary>Against the bad days of the list design-review</summary>
+            <Statements rows={rows.map(({ title, cells }) => [title, cells.map(({ status_text, harm_text }, i) => `${table?.designs[i].name} ${status_text}${harm_text && ` (${harm_text})`}`).join('; ')])} />
+          </details>
         </>
       )}
     </section>

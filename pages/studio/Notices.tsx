@@ -1,6 +1,6 @@
 // What needs a decision, or stands in the way of a new picture. Floats, so that nothing moves.
-import type { EditorView } from '@codemirror/view';
 import { list_of, plural } from '../text/names.ts';
+import type { Designer } from './designer.ts';
 import type { Document } from './document.ts';
 import { replace_text } from './editor/gesture.ts';
 import type { Studio } from './studio.ts';
@@ -8,11 +8,12 @@ import type { Studio } from './studio.ts';
 export interface NoticesProps {
   studio: Studio;
   document: Document;
-  view: EditorView;
+  designer: Designer;
 }
 
-export function Notices({ studio, document, view }: NoticesProps) {
-  const errors = studio.mistakes.value.filter((mistake) => !mistake.is_remark);
+export function Notices({ studio, document, designer }: NoticesProps) {
+  const { view } = designer;
+  const errors = studio.mistakes.value.filter((mistake) => !mistake.is_remark && !studio.is_new.value);
   const first = errors[0];
   const played = studio.played.value;
   const reload = async () => {
@@ -51,7 +52,7 @@ export function Notices({ studio, document, view }: NoticesProps) {
           {document.message.value}
           {document.has_conflict.value && (
             <>
-              <button type="button" onClick={() => void document.overwrite()}>
+              <button type="button" onClick={() => void designer.in_turn(() => document.overwrite())}>
                 Save mine
               </button>
               <button type="button" onClick={() => void reload()}>
@@ -59,6 +60,7 @@ export function Notices({ studio, document, view }: NoticesProps) {
               </button>
             </>
           )}
+          <a download={document.name} href={`data:text/yaml;charset=utf-8,${encodeURIComponent(studio.text.value)}`}>Download my text</a>
         </p>
       )}
     </div>

@@ -1,7 +1,8 @@
 // Adds a zone, a capability, or a component of a built-in type.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type Draft, with_part } from './design_edits.ts';
+import { with_part } from './design_edits.ts';
+import type { Designer } from './designer.ts';
 import type { Guide } from './schema/guide.ts';
 import type { Studio } from './studio.ts';
 import { keys_at, parse } from './yaml/tree.ts';
@@ -9,7 +10,7 @@ import { keys_at, parse } from './yaml/tree.ts';
 /** Types that others run. */
 const OUTSIDE = ['external', 'cdn', 'dns', 'rpc'];
 
-export function Palette({ studio, guide, edit }: { studio: Studio; guide: Guide; edit: (change: (draft: Draft) => string) => void }): JSX.Element {
+export function Palette({ studio, guide, designer }: { studio: Studio; guide: Guide; designer: Designer }): JSX.Element {
   const [kind, set_kind] = useState('service');
   const [name, set_name] = useState('');
   const [chosen, choose] = useState<string>();
@@ -27,7 +28,7 @@ export function Palette({ studio, guide, edit }: { studio: Studio; guide: Guide;
   };
   const add = (event: Event) => {
     event.preventDefault();
-    edit((draft) => with_part(draft, kind, name, target));
+    void designer.edit({ name: `with-${name || kind}`, write: (draft) => with_part(draft, kind, name, target) });
     set_name('');
   };
   return (
@@ -41,8 +42,7 @@ export function Palette({ studio, guide, edit }: { studio: Studio; guide: Guide;
           {targets.map(([value, text]) => <option key={value} value={value}>{text}</option>)}
         </select>
       )}
-      <button type="submit" class="action" disabled={targets.length === 0}>Add</button>
-      <small>Click a hammer to break a part. Drag from a ring to add a call, or a replica to another zone.</small>
+      <button type="submit" class="action" disabled={targets.length === 0} onClick={(event) => { if (event.detail > 1) event.preventDefault(); /* a double click adds one part */ }}>Add</button>
     </form>
   );
 }

@@ -1,19 +1,17 @@
 // The risk register of the text: that of the base, beside the chosen variant. It is computed only while it is shown.
-import type { EditorView } from '@codemirror/view';
 import { useSignal, useSignalEffect } from '@preact/signals';
 import type { JSX } from 'preact';
 import type { PricedRemedy, RiskRegister } from '../generated/schema.ts';
 import { Register } from '../register/Register.tsx';
 import { risk_register } from './api.ts';
-import { new_variant_name } from './design_edits.ts';
+import type { Designer } from './designer.ts';
 import type { Studio } from './studio.ts';
-import { edit_design } from './StudioStage.tsx';
 import { with_changes } from './yaml/changes.ts';
 
 /** The work begins when the text has not changed for this long. */
 const REST_MS = 700;
 
-export function StudioRegister({ studio, view }: { studio: Studio; view: EditorView }): JSX.Element {
+export function StudioRegister({ studio, designer }: { studio: Studio; designer: Designer }): JSX.Element {
   const shown = useSignal<{ register: RiskRegister; is_stale: boolean } | undefined>(undefined);
   const progress = useSignal(0);
   const trouble = useSignal('');
@@ -49,8 +47,7 @@ export function StudioRegister({ studio, view }: { studio: Studio; view: EditorV
   const is_pricing = is_base && priced.value === studio.text.value;
   const has_remedy = register?.sections.some(({ risks }) => risks.some(({ remedy }) => remedy));
   const try_remedy = ({ changes, remedies }: PricedRemedy): void => {
-    const variant = new_variant_name(view.state.doc.toString(), remedies[0].move);
-    edit_design(studio, view, ({ text }) => with_changes(text, variant, changes), variant);
+    void designer.edit({ name: remedies[0].move, is_variant: true, write: ({ text, variant }) => with_changes(text, variant, changes) });
   };
   return (
     <div class="studio-register">

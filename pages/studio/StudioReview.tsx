@@ -1,30 +1,28 @@
 // The review and the map in the studio. A tested fix edits the text as one step of undo.
-import type { EditorView } from '@codemirror/view';
 import type { Signal } from '@preact/signals';
 import type { Candidate, Finding, RunRecord } from '../generated/schema.ts';
 import { Review } from '../view/Review.tsx';
-import { new_variant_name } from './design_edits.ts';
+import type { Designer } from './designer.ts';
 import type { Applied } from './ReviewStatus.tsx';
 import type { Search } from './search.ts';
 import type { Studio } from './studio.ts';
-import { edit_design } from './StudioStage.tsx';
 import { changes_of_fix, with_changes } from './yaml/changes.ts';
 
 export interface StudioReviewProps {
   studio: Studio;
   search: Search;
-  view: EditorView;
+  designer: Designer;
   record: RunRecord;
   applied: Signal<Applied | undefined>;
   show_run: () => void;
 }
 
-export function StudioReview({ studio, search, view, record, applied, show_run }: StudioReviewProps) {
+export function StudioReview({ studio, search, designer, record, applied, show_run }: StudioReviewProps) {
   const apply = ({ fix, decision }: Finding, makes_variant = false) => {
-    const before = view.state.doc.toString();
-    const variant = makes_variant ? new_variant_name(before, 'fixed') : studio.variant.value;
-    edit_design(studio, view, ({ text }) => with_changes(text, variant, changes_of_fix(fix)), variant);
-    if (!makes_variant && studio.text.value !== before) applied.value = { text: decision?.fix ?? '', before, after: studio.text.value };
+    const before = designer.view.state.doc.toString();
+    void designer.edit({ name: 'fixed', is_variant: makes_variant, write: ({ text, variant }) => with_changes(text, variant, changes_of_fix(fix)) }).then((is_made) => {
+      if (is_made && !makes_variant) applied.value = { text: decision?.fix ?? '', before, after: studio.text.value };
+    });
   };
   const play = (failures: Candidate[]) => {
     studio.play(failures);

@@ -1,5 +1,4 @@
 // The map on which people design. Each gesture is one edit of the text, and so one step of undo.
-import type { EditorView } from '@codemirror/view';
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
@@ -7,25 +6,15 @@ import type { RunRecord, SearchReport } from '../generated/schema.ts';
 import type { MapEditor } from '../map/editing.ts';
 import { Stage } from '../map/Stage.tsx';
 import { time_in_words } from '../map/words.ts';
-import { CardForm } from './CardForm.tsx';
-import { type Draft, gesture_fault, type Harm, with_call, with_fault, without_fault } from './design_edits.ts';
-import { replace_text } from './editor/gesture.ts';
+import { gesture_fault, type Harm, with_call, with_fault, without_fault } from './design_edits.ts';
+import type { Designer } from './designer.ts';
 import { fault_mover, step_of } from './hands.ts';
-import { move_member, places_of_members, written_places } from './members.ts';
+import { places_of_members, with_moved_replica, written_places } from './members.ts';
+import { PartForm } from './PartForm.tsx';
+import { part_of } from './parts.ts';
 import type { Guide } from './schema/guide.ts';
 import type { Studio } from './studio.ts';
-import { apply } from './yaml/edits.ts';
-import { parse, path_in } from './yaml/tree.ts';
-
-/** With `variant`, the studio then shows that one. */
-export function edit_design(studio: Studio, view: EditorView, change: (draft: Draft) => string, variant = studio.variant.value): void {
-  try {
-    replace_text(view, change({ text: view.state.doc.toString(), variant: studio.variant.value, design: studio.run.value?.record.design }));
-    if (variant !== studio.variant.value) studio.choose(variant);
-  } catch (error) {
-    studio.trouble.value = (error as Error).message;
-  }
-}
+import { parse } from './yaml/tree.ts';
 
 /** The fields of a component that the verdict or the review asks for. */
 function questions_about(name: string, { judgement }: RunRecord, review: SearchReport | undefined): string[] {
@@ -67,46 +56,49 @@ function FaultStart({ record, fault, at_s, move }: { record: RunRecord; fault: s
   );
 }
 
-export function StudioStage({ studio, guide, view, record, review }: { studio: Studio; guide: Guide; view: EditorView; record: RunRecord; review?: SearchReport }): JSX.Element {
+export function StudioStage({ studio, guide, designer, record, review }: { studio: Studio; guide: Guide; designer: Designer; record: RunRecord; review?: SearchReport }): JSX.Element {
   const time = useSignal<number | undefined>(undefined);
-  const move_fault = useMemo(() => fault_mover(studio, view), [studio, view]);
+  const move_fault = useMemo(() => fault_mover(studio, designer), [studio, designer]);
   const { design } = record;
   // The failures of a finding are not in the text.
   const is_replay = studio.played.value.length > 0;
-  const target_of = (id: string) => id.replace('place ', '');
-  const has_fault = (id: string, harm: Harm) => studio.played.value.length === 0 && (
-    studio.faults.value.some((name) => design?.faults[name]?.[harm]?.of.join() === target_of(id))
-    || gesture_fault({ text: studio.text.value, variant: studio.variant.value }, target_of(id), harm) !== undefined
-  );
+  const is_chosen = (target: string, harm: Harm) => !is_replay && studio.faults.value.some((name) => design?.faults[name]?.[harm]?.of.join() === target);
+  const has_fault = (id: string, harm: Harm) => {
+    const { name } = part_of(id);
+    return is_chosen(name, harm) || (!is_replay && gesture_fault({ text: studio.text.value, variant: studio.variant.value }, name, harm) !== undefined);
+  };
   const toggle = (id: string, harm: Harm) => {
-    const repairs = has_fault(id, harm);
+    const target = part_of(id).name;
+    const was_chosen = is_chosen(target, harm);
     if (is_replay) studio.play([]);
     // A fault that was only chosen for this run ends, but stays in the text.
     for (const name of studio.faults.value) studio.toggle_fault(name);
-    edit_design(studio, view, (draft) => (repairs ? without_fault(draft, target_of(id), harm) : with_fault(draft, target_of(id), harm, guide.units('duration'))));
+    void designer.edit({
+      name: `${target}-${harm}`,
+      is_deletion: true, // when it repairs
+      write: (draft) => (was_chosen || (!is_replay && gesture_fault(draft, target, harm)) ? without_fault(draft, target, harm) : with_fault(draft, target, harm, guide.units('duration'))),
+    });
     time.value = undefined;
   };
   const editor: MapEditor = {
     is_broken: (id) => has_fault(id, 'down'),
     toggle_broken: (id) => { toggle(id, 'down'); },
-    add_call: (from, to) => { edit_design(studio, view, (draft) => with_call(draft, from, to)); },
-    move_replica: (component, from, to) => {
-      edit_design(studio, view, ({ text, variant }) => {
-        const places = places_of_members(record, component, written_places(parse(text), variant, component));
-        return places.includes(from) ? apply(text, move_member(text, path_in(variant, ['components', component]), places, from, to) ?? []) : text;
-      });
-    },
+    add_call: (from, to) => void designer.edit({ name: `${part_of(from).name}-calls-${to}`, write: (draft) => with_call(draft, from, to) }),
+    move_replica: (component, from, to) => void designer.edit({
+      name: `${component}-zones`,
+      write: (draft) => with_moved_replica(draft, component, places_of_members(record, component, written_places(parse(draft.text), draft.variant, component)), from, to),
+    }),
     controls: (id) => {
       const callees = id.startsWith('place ') ? [] : Object.keys(design?.components ?? {}).filter((name) => name !== id);
       const homes = [...new Set(places_of_members(record, id, []))].filter(Boolean);
       const moves = homes.flatMap((from) => Object.keys(design?.places ?? {}).filter((to) => to !== from).map((to) => ({ text: `${from} to ${to}`, act: () => { editor.move_replica(id, from, to); } })));
       return (
         <div class="stage-controls">
+          {design && <PartForm key={id} part={part_of(id)} design={design} questions={questions_about(id, record, review)} studio={studio} guide={guide} designer={designer} />}
           {!id.startsWith('capability ') && <button type="button" class="action" onClick={() => { toggle(id, 'down'); }}>{has_fault(id, 'down') ? 'Repair it' : 'Break it'}</button>}
           {!id.includes(' ') && <button type="button" class="action" onClick={() => { toggle(id, 'slow'); }}>{has_fault(id, 'slow') ? 'Restore its speed' : 'Slow it down'}</button>}
           <Choice label="Add the call" choices={callees.map((text) => ({ text, act: () => { editor.add_call(id, text); } }))} />
           <Choice label="Move a replica" choices={moves} />
-          {design && <CardForm key={id} name={id} design={design} questions={questions_about(id, record, review)} studio={studio} guide={guide} edit={(change, variant) => { edit_design(studio, view, change, variant); }} />}
         </div>
       );
     },
@@ -114,5 +106,9 @@ export function StudioStage({ studio, guide, view, record, review }: { studio: S
   const starts = Object.entries(design?.faults ?? {}).flatMap(([fault, { at, when }]) => (
     at === undefined || when || is_replay ? [] : [<FaultStart key={fault} record={record} fault={fault} at_s={at} move={move_fault} />]
   ));
-  return <Stage runs={[{ run: record }]} time={time} editor={editor}>{starts.length > 0 && <div class="stage-controls">{starts}</div>}</Stage>;
+  return (
+    <Stage runs={[{ run: record }]} time={time} editor={editor}>
+      <div class="stage-controls">{starts}<small>Select a part to edit it, or click its hammer to break it. Drag from a ring to add a call, or a replica to another zone.</small></div>
+    </Stage>
+  );
 }

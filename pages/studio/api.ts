@@ -1,5 +1,5 @@
 // What the page asks the program that serves it. The messages are those of page.proto.
-import type { DesignTable, Mistake, StudioAnswer, StudioFile, StudioRegisterUpdate, StudioReviewUpdate, StudioRun } from '../generated/schema.ts';
+import type { DesignTable, Mistake, Mistakes, StudioAnswer, StudioFile, StudioRegisterUpdate, StudioReviewUpdate, StudioRun } from '../generated/schema.ts';
 import type { AssessedRun } from '../records/read.ts';
 import type { Schema } from './schema/guide.ts';
 
@@ -60,6 +60,9 @@ export async function simulate(question: Question, signal?: AbortSignal): Promis
   const { record, findings, briefing, mistakes, variants } = await request<StudioAnswer>('/api/run', { seed: '1', ...question }, signal);
   return { mistakes, variants, record: record && findings && { ...record, findings, briefing } };
 }
+
+/** The errors of all designs of the text. */
+export const check = async (text: string): Promise<Mistake[]> => (await request<Mistakes>('/api/check', { text })).mistakes;
 
 export const compare = (text: string, variant: string): Promise<DesignTable> => request<DesignTable>('/api/compare', { text, variant });
 

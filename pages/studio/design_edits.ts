@@ -1,9 +1,10 @@
 // What the gestures on the map write into the text. Each function returns the new text, or throws where it has no place.
 import { isMap, isSeq } from 'yaml';
 import type { Scenario } from '../generated/schema.ts';
+import { part_of } from './parts.ts';
 import { number_of, type Units, written_duration } from './schema/quantity.ts';
 import { is_in_copy, stacks_of_copies } from './stacks.ts';
-import { unshared, with_changes } from './yaml/changes.ts';
+import { one_line, unshared, with_changes } from './yaml/changes.ts';
 import { append_item, apply } from './yaml/edits.ts';
 import { entry, keys_at, type Node, parse, path_in, text_of, value_at } from './yaml/tree.ts';
 
@@ -57,9 +58,10 @@ function free_name({ text }: Draft, wanted: string): string {
 
 const as_name = (typed: string) => typed.toLowerCase().match(/[a-z0-9]+/g)?.join('-');
 
-/** A valid name that is close to what was typed. A part may keep its `own`. */
-export function new_name(draft: Draft, typed: string, otherwise: string, own?: string): string {
-  const wanted = as_name(typed) ?? otherwise;
+/** A valid name that is close to what was typed. A part may keep its `own`, and keeps the places above it. */
+export function new_name(draft: Draft, typed: string, otherwise: string, own = ''): string {
+  const name = as_name(typed);
+  const wanted = name === undefined ? otherwise : own.slice(0, own.lastIndexOf('/') + 1) + name;
   return wanted === own ? own : free_name(draft, wanted);
 }
 
@@ -80,10 +82,14 @@ export function with_part(draft: Draft, kind: string, typed_name: string, target
   return with_entry(draft, ['components'], name, `{${fields.filter(Boolean).join(', ')}}`);
 }
 
+export function with_users(draft: Draft, capability: string, rate: string): string {
+  return with_entry(draft, ['users'], free_name(draft, `${capability}-users`), `{rate: ${one_line(parse(rate), parse(rate).contents)}, uses: ${capability}}`);
+}
+
 /** `from` is an id of the map. */
 export function with_call(draft: Draft, from: string, to: string): string {
-  const name = from.replace('capability ', '');
-  const section = name === from ? 'components' : 'capabilities';
+  const { section, name } = part_of(from);
+  if (section !== 'components' && section !== 'capabilities') return draft.text;
   const tree = parse(draft.text);
   // A capability may be written as its needs alone.
   const own = value_at(tree, path_in(draft.variant, [section, name]));

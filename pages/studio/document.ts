@@ -24,6 +24,7 @@ export class Document {
     this.on_disk.value = file;
   }
 
+  /** One at a time: the next needs the hash that this one returns. */
   async save(): Promise<void> {
     const text = this.text();
     try {
@@ -41,7 +42,7 @@ export class Document {
 
   /** Writes the text over what somebody else has written. */
   async overwrite(): Promise<void> {
-    this.on_disk.value = await read_file();
+    this.on_disk.value = await read_file().catch(() => this.on_disk.value); // it may be gone by now
     await this.save();
   }
 

@@ -1,5 +1,5 @@
 // What hands in the picture do to the text. A gesture begins with the first call and ends with `is_done`.
-import type { EditorView } from '@codemirror/view';
+import type { Designer } from './designer.ts';
 import { Gesture } from './editor/gesture.ts';
 import { written_duration } from './schema/quantity.ts';
 import type { Studio } from './studio.ts';
@@ -9,35 +9,36 @@ import { path_in } from './yaml/tree.ts';
 
 /** One hand: all that it does between taking and letting go is one gesture. */
 export class Hand {
-  private gesture: Gesture | undefined;
-  private before = '';
+  private held: { gesture: Gesture; before: string; variant: string } | undefined;
 
-  constructor(private readonly view: EditorView) {}
+  constructor(private readonly designer: Designer) {}
 
-  /** `edits_of` gets the text before the gesture. */
-  move(is_done: boolean, edits_of: (text: string) => Edit[] | undefined): void {
-    if (!this.gesture) {
-      this.gesture = new Gesture(this.view);
-      this.before = this.view.state.doc.toString();
+  /** `name` is as in a Change. `edits_of` gets the text before the gesture. */
+  move(name: string, is_done: boolean, edits_of: (text: string, variant: string) => Edit[] | undefined): void {
+    const { view } = this.designer;
+    this.held ??= { gesture: new Gesture(view), before: view.state.doc.toString(), variant: this.designer.variant_for({ name }) };
+    const { gesture, before, variant } = this.held;
+    const edits = edits_of(before, variant);
+    if (edits) {
+      gesture.change(edits);
+      this.designer.follow(variant);
     }
-    const edits = edits_of(this.before);
-    if (edits) this.gesture.change(edits);
     if (!is_done) return;
-    this.gesture.end();
-    this.gesture = undefined;
+    gesture.end();
+    this.held = undefined;
   }
 }
 
 /** Moves the start of a fault. */
-export function fault_mover(studio: Studio, view: EditorView): (fault: string, at_s: number, is_done: boolean) => void {
-  const hand = new Hand(view);
+export function fault_mover(studio: Studio, designer: Designer): (fault: string, at_s: number, is_done: boolean) => void {
+  const hand = new Hand(designer);
   let is_moving = false;
   return (fault, at_s, is_done) => {
     const is_new = !is_moving;
     is_moving = !is_done;
     const at = written_duration(at_s);
     if (studio.faults.value.includes(fault)) return studio.start_fault(fault, at, is_new);
-    hand.move(is_done, (text) => set_value(text, path_in(studio.variant.value, ['faults', fault, 'at']), at));
+    hand.move(`${fault}-moved`, is_done, (text, variant) => set_value(text, path_in(variant, ['faults', fault, 'at']), at));
   };
 }
 

@@ -1,7 +1,8 @@
 // Where the replicas of a component stand, and how a hand moves one of them.
 import type { RunRecord } from '../generated/schema.ts';
-import { set_list } from './yaml/edits.ts';
-import type { Edit } from './yaml/edits.ts';
+import type { Draft } from './design_edits.ts';
+import { unshared } from './yaml/changes.ts';
+import { apply, set_list } from './yaml/edits.ts';
 import { path_in, texts_of, value_at } from './yaml/tree.ts';
 import type { Path, Tree } from './yaml/tree.ts';
 
@@ -47,8 +48,10 @@ export function shortest(places: readonly string[]): string[] {
   return places.slice(0, length < 0 ? places.length : length);
 }
 
-/** The edits that move one replica. */
-export function move_member(text: string, path: Path, places: string[], from: string, to: string): Edit[] | undefined {
-  if (from === to) return [];
-  return set_list(text, [...path, 'in'], shortest(moved(places, from, to)));
+/** The text with one replica in another place. `places` has that of each replica. */
+export function with_moved_replica({ text, variant }: Draft, component: string, places: string[], from: string, to: string): string {
+  if (from === to || !places.includes(from)) return text;
+  const path = path_in(variant, ['components', component, 'in']);
+  const own = unshared(text, path, true);
+  return apply(own, set_list(own, path, shortest(moved(places, from, to))) ?? []);
 }

@@ -5,6 +5,7 @@ import type { AssessedRun } from '../records/read.ts';
 import { untimed_faults } from '../records/year.ts';
 import { Refused, simulate } from './api.ts';
 import type { Answer, Mistake, Question } from './api.ts';
+import { is_blank } from './parts.ts';
 import { Runner } from './runner.ts';
 import { keys_at, parse } from './yaml/tree.ts';
 import type { Tree } from './yaml/tree.ts';
@@ -39,7 +40,9 @@ const TYPING_PAUSE_MS = 1500;
 
 export class Studio {
   readonly text = signal('');
-  readonly variant = signal('');
+  private readonly chosen = signal('');
+  /** The base stands in for a chosen variant that the text lacks, as after an undo. */
+  readonly variant = computed(() => (this.chosen.value && keys_at(parse(this.text.value), ['variants']).includes(this.chosen.value) ? this.chosen.value : ''));
   readonly variants = signal<string[]>([]);
   /** A found set that is played instead of the scenario's own faults. */
   readonly played = signal<Candidate[]>([]);
@@ -55,6 +58,8 @@ export class Studio {
   /** Why there is no answer at all. */
   readonly trouble = signal('');
   readonly has_errors = computed(() => this.mistakes.value.some((mistake) => !mistake.is_remark));
+  /** All that is wrong with the text is that it has no component yet. */
+  readonly is_new = computed(() => this.mistakes.value.length === 1 && is_blank(this.text.value));
 
   private gesture: number | undefined;
   private typed_at = -Infinity;
@@ -99,7 +104,7 @@ export class Studio {
 
   choose(variant: string): void {
     this.keep_ghost();
-    this.variant.value = variant;
+    this.chosen.value = variant;
     this.runner.ask(this.question);
   }
 

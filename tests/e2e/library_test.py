@@ -104,6 +104,11 @@ class ByName(Commands):
             file = json.load(browser.open(urllib.request.Request(address + "api/file", json.dumps(file).encode(), headers)))
         self.assertTrue((self.folder / "starter-2.yaml").read_text().endswith("# changed\n# changed\n"))
         self.assertEqual((self.folder / "starter.yaml").read_text(), "mine")
+        again = self.enterContext(subprocess.Popen([PROGRAM, "studio", "starter"], cwd=self.folder, text=True,
+                                                   stdout=subprocess.PIPE))
+        self.addCleanup(again.terminate)
+        again.stdout.readline()
+        self.assertIn("Continuing with starter-2.yaml", again.stdout.readline())
 
 
 class OnlyWhatIsKnown(Commands):

@@ -142,7 +142,7 @@ test('gestures alone build a design of three parts, and break its zone', options
     await page.getByLabel('Kind of the new part').selectOption(kind);
     await page.getByLabel('Name of the new part').fill(name);
     await page.getByRole('button', { name: 'Add', exact: true }).click();
-    if (kind !== 'zone') await page.locator(`.map-node[title=${name}]`).waitFor();
+    await page.locator(kind === 'zone' ? '.cm-touched' : `.map-node[title=${name}]`).first().waitFor();
   };
   const call = (key) => page.locator(`[data-call="${key}"]`).waitFor({ state: 'attached' });
   await add('zone', 'Zone A');
@@ -170,6 +170,7 @@ test('gestures alone build a design of three parts, and break its zone', options
   await page.locator('[data-id=web]').press('Control+z');
   await page.locator('[data-id="capability buy"][data-state=up]').waitFor();
   await page.getByRole('button', { name: 'Break zone-a' }).evaluate((button) => [button.click(), button.click()]);
+  await Promise.all([page.waitForResponse('**/api/file'), page.keyboard.press('Control+s')]); // it waits for both changes
   assert.doesNotMatch(await page.locator('.cm-content').innerText(), /zone-a-down/, 'the second click repairs');
   await call('api/db');
   await page.close();

@@ -6,7 +6,7 @@ import { load } from './load.mjs';
 
 const { Guide } = await load('studio/schema/guide.ts');
 const { apply } = await load('studio/yaml/edits.ts');
-const { move_member, places_of_members, shortest } = await load('studio/members.ts');
+const { places_of_members, shortest, with_moved_replica } = await load('studio/members.ts');
 const { design_of, dials_of } = await load('studio/dials.ts');
 
 const schema = new URL('../../scenarios/schema/scenario.schema.json', import.meta.url);
@@ -46,9 +46,9 @@ test('the text knows better than an old record, except where a written place con
 });
 
 test('a moved replica is written out, and nothing else changes', () => {
-  const edits = move_member(text, ['components', 'db'], ['zone-a', 'zone-a', 'zone-a'], 'zone-a', 'zone-b');
-  assert.equal(apply(text, edits), text.replace('in: zone-a,', 'in: [zone-a, zone-a, zone-b],'));
-  assert.deepEqual(move_member(text, ['components', 'db'], ['zone-a'], 'zone-a', 'zone-a'), []);
+  const moved = (to) => with_moved_replica({ text, variant: '' }, 'db', ['zone-a', 'zone-a', 'zone-a'], 'zone-a', to);
+  assert.equal(moved('zone-b'), text.replace('in: zone-a,', 'in: [zone-a, zone-a, zone-b],'));
+  assert.equal(moved('zone-a'), text);
 });
 
 test('a dial spreads replicas over more places, in the text of the shown design', () => {

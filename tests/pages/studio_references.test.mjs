@@ -1,15 +1,18 @@
-// Renaming and deleting a component in the studio.
+// Renaming and deleting parts and calls in the studio.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { load, require_from_pages } from './load.mjs';
 
 const { Guide } = await load('studio/schema/guide.ts');
-const { deleted, renamed } = await load('studio/references.ts');
+const references = await load('studio/references.ts');
+const { lost_entries } = await load('studio/parts.ts');
 const { new_name, with_call } = await load('studio/design_edits.ts');
 const { unset } = await load('studio/yaml/changes.ts');
 
 const guide = new Guide(JSON.parse(readFileSync(new URL('../../scenarios/schema/scenario.schema.json', import.meta.url), 'utf8')));
+const deleted = (draft, name, section = 'components') => references.deleted(draft, guide, { section, name });
+const renamed = (text, name, to, section = 'components') => references.renamed({ text, variant: '' }, guide, { section, name }, to);
 
 const text = `scenario: shop
 components:
@@ -36,7 +39,7 @@ variants:
 `;
 
 test('a deleted component takes only what has nothing else', () => {
-  assert.equal(deleted({ text, variant: '' }, guide, 'db'), `scenario: shop
+  assert.equal(deleted({ text, variant: '' }, 'db'), `scenario: shop
 components:
   web:
     needs:
@@ -58,7 +61,7 @@ variants:
 });
 
 test('a variant drops the same, and leaves the base alone', () => {
-  const [base, variant] = deleted({ text, variant: 'own' }, guide, 'db').split('variants:');
+  const [base, variant] = deleted({ text, variant: 'own' }, 'db').split('variants:');
   assert.equal(base, text.split('variants:')[0]);
   for (const part of ['cache: {needs: [vault]}', 'web: {needs: {db: null}}', 'db: null', 'buy: {needs: {db: null}}', 'export: null', 'auditors: null', 'all: {uses: ["buy"]}', 'both: {down: ["cache"]}', 'call: null', 'repair: null']) {
     assert.ok(variant.includes(part), `${part} in ${variant}`);
@@ -67,7 +70,7 @@ test('a variant drops the same, and leaves the base alone', () => {
 
 test('a new name reaches calls and falsifiers, but no member of the same name', () => {
   const expecting = `${text}expect:\n  - {falsified_by: [components.db.replicas=1, components.db-2.replicas=1]}\n`;
-  const result = renamed(expecting, guide, 'db', 'store');
+  const result = renamed(expecting, 'db', 'store');
   assert.deepEqual(result.match(/[\w./]*db[\w-]*/g), ['db', 'vault/db', 'components.db-2']);
   assert.match(result, /web\/store.*components\.store\.replicas=1/s);
 });
@@ -85,9 +88,9 @@ test('an emptied field leaves a null only where a variant hides the base', () =>
 
 test('a component that others merge is deleted, and they keep their fields', () => {
   const merging = 'components:\n  web: &web {replicas: 2, needs: [db, log]}\n  api:\n    <<: *web\n    threads: 4\n  db: {}\n  log: {}\n';
-  assert.equal(deleted({ text: merging, variant: '' }, guide, 'web'), 'components:\n  api:\n    replicas: 2\n    needs: [db, log]\n    threads: 4\n  db: {}\n  log: {}\n');
-  assert.doesNotMatch(deleted({ text: merging, variant: '' }, guide, 'db'), /db/);
-  assert.equal(renamed(merging, guide, 'db', 'store'), merging.replaceAll('db', 'store'));
+  assert.equal(deleted({ text: merging, variant: '' }, 'web'), 'components:\n  api:\n    replicas: 2\n    needs: [db, log]\n    threads: 4\n  db: {}\n  log: {}\n');
+  assert.doesNotMatch(deleted({ text: merging, variant: '' }, 'db'), /db/);
+  assert.equal(renamed(merging, 'db', 'store'), merging.replaceAll('db', 'store'));
 });
 
 test('a copy of a stack is changed as in a variant, and renamed only in its stack', () => {
@@ -96,6 +99,43 @@ test('a copy of a stack is changed as in a variant, and renamed only in its stac
   const { components } = require_from_pages('yaml').parse(with_call(draft, 'web-east', 'cache'));
   assert.deepEqual(components['web-east'], { needs: { cache: {} } });
   assert.equal(new_name(draft, 'web-west', 'service'), 'web-west-2');
-  assert.throws(() => renamed(stacked, guide, 'web-west', 'shop'), /The stack region makes web-west/);
-  assert.throws(() => deleted(draft, guide, 'web-west'), /The stack region makes web-west/);
+  assert.throws(() => renamed(stacked, 'web-west', 'shop'), /The stack region makes web-west/);
+  assert.throws(() => deleted(draft, 'web-west'), /The stack region makes web-west/);
+});
+
+const zoned = `places: [eu/a, eu/b]
+components:
+  web: {in: [eu/a, eu/b], needs: [db, pay: {only_for: buy}]} # the front
+  db: {in: eu/a, standby: {in: eu/b, takes: 1min}}
+  pay: {}
+capabilities: {browse: web, buy: web}
+users: {all: {rate: 50/s, uses: {browse: 90%, buy: 10%}}}
+faults: {fire: {at: 1min, down: eu/b}, cut: {at: 1min, down: web/db}}
+teams: {ops: {watches: {down: buy, for: 1min}, runbook: {look: {takes: 1min}}}}
+`;
+const base = { text: zoned, variant: '' };
+const data = (text) => require_from_pages('yaml').parse(text);
+
+test('a deleted journey takes the calls that only it makes, and the others keep their requests', () => {
+  const after = deleted(base, 'buy', 'capabilities');
+  assert.deepEqual(data(after).components.web.needs, ['db']);
+  assert.deepEqual(data(after).users.all, { rate: '45/s', uses: { browse: '100%' } });
+  assert.deepEqual([...lost_entries(zoned, after, '')], [['capabilities', ['buy']], ['teams', ['ops']]]);
+});
+
+test('a zone is deleted with its standbys and faults, but not while it is the only one of a component', () => {
+  const { places, components, faults } = data(deleted(base, 'eu/b', 'places'));
+  assert.deepEqual([places, components.web.in, components.db, Object.keys(faults)], [['eu/a'], ['eu/a'], { in: 'eu/a' }, ['cut']]);
+  assert.throws(() => deleted(base, 'eu/a', 'places'), /Move db out of eu\/a first/);
+});
+
+test('a zone and a journey are renamed everywhere', () => {
+  assert.equal(renamed(zoned, 'eu/b', 'North', 'places'), zoned.replaceAll('eu/b', 'eu/north'));
+  assert.equal(renamed(zoned, 'buy', 'order', 'capabilities'), zoned.replaceAll('buy', 'order'));
+});
+
+test('a removed call takes its faults, and leaves the component', () => {
+  const without = (variant) => references.without_call({ text: zoned, variant }, guide, { section: 'components', name: 'web' }, 'db');
+  assert.equal(without(''), zoned.replace('[db, ', '[').replace(', cut: {at: 1min, down: web/db}', ''));
+  assert.deepEqual(data(without('lean')), { ...data(zoned), variants: { lean: { components: { web: { needs: { db: null } } }, faults: { cut: null } } } });
 });

@@ -5,10 +5,10 @@ import { is_in_copy } from '../stacks.ts';
 import { append_item, apply, type Edit, expand_merge, remove_entry, set_value } from './edits.ts';
 import { entry, key_of, MERGE_KEY, merged_entry, merged_maps, type Node, type Pair, pairs_of, parse, type Path, path_in, resolved, text_of, type Tree, value_at } from './tree.ts';
 
-const is_null = (node: Node | undefined) => node === undefined || (isScalar(node) && node.value === null);
+export const is_null = (node: Node | undefined): boolean => node === undefined || (isScalar(node) && node.value === null);
 
 /** In flow style, with aliases written out. */
-function one_line(tree: Tree, given: unknown): string {
+export function one_line(tree: Tree, given: unknown): string {
   const node = resolved(tree, given as Node);
   if (isSeq(node)) return `[${node.items.map((item) => list_item(tree, item)).join(', ')}]`;
   if (isMap(node)) return `{${pairs_of(tree, node).map((pair) => pair_line(tree, pair)).join(', ')}}`;

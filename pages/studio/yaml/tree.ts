@@ -113,7 +113,8 @@ export function texts_of(tree: Tree, node: Node | undefined): string[] | undefin
 export function keys_at(tree: Tree, path: Path): string[] {
   const node = value_at(tree, path);
   if (isMap(node)) return pairs_of(tree, node).map(key_of);
-  return texts_of(tree, node)?.filter((text) => text !== '') ?? [];
+  const items = isSeq(node) ? (node.items as Node[]).map((item) => resolved(tree, item)) : [node];
+  return items.flatMap((item) => (isMap(item) && item.items.length === 1 ? key_of(item.items[0] as Pair) : (text_of(item) ?? []))).filter(Boolean);
 }
 
 export interface Visited {
