@@ -46,6 +46,7 @@ class Answers {
     double sampled = 0;  // in the samples that overlap the time
     double slow = 0;
     double within = 0;
+    double ended = 0;
     double largest = limit_s_;
     for (std::size_t i = 0; i < size() && start(i) < span.to_s; ++i) {
       const RequestLedger::Entry one = requests_.entry(i);
@@ -54,8 +55,11 @@ class Answers {
       (overlap > 0 ? slow : earlier_slow) += one.slow;
       if (overlap <= 0) continue;
       within += one.timed * overlap / step_;
+      ended += one.ended;
       largest = std::max(largest, one.p95_s);
     }
+    // Quick errors do not count, so one slow request in an outage would be the whole percentile.
+    if (slow <= 1 && slow <= kSlowShare * ended) return std::nullopt;
     // A sample can be longer than a fault. Its slow answers beyond the usual ones are the fault's.
     const double usual = earlier > 0 ? earlier_slow / earlier : 0;
     const bool is_missed = slow - usual * (sampled - within) > kSlowShare * within &&

@@ -181,8 +181,8 @@ class ObjectiveCheck {
   // Why the judge finds an objective broken although its measure is within the limit.
   std::string other_harm(const ProbedMeasure& measure) const {
     if (measure.tail > 0)
-      return "over 5% of the requests during the faults and the recovery took longer to succeed or "
-             "fail than " +
+      return "apart from quick errors, over 5% of the requests during the faults and the recovery "
+             "took longer than " +
              rounded_text(objective_.at_most(), v1::UNIT_DURATION);
     return fmt::format(
         "failed tests equal to an outage of {}, {}",

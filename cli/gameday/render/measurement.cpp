@@ -56,8 +56,7 @@ briefing::Section measured_rows(const v1::Measurement& measurement) {
 }
 
 std::string condition_of(const v1::Trial& trial) {
-  if (trial.kind() == v1::Trial::KIND_HOST) return ", if its silence starts no failover";
-  return controller::is_crash(trial) ? ", if callers stay with a silent one" : "";
+  return trial.kind() == v1::Trial::KIND_HOST ? ", if its silence starts no failover" : "";
 }
 
 // Empty if no trial takes a copy away from its peers.

@@ -374,7 +374,12 @@ bool Agenda::is_needless(const v1::Trial& trial) const {
            });
   }
   if (is_crash(trial)) {
-    return stay_at(trial.component()) == nullptr &&
+    // A balancer can handle a silent copy, and still pass a refusal on.
+    const std::string& name = trial.component();
+    const v1::Component& spec = staging_.scenario.components().at(name);
+    const bool is_balanced =
+        !staging_.primary_of(name) && !spec.has_quorum() && !is_store(name, spec);
+    return !is_balanced && stay_at(name) == nullptr &&
            std::ranges::none_of(pending_, [&](const PlannedTrial& one) {
              return one.trial.kind() == v1::Trial::KIND_SILENCE &&
                     one.trial.component() == trial.component();

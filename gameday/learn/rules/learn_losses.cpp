@@ -87,6 +87,11 @@ class LossLearner {
       return !one->is_open_ended() || one->seen.harmed() < kFewestHarmed;
     });
     if (!open.empty()) return learn_stay(open);
+    const PlayedTrial* crash = losses_.crash;
+    if (crash != nullptr && crash->seen.failed() >= kFewestHarmed) {
+      if (crash->is_open_ended()) return learn_stay({crash});
+      trials.push_back(crash);
+    }
     // Only a copy that was in use and wholly lost can show that a loss is harmless.
     const bool is_quorum = model_.spec(name_).has_quorum();
     std::erase_if(trials, [&](const PlayedTrial* one) {
@@ -131,9 +136,9 @@ class LossLearner {
     double seconds = 0;
     for (const PlayedTrial* one : trials) seconds = std::max(seconds, one->seen.harm_lasts_s());
     Evidence evidence = evidence_of(
-        trials,
-        fmt::format("A silent copy of {} still harmed users when the fault ended, after {}.", name_,
-                    readable_duration(seconds)));
+        trials, fmt::format("A {} copy of {} still harmed users when the fault ended, after {}.",
+                            trials[0] == losses_.crash ? "crashed" : "silent", name_,
+                            readable_duration(seconds)));
     note_waits_for_crash();
     if (learn_stay_by_checks(trials, seconds, evidence)) return;
     if (losses_.crash != nullptr && losses_.crash->seen.is_quiet()) {

@@ -46,9 +46,15 @@ class RetryLearner {
         answered += has_waited_for_election(spec, *one, seen) ? 0 : seen.answers_after_s.size();
       }
     }
-    // This trial follows only if callers stayed with the silent copy, so no check spared them.
     const Trials crashes = lessons_.of(callee_, is_crash);
-    const bool hides_crash = !crashes.empty() && !spec.has_quorum() &&
+    // Callers that stayed with the silent copy have no check that could spare them a crashed one.
+    const bool has_stayed = std::ranges::any_of(trials, &PlayedTrial::is_open_ended);
+    if (!has_stayed && !crashes.empty() && crashes[0]->seen.failed() >= kFewestHarmed) {
+      trials = crashes;
+      failed = crashes[0]->seen.failed();
+      answered = 0;
+    }
+    const bool hides_crash = has_stayed && !crashes.empty() && !spec.has_quorum() &&
                              crashes[0]->seen.is_quiet() && crashes[0]->seen.failed() == 0;
     if (hides_crash && failed == 0) trials = crashes;
     if (failed >= kFewestHarmed &&

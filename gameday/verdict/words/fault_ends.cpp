@@ -10,6 +10,7 @@
 
 #include "gameday/plan/faults/actions.h"
 #include "gameday/plan/states.h"
+#include "gameday/plan/watch.h"
 
 namespace chokepoint::controller::words {
 namespace {
@@ -34,6 +35,14 @@ std::map<std::string, FaultEnd> fault_ends(const v1::RunRecord& record) {
            .was_injected = end.was_injected || progress.step() == v1::INJECTION_STEP_INJECTED};
   }
   return ends;
+}
+
+// A paused process resumes without the connections that a new one would open.
+bool has_imitated_crash(const v1::RunRecord& record) {
+  return std::ranges::contains(record.injections(), v1::STATE_DOWN, &v1::Injection::state) &&
+         std::ranges::any_of(record.game_day().impacts(), [](const v1::InjectionImpact& one) {
+           return one.action().contains("paused");
+         });
 }
 
 }  // namespace
@@ -92,6 +101,11 @@ Items ended_faults(const v1::RunRecord& record) {
     items.push_back(
         item(fmt::format("the agents have verified each {}revert{}", done.empty() ? "" : "other ",
                          day.has_aftermath() ? ", and everything is running again" : "")));
+  }
+  if (users_are_not_back(day.recovery()) && has_imitated_crash(record)) {
+    items.push_back(
+        item("the crash was only a pause that cut connections; if a restart brings users back, "
+             "play it again with a unit or container that agents may kill"));
   }
   return items;
 }

@@ -34,6 +34,22 @@ TEST(SlowAnswers, NearTheLimitCountOnlyBeyondChance) {
   EXPECT_TRUE(misses_p95(40, 80));
 }
 
+TEST(SlowAnswers, NeedMoreThanOneTimeoutAmongQuickErrors) {
+  for (const double timeouts : {1, 3}) {
+    v1::RunRecord record;
+    record.set_horizon_s(12);
+    record.mutable_samples()->set_step_s(12);
+    for (const auto& [metric, value] : {std::pair("failed", 48.0), {"timed_out", timeouts}}) {
+      v1::Column& column = *record.mutable_samples()->add_columns();
+      column.set_scope("capability");
+      column.set_subject("buy");
+      column.set_metric(metric);
+      column.add_values(value);
+    }
+    EXPECT_EQ(missed_p95_in(record, "buy", 1, {0, 12}).has_value(), timeouts > 1);
+  }
+}
+
 TEST(SlowAnswers, OfASlowStartExcuseNoMoreThanTheLimit) { EXPECT_TRUE(misses_p95(500, 100)); }
 
 }  // namespace

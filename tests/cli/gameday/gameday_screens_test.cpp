@@ -222,6 +222,14 @@ TEST_F(GameDayScreens, AFaultWithoutAVerifiedRevertComesFirst) {
   EXPECT_THAT(screen, Not(HasSubstr("verified each revert")));
 }
 
+TEST_F(GameDayScreens, SayThatAPauseCanHarmForLongerThanACrash) {
+  day_.add_injections()->set_state(v1::STATE_DOWN);
+  day_.mutable_game_day()->add_impacts()->set_action("web is paused");
+  EXPECT_THAT(flat(result(Exit::met)), Not(HasSubstr("only a pause")));
+  day_.mutable_game_day()->mutable_recovery()->add_not_back("buy");
+  EXPECT_THAT(flat(result(Exit::met)), HasSubstr("the crash was only a pause"));
+}
+
 TEST_F(GameDayScreens, ALateWriteIsNotLost) {
   v1::WriteCheck& check = *day_.mutable_game_day()->add_writes();
   check.set_capability("buy");

@@ -164,7 +164,7 @@ TEST_F(ALadder, TakesALongAbsenceAfterOneFailedCallForAnEjection) {
   const MeasuredModel model = measure([turn = 0](const TrialMoment& now) mutable {
     if (is_delay(now.trial)) return delayed(now.trial, 60);
     if (now.trial.kind() != v1::Trial::KIND_SILENCE || now.trial.component() != "app")
-      return Reply{false};
+      return Reply{is_crash(now.trial)};
     return Reply{true, now.at_s < 3 && ++turn % 2 == 0 ? 3.0 : 0.0};
   });
 

@@ -313,7 +313,7 @@ users: {{people: {{rate: 2/s, uses: buy}}}}
     int requests = 0;
     return measure([&](const TrialMoment& now) {
       if (is_delay(now.trial)) return delayed(now.trial, 1);
-      if (now.trial.kind() != v1::Trial::KIND_SILENCE) return Reply{false};
+      if (now.trial.kind() != v1::Trial::KIND_SILENCE) return Reply{is_crash(now.trial)};
       const bool is_used = now.trial.copy() == 0 || second == v1::REACH_REACHED;
       return is_used && now.at_s < lasts_s && ++requests % 2 == 0 ? reply : Reply{};
     });

@@ -126,6 +126,31 @@ users: {people: {rate: 10/s, uses: browse}}
       << learned.learning.DebugString();
 }
 
+using ABalancer = Rehearsal;
+
+TEST_F(ABalancer, ThatLeavesASilentCopyCanStillPassACrashOn) {
+  describe(R"(scenario: site
+components: {proxy: {needs: app}, app: {replicas: 2}}
+capabilities: {browse: proxy}
+users: {people: {rate: 2/s, uses: browse}}
+)");
+  run("proxy", {{"browse", 1}});
+  run("app", {{"browse", 1}}, {v1::REACH_REACHED, v1::REACH_REACHED});
+
+  const MeasuredVariant learned = tested([turn = 0](const TrialMoment& now) mutable {
+    const bool meets_copy = ++turn % 2 == 0;
+    if (is_delay(now.trial)) return delayed(now.trial, 5);
+    if (now.trial.kind() == v1::Trial::KIND_SILENCE)
+      return Reply{true, meets_copy && now.at_s < 1.5 ? 1.0 : 0.0};
+    return Reply{!is_refusal(now.trial) && !meets_copy};
+  });
+
+  const v1::Scenario design = load_scenario_text(learned.text, "", {"measured"}).scenario;
+  const v1::Need& need = need_of(design.components().at("proxy"), "app");
+  EXPECT_EQ(need.retries().attempts(), 0U) << learned.text << learned.learning.DebugString();
+  EXPECT_GE(need.leaves_after(), 15) << learned.text << learned.learning.DebugString();
+}
+
 using AStatedTimeout = Rehearsal;
 
 TEST_F(AStatedTimeout, GivesWayOnlyToATrialThatRefutesIt) {
