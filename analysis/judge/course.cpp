@@ -152,7 +152,8 @@ v1::Course course_of(const v1::RunRecord& record, const v1::RunFindings& found) 
   RunParts run{
       .record = record, .parts = {}, .faults = told_faults(record), .thefts = thefts_in(record)};
   for (v1::PartCourse& part : *course.mutable_parts()) {
-    part.set_title(title_of_part(record.design(), part.subject()));
+    part.set_title(part.scope() == "fault" ? label_of_fault(record.design(), part.subject())
+                                           : title_of_part(record.design(), part.subject()));
     part.set_summary(summary_of(part, record, run.thefts));
     explain_waits(record, part);
     run.parts[part.subject()] = &part;

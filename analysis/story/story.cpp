@@ -152,8 +152,8 @@ class Narrator {
       return design;
     }
     const ToldChanges changes(run, reference);
-    add_gain(*lead_, changes, run, reference, design);
     add_other_harm(*lead_, changes, design);
+    add_gain(*lead_, changes, run, reference, design);
     if (std::string payout = findings::bounty_clause(*run.record); !payout.empty())
       design.add_drawbacks(std::move(payout));
     return design;
@@ -194,7 +194,7 @@ class Narrator {
       design.set_gain(difference + (is_counted() ? " fewer" : " less"));
     } else if (changes.changes(lead, false)) {
       design.set_gain(difference + " more");
-    } else if (design.has_amount()) {
+    } else if (design.has_amount() && design.benefits().empty()) {
       design.set_gain("no gain");
     }
     if (is_counted()) return;

@@ -56,14 +56,17 @@ bool ToldChanges::changes(const Yardstick& lead, bool is_gain) const {
          });
 }
 
+std::string ToldChanges::figures_of(const Yardstick& harm, bool compares) const {
+  const bool has_both =
+      harm.amount(run_).value_or(0) > 0 && harm.amount(reference_).value_or(0) > 0;
+  return harm.clause(run_) +
+         (compares && has_both ? " instead of " + harm.amount_text(reference_) : "");
+}
+
 std::string ToldChanges::clause_of(const sim::HarmChange& change, bool compares) const {
   const bool is_gain = change.saved > 0;
   for (const Yardstick& harm : Yardstick::all_for({&reference_, &run_})) {
-    if (!measures(harm, change.key) || !is_shown_by(harm, is_gain)) continue;
-    const bool has_both =
-        harm.amount(run_).value_or(0) > 0 && harm.amount(reference_).value_or(0) > 0;
-    return harm.clause(run_) +
-           (compares && has_both ? " instead of " + harm.amount_text(reference_) : "");
+    if (measures(harm, change.key) && is_shown_by(harm, is_gain)) return figures_of(harm, compares);
   }
   if (change.key.line == AccountLine::KIND_MISSED_OBJECTIVES)
     return is_gain ? "it meets its objectives" : "it misses its objectives";
@@ -92,6 +95,14 @@ std::vector<std::string> ToldChanges::other_clauses(const Yardstick& lead, bool 
         (is_verdict && (is_risky || is_shown_by(lead, are_gains) || !clauses.empty())))
       continue;
     if (std::string clause = clause_of(change, compares); !std::ranges::contains(clauses, clause))
+      clauses.push_back(std::move(clause));
+  }
+  // Bad debt passes on a theft, so the account may have no entry for it. The lender has.
+  for (const Yardstick& debt : Yardstick::all_for({&reference_, &run_})) {
+    if (debt.kind() != Yardstick::Kind::bad_debt || lead.kind() == debt.kind() ||
+        is_shown_by(lead, are_gains) || !is_shown_by(debt, are_gains))
+      continue;
+    if (std::string clause = figures_of(debt, compares); !std::ranges::contains(clauses, clause))
       clauses.push_back(std::move(clause));
   }
   return clauses;

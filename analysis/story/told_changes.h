@@ -24,6 +24,7 @@ class ToldChanges {
 
  private:
   bool is_shown_by(const Yardstick& harm, bool is_gain) const;
+  std::string figures_of(const Yardstick& harm, bool compares) const;
   std::string clause_of(const sim::HarmChange& change, bool compares) const;
 
   const Run& run_;

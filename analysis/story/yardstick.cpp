@@ -29,15 +29,15 @@ struct KindWords {
 // and those for a census its noun.
 const std::array<KindWords, 10> kKindWords = {{
     {v1::Statement::KIND_LOST_MONEY, v1::UNIT_MONEY, "the loss of funds is", "no funds are stolen",
-     "nothing"},
+     "no loss"},
     {v1::Statement::KIND_LOST_WRITES, v1::UNIT_NONE, "all data is lost in", "no store is lost",
      "no store"},
     {v1::Statement::KIND_LOST_MONEY, v1::UNIT_MONEY, "the lenders' bad debt is",
-     "lenders lose nothing", "nothing"},
+     "lenders lose nothing", "no bad debt"},
     {v1::Statement::KIND_OUTAGE, v1::UNIT_NONE, " that stop", "", ""},
     {v1::Statement::KIND_OUTAGE, v1::UNIT_DURATION, " is down for", " stays up", "no outage"},
     {v1::Statement::KIND_LOST_WRITES, v1::UNIT_DURATION, "the lost writes cover",
-     "no writes are lost", "nothing"},
+     "no writes are lost", "no loss"},
     {},  // each damage has its own words
     {v1::Statement::KIND_PARTIAL_FAILURE, v1::UNIT_NONE, "the number of failed requests is",
      "no request fails", "0"},

@@ -156,6 +156,23 @@ std::string fault_sentence(const v1::RunRecord& record, const v1::Interval& faul
                      side);
 }
 
+std::string fault_noun(const v1::RunRecord& record, const std::string& fault) {
+  const v1::Scenario& design = record.design();
+  const auto hit = std::ranges::find(record.injections(), fault, &v1::Injection::fault);
+  if (hit != record.injections().end() && stories::has_title(design.faults(), fault)) {
+    const std::string component = hit->target().substr(0, hit->target().find('/'));
+    if (design.components().contains(component))
+      return "fault in " + title_of_part(design, component);
+  }
+  return "fault " + fault;
+}
+
+std::string label_of_fault(const v1::Scenario& design, const std::string& fault) {
+  const std::string first = fault.substr(0, fault.rfind('-'));
+  if (!design.faults().contains(first) || !is_later_phase(fault, first)) return spoken(fault);
+  return fmt::format("{}, phase {}", spoken(first), fault.substr(first.size() + 1));
+}
+
 std::string predicate_of(const std::string& state) {
   return (state.starts_with("no ") ? "has " : "is ") + state;
 }

@@ -30,6 +30,12 @@ bool is_later_phase(std::string_view fault, std::string_view first);
 // Its title, or else what it does to its targets. It names only the trigger.
 std::string fault_sentence(const v1::RunRecord& record, const v1::Interval& fault);
 
+// "fault in Kafka" for one with a title, which is a whole sentence. Otherwise "fault NAME".
+std::string fault_noun(const v1::RunRecord& record, const std::string& fault);
+
+// For a row of a picture: "first bad file", "zone lost, phase 2".
+std::string label_of_fault(const v1::Scenario& design, const std::string& fault);
+
 // "has no quorum", "is halted".
 std::string predicate_of(const std::string& state);
 

@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <cstddef>
 #include <iterator>
+#include <map>
 #include <set>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -14,6 +16,7 @@
 #include "analysis/judge/record/fault_words.h"
 #include "analysis/judge/record/plain_words.h"
 #include "analysis/judge/record/reading.h"
+#include "analysis/judge/record/waits.h"
 
 namespace chokepoint::findings {
 namespace {
@@ -29,16 +32,32 @@ std::string paragraph_of(Sentences sentences, std::size_t most) {
   return fmt::format("{}", fmt::join(sentences, " "));
 }
 
-// Of the spans in this role, without those that only continue the one before.
-int count_of(const google::protobuf::RepeatedPtrField<v1::RoleSpan>& spans, v1::Role role,
-             const v1::Phase& phase) {
-  int count = 0;
-  double until_s = -1;
+// A time without a break, whatever the states and causes in it.
+struct Spell {
+  double from_s = 0;
+  double to_s = 0;
+};
+
+// Joins the spans that `counts` accepts. Returns all of each spell that reaches into the phase.
+template <class Predicate>
+std::vector<Spell> spells_in(const v1::Phase& phase,
+                             const google::protobuf::RepeatedPtrField<v1::RoleSpan>& spans,
+                             Predicate counts) {
+  std::vector<Spell> spells;
   for (const v1::RoleSpan& span : spans) {
-    if (span.role() != role || seconds_in(phase, span) <= 0) continue;
-    if (std::exchange(until_s, span.to_s()) < span.from_s()) ++count;
+    if (!counts(span)) continue;
+    if (spells.empty() || spells.back().to_s < span.from_s()) spells.push_back({span.from_s()});
+    spells.back().to_s = span.to_s();
   }
-  return count;
+  std::erase_if(spells, [&](const Spell& one) {
+    return one.to_s <= phase.from_s() || one.from_s >= phase.to_s();
+  });
+  return spells;
+}
+
+// Whether a delay is too long to pass as a part of the phase's start or end.
+bool is_noticed(double delay_s, const v1::Phase& phase) {
+  return delay_s > std::min(kSpreadsIn, (phase.to_s() - phase.from_s()) / 10);
 }
 
 class PhaseTeller {
@@ -49,6 +68,8 @@ class PhaseTeller {
         capability_(line.capability()),
         phase_(line.phases(index)),
         before_(index > 0 ? line.phases(index - 1) : v1::Phase::default_instance()),
+        after_(index + 1 < line.phases_size() ? line.phases(index + 1)
+                                              : v1::Phase::default_instance()),
         opens_until_s_(std::min(phase_.to_s(), phase_.from_s() + (2 * opening_of(line)))) {}
 
   std::string event() const {
@@ -75,17 +96,56 @@ class PhaseTeller {
     if (capability_.empty()) return paragraph_of({theft(), other_outages()}, 2);
     const std::string subject = subject_of_part(design_, capability_);
     if (phase_.down_s() + phase_.impaired_s() <= 0) {
-      const char* verb = before_.down_s() + before_.impaired_s() > 0 ? "works again" : "works";
-      return paragraph_of({fmt::format("{} {}.", subject, verb), other_outages()}, 2);
+      const std::vector<Spell> harm = harm_in(before_);
+      const bool ends_now =
+          !harm.empty() && !is_noticed(before_.to_s() - harm.back().to_s, before_);
+      return paragraph_of({subject + (ends_now ? " works again." : " works."), other_outages()}, 2);
     }
     const bool is_outage = phase_.down_s() > phase_.impaired_s() / 10;
-    return paragraph_of({subject + (is_outage ? outage() : impairment()) + ".", loop()}, 2);
+    return paragraph_of(
+        {subject + (is_outage ? outage() : impairment()) + ".", loop(), early_recovery()}, 3);
   }
 
  private:
   double length_s() const { return phase_.to_s() - phase_.from_s(); }
   bool is_at_start(double time) const {
     return time >= phase_.from_s() && time <= opens_until_s_ && time < phase_.to_s();
+  }
+
+  std::vector<Spell> harm_in(const v1::Phase& phase) const {
+    return spells_in(phase, run_.spans_of(capability_), [](const v1::RoleSpan&) { return true; });
+  }
+  std::vector<Spell> outages_of(const std::string& capability) const {
+    return spells_in(phase_, run_.spans_of(capability),
+                     [](const v1::RoleSpan& span) { return span.role() == v1::ROLE_DOWN; });
+  }
+  std::vector<Spell> waits_for(const std::string& cause) const {
+    return spells_in(phase_, run_.spans_of(capability_), [&](const v1::RoleSpan& span) {
+      return std::ranges::contains(span.waits_for(), cause);
+    });
+  }
+
+  // " after 5 min", or nothing at the start of the phase.
+  std::string delay_of(double time) const {
+    const double delay_s = time - phase_.from_s();
+    return is_noticed(delay_s, phase_) ? " after " + length_of(delay_s) : "";
+  }
+
+  // The span of the cause in which the capability waits for it longest.
+  const v1::RoleSpan* awaited_span(const std::string& cause, std::span<const Spell> waits) const {
+    const v1::RoleSpan* longest = nullptr;
+    double most_s = 0;
+    for (const v1::RoleSpan& span : run_.spans_of(cause)) {
+      if (span.role() != v1::ROLE_CAUSE || seconds_in(phase_, span) <= most_s) continue;
+      double waited_s = 0;
+      for (const Spell& wait : waits)
+        waited_s += std::max(0.0, std::min({wait.to_s, span.to_s(), phase_.to_s()}) -
+                                      std::max({wait.from_s, span.from_s(), phase_.from_s()}));
+      if (waited_s <= most_s) continue;
+      most_s = waited_s;
+      longest = &span;
+    }
+    return longest;
   }
 
   const v1::RoleSpan* longest_span(const std::string& name, v1::Role role) const {
@@ -152,7 +212,7 @@ class PhaseTeller {
       const std::string& first = run_.faults.front()->subject();
       return is_later_phase(fault->subject(), first)
                  ? fmt::format("A phase of {} ends.", first)
-                 : fmt::format("The fault {} ends.", fault->subject());
+                 : fmt::format("The {} ends.", fault_noun(run_.record, fault->subject()));
     }
     return "";
   }
@@ -179,13 +239,21 @@ class PhaseTeller {
       names.back() = fmt::format("{} more", phase_.causes_size() - kMostNamed + 1);
     }
     if (names.size() != 1) return names.empty() ? "" : listed(names);
-    const v1::RoleSpan* span = longest_span(phase_.causes(0), v1::ROLE_CAUSE);
+    const std::vector<Spell> waits = waits_for(phase_.causes(0));
+    const v1::RoleSpan* span = awaited_span(phase_.causes(0), waits);
     if (span == nullptr) return names.front();
+    // The end of the cause says nothing about a wait that ends well before it.
+    const bool outlasts_wait = span->to_s() - waits.back().to_s >
+                               std::max(kSpreadsIn, (span->to_s() - span->from_s()) / 10);
+    if (const std::string step =
+            outlasts_wait ? step_that_frees(run_.record, capability_, waits.back().to_s) : "";
+        !step.empty())
+      return names.front() + " until " + step;
     const bool is_told = std::ranges::equal(phase_.causes(), before_.causes()) &&
                          span->from_s() < before_.to_s() - (length_s() / 10);
     if (is_told) return names.front();
     const bool is_vague = span->state() == "down" || span->state() == "degraded";
-    if (span->until().empty() || span->to_s() >= run_.record.horizon_s())
+    if (outlasts_wait || span->until().empty() || span->to_s() >= run_.record.horizon_s())
       return is_vague ? names.front() : names.front() + ", which " + predicate_of(span->state());
     return fmt::format("{}, which {} {}", names.front(),
                        predicate_of(span->state() == "degraded" ? "failing" : span->state()),
@@ -194,23 +262,37 @@ class PhaseTeller {
 
   std::string outage() const {
     const std::string waited_for = causes();
+    const std::string reason = waited_for.empty() ? "" : ", and waits for " + waited_for;
+    const std::vector<Spell> outages = outages_of(capability_);
+    const bool goes_on = outages.front().from_s < phase_.from_s();
     if (phase_.down_s() < kThroughout * length_s()) {
-      const int count = count_of(run_.spans_of(capability_), v1::ROLE_DOWN, phase_);
       const std::string time = length_of(phase_.down_s());
-      return (count > 1 ? fmt::format(" is down {} times, for {} in all", count, time)
-                        : " is down for " + time) +
-             (waited_for.empty() ? "" : ", and waits for " + waited_for);
+      if (outages.size() == 1)
+        return (goes_on ? " is down for another " : " is down for ") + time + reason;
+      return fmt::format(" is down {} times, for {} in all{}", outages.size(), time, reason);
     }
-    const bool goes_on = before_.down_s() >= kThroughout * (before_.to_s() - before_.from_s()) &&
-                         before_.down_s() > 0;
-    if (waited_for.empty()) return goes_on ? " is still down" : " stops";
+    if (!goes_on) return " stops" + delay_of(outages.front().from_s) + reason;
+    if (waited_for.empty()) return " is still down";
     const bool is_same = std::ranges::all_of(phase_.causes(), [this](const std::string& name) {
       return std::ranges::contains(before_.causes(), name);
     });
-    return (!goes_on  ? " stops, and waits for "
-            : is_same ? " still waits for "
-                      : " waits for ") +
-           waited_for;
+    return (is_same ? " still waits for " : " waits for ") + waited_for;
+  }
+
+  // For harm that ends within the phase, unless that is only a pause.
+  std::string early_recovery() const {
+    const double end_s = harm_in(phase_).back().to_s;
+    const double rest_s = phase_.to_s() - end_s;
+    const bool returns = after_.down_s() + after_.impaired_s() > 0;
+    if (!is_noticed(rest_s, phase_) || (returns && rest_s < length_s() / 2)) return "";
+    std::vector<std::string> still_out;
+    for (const std::string& name : phase_.causes()) {
+      const v1::RoleSpan* span = run_.span_at(name, end_s);
+      if (span != nullptr && span->state() != "degraded" && span->to_s() > end_s + kSpreadsIn)
+        still_out.push_back(title_of_part(design_, name));
+    }
+    return fmt::format("It works again after {}{}.", length_of(end_s - phase_.from_s()),
+                       still_out.empty() ? "" : ", without " + listed(still_out));
   }
 
   std::string impairment() const {
@@ -264,18 +346,29 @@ class PhaseTeller {
                : "They get nothing yet.";
   }
 
-  // Those that stop in this phase, for a tenth of it at least.
+  // The first ones that stop in this phase, for a tenth of it at least.
   std::string other_outages() const {
-    std::vector<std::string> names;
+    std::multimap<double, std::string> stops;
     for (const auto& [name, part] : run_.parts) {
-      const v1::RoleSpan* span = longest_span(name, v1::ROLE_DOWN);
-      if (span != nullptr && span->from_s() >= phase_.from_s() &&
-          seconds_in(phase_, *span) >= length_s() / 10)
-        names.push_back(names.empty() ? subject_of_part(design_, name) : part->title());
+      const std::vector<Spell> outages = outages_of(name);
+      const auto first = std::ranges::find_if(outages, [this](const Spell& one) {
+        return one.from_s >= phase_.from_s() &&
+               std::min(one.to_s, phase_.to_s()) - one.from_s >= length_s() / 10;
+      });
+      if (first != outages.end()) stops.emplace(first->from_s, name);
+    }
+    if (stops.empty()) return "";
+    const double first_s = stops.begin()->first;
+    const std::string delay = delay_of(first_s);
+    std::vector<std::string> names;
+    for (const auto& [at_s, name] : stops) {
+      if (is_noticed(at_s - (delay.empty() ? phase_.from_s() : first_s), phase_)) break;
+      names.push_back(names.empty() ? subject_of_part(design_, name)
+                                    : title_of_part(design_, name));
     }
     if (names.size() > 2)
-      return fmt::format("{} and {} more stop.", names.front(), names.size() - 1);
-    return names.empty() ? "" : listed(names) + agreeing(" [stops|stop].", names.size());
+      return fmt::format("{} and {} more stop{}.", names.front(), names.size() - 1, delay);
+    return listed(names) + agreeing(" [stops|stop]", names.size()) + delay + ".";
   }
 
   const RunParts& run_;
@@ -283,6 +376,7 @@ class PhaseTeller {
   const std::string& capability_;
   const v1::Phase& phase_;
   const v1::Phase& before_;  // empty before the first
+  const v1::Phase& after_;   // empty after the last
   double opens_until_s_;
 };
 

@@ -15,6 +15,7 @@
 #include "analysis/judge/record/reading.h"
 #include "analysis/judge/record/recorded.h"
 #include "analysis/judge/record/roles.h"
+#include "scenarios/model/needs.h"
 #include "scenarios/model/standbys.h"
 
 namespace chokepoint::findings {
@@ -44,6 +45,19 @@ std::string target_of(const v1::Step& step) {
   return action == nullptr ? step.set() : v1::Step::GetReflection()->GetString(step, action);
 }
 
+const v1::Step* spec_of(const v1::RunRecord& record, const std::string& step) {
+  const std::size_t slash = step.find('/');
+  const auto team = record.design().teams().find(step.substr(0, slash));
+  if (team == record.design().teams().end()) return nullptr;
+  const auto spec = team->second.runbook().find(step.substr(slash + 1));
+  return spec == team->second.runbook().end() ? nullptr : &spec->second;
+}
+
+std::string finish_of(const v1::Interval& step) {
+  return fmt::format("responders finish \"{}\"",
+                     spoken(step.subject().substr(step.subject().find('/') + 1)));
+}
+
 class WaitExplainer {
  public:
   WaitExplainer(const v1::RunRecord& record, v1::PartCourse& component, const Wait& wait)
@@ -62,11 +76,11 @@ class WaitExplainer {
   void explain() {
     std::vector<std::string> reasons(obstacles_.begin(), obstacles_.end());
     if (std::string loss = lost_replicas(); !loss.empty()) reasons.insert(reasons.begin(), loss);
-    const std::string until = this->until();
     for (v1::RoleSpan* span : wait_.spans) {
       span->mutable_reasons()->Assign(reasons.begin(), reasons.end());
       // An earlier state ends before the wait does.
-      if (wait_.to_s - span->to_s() <= (wait_.to_s - wait_.from_s) / 10) span->set_until(until);
+      if (wait_.to_s - span->to_s() <= (wait_.to_s - wait_.from_s) / 10)
+        span->set_until(until(*span));
     }
   }
 
@@ -93,7 +107,7 @@ class WaitExplainer {
       }
     }
     if (link.scope() == "fault")
-      return fmt::format("The fault {} prevents its recovery.", link.subject());
+      return fmt::format("The {} prevents its recovery.", fault_noun(record_, link.subject()));
     return fmt::format("It cannot recover without {}.",
                        title_of_part(record_.design(), link.subject()));
   }
@@ -123,19 +137,8 @@ class WaitExplainer {
                        where.empty() ? "" : ", which ran" + where);
   }
 
-  const v1::Step* spec_of(const std::string& step) const {
-    const std::size_t slash = step.find('/');
-    const auto team = record_.design().teams().find(step.substr(0, slash));
-    if (team == record_.design().teams().end()) return nullptr;
-    const auto spec = team->second.runbook().find(step.substr(slash + 1));
-    return spec == team->second.runbook().end() ? nullptr : &spec->second;
-  }
-
   // How far from the end of the wait an event can be, and still have ended it.
-  double lag_s() const {
-    constexpr double kLeastLag = 60;  // seconds, until a repair has spread
-    return std::max(kLeastLag, (wait_.to_s - wait_.from_s) / 10);
-  }
+  double lag_s() const { return std::max(kSpreadsIn, (wait_.to_s - wait_.from_s) / 10); }
 
   // The step that acts on it or on its fault, and is done at about the end of the wait.
   const v1::Interval* ending_step() const {
@@ -147,7 +150,7 @@ class WaitExplainer {
       if (one.scope() != "step" || one.from_s() > wait_.to_s || one.to_s() <= wait_.from_s ||
           distance(one) > lag_s())
         continue;
-      const v1::Step* spec = spec_of(one.subject());
+      const v1::Step* spec = spec_of(record_, one.subject());
       if (spec == nullptr) continue;
       const std::string target = target_of(*spec);
       const bool is_own = target == name_ || target.starts_with(name_ + "/") ||
@@ -176,7 +179,7 @@ class WaitExplainer {
 
   const v1::Interval* predecessor_of(const v1::Interval& step) const {
     const std::string team = step.subject().substr(0, step.subject().find('/') + 1);
-    const v1::Step* spec = spec_of(step.subject());
+    const v1::Step* spec = spec_of(record_, step.subject());
     const v1::Interval* latest = nullptr;
     for (const v1::Interval& one : record_.intervals()) {
       if (spec == nullptr || one.scope() != "step" || !one.subject().starts_with(team) ||
@@ -235,14 +238,15 @@ class WaitExplainer {
                        length_of(later_s), end);
   }
 
-  std::string until() {
+  std::string until(const v1::RoleSpan& span) {
     const std::string& state = wait_.spans.front()->state();
     if (state == kRobbed || state == "deceived" || state == "lying") return "";  // it is not out
     if (wait_.to_s >= record_.horizon_s()) return "beyond the end of the run";
     if (const v1::Interval* step = ending_step()) {
       add_work(*step);
-      return fmt::format("until responders finish \"{}\"",
-                         spoken(step->subject().substr(step->subject().find('/') + 1)));
+      const double later_s = span.to_s() - step->to_s();
+      const bool outlasts = later_s > std::max(kSpreadsIn, (span.to_s() - span.from_s()) / 10);
+      return "until " + (outlasts ? length_of(later_s) + " after " : "") + finish_of(*step);
     }
     if (has_failed_over()) return "until its standby takes over";
     if (std::string end = end_of_origin(); !end.empty()) return end;
@@ -267,6 +271,20 @@ void explain_waits(const v1::RunRecord& record, v1::PartCourse& component) {
   std::ranges::stable_sort(waits, {}, [](const Wait& one) { return one.from_s - one.to_s; });
   waits.resize(std::min(waits.size(), kMostExplained));
   for (const Wait& wait : waits) WaitExplainer(record, component, wait).explain();
+}
+
+std::string step_that_frees(const v1::RunRecord& record, const std::string& capability,
+                            double at_s) {
+  if (!record.design().capabilities().contains(capability)) return "";
+  for (const v1::Interval& one : record.intervals()) {
+    if (one.scope() != "step" || one.to_s() > at_s || one.to_s() < at_s - kSpreadsIn) continue;
+    const v1::Step* spec = spec_of(record, one.subject());
+    const std::string target = spec == nullptr ? "" : target_of(*spec);
+    if (std::ranges::contains(needed_for(capability, record.design()),
+                              target.substr(0, target.find('/'))))
+      return finish_of(one);
+  }
+  return "";
 }
 
 }  // namespace chokepoint::findings

@@ -19,9 +19,10 @@ horizon: 96h
 
 components:
   # The attackers reached it through the machine of a developer of Safe{Wallet}, on 4 February (B [FI]; the date is C [MS]).
-  bucket: {type: external}
-  signing-page: {type: external, needs: bucket} # A [CR] [FI]: its scripts came from that bucket
+  bucket: {title: the script bucket, type: external}
+  signing-page: {title: the signing page, type: external, needs: bucket} # A [CR] [FI]: its scripts came from that bucket
   signers:
+    title: the group of signers
     # Their hardware wallets did not show the transfer in a readable form (C [HT]). That the three who did not sign
     # would have used the same page is G.
     members:
@@ -33,6 +34,7 @@ components:
       - f: {needs: signing-page}
     quorum: 3 # C [HT]: 3 of 6; B [SH]: three signed
   cold-wallet:
+    title: the cold wallet
     funds:
       amount: 1.46bnUSD # X: [BY] states 1.46, and its four items add up to 1.44; others say 1.4 to 1.5
       released_by: signers

@@ -20,6 +20,7 @@ horizon: 7h
 
 components:
   bot-features:
+    title: the file of bot rules
     type: config
     rollout: {every: 5min, over: 10s..60s} # A [VO] [TE]; "rapidly", G
   # The new proxy fails without a good file. The old one goes on, and gives every visitor a score of 0 (A [CFB]).

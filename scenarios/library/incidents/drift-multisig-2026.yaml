@@ -19,10 +19,12 @@ horizon: 72h
 
 components:
   council:
+    title: the council
     members: [a, b, c, d, e]
     quorum: 2 # A [BS]: 2 of 5; no `approvals_last`: durable nonces stay good until they are used
     timelock: 0s # A [BS]: none since 27 March
   protocol:
+    title: the protocol
     funds:
       amount: 309MUSD # X: 309 on the day [4P], "about 550" in other counts
       released_by: council

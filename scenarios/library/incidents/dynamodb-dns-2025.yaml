@@ -28,6 +28,7 @@ components:
 
   # Phase 2: the hosts' leases (A [AWS]). Numbers and times are G, their ratio is calibrated on 11:14 to 12:28.
   host-leases:
+    title: the lease manager
     leases:
       holders: 100000
       new_lease: 120x # D: with the capacity that renewals leave, 23 new leases a second
