@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import type { PartCourse, RoleSpan } from '../generated/schema.ts';
 import { spoken } from '../text/names.ts';
 import { placed } from '../view/Lane.tsx';
+import { outside_of } from './captions.ts';
 import { tone_of_state } from './frame.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -42,6 +43,8 @@ function drawn_spans(part: PartCourse | undefined, axis: Axis): RoleSpan[] {
 /** The summary stands where it fits: in the longest bar if no step is named there, or else beside the bars. */
 function Summary({ part, spans, axis }: { part: PartCourse; spans: RoleSpan[]; axis: Axis }) {
   const { summary } = part;
+  const outside = outside_of(part, axis);
+  if (outside) return <span class="bar-text" style={{ right: 0 }}>{outside}</span>;
   if (!summary || spans.length === 0) return null;
   const length = ({ from_s, to_s }: RoleSpan) => x_of(to_s, axis) - x_of(from_s, axis);
   const [longest] = spans.filter(({ role }) => role !== 'ROLE_WAITS' && role !== 'ROLE_IMPAIRED' || spans.every((one) => one.role === role)).sort((a, b) => length(b) - length(a)) as (RoleSpan | undefined)[];

@@ -6,6 +6,7 @@ import { useMemo, useState } from 'preact/hooks';
 import type { Storyline } from '../generated/schema.ts';
 import { SaveSvg } from '../view/SaveSvg.tsx';
 import type { Row } from './Bars.tsx';
+import { contrast_of } from './captions.ts';
 import { notes_of, phase_at, storyline_of } from './course.ts';
 import type { MapEditor } from './editing.ts';
 import { frame_at } from './frame.ts';
@@ -30,8 +31,10 @@ interface StageProps {
   time?: Signal<number | undefined>;
   /** What is shown until then. Default: the phase with the most harm. */
   opens_at_s?: number;
-  /** The capability to follow until the reader chooses one. Default: the one that suffers most, or a theft. */
+  /** The capability to follow. Default: the one that suffers most, or a theft. */
   follows?: string;
+  /** The reader chooses another one. Default: the stage remembers it. */
+  follow?: (capability: string) => void;
   editor?: MapEditor;
   /** Stands beside the bars: what would have helped. */
   aside?: ComponentChildren;
@@ -53,7 +56,7 @@ function rows_of(timelines: Timeline[], lines: Storyline[], graph: SystemGraph):
   const title_of = (id: string) => graph.nodes.find((node) => node.id === id)?.title;
   return [
     ...main.sort((a, b) => Number(a.scope === 'component') - Number(b.scope === 'component'))
-      .map(({ scope, subject, title }) => ({ subject, title: scope === 'fault' ? `fault ${subject}` : (title_of(subject) ?? title), is_capability: false })),
+      .map(({ scope, subject, title }) => ({ subject, title: scope === 'fault' ? `fault: ${title}` : (title_of(subject) ?? title), is_capability: false })),
     ...capabilities.map((subject) => ({ subject, title: title_of(capability_id(subject)) ?? subject, is_capability: true })),
   ];
 }
@@ -64,11 +67,11 @@ function large_cards(timelines: Timeline[], line: Storyline): Map<string, string
   return new Map(causes.map((id) => [id, timelines.flatMap(({ parts }) => parts.get(id)?.spans.map(notes_of) ?? [])]));
 }
 
-export function Stage({ runs, family, time: shared_time, opens_at_s, follows, editor, aside, children }: StageProps): JSX.Element | null {
+export function Stage({ runs, family, time: shared_time, opens_at_s, follows, follow, editor, aside, children }: StageProps): JSX.Element | null {
   const own_time = useSignal<number | undefined>(undefined);
   const time = shared_time ?? own_time;
   const [is_playing, set_playing] = useState(false);
-  const [chosen, follow] = useState<string>();
+  const [chosen, choose] = useState<string>();
   const [first, last] = [runs[0].run, runs[runs.length - 1].run];
   const graph = useMemo(() => {
     const all = [...new Set([...(family ?? []), first, last])];
@@ -105,8 +108,8 @@ export function Stage({ runs, family, time: shared_time, opens_at_s, follows, ed
     const heading = runs.length > 1 && <b class="stage-title">{title}</b>;
     const frame = frame_at(timeline, at_s, line.capability);
     for (const [id, part] of timeline === shown ? frame.parts : []) {
-      const was = part.role === 'works' && picture.notes?.has(id) ? picture.before?.parts.get(id) : undefined;
-      if (was) part.notes = [`Without the change: ${was.summary}.`];
+      const contrast = picture.before && picture.notes?.has(id) && contrast_of(id, picture.before, shown, at_s);
+      if (contrast) part.notes = [contrast];
     }
     return { heading, design: timeline.design, has_retries, has_lies, has_run: true, frame };
   });
@@ -118,9 +121,11 @@ export function Stage({ runs, family, time: shared_time, opens_at_s, follows, ed
   };
   return (
     <div class={is_playing ? 'stage is-playing' : 'stage'} data-time={at_s}>
-      {runs.length === 1 && runs[0].title && <b class="stage-title">{runs[0].title}</b>}
       <div class={aside ? 'stage-story has-aside' : 'stage-story'}>
-        <Player timeline={shown} before={picture.before} line={line} rows={picture.rows} stretch={stretch} at_s={at_s} seek={seek} follow={follow} is_playing={is_playing} set_playing={play} />
+        <div class="stage-bars">
+          {runs.length === 1 && runs[0].title && <b class="stage-title">{runs[0].title}</b>}
+          <Player timeline={shown} before={picture.before} line={line} rows={picture.rows} stretch={stretch} at_s={at_s} seek={seek} follow={follow ?? choose} is_playing={is_playing} set_playing={play} />
+        </div>
         <Phases timeline={shown} line={line} at_s={at_s} seek={(to_s) => { set_playing(false); seek(to_s); }} />
         {aside && <div class="stage-aside">{aside}</div>}
       </div>

@@ -159,9 +159,11 @@ function component_at(timeline: Timeline, node: MapNode, component: Component, a
   const part: PartState = { ...state_of(interval), faults: [], dots: dots_at(timeline, node, component, at_s) };
   // A majority of five equal members is recorded as just over 2.5.
   const needed = component.members.some(({ share }) => share !== undefined) ? peak('votes_needed') : Math.ceil(peak('votes_needed'));
-  if (now('votes_total') > 0) part.votes = { present: now('votes'), lying: now('false_votes'), needed, total: now('votes_total') };
+  const has_failed_over = part.tone === 'up' && part.dots.some(({ is_standby, is_leading }) => is_standby && is_leading);
+  // A standby that leads needs no votes.
+  if (has_failed_over) part.detail = 'failed over';
+  else if (now('votes_total') > 0) part.votes = { present: now('votes'), lying: now('false_votes'), needed, total: now('votes_total') };
   if (part.state === 'halted' && is_split(timeline, interval.cause, at_s)) part.detail = 'inputs disagree';
-  if (part.tone === 'up' && part.dots.some(({ is_standby, is_leading }) => is_standby && is_leading)) part.detail = 'failed over';
   part.rules = [component.quorum?.shrinks ? 'or all that answer' : '', component.timelock ? `timelock ${duration(component.timelock)}` : ''].filter(Boolean);
   const most = Math.max(peak('funds'), now('funds') + now('stolen'));
   if (most > 0) part.funds = { left: now('funds'), stolen: now('stolen'), most };

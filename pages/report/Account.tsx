@@ -1,12 +1,13 @@
 // A scenario in plain words: what happens, its switches, what they teach, and what was guessed.
 import type { ComponentChildren } from 'preact';
 import type { Scenario, Story } from '../generated/schema.ts';
+import { harm_time_of, has_happened } from '../records/stories.ts';
 import { date_and_time, has_date } from '../text/clock.ts';
 import { duration } from '../text/durations.ts';
 import { Sentence } from '../view/Sentence.tsx';
 import { useHeadline } from '../view/Title.tsx';
 import { RemedyTable } from './RemedyTable.tsx';
-import { has_happened, Switchboard, useStorySwitches } from './Switchboard.tsx';
+import { Switchboard, useStorySwitches } from './Switchboard.tsx';
 
 function Sources({ sources }: { sources: Scenario['sources'] }) {
   const keys = Object.keys(sources).sort();
@@ -43,11 +44,16 @@ export function Account({ story, design, leads, prefix, stage }: { story: Story;
   return (
     <div class="account">
       <section>
-        {leads && has_date(story.start) && <p class="page-head">{date_and_time(story.start, story.harm_at_s ?? story.moments[0]?.at_s ?? 0)}, simulated</p>}
-        <Title>
-          {story.title && <span class="account-title">{story.title.replace(/([^.!?])$/, '$1.')} </span>}
-          {on > 0 && (changed ? 'With your changes: ' : 'Without remedies: ')}
-          <Sentence statement={(changed ?? story.designs[0]).result} currency={story.currency} />
+        {leads && has_date(story.start) && (
+          <p class="page-head">{date_and_time(story.start, harm_time_of(story))}, simulated{changed && story.title && `: ${story.title}`}</p>
+        )}
+        <Title class="account-headline">
+          <span class={changed && 'is-replaced'}>
+            {story.title && <span class="account-title">{story.title.replace(/([^.!?])$/, '$1.')} </span>}
+            {story.switches.length > 0 && story.combinations.length === 0 && 'Without remedies: '}
+            <Sentence statement={story.designs[0].result} currency={story.currency} />
+          </span>
+          {changed && <span>With your changes: <Sentence statement={changed.result} currency={story.currency} /></span>}
         </Title>
         {stage}
       </section>
@@ -57,7 +63,7 @@ export function Account({ story, design, leads, prefix, stage }: { story: Story;
           <b>This is a simulation.</b> {has_happened(story) && 'It is fitted to published accounts, and guesses what they leave out. '}{design?.about}
         </section>
       )}
-      <RemedyTable story={story} />
+      <RemedyTable story={story} prefix={prefix} />
       <Notes story={story} />
       <Sources sources={design?.sources ?? {}} />
     </div>

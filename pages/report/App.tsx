@@ -4,6 +4,7 @@ import { useContext, useMemo } from 'preact/hooks';
 import type { RiskRegister, YearReport } from '../generated/schema.ts';
 import type { AssessedReport, AssessedRun } from '../records/read.ts';
 import { has_review, type ReviewedDesign, sections_of } from '../records/reviews.ts';
+import { has_happened } from '../records/stories.ts';
 import { examples_in } from '../records/year.ts';
 import { Register } from '../register/Register.tsx';
 import { list_of } from '../text/names.ts';
@@ -19,7 +20,7 @@ import { Account, StoredStory } from './Account.tsx';
 import { DesignTable } from './DesignTable.tsx';
 import { is_series, link_to_day, table_order } from './series.ts';
 import { Story } from './Story.tsx';
-import { has_happened, SwitchStage } from './Switchboard.tsx';
+import { SwitchStage } from './Switchboard.tsx';
 
 function Year({ report, year, leads }: { report: AssessedReport; year: YearReport; leads: boolean }) {
   return <>{year.risk_register && <Register register={year.risk_register} leads={leads} />}<Sections briefing={report.year_briefings[report.years.indexOf(year)]} /></>;
@@ -201,9 +202,9 @@ export function App({ report, name }: { report: AssessedReport; name: string }) 
       {tables.map(([table, i]) => (table.risk_register ? (
         <Fragment key={i}>
           <Register register={table.risk_register} leads={leads(table.risk_register)} />
-          <details class="day-table"><summary>Each day of each design, with its run</summary><DesignTable table={table} briefing={report.table_briefings[i]} /></details>
+          <details class="day-table"><summary>Each day of each design, with its run</summary><DesignTable table={table} briefing={report.table_briefings[i]} prefix={`table${i + 1}/`} /></details>
         </Fragment>
-      ) : <DesignTable key={i} table={table} briefing={report.table_briefings[i]} link_to={(day) => link_to_day(report, day)} shows_trends={table === newest_series} />))}
+      ) : <DesignTable key={i} table={table} briefing={report.table_briefings[i]} prefix={`table${i + 1}/`} link_to={(day) => link_to_day(report, day)} shows_trends={table === newest_series} />))}
       <IsTitled.Provider value={title !== '' || registers.length > 0}>
         {scenarios.map((records) => (
           <ScenarioPart key={records[0]!.scenario} report={report} records={records} />

@@ -1,7 +1,8 @@
 // A grid of designs and bad days. Each cell is one run, which plays on the map when it is chosen.
-import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Stage } from '../map/Stage.tsx';
+import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
 import { Playbacks, unpack } from '../records/playbacks.ts';
+import { usePosition } from './address.ts';
+import { ComparingStage, viewpoint_keys } from './ComparingStage.tsx';
 
 export interface GridHeading {
   title: string;
@@ -24,18 +25,25 @@ interface DayGridProps {
   columns: GridHeading[];
   rows: GridHeading[];
   cell_at: (row: number, column: number) => GridCell;
+  /** Keeps the grids of a page apart in the address. */
+  prefix: string;
   hint?: string;
 }
 
-export function DayGrid({ columns, rows, cell_at, hint = 'Each cell is one run of that day alone. Choose one to see that run.' }: DayGridProps) {
-  const [chosen, choose] = useState<[number, number] | null>(null);
+const NONE = -1;
+
+export function DayGrid({ columns, rows, cell_at, prefix, hint = 'Each cell is one run of that day alone. Choose one to see that run.' }: DayGridProps) {
+  const stage_prefix = `${prefix}cell:`;
+  const [position, choose] = usePosition(`${prefix}cell`, rows.length * columns.length, NONE, viewpoint_keys(stage_prefix));
+  const chosen: [number, number] | undefined = position === NONE ? undefined : [Math.floor(position / columns.length), position % columns.length];
   const playbacks = useContext(Playbacks);
   const run = chosen && unpack(playbacks[cell_at(...chosen).reproduce]);
+  const staged = run && { run, title: `${rows[chosen[0]].title}: ${columns[chosen[1]].title}` };
   const stage = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     // The map gets its height once it knows its width.
     requestAnimationFrame(() => stage.current?.scrollIntoView({ block: 'nearest' }));
-  }, [chosen]);
+  }, [position]);
   return (
     <>
       <table class="day-grid">
@@ -65,7 +73,7 @@ export function DayGrid({ columns, rows, cell_at, hint = 'Each cell is one run o
                   <td key={column} class={cell.tone}>
                     {cell.link
                       ? <a href={cell.link}>{content}</a>
-                      : <button type="button" disabled={!cell.reproduce} aria-pressed={is_chosen} onClick={() => choose(is_chosen ? null : [row, column])}>{content}</button>}
+                      : <button type="button" disabled={!cell.reproduce} aria-pressed={is_chosen} onClick={() => { choose(is_chosen ? NONE : row * columns.length + column); }}>{content}</button>}
                   </td>
                 );
               })}
@@ -73,7 +81,7 @@ export function DayGrid({ columns, rows, cell_at, hint = 'Each cell is one run o
           ))}
         </tbody>
       </table>
-      {run && <div ref={stage} class="cell-stage"><Stage key={chosen.join()} runs={[{ run, title: `${rows[chosen[0]].title}: ${columns[chosen[1]].title}` }]} /></div>}
+      {staged && <div ref={stage} class="cell-stage"><ComparingStage key={position} base={staged} chosen={staged} prefix={stage_prefix} /></div>}
       <p class={chosen ? 'again chosen' : 'again'} aria-live="polite">
         <small>{chosen ? <>Run it: <code>{cell_at(...chosen).reproduce}</code></> : hint}</small>
       </p>

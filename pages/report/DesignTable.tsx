@@ -1,5 +1,5 @@
 // Which design holds on which bad day.
-import { useRef, useState } from 'preact/hooks';
+import { useRef } from 'preact/hooks';
 import type { Briefing, DesignTable as Table, TableCell, TableDay } from '../generated/schema.ts';
 import { date_and_time, instant } from '../text/clock.ts';
 import { yearly_price } from '../text/numbers.ts';
@@ -7,6 +7,7 @@ import { is_printing } from '../view/paper.ts';
 import { SaveSvg } from '../view/SaveSvg.tsx';
 import { Fact, section_of, SectionParts, Sections, SectionTable } from '../view/Sections.tsx';
 import { AccountBars } from './AccountBars.tsx';
+import { usePosition } from './address.ts';
 import { DayGrid, type GridCell } from './DayGrid.tsx';
 import { is_series } from './series.ts';
 import { Trends } from './Trend.tsx';
@@ -53,20 +54,22 @@ function Explanation({ briefing }: { briefing: Briefing }) {
 interface DesignTableProps {
   table: Table;
   briefing: Briefing;
+  /** Keeps the tables of a page apart in the address. */
+  prefix: string;
   /** Only for a series: the address of a day's result, and whether its trends are the newest. */
   link_to?: (day: TableDay) => string | undefined;
   shows_trends?: boolean;
 }
 
-export function DesignTable({ table, briefing, link_to, shows_trends = false }: DesignTableProps) {
+export function DesignTable({ table, briefing, prefix, link_to, shows_trends = false }: DesignTableProps) {
   const days = table.day_order.map((day) => table.days[day]).filter(is_played);
   const order = table.ranking;
   const ranking = section_of(briefing, 'ranking');
-  const [chosen, set_chosen] = useState(order.find((design) => design > 0) ?? 0);
+  const [chosen, set_chosen] = usePosition(`${prefix}design`, table.designs.length, order.find((design) => design > 0));
   const grid = useRef<HTMLDivElement>(null);
   const choose = (design: number): void => {
-    set_chosen(design);
     grid.current?.scrollIntoView();
+    set_chosen(design);
   };
   const shown = ranking ? [0, chosen] : table.designs.map((_, design) => design);
   const grids = ranking && is_printing.value ? sheets_of(order) : [shown];
@@ -98,6 +101,7 @@ export function DesignTable({ table, briefing, link_to, shows_trends = false }: 
               key={i}
               columns={designs.map((design) => table.designs[design]).map(({ name, price, currency }) => ({ title: name, detail: price === undefined ? '' : yearly_price(price, currency) }))}
               rows={days.map(({ name, title }) => ({ title, detail: table.worse_days.includes(name) ? worse : '' }))}
+              prefix={i === 0 ? prefix : `${prefix}${i}/`}
               cell_at={(day, column) => cell_at(day, designs[column])}
               hint={is_series(table) ? 'Choose a cell to see its game day, or its simulated run.' : undefined}
             />

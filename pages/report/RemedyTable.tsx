@@ -56,7 +56,7 @@ export function ChosenDays({ story, on, first }: { story: Story; on: string[]; f
   );
 }
 
-export function RemedyTable({ story: { days, rows } }: { story: Story }) {
+export function RemedyTable({ story: { days, rows }, prefix }: { story: Story; prefix: string }) {
   if (days.length === 0) return null;
   const cell_at = (row: number, day: number): GridCell => {
     const { effect, amount_text, clause, note, reproduce } = days[day].cells[row];
@@ -69,6 +69,7 @@ export function RemedyTable({ story: { days, rows } }: { story: Story }) {
         columns={days.map(({ title, measure }) => ({ title, detail: measure }))}
         rows={rows.map((row) => ({ title: title_of(row), detail: costs_of(row) }))}
         cell_at={cell_at}
+        prefix={prefix}
       />
       <SaveSvg name="remedies" />
     </section>

@@ -10,7 +10,7 @@ import type { StagedDesign } from '../view/Review.tsx';
 import { Sentence } from '../view/Sentence.tsx';
 import { Switch } from '../view/Switch.tsx';
 import { Verdict } from '../view/Verdict.tsx';
-import { useWords } from './address.ts';
+import { usePosition } from './address.ts';
 import { ComparingStage } from './ComparingStage.tsx';
 
 const MOST_RESULTS = 5;
@@ -27,10 +27,7 @@ export interface StoryProps {
 
 export function Story({ records, comparison, title, opening }: StoryProps) {
   const prefix = `${encodeURIComponent(records[0]!.scenario)}:`;
-  const words = records.map((_, i) => `${prefix}design=${i + 1}`);
-  const [[word], set_words] = useWords(words);
-  const chosen = Math.max(0, words.indexOf(word));
-  const choose = (index: number) => set_words(index > 0 ? [words[index]!] : []);
+  const [chosen, choose] = usePosition(`${prefix}design`, records.length);
   const record = records[chosen]!;
   const show = (variant: string) => {
     if (variant !== record.variant) choose(records.findIndex((run) => run.variant === variant));

@@ -6,8 +6,8 @@ import type { StagedRun } from '../map/Stage.tsx';
 import { Playbacks, unpack } from '../records/playbacks.ts';
 import { list_of } from '../text/names.ts';
 import { Sentence } from '../view/Sentence.tsx';
-import { useWords } from './address.ts';
-import { ComparingStage } from './ComparingStage.tsx';
+import { usePosition } from './address.ts';
+import { ComparingStage, viewpoint_keys } from './ComparingStage.tsx';
 import { row_for } from './RemedyTable.tsx';
 
 interface StoryStageProps {
@@ -22,9 +22,8 @@ interface StoryStageProps {
 export function StoryStage({ story, on, prefix, aside, is_titled }: StoryStageProps): JSX.Element | null {
   const { switches, combinations, days, rows } = story;
   const playbacks = useContext(Playbacks);
-  const day_words = days.map((_, i) => `${prefix}day=${i + 1}`);
-  const [[day_word], set_day] = useWords(day_words);
-  const day = combinations.length > 0 ? undefined : days[Math.max(0, day_words.indexOf(day_word))];
+  const [chosen_day, choose_day] = usePosition(`${prefix}day`, days.length, 0, viewpoint_keys(prefix));
+  const day = combinations.length > 0 ? undefined : days[chosen_day];
   const family = useMemo(() => {
     const each_switch = combinations.filter((_, bits) => (bits & (bits - 1)) === 0 || bits === combinations.length - 1);
     return (day?.cells ?? each_switch).flatMap(({ reproduce }) => unpack(playbacks[reproduce]) ?? []);
@@ -48,8 +47,8 @@ export function StoryStage({ story, on, prefix, aside, is_titled }: StoryStagePr
   return (
     <ComparingStage base={base} chosen={chosen} family={family} prefix={prefix} follows={day ? undefined : story.capability} aside={aside}>
       {day && (
-        <select aria-label="Bad day" value={day_words[days.indexOf(day)]} onChange={(event) => { set_day([event.currentTarget.value]); }}>
-          {days.map(({ title }, i) => <option key={i} value={day_words[i]}>{title}</option>)}
+        <select aria-label="Bad day" value={chosen_day} onChange={(event) => { choose_day(event.currentTarget.selectedIndex); }}>
+          {days.map(({ title }, i) => <option key={i} value={i}>{title}</option>)}
         </select>
       )}
     </ComparingStage>

@@ -1,6 +1,6 @@
 // The switches of a scenario, and what the chosen ones achieve. Each figure is from a run.
 import type { Story, StoryDesign, StoryMiss, StorySwitch } from '../generated/schema.ts';
-import { has_date } from '../text/clock.ts';
+import { has_happened } from '../records/stories.ts';
 import { capital, list_of, plural } from '../text/names.ts';
 import { Sentence } from '../view/Sentence.tsx';
 import { useSwitches } from './address.ts';
@@ -8,13 +8,22 @@ import { Curves } from './Curves.tsx';
 import { ChosenDays, costs_of } from './RemedyTable.tsx';
 import { StoryStage } from './StoryStage.tsx';
 
-/** An incident without a date is made up. */
-export const has_happened = ({ is_incident, start }: Story): boolean => is_incident && has_date(start);
-
 const title_of = ({ name, title }: StorySwitch) => (title === name ? name : capital(title));
 
-/** `other` is the result after a click, and `whole` the harm before it. */
-function Toggle({ one, is_on, other, whole, toggle }: { one: StorySwitch; is_on: boolean; other?: StoryDesign; whole: number; toggle: () => void }) {
+interface ToggleProps {
+  one: StorySwitch;
+  is_on: boolean;
+  /** The result after a click. */
+  other?: StoryDesign;
+  /** The result with only this switch. */
+  alone?: StoryDesign;
+  /** The harm before a click. */
+  whole: number;
+  toggle: () => void;
+}
+
+/** It has the same rows whatever is on, so that the switches below it stay in place. */
+function Toggle({ one, is_on, other, alone, whole, toggle }: ToggleProps) {
   const has_bar = !is_on && !one.guess && other?.amount !== undefined && whole > 0;
   return (
     <label class="toggle">
@@ -24,9 +33,10 @@ function Toggle({ one, is_on, other, whole, toggle }: { one: StorySwitch; is_on:
         {other && !one.guess && (
           <small class="toggle-result">
             {has_bar && <i><i style={{ width: `${100 * Math.min(1, (other.amount ?? 0) / whole)}%` }} /></i>}
-            {other.amount_text}{is_on && ' without it'}
+            <span>{other.amount_text}{is_on && ' without it'}</span>
           </small>
         )}
+        {alone?.benefits[0] && <small class="toggle-benefit">Its gain alone: {alone.benefits[0]}</small>}
       </span>
     </label>
   );
@@ -72,15 +82,15 @@ function Misfit({ story, misses }: { story: Story; misses: StoryMiss[] }) {
 function Combination({ story, on, guess_bits }: { story: Story; on: number; guess_bits: number }) {
   const now = story.combinations[on];
   const without_remedies = story.combinations[on & guess_bits];
-  const others = [...now.benefits, ...now.drawbacks];
   return (
     <>
       <div role="status">
         <p class="result"><Sentence statement={now.result} currency={story.currency} /></p>
         <p class="gain">
           {now === without_remedies ? 'No remedy is on.' : now.gain && `${capital(now.gain)}; without remedies it is ${without_remedies.amount_text}.`}
+          {now.benefits.length > 0 && ` The gain lies elsewhere: ${now.benefits.join('; ')}.`}
           {now.cause && ` ${now.cause}`}
-          {others.length > 0 && ` But ${others.join('; ')}.`}
+          {now.drawbacks.length > 0 && ` But ${now.drawbacks.join('; ')}.`}
         </p>
         <Misfit story={story} misses={without_remedies.misses} />
       </div>
@@ -100,20 +110,20 @@ export const useStorySwitches = (story: Story, prefix: string): ReturnType<typeo
 /** The picture of the run, with the switches beside it. With `is_titled`, it states the result also while all are off. */
 export function SwitchStage({ story, prefix, is_titled = false }: { story: Story; prefix: string; is_titled?: boolean }) {
   const { switches, combinations, best_combination: best } = story;
-  const [on, , choose] = useStorySwitches(story, prefix);
+  const [on, choose] = useStorySwitches(story, prefix);
   const names_on = chosen_in(story, on).map(({ name }) => name);
   const toggles = (are_guesses: boolean) => switches.map((one, i) => Boolean(one.guess) === are_guesses && (
-    <Toggle key={one.name} one={one} is_on={names_on.includes(one.name)} other={combinations[on ^ (1 << i)]} whole={combinations[on]?.amount ?? 0} toggle={() => { choose(on ^ (1 << i)); }} />
+    <Toggle key={one.name} one={one} is_on={names_on.includes(one.name)} other={combinations[on ^ (1 << i)]} alone={combinations[1 << i]} whole={combinations[on]?.amount ?? 0} toggle={() => { choose(on ^ (1 << i)); }} />
   ));
   const aside = (
     <>
       <h2>{has_happened(story) ? 'What would have helped?' : 'What would help?'}</h2>
       {combinations.length > 0 && story.measure && <small>With each, {story.measure}:</small>}
       {toggles(false)}
-      {best !== undefined && chosen_in(story, best).length > 1 && best !== on && (
+      {best !== undefined && chosen_in(story, best).length > 1 && (
         <p class="best-switches">
           {capital(list_of(chosen_in(story, best).map(({ title }) => title)))} together: <b>{combinations[best].amount_text}</b>{' '}
-          <button type="button" onClick={() => { choose(best); }}>Try it</button>
+          <button type="button" aria-pressed={best === on} onClick={() => { choose(best === on ? 0 : best); }}>Try it</button>
         </p>
       )}
       {guess_bits_of(story) !== 0 && <div class="guess-toggles">{toggles(true)}</div>}

@@ -1,4 +1,4 @@
-// The switches and the time, in the address of the page: #standby+log+t=7740. The back button and a reload keep them.
+// What the reader has chosen, in the address of the page: #standby+log+follow=trade+t=7740. The back button and a reload keep it.
 import { type Signal, useSignal, useSignalEffect } from '@preact/signals';
 import { useLayoutEffect, useState } from 'preact/hooks';
 
@@ -15,50 +15,77 @@ const address_with = (words: string[]) => location.href.split('#')[0] + (words.l
 /** The browser sends no `hashchange` when the page itself changes its address. */
 const WORDS_SET = 'wordsset';
 
-function useWindowEvent(type: string, follow: () => void): void {
+function useWindowEvent(type: string, follow: (event: Event) => void): void {
   useLayoutEffect(() => {
     window.addEventListener(type, follow);
     return () => { window.removeEventListener(type, follow); };
   }, []);
 }
 
-/** Those of `words` that the address has, and how to change them. Other words stay. */
-export function useWords(words: string[]): [string[], (wanted: string[]) => void] {
-  const [in_address, set_in_address] = useState(words_in_address);
-  const follow = () => { set_in_address(words_in_address()); };
+function useAddress(): string[] {
+  const [words, set_words] = useState(words_in_address);
+  const follow = () => { set_words(words_in_address()); };
   useWindowEvent('hashchange', follow);
   useWindowEvent(WORDS_SET, follow);
-  const set = (wanted: string[]) => {
-    const next = [...words_in_address().filter((word) => !words.includes(word)), ...wanted];
-    history.pushState(null, '', address_with(next));
-    window.dispatchEvent(new Event(WORDS_SET));
-  };
-  return [words.filter((word) => in_address.includes(word)), set];
+  return words;
+}
+
+/** A choice can change the height of what is above its control. The page then scrolls by as much, before it is painted. */
+function hold_in_place(control: Element | null): void {
+  if (!control || control === document.body) return;
+  const { top } = control.getBoundingClientRect();
+  requestAnimationFrame(() => {
+    if (control.isConnected) scrollBy({ top: control.getBoundingClientRect().top - top, behavior: 'instant' });
+  });
+}
+
+const key_of = (word: string) => word.split('=')[0];
+
+/** Replaces the words with these keys. Others stay. */
+function set_words(keys: string[], wanted: string[]): void {
+  hold_in_place(document.activeElement);
+  history.pushState(null, '', address_with([...words_in_address().filter((word) => !keys.includes(key_of(word))), ...wanted]));
+  window.dispatchEvent(new CustomEvent(WORDS_SET, { detail: keys }));
+}
+
+const value_in = (words: string[], key: string) => words.find((word) => word.startsWith(`${key}=`))?.slice(key.length + 1);
+
+/** The value of the word KEY=VALUE. A new one ends the choices with the keys in `dependent`. */
+export function useChoice(key: string, dependent: string[] = []): [string | undefined, (value?: string) => void] {
+  return [value_in(useAddress(), key), (value) => { set_words([key, ...dependent], value === undefined ? [] : [`${key}=${value}`]); }];
+}
+
+/** One of `count` things. The address counts from 1, and has no word for `usual`. */
+export function usePosition(key: string, count: number, usual = 0, dependent: string[] = []): [number, (position: number) => void] {
+  const [value, choose] = useChoice(key, dependent);
+  const stated = Number(value) - 1;
+  return [Number.isInteger(stated) && stated >= 0 && stated < count ? stated : usual, (position) => { choose(position === usual ? undefined : String(position + 1)); }];
 }
 
 /** Bit i is set if the address has word i. */
-export function useSwitches(words: string[]): [number, (index: number) => void, (bits: number) => void] {
-  const [on, set] = useWords(words);
-  const toggle = (index: number) => { set(words.filter((word, i) => words_in_address().includes(word) !== (i === index))); };
-  const choose = (bits: number) => { set(words.filter((_, i) => bits & (1 << i))); };
-  return [words.reduce((bits, word, i) => (on.includes(word) ? bits | (1 << i) : bits), 0), toggle, choose];
+export function useSwitches(words: string[]): [number, (bits: number) => void] {
+  const address = useAddress();
+  const choose = (bits: number) => { set_words(words, words.filter((_, i) => bits & (1 << i))); };
+  return [words.reduce((bits, word, i) => (address.includes(word) ? bits | (1 << i) : bits), 0), choose];
 }
 
 /** The time of a stage. The address gets it once it rests. */
-export function useLinkedTime(prefix: string): Signal<number | undefined> {
-  const key = `${prefix}t=`;
+export function useLinkedTime(key: string): Signal<number | undefined> {
   const read = () => {
-    const at_s = Number(words_in_address().find((word) => word.startsWith(key))?.slice(key.length));
+    const at_s = Number(value_in(words_in_address(), key));
     return at_s >= 0 ? at_s : undefined;
   };
   const time = useSignal(read());
   useWindowEvent('hashchange', () => { time.value = read(); });
+  useWindowEvent(WORDS_SET, (event) => {
+    if ((event as CustomEvent<string[]>).detail.includes(key)) time.value = read();
+  });
   useSignalEffect(() => {
     const at_s = time.value;
     if (at_s === undefined || at_s === read()) return undefined;
     // Rounding down would give the state before a moment.
-    const word = `${key}${Math.ceil(at_s * 1000) / 1000}`;
-    const timer = setTimeout(() => { history.replaceState(null, '', address_with([...words_in_address().filter((one) => !one.startsWith(key)), word])); }, REST_MS);
+    const word = `${key}=${Math.ceil(at_s * 1000) / 1000}`;
+    const timer = setTimeout(() => { history.replaceState(null, '', address_with([...words_in_address().filter((one) => key_of(one) !== key), word])); }, REST_MS);
     return () => { clearTimeout(timer); };
   });
   return time;

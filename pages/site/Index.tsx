@@ -1,38 +1,34 @@
 // The first page of the site: all outages, the newest first.
-import type { DesignComparison } from '../generated/schema.ts';
-import type { AssessedRun } from '../records/read.ts';
-import { has_date } from '../text/clock.ts';
+import { has_happened } from '../records/stories.ts';
 import { plural } from '../text/names.ts';
-import { Exhibit, has_chokepoint } from './Exhibit.tsx';
-
-/** A page of the site, and the runs or the title in it. */
-export interface Report {
-  href: string;
-  records: AssessedRun[];
-  comparison: DesignComparison;
-}
+import { Exhibit, has_chokepoint, type Report } from './Exhibit.tsx';
 
 export interface Notebook {
   href: string;
   title: string;
 }
 
+const is_real = ({ story }: Report) => story !== undefined && has_happened(story);
+
 function newest_first(a: Report, b: Report): number {
-  const date = ({ records }: Report) => (has_date(records[0]!.start) ? records[0]!.start : '');
+  const date = (report: Report) => (is_real(report) ? report.record.start : '');
   return date(b).localeCompare(date(a));
 }
 
 export function Index({ reports, notebooks }: { reports: Report[]; notebooks: Notebook[] }) {
-  const alone = reports.filter(({ records }) => has_chokepoint(records[0]!)).length;
+  const real = reports.filter(is_real);
+  const alone = real.filter(({ record }) => has_chokepoint(record)).length;
+  const invented = reports.length - real.length;
   return (
     <main class="museum">
       <header>
         <p>The outage museum</p>
         <h1>What was the single point of failure?</h1>
         <p>
-          {plural(reports.length, 'outage')}, rebuilt from public reports and simulated minute by minute. In{' '}
-          {alone === reports.length ? 'each' : alone} of them, everything that failed depended on one thing. Open an
-          outage, and try its switches to see what would have prevented it.
+          {plural(real.length, 'outage')}, rebuilt from public reports and simulated minute by minute. In{' '}
+          {alone === real.length ? 'each' : alone} of them, everything that failed depended on one thing.{' '}
+          {invented > 0 && `The list ends with ${plural(invented, 'invented case')}. `}
+          Open an outage, and try its switches to see what would have prevented it.
         </p>
         <p>Or work it out yourself. These lessons contain exercises:</p>
         <ul>

@@ -16,7 +16,7 @@ export function Strip({ record, first }: { record: RunRecord; first: string[] })
     <figure class="strip">
       {rows.map((row) => (
         <div key={row.name}>
-          <span>{row.name}</span>
+          <span>{record.design?.capabilities[row.name]?.title ?? row.name}</span>
           <svg
             viewBox={`0 0 ${horizon_s} 1`}
             preserveAspectRatio="none"

@@ -1,6 +1,7 @@
 // What write.mjs needs of the components.
 import { renderToString } from 'preact-render-to-string';
-import { Index, type Notebook, type Report } from './Index.tsx';
+import type { Report } from './Exhibit.tsx';
+import { Index, type Notebook } from './Index.tsx';
 import './style.css';
 
 export { read_report } from '../records/read.ts';

@@ -48,8 +48,8 @@ function write_report(scenario, href) {
   execFileSync(program, ['report', scenario, '-o', file], { stdio: ['ignore', 'ignore', 'inherit'] });
   const page = readFileSync(file, 'utf8');
   writeFileSync(file, page.replace('<body>', `<body>\n${WAY_BACK}`));
-  const { runs, comparisons } = read_report(/id="report">(.*?)<\/script>/s.exec(page)[1]);
-  return { href, records: runs, comparison: comparisons[0] };
+  const { runs, stories } = read_report(/id="report">(.*?)<\/script>/s.exec(page)[1]);
+  return { href, record: runs[0], story: stories[0] };
 }
 
 const ENTITIES = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&#x27;': "'", '&amp;': '&' };

@@ -60,14 +60,14 @@ test('every page of the site opens from disk, is accessible, and links only to p
   }
 });
 
-test('the index says what an outage cost, and leads to its page and back', options, async () => {
+test('the index has the result of an outage, and leads to its page and back', options, async () => {
   const { page } = await open(browser, pathToFileURL(join(site, 'index.html')).href);
   const exhibit = page.locator('.exhibit');
   const headline = (await exhibit.locator('h2').innerText()).replace(/\s*→$/, '');
-  assert.match(headline, /^Attackers steal \d+ million USD\.$/);
-  assert.match(await exhibit.innerText(), /Prevented by/);
+  assert.match(headline, /^The loss of funds is \d+ million USD\.$/);
+  assert.match(await exhibit.innerText(), /^1 Apr\s2026.*Prevented by.*timelock.*No funds are stolen/s);
   await exhibit.getByRole('link').click();
-  assert.ok((await page.locator('h1').innerText()).includes(/\d+ million USD/.exec(headline)[0]));
+  assert.ok((await page.locator('h1').innerText()).includes(headline));
   assert.equal(await page.getByRole('switch').count(), 5);
   await page.getByRole('link', { name: 'All outages' }).click();
   assert.equal(await exhibit.count(), 1);

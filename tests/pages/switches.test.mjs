@@ -82,7 +82,7 @@ test('each combination has an address, which the keyboard, the back button and a
   await page.close();
 });
 
-test('the switches are on the first screen, each changes the map in place, and a link keeps its time', options, async () => {
+test('the switches are on the first screen, each changes the map in place, and a link keeps its time and what it follows', options, async () => {
   for (const width of [1280, 390]) {
     const { page } = await open(browser, may.href, { width });
     const stage = page.locator('.account .stage');
@@ -99,9 +99,30 @@ test('the switches are on the first screen, each changes the map in place, and a
     await toggle(page, 'self-repairing').check();
     assert.deepEqual([await states(), await trade.getAttribute('style')], [['up'], position]);
     await stage.getByLabel('Side by side').check();
+    await stage.getByTitle('Follow viewing balances').click();
     await page.waitForURL(/t=\d/);
     await page.reload();
+    assert.equal(await stage.locator('.is-followed .bar-name').innerText(), 'viewing balances');
     assert.deepEqual(await states(), ['down', 'up']);
+    await page.close();
+  }
+});
+
+test('a pressed switch stays under the pointer, also on a page that opens with it on', options, async () => {
+  for (const [width, fragment] of [[1280, '#zones'], [390, '']]) {
+    const { page } = await open(browser, may.href + fragment, { width });
+    for (const name of ['An engine in three zones', 'Drop the assumption']) {
+      const one = toggle(page, name);
+      await one.scrollIntoViewIfNeeded();
+      const [box, was_on] = [await one.boundingBox(), await one.isChecked()];
+      for (const is_on of [!was_on, was_on]) {
+        await page.mouse.click(box.x + 10, box.y + 10);
+        await page.evaluate(() => new Promise(requestAnimationFrame));
+        assert.equal(await one.isChecked(), is_on);
+        assert.ok(Math.abs((await one.boundingBox()).y - box.y) < 1, `${name} at ${width}${fragment}`);
+      }
+    }
+    if (width > 390) assert.equal(await page.evaluate(() => scrollY), 0);
     await page.close();
   }
 });
@@ -166,7 +187,37 @@ test('more than six switches open the page, and show the best chosen one for eac
   const { page, complaints } = await open(browser, `${report('seven', file).href}#b+c`);
   assert.match(await page.locator('h1').innerText(), /buy is down for 2 h/);
   assert.match(await page.locator('.outcome').innerText(), /A fails\s+buy is down for 1 h\s+B fails\s+buy stays up\s+with no need for b.*--variant base\+b\+c/s);
+
+  await toggle(page, 'no need for b').uncheck();
+  const stage = page.locator('.account .stage').first();
+  await stage.getByRole('slider').fill('200');
+  await page.waitForURL(/t=\d/);
+  await stage.getByLabel('Bad day').selectOption({ label: 'B fails' });
+  await stage.getByText('B fails, with').or(stage.getByText('B fails, without')).waitFor();
+  assert.equal(await stage.locator('[data-id="capability buy"]').getAttribute('data-state'), 'down', 'another day opens on its own outage');
+
+  await page.locator('.remedy-table td.helps button').first().click();
+  const title = await page.locator('.cell-stage .stage-title').innerText();
+  await page.reload();
+  assert.equal(await page.locator('.cell-stage .stage-title').innerText(), title);
   assert.deepEqual(complaints, []);
+  await page.close();
+});
+
+test('on a phone, two phases do not overlap, and a later phase of a fault has no raw name', options, async () => {
+  const file = join(folder, 'phases.yaml');
+  writeFileSync(file, JSON.stringify({
+    scenario: 'phases',
+    incident: true,
+    components: { web: { needs: ['db', 'cache'] }, db: { startup: '0s' }, cache: { startup: '0s' } },
+    capabilities: { buy: 'web' },
+    faults: { 'rack-lost': { at: '5min', for: '20min', down: 'db' }, 'rack-lost-2': { at: '25min', for: '1h', down: 'cache' } },
+  }));
+  const { page } = await open(browser, report('phases', file).href, { width: 390 });
+  const boxes = await Promise.all((await page.locator('.phases').first().getByRole('button').all()).map((one) => one.boundingBox()));
+  assert.equal(boxes.length, 2);
+  assert.ok(boxes[0].y + boxes[0].height <= boxes[1].y);
+  assert.deepEqual((await page.locator('.bar-name').allInnerTexts()).slice(0, 2), ['fault: rack lost', 'fault: rack lost, phase 2']);
   await page.close();
 });
 
