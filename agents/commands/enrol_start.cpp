@@ -16,6 +16,7 @@
 #include "agents/system/output.h"
 #include "agents/system/process.h"
 #include "agents/system/wait.h"
+#include "base/atomic_file.h"
 #include "base/shell.h"
 #include "base/subprocess.h"
 
@@ -46,11 +47,28 @@ bool has_agent_unit(const fs::path& config) {
          output_of({kSystemctl, "cat", kAgentUnit});
 }
 
-Result<std::string> start_unit(const std::string& state, bool is_changed) {
+// Discovery sees short connections through two tracepoints, which the unit's filter forbids.
+Status set_tracing(bool is_allowed) {
+  const fs::path file = fmt::format("/etc/systemd/system/{}.d/discovery.conf", kAgentUnit);
+  std::error_code error;
+  if (is_allowed) {
+    fs::create_directories(file.parent_path(), error);
+    Status written =
+        write_file(file, "[Service]\nSystemCallFilter=perf_event_open\n", {.mode = 0644});
+    if (!written) return written;
+  } else if (!fs::remove(file, error)) {
+    return Ok{};
+  }
+  const auto reloaded = output_of({kSystemctl, "daemon-reload"});
+  return reloaded ? Status(Ok{}) : reloaded.error();
+}
+
+Result<std::string> start_unit(const v1::AgentConfig& config, bool is_changed) {
+  if (const Status set = set_tracing(config.discovery()); !set) return set.error();
   for (const char* verb : {"enable", is_changed ? "restart" : "start"}) {
     if (const auto done = output_of({kSystemctl, verb, kAgentUnit}); !done) return done.error();
   }
-  if (wait_until([&] { return is_answering(state); }, kAgentStart)) {
+  if (wait_until([&] { return is_answering(config.state()); }, kAgentStart)) {
     return fmt::format("{} runs, and starts at each boot\n", kAgentUnit);
   }
   return Error{.code = Code::unavailable,
@@ -129,7 +147,7 @@ Status end_detached(const fs::path& state) {
 
 Result<std::string> start_enrolled(const fs::path& path, const v1::AgentConfig& config,
                                    Enrolment enrolment) {
-  if (has_agent_unit(path)) return start_unit(config.state(), enrolment != Enrolment::kept);
+  if (has_agent_unit(path)) return start_unit(config, enrolment != Enrolment::kept);
   if (enrolment == Enrolment::replaced) {
     for (const fs::path& state : folders_of(config, path)) {
       if (!is_answering(state)) continue;

@@ -20,7 +20,7 @@ namespace chokepoint::agents {
 namespace {
 
 using CheckClock = std::chrono::steady_clock;
-using Program = google::protobuf::RepeatedPtrField<std::string>;
+using ProgramWords = google::protobuf::RepeatedPtrField<std::string>;
 
 constexpr std::chrono::seconds kCheckEvery(5);  // while the fault is in place
 
@@ -135,7 +135,7 @@ class CommandDriver : public Driver {
   }
 
  private:
-  static Status check_program(const Program& program, const v1::UndoCommand& undo) {
+  static Status check_program(const ProgramWords& program, const v1::UndoCommand& undo) {
     if (::access(program.Get(0).c_str(), X_OK) != 0)
       return system_error("cannot run " + program.Get(0));
     return undo.settings().user() == 0 ? check_trusted_command(program) : Status(Ok{});

@@ -13,6 +13,7 @@
 #include <cerrno>
 #include <cstring>
 #include <string_view>
+#include <tuple>
 
 #include "agents/system/failure.h"
 #include "agents/system/netfilter_socket.h"
@@ -110,7 +111,8 @@ EndedConnections::EndedConnections()
   sockaddr_nl groups{};
   groups.nl_family = AF_NETLINK;
   groups.nl_groups = 1U << (SKNLGRP_INET_TCP_DESTROY - 1) | 1U << (SKNLGRP_INET6_TCP_DESTROY - 1);
-  (void)::bind(socket_.number(), reinterpret_cast<const sockaddr*>(&groups), sizeof groups);
+  // Without the right to listen, the socket stays silent.
+  std::ignore = ::bind(socket_.number(), reinterpret_cast<const sockaddr*>(&groups), sizeof groups);
 }
 
 // Each datagram has one socket.

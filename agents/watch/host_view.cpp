@@ -138,7 +138,7 @@ void tell_namesakes_apart(const Shown& shown) {
 }
 
 template <class Target>
-const std::string& component_of_target(const std::string& name, const Target& target) {
+std::string component_of_target(const std::string& name, const Target& target) {
   return target.component().empty() ? name : target.component();
 }
 

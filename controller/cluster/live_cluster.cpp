@@ -33,12 +33,10 @@ Status LiveCluster::add_objects(const std::string& kind, kubernetes::Objects& ob
 }
 
 Status LiveCluster::add_platform(kubernetes::Objects& objects) {
-  const Status read =
-      api_->for_each({.kind = "endpointslices"}, {}, [&](const KubeApi::Json& slice) {
-        const auto labels = kubernetes::read_labels(kubernetes::at(slice, {"metadata", "labels"}));
-        if (kubernetes::platform_role(labels) != v1::PlatformPart::ROLE_UNSPECIFIED)
-          objects.add(slice);
-      });
+  Status read = api_->for_each({.kind = "endpointslices"}, {}, [&](const KubeApi::Json& slice) {
+    const auto labels = kubernetes::read_labels(kubernetes::at(slice, {"metadata", "labels"}));
+    if (kubernetes::platform_role(labels) != v1::PlatformPart::ROLE_UNSPECIFIED) objects.add(slice);
+  });
   if (!read) return read;
   for (const v1::PlatformPart& part : kubernetes::platform_parts(objects)) {
     const kubernetes::ObjectPath path(part.service());

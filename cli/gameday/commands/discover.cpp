@@ -114,7 +114,7 @@ class SeenDrafts {
     const Result<std::string> agent =
         controller::seen_agent_draft(topology, discovery::running_here());
     if (!agent) return agent.error();
-    const Status written = write_new(kAgentFile, *agent);
+    Status written = write_new(kAgentFile, *agent);
     if (!written) return written;
     return write_new(kControllerFile,
                      controller::local_controller_draft(arguments_.blast_radius, lines.lines(2)));
