@@ -1,6 +1,7 @@
 // Each proposal's saving beside its price, when not all proposals have a column. A click gives one its column.
 import type { JSX } from 'preact';
 import type { RiskRegister } from '../generated/schema.ts';
+import { spoken } from '../text/names.ts';
 import { Figure } from './Cells.tsx';
 
 export function Proposals({ register, columns, choose }: { register: RiskRegister; columns: number[]; choose: (design: number) => void }): JSX.Element {
@@ -26,7 +27,7 @@ export function Proposals({ register, columns, choose }: { register: RiskRegiste
             <tr key={name} class={is_recommended ? 'rr-best' : undefined}>
               <th scope="row">
                 <button type="button" aria-pressed={columns.includes(design)} onClick={() => { choose(design); }}>{name}</button>
-                {title !== name && <small> {title}</small>}
+                {spoken(title) !== spoken(name) && <small> {title}</small>}
               </th>
               {lines.map(({ label, cells }) => <td key={label} class="is-figure"><Figure figure={cells[design]} /></td>)}
               {has_targets && <td class="is-figure">{targets_met}</td>}

@@ -92,10 +92,12 @@ export function Risks({ section }: { section: RiskSection }): JSX.Element {
   const strip = <Strip shown={shown} total={section.total[0].amount} />;
   return (
     <div role="rowgroup" class="rr-risks">
-      <Row kind="rr-head" cell={(design) => <small>{design > 0 ? 'change' : `${section.is_money ? section.unit : 'time'} a year`}</small>}>
-        <Part kind="rr-question"><h2>{section === register.sections[0] ? 'Where does the loss come from?' : 'And the downtime without a price?'}</h2></Part>
-        {!is_narrow && <><Part kind="rr-label">cause</Part>{['every', 'harm', 'limit'].map((label) => <Part key={label} kind="rr-label rr-right">{label}</Part>)}</>}
-      </Row>
+      <div class="rr-repeated">
+        <Row kind="rr-head" cell={(design) => <small>{design > 0 ? 'change' : `${section.is_money ? section.unit : 'time'} a year`}</small>}>
+          <Part kind="rr-question"><h2>{section === register.sections[0] ? 'Where does the loss come from?' : 'And the downtime without a price?'}</h2></Part>
+          {!is_narrow && <><Part kind="rr-label">cause</Part>{['every', 'harm', 'limit'].map((label) => <Part key={label} kind="rr-label rr-right">{label}</Part>)}</>}
+        </Row>
+      </div>
       {shown.risks.map((risk) => (
         <Fragment key={`${risk.day} ${risk.target}`}>
           <Row kind="rr-risk" cell={figures(risk.cells)}><Details risk={risk} /></Row>

@@ -107,6 +107,10 @@ test('paper has each footnote, caveat, finding and risk, and the header on each 
   assert.ok(with_days.length > 1 && with_days.every((sheet) => sheet.includes('basesafer')));
   assert.doesNotMatch(sheets.join(''), /Showall|Showless|Showevery|SVG/);
   assert.equal(await page.locator('main').innerText(), on_screen, 'the folds close again');
+
+  await page.evaluate(() => document.styleSheets[0].insertRule('@page { size: 297mm 80mm }', document.styleSheets[0].cssRules.length));
+  const strips = await printed(page);
+  assert.match(strips[strips.findIndex((sheet) => sheet.startsWith('Everyrisk')) + 1], /Wheredoesthelosscomefrom.*base.*safer/);
 });
 
 test('--title gives the only main heading, and the introduction', options, async (context) => {
