@@ -4,9 +4,7 @@
 #include <google/protobuf/util/json_util.h>
 
 #include <algorithm>
-#include <cstdio>
 #include <filesystem>
-#include <memory>
 #include <sstream>
 
 #include "analysis/briefing/details.h"
@@ -19,7 +17,6 @@
 #include "analysis/play/play.h"
 #include "analysis/play/run/run_bands.h"
 #include "chokepoint/v1/page.pb.h"
-#include "cli/commands/compare_days.h"
 #include "cli/files/example_faults.h"
 #include "cli/files/scenario_source.h"
 #include "cli/render/json.h"
@@ -30,7 +27,6 @@
 #include "import/draft/draft.h"
 #include "import/draft/earlier_names.h"
 #include "import/import.h"
-#include "scenarios/loader/library.h"
 #include "scenarios/model/example_fault.h"
 
 namespace chokepoint::cli {
@@ -111,18 +107,6 @@ std::string check_answer(const v1::StudioFile& file, const std::string& name) {
   return message_json(mistakes({.errors = ScenarioSource(name, file.text()).load({}).errors}));
 }
 
-// As `compare --against design-review`. The file's own faults alone seldom separate two designs.
-std::string comparison_answer(const v1::StudioSearch& question, const std::string& name) {
-  const ScenarioSource source(name, question.text());
-  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> silence(std::fopen("/dev/null", "w"),
-                                                                std::fclose);
-  if (silence == nullptr) return error_json("cannot open /dev/null");
-  const Finding<sim::Comparison> table = table_of_days(
-      {&source}, {.variants = {"base", question.variant()}, .against = std::string(kDesignReview)},
-      {.out = silence.get(), .err = silence.get()});
-  return table ? message_json(table.value.table) : error_json(table.errors.front().message);
-}
-
 std::string import_files(const v1::StudioImport& question, const std::string& name) {
   std::vector<std::istringstream> streams;
   streams.reserve(static_cast<std::size_t>(question.files_size()));
@@ -181,7 +165,9 @@ std::string answer_to(const std::string& request, const std::string& name,
         return register_updates(question, file, send);
       });
     case Question::compare:
-      return answer<v1::StudioSearch>(json, name, comparison_answer);
+      return answer<v1::StudioSearch>(json, name, [&](const auto& question, const auto& file) {
+        return comparison_answer(question, file, send);
+      });
     case Question::import:
       return answer<v1::StudioImport>(json, name, import_files);
   }

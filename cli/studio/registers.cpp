@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <functional>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "analysis/compare/remedies/priced_remedy.h"
 #include "analysis/year/year.h"
 #include "cli/commands/bad_days.h"
+#include "cli/commands/compare_days.h"
 #include "cli/commands/playing.h"
 #include "cli/commands/remedies.h"
 #include "cli/commands/year.h"
@@ -23,15 +25,23 @@
 namespace chokepoint::cli {
 namespace {
 
-// On the command line, the user names the list. Here nobody has.
-v1::RiskRegister naming_its_list(v1::RiskRegister risks) {
-  risks.set_subject(fmt::format("{} from the list {}", risks.subject(), kDesignReview));
-  return risks;
-}
+// Where the commands' progress and logs go.
+class Silence {
+ public:
+  Io io() const { return {.out = file_.get(), .err = file_.get()}; }
+  bool is_open() const { return file_ != nullptr; }
 
-Finding<v1::RiskRegister> register_of_days(const ScenarioSource& source,
-                                           const std::vector<std::string>& variants,
-                                           const Workers::Send& send, const Io& io) {
+ private:
+  std::unique_ptr<std::FILE, int (*)(std::FILE*)> file_{std::fopen("/dev/null", "w"), std::fclose};
+};
+
+// As `compare --against design-review`. `tell` gets the share of the work that is done, and ends
+// the work by returning false.
+Finding<v1::DesignTable> table_of_review(const ScenarioSource& source,
+                                         const std::vector<std::string>& variants,
+                                         const std::function<bool(double)>& tell,
+                                         decltype(sim::TableRequest::on_news) on_news,
+                                         const Io& io) {
   const Finding<std::vector<sim::Day>> days = days_in(std::string(kDesignReview), io);
   if (!days) return days.errors;
   sim::TableRequest request{
@@ -42,36 +52,51 @@ Finding<v1::RiskRegister> register_of_days(const ScenarioSource& source,
     if (!design) return design.errors;
     request.columns.push_back({variant, source.name(), std::move(design.value)});
   }
-  v1::StudioRegisterUpdate update;
+  request.on_news = std::move(on_news);
   bool is_heard = true;
-  const auto send_update = [&] {
-    is_heard = is_heard && send(json_line(message_json(update)));
-    update.clear_risk_register();
-  };
   Throttle of_progress;
-  Throttle of_registers;
-  request.on_news = [&](const sim::TableSoFar& so_far) {
-    of_registers.offer([&] {
-      const v1::DesignTable table = so_far();
-      if (table.has_risk_register())
-        *update.mutable_risk_register() = naming_its_list(table.risk_register());
-    });
-  };
   const Playing playing(io);
   sim::Effort effort = playing.effort();
   effort.workers =
       std::max(2U, effort.workers) - 1;  // one core is left for the runs of the picture
   effort.is_cancelled = [&] { return !is_heard; };
   effort.progress = [&](const sim::WorkProgress& work) {
-    update.set_progress(static_cast<double>(work.done) /
-                        static_cast<double>(std::max(work.done, work.total) + 1));
-    of_progress.offer(send_update);
+    const double share =
+        static_cast<double>(work.done) / static_cast<double>(std::max(work.done, work.total) + 1);
+    of_progress.offer([&] { is_heard = is_heard && tell(share); });
   };
-  const Result<sim::Comparison> played = sim::play_table(request, std::move(effort));
+  Result<sim::Comparison> played = sim::play_table(request, std::move(effort));
   if (!played) return played.error();
-  if (!played->table.has_risk_register())
+  return std::move(played->table);
+}
+
+// On the command line, the user names the list. Here nobody has.
+v1::RiskRegister naming_its_list(v1::RiskRegister risks) {
+  risks.set_subject(fmt::format("{} from the list {}", risks.subject(), kDesignReview));
+  return risks;
+}
+
+Finding<v1::RiskRegister> register_of_days(const ScenarioSource& source,
+                                           const std::vector<std::string>& variants,
+                                           const Workers::Send& send, const Io& io) {
+  v1::StudioRegisterUpdate update;
+  const auto tell = [&](double share) {
+    update.set_progress(share);
+    return send(json_line(message_json(std::exchange(update, {}))));
+  };
+  Throttle of_registers;
+  const auto on_news = [&](const sim::TableSoFar& so_far) {
+    of_registers.offer([&] {
+      const v1::DesignTable table = so_far();
+      if (table.has_risk_register())
+        *update.mutable_risk_register() = naming_its_list(table.risk_register());
+    });
+  };
+  const Finding<v1::DesignTable> table = table_of_review(source, variants, tell, on_news, io);
+  if (!table) return table.errors;
+  if (!table.value.has_risk_register())
     return Error{.message = "no bad day applies to this design"};
-  return naming_its_list(played->table.risk_register());
+  return naming_its_list(table.value.risk_register());
 }
 
 // Sends the register again with each remedy that becomes known.
@@ -105,10 +130,9 @@ Finding<v1::RiskRegister> studio_register(const v1::StudioSearch& question, cons
   const ScenarioSource source(name, question.text());
   const LoadResult base = source.load({});
   if (!base.errors.empty()) return Error{.message = "correct the mistakes in the text first"};
-  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> silence(std::fopen("/dev/null", "w"),
-                                                                std::fclose);
-  if (silence == nullptr) return Error{.message = "cannot open /dev/null"};
-  const Io io{.out = silence.get(), .err = silence.get()};
+  const Silence silence;
+  if (!silence.is_open()) return Error{.message = "cannot open /dev/null"};
+  const Io io = silence.io();
   std::vector<std::string> variants = {"base"};
   if (!question.variant().empty()) variants.push_back(question.variant());
   Finding<v1::RiskRegister> risks = sim::recurring_faults_in(base.scenario) == 0
@@ -128,6 +152,22 @@ std::string register_updates(const v1::StudioSearch& question, const std::string
   *update.mutable_risk_register() = std::move(found.value);
   update.set_progress(1);
   return json_line(message_json(update));
+}
+
+std::string comparison_answer(const v1::StudioSearch& question, const std::string& name,
+                              const Workers::Send& send) {
+  const ScenarioSource source(name, question.text());
+  const Silence silence;
+  if (!silence.is_open()) return error_json("cannot open /dev/null");
+  const std::vector<std::string> variants = {"base", question.variant()};
+  if (source.load({}).scenario.incident()) {
+    const Finding<sim::Comparison> own =
+        table_of_days({&source}, {.variants = variants}, silence.io());
+    return own ? message_json(own.value.table) : error_json(own.errors.front().message);
+  }
+  const Finding<v1::DesignTable> table = table_of_review(
+      source, variants, [&](double) { return send("\n"); }, {}, silence.io());
+  return table ? message_json(table.value) : error_json(table.errors.front().message);
 }
 
 }  // namespace chokepoint::cli

@@ -162,8 +162,8 @@ struct StudioServer::Parts {
     };
     add("/api/run", Question::run);
     add("/api/check", Question::check);
-    add("/api/compare", Question::compare);
     add("/api/import", Question::import);
+    add_stream("/api/compare", Question::compare);
     add_stream("/api/review", Question::review);
     add_stream("/api/register", Question::risks);
   }

@@ -20,6 +20,8 @@ export class Refused extends Error {
   }
 }
 
+const ENDED_EARLY = 'The work ended early. The terminal of the studio may show why.';
+
 const token_in = (page: Document) => page.querySelector<HTMLMetaElement>('meta[name=token]')?.content ?? '';
 let renewed_token = '';
 const token = () => renewed_token || token_in(document);
@@ -64,7 +66,12 @@ export async function simulate(question: Question, signal?: AbortSignal): Promis
 /** The errors of all designs of the text. */
 export const check = async (text: string): Promise<Mistake[]> => (await request<Mistakes>('/api/check', { text })).mistakes;
 
-export const compare = (text: string, variant: string): Promise<DesignTable> => request<DesignTable>('/api/compare', { text, variant });
+/** The signal stops the work. Its answer has begun before it can fail, so the status says nothing. */
+export async function compare(text: string, variant: string, signal: AbortSignal): Promise<DesignTable> {
+  const table = await request<DesignTable & { error?: string }>('/api/compare', { text, variant }, signal);
+  if (!table.headline) throw new Refused(422, table.error ?? ENDED_EARLY);
+  return table;
+}
 
 export const review = (text: string, variant: string, seeks_all_limits: boolean, signal: AbortSignal): AsyncGenerator<StudioReviewUpdate> =>
   updates('/api/review', { text, variant, max_failures: 2, seeks_all_limits }, signal);
@@ -88,7 +95,7 @@ async function* updates<Update extends { progress: number }>(path: string, messa
       yield update;
     }
   }
-  if (progress < 1) throw new Refused(500, 'The work ended early. The terminal of the studio may show why.');
+  if (progress < 1) throw new Refused(500, ENDED_EARLY);
 }
 
 /** A draft from traces, manifests and metrics. `text` is what the page has now: an earlier draft is updated. */

@@ -176,6 +176,11 @@ test('Windows line ends stay', { skip }, async () => {
   assert.equal(moved.replace(/chillers-fail: \{at: \w+/, 'chillers-fail: {at: 0s'), windows);
 });
 
+test('the designs of an incident meet its own faults', { skip }, async () => {
+  await page.getByRole('button', { name: 'all-remedies', exact: true }).click();
+  await page.locator('.comparison', { hasText: /Choose all-remedies.*Against the faults of this incident/ }).waitFor(wait);
+});
+
 test('all dials share one scale', { skip }, async () => {
   await page.locator('.dial').nth(1).waitFor(wait);
   const present = await page.locator('.dial .is-now > i').evaluateAll((bars) => bars.map((bar) => bar.style.height));
