@@ -102,7 +102,7 @@ function ComponentFields({ questions, ...form }: FormProps & { questions: string
             <span>standby</span>
             <select value={standby} onChange={({ currentTarget }) => void choose_standby(currentTarget)}>
               <option value="">none</option>
-              {[...new Set([...zones, standby])].filter(Boolean).map((place) => <option key={place} value={place}>in {place}</option>)}
+              {[...new Set([...zones, standby])].filter(Boolean).map((place) => <option key={place} value={place}>in {short.get(place) ?? place}</option>)}
             </select>
           </label>
           <Group legend="zones">
