@@ -258,6 +258,7 @@ class Choice(DayWorkspace):
         designs = self.table("exchange", "--day=contract-flaw", against="design-review")["designs"]
         self.assertEqual([one["name"] for one in designs], ["base", "multi-cloud", "base+hall", "base+distributed",
                                                             "strict-multisig", "verified-bridge", "bug-bounty", "own-wallets"])
+        self.assertEqual(designs[2]["title"], "on-premises")
         together = "base+clouds+hall+distributed+multisig+verifiers+bounty+wallets"
         table = self.table("exchange", "--day=signers-deceived", "--variant=all-of-them", f"--variant={together}",
                            against="design-review")

@@ -26,6 +26,7 @@
 #include "analysis/register/journeys.h"
 #include "analysis/year/background.h"
 #include "scenarios/model/defects.h"
+#include "scenarios/model/design_name.h"
 #include "scenarios/model/health_checks.h"
 #include "scenarios/model/open_caches.h"
 #include "sim/users/price.h"
@@ -147,6 +148,10 @@ void DesignTableBuilder::add_design(const std::string& name, const std::string& 
   column.set_file(file);
   column.set_variant(variant);
   column.set_title(stories::title_or(design.variant_title(), ""));
+  for (const v1::Switch& one : design.switches()) {
+    if (variant == DesignName{.switches = {one.name()}}.text())
+      column.set_title(stories::title_or(one.title(), ""));
+  }
   column.set_currency(design.currency());
   if (const std::optional<double> price = price_of(design)) column.set_price(*price);
   context_.designs.push_back(std::move(design));
