@@ -108,6 +108,13 @@ test('paper has each footnote, caveat, finding and risk, and the header on each 
   assert.doesNotMatch(sheets.join(''), /Showall|Showless|Showevery|SVG/);
   assert.equal(await page.locator('main').innerText(), on_screen, 'the folds close again');
 
+  // The labels of the bars are placed in pixels, so a picture must only shrink.
+  const track = () => page.locator('.review .player-track').first().evaluate(({ offsetWidth }) => offsetWidth);
+  const width = await track();
+  await page.emulateMedia({ media: 'print' });
+  assert.ok(Math.abs(await track() - width) <= 2);
+  await page.emulateMedia({ media: null });
+
   await page.evaluate(() => document.styleSheets[0].insertRule('@page { size: 297mm 80mm }', document.styleSheets[0].cssRules.length));
   const strips = await printed(page);
   assert.match(strips[strips.findIndex((sheet) => sheet.startsWith('Everyrisk')) + 1], /Wheredoesthelosscomefrom.*base.*safer/);
