@@ -120,6 +120,13 @@ void remove_surroundings(Facts& facts) {
     }
   }
   if (!has_system) around.clear();  // the telemetry is the system
+  // Requests may wait for what agents saw them call.
+  for (const auto& [name, component] : facts.components) {
+    if (component.origin.type != kSeenProgramOrigin) continue;
+    for (const auto& [callee, call] : component.calls) {
+      if (!call.per_request.empty() && !call.per_request.contains("")) around.erase(callee);
+    }
+  }
   // The files of a cloud may name them as alternatives.
   for (const auto& [name, component] : facts.components) {
     if (!component.fields.contains("one_of")) continue;

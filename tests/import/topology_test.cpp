@@ -56,6 +56,19 @@ TEST(SeenSystem, HasJourneysSidecarsConsumersAndAStandby) {
   EXPECT_THAT(scenario_from({kSeenPayments}), HasSubstr("192.0.2.1:443"));
 }
 
+TEST(SeenSystem, KeepsTheTelemetryThatRequestsCall) {
+  const Draft draft = draft_from({R"({"topology": "staging", "watched_s": 10,
+    "journeys": [{"name": "pay", "entry": "api", "requests": 60}],
+    "components": [{"name": "api", "replicas": [{"agent": "a"}]},
+      {"name": "prometheus-pushgateway", "product": "otelcol", "replicas": [{"agent": "a"}]},
+      {"name": "jaeger", "product": "otelcol", "replicas": [{"agent": "a"}]}],
+    "calls": [{"caller": "api", "callee": "prometheus-pushgateway", "journeys": ["pay"]},
+      {"caller": "api", "callee": "jaeger"}]})"});
+  EXPECT_EQ(seen_value(draft, {"components", "api", "needs", "prometheus-pushgateway"}),
+            "{} # seen");
+  EXPECT_EQ(seen_value(draft, {"components", "api", "needs", "jaeger"}), "none");
+}
+
 TEST(SeenSystem, AsksAboutWhatWasNotSeen) {
   const Draft draft = draft_from({kSeenPayments});
   EXPECT_EQ(seen_value(draft, {"components", "postgres", "needs", "etcd"}),

@@ -121,8 +121,14 @@ class CallWaits {
     const bool is_counted = known && is_from_trial(model_.scenario(), path_ + ".retries.attempts");
     const bool spans_calls = attempts.least > 1 && ladder_.calls > 1 &&
                              (ladder_.is_answered || wait.least <= ladder_.calls * ladder_.cut);
-    if (!is_own(wait) || attempts.most < attempts.least ||
-        (spans_calls && !ladder_.is_answered && !(is_counted && known->least > 1))) {
+    const bool ends_request =
+        spans_calls && !ladder_.is_answered && !(is_counted && known->least > 1);
+    if (ends_request && is_own(wait) && ladder_.passed > 0) {
+      // Each call was shorter than the wait, so the caller limits their sum.
+      model_.narrow("components." + caller_ + ".deadline", wait, evidence);
+      return;
+    }
+    if (!is_own(wait) || attempts.most < attempts.least || ends_request) {
       model_.note(evidence.text +
                   " That may be the limit of the whole request, so the timeout has "
                   "only a lower bound. To tell, delay the caller too, or look it up.");

@@ -245,7 +245,8 @@ class InjectionCheck {
              has_workloads(named.whole)
                  ? fmt::format("To kill a pod, play 'down: {}/0'.", named.whole)
                  : "Allow its unit or its container in the agent's configuration, or its process "
-                   "with a 'pid_file' and a 'restart' command; or play 'cut_off'.",
+                   "with a 'pid_file' and a 'restart' command; state 'startup: 0s' if it starts at "
+                   "once; or play 'cut_off'.",
          .milder_faults = {fault_},
          .spares_only_restart = true});
   }

@@ -151,6 +151,30 @@ users: {people: {rate: 2/s, uses: browse}}
   EXPECT_GE(need.leaves_after(), 15) << learned.text << learned.learning.DebugString();
 }
 
+using ADeadline = Rehearsal;
+
+TEST_F(ADeadline, IsLearntFromCallsThatAreEachShorter) {
+  describe(R"(scenario: shop
+components: {web: {needs: db, timeout: 30s}, db: {replicas: 1}}
+capabilities: {buy: web}
+users: {people: {rate: 2/s, uses: buy}}
+)");
+  run("web", {{"buy", 1}});
+  run("db", {{"buy", 4}});
+
+  const MeasuredVariant learned = tested([](const TrialMoment& now) {
+    if (now.trial.component() == "web")
+      return is_delay(now.trial) ? delayed(now.trial, 60) : Reply{false};
+    if (is_refusal(now.trial)) return Reply{false};
+    const double waits = is_delay(now.trial) ? 4 * now.trial.delay_s() : 60;
+    return waits < 2 ? Reply{true, waits} : Reply{false, 2};
+  });
+
+  const v1::Scenario design = load_scenario_text(learned.text, "", {"measured"}).scenario;
+  EXPECT_NEAR(design.components().at("web").deadline(), 2, .2)
+      << learned.text << learned.learning.DebugString();
+}
+
 using AStatedTimeout = Rehearsal;
 
 TEST_F(AStatedTimeout, GivesWayOnlyToATrialThatRefutesIt) {
